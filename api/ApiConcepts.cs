@@ -22,7 +22,8 @@ internal static partial class ApiConcepts
         AddExamples(services);
 
         // Created when they are first needed, not at the start: the texts are long.
-        return services.AddSingleton(_ => Operations)
+        return services
+            .AddSingleton(_ => Operations)
             .AddSingleton(_ => ApiReference.Texts with { Groups = ReferenceGroups.All, Rules = [.. AllRules()] });
     }
 
@@ -38,9 +39,12 @@ internal static partial class ApiConcepts
     [ForEachImplementation(typeof(IExamples), nameof(AddExample))]
     private static partial void AddExamples(IServiceCollection services);
 
-    private static void MapOne<T>(ApiRoutes routes) where T : IEndpoints => T.Map(routes);
+    private static void MapOne<T>(ApiRoutes routes)
+        where T : IEndpoints => T.Map(routes);
 
-    private static void AddSingleton<T>(IServiceCollection services) where T : class => services.AddSingleton<T>();
+    private static void AddSingleton<T>(IServiceCollection services)
+        where T : class => services.AddSingleton<T>();
 
-    private static void AddExample<T>(IServiceCollection services) where T : class, IExamples => services.AddSingleton<IExamples, T>();
+    private static void AddExample<T>(IServiceCollection services)
+        where T : class, IExamples => services.AddSingleton<IExamples, T>();
 }

@@ -38,7 +38,11 @@ internal static class Gateway
     /// <param name="services">The container.</param>
     /// <param name="options">The options.</param>
     /// <param name="whole">False for a process that only serves health checks.</param>
-    public static IServiceCollection AddGateway(this IServiceCollection services, GatewayOptions options, bool whole = true)
+    public static IServiceCollection AddGateway(
+        this IServiceCollection services,
+        GatewayOptions options,
+        bool whole = true
+    )
     {
         if (whole)
         {
@@ -51,10 +55,22 @@ internal static class Gateway
         services.AddSingleton<IPageCache>(it => it.GetRequiredService<ResponseCache>());
         services.AddSingleton(options).AddOrleansDashboard(options.Dashboard);
         services.AddSingleton(it => new TokenReader(
-            options.KnownIssuers, IssuersClient(), it.GetRequiredService<TimeProvider>(), it.GetRequiredService<ILoggerFactory>()));
-        services.AddSingleton<PictureEncoding>(async (picture, cancellation) => (await PictureEncoder.EncodeInTurn(picture, cancellation)).Files).AddWeb();
-        services.AddSingleton<FileTextReading>(it => it.GetRequiredService<FileTextReader>().Read).AddSingleton<FileIntake>();
-        services.AddScoped<CallerOfRequest>().AddScoped(request => request.GetRequiredService<CallerOfRequest>().Caller);
+            options.KnownIssuers,
+            IssuersClient(),
+            it.GetRequiredService<TimeProvider>(),
+            it.GetRequiredService<ILoggerFactory>()
+        ));
+        services
+            .AddSingleton<PictureEncoding>(
+                async (picture, cancellation) => (await PictureEncoder.EncodeInTurn(picture, cancellation)).Files
+            )
+            .AddWeb();
+        services
+            .AddSingleton<FileTextReading>(it => it.GetRequiredService<FileTextReader>().Read)
+            .AddSingleton<FileIntake>();
+        services
+            .AddScoped<CallerOfRequest>()
+            .AddScoped(request => request.GetRequiredService<CallerOfRequest>().Caller);
         services.Configure<KestrelServerOptions>(kestrel => Limit(kestrel, options));
 
         // Limits the memory for data that a connection has received and nobody has read yet. Kestrel's limit of that name has no effect with sockets.
@@ -62,7 +78,9 @@ internal static class Gateway
 
         // This category makes the framework create an activity and a logging scope for each request. Neither adds information, and tracing creates activities
         // without it, too.
-        services.Configure<LoggerFilterOptions>(logging => logging.Rules.Add(new(null, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, null)));
+        services.Configure<LoggerFilterOptions>(logging =>
+            logging.Rules.Add(new(null, "Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None, null))
+        );
         services.Configure<RouteHandlerOptions>(routes => routes.ThrowOnBadRequest = false);
         services.ConfigureHttpJsonOptions(json => Json.Apply(json.SerializerOptions));
         services.Configure<ForwardedHeadersOptions>(forwarded => Believe(forwarded, options.TrustedProxies));
@@ -87,11 +105,13 @@ internal static class Gateway
         app.UseMiddleware<ConnectionDrainMiddleware>();
         if (app.Services.GetRequiredService<SiteMode>().IsSandbox)
         {
-            app.Use(static (http, next) =>
-            {
-                http.Response.Headers["X-Robots-Tag"] = "noindex";
-                return next(http);
-            });
+            app.Use(
+                static (http, next) =>
+                {
+                    http.Response.Headers["X-Robots-Tag"] = "noindex";
+                    return next(http);
+                }
+            );
         }
 
         app.UseMiddleware<EntryMiddleware>();
@@ -129,13 +149,25 @@ internal static class Gateway
         }
 
         app.MapDocs();
-        app.MapMethods("/openapi/v1.json", ["GET", "HEAD"], (DocumentEndpoint document, HttpContext http) => document.Serve(http)).ExcludeFromDescription();
+        app.MapMethods("/openapi/v1.json", ["GET", "HEAD"], (DocumentEndpoint document, HttpContext http) =>
+                document.Serve(http)
+            )
+            .ExcludeFromDescription();
     }
 
     /// <summary>The client for the metadata and keys of token issuers. Responses are small, and redirects are not followed.</summary>
     private static HttpClient IssuersClient() =>
-        new(new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false,
-            PooledConnectionLifetime = TimeSpan.FromMinutes(10) }) { MaxResponseContentBufferSize = 1024 * 1024 };
+        new(
+            new SocketsHttpHandler
+            {
+                AllowAutoRedirect = false,
+                UseCookies = false,
+                PooledConnectionLifetime = TimeSpan.FromMinutes(10),
+            }
+        )
+        {
+            MaxResponseContentBufferSize = 1024 * 1024,
+        };
 
     private static void Limit(KestrelServerOptions kestrel, GatewayOptions options)
     {
@@ -150,7 +182,10 @@ internal static class Gateway
         kestrel.Limits.MaxConcurrentUpgradedConnections = 0;
 
         // Disconnects clients that read more slowly. Kestrel allows more time after a fast start, on streams for hours; ClientTimeouts does not.
-        kestrel.Limits.MinResponseDataRate = new(ClientTimeouts.Piece / options.Timeouts.ForAPiece.TotalSeconds, options.Timeouts.ForAPiece);
+        kestrel.Limits.MinResponseDataRate = new(
+            ClientTimeouts.Piece / options.Timeouts.ForAPiece.TotalSeconds,
+            options.Timeouts.ForAPiece
+        );
     }
 
     private static RouteGroupBuilder Filtered(RouteGroupBuilder group) =>

@@ -13,20 +13,29 @@ internal static class MainJobs
         new(
             "Publish joint news",
             "/docs/manual/api/quickstart",
-            [UpdateOperations.DraftUpdate, UpdateOperations.AnswerInvitation, UpdateOperations.ReviseUpdate]),
+            [UpdateOperations.DraftUpdate, UpdateOperations.AnswerInvitation, UpdateOperations.ReviseUpdate]
+        ),
         new(
             "Answer a consultation together",
             "/docs/manual/api/consultations#walk-through",
             [
-                ConsultationOperations.DiscoverConsultation, ConsultationOperations.BeginResponse,
-                ConsultationOperations.PutVerdict, ConsultationOperations.SubmitResponse,
-            ]),
+                ConsultationOperations.DiscoverConsultation,
+                ConsultationOperations.BeginResponse,
+                ConsultationOperations.PutVerdict,
+                ConsultationOperations.SubmitResponse,
+            ]
+        ),
         new(
             "Organise an activity",
             "/docs/manual/api/activities#walk-through",
             [
-                ActivityOperations.ProposeActivity, ActivityOperations.AcceptActivity, ActivityOperations.ConfirmActivity,
-                ActivityOperations.OpenActivity, ActivityOperations.Register, ActivityOperations.ReshapeActivity,
-            ]),
+                ActivityOperations.ProposeActivity,
+                ActivityOperations.AcceptActivity,
+                ActivityOperations.ConfirmActivity,
+                ActivityOperations.OpenActivity,
+                ActivityOperations.Register,
+                ActivityOperations.ReshapeActivity,
+            ]
+        ),
     ];
 }

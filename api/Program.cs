@@ -21,6 +21,7 @@ return await ProcessStart.Run(args, async (options, gateway) =>
     app.UseRequestSpans(options.Telemetry);
     app.MapGateway(options.HasGateway, connects: !options.HasSilo);
     ProgressBar rebuild = new("events");
-    await BackgroundFailures.Rethrow(
-        app, () => options.HasSilo ? NetworkSilo.Run(app, Console.WriteLine, rebuild.Show) : app.RunAsync());
+    await BackgroundFailures.Rethrow(app, () =>
+        options.HasSilo ? NetworkSilo.Run(app, Console.WriteLine, rebuild.Show) : app.RunAsync()
+    );
 });

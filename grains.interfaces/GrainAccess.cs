@@ -25,12 +25,14 @@ public static class GrainAccess
     public static string IdOf(string key) => key[2..];
 
     /// <summary>Returns the id in a stream's name: the grain type, a slash and the grain key.</summary>
-    public static string IdOfStream(string stream) => IdOf(stream[(stream.IndexOf('/', StringComparison.Ordinal) + 1)..]);
+    public static string IdOfStream(string stream) =>
+        IdOf(stream[(stream.IndexOf('/', StringComparison.Ordinal) + 1)..]);
 
     extension(IGrainFactory grains)
     {
         /// <summary>A grain by its key. Orleans formats the name of the grain type again for each reference, which takes longer than a call.</summary>
-        internal T Known<T>(string key) where T : IGrainWithStringKey
+        internal T Known<T>(string key)
+            where T : IGrainWithStringKey
         {
             if (Types<T>.Known is var (grain, contract))
             {
@@ -55,10 +57,13 @@ public static class GrainAccess
 
         /// <summary>The presence list of a response section: who is editing it now.</summary>
         public ISectionWritersGrain SectionWriters(ConsultationId id, int section) =>
-            grains.Known<ISectionWritersGrain>(Key('w', string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{id.Value}/{section}")));
+            grains.Known<ISectionWritersGrain>(
+                Key('w', string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{id.Value}/{section}"))
+            );
 
         /// <summary>Answers people who ask an organisation, or with null the installation, what is stored about them.</summary>
-        public IRequestsGrain Requests(OrganisationId? asked) => grains.Known<IRequestsGrain>(Key('r', asked?.Value ?? "-"));
+        public IRequestsGrain Requests(OrganisationId? asked) =>
+            grains.Known<IRequestsGrain>(Key('r', asked?.Value ?? "-"));
 
         /// <summary>The grain of an API key.</summary>
         public IKeyGrain ApiKey(KeyId id) => grains.Known<IKeyGrain>(Key('k', id.Value));
@@ -71,7 +76,9 @@ public static class GrainAccess
 
         /// <summary>The WebSub topic of a document, by its URL.</summary>
         public ITopicGrain Topic(string address) =>
-            grains.Known<ITopicGrain>(Key('d', Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(address)))));
+            grains.Known<ITopicGrain>(
+                Key('d', Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(address))))
+            );
     }
 
     /// <summary>The grain type of a contract; null until its first reference.</summary>

@@ -9,8 +9,8 @@ using NetworkBackend.Shared.Audit;
 using NetworkBackend.Shared.Calendars;
 using NetworkBackend.Shared.Journals;
 using NetworkBackend.Shared.Outbound;
-using NetworkBackend.Shared.Search;
 using NetworkBackend.Shared.Removals;
+using NetworkBackend.Shared.Search;
 using NetworkBackend.UnsavedTexts;
 using Orleans.Configuration;
 
@@ -24,7 +24,9 @@ internal static partial class GrainServices
         services.TryAddSingleton<Diagnostics>();
         services.TryAddSingleton(new OutboundOptions());
         services.TryAddSingleton(StatusTimeLimit.Usual);
-        services.AddOptions<SiloOptions>().PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.Of(clock.GetUtcNow()));
+        services
+            .AddOptions<SiloOptions>()
+            .PostConfigure<TimeProvider>((silo, clock) => silo.SiloName = SiloLabel.Of(clock.GetUtcNow()));
         services.AddSingleton(typeof(HistoricalStates<,>));
         services.AddSingleton(typeof(RemovalLog<,>));
         services.TryAddSingleton(ClockLimits.Usual);
@@ -65,23 +67,28 @@ internal static partial class GrainServices
     [ForEachImplementation(typeof(IEditedTexts<,>), nameof(AddEditedTexts))]
     private static partial void AddEditedTexts(IServiceCollection services);
 
-    private static void AddRemovals<T, TState, TEvent>(IServiceCollection services) where T : class, IRemovals<TState, TEvent> =>
-        services.AddSingleton<IRemovals<TState, TEvent>, T>();
+    private static void AddRemovals<T, TState, TEvent>(IServiceCollection services)
+        where T : class, IRemovals<TState, TEvent> => services.AddSingleton<IRemovals<TState, TEvent>, T>();
 
-    private static void AddEditedTexts<T, TState, TEvent>(IServiceCollection services) where T : class, IEditedTexts<TState, TEvent> =>
-        services.AddSingleton<IEditedTexts<TState, TEvent>, T>();
+    private static void AddEditedTexts<T, TState, TEvent>(IServiceCollection services)
+        where T : class, IEditedTexts<TState, TEvent> => services.AddSingleton<IEditedTexts<TState, TEvent>, T>();
 
-    private static void AddSingleton<T>(IServiceCollection services) where T : class => services.AddSingleton<T>();
+    private static void AddSingleton<T>(IServiceCollection services)
+        where T : class => services.AddSingleton<T>();
 
-    private static void AddScoped<T>(IServiceCollection services) where T : class => services.AddScoped<T>();
+    private static void AddScoped<T>(IServiceCollection services)
+        where T : class => services.AddScoped<T>();
 
-    private static void AddErasable<T>(IServiceCollection services) where T : class, IErasableDetails => services.AddSingleton<IErasableDetails, T>();
+    private static void AddErasable<T>(IServiceCollection services)
+        where T : class, IErasableDetails => services.AddSingleton<IErasableDetails, T>();
 
-    private static void AddExport<T, TView>(IServiceCollection services) where T : class, IExported<TView> => services.AddScoped<IExported<TView>, T>();
+    private static void AddExport<T, TView>(IServiceCollection services)
+        where T : class, IExported<TView> => services.AddScoped<IExported<TView>, T>();
 
     private static void AddConcept<TDefinition, TState, TEvent>(IServiceCollection services)
         where TDefinition : class, IAggregateDefinition<TState, TEvent>
-        where TEvent : class => services
+        where TEvent : class =>
+        services
             .AddSingleton<IAggregateDefinition<TState, TEvent>, TDefinition>()
             .AddSingleton<IConcept, Concept<TState, TEvent>>()
             .AddSingleton<IReplay, Replay<TState, TEvent>>();

@@ -20,12 +20,21 @@ internal sealed class Site(IEnumerable<ISiteSection> sections, SiteDirectory dir
     /// <param name="now">The current time.</param>
     /// <param name="cancellation">Cancels the call.</param>
     /// <returns>The page, a redirect, or the reason why there is none.</returns>
-    public async Task<Outcome<SitePage>> Page(string path, PageQuery query, string host, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<Outcome<SitePage>> Page(
+        string path,
+        PageQuery query,
+        string host,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var (words, here) = Split(path);
         var at = await directory.WithNames(new(words, host, here, now) { Chosen = query.Chosen }, cancellation);
         var parts = here[1..].Split('/');
-        return sections.Select(it => it.Page(parts, at, query, cancellation)).FirstOrDefault(it => it is not null) is { } page ? await page
+        return
+            sections.Select(it => it.Page(parts, at, query, cancellation)).FirstOrDefault(it => it is not null)
+                is { } page
+            ? await page
             : SiteRefusals.NoSuchPage;
     }
 

@@ -34,14 +34,15 @@ internal static partial class WebServices
     [ForEachImplementation(typeof(IWrittenTogether), nameof(AddWritten))]
     private static partial void AddWrittenTogether(IServiceCollection services);
 
-    private static void AddSingleton<T>(IServiceCollection services) where T : class => services.AddSingleton<T>();
+    private static void AddSingleton<T>(IServiceCollection services)
+        where T : class => services.AddSingleton<T>();
 
-    private static void AddSiteSection<T>(IServiceCollection services) where T : class, ISiteSection =>
-        services.AddSingleton<ISiteSection>(it => it.GetRequiredService<T>());
+    private static void AddSiteSection<T>(IServiceCollection services)
+        where T : class, ISiteSection => services.AddSingleton<ISiteSection>(it => it.GetRequiredService<T>());
 
-    private static void AddDeskSection<T>(IServiceCollection services) where T : class, IDeskSection =>
-        services.AddSingleton<IDeskSection>(it => it.GetRequiredService<T>());
+    private static void AddDeskSection<T>(IServiceCollection services)
+        where T : class, IDeskSection => services.AddSingleton<IDeskSection>(it => it.GetRequiredService<T>());
 
-    private static void AddWritten<T>(IServiceCollection services) where T : class, IWrittenTogether =>
-        services.AddSingleton<IWrittenTogether>(it => it.GetRequiredService<T>());
+    private static void AddWritten<T>(IServiceCollection services)
+        where T : class, IWrittenTogether => services.AddSingleton<IWrittenTogether>(it => it.GetRequiredService<T>());
 }

@@ -33,9 +33,14 @@ internal static partial class DeskEndpoints
     {
         foreach (var page in routes.ServiceProvider.GetRequiredService<DeskPages>().All)
         {
-            routes.MapMethods(page.Pattern, page.Method == HttpMethods.Get ? [HttpMethods.Get, HttpMethods.Head] : [page.Method],
-                (HttpContext http) => Answer(http, page))
-                .ExcludeFromDescription().WithMetadata(page, new ForPeople());
+            routes
+                .MapMethods(
+                    page.Pattern,
+                    page.Method == HttpMethods.Get ? [HttpMethods.Get, HttpMethods.Head] : [page.Method],
+                    (HttpContext http) => Answer(http, page)
+                )
+                .ExcludeFromDescription()
+                .WithMetadata(page, new ForPeople());
         }
     }
 
@@ -43,9 +48,13 @@ internal static partial class DeskEndpoints
     {
         SecurityHeaders.WriteForDesk(http, isPrivateLink: page.HasCode);
         var request = http.Request;
-        var (form, problem) = !HttpMethods.IsPost(request.Method) ? (FormCollection.Empty, null)
-            : page.TakesFiles && request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true
-                && DeskSessionMiddleware.OrganisationIn(request) is { } organisation && CallerOf(http) is var editor && editor.MayEditFor(organisation)
+        var (form, problem) =
+            !HttpMethods.IsPost(request.Method) ? (FormCollection.Empty, null)
+            : page.TakesFiles
+            && request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true
+            && DeskSessionMiddleware.OrganisationIn(request) is { } organisation
+            && CallerOf(http) is var editor
+            && editor.MayEditFor(organisation)
                 ? await FormWithFiles.Read(http, editor, organisation, LargestForm)
             : await ReadForm(http, page.Least == Role.None ? BodyReader.Largest : LargestForm);
         if (problem is not null)
@@ -54,30 +63,40 @@ internal static partial class DeskEndpoints
             return;
         }
 
-        var wait = page.CountsAsSignUp?.Invoke(form) == true
-            ? http.RequestServices.GetRequiredService<RateLimits>().Take(http, RateLimitKind.SignUp)
-            : 0;
+        var wait =
+            page.CountsAsSignUp?.Invoke(form) == true
+                ? http.RequestServices.GetRequiredService<RateLimits>().Take(http, RateLimitKind.SignUp)
+                : 0;
         var language = LanguageCookie.Read(request);
         var services = http.RequestServices;
-        var answer = await services.GetRequiredService<DeskPages>().Answer(
-            page,
-            language,
-            $"{request.Scheme}://{request.Host}",
-            services.GetRequiredService<TimeProvider>().GetUtcNow(),
-            (site, words) => new(
-                new(site, words, CallerOf(http), DeskSessionMiddleware.OrganisationIn(request))
-                {
-                    Done = words.DoneOf(request.Query[DeskResponse.DoneParameter].ToString()),
-                    Form = form,
-                    ChosenLanguage = language.Chosen,
-                    Address = LanguageCookie.WithoutLanguage(request),
-                },
-                request.Path.Value!,
-                request.RouteValues.ToDictionary(it => it.Key, it => it.Value as string ?? ""),
-                request.Query,
-                request.Headers.UserAgent.ToString(),
-                SessionCookies.All(request)) { HasOpened = request.Cookies.ContainsKey(OpenedCookie), IsOverLimit = wait > 0 },
-            HttpMethods.IsPost(request.Method) ? CancellationToken.None : http.RequestAborted); // a double click aborts the first one
+        var answer = await services
+            .GetRequiredService<DeskPages>()
+            .Answer(
+                page,
+                language,
+                $"{request.Scheme}://{request.Host}",
+                services.GetRequiredService<TimeProvider>().GetUtcNow(),
+                (site, words) =>
+                    new(
+                        new(site, words, CallerOf(http), DeskSessionMiddleware.OrganisationIn(request))
+                        {
+                            Done = words.DoneOf(request.Query[DeskResponse.DoneParameter].ToString()),
+                            Form = form,
+                            ChosenLanguage = language.Chosen,
+                            Address = LanguageCookie.WithoutLanguage(request),
+                        },
+                        request.Path.Value!,
+                        request.RouteValues.ToDictionary(it => it.Key, it => it.Value as string ?? ""),
+                        request.Query,
+                        request.Headers.UserAgent.ToString(),
+                        SessionCookies.All(request)
+                    )
+                    {
+                        HasOpened = request.Cookies.ContainsKey(OpenedCookie),
+                        IsOverLimit = wait > 0,
+                    },
+                HttpMethods.IsPost(request.Method) ? CancellationToken.None : http.RequestAborted
+            ); // a double click aborts the first one
         if (wait > 0 && answer.Page is not null)
         {
             http.Response.Headers.RetryAfter = wait.ToString(CultureInfo.InvariantCulture);
@@ -88,7 +107,8 @@ internal static partial class DeskEndpoints
     }
 
     /// <summary>The signed-in caller. A key that is limited to scopes cannot sign in, because permissions at the desk depend on the role only.</summary>
-    private static Caller CallerOf(HttpContext http) => http.Caller() is { Scopes.IsDefaultOrEmpty: true } it ? it : Caller.Public;
+    private static Caller CallerOf(HttpContext http) =>
+        http.Caller() is { Scopes.IsDefaultOrEmpty: true } it ? it : Caller.Public;
 
     [GeneratedRegex("[^!-~]+")]
     private static partial Regex BeyondAscii();
@@ -101,12 +121,21 @@ internal static partial class DeskEndpoints
             limit.MaxRequestBodySize = largest;
         }
 
-        var (bytes, problem) = await BodyReader.ReadBytes(http.Request, it => it.HasFormContentType, GatewayProblems.MediaType, largest);
+        var (bytes, problem) = await BodyReader.ReadBytes(
+            http.Request,
+            it => it.HasFormContentType,
+            GatewayProblems.MediaType,
+            largest
+        );
         http.Request.Body = new MemoryStream(bytes);
         try
         {
-            return (problem is null && http.Request.HasFormContentType
-                ? await http.Request.ReadFormAsync(new() { ValueCountLimit = MostFields }, http.RequestAborted) : FormCollection.Empty, problem);
+            return (
+                problem is null && http.Request.HasFormContentType
+                    ? await http.Request.ReadFormAsync(new() { ValueCountLimit = MostFields }, http.RequestAborted)
+                    : FormCollection.Empty,
+                problem
+            );
         }
         catch (InvalidDataException)
         {
@@ -117,7 +146,12 @@ internal static partial class DeskEndpoints
     private static async Task Write(HttpContext http, DeskResponse answer)
     {
         var response = http.Response;
-        if (answer.CountsAsGuess && http.RequestServices.GetRequiredService<RateLimits>().Take(http, RateLimitKind.Rejection) is > 0 and var seconds)
+        if (
+            answer.CountsAsGuess
+            && http.RequestServices.GetRequiredService<RateLimits>().Take(http, RateLimitKind.Rejection)
+                is > 0
+                    and var seconds
+        )
         {
             await GatewayProblems.TooMany(seconds).ExecuteAsync(http);
             return;
@@ -137,14 +171,23 @@ internal static partial class DeskEndpoints
         if (answer.OpensPage)
         {
             response.Cookies.Append(
-                OpenedCookie, "1",
-                new() { HttpOnly = true, Secure = http.Request.IsHttps, SameSite = SameSiteMode.Lax, Path = http.Request.Path.ToUriComponent() });
+                OpenedCookie,
+                "1",
+                new()
+                {
+                    HttpOnly = true,
+                    Secure = http.Request.IsHttps,
+                    SameSite = SameSiteMode.Lax,
+                    Path = http.Request.Path.ToUriComponent(),
+                }
+            );
         }
 
         if (answer.RedirectTo is { } address)
         {
             response.StatusCode = StatusCodes.Status303SeeOther;
-            response.Headers.Location = BeyondAscii().Replace(LanguageCookie.Carry(http.Request, address), it => Uri.EscapeDataString(it.Value));
+            response.Headers.Location = BeyondAscii()
+                .Replace(LanguageCookie.Carry(http.Request, address), it => Uri.EscapeDataString(it.Value));
             return;
         }
 

@@ -12,11 +12,17 @@ namespace NetworkBackend.Api.Desk;
 internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogger<DeskSessionMiddleware> log)
 {
     private static readonly Problem fromElsewhere = new(
-        403, "desk.other_site", "The form was sent from another website. Open the page at the desk, and send it from there.");
+        403,
+        "desk.other_site",
+        "The form was sent from another website. Open the page at the desk, and send it from there."
+    );
 
     public Task InvokeAsync(HttpContext http)
     {
-        if (http.GetEndpoint()?.Metadata is not { } metadata || (metadata.GetMetadata<DeskPage>() is null && metadata.GetMetadata<WithDeskSession>() is null))
+        if (
+            http.GetEndpoint()?.Metadata is not { } metadata
+            || (metadata.GetMetadata<DeskPage>() is null && metadata.GetMetadata<WithDeskSession>() is null)
+        )
         {
             return next(http);
         }
@@ -28,7 +34,9 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
             return fromElsewhere.ExecuteAsync(http);
         }
 
-        request.Headers.Authorization = SessionCookies.Find(request, OrganisationIn(request)) is { } key ? $"Bearer {key}" : default;
+        request.Headers.Authorization = SessionCookies.Find(request, OrganisationIn(request)) is { } key
+            ? $"Bearer {key}"
+            : default;
         return next(http);
     }
 
@@ -40,14 +48,18 @@ internal sealed partial class DeskSessionMiddleware(RequestDelegate next, ILogge
     /// True if a form was submitted from this site. All browsers send <c>Origin</c>; over TLS, newer ones also send <c>Sec-Fetch-Site</c>. A request without
     /// both does not come from a browser.
     /// </summary>
-    private static bool IsFromHere(HttpRequest request) => request.Headers["Sec-Fetch-Site"].ToString() is { Length: > 0 } site
-        ? site is "same-origin" or "none"
-        : request.Headers.Origin.ToString() is not { Length: > 0 } origin
-            || (Uri.TryCreate(origin, UriKind.Absolute, out var from) && from.Authority == request.Host.Value);
+    private static bool IsFromHere(HttpRequest request) =>
+        request.Headers["Sec-Fetch-Site"].ToString() is { Length: > 0 } site
+            ? site is "same-origin" or "none"
+            : request.Headers.Origin.ToString() is not { Length: > 0 } origin
+                || (Uri.TryCreate(origin, UriKind.Absolute, out var from) && from.Authority == request.Host.Value);
 
     /// <summary>Behind a proxy that replaces the Host header, every form looks as if it came from another site.</summary>
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A form was refused because it was sent from another website than {Host}. "
-        + "If people use another host name than that, the reverse proxy must pass on the original Host header")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A form was refused because it was sent from another website than {Host}. "
+            + "If people use another host name than that, the reverse proxy must pass on the original Host header"
+    )]
     private partial void OtherHost(string? host);
 }
 

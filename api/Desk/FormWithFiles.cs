@@ -23,10 +23,17 @@ internal static class FormWithFiles
     /// <param name="by">An editor of the organisation.</param>
     /// <param name="organisation">The organisation.</param>
     /// <param name="largest">The maximum size of everything besides the files, in bytes.</param>
-    public static async Task<(IFormCollection Form, Problem? Problem)> Read(HttpContext http, Caller by, OrganisationId organisation, int largest)
+    public static async Task<(IFormCollection Form, Problem? Problem)> Read(
+        HttpContext http,
+        Caller by,
+        OrganisationId organisation,
+        int largest
+    )
     {
-        if (!MediaTypeHeaderValue.TryParse(http.Request.ContentType, out var type)
-            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 } boundary)
+        if (
+            !MediaTypeHeaderValue.TryParse(http.Request.ContentType, out var type)
+            || HeaderUtilities.RemoveQuotes(type.Boundary) is not { Length: > 0 } boundary
+        )
         {
             return (FormCollection.Empty, GatewayProblems.MediaType);
         }
@@ -51,7 +58,13 @@ internal static class FormWithFiles
                 {
                     if (NameOf(said) is { Length: > 0 } name)
                     {
-                        var stored = await uploads.Take(by, organisation, new(field, name, part.Body), time, http.RequestAborted);
+                        var stored = await uploads.Take(
+                            by,
+                            organisation,
+                            new(field, name, part.Body),
+                            time,
+                            http.RequestAborted
+                        );
                         fields.Append(stored.Key, stored.Value.ToString());
                     }
 
@@ -75,15 +88,25 @@ internal static class FormWithFiles
                 largest -= (int)content.Length;
                 if (said.IsFileDisposition())
                 {
-                    files.Add(new FormFile(content, 0, content.Length, field, NameOf(said)) { Headers = new HeaderDictionary(part.Headers ?? []) });
+                    files.Add(
+                        new FormFile(content, 0, content.Length, field, NameOf(said))
+                        {
+                            Headers = new HeaderDictionary(part.Headers ?? []),
+                        }
+                    );
                 }
                 else
                 {
-                    fields.Append(field, System.Text.Encoding.UTF8.GetString(content.GetBuffer(), 0, (int)content.Length));
+                    fields.Append(
+                        field,
+                        System.Text.Encoding.UTF8.GetString(content.GetBuffer(), 0, (int)content.Length)
+                    );
                 }
             }
 
-            return await body.Received() is { } overloaded ? (FormCollection.Empty, overloaded) : (new FormCollection(fields.GetResults(), files), null);
+            return await body.Received() is { } overloaded
+                ? (FormCollection.Empty, overloaded)
+                : (new FormCollection(fields.GetResults(), files), null);
         }
         catch (OperationCanceledException) when (body.Problem is { } problem)
         {
@@ -96,7 +119,9 @@ internal static class FormWithFiles
     }
 
     private static string NameOf(ContentDispositionHeaderValue said) =>
-        HeaderUtilities.RemoveQuotes(StringSegment.IsNullOrEmpty(said.FileNameStar) ? said.FileName : said.FileNameStar).ToString();
+        HeaderUtilities
+            .RemoveQuotes(StringSegment.IsNullOrEmpty(said.FileNameStar) ? said.FileName : said.FileNameStar)
+            .ToString();
 
     /// <summary>Copies a stream; false if it is longer than allowed.</summary>
     private static async Task<bool> Copy(Stream from, MemoryStream to, int largest, CancellationToken cancellation)

@@ -10,8 +10,8 @@ internal static class LanguageCookie
     private const string Name = DeskLanguage.Parameter;
 
     /// <summary>Many Norwegians have an English browser, so English is never guessed.</summary>
-    public static DeskLanguage Read(HttpRequest request) => new(
-        Chosen(request), Known(request.Cookies[Name]) ?? (ErrorPage.LanguageOf(request) == "nn" ? "nn" : "nb"));
+    public static DeskLanguage Read(HttpRequest request) =>
+        new(Chosen(request), Known(request.Cookies[Name]) ?? (ErrorPage.LanguageOf(request) == "nn" ? "nn" : "nb"));
 
     /// <summary>Remembers a choice in a browser that is signed in.</summary>
     public static void Write(HttpContext http)
@@ -19,7 +19,16 @@ internal static class LanguageCookie
         if (Chosen(http.Request) is { } language && SessionCookies.All(http.Request).Count > 0)
         {
             http.Response.Cookies.Append(
-                Name, language, new() { HttpOnly = true, Secure = http.Request.IsHttps, SameSite = SameSiteMode.Lax, MaxAge = TimeSpan.FromDays(400) });
+                Name,
+                language,
+                new()
+                {
+                    HttpOnly = true,
+                    Secure = http.Request.IsHttps,
+                    SameSite = SameSiteMode.Lax,
+                    MaxAge = TimeSpan.FromDays(400),
+                }
+            );
         }
     }
 
@@ -32,7 +41,10 @@ internal static class LanguageCookie
     {
         string[] desk = [DeskLinks.SignIn, DeskLinks.Choice, DeskLinks.Operation];
         var parts = address.Split('#', 2);
-        if (desk.Any(it => address.StartsWith(it, StringComparison.Ordinal)) && !parts[0].Contains($"{Name}=", StringComparison.Ordinal))
+        if (
+            desk.Any(it => address.StartsWith(it, StringComparison.Ordinal))
+            && !parts[0].Contains($"{Name}=", StringComparison.Ordinal)
+        )
         {
             parts[0] = DeskLanguage.AddTo(parts[0], Chosen(request));
         }
@@ -42,5 +54,6 @@ internal static class LanguageCookie
 
     private static string? Chosen(HttpRequest request) => Known(request.Query[Name].FirstOrDefault());
 
-    private static string? Known(string? language) => SiteWords.All.FirstOrDefault(it => it.Language == language)?.Language;
+    private static string? Known(string? language) =>
+        SiteWords.All.FirstOrDefault(it => it.Language == language)?.Language;
 }

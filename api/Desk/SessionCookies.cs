@@ -17,7 +17,8 @@ internal static class SessionCookies
 
     /// <summary>The session's key for an organisation. An operator's session is valid for all of them.</summary>
     public static string? Find(HttpRequest request, OrganisationId? organisation) =>
-        (organisation is null ? null : request.Cookies[NameOf(request, organisation)]) ?? request.Cookies[NameOf(request, null)];
+        (organisation is null ? null : request.Cookies[NameOf(request, organisation)])
+        ?? request.Cookies[NameOf(request, null)];
 
     /// <summary>All sessions of the browser, the operator's last.</summary>
     public static IReadOnlyList<BrowserSession> All(HttpRequest request)
@@ -26,9 +27,11 @@ internal static class SessionCookies
         return
         [
             .. from cookie in request.Cookies
-               where cookie.Key.StartsWith($"{own}-", StringComparison.Ordinal) && OrganisationId.TryFrom(cookie.Key[(own.Length + 1)..], out _)
-               orderby cookie.Key
-               select new BrowserSession(new OrganisationId(cookie.Key[(own.Length + 1)..]), cookie.Value),
+            where
+                cookie.Key.StartsWith($"{own}-", StringComparison.Ordinal)
+                && OrganisationId.TryFrom(cookie.Key[(own.Length + 1)..], out _)
+            orderby cookie.Key
+            select new BrowserSession(new OrganisationId(cookie.Key[(own.Length + 1)..]), cookie.Value),
             .. request.Cookies[own] is { } key ? new[] { new BrowserSession(null, key) } : [],
         ];
     }
@@ -39,8 +42,14 @@ internal static class SessionCookies
     public static void Begin(HttpContext http, KeyView session, bool isShared)
     {
         // A lifetime and not a date, because the browser's clock may be wrong.
-        var lifetime = isShared ? null : session.Request.Expires - http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
-        http.Response.Cookies.Append(NameOf(http.Request, session.Request.Organisation), session.Secret!, Options(http.Request, lifetime));
+        var lifetime = isShared
+            ? null
+            : session.Request.Expires - http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
+        http.Response.Cookies.Append(
+            NameOf(http.Request, session.Request.Organisation),
+            session.Secret!,
+            Options(http.Request, lifetime)
+        );
     }
 
     public static void End(HttpContext http, OrganisationId? organisation) =>
@@ -49,8 +58,13 @@ internal static class SessionCookies
     private static string NameOf(HttpRequest request, OrganisationId? organisation) =>
         $"{(request.IsHttps ? OverTls : "")}{Stem}{(organisation is { } id ? $"-{id}" : "")}";
 
-    private static CookieOptions Options(HttpRequest request, TimeSpan? lifetime) => new()
-    {
-        HttpOnly = true, Secure = request.IsHttps, SameSite = SameSiteMode.Lax, Path = "/", MaxAge = lifetime,
-    };
+    private static CookieOptions Options(HttpRequest request, TimeSpan? lifetime) =>
+        new()
+        {
+            HttpOnly = true,
+            Secure = request.IsHttps,
+            SameSite = SameSiteMode.Lax,
+            Path = "/",
+            MaxAge = lifetime,
+        };
 }

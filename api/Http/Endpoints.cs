@@ -13,5 +13,6 @@ internal static class Endpoints
         endpoint.WithMetadata(operation).WithSummary(operation.Summary);
 
     /// <summary>Sets the chapter of the reference that describes the endpoints.</summary>
-    public static T Under<T>(this T endpoints, ApiChapter chapter) where T : IEndpointConventionBuilder => endpoints.WithTags(chapter.Name);
+    public static T Under<T>(this T endpoints, ApiChapter chapter)
+        where T : IEndpointConventionBuilder => endpoints.WithTags(chapter.Name);
 }

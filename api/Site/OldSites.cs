@@ -30,8 +30,11 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
         var folder = request.Path.Value!.TrimEnd('/');
         foreach (var address in new[] { AddressOf(request.Query) is { } query ? $"{folder}{query}" : null, folder })
         {
-            if (address is { Length: > 0 and < Longest }
-                && await grains.PageQueries.MovedTo(address, request.Host.Host, isOnlyOfHost, http.RequestAborted) is { } there)
+            if (
+                address is { Length: > 0 and < Longest }
+                && await grains.PageQueries.MovedTo(address, request.Host.Host, isOnlyOfHost, http.RequestAborted)
+                    is { } there
+            )
             {
                 return there;
             }
@@ -41,17 +44,21 @@ internal sealed class OldSites(IGrainFactory grains) : ISingleton
     }
 
     /// <summary>The page of the centre whose earlier site had this host; null if the host had none.</summary>
-    public Task<string?> FindFront(string host, CancellationToken cancellation) => grains.PageQueries.MovedTo("?", host, isOnlyOfHost: true, cancellation);
+    public Task<string?> FindFront(string host, CancellationToken cancellation) =>
+        grains.PageQueries.MovedTo("?", host, isOnlyOfHost: true, cancellation);
 
     /// <summary>The path or query under which the content is known; null for the front page.</summary>
     internal static string? AddressOf(IQueryCollection query) =>
         ids.Where(query.ContainsKey).Select(it => $"?{it}={query[it]}").FirstOrDefault()
-        ?? (query["tag"] is [{ Length: > 0 } tag] ? $"/tag/{tag}"
-            : query["m"] is [{ Length: >= 6 } month] && int.TryParse(month[..6], NumberStyles.None, CultureInfo.InvariantCulture, out _)
+        ?? (
+            query["tag"] is [{ Length: > 0 } tag] ? $"/tag/{tag}"
+            : query["m"] is [{ Length: >= 6 } month]
+            && int.TryParse(month[..6], NumberStyles.None, CultureInfo.InvariantCulture, out _)
                 ? $"/{month[..4]}/{month[4..6]}"
             : query.ContainsKey("author") || query.ContainsKey("author_name") ? "/author"
             : query.ContainsKey("feed") ? "/feed"
-            : null);
+            : null
+        );
 }
 
 /// <summary>
@@ -64,7 +71,9 @@ internal sealed class OldSiteMiddleware(RequestDelegate next, OldSites old)
     {
         var (request, hasPage) = (http.Request, http.GetEndpoint() is not null);
         var slash = http.Features.Get<TrailingSlash>();
-        var isAsked = (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method)) && !request.Path.StartsWithSegments("/v1")
+        var isAsked =
+            (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
+            && !request.Path.StartsWithSegments("/v1")
             && (slash is not null || !hasPage || (request.Path == "/" && request.QueryString.HasValue));
         if (isAsked && await old.Find(http, isOnlyOfHost: hasPage && request.Path != "/") is { } there)
         {

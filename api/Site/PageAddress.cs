@@ -15,7 +15,11 @@ internal sealed record PageAddress(string Host, string Path, PageQuery Query)
     {
         path ??= request.Path.Value!;
         var query = PageQuery.From(name => request.Query[name] is [{ } value, ..] ? value : null);
-        return new(HostOf(request), path, SharePages.IsAt(path) ? query with { Whole = request.QueryString.Value } : query);
+        return new(
+            HostOf(request),
+            path,
+            SharePages.IsAt(path) ? query with { Whole = request.QueryString.Value } : query
+        );
     }
 
     public static string HostOf(HttpRequest request) => $"{request.Scheme}://{request.Host}";

@@ -45,6 +45,8 @@ internal static class SiteEndpoints
 
         SecurityHeaders.WriteForSite(http);
         return new Representation(file.Content, file.MediaType, EntityTag.Of(file.Content)).Serve(
-            http, http.Request.Query.ContainsKey("v") ? "public, max-age=31536000, immutable" : "public, max-age=3600");
+            http,
+            http.Request.Query.ContainsKey("v") ? "public, max-age=31536000, immutable" : "public, max-age=3600"
+        );
     }
 }

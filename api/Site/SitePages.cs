@@ -9,8 +9,13 @@ using NetworkBackend.Outcomes;
 namespace NetworkBackend.Api.Site;
 
 /// <summary>Serves the public site. Pages do not depend on the reader. Thread-safe.</summary>
-internal sealed class SitePages(Web.Site site, OldSites old, ResponseCache cache, OutagePages outages, TimeProvider clock)
-    : ISingleton
+internal sealed class SitePages(
+    Web.Site site,
+    OldSites old,
+    ResponseCache cache,
+    OutagePages outages,
+    TimeProvider clock
+) : ISingleton
 {
     /// <summary>Serves the page at the URL of the request, or an error.</summary>
     /// <param name="http">The request.</param>
@@ -50,7 +55,9 @@ internal sealed class SitePages(Web.Site site, OldSites old, ResponseCache cache
         var answer = await site.Page(address.Path, address.Query, address.Host, now, cancellation);
         if (!answer.Succeeded)
         {
-            return answer.Refusal.Kind == RefusalKind.NotFound ? new Missing(old, answer.Refusal) : answer.Refusal.ToProblem();
+            return answer.Refusal.Kind == RefusalKind.NotFound
+                ? new Missing(old, answer.Refusal)
+                : answer.Refusal.ToProblem();
         }
 
         if (answer.Value.MovedTo is { } there)
@@ -73,8 +80,11 @@ internal sealed class SitePages(Web.Site site, OldSites old, ResponseCache cache
     private sealed record Missing(OldSites Old, Refusal Refusal) : IResult
     {
         public async Task ExecuteAsync(HttpContext http) =>
-            await (await Old.Find(http, isOnlyOfHost: false) is { } moved ? new RedirectResult(moved, IsPermanent: true) : (IResult)Refusal.ToProblem())
-                .ExecuteAsync(http);
+            await (
+                await Old.Find(http, isOnlyOfHost: false) is { } moved
+                    ? new RedirectResult(moved, IsPermanent: true)
+                    : (IResult)Refusal.ToProblem()
+            ).ExecuteAsync(http);
     }
 
     private sealed record PageAt(SitePages Pages, string Path) : IResult

@@ -9,12 +9,14 @@ internal static class BackgroundFailures
         var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
         BackgroundService[] services = [];
         TaskCompletionSource<Task?> cause = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var onStart = lifetime.ApplicationStarted.Register(
-            () => services = [.. host.Services.GetServices<IHostedService>().OfType<BackgroundService>()]);
+        using var onStart = lifetime.ApplicationStarted.Register(() =>
+            services = [.. host.Services.GetServices<IHostedService>().OfType<BackgroundService>()]
+        );
 
         // A service that fails later, while it is being stopped, is not the cause.
-        using var onStop = lifetime.ApplicationStopping.Register(
-            () => cause.SetResult(services.Select(it => it.ExecuteTask).FirstOrDefault(it => it is { IsFaulted: true })));
+        using var onStop = lifetime.ApplicationStopping.Register(() =>
+            cause.SetResult(services.Select(it => it.ExecuteTask).FirstOrDefault(it => it is { IsFaulted: true }))
+        );
         await run();
         if (lifetime.ApplicationStopping.IsCancellationRequested && await cause.Task is { } failed)
         {

@@ -21,11 +21,19 @@ internal static class DataFolder
         try
         {
             var folder = PrivateFolder.Create(options.Data);
-            return new FileStream(Path.Combine(folder, DataFiles.Lock), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            return new FileStream(
+                Path.Combine(folder, DataFiles.Lock),
+                FileMode.OpenOrCreate,
+                FileAccess.ReadWrite,
+                FileShare.None
+            );
         }
         catch (IOException e) when (e.HResult is WouldBlock or SharingViolation)
         {
-            throw new SiloRefusedException($"Another server uses the data folder '{options.Data}': stop it, or choose another folder with --data.", e);
+            throw new SiloRefusedException(
+                $"Another server uses the data folder '{options.Data}': stop it, or choose another folder with --data.",
+                e
+            );
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -22,11 +22,15 @@ internal static class Listening
         }
     }
 
-    public static string Sentence(StartOptions options, SocketError error) => error switch
-    {
-        SocketError.AddressAlreadyInUse => $"Port {options.Port} on {options.Bind} is in use by another process: stop it, or choose another port with --port.",
-        SocketError.AddressNotAvailable => $"This machine does not have the IP address {options.Bind}: choose another with --bind.",
-        SocketError.AccessDenied => $"Port {options.Port} is not allowed for this user: choose one from 1024 on with --port.",
-        _ => $"The server cannot listen on {options.Bind}, port {options.Port}: {error}.",
-    };
+    public static string Sentence(StartOptions options, SocketError error) =>
+        error switch
+        {
+            SocketError.AddressAlreadyInUse =>
+                $"Port {options.Port} on {options.Bind} is in use by another process: stop it, or choose another port with --port.",
+            SocketError.AddressNotAvailable =>
+                $"This machine does not have the IP address {options.Bind}: choose another with --bind.",
+            SocketError.AccessDenied =>
+                $"Port {options.Port} is not allowed for this user: choose one from 1024 on with --port.",
+            _ => $"The server cannot listen on {options.Bind}, port {options.Port}: {error}.",
+        };
 }

@@ -15,7 +15,6 @@ internal static class Logs
         ("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.Warning),
         ("Microsoft.AspNetCore.Server.Kestrel.BadRequests", LogLevel.Warning),
         ("Microsoft.AspNetCore.Routing", LogLevel.Information),
-
         // This recommends server garbage collection, which costs more memory than it gains on a small machine. Real problems are logged as errors.
         ("Orleans.Runtime.Silo", LogLevel.Error),
     ];
@@ -26,9 +25,13 @@ internal static class Logs
     /// </summary>
     private static readonly string[] whileServing =
     [
-        "Microsoft.Extensions.Hosting.Internal.Host", "Orleans.Runtime.Watchdog", "Orleans.Runtime.ReminderService", "Orleans.Runtime.SiloLifecycleSubject",
+        "Microsoft.Extensions.Hosting.Internal.Host",
+        "Orleans.Runtime.Watchdog",
+        "Orleans.Runtime.ReminderService",
+        "Orleans.Runtime.SiloLifecycleSubject",
         "Orleans.Runtime.MembershipService.MembershipTableManager",
-        "Orleans.Metadata", "Orleans.Messaging",
+        "Orleans.Metadata",
+        "Orleans.Messaging",
     ];
 
     /// <summary>
@@ -57,13 +60,18 @@ internal static class Logs
 
         foreach (var category in options.LogLevel > LogLevel.Debug ? untilStopping : [])
         {
-            logging.AddFilter(category, level => level >= options.LogLevel && (!phase.IsStopping || level == LogLevel.Critical));
+            logging.AddFilter(category, level =>
+                level >= options.LogLevel && (!phase.IsStopping || level == LogLevel.Critical)
+            );
         }
 
         if (!options.HasSilo && options.LogLevel is LogLevel.Information or LogLevel.Warning)
         {
-            builder.Services.AddOptions<LoggerFilterOptions>()
-                .Configure<TimeProvider>((filters, clock) => HideFirstConnectionAttempts(filters, phase, options.LogLevel, clock));
+            builder
+                .Services.AddOptions<LoggerFilterOptions>()
+                .Configure<TimeProvider>(
+                    (filters, clock) => HideFirstConnectionAttempts(filters, phase, options.LogLevel, clock)
+                );
         }
 
         logging.AddSimpleConsole(console =>
@@ -75,16 +83,26 @@ internal static class Logs
         });
 
         // Standard output is reserved for messages to people and scripts.
-        builder.Services.Configure<ConsoleLoggerOptions>(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
+        builder.Services.Configure<ConsoleLoggerOptions>(console =>
+            console.LogToStandardErrorThreshold = LogLevel.Trace
+        );
         builder.Services.AddSingleton<ILoggerFactory>(services => new LimitedLoggerFactory(
             new LoggerFactory(
-                services.GetServices<ILoggerProvider>(), services.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>(),
-                services.GetRequiredService<IOptions<LoggerFactoryOptions>>()),
-            services.GetRequiredService<TimeProvider>()));
+                services.GetServices<ILoggerProvider>(),
+                services.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>(),
+                services.GetRequiredService<IOptions<LoggerFactoryOptions>>()
+            ),
+            services.GetRequiredService<TimeProvider>()
+        ));
     }
 
     /// <summary>A gateway is up before its silos, and Orleans logs a stack trace for each attempt to reach them.</summary>
-    private static void HideFirstConnectionAttempts(LoggerFilterOptions filters, ServingPhase phase, LogLevel lowest, TimeProvider clock)
+    private static void HideFirstConnectionAttempts(
+        LoggerFilterOptions filters,
+        ServingPhase phase,
+        LogLevel lowest,
+        TimeProvider clock
+    )
     {
         var began = clock.GetTimestamp();
         filters.AddFilter("Orleans.Runtime.Messaging.ConnectionManager", level =>

@@ -8,42 +8,46 @@ namespace NetworkBackend.Api.Start;
 internal static class MaintenanceCommand
 {
     /// <summary>The requested command, whose result says whether it succeeded; null to start the server.</summary>
-    public static Func<Task<bool>>? Of(StartOptions options) => options switch
-    {
-        { Verify: true } => () => NetworkSilo.Verify(options.Silo, Console.WriteLine),
-        { Prepare: true } => () => Prepare(options),
-        { RestoreFrom: { } backup } => () => Restore(options, backup),
-        { ReplaceJournalKey: true } => () => ReplaceJournalKey(options),
-        { BackupTo: { } folder } => () => Backup(options, folder),
-        { TryRestore: { } folder } => () => TryRestore(options, folder),
-        { MoveTo: { } folder } => () => Move(options, folder),
-        { TakeBack: true } => () => TakeBack(options),
-        _ => null,
-    };
+    public static Func<Task<bool>>? Of(StartOptions options) =>
+        options switch
+        {
+            { Verify: true } => () => NetworkSilo.Verify(options.Silo, Console.WriteLine),
+            { Prepare: true } => () => Prepare(options),
+            { RestoreFrom: { } backup } => () => Restore(options, backup),
+            { ReplaceJournalKey: true } => () => ReplaceJournalKey(options),
+            { BackupTo: { } folder } => () => Backup(options, folder),
+            { TryRestore: { } folder } => () => TryRestore(options, folder),
+            { MoveTo: { } folder } => () => Move(options, folder),
+            { TakeBack: true } => () => TakeBack(options),
+            _ => null,
+        };
 
     /// <summary>Describes options that cannot be combined, in one sentence; null if there are none.</summary>
-    public static string? Contradiction(StartOptions options) => (Given(options), options) switch
-    {
-        ([var one, var other, ..], _) => $"{one} and {other} cannot be combined: give one of them.",
-        ([not "--prepare" and var one], { Restored: true }) => $"{one} and --restored cannot be combined: give one of them.",
-        ([var one], { Role: "api" }) => $"{one} needs the database and cannot be used with --role api.",
-        (["--move-to"], { Database: null }) => "--move-to needs --database: the PostgreSQL database to migrate to.",
-        (not ["--backup-to"], { WithSecrets: true }) => "--with-secrets can only be used with --backup-to.",
-        (not ["--try-restore"], { ScratchDatabase: not null }) => "--scratch-database can only be used with --try-restore.",
-        _ => null,
-    };
+    public static string? Contradiction(StartOptions options) =>
+        (Given(options), options) switch
+        {
+            ([var one, var other, ..], _) => $"{one} and {other} cannot be combined: give one of them.",
+            ([not "--prepare" and var one], { Restored: true }) =>
+                $"{one} and --restored cannot be combined: give one of them.",
+            ([var one], { Role: "api" }) => $"{one} needs the database and cannot be used with --role api.",
+            (["--move-to"], { Database: null }) => "--move-to needs --database: the PostgreSQL database to migrate to.",
+            (not ["--backup-to"], { WithSecrets: true }) => "--with-secrets can only be used with --backup-to.",
+            (not ["--try-restore"], { ScratchDatabase: not null }) =>
+                "--scratch-database can only be used with --try-restore.",
+            _ => null,
+        };
 
     private static string[] Given(StartOptions options) =>
-    [
-        .. options.Verify ? new[] { "--verify" } : [],
-        .. options.Prepare ? new[] { "--prepare" } : [],
-        .. options is { ReplaceJournalKey: true, RestoreFrom: null } ? new[] { "--replace-journal-key" } : [],
-        .. options.BackupTo is not null ? new[] { "--backup-to" } : [],
-        .. options.RestoreFrom is not null ? new[] { "--restore-from" } : [],
-        .. options.TryRestore is not null ? new[] { "--try-restore" } : [],
-        .. options.MoveTo is not null ? new[] { "--move-to" } : [],
-        .. options.TakeBack ? new[] { "--take-back" } : [],
-    ];
+        [
+            .. options.Verify ? new[] { "--verify" } : [],
+            .. options.Prepare ? new[] { "--prepare" } : [],
+            .. options is { ReplaceJournalKey: true, RestoreFrom: null } ? new[] { "--replace-journal-key" } : [],
+            .. options.BackupTo is not null ? new[] { "--backup-to" } : [],
+            .. options.RestoreFrom is not null ? new[] { "--restore-from" } : [],
+            .. options.TryRestore is not null ? new[] { "--try-restore" } : [],
+            .. options.MoveTo is not null ? new[] { "--move-to" } : [],
+            .. options.TakeBack ? new[] { "--take-back" } : [],
+        ];
 
     private static async Task<bool> Prepare(StartOptions options)
     {
@@ -59,21 +63,27 @@ internal static class MaintenanceCommand
         return await ReplaceJournalKey(options, NetworkSilo.ReplaceJournalKey);
     }
 
-    private static async Task<bool> ReplaceJournalKey(StartOptions options, Func<SiloSettings, Action<string>, Action<long, long>, Task<bool>> replace)
+    private static async Task<bool> ReplaceJournalKey(
+        StartOptions options,
+        Func<SiloSettings, Action<string>, Action<long, long>, Task<bool>> replace
+    )
     {
         ProgressBar bar = new("events");
         var holds = await replace(options.Silo, Console.WriteLine, bar.Show);
         Console.WriteLine(
             "The event log has a new journal key. Store a copy of it in another place. The next start begins a new epoch, and clients that follow changes "
-            + "have to resync.");
+                + "have to resync."
+        );
         return holds;
     }
 
     private static async Task<bool> Backup(StartOptions options, string folder)
     {
-        await (options.KeepBackups is > 0 and var kept
-            ? NetworkCopies.BackupAgain(options.Silo, folder, kept, options.WithSecrets, Console.WriteLine)
-            : NetworkCopies.Backup(options.Silo, folder, options.WithSecrets, Console.WriteLine));
+        await (
+            options.KeepBackups is > 0 and var kept
+                ? NetworkCopies.BackupAgain(options.Silo, folder, kept, options.WithSecrets, Console.WriteLine)
+                : NetworkCopies.Backup(options.Silo, folder, options.WithSecrets, Console.WriteLine)
+        );
         return true;
     }
 
@@ -93,7 +103,13 @@ internal static class MaintenanceCommand
         using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop);
         try
         {
-            await NetworkCopies.TryRestore(options.Silo, folder, options.ScratchDatabase, Console.WriteLine, stopped.Token);
+            await NetworkCopies.TryRestore(
+                options.Silo,
+                folder,
+                options.ScratchDatabase,
+                Console.WriteLine,
+                stopped.Token
+            );
             return true;
         }
         catch (OperationCanceledException error)
@@ -114,18 +130,21 @@ internal static class MaintenanceCommand
         ProgressBar bar = new("rows");
         await NetworkCopies.Move(options.Silo, folder, Console.WriteLine, bar.Show);
         Console.WriteLine(
-            $"Migrated. Start the server with --data {folder} and --database. API keys and cursors stay valid. '{options.Data}' was not changed and can no longer be started.");
+            $"Migrated. Start the server with --data {folder} and --database. API keys and cursors stay valid. '{options.Data}' was not changed and can no longer be started."
+        );
         return true;
     }
 
     private static async Task<bool> TakeBack(StartOptions options)
     {
         using var claim = DataFolder.Claim(options);
-        Console.WriteLine(await NetworkCopies.TakeBack(options.Silo)
-            ? options.Database is null
-                ? "This installation can be started again. It lacks what the migrated one has recorded since, and its next start begins a new epoch. The migrated one can still be started: stop it, and drop the PostgreSQL database."
-                : "This installation can be started again. It lacks what the migrated one has recorded since, and its next start begins a new epoch. The PostgreSQL database can no longer be started: drop it."
-            : "This installation can be started again. The migration was incomplete, so nothing is missing. Drop the PostgreSQL database.");
+        Console.WriteLine(
+            await NetworkCopies.TakeBack(options.Silo)
+                ? options.Database is null
+                    ? "This installation can be started again. It lacks what the migrated one has recorded since, and its next start begins a new epoch. The migrated one can still be started: stop it, and drop the PostgreSQL database."
+                    : "This installation can be started again. It lacks what the migrated one has recorded since, and its next start begins a new epoch. The PostgreSQL database can no longer be started: drop it."
+                : "This installation can be started again. The migration was incomplete, so nothing is missing. Drop the PostgreSQL database."
+        );
         return true;
     }
 }

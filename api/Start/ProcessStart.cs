@@ -80,13 +80,17 @@ internal static class ProcessStart
     public static void AddStart(this WebApplicationBuilder builder, StartOptions options)
     {
         var certificate = ServerCertificate.Of(options);
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(options.Address, options.Port, listen => certificate?.Serve(listen)));
+        builder.WebHost.ConfigureKestrel(kestrel =>
+            kestrel.Listen(options.Address, options.Port, listen => certificate?.Serve(listen))
+        );
         if (certificate is not null)
         {
             builder.Services.AddSingleton(certificate).AddHostedService<CertificateWatch>();
         }
 
-        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(options.DrainSeconds));
+        builder.Services.Configure<HostOptions>(host =>
+            host.ShutdownTimeout = TimeSpan.FromSeconds(options.DrainSeconds)
+        );
         builder.Services.AddSingleton(options).AddSingleton(new SiteMode(options.Sandbox));
         builder.Services.AddSingleton<IHostLifetime, StopSignals>();
         builder.Services.AddHostedService<StartupBanner>();
@@ -103,7 +107,12 @@ internal static class ProcessStart
     {
         // Always Production, because the developer exception page shows stack traces.
         var builder = WebApplication.CreateSlimBuilder(
-            new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory, EnvironmentName = Environments.Production });
+            new WebApplicationOptions
+            {
+                ContentRootPath = AppContext.BaseDirectory,
+                EnvironmentName = Environments.Production,
+            }
+        );
         builder.WebHost.UseSetting(WebHostDefaults.ServerUrlsKey, null);
 
         // Microsoft's base image sets ASPNETCORE_HTTP_PORTS, and Kestrel would warn that --port overrides it.
@@ -112,10 +121,14 @@ internal static class ProcessStart
         return builder;
     }
 
-    private static string Sentence(Exception error, StartOptions? options) => error switch
-    {
-        SiloRefusedException refused => refused.Message,
-        IOException { InnerException: AddressInUseException } when options is not null => Listening.Sentence(options, SocketError.AddressAlreadyInUse),
-        _ => $"The server stopped with an error: {error.Message.ReplaceLineEndings(" ")}",
-    };
+    private static string Sentence(Exception error, StartOptions? options) =>
+        error switch
+        {
+            SiloRefusedException refused => refused.Message,
+            IOException { InnerException: AddressInUseException } when options is not null => Listening.Sentence(
+                options,
+                SocketError.AddressAlreadyInUse
+            ),
+            _ => $"The server stopped with an error: {error.Message.ReplaceLineEndings(" ")}",
+        };
 }

@@ -18,7 +18,10 @@ internal sealed class ProgressBar(string things)
         }
 
         _shown = step;
-        var text = string.Create(CultureInfo.InvariantCulture, $"[{new string('#', step * Width / steps),-Width}] {done} of {all} {things}");
+        var text = string.Create(
+            CultureInfo.InvariantCulture,
+            $"[{new string('#', step * Width / steps), -Width}] {done} of {all} {things}"
+        );
         Console.Write(isWatched ? $"\r{text}{(step == steps ? "\n" : "")}" : $"{text}\n");
     }
 }

@@ -12,8 +12,14 @@ namespace NetworkBackend.Api.Start;
 /// then prints the start banner. Hosted services start in the order of their registration: the silo, this one, and finally the web server.
 /// </summary>
 internal sealed partial class StartupBanner(
-    IServiceProvider services, IServer server, StartOptions options, IHostApplicationLifetime lifetime, ServingPhase phase, Readiness readiness,
-    ILogger<StartupBanner> log) : IHostedLifecycleService
+    IServiceProvider services,
+    IServer server,
+    StartOptions options,
+    IHostApplicationLifetime lifetime,
+    ServingPhase phase,
+    Readiness readiness,
+    ILogger<StartupBanner> log
+) : IHostedLifecycleService
 {
     private SiloStarted? _started;
 
@@ -56,15 +62,21 @@ internal sealed partial class StartupBanner(
 
         if (started is null)
         {
-            Console.WriteLine($"""
+            Console.WriteLine(
+                $"""
                 Answers on        {string.Join(", ", server.Features.Get<IServerAddressesFeature>()!.Addresses)}
                 Gateway to        {options.Silos}
-                """);
+                """
+            );
             return;
         }
 
-        var demo = options.Empty ? "left out (--empty)" : started.Loaded ? "loaded" : "not loaded: the database is not new";
-        Console.WriteLine($"""
+        var demo =
+            options.Empty ? "left out (--empty)"
+            : started.Loaded ? "loaded"
+            : "not loaded: the database is not new";
+        Console.WriteLine(
+            $"""
             Answers on        {string.Join(", ", server.Features.Get<IServerAddressesFeature>()!.Addresses)}
             Database          {options.Silo.DatabaseName}
             Operator's key    {OperatorKeyLocation(started.OperatorKeyFile)}
@@ -73,17 +85,20 @@ internal sealed partial class StartupBanner(
             Site              {Address()}/  (in English: {Address()}/en)
             Joint feed        {Address()}/feeds/joint.rss
             API reference     {Address()}/docs
-            """);
+            """
+        );
         if (started.DemoCodes is { } codes)
         {
-            Console.WriteLine($"""
+            Console.WriteLine(
+                $"""
 
                 Try the desk as the leader of the example centres. Choose one link: it works once, within a day.
                 In English        {Address()}{DemoSignInPages.LinkFor(codes, "en")}
                 In Norwegian      {Address()}{DemoSignInPages.LinkFor(codes, "nb")}
 
                 Or manage the installation as its operator.
-                """);
+                """
+            );
         }
 
         if (started.SignInKey is { } key)
@@ -101,16 +116,24 @@ internal sealed partial class StartupBanner(
         }
 
         var isInCluster = options.Advertise is not null;
-        return isInCluster ? "was written to the data folder of the silo that was ready first"
+        return isInCluster
+            ? "was written to the data folder of the silo that was ready first"
             : "no longer there (--new-operator-key issues another)";
     }
 
     /// <summary>The URL for browsers. On this machine it uses the host name, because browsers refuse passkeys for IP addresses.</summary>
-    private string Address() => options.PublicAddress?.AbsoluteUri.TrimEnd('/')
-        ?? (new Uri(server.Features.Get<IServerAddressesFeature>()!.Addresses.First()) is var at && System.Net.IPAddress.IsLoopback(options.Address)
-            ? $"{at.Scheme}://localhost:{at.Port}" : at.AbsoluteUri.TrimEnd('/'));
+    private string Address() =>
+        options.PublicAddress?.AbsoluteUri.TrimEnd('/')
+        ?? (
+            new Uri(server.Features.Get<IServerAddressesFeature>()!.Addresses.First()) is var at
+            && System.Net.IPAddress.IsLoopback(options.Address)
+                ? $"{at.Scheme}://localhost:{at.Port}"
+                : at.AbsoluteUri.TrimEnd('/')
+        );
 
-    [LoggerMessage(Level = LogLevel.Warning,
-        Message = "The options --engine and --engine-reason have no effect: Orleans always hosts the grains. They can be left out.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The options --engine and --engine-reason have no effect: Orleans always hosts the grains. They can be left out."
+    )]
     private partial void LogEngineIgnored();
 }

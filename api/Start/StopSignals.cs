@@ -8,7 +8,12 @@ namespace NetworkBackend.Api.Start;
 /// Stops the process on a signal. After SIGTERM, the server first continues for the configured delay while <c>/health/ready</c> fails, so that load balancers
 /// stop sending requests. Ctrl-C and a second signal stop it immediately.
 /// </summary>
-internal sealed class StopSignals(StartOptions options, Readiness readiness, IHostApplicationLifetime lifetime, TimeProvider clock) : IHostLifetime, IDisposable
+internal sealed class StopSignals(
+    StartOptions options,
+    Readiness readiness,
+    IHostApplicationLifetime lifetime,
+    TimeProvider clock
+) : IHostLifetime, IDisposable
 {
     private readonly List<PosixSignalRegistration> _registrations = [];
 
@@ -29,7 +34,11 @@ internal sealed class StopSignals(StartOptions options, Readiness readiness, IHo
     private void Take(PosixSignalContext context)
     {
         context.Cancel = true; // the host ends the process after all services have stopped
-        _ = Leave(context.Signal == PosixSignal.SIGTERM && lifetime.ApplicationStarted.IsCancellationRequested && !readiness.IsLeaving);
+        _ = Leave(
+            context.Signal == PosixSignal.SIGTERM
+                && lifetime.ApplicationStarted.IsCancellationRequested
+                && !readiness.IsLeaving
+        );
     }
 
     private async Task Leave(bool gently)

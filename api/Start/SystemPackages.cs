@@ -13,7 +13,8 @@ internal static class SystemPackages
         {
             throw new SiloRefusedException(
                 "The server needs ICU for Norwegian dates and sorting. Install the package libicu (libicu72 on "
-                + "Debian 12, libicu76 on Debian 13), and do not set DOTNET_SYSTEM_GLOBALIZATION_INVARIANT.");
+                    + "Debian 12, libicu76 on Debian 13), and do not set DOTNET_SYSTEM_GLOBALIZATION_INVARIANT."
+            );
         }
 
         if (!TimeZoneInfo.TryFindSystemTimeZoneById("Europe/Oslo", out _))

@@ -5,7 +5,11 @@ using NetworkBackend.Silo.Storage;
 namespace NetworkBackend.Api.Start;
 
 /// <summary>Imports a WordPress site while the server runs, and reports the progress and the result.</summary>
-internal sealed class WordPressImporter(IServiceProvider services, StartOptions options, IHostApplicationLifetime lifetime) : BackgroundService
+internal sealed class WordPressImporter(
+    IServiceProvider services,
+    StartOptions options,
+    IHostApplicationLifetime lifetime
+) : BackgroundService
 {
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -16,21 +20,29 @@ internal sealed class WordPressImporter(IServiceProvider services, StartOptions 
         {
             ProgressBar bar = new("posts and pages");
             var report = await NetworkSilo.ImportWordPress(
-                services, new(options.ImportWordpress!, options.ImportUploads, options.ImportOwner, options.PublicAddress), bar.Show, stoppingToken);
+                services,
+                new(options.ImportWordpress!, options.ImportUploads, options.ImportOwner, options.PublicAddress),
+                bar.Show,
+                stoppingToken
+            );
             var file = Path.Combine(options.Data, DataFiles.WordPressReport);
             PrivateFile.Write(file, string.Join('\n', report.Left)); // it names texts that were not public
             Console.WriteLine(
-                $"WordPress         {report.Posts} posts, {report.Pages} pages, {report.Pictures} pictures and {report.Documents} documents imported, {report.Known} imported before, {report.Left.Length} not imported: see {file}");
+                $"WordPress         {report.Posts} posts, {report.Pages} pages, {report.Pictures} pictures and {report.Documents} documents imported, {report.Known} imported before, {report.Left.Length} not imported: see {file}"
+            );
             if (report.WrongPictures > 0)
             {
                 Console.WriteLine(
                     $"                  {report.WrongPictures} pictures of an earlier import may have to be erased: "
-                    + "see the first lines of that file");
+                        + "see the first lines of that file"
+                );
             }
 
             if (report.StillPublic > 0)
             {
-                Console.WriteLine($"                  {report.StillPublic} of them are still public here, from an earlier import: see the first lines of that file");
+                Console.WriteLine(
+                    $"                  {report.StillPublic} of them are still public here, from an earlier import: see the first lines of that file"
+                );
             }
         }
         catch (SiloRefusedException refused)

@@ -10,9 +10,8 @@ public sealed class NetworkClient
 
     /// <param name="url">The server, such as <c>https://nettverk.example.org</c>.</param>
     /// <param name="key">An API key or an access token. Without one, the client reads public data.</param>
-    public NetworkClient(string url, string? key = null) : this(new NetworkClientOptions { Url = url, Key = key })
-    {
-    }
+    public NetworkClient(string url, string? key = null)
+        : this(new NetworkClientOptions { Url = url, Key = key }) { }
 
     /// <param name="options">The server, the key and the retries.</param>
     /// <param name="http">Your own client, which is not changed or disposed. Turn off its redirects.</param>
@@ -62,11 +61,12 @@ public sealed class NetworkClient
         _transport.ListAsync<T>(path, cancellationToken);
 
     /// <summary>A redirect could take the body to another server, or turn a write into a read.</summary>
-    internal static SocketsHttpHandler CreateHandler() => new()
-    {
-        AllowAutoRedirect = false,
-        UseCookies = false,
-        AutomaticDecompression = DecompressionMethods.All,
-        PooledConnectionLifetime = TimeSpan.FromMinutes(2),
-    };
+    internal static SocketsHttpHandler CreateHandler() =>
+        new()
+        {
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            AutomaticDecompression = DecompressionMethods.All,
+            PooledConnectionLifetime = TimeSpan.FromMinutes(2),
+        };
 }

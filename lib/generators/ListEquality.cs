@@ -16,7 +16,9 @@ public sealed class ListEquality : IIncrementalGenerator
         var contracts = context.SyntaxProvider.ForAttributeWithMetadataName(
             ContractNames.Contract,
             static (node, _) => node is RecordDeclarationSyntax,
-            static (found, _) => (Name: found.TargetSymbol.MetadataName, Text: Source((INamedTypeSymbol)found.TargetSymbol)));
+            static (found, _) =>
+                (Name: found.TargetSymbol.MetadataName, Text: Source((INamedTypeSymbol)found.TargetSymbol))
+        );
         context.RegisterSourceOutput(contracts, static (output, contract) =>
         {
             if (contract.Text is { } text)
@@ -45,13 +47,19 @@ public sealed class ListEquality : IIncrementalGenerator
             {
                 /// <summary>Compares lists by value.</summary>
                 public bool Equals({{name}}? other) => other is not null
-                    && {{string.Join("\n        && ", fields.Select(NameOf).Select(it => $"ByValue.AreSame({it}, other.{it})"))}};
+                    && {{string.Join(
+                "\n        && ",
+                fields.Select(NameOf).Select(it => $"ByValue.AreSame({it}, other.{it})")
+            )}};
 
                 /// <inheritdoc/>
                 public override int GetHashCode()
                 {
                     global::System.HashCode hash = new();
-                    {{string.Join("\n        ", fields.Where(it => !IsList(it)).Select(it => $"hash.Add({NameOf(it)});"))}}
+                    {{string.Join(
+                "\n        ",
+                fields.Where(it => !IsList(it)).Select(it => $"hash.Add({NameOf(it)});")
+            )}}
                     return hash.ToHashCode();
                 }
             }
@@ -61,6 +69,9 @@ public sealed class ListEquality : IIncrementalGenerator
 
     private static string NameOf(IFieldSymbol field) => (field.AssociatedSymbol ?? field).Name;
 
-    private static bool IsList(IFieldSymbol field) => field.Type is INamedTypeSymbol type
-        && (type.Name == "ImmutableArray" || (type.Name == "Nullable" && type.TypeArguments[0].Name == "ImmutableArray"));
+    private static bool IsList(IFieldSymbol field) =>
+        field.Type is INamedTypeSymbol type
+        && (
+            type.Name == "ImmutableArray" || (type.Name == "Nullable" && type.TypeArguments[0].Name == "ImmutableArray")
+        );
 }

@@ -42,7 +42,8 @@ internal static class DialledNumber
 
         var number = digits.ToString();
         return isInternational ? $"+{number}"
-            : number.StartsWith(Abroad, StringComparison.Ordinal) && number.Length > Norwegian ? $"+{number[Abroad.Length..]}"
+            : number.StartsWith(Abroad, StringComparison.Ordinal) && number.Length > Norwegian
+                ? $"+{number[Abroad.Length..]}"
             : number.Length == Norwegian ? $"{Country}{number}"
             : number;
     }
@@ -50,8 +51,13 @@ internal static class DialledNumber
     /// <summary>True for a whole Norwegian number, after which another one or an extension may follow, and for the longest number of other countries.</summary>
     private static bool IsComplete(string digits, bool isInternational)
     {
-        var number = isInternational ? $"+{digits}" : digits.StartsWith(Abroad, StringComparison.Ordinal) ? $"+{digits[Abroad.Length..]}" : digits;
-        return number[0] == '+' ? number.Length == (number.StartsWith(Country, StringComparison.Ordinal) ? Country.Length + Norwegian : 1 + Longest)
+        var number =
+            isInternational ? $"+{digits}"
+            : digits.StartsWith(Abroad, StringComparison.Ordinal) ? $"+{digits[Abroad.Length..]}"
+            : digits;
+        return number[0] == '+'
+            ? number.Length
+                == (number.StartsWith(Country, StringComparison.Ordinal) ? Country.Length + Norwegian : 1 + Longest)
             : number[0] != '0' && number.Length == Norwegian;
     }
 }

@@ -16,20 +16,33 @@ internal static class EmailAddressFinder
         for (var at = text.IndexOf('@', StringComparison.Ordinal); at >= 0; at = text.IndexOf('@', at + 1))
         {
             var start = at;
-            while (start > free && at - start <= LongestName && (char.IsLetterOrDigit(text[start - 1]) || text[start - 1] is '.' or '_' or '-' or '+'))
+            while (
+                start > free
+                && at - start <= LongestName
+                && (char.IsLetterOrDigit(text[start - 1]) || text[start - 1] is '.' or '_' or '-' or '+')
+            )
             {
                 start--;
             }
 
             var end = at + 1;
-            while (end < text.Length && end - at <= LongestHost && (char.IsLetterOrDigit(text[end]) || text[end] is '.' or '-'))
+            while (
+                end < text.Length
+                && end - at <= LongestHost
+                && (char.IsLetterOrDigit(text[end]) || text[end] is '.' or '-')
+            )
             {
                 end++;
             }
 
             start += text.AsSpan(start, at - start).IndexOfAnyExcept(".-+") is > 0 and var signs ? signs : 0;
             end = at + text.AsSpan(at, end - at).TrimEnd(".-").Length;
-            if (at > start && at - start <= LongestName && end - at <= LongestHost && IsHost(text.AsSpan(at + 1, Math.Max(0, end - at - 1))))
+            if (
+                at > start
+                && at - start <= LongestName
+                && end - at <= LongestHost
+                && IsHost(text.AsSpan(at + 1, Math.Max(0, end - at - 1)))
+            )
             {
                 yield return (start, end - start);
                 free = end;

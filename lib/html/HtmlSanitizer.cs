@@ -48,7 +48,10 @@ internal static class HtmlSanitizer
 
         try
         {
-            return OfHtml(UserText.Html(markdown, weight.Cells <= Math.Max(MostCells, markdown.Length / 2)), linksAddresses: true);
+            return OfHtml(
+                UserText.Html(markdown, weight.Cells <= Math.Max(MostCells, markdown.Length / 2)),
+                linksAddresses: true
+            );
         }
         catch (ArgumentException)
         {
@@ -63,7 +66,9 @@ internal static class HtmlSanitizer
     public static string OfHtml(string html) => OfHtml(html, linksAddresses: false);
 
     private static string AsWritten(string written) =>
-        OfHtml($"<p>{System.Net.WebUtility.HtmlEncode(OlderCharacters.Replaced(written)).ReplaceLineEndings("<br>")}</p>");
+        OfHtml(
+            $"<p>{System.Net.WebUtility.HtmlEncode(OlderCharacters.Replaced(written)).ReplaceLineEndings("<br>")}</p>"
+        );
 
     private static string OfHtml(string html, bool linksAddresses)
     {
@@ -136,7 +141,11 @@ internal static class HtmlSanitizer
         {
             writer.Close(element.LocalName);
         }
-        else if (leadsNowhere && LinkTarget.Shown(element.GetAttribute("href")) is { } address && address != element.TextContent.Trim())
+        else if (
+            leadsNowhere
+            && LinkTarget.Shown(element.GetAttribute("href")) is { } address
+            && address != element.TextContent.Trim()
+        )
         {
             writer.Text($" ({address})");
         }

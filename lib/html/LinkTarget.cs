@@ -8,18 +8,33 @@ namespace NetworkBackend.Html;
 /// <summary>Normalises and validates link targets: web, e-mail and telephone. Adds a missing scheme.</summary>
 internal static partial class LinkTarget
 {
-    private static readonly FrozenSet<string> schemes = FrozenSet.Create(StringComparer.Ordinal, "http", "https", "mailto", "tel", "sms");
+    private static readonly FrozenSet<string> schemes = FrozenSet.Create(
+        StringComparer.Ordinal,
+        "http",
+        "https",
+        "mailto",
+        "tel",
+        "sms"
+    );
 
     /// <summary>Returns the absolute URL, limited to schemes that cannot execute code; null for an invalid target.</summary>
     public static string? Of(string? href)
     {
         var written = Unescaped(href?.Trim() ?? "");
-        var whole = Mailbox().IsMatch(written) ? $"mailto:{written}"
+        var whole =
+            Mailbox().IsMatch(written) ? $"mailto:{written}"
             : Site().IsMatch(written) ? $"https://{written}"
-            : Telephone().IsMatch(written) ? $"tel:{string.Concat(written.Where(it => it == '+' || char.IsAsciiDigit(it)))}"
+            : Telephone().IsMatch(written)
+                ? $"tel:{string.Concat(written.Where(it => it == '+' || char.IsAsciiDigit(it)))}"
             : written;
-        return Uri.TryCreate(whole, UriKind.Absolute, out var uri) && schemes.Contains(uri.Scheme) && (uri.UserInfo.Length == 0 || uri.Scheme == "mailto")
-            && Host().IsMatch(uri.Host) && HasAsciiForm(uri.Host) ? uri.AbsoluteUri : null;
+        return
+            Uri.TryCreate(whole, UriKind.Absolute, out var uri)
+            && schemes.Contains(uri.Scheme)
+            && (uri.UserInfo.Length == 0 || uri.Scheme == "mailto")
+            && Host().IsMatch(uri.Host)
+            && HasAsciiForm(uri.Host)
+            ? uri.AbsoluteUri
+            : null;
     }
 
     /// <summary>False for an international name that no browser can look up, for example because a label is too long in Punycode (RFC 5890).</summary>
@@ -39,23 +54,31 @@ internal static partial class LinkTarget
     private static string Unescaped(string written)
     {
         var end = written.IndexOf('?', StringComparison.Ordinal) is >= 0 and var query ? query : written.Length;
-        return written.Contains('%', StringComparison.Ordinal) && written.Contains('@', StringComparison.Ordinal)
+        return
+            written.Contains('%', StringComparison.Ordinal)
+            && written.Contains('@', StringComparison.Ordinal)
             && !written.Contains("://", StringComparison.Ordinal)
-            ? Uri.UnescapeDataString(written[..end]) + written[end..] : written;
+            ? Uri.UnescapeDataString(written[..end]) + written[end..]
+            : written;
     }
 
     /// <summary>Returns an invalid link target as text, so that readers still see it; null if there is nothing to show.</summary>
-    public static string? Shown(string? href) => href?.Trim() is { Length: > 0 and <= 300 } written && !Unseen().IsMatch(written) ? written : null;
+    public static string? Shown(string? href) =>
+        href?.Trim() is { Length: > 0 and <= 300 } written && !Unseen().IsMatch(written) ? written : null;
 
     [GeneratedRegex(@"^[\w.+'-]{1,64}@[\w-]+(?:\.[\w-]+)+(?:\?\S*)?$", RegexOptions.CultureInvariant)]
     private static partial Regex Mailbox();
 
-    [GeneratedRegex(@"^(?:www\.[\w-]+\.|(?:[\w-]+\.){1,4}(?:no|com|org|net|info|eu|se|dk|fi|uk|io|app)(?=$|[/?#:]))\S*$",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^(?:www\.[\w-]+\.|(?:[\w-]+\.){1,4}(?:no|com|org|net|info|eu|se|dk|fi|uk|io|app)(?=$|[/?#:]))\S*$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Site();
 
     /// <summary>A name, which can have letters of any language, or an IP address. Empty for telephone numbers.</summary>
-    [GeneratedRegex(@"^(?:[\p{L}\p{M}\p{N}_](?:[\p{L}\p{M}\p{N}_-]*[\p{L}\p{M}\p{N}_])?(?:\.(?!$)|$))*$|^\[[0-9a-f:.]+\]$")]
+    [GeneratedRegex(
+        @"^(?:[\p{L}\p{M}\p{N}_](?:[\p{L}\p{M}\p{N}_-]*[\p{L}\p{M}\p{N}_])?(?:\.(?!$)|$))*$|^\[[0-9a-f:.]+\]$"
+    )]
     private static partial Regex Host();
 
     [GeneratedRegex(@"^\+?[0-9][0-9 \u00A0()-]{3,20}$")]

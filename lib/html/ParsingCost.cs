@@ -9,7 +9,9 @@ internal sealed record ParsingCost(int Marks, int MostMarks, long Cells)
     public static ParsingCost Of(string markdown)
     {
         ParsingCost all = new(0, 0, 0);
-        int marks = 0, pipes = 0, lines = 0;
+        int marks = 0,
+            pipes = 0,
+            lines = 0;
         foreach (var line in markdown.AsSpan().EnumerateLines())
         {
             if (line.IsWhiteSpace())

@@ -27,11 +27,14 @@ internal static partial class RelativeLinks
     /// <summary>
     /// An HTML link, a Markdown link, or a Markdown definition. Without a slash, that may be a footnote.
     /// </summary>
-    [GeneratedRegex("""
-        (?<before><a\s(?:[^<>]*?\s)?href\s*=\s*["']?)(?<target>[^\s"'<>]+)
-        |(?<before>\]\(<?)(?<target>[^\s()<>]+)
-        |(?<before>^\[[^\]\n]+\]:[ ]*)(?<target>\.*/\S*)
-        """, RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            (?<before><a\s(?:[^<>]*?\s)?href\s*=\s*["']?)(?<target>[^\s"'<>]+)
+            |(?<before>\]\(<?)(?<target>[^\s()<>]+)
+            |(?<before>^\[[^\]\n]+\]:[ ]*)(?<target>\.*/\S*)
+            """,
+        RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Link();
 
     /// <summary>A scheme, a place in the same text, or the beginning of a telephone number.</summary>

@@ -38,8 +38,11 @@ internal sealed class SanitizedHtmlWriter
     public void Close(string name)
     {
         _lineHasText &= HtmlAllowlist.IsInline(name);
-        if (name == "p" && _html.Length >= EmptyParagraph.Length
-            && _html.ToString(_html.Length - EmptyParagraph.Length, EmptyParagraph.Length) == EmptyParagraph)
+        if (
+            name == "p"
+            && _html.Length >= EmptyParagraph.Length
+            && _html.ToString(_html.Length - EmptyParagraph.Length, EmptyParagraph.Length) == EmptyParagraph
+        )
         {
             _html.Length -= EmptyParagraph.Length;
         }

@@ -6,14 +6,17 @@ namespace NetworkBackend.Html;
 internal static class WebAddressFinder
 {
     private const int Longest = 2000;
-    private static readonly SearchValues<string> beginnings = SearchValues.Create(["https://", "http://", "www."], StringComparison.OrdinalIgnoreCase);
+    private static readonly SearchValues<string> beginnings = SearchValues.Create(
+        ["https://", "http://", "www."],
+        StringComparison.OrdinalIgnoreCase
+    );
     private static readonly SearchValues<char> ends = SearchValues.Create("<>\"«»“”„‹›\u00A0 \t\r\n");
     private const string Punctuation = ".,;:!?…'’‘*_~";
 
     /// <summary>Returns the position and length of each address, in order.</summary>
     public static IEnumerable<(int Start, int Length)> In(string text)
     {
-        for (var from = 0; Next(text, from) is >= 0 and var start;)
+        for (var from = 0; Next(text, from) is >= 0 and var start; )
         {
             var length = LengthAt(text, start);
             if (length > 0 && (start == 0 || !char.IsLetterOrDigit(text[start - 1])))
@@ -26,14 +29,18 @@ internal static class WebAddressFinder
     }
 
     /// <summary>The next beginning of an address; -1 if there is none.</summary>
-    private static int Next(string text, int from) => text.AsSpan(from).IndexOfAny(beginnings) is >= 0 and var at ? from + at : -1;
+    private static int Next(string text, int from) =>
+        text.AsSpan(from).IndexOfAny(beginnings) is >= 0 and var at ? from + at : -1;
 
     /// <summary>The length of an address without the punctuation of its sentence. A bracket belongs to it if it also opens there.</summary>
     private static int LengthAt(string text, int start)
     {
         var address = text.AsSpan(start, Math.Min(Longest, text.Length - start));
         address = address.IndexOfAny(ends) is >= 0 and var end ? address[..end] : address;
-        while (address.Length > 0 && (Punctuation.Contains(address[^1]) || (address[^1] == ')' && address.Count(')') > address.Count('('))))
+        while (
+            address.Length > 0
+            && (Punctuation.Contains(address[^1]) || (address[^1] == ')' && address.Count(')') > address.Count('(')))
+        )
         {
             address = address[..^1];
         }

@@ -22,9 +22,10 @@ internal static class Counties
         "Svalbard", "Telemark", "Troms", "Trøndelag", "Vestfold", "Vestland", "Østfold",
     ];
 
-    private static ILookup<string, string> NamesByKey { get; } = All.Concat(otherNames)
-        .SelectMany(name => PlaceSpelling.Typed(PlaceSpelling.KeyOf(name)), (name, key) => (Name: name, Key: key))
-        .ToLookup(it => it.Key, it => it.Name);
+    private static ILookup<string, string> NamesByKey { get; } =
+        All.Concat(otherNames)
+            .SelectMany(name => PlaceSpelling.Typed(PlaceSpelling.KeyOf(name)), (name, key) => (Name: name, Key: key))
+            .ToLookup(it => it.Key, it => it.Name);
 
     /// <summary>Today's counties for a name; empty if it is none.</summary>
     public static ImmutableArray<string> Named(string text)

@@ -28,23 +28,24 @@ internal static class Folding
             return [];
         }
 
-        var ways =
-            from ø in forØ
-            from å in forÅ
-            from æ in forÆ
-            select Write(word, ø, å, æ);
+        var ways = from ø in forØ from å in forÅ from æ in forÆ select Write(word, ø, å, æ);
         return ways.Distinct().Where(it => it != word);
     }
 
     /// <summary>The word with Swedish and German letters replaced by Norwegian ones, and without optional accents.</summary>
-    public static string Norwegian(string word) => string.Concat(word.Select(it => it switch
-    {
-        'ö' => 'ø',
-        'ä' => 'æ',
-        'é' or 'è' or 'ê' => 'e',
-        'ó' or 'ò' or 'ô' => 'o',
-        _ => it,
-    }));
+    public static string Norwegian(string word) =>
+        string.Concat(
+            word.Select(it =>
+                it switch
+                {
+                    'ö' => 'ø',
+                    'ä' => 'æ',
+                    'é' or 'è' or 'ê' => 'e',
+                    'ó' or 'ò' or 'ô' => 'o',
+                    _ => it,
+                }
+            )
+        );
 
     private static string Write(string word, string ø, string å, string æ)
     {
@@ -67,6 +68,12 @@ internal static class Folding
         return text.ToString();
     }
 
-    private static string WithoutMarks(char letter) => char.IsSurrogate(letter) ? $"{letter}"
-        : string.Concat($"{letter}".Normalize(NormalizationForm.FormD).Where(it => char.GetUnicodeCategory(it) != UnicodeCategory.NonSpacingMark));
+    private static string WithoutMarks(char letter) =>
+        char.IsSurrogate(letter)
+            ? $"{letter}"
+            : string.Concat(
+                $"{letter}"
+                    .Normalize(NormalizationForm.FormD)
+                    .Where(it => char.GetUnicodeCategory(it) != UnicodeCategory.NonSpacingMark)
+            );
 }

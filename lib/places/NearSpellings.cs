@@ -17,13 +17,20 @@ internal static class NearSpellings
     /// <param name="name">The name, written in the same way.</param>
     public static int? Between(string typed, string name)
     {
-        var most = typed.Length < Shortest ? 0 : typed.Length < Long ? 1 : 2;
+        var most =
+            typed.Length < Shortest ? 0
+            : typed.Length < Long ? 1
+            : 2;
         if (Math.Abs(typed.Length - name.Length) > most || MissingLetters(typed, name, most + 1) > most)
         {
             return null;
         }
 
-        if (typed.Length is > 0 and <= Short && !name.StartsWith(typed[0]) && !name.EndsWith(typed, StringComparison.Ordinal))
+        if (
+            typed.Length is > 0 and <= Short
+            && !name.StartsWith(typed[0])
+            && !name.EndsWith(typed, StringComparison.Ordinal)
+        )
         {
             return null;
         }
@@ -47,13 +54,20 @@ internal static class NearSpellings
     /// <summary>The letters that are wrong, missing, too many, or swapped with the next one (optimal string alignment).</summary>
     private static int Distance(string typed, string name)
     {
-        var (before, last, row) = (new int[name.Length + 1], Enumerable.Range(0, name.Length + 1).ToArray(), new int[name.Length + 1]);
+        var (before, last, row) = (
+            new int[name.Length + 1],
+            Enumerable.Range(0, name.Length + 1).ToArray(),
+            new int[name.Length + 1]
+        );
         for (var i = 1; i <= typed.Length; i++)
         {
             row[0] = i;
             for (var j = 1; j <= name.Length; j++)
             {
-                row[j] = Math.Min(Math.Min(last[j], row[j - 1]) + 1, last[j - 1] + (typed[i - 1] == name[j - 1] ? 0 : 1));
+                row[j] = Math.Min(
+                    Math.Min(last[j], row[j - 1]) + 1,
+                    last[j - 1] + (typed[i - 1] == name[j - 1] ? 0 : 1)
+                );
                 if (i > 1 && j > 1 && typed[i - 1] == name[j - 2] && typed[i - 2] == name[j - 1])
                 {
                     row[j] = Math.Min(row[j], before[j - 2] + 1);

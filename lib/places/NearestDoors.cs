@@ -10,10 +10,13 @@ internal static class NearestDoors
     /// <param name="here">The place.</param>
     /// <param name="doors">The doors, each with its place. Those that are equally near stay in this order.</param>
     public static ImmutableArray<Door> From(Place here, IEnumerable<(Door Door, Place? Place)> doors) =>
-    [
-        .. from one in doors
-           let distance = one.Place?.DistanceTo(here)
-           orderby distance ?? double.MaxValue
-           select one.Door with { Distance = distance is { } far ? (int)Math.Round(far) : null },
-    ];
+        [
+            .. from one in doors
+            let distance = one.Place?.DistanceTo(here)
+            orderby distance ?? double.MaxValue
+            select one.Door with
+            {
+                Distance = distance is { } far ? (int)Math.Round(far) : null,
+            },
+        ];
 }

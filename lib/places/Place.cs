@@ -25,6 +25,8 @@ internal sealed record Place(string Name, string Area, double Latitude, double L
         var (latitude, longitude) = (double.DegreesToRadians(Latitude), double.DegreesToRadians(other.Latitude));
         var north = Math.Sin((longitude - latitude) / 2);
         var east = Math.Sin(double.DegreesToRadians(other.Longitude - Longitude) / 2);
-        return 2 * RadiusOfTheEarth * Math.Asin(Math.Sqrt((north * north) + (Math.Cos(latitude) * Math.Cos(longitude) * east * east)));
+        return 2
+            * RadiusOfTheEarth
+            * Math.Asin(Math.Sqrt((north * north) + (Math.Cos(latitude) * Math.Cos(longitude) * east * east)));
     }
 }

@@ -27,15 +27,21 @@ internal sealed class PlaceList
     {
         var series = ReadPlaces();
         Postcodes = new(series);
-        sizes = series.GroupBy(it => it.Place).ToDictionary(it => it.Key, it => it.Sum(one => one.Last - one.First + 1));
+        sizes = series
+            .GroupBy(it => it.Place)
+            .ToDictionary(it => it.Key, it => it.Sum(one => one.Last - one.First + 1));
         inFile = places.ToLookup(it => it.Name, StringComparer.Ordinal);
 
         places.AddRange(Pairs(';').Select(it => Referred(it.Other) with { Name = it.Name }));
-        var written = places.Select(it => (it.Name, Place: it))
+        var written = places
+            .Select(it => (it.Name, Place: it))
             .Concat(places.SelectMany(it => ShortForms(it.Name).Select(name => (Name: name, Place: it))))
             .Concat(Pairs('=').Select(it => (it.Name, Place: places.First(place => place.Name == it.Other))));
-        var byName = written.GroupBy(it => PlaceSpelling.KeyOf(it.Name), it => it.Place).ToDictionary(it => it.Key, Namesakes);
-        var byArea = Lines("areas.txt").Select(it => it.Split(';'))
+        var byName = written
+            .GroupBy(it => PlaceSpelling.KeyOf(it.Name), it => it.Place)
+            .ToDictionary(it => it.Key, Namesakes);
+        var byArea = Lines("areas.txt")
+            .Select(it => it.Split(';'))
             .ToDictionary(it => PlaceSpelling.KeyOf(it[0]), it => it.Skip(1).Select(Referred).ToImmutableArray());
 
         (names, areas) = (AlsoAsTyped(byName), AlsoAsTyped(byArea));
@@ -92,29 +98,44 @@ internal sealed class PlaceList
         Lines("names.txt").Select(it => it.Split(separator)).Where(it => it.Length == 2).Select(it => (it[0], it[1]));
 
     /// <summary>People say <c>Bø</c> for <c>Bø i Telemark</c>, and leave out the letter in <c>Kristiansund N</c>.</summary>
-    private static string[] ShortForms(string name) => name.Split(' ') is [_, "i" or "på", _] or [_, "N" or "S"] ? [name.Split(' ')[0]] : [];
+    private static string[] ShortForms(string name) =>
+        name.Split(' ') is [_, "i" or "på", _] or [_, "N" or "S"] ? [name.Split(' ')[0]] : [];
 
     /// <summary>Adds the keys as they are typed without æ, ø and å, unless another name is written that way.</summary>
-    private static Dictionary<string, ImmutableArray<Place>> AlsoAsTyped(Dictionary<string, ImmutableArray<Place>> written) =>
-        written.SelectMany(it => PlaceSpelling.Typed(it.Key).Select(key => (Key: key, Places: it.Value))).GroupBy(it => it.Key).ToDictionary(
-            it => it.Key, it => written.TryGetValue(it.Key, out var exact) ? exact : [.. it.SelectMany(one => one.Places)], StringComparer.Ordinal);
+    private static Dictionary<string, ImmutableArray<Place>> AlsoAsTyped(
+        Dictionary<string, ImmutableArray<Place>> written
+    ) =>
+        written
+            .SelectMany(it => PlaceSpelling.Typed(it.Key).Select(key => (Key: key, Places: it.Value)))
+            .GroupBy(it => it.Key)
+            .ToDictionary(
+                it => it.Key,
+                it => written.TryGetValue(it.Key, out var exact) ? exact : [.. it.SelectMany(one => one.Places)],
+                StringComparer.Ordinal
+            );
 
     private List<PostcodeSeries> ReadPlaces()
     {
         List<PostcodeSeries> series = [];
         foreach (var fields in Lines("places.txt").Select(it => it.Split(';')))
         {
-            var (latitude, longitude) = (double.Parse(fields[2], CultureInfo.InvariantCulture), double.Parse(fields[3], CultureInfo.InvariantCulture));
+            var (latitude, longitude) = (
+                double.Parse(fields[2], CultureInfo.InvariantCulture),
+                double.Parse(fields[3], CultureInfo.InvariantCulture)
+            );
             Place place = new(fields[0], fields[1], latitude, longitude);
             places.Add(place);
-            series.AddRange(fields.Skip(4).SelectMany(it => it.Split(' ')).Select(it => PostcodeSeries.Parse(it, place)));
+            series.AddRange(
+                fields.Skip(4).SelectMany(it => it.Split(' ')).Select(it => PostcodeSeries.Parse(it, place))
+            );
         }
 
         return series;
     }
 
     /// <summary>The place of places.txt that another file names, e.g. <c>Hamar</c> or <c>Leknes, Nordland</c>.</summary>
-    private Place Referred(string name) => inFile[name.Split(',')[0]].Single(it => it.Name == name || it.FullName == name);
+    private Place Referred(string name) =>
+        inFile[name.Split(',')[0]].Single(it => it.Name == name || it.FullName == name);
 
     /// <summary>Joins the entries that are one place. The first of them stays, and counts as large as the largest.</summary>
     private ImmutableArray<Place> Namesakes(IEnumerable<Place> entries)

@@ -23,7 +23,12 @@ internal enum Certainty
 /// <param name="Certainty">How much the text says.</param>
 /// <param name="IsName">True if the text is the name or postcode of the place, and no street address or house there.</param>
 /// <param name="IsArea">True if the text is a county or a part of the country, and the places are some of its towns.</param>
-internal sealed record PlaceMatch(ImmutableArray<Place> Places, Certainty Certainty, bool IsName = false, bool IsArea = false)
+internal sealed record PlaceMatch(
+    ImmutableArray<Place> Places,
+    Certainty Certainty,
+    bool IsName = false,
+    bool IsArea = false
+)
 {
     public static PlaceMatch None { get; } = new([], Certainty.Possible);
 }

@@ -15,7 +15,8 @@ internal static class PlaceNames
     /// The places of a name or postcode, the largest first; empty if the text is none, or is a street address. A postcode, county or municipality beside a
     /// name chooses between the places of that name.
     /// </summary>
-    public static ImmutableArray<Place> Find(string text) => AsSpelt(text, isPlaceAskedFor: true) is { IsName: true } match ? match.Places : [];
+    public static ImmutableArray<Place> Find(string text) =>
+        AsSpelt(text, isPlaceAskedFor: true) is { IsName: true } match ? match.Places : [];
 
     /// <summary>
     /// The places that somebody may mean, the most likely first, also by a misspelt name. Only for a text that should be a place: many other words are close
@@ -29,7 +30,12 @@ internal static class PlaceNames
         var phrases = PlaceText.Read(text, isPlaceAskedFor: true);
         var match = PlaceRules.Apply(phrases);
         var isByPostcode = !match.Places.IsEmpty && phrases.Any(it => it.Postcode is not null);
-        if (match.Certainty > Certainty.Possible || match.IsArea || isByPostcode || phrases is [] or [.., { IsStreet: true }])
+        if (
+            match.Certainty > Certainty.Possible
+            || match.IsArea
+            || isByPostcode
+            || phrases is [] or [.., { IsStreet: true }]
+        )
         {
             return match;
         }
@@ -48,20 +54,29 @@ internal static class PlaceNames
     /// <summary>What a text says without any letter being changed.</summary>
     /// <param name="text">What somebody wrote.</param>
     /// <param name="isPlaceAskedFor">False for a line that may as well be a house or a room.</param>
-    public static PlaceMatch AsSpelt(string text, bool isPlaceAskedFor) => PlaceRules.Apply(PlaceText.Read(text, isPlaceAskedFor));
+    public static PlaceMatch AsSpelt(string text, bool isPlaceAskedFor) =>
+        PlaceRules.Apply(PlaceText.Read(text, isPlaceAskedFor));
 
     /// <summary>The name by which a place is found again: with its county if others have the same.</summary>
-    public static string UniqueNameOf(Place place) => PlaceList.All.Named(PlaceSpelling.KeyOf(place.Name)).Length > 1 ? place.FullName : place.Name;
+    public static string UniqueNameOf(Place place) =>
+        PlaceList.All.Named(PlaceSpelling.KeyOf(place.Name)).Length > 1 ? place.FullName : place.Name;
 
     private static ImmutableArray<Place> Resembling(string key)
     {
         var (list, typed) = (PlaceList.All, PlaceSpelling.PlainOf(key));
-        var near = list.Plain.Select(it => (it.Key, it.Place, Wrong: WrongLetters(typed, it.Key, it.Place))).Where(it => it.Wrong is not null)
-            .OrderBy(it => it.Wrong).ThenBy(it => it.Key[0] != typed[0]).ThenByDescending(it => list.SizeOf(it.Place));
+        var near = list
+            .Plain.Select(it => (it.Key, it.Place, Wrong: WrongLetters(typed, it.Key, it.Place)))
+            .Where(it => it.Wrong is not null)
+            .OrderBy(it => it.Wrong)
+            .ThenBy(it => it.Key[0] != typed[0])
+            .ThenByDescending(it => list.SizeOf(it.Place));
         return [.. near.Select(it => it.Place).Distinct().Take(MostGuesses)];
     }
 
     private static int? WrongLetters(string typed, string key, Place place) =>
-        typed.Length >= ShortestBeginning && key.StartsWith(typed, StringComparison.Ordinal) && PlaceList.All.IsTown(place)
-            ? 1 : NearSpellings.Between(typed, key);
+        typed.Length >= ShortestBeginning
+        && key.StartsWith(typed, StringComparison.Ordinal)
+        && PlaceList.All.IsTown(place)
+            ? 1
+            : NearSpellings.Between(typed, key);
 }

@@ -46,7 +46,12 @@ internal enum PhraseStart
 /// <param name="Postcode">The postcode that it begins with; null for none.</param>
 /// <param name="Terms">Its names and other words.</param>
 /// <param name="IsStreet">True if a house number follows it.</param>
-internal sealed record PlacePhrase(PhraseStart Start, Postcode? Postcode, ImmutableArray<PlaceTerm> Terms, bool IsStreet = false)
+internal sealed record PlacePhrase(
+    PhraseStart Start,
+    Postcode? Postcode,
+    ImmutableArray<PlaceTerm> Terms,
+    bool IsStreet = false
+)
 {
     /// <summary>True if it says where something is, and nothing else.</summary>
     public bool IsOnlyPlaces => !IsStreet && Terms.All(it => it.Kind != TermKind.Other);

@@ -20,7 +20,7 @@ internal static class PlaceSpelling
     public static List<PlaceToken> Tokens(string text)
     {
         List<PlaceToken> tokens = [];
-        for (var at = 0; at < text.Length;)
+        for (var at = 0; at < text.Length; )
         {
             var first = at++;
             if (char.IsLetter(text[first]))
@@ -62,11 +62,14 @@ internal static class PlaceSpelling
     }
 
     /// <summary>Also rings and accents that follow their letter, as macOS sends them, and invisible signs such as soft hyphens.</summary>
-    private static bool IsInWord(char sign) => char.IsLetter(sign) || char.GetUnicodeCategory(sign) is UnicodeCategory.NonSpacingMark or UnicodeCategory.Format;
+    private static bool IsInWord(char sign) =>
+        char.IsLetter(sign)
+        || char.GetUnicodeCategory(sign) is UnicodeCategory.NonSpacingMark or UnicodeCategory.Format;
 
     /// <summary>A dash without a blank before it is a hyphen, whichever sign the keyboard made of it.</summary>
     private static bool EndsPart(string text, int at) =>
-        text[at] is ',' or ';' or '(' or ')' or '|' or '·' or '\n' || (text[at] is '-' or '–' or '—' && at > 0 && char.IsWhiteSpace(text[at - 1]));
+        text[at] is ',' or ';' or '(' or ')' or '|' or '·' or '\n'
+        || (text[at] is '-' or '–' or '—' && at > 0 && char.IsWhiteSpace(text[at - 1]));
 
     private static string Simplified(ReadOnlySpan<char> word)
     {
@@ -84,7 +87,13 @@ internal static class PlaceSpelling
             }
             else
             {
-                letters[^1] = (letters[^1], lower) switch { ('a', '\u030a') => 'å', ('a', '\u0308') => 'æ', ('o', '\u0308') => 'ø', (var same, _) => same };
+                letters[^1] = (letters[^1], lower) switch
+                {
+                    ('a', '\u030a') => 'å',
+                    ('a', '\u0308') => 'æ',
+                    ('o', '\u0308') => 'ø',
+                    (var same, _) => same,
+                };
             }
         }
 

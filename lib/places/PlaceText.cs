@@ -24,19 +24,34 @@ internal sealed class PlaceText
     public static ImmutableArray<PlacePhrase> Read(string text, bool isPlaceAskedFor)
     {
         PlaceText reader = new(text);
-        for (var at = 0; at < Math.Min(reader.tokens.Count, MostTokens);)
+        for (var at = 0; at < Math.Min(reader.tokens.Count, MostTokens); )
         {
             at += reader.Take(at);
         }
 
         reader.Begin(PhraseStart.Part);
-        var first = isPlaceAskedFor && reader.phrases.TrueForAll(it => it.IsOnlyPlaces)
-            ? reader.phrases.SelectMany(it => it.Terms).FirstOrDefault(it => it.Kind == TermKind.Name) : null;
-        return [.. reader.phrases.Select(it => it with { Terms = [.. it.Terms.Select(term => ReferenceEquals(term, first) ? term : UnlessEveryday(term))] })];
+        var first =
+            isPlaceAskedFor && reader.phrases.TrueForAll(it => it.IsOnlyPlaces)
+                ? reader.phrases.SelectMany(it => it.Terms).FirstOrDefault(it => it.Kind == TermKind.Name)
+                : null;
+        return
+        [
+            .. reader.phrases.Select(it =>
+                it with
+                {
+                    Terms = [.. it.Terms.Select(term => ReferenceEquals(term, first) ? term : UnlessEveryday(term))],
+                }
+            ),
+        ];
     }
 
     private static PlaceTerm UnlessEveryday(PlaceTerm term) =>
-        term is { Kind: TermKind.Name, IsCapital: false } && PlaceVocabulary.EverydayWords.Contains(term.Key) ? term with { Kind = TermKind.Other } : term;
+        term is { Kind: TermKind.Name, IsCapital: false } && PlaceVocabulary.EverydayWords.Contains(term.Key)
+            ? term with
+            {
+                Kind = TermKind.Other,
+            }
+            : term;
 
     private static ImmutableArray<Place> BeforeEnding(string word)
     {
@@ -108,7 +123,14 @@ internal sealed class PlaceText
         else
         {
             var places = BeforeEnding(word);
-            Add(new(word, places.IsEmpty ? TermKind.Other : TermKind.Name, places, IsCapital: at > 0 && tokens[at].IsCapital));
+            Add(
+                new(
+                    word,
+                    places.IsEmpty ? TermKind.Other : TermKind.Name,
+                    places,
+                    IsCapital: at > 0 && tokens[at].IsCapital
+                )
+            );
         }
 
         return 1;
@@ -118,8 +140,11 @@ internal sealed class PlaceText
     {
         var digits = tokens[at].Text;
         var hasWords = current.Terms.Any(it => it.Kind != TermKind.Filler);
-        if (digits.Length == 4 && !(at > 0 && PlaceVocabulary.BeforeNumbers.Contains(tokens[at - 1].Text))
-            && PlaceList.All.Postcodes.At(int.Parse(digits, CultureInfo.InvariantCulture)) is { } postcode)
+        if (
+            digits.Length == 4
+            && !(at > 0 && PlaceVocabulary.BeforeNumbers.Contains(tokens[at - 1].Text))
+            && PlaceList.All.Postcodes.At(int.Parse(digits, CultureInfo.InvariantCulture)) is { } postcode
+        )
         {
             Begin(hasWords || current.Postcode is not null ? PhraseStart.Words : current.Start);
             current = current with { Postcode = postcode };
@@ -144,6 +169,12 @@ internal sealed class PlaceText
             phrases.Add(current);
         }
 
-        current = new(isEmpty && current.Start == PhraseStart.Street && start != PhraseStart.Preposition ? PhraseStart.Street : start, null, []);
+        current = new(
+            isEmpty && current.Start == PhraseStart.Street && start != PhraseStart.Preposition
+                ? PhraseStart.Street
+                : start,
+            null,
+            []
+        );
     }
 }

@@ -7,7 +7,11 @@ internal sealed record PostcodeSeries(int First, int Last, Place Place)
 {
     /// <summary>Reads <c>2415</c> or <c>2401-2410</c>.</summary>
     public static PostcodeSeries Parse(string text, Place place) =>
-        new(int.Parse(text.AsSpan(..4), CultureInfo.InvariantCulture), int.Parse(text.AsSpan(^4..), CultureInfo.InvariantCulture), place);
+        new(
+            int.Parse(text.AsSpan(..4), CultureInfo.InvariantCulture),
+            int.Parse(text.AsSpan(^4..), CultureInfo.InvariantCulture),
+            place
+        );
 }
 
 /// <summary>Where a postcode is.</summary>
@@ -45,7 +49,10 @@ internal sealed class Postcodes
 
         // A new hundred often begins far away, and people still write the round codes that towns once had: 3000 Drammen.
         var hundred = code / 100;
-        var isAfterNearer = after is not null && after.First / 100 == hundred && (before.Last / 100 != hundred || after.First - code < code - before.Last);
+        var isAfterNearer =
+            after is not null
+            && after.First / 100 == hundred
+            && (before.Last / 100 != hundred || after.First - code < code - before.Last);
         return new((isAfterNearer ? after! : before).Place, IsKnown: false);
     }
 }

@@ -29,9 +29,12 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
     public static SelectedArea? OfCounties(ImmutableArray<string> names) =>
         names.IsEmpty ? null : new([], [.. names.SelectMany(it => Counties.Named(it)).Distinct()]);
 
-    public bool Contains(Place? place) => place is not null
-        && (Around.Any(it => it.Place.IsWithin(Whereabouts.Reach, place))
-            || (!InCounties.IsEmpty && InCounties.Contains(PlaceList.All.CountyOf(place))));
+    public bool Contains(Place? place) =>
+        place is not null
+        && (
+            Around.Any(it => it.Place.IsWithin(Whereabouts.Reach, place))
+            || (!InCounties.IsEmpty && InCounties.Contains(PlaceList.All.CountyOf(place)))
+        );
 
     /// <summary>True if the text lists more than this has: a name is unknown, or only says where its neighbour is.</summary>
     public bool HasFewerThan(string text) => Around.Length + InCounties.Length < Parts(text).Distinct().Count();
@@ -82,7 +85,9 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
 
         var isList = counties.Count > 0 || places.Count > 1;
         var isStreetAddress = hasUnknown && text.Any(char.IsDigit);
-        return isList && !isStreetAddress ? new([.. places.DistinctBy(it => it.Place)], [.. counties.Distinct()]) : null;
+        return isList && !isStreetAddress
+            ? new([.. places.DistinctBy(it => it.Place)], [.. counties.Distinct()])
+            : null;
     }
 
     /// <summary>A county after one of its places only says which place is meant: <c>Os, Innlandet</c>.</summary>
@@ -91,7 +96,9 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
         Queue<string> parts = new(text.Split([',', ';'], Trimmed).SelectMany(SplitAtConjunction));
         while (parts.TryDequeue(out var part))
         {
-            var hasCounty = parts.TryPeek(out var next) && Whereabouts.Sought(next) is { IsArea: true }
+            var hasCounty =
+                parts.TryPeek(out var next)
+                && Whereabouts.Sought(next) is { IsArea: true }
                 && Whereabouts.Sought($"{part}, {next}") is { IsGuess: false };
             yield return hasCounty ? $"{part}, {parts.Dequeue()}" : part;
         }
@@ -117,7 +124,8 @@ internal sealed record SelectedArea(ImmutableArray<SoughtPlace> Around, Immutabl
             return named;
         }
 
-        var isMisspelt = NearSpellings.Between(Plain(text), Plain(town.Area)) is not null
+        var isMisspelt =
+            NearSpellings.Between(Plain(text), Plain(town.Area)) is not null
             && NearSpellings.Between(Plain(text), Plain(town.Name)) is null;
         return isMisspelt ? Counties.Named(town.Area) : [];
     }

@@ -9,12 +9,25 @@ namespace NetworkBackend.Places;
 /// <param name="Others">Other places that may be meant, with their counties.</param>
 /// <param name="IsGuess">True if the text does not name it for certain.</param>
 /// <param name="IsArea">True if the guess is a town in the county or part of the country that was typed.</param>
-internal sealed record SoughtPlace(Place Place, string Name, ImmutableArray<string> Others, bool IsGuess, bool IsArea = false)
+internal sealed record SoughtPlace(
+    Place Place,
+    string Name,
+    ImmutableArray<string> Others,
+    bool IsGuess,
+    bool IsArea = false
+)
 {
     /// <summary>The answer to the visitor. A centre that takes no visits, or that cannot be placed, does not count as near.</summary>
     /// <param name="doors">All doors, with their distances from the place.</param>
     public DoorsFromPlace With(ImmutableArray<Door> doors) =>
-        new(Name, doors, Others, IsGuess, IsFar: doors.Where(it => it.TakesVisitors).Min(it => it.Distance) > Whereabouts.Reach, IsArea);
+        new(
+            Name,
+            doors,
+            Others,
+            IsGuess,
+            IsFar: doors.Where(it => it.TakesVisitors).Min(it => it.Distance) > Whereabouts.Reach,
+            IsArea
+        );
 }
 
 /// <summary>Says where a centre, an offering or a visitor is. Pure.</summary>
@@ -27,7 +40,8 @@ internal static class Whereabouts
     /// <param name="town">The town, as staff wrote it.</param>
     /// <param name="address">The street address, or any line that says where something is: <c>Hamar kulturhus</c>.</param>
     /// <param name="region">The centre's county, part of the country or town, which chooses between places of one name if the address does not.</param>
-    public static Place? Of(string? town, string? address, string? region) => Candidates(town, address, region).FirstOrDefault();
+    public static Place? Of(string? town, string? address, string? region) =>
+        Candidates(town, address, region).FirstOrDefault();
 
     /// <summary>Every place that <see cref="Of"/> could have taken, its choice first. Several mean that a postcode is needed.</summary>
     public static ImmutableArray<Place> Candidates(string? town, string? address, string? region)
@@ -38,8 +52,13 @@ internal static class Whereabouts
             return named.Places;
         }
 
-        var places = Together(named, address is null ? PlaceMatch.None : PlaceNames.AsSpelt(address, isPlaceAskedFor: false));
-        return places.Length > 1 && region is not null ? InRegion(places, PlaceNames.AsSpelt(region, isPlaceAskedFor: true)) : places;
+        var places = Together(
+            named,
+            address is null ? PlaceMatch.None : PlaceNames.AsSpelt(address, isPlaceAskedFor: false)
+        );
+        return places.Length > 1 && region is not null
+            ? InRegion(places, PlaceNames.AsSpelt(region, isPlaceAskedFor: true))
+            : places;
     }
 
     /// <summary>The place that a visitor typed; null if the text is none in Norway.</summary>
@@ -52,7 +71,13 @@ internal static class Whereabouts
         }
 
         var name = others.IsEmpty || match.IsArea ? PlaceNames.UniqueNameOf(first) : first.FullName;
-        return new(first, name, [.. others.Select(it => it.FullName)], IsGuess: match.Certainty < Certainty.Certain, match.IsArea);
+        return new(
+            first,
+            name,
+            [.. others.Select(it => it.FullName)],
+            IsGuess: match.Certainty < Certainty.Certain,
+            match.IsArea
+        );
     }
 
     /// <summary>The address chooses between the places of the town's name. A postcode far from all of them is at a namesake that the list lacks.</summary>

@@ -19,24 +19,41 @@ internal static partial class ArchiveContents
         }
 
         // An extension's tables are made by the extension, and only their rows are in the archive.
-        var created = entries.Where(it => it.Kind is "TABLE" or "SEQUENCE" && it.Schema == schema).Select(it => it.Name).ToHashSet(StringComparer.Ordinal);
-        var isOwn = entries.ToLookup(it => it.Kind switch
-        {
-            "SCHEMA" => it.Name == schema,
-            "TABLE DATA" or "SEQUENCE SET" => it.Schema == schema && created.Contains(it.Name),
-            _ => it.Schema == schema && !it.Kind.StartsWith("PUBLICATION", StringComparison.Ordinal),
-        });
+        var created = entries
+            .Where(it => it.Kind is "TABLE" or "SEQUENCE" && it.Schema == schema)
+            .Select(it => it.Name)
+            .ToHashSet(StringComparer.Ordinal);
+        var isOwn = entries.ToLookup(it =>
+            it.Kind switch
+            {
+                "SCHEMA" => it.Name == schema,
+                "TABLE DATA" or "SEQUENCE SET" => it.Schema == schema && created.Contains(it.Name),
+                _ => it.Schema == schema && !it.Kind.StartsWith("PUBLICATION", StringComparison.Ordinal),
+            }
+        );
         return (
             [.. isOwn[true].Select(it => it.Line)],
-            [.. isOwn[false].Where(it => it.Kind is "EXTENSION" or "SCHEMA" or "PUBLICATION" or "EVENT TRIGGER").Select(it => $"{it.Kind} {it.Name}")]);
+            [
+                .. isOwn[false]
+                    .Where(it => it.Kind is "EXTENSION" or "SCHEMA" or "PUBLICATION" or "EVENT TRIGGER")
+                    .Select(it => $"{it.Kind} {it.Name}"),
+            ]
+        );
     }
 
     /// <summary>True for the line of something that an added index can need.</summary>
     public static bool IsPrerequisite(string line) => Entry.Of(line).Kind is "SCHEMA" or "EXTENSION";
 
     /// <summary>True for the line of a kind of object that holds no data of its own, and that no migration creates.</summary>
-    public static bool IsDispensable(string line) => Entry.Of(line).Kind
-        is "VIEW" or "MATERIALIZED VIEW" or "MATERIALIZED VIEW DATA" or "RULE" or "FOREIGN TABLE" or "POLICY" or "COMMENT";
+    public static bool IsDispensable(string line) =>
+        Entry.Of(line).Kind
+            is "VIEW"
+                or "MATERIALIZED VIEW"
+                or "MATERIALIZED VIEW DATA"
+                or "RULE"
+                or "FOREIGN TABLE"
+                or "POLICY"
+                or "COMMENT";
 
     [GeneratedRegex(@"^\d+; \d+ \d+ (?<kind>[A-Z]+( [A-Z]+)*) (?<schema>\S+) (?<name>\S+)")]
     private static partial Regex Fields();

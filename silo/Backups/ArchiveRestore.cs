@@ -15,7 +15,9 @@ internal sealed class ArchiveRestore(PostgresPrograms programs, string archive, 
         {
             if (others.Length > 0)
             {
-                say($"The server does not need these parts of the backup, and has left them out: {string.Join(", ", others)}.");
+                say(
+                    $"The server does not need these parts of the backup, and has left them out: {string.Join(", ", others)}."
+                );
             }
 
             return;
@@ -34,7 +36,9 @@ internal sealed class ArchiveRestore(PostgresPrograms programs, string archive, 
         }
 
         await Restore(own.Where(it => !ArchiveContents.IsDispensable(it)));
-        say("The server does not need added views and policies, or extensions that this role may not create, and has left them out.");
+        say(
+            "The server does not need added views and policies, or extensions that this role may not create, and has left them out."
+        );
     }
 
     private async Task<bool> TryRestore(IEnumerable<string> entries)
@@ -59,9 +63,17 @@ internal sealed class ArchiveRestore(PostgresPrograms programs, string archive, 
             await programs.Run(
                 "pg_restore",
                 [
-                    "--no-password", "--single-transaction", "--exit-on-error", "--no-owner", "--no-privileges", "--no-tablespaces",
-                    $"--dbname={database}", $"--use-list={list}", archive,
-                ]);
+                    "--no-password",
+                    "--single-transaction",
+                    "--exit-on-error",
+                    "--no-owner",
+                    "--no-privileges",
+                    "--no-tablespaces",
+                    $"--dbname={database}",
+                    $"--use-list={list}",
+                    archive,
+                ]
+            );
         }
         finally
         {

@@ -15,13 +15,19 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
 
     /// <exception cref="StartRefusedException">The backup failed, and its incomplete folder was deleted.</exception>
     public async Task Make(
-        string folder, bool withSecrets, Action<string> say, CancellationToken cancellation,
-        DateTimeOffset? logicalTime = null)
+        string folder,
+        bool withSecrets,
+        Action<string> say,
+        CancellationToken cancellation,
+        DateTimeOffset? logicalTime = null
+    )
     {
         var whole = Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
         if (Path.Exists(whole))
         {
-            throw new StartRefusedException($"'{whole}' already exists, and a backup overwrites nothing: choose another name.");
+            throw new StartRefusedException(
+                $"'{whole}' already exists, and a backup overwrites nothing: choose another name."
+            );
         }
 
         var part = PrivateFolder.Create($"{whole}.part-{RandomNumberGenerator.GetHexString(8, lowercase: true)}");
@@ -30,17 +36,26 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         {
             var journal = await Fill(part, began, withSecrets, say, cancellation);
             Finish(part, whole, logicalTime);
-            say(FormattableString.Invariant($"Backup of {journal.Events} events, up to position {journal.Position}: {whole}"));
-            say(withSecrets
-                ? "It contains journal.key and keys.secret. Anybody who has them can forge the event log: store the backup where nobody else can read it."
-                : "It does not contain journal.key and keys.secret, and cannot be restored without them: store a copy of both in another place.");
+            say(
+                FormattableString.Invariant(
+                    $"Backup of {journal.Events} events, up to position {journal.Position}: {whole}"
+                )
+            );
+            say(
+                withSecrets
+                    ? "It contains journal.key and keys.secret. Anybody who has them can forge the event log: store the backup where nobody else can read it."
+                    : "It does not contain journal.key and keys.secret, and cannot be restored without them: store a copy of both in another place."
+            );
         }
-        catch (StartRefusedException error) when (error.InnerException is InvalidDataException && !Path.Exists(whole + DamagedSuffix))
+        catch (StartRefusedException error)
+            when (error.InnerException is InvalidDataException && !Path.Exists(whole + DamagedSuffix))
         {
             // It has all that was written since the last whole backup.
             Finish(part, whole + DamagedSuffix, logicalTime);
             throw new StartRefusedException(
-                $"The event log in the copy is not intact, so it is no backup. It is kept as '{whole}{DamagedSuffix}': run --verify.", error);
+                $"The event log in the copy is not intact, so it is no backup. It is kept as '{whole}{DamagedSuffix}': run --verify.",
+                error
+            );
         }
         catch
         {
@@ -73,13 +88,22 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         {
             await copy.Note(database => BackupNote.Made.Write(database, began));
         }
-        catch (Exception error) when (error is StorageException or DbException or IOException or UnauthorizedAccessException)
+        catch (Exception error)
+            when (error is StorageException or DbException or IOException or UnauthorizedAccessException)
         {
-            say($"The time of this backup could not be stored in the database, so the metric network.backup.age does not include it: {error.Message.ReplaceLineEndings(" ")}");
+            say(
+                $"The time of this backup could not be stored in the database, so the metric network.backup.age does not include it: {error.Message.ReplaceLineEndings(" ")}"
+            );
         }
     }
 
-    private async Task<JournalState> Fill(string part, DateTimeOffset began, bool withSecrets, Action<string> say, CancellationToken cancellation)
+    private async Task<JournalState> Fill(
+        string part,
+        DateTimeOffset began,
+        bool withSecrets,
+        Action<string> say,
+        CancellationToken cancellation
+    )
     {
         var journal = await copy.Take(part, cancellation);
         FailurePoint.Reach("backup-copied");
@@ -89,10 +113,14 @@ internal sealed class Backup(StorageOptions options, IDatabaseCopy copy, Secrets
         anchors.CopyTo(Path.Combine(part, DataFiles.Anchors));
         if (anchors.Length() == 0)
         {
-            say($"There is no {DataFiles.Anchors} in '{options.DataFolder}', so the backup has no anchors, and a truncated event log cannot be detected. Check that --data is the data folder of a server that has run for a minute.");
+            say(
+                $"There is no {DataFiles.Anchors} in '{options.DataFolder}', so the backup has no anchors, and a truncated event log cannot be detected. Check that --data is the data folder of a server that has run for a minute."
+            );
         }
 
-        new ErasureFile(Path.Combine(options.DataFolder, DataFiles.Erased)).CopyTo(Path.Combine(part, DataFiles.Erased));
+        new ErasureFile(Path.Combine(options.DataFolder, DataFiles.Erased)).CopyTo(
+            Path.Combine(part, DataFiles.Erased)
+        );
         await copy.Verify(part, say, cancellation);
         if (withSecrets)
         {

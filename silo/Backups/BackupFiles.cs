@@ -19,14 +19,30 @@ internal static class BackupFiles
 
     private static readonly ImmutableArray<string> harmless =
     [
-        DataFiles.Anchors, DataFiles.Erased, DataFiles.Newest, DataFiles.JournalKey, DataFiles.KeysSecret, DataFiles.OperatorKey, DataFiles.Lock,
+        DataFiles.Anchors,
+        DataFiles.Erased,
+        DataFiles.Newest,
+        DataFiles.JournalKey,
+        DataFiles.KeysSecret,
+        DataFiles.OperatorKey,
+        DataFiles.Lock,
         DataFiles.Epoch,
-        DataFiles.RestoreDue, Scratch, Trial,
+        DataFiles.RestoreDue,
+        Scratch,
+        Trial,
     ];
 
     /// <summary>Every file that a backup can contain besides the manifest.</summary>
     public static ImmutableArray<string> All { get; } =
-        [DataFiles.Sqlite, Postgres, PostgresFiles, DataFiles.Anchors, DataFiles.Erased, DataFiles.JournalKey, DataFiles.KeysSecret];
+    [
+        DataFiles.Sqlite,
+        Postgres,
+        PostgresFiles,
+        DataFiles.Anchors,
+        DataFiles.Erased,
+        DataFiles.JournalKey,
+        DataFiles.KeysSecret,
+    ];
 
     /// <summary>True if a data folder may contain the file before a restore: secrets, anchors, and leftovers of an interrupted restore.</summary>
     public static bool MayBeThere(string name) => harmless.Any(it => name == it || name == PrivateFile.Part(it));

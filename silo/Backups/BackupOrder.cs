@@ -55,7 +55,12 @@ internal static class BackupOrder
     private static DateTimeOffset? Parse(string text)
     {
         var isTime = DateTimeOffset.TryParseExact(
-            text, Format, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time);
+            text,
+            Format,
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal,
+            out var time
+        );
         return isTime ? time : null;
     }
 }

@@ -44,7 +44,8 @@ internal sealed class BackupRoom(IDatabaseCopy copy, Func<string, DiskSpace?> me
         {
             throw new StartRefusedException(
                 $"The disk with '{spared.Parent!.FullName}' lacks {Megabytes(lacking)} MB for a backup. "
-                + "Deleting older backups would not be enough, so all were kept: make room, or use a larger disk.");
+                    + "Deleting older backups would not be enough, so all were kept: make room, or use a larger disk."
+            );
         }
     }
 
@@ -56,11 +57,12 @@ internal sealed class BackupRoom(IDatabaseCopy copy, Func<string, DiskSpace?> me
         Try(async () => await Store(await Shortfall(newest, toCome, cancellation)));
 
     /// <summary>The same after a backup that is no regular one. A warning about the regular ones stays.</summary>
-    public Task ForecastSingle(DirectoryInfo backup, CancellationToken cancellation) => Try(async () =>
-    {
-        var shortfall = await Shortfall(backup, toCome: 1, cancellation);
-        await copy.Note(database => BackupShortfall.WriteSingle(database, shortfall));
-    });
+    public Task ForecastSingle(DirectoryInfo backup, CancellationToken cancellation) =>
+        Try(async () =>
+        {
+            var shortfall = await Shortfall(backup, toCome: 1, cancellation);
+            await copy.Note(database => BackupShortfall.WriteSingle(database, shortfall));
+        });
 
     private async Task<long> Shortfall(DirectoryInfo newest, int toCome, CancellationToken cancellation)
     {
@@ -118,8 +120,14 @@ internal sealed class BackupRoom(IDatabaseCopy copy, Func<string, DiskSpace?> me
         {
             await step();
         }
-        catch (Exception error) when (error is StorageException or DbException or IOException
-            or UnauthorizedAccessException or StartRefusedException)
+        catch (Exception error)
+            when (error
+                    is StorageException
+                        or DbException
+                        or IOException
+                        or UnauthorizedAccessException
+                        or StartRefusedException
+            )
         {
             say($"The room for backups could not be reported to /drift: {error.Message.ReplaceLineEndings(" ")}");
         }

@@ -27,5 +27,11 @@ internal interface IDatabaseCopy
 
     /// <summary>Restores the copy into an empty database, verifies it, and makes the next start begin a new epoch.</summary>
     /// <exception cref="StartRefusedException">The target is not empty, or the event log is not intact.</exception>
-    Task Restore(string backup, Manifest manifest, RestoreTarget arrival, Action<string> say, CancellationToken cancellation);
+    Task Restore(
+        string backup,
+        Manifest manifest,
+        RestoreTarget arrival,
+        Action<string> say,
+        CancellationToken cancellation
+    );
 }

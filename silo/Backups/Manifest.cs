@@ -11,15 +11,30 @@ namespace NetworkBackend.Silo.Backups;
 /// <param name="Database"><c>sqlite</c> or <c>postgres</c>.</param>
 /// <param name="Journal">The state of the event log in the copy.</param>
 /// <param name="Files">The SHA-256 of every other file, by name.</param>
-internal sealed record Manifest(int Format, DateTimeOffset Began, string Database, JournalState Journal, ImmutableSortedDictionary<string, string> Files)
+internal sealed record Manifest(
+    int Format,
+    DateTimeOffset Began,
+    string Database,
+    JournalState Journal,
+    ImmutableSortedDictionary<string, string> Files
+)
 {
     public const int Newest = 1;
     public const string Name = "manifest.json";
-    private static readonly JsonSerializerOptions json =
-        new(JsonSerializerDefaults.Strict) { PropertyNamingPolicy = JsonNamingPolicy.CamelCase, WriteIndented = true };
+    private static readonly JsonSerializerOptions json = new(JsonSerializerDefaults.Strict)
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+        WriteIndented = true,
+    };
 
     /// <summary>Writes the manifest of a folder, after all its files are on disk.</summary>
-    public static async Task Write(string folder, DateTimeOffset began, string database, JournalState journal, CancellationToken cancellation)
+    public static async Task Write(
+        string folder,
+        DateTimeOffset began,
+        string database,
+        JournalState journal,
+        CancellationToken cancellation
+    )
     {
         var files = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
         foreach (var file in Directory.GetFiles(folder))
@@ -28,7 +43,10 @@ internal sealed record Manifest(int Format, DateTimeOffset Began, string Databas
             files.Add(Path.GetFileName(file), await Hash(file, cancellation));
         }
 
-        PrivateFile.Write(Path.Combine(folder, Name), JsonSerializer.Serialize(new Manifest(Newest, began, database, journal, files.ToImmutable()), json));
+        PrivateFile.Write(
+            Path.Combine(folder, Name),
+            JsonSerializer.Serialize(new Manifest(Newest, began, database, journal, files.ToImmutable()), json)
+        );
         Durable.Flush(folder);
     }
 
@@ -39,19 +57,27 @@ internal sealed record Manifest(int Format, DateTimeOffset Began, string Databas
         try
         {
             var found = JsonSerializer.Deserialize<Manifest>(File.ReadAllBytes(Path.Combine(folder, Name)), json);
-            return found is { Format: Newest } ? found
+            return found is { Format: Newest }
+                ? found
                 : throw new StartRefusedException(
-                $"The backup in '{folder}' has a format that this version does not support: restore it with the version that made it.");
+                    $"The backup in '{folder}' has a format that this version does not support: restore it with the version that made it."
+                );
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
-            throw new StartRefusedException($"'{folder}' is not a complete backup: {Name} is missing or cannot be read.", error);
+            throw new StartRefusedException(
+                $"'{folder}' is not a complete backup: {Name} is missing or cannot be read.",
+                error
+            );
         }
     }
 
     /// <summary>The first backup whose files match its manifest; null if there is none.</summary>
     public static async Task<DirectoryInfo?> FirstWhole(
-        IEnumerable<DirectoryInfo> backups, Action<string> say, CancellationToken cancellation)
+        IEnumerable<DirectoryInfo> backups,
+        Action<string> say,
+        CancellationToken cancellation
+    )
     {
         foreach (var backup in backups)
         {
@@ -80,8 +106,10 @@ internal sealed record Manifest(int Format, DateTimeOffset Began, string Databas
             var sentence = name switch
             {
                 _ when !BackupFiles.All.Contains(name) => $"The manifest in '{folder}' lists an unknown file.",
-                _ when !File.Exists(file) => $"The file {name} is missing in the backup '{folder}': restore another backup.",
-                _ when await Hash(file, cancellation) != hash => $"The file {name} in the backup '{folder}' was changed or damaged: restore another backup.",
+                _ when !File.Exists(file) =>
+                    $"The file {name} is missing in the backup '{folder}': restore another backup.",
+                _ when await Hash(file, cancellation) != hash =>
+                    $"The file {name} in the backup '{folder}' was changed or damaged: restore another backup.",
                 _ => null,
             };
             StartRefusedException.ThrowIf(sentence);
@@ -106,5 +134,6 @@ internal sealed record JournalState(long Schema, long Position, long Events)
         (SELECT max(number) FROM schema_script) AS schema_number, (SELECT position FROM journal_head) AS position, (SELECT count(*) FROM journal) AS events
         """;
 
-    public static JournalState Of(Shared.Journals.IRow row) => new(row.Long("schema_number"), row.Long("position"), row.Long("events"));
+    public static JournalState Of(Shared.Journals.IRow row) =>
+        new(row.Long("schema_number"), row.Long("position"), row.Long("events"));
 }

@@ -11,12 +11,14 @@ namespace NetworkBackend.Silo.Backups;
 internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
 {
     /// <summary>What other roles keep from this one, at which pg_dump would fail. Never a table of the event log's owner.</summary>
-    private static readonly Statement unreadableTables = Statement.Of($"""
+    private static readonly Statement unreadableTables = Statement.Of(
+        $"""
         SELECT format('%I.%I', n.nspname, c.relname) AS name FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
         WHERE c.relkind IN ('r', 'p', 'S') AND n.nspname !~ '^(pg_|information_schema$)'
           AND c.relowner <> (SELECT relowner FROM pg_class WHERE oid = 'journal_head'::regclass)
           AND (NOT has_schema_privilege(n.oid, 'USAGE') OR NOT has_table_privilege(c.oid, 'SELECT') OR row_security_active(c.oid))
-        """);
+        """
+    );
 
     public string Kind => "postgres";
 
@@ -45,28 +47,47 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
             {
                 await session.Script("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
                 var (journal, snapshot) = (
-                    await session.Query([new($"SELECT pg_export_snapshot() AS snapshot, {JournalState.Columns}", [])],
-                        row => (JournalState.Of(row), row.Text("snapshot"))))[0];
+                    await session.Query(
+                        [new($"SELECT pg_export_snapshot() AS snapshot, {JournalState.Columns}", [])],
+                        row => (JournalState.Of(row), row.Text("snapshot"))
+                    )
+                )[0];
                 await programs.Run(
                     "pg_dump",
                     [
-                        "--no-password", "--format=custom", $"--snapshot={snapshot}", $"--exclude-table-data={PostgresFiles.Table}", $"--file={file}",
+                        "--no-password",
+                        "--format=custom",
+                        $"--snapshot={snapshot}",
+                        $"--exclude-table-data={PostgresFiles.Table}",
+                        $"--file={file}",
                         .. unreadable.Select(it => $"--exclude-table={it}"),
-                    ]);
-                await PostgresFiles.Save(database.Source, snapshot, Path.Combine(folder, BackupFiles.PostgresFiles), cancellation);
+                    ]
+                );
+                await PostgresFiles.Save(
+                    database.Source,
+                    snapshot,
+                    Path.Combine(folder, BackupFiles.PostgresFiles),
+                    cancellation
+                );
                 return journal;
             },
-            hasNoTimeLimit: true);
+            hasNoTimeLimit: true
+        );
     }
 
     /// <summary>Checks that the archive can be read completely. The event log in it can be verified only after a restore.</summary>
     public async Task Verify(string folder, Action<string> say, CancellationToken cancellation)
     {
         await using var database = Reach(options);
-        await (await Programs(database, cancellation)).Run("pg_restore", ["--file=/dev/null", Path.Combine(folder, BackupFiles.Postgres)]);
+        await (await Programs(database, cancellation)).Run(
+            "pg_restore",
+            ["--file=/dev/null", Path.Combine(folder, BackupFiles.Postgres)]
+        );
         if (await database.Read(unreadableTables, row => row.Text("name"), cancellation) is [_, ..] unreadable)
         {
-            say($"The backup is without these tables of other roles, which this one may not read: {string.Join(", ", unreadable)}.");
+            say(
+                $"The backup is without these tables of other roles, which this one may not read: {string.Join(", ", unreadable)}."
+            );
         }
 
         say("The archive is readable. deploy/restore.sh verifies the event log in it.");
@@ -79,18 +100,28 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
     }
 
     /// <summary>A table prevents every start on the database until the restore is complete.</summary>
-    public async Task Restore(string backup, Manifest manifest, RestoreTarget arrival, Action<string> say, CancellationToken cancellation)
+    public async Task Restore(
+        string backup,
+        Manifest manifest,
+        RestoreTarget arrival,
+        Action<string> say,
+        CancellationToken cancellation
+    )
     {
         await PostgresEmpty.Make(options, cancellation);
         await using var database = Reach(options);
         await database.Open(cancellation);
         await using var held = await database.TryLock(alone: true, cancellation)
-            ?? throw new StartRefusedException("Another server uses this PostgreSQL database: stop it, or choose another database.");
+            ?? throw new StartRefusedException(
+                "Another server uses this PostgreSQL database: stop it, or choose another database."
+            );
         await Demand(
             database,
-            it => it.All(table => table == StartObstacle.Restoring || (options.IsTrial && table == StartObstacle.Trial)),
+            it =>
+                it.All(table => table == StartObstacle.Restoring || (options.IsTrial && table == StartObstacle.Trial)),
             "This database has tables, and a restore overwrites nothing: choose an empty database, or the name of a new one, with --database.",
-            cancellation);
+            cancellation
+        );
         var programs = await Programs(database, cancellation);
         var archive = Path.Combine(backup, BackupFiles.Postgres);
         var contents = await Contents(programs, archive);
@@ -112,7 +143,8 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         });
     }
 
-    private static PostgresDatabase Reach(StorageOptions options) => new(options.WithPatience(), NullLogger<PostgresDatabase>.Instance);
+    private static PostgresDatabase Reach(StorageOptions options) =>
+        new(options.WithPatience(), NullLogger<PostgresDatabase>.Instance);
 
     private static async Task OpenInstallation(PostgresDatabase database, CancellationToken cancellation)
     {
@@ -121,11 +153,17 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
             database,
             it => it.Contains("journal_head"),
             "There is no event log in this database: give the database of the installation with --database.",
-            cancellation);
+            cancellation
+        );
         StartRefusedException.ThrowIf(await StartObstacle.Find(database, cancellation));
     }
 
-    private static async Task Demand(PostgresDatabase database, Func<IReadOnlyList<string>, bool> holds, string sentence, CancellationToken cancellation)
+    private static async Task Demand(
+        PostgresDatabase database,
+        Func<IReadOnlyList<string>, bool> holds,
+        string sentence,
+        CancellationToken cancellation
+    )
     {
         if (!holds(await Tables.Of(database, cancellation)))
         {
@@ -140,29 +178,50 @@ internal sealed class PostgresCopy(StorageOptions options) : IDatabaseCopy
         {
             return await programs.Run("pg_restore", ["--list", archive]);
         }
-        catch (StartRefusedException error) when (error.Message.Contains("unsupported version", StringComparison.Ordinal))
+        catch (StartRefusedException error)
+            when (error.Message.Contains("unsupported version", StringComparison.Ordinal))
         {
             throw new StartRefusedException(
-                "The backup was made by a newer PostgreSQL than this server: restore it on a server of that version or later.", error);
+                "The backup was made by a newer PostgreSQL than this server: restore it on a server of that version or later.",
+                error
+            );
         }
     }
 
     private async Task<PostgresPrograms> Programs(PostgresDatabase database, CancellationToken cancellation)
     {
-        var version = (await database.Read(
-            Statement.Of($"SELECT current_setting('server_version_num')::bigint / 10000 AS version"), row => row.Long("version"), cancellation))[0];
+        var version = (
+            await database.Read(
+                Statement.Of($"SELECT current_setting('server_version_num')::bigint / 10000 AS version"),
+                row => row.Long("version"),
+                cancellation
+            )
+        )[0];
         return await PostgresPrograms.Find(options.Database!, (int)version);
     }
 
-    private async Task Hold(PostgresDatabase database, Manifest manifest, RestoreTarget arrival, Action<string> say, CancellationToken cancellation)
+    private async Task Hold(
+        PostgresDatabase database,
+        Manifest manifest,
+        RestoreTarget arrival,
+        Action<string> say,
+        CancellationToken cancellation
+    )
     {
         var found = (await database.Read(new($"SELECT {JournalState.Columns}", []), JournalState.Of, cancellation))[0];
-        if (found != manifest.Journal
-            || (arrival.JournalKey is { } key && !await JournalVerification.Run(options with { JournalKey = key, IsCopy = true }, say, cancellation)))
+        if (
+            found != manifest.Journal
+            || (
+                arrival.JournalKey is { } key
+                && !await JournalVerification.Run(options with { JournalKey = key, IsCopy = true }, say, cancellation)
+            )
+        )
         {
-            throw new StartRefusedException(options.IsTrial
-                ? "The event log in the backup is not intact: check the installation with --verify, and make a new backup."
-                : $"The event log in the backup is not intact, so no server can start on it: drop the database {PostgresEmpty.Name(options)}, and restore another backup.");
+            throw new StartRefusedException(
+                options.IsTrial
+                    ? "The event log in the backup is not intact: check the installation with --verify, and make a new backup."
+                    : $"The event log in the backup is not intact, so no server can start on it: drop the database {PostgresEmpty.Name(options)}, and restore another backup."
+            );
         }
     }
 }

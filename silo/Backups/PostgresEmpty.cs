@@ -43,7 +43,8 @@ internal static class PostgresEmpty
             {
                 await using var source = Source(options, other);
                 await using var command = source.CreateCommand(
-                    $"CREATE DATABASE \"{Name(options).Replace("\"", "\"\"", StringComparison.Ordinal)}\" TEMPLATE template0 ENCODING 'UTF8'");
+                    $"CREATE DATABASE \"{Name(options).Replace("\"", "\"\"", StringComparison.Ordinal)}\" TEMPLATE template0 ENCODING 'UTF8'"
+                );
                 await command.ExecuteNonQueryAsync(cancellation);
                 return;
             }
@@ -53,9 +54,14 @@ internal static class PostgresEmpty
             }
         }
 
-        throw new StartRefusedException($"The database {Name(options)} does not exist and could not be created: {last!.Message}", last);
+        throw new StartRefusedException(
+            $"The database {Name(options)} does not exist and could not be created: {last!.Message}",
+            last
+        );
     }
 
     private static NpgsqlDataSource Source(StorageOptions options, string database) =>
-        NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(options.Database) { Database = database, Pooling = false });
+        NpgsqlDataSource.Create(
+            new NpgsqlConnectionStringBuilder(options.Database) { Database = database, Pooling = false }
+        );
 }

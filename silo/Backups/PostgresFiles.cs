@@ -13,13 +13,24 @@ internal static class PostgresFiles
     public const string Table = "file_part";
 
     /// <summary>Writes all parts as they are in a snapshot.</summary>
-    public static async Task Save(NpgsqlDataSource database, string snapshot, string file, CancellationToken cancellation)
+    public static async Task Save(
+        NpgsqlDataSource database,
+        string snapshot,
+        string file,
+        CancellationToken cancellation
+    )
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(IsolationLevel.RepeatableRead, cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(
+            IsolationLevel.RepeatableRead,
+            cancellation
+        );
         await Run(connection, $"SET TRANSACTION SNAPSHOT '{snapshot}'", cancellation);
         await Patient(connection, cancellation);
-        await using var from = await connection.BeginRawBinaryCopyAsync($"COPY {Table} (upload, number, content) TO STDOUT (FORMAT BINARY)", cancellation);
+        await using var from = await connection.BeginRawBinaryCopyAsync(
+            $"COPY {Table} (upload, number, content) TO STDOUT (FORMAT BINARY)",
+            cancellation
+        );
         await using var to = PrivateFile.Open(file, FileMode.CreateNew);
         await from.CopyToAsync(to, cancellation);
     }
@@ -35,7 +46,12 @@ internal static class PostgresFiles
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await Patient(connection, cancellation);
-        await using (var to = await connection.BeginRawBinaryCopyAsync($"COPY {Table} (upload, number, content) FROM STDIN (FORMAT BINARY)", cancellation))
+        await using (
+            var to = await connection.BeginRawBinaryCopyAsync(
+                $"COPY {Table} (upload, number, content) FROM STDIN (FORMAT BINARY)",
+                cancellation
+            )
+        )
         {
             await using var from = File.OpenRead(file);
             await from.CopyToAsync(to, cancellation);
@@ -45,7 +61,11 @@ internal static class PostgresFiles
     }
 
     private static Task Patient(NpgsqlConnection connection, CancellationToken cancellation) =>
-        Run(connection, "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0", cancellation);
+        Run(
+            connection,
+            "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0",
+            cancellation
+        );
 
     private static async Task Run(NpgsqlConnection connection, string sql, CancellationToken cancellation)
     {

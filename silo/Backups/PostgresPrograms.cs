@@ -28,10 +28,16 @@ internal sealed partial class PostgresPrograms
         [
             ("PGHOST", string.Join(',', places.Select(place => place.Host))),
             ("PGPORT", string.Join(',', places.Select(place => place.Port.ToString(CultureInfo.InvariantCulture)))),
-            ("PGTARGETSESSIONATTRS", places.Length > 1 ? "primary" : null), ("PGDATABASE", it.Database ?? it.Username),
-            ("PGUSER", it.Username), ("PGPASSWORD", it.Password), ("PGPASSFILE", it.Passfile), ("PGSSLMODE", Mode(it.SslMode)),
+            ("PGTARGETSESSIONATTRS", places.Length > 1 ? "primary" : null),
+            ("PGDATABASE", it.Database ?? it.Username),
+            ("PGUSER", it.Username),
+            ("PGPASSWORD", it.Password),
+            ("PGPASSFILE", it.Passfile),
+            ("PGSSLMODE", Mode(it.SslMode)),
             ("PGSSLROOTCERT", it.RootCertificate ?? Authorities(it.SslMode)),
-            ("PGSSLCERT", it.SslCertificate), ("PGSSLKEY", it.SslKey), ("PGOPTIONS", it.Options),
+            ("PGSSLCERT", it.SslCertificate),
+            ("PGSSLKEY", it.SslKey),
+            ("PGOPTIONS", it.Options),
         ];
     }
 
@@ -59,17 +65,24 @@ internal sealed partial class PostgresPrograms
             others.UnionWith(versions.Where(it => it != server));
         }
 
-        var install = $"install the client programs of PostgreSQL {server} (Debian: postgresql-client-{server}), or put them in PATH";
-        throw new StartRefusedException(others.Count == 0
-            ? $"pg_dump and pg_restore are missing: {install}."
-            : $"The server is PostgreSQL {server}, but pg_dump and pg_restore have version {string.Join(" and ", others)}. Their backups may not restore on this server: {install}.");
+        var install =
+            $"install the client programs of PostgreSQL {server} (Debian: postgresql-client-{server}), or put them in PATH";
+        throw new StartRefusedException(
+            others.Count == 0
+                ? $"pg_dump and pg_restore are missing: {install}."
+                : $"The server is PostgreSQL {server}, but pg_dump and pg_restore have version {string.Join(" and ", others)}. Their backups may not restore on this server: {install}."
+        );
     }
 
     /// <summary>Runs a program and returns its output.</summary>
     /// <exception cref="StartRefusedException">The program failed.</exception>
     public async Task<string> Run(string program, IEnumerable<string> arguments)
     {
-        ProcessStartInfo start = new(Path.Combine(_folder, program), arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
+        ProcessStartInfo start = new(Path.Combine(_folder, program), arguments)
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         foreach (var (name, value) in _environment.Where(it => !string.IsNullOrEmpty(it.Value)))
         {
             start.Environment[name] = value;
@@ -89,7 +102,8 @@ internal sealed partial class PostgresPrograms
         try
         {
             return Version().Match(await Run(program, ["--version"])) is { Success: true } match
-                ? int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture) : 0;
+                ? int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture)
+                : 0;
         }
         catch (Exception error) when (error is StartRefusedException or Win32Exception)
         {
@@ -98,11 +112,19 @@ internal sealed partial class PostgresPrograms
     }
 
     private static IEnumerable<string> Folders() =>
-    [
-        .. (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries),
-        .. Directory.Exists("/usr/lib/postgresql")
-            ? Directory.GetDirectories("/usr/lib/postgresql").Order(StringComparer.Ordinal).Reverse().Select(it => Path.Combine(it, "bin")) : [],
-    ];
+        [
+            .. (Environment.GetEnvironmentVariable("PATH") ?? "").Split(
+                Path.PathSeparator,
+                StringSplitOptions.RemoveEmptyEntries
+            ),
+            .. Directory.Exists("/usr/lib/postgresql")
+                ? Directory
+                    .GetDirectories("/usr/lib/postgresql")
+                    .Order(StringComparer.Ordinal)
+                    .Reverse()
+                    .Select(it => Path.Combine(it, "bin"))
+                : [],
+        ];
 
     /// <summary>
     /// The file with the authorities that the system trusts. The server's driver trusts them if no root certificate is named, and PostgreSQL's programs do not.
@@ -114,19 +136,23 @@ internal sealed partial class PostgresPrograms
             Environment.GetEnvironmentVariable("PGSSLROOTCERT"),
             Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".postgresql", "root.crt"),
             Environment.GetEnvironmentVariable("SSL_CERT_FILE"),
-            "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem",
+            "/etc/ssl/certs/ca-certificates.crt",
+            "/etc/pki/tls/certs/ca-bundle.crt",
+            "/etc/ssl/ca-bundle.pem",
+            "/etc/ssl/cert.pem",
         ];
 
         // With any file, the mode "require" would begin to verify, too.
         return mode is SslMode.VerifyCA or SslMode.VerifyFull ? files.FirstOrDefault(File.Exists) : null;
     }
 
-    private static string Mode(SslMode mode) => mode switch
-    {
-        SslMode.VerifyCA => "verify-ca",
-        SslMode.VerifyFull => "verify-full",
-        _ => mode.ToString().ToLowerInvariant(),
-    };
+    private static string Mode(SslMode mode) =>
+        mode switch
+        {
+            SslMode.VerifyCA => "verify-ca",
+            SslMode.VerifyFull => "verify-full",
+            _ => mode.ToString().ToLowerInvariant(),
+        };
 
     [GeneratedRegex(@"\(PostgreSQL\) (\d+)")]
     private static partial Regex Version();

@@ -61,7 +61,12 @@ internal sealed partial class RegularBackups(Backup backup, BackupRoom room, Tim
 
     /// <summary>The folder itself if it is a backup or has none, and otherwise the newest whole backup in it.</summary>
     /// <exception cref="StartRefusedException">None of its backups is whole.</exception>
-    public static async Task<string> Choose(string folder, DateTimeOffset now, Action<string> say, CancellationToken cancellation)
+    public static async Task<string> Choose(
+        string folder,
+        DateTimeOffset now,
+        Action<string> say,
+        CancellationToken cancellation
+    )
     {
         if (File.Exists(Path.Combine(folder, Manifest.Name)) || NewestIn(folder, now) is null)
         {
@@ -69,8 +74,10 @@ internal sealed partial class RegularBackups(Backup backup, BackupRoom room, Tim
         }
 
         var whole = await Manifest.FirstWhole(Newest(folder, now), say, cancellation);
-        return whole?.FullName ?? throw new StartRefusedException(
-            $"None of the backups in '{folder}' is whole: fetch one from your other copy.");
+        return whole?.FullName
+            ?? throw new StartRefusedException(
+                $"None of the backups in '{folder}' is whole: fetch one from your other copy."
+            );
     }
 
     private static IReadOnlyList<DirectoryInfo> Newest(string folder, DateTimeOffset now) =>
@@ -91,16 +98,25 @@ internal sealed partial class RegularBackups(Backup backup, BackupRoom room, Tim
         }
         catch (IOException error) when (File.Exists(Path.Combine(folder, DataFiles.Lock)))
         {
-            throw new StartRefusedException($"Another backup is being made in '{folder}': wait until it is complete.", error);
+            throw new StartRefusedException(
+                $"Another backup is being made in '{folder}': wait until it is complete.",
+                error
+            );
         }
     }
 
     [GeneratedRegex("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}-[0-9]{2}-[0-9]{2}Z$", RegexOptions.CultureInvariant)]
     private static partial Regex Complete();
 
-    [GeneratedRegex("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}-[0-9]{2}-[0-9]{2}Z[.]part-[0-9a-f]+$", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}-[0-9]{2}-[0-9]{2}Z[.]part-[0-9a-f]+$",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex Interrupted();
 
-    [GeneratedRegex("^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}-[0-9]{2}-[0-9]{2}Z[.]damaged$", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}-[0-9]{2}-[0-9]{2}Z[.]damaged$",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex Damaged();
 }

@@ -17,9 +17,11 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
         var manifest = Manifest.Read(backup);
         if (manifest.Database != copy.Kind)
         {
-            throw new StartRefusedException(manifest.Database == "sqlite"
-                ? "This is a backup of an SQLite file: leave out --database."
-                : "This is a backup of a PostgreSQL database: give the target database with --database or NETWORK_DATABASE.");
+            throw new StartRefusedException(
+                manifest.Database == "sqlite"
+                    ? "This is a backup of an SQLite file: leave out --database."
+                    : "This is a backup of a PostgreSQL database: give the target database with --database or NETWORK_DATABASE."
+            );
         }
 
         await manifest.Compare(backup, cancellation);
@@ -32,15 +34,22 @@ internal sealed class Restoration(StorageOptions options, IDatabaseCopy copy, Se
         var hasErasures = arrival.HasErasures;
         PrivateFolder.Create(options.DataFolder);
         await copy.Restore(backup, manifest, arrival, say, cancellation);
-        say(FormattableString.Invariant(
-            $"Restored the state of {manifest.Began:O}: {manifest.Journal.Events} events, up to position {manifest.Journal.Position}."));
+        say(
+            FormattableString.Invariant(
+                $"Restored the state of {manifest.Began:O}: {manifest.Journal.Events} events, up to position {manifest.Journal.Position}."
+            )
+        );
         say("The next start begins a new epoch automatically, and clients that follow changes have to resync.");
-        say(hasErasures
-            ? $"It also erases again what {DataFiles.Erased} in '{options.DataFolder}' lists, and repeats its revocations, withdrawals and cancellations."
-            : $"People and texts that were erased after the backup are back. If you have the newest {DataFiles.Erased}, put it into '{options.DataFolder}' before you start the server, and they are erased again.");
+        say(
+            hasErasures
+                ? $"It also erases again what {DataFiles.Erased} in '{options.DataFolder}' lists, and repeats its revocations, withdrawals and cancellations."
+                : $"People and texts that were erased after the backup are back. If you have the newest {DataFiles.Erased}, put it into '{options.DataFolder}' before you start the server, and they are erased again."
+        );
         if (!arrival.HasKeysSecret)
         {
-            say($"Before you start the server, put keys.secret into '{options.DataFolder}': API keys are derived from it, and the backup does not contain it.");
+            say(
+                $"Before you start the server, put keys.secret into '{options.DataFolder}': API keys are derived from it, and the backup does not contain it."
+            );
         }
     }
 }

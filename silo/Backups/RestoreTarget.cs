@@ -22,11 +22,15 @@ internal sealed class RestoreTarget
     {
         (_folder, _backup, _given, _copied, _isKeyLost) = (folder, backup, given, new(backup, null, null), isKeyLost);
         var strange = Directory.Exists(folder)
-            ? Directory.GetFileSystemEntries(folder).Select(Path.GetFileName).FirstOrDefault(it => !BackupFiles.MayBeThere(it!))
+            ? Directory
+                .GetFileSystemEntries(folder)
+                .Select(Path.GetFileName)
+                .FirstOrDefault(it => !BackupFiles.MayBeThere(it!))
             : null;
         var sentence = this switch
         {
-            _ when strange is not null => $"The data folder '{folder}' contains '{strange}', and a restore overwrites nothing: choose an empty folder with --data.",
+            _ when strange is not null =>
+                $"The data folder '{folder}' contains '{strange}', and a restore overwrites nothing: choose an empty folder with --data.",
             _ when Differ(given.JournalKey, _copied.JournalKey) =>
                 $"The journal.key in '{folder}' differs from the one in the backup: remove the wrong one.",
             _ when Differ(given.KeysSecret, _copied.KeysSecret) =>
@@ -86,7 +90,8 @@ internal sealed class RestoreTarget
     private static bool Differ(string? one, string? other) => one is not null && other is not null && one != other;
 
     /// <summary>The length of the anchors that apply to the backup, in bytes. Anchors after a later restore belong to another event log.</summary>
-    private long Comparable(AnchorFile anchors) => new AnchorFile(InBackup).Length() is > 0 and var known ? anchors.LengthToRestore(known) : anchors.Length();
+    private long Comparable(AnchorFile anchors) =>
+        new AnchorFile(InBackup).Length() is > 0 and var known ? anchors.LengthToRestore(known) : anchors.Length();
 
     private void Write(string name, string? given, string? copied)
     {

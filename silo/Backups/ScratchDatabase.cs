@@ -76,14 +76,18 @@ internal static class ScratchDatabase
         }
         catch (PostgresException error) when (error.SqlState == PostgresErrorCodes.LockNotAvailable)
         {
-            throw new StartRefusedException($"Another trial restore uses the database {connection.Database}: wait until it has ended.", error);
+            throw new StartRefusedException(
+                $"Another trial restore uses the database {connection.Database}: wait until it has ended.",
+                error
+            );
         }
 
         await Run(connection, DropCopy);
         if (await Run(connection, HasTables) is true)
         {
             throw new StartRefusedException(
-                $"The database {connection.Database} has tables, and a trial restore overwrites nothing: name an empty one with --scratch-database.");
+                $"The database {connection.Database} has tables, and a trial restore overwrites nothing: name an empty one with --scratch-database."
+            );
         }
 
         await Run(connection, $"CREATE TABLE {StartObstacle.Trial} AS {OwnObjects}");

@@ -16,5 +16,6 @@ internal sealed class Secrets(string folder, string? journalKey, string? keysSec
     private StartRefusedException Missing(string name, string variable) =>
         new($"{name} is missing: put it in '{Path.Combine(folder, name)}' or in {variable}.");
 
-    private string? In(string name) => Path.Combine(folder, name) is var file && File.Exists(file) ? File.ReadAllText(file).Trim() : null;
+    private string? In(string name) =>
+        Path.Combine(folder, name) is var file && File.Exists(file) ? File.ReadAllText(file).Trim() : null;
 }

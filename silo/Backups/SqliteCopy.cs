@@ -18,10 +18,12 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         options.DemandDatabase();
         secrets.DemandJournalKey();
         await using var database = Reach(options with { ReadOnly = true });
-        var usedPages = Statement.Of($"""
+        var usedPages = Statement.Of(
+            $"""
             SELECT (page_count - freelist_count) * page_size AS bytes
             FROM pragma_page_count(), pragma_freelist_count(), pragma_page_size()
-            """);
+            """
+        );
         return (await database.Read(usedPages, row => row.Long("bytes"), cancellation))[0];
     }
 
@@ -33,7 +35,10 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         await PrivateFile.Open(copy, FileMode.CreateNew).DisposeAsync();
         await using (var database = Reach(options with { ReadOnly = true }))
         {
-            using PreparedConnection connection = new(database.ConnectionString, SqliteDialect.Settings(options with { ReadOnly = true }));
+            using PreparedConnection connection = new(
+                database.ConnectionString,
+                SqliteDialect.Settings(options with { ReadOnly = true })
+            );
             connection.Execute(Statement.Of($"VACUUM INTO {copy}"));
         }
 
@@ -41,7 +46,8 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         return (await copied.Read(new($"SELECT {JournalState.Columns}", []), JournalState.Of, cancellation))[0];
     }
 
-    public Task Verify(string folder, Action<string> say, CancellationToken cancellation) => Verify(folder, secrets.DemandJournalKey(), say, cancellation);
+    public Task Verify(string folder, Action<string> say, CancellationToken cancellation) =>
+        Verify(folder, secrets.DemandJournalKey(), say, cancellation);
 
     public async Task Note(Func<IDatabase, Task> write)
     {
@@ -51,7 +57,13 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
     }
 
     /// <summary>The database file is moved last. An interrupted restore can be repeated until then.</summary>
-    public async Task Restore(string backup, Manifest manifest, RestoreTarget arrival, Action<string> say, CancellationToken cancellation)
+    public async Task Restore(
+        string backup,
+        Manifest manifest,
+        RestoreTarget arrival,
+        Action<string> say,
+        CancellationToken cancellation
+    )
     {
         var scratch = Path.Combine(options.DataFolder, BackupFiles.Scratch);
         Clear(scratch);
@@ -108,15 +120,34 @@ internal sealed class SqliteCopy(StorageOptions options, Secrets secrets) : IDat
         // Only this file is moved, so the write-ahead log must be empty.
         if (!await database.TryForget())
         {
-            throw new StartRefusedException(string.Create(CultureInfo.InvariantCulture, $"Another process uses the files in '{folder}': stop it, and restore again."));
+            throw new StartRefusedException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"Another process uses the files in '{folder}': stop it, and restore again."
+                )
+            );
         }
     }
 
     private async Task Verify(string folder, string key, Action<string> say, CancellationToken cancellation)
     {
-        if (!await JournalVerification.Run(options with { DataFolder = folder, JournalKey = key, IsCopy = true }, say, cancellation))
+        if (
+            !await JournalVerification.Run(
+                options with
+                {
+                    DataFolder = folder,
+                    JournalKey = key,
+                    IsCopy = true,
+                },
+                say,
+                cancellation
+            )
+        )
         {
-            throw new StartRefusedException("The event log in the copy is not intact, so the copy was discarded.", new InvalidDataException());
+            throw new StartRefusedException(
+                "The event log in the copy is not intact, so the copy was discarded.",
+                new InvalidDataException()
+            );
         }
     }
 }

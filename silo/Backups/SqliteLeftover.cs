@@ -26,6 +26,12 @@ internal static class SqliteLeftover
     {
         await using SqliteDatabase database = new(options, NullLogger<SqliteDatabase>.Instance);
         return (await Tables.Of(database, cancellation)).Contains("journal")
-            && (await database.Read(new("SELECT position FROM journal LIMIT 1", []), row => row.Long("position"), cancellation)).Length > 0;
+            && (
+                await database.Read(
+                    new("SELECT position FROM journal LIMIT 1", []),
+                    row => row.Long("position"),
+                    cancellation
+                )
+            ).Length > 0;
     }
 }

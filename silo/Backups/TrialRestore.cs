@@ -16,7 +16,13 @@ namespace NetworkBackend.Silo.Backups;
 /// <param name="secrets">Its secrets.</param>
 /// <param name="clock">The time.</param>
 /// <param name="say">Called with each line of output.</param>
-internal sealed class TrialRestore(StorageOptions options, IDatabaseCopy original, Secrets secrets, TimeProvider clock, Action<string> say)
+internal sealed class TrialRestore(
+    StorageOptions options,
+    IDatabaseCopy original,
+    Secrets secrets,
+    TimeProvider clock,
+    Action<string> say
+)
 {
     /// <param name="folder">A backup, or a folder of regular backups.</param>
     /// <param name="scratchDatabase">For PostgreSQL: the name of an empty database on the same server, or a connection string.</param>
@@ -34,7 +40,13 @@ internal sealed class TrialRestore(StorageOptions options, IDatabaseCopy origina
         {
             try
             {
-                var copy = options with { DataFolder = Path.Combine(scratch, "copy"), Database = database, Alone = true, IsTrial = true };
+                var copy = options with
+                {
+                    DataFolder = Path.Combine(scratch, "copy"),
+                    Database = database,
+                    Alone = true,
+                    IsTrial = true,
+                };
                 Task Work() => Restore(backup, manifest, known, copy, cancellation);
                 await (database is null ? Work() : ScratchDatabase.Use(copy, Work, cancellation));
             }
@@ -44,10 +56,16 @@ internal sealed class TrialRestore(StorageOptions options, IDatabaseCopy origina
             }
         }
 
-        say(FormattableString.Invariant($"The backup of {manifest.Began:u} can be restored: {manifest.Journal.Events} events. The copy was removed."));
+        say(
+            FormattableString.Invariant(
+                $"The backup of {manifest.Began:u} can be restored: {manifest.Journal.Events} events. The copy was removed."
+            )
+        );
         if (manifest.Database != original.Kind)
         {
-            say("/drift does not show this trial, because the installation has another kind of database than the backup.");
+            say(
+                "/drift does not show this trial, because the installation has another kind of database than the backup."
+            );
             return;
         }
 
@@ -73,15 +91,20 @@ internal sealed class TrialRestore(StorageOptions options, IDatabaseCopy origina
         FileInfo file = new(Path.Combine(backup, DataFiles.Sqlite));
         if (file.Exists && new DriveInfo(folder).AvailableFreeSpace < 2 * file.Length)
         {
-            throw new StartRefusedException(FormattableString.Invariant(
-                $"A trial restore needs {2 * file.Length / 1e6:F0} MB on the disk of the data folder: make room, or try it on another machine."));
+            throw new StartRefusedException(
+                FormattableString.Invariant(
+                    $"A trial restore needs {2 * file.Length / 1e6:F0} MB on the disk of the data folder: make room, or try it on another machine."
+                )
+            );
         }
     }
 
     private static async Task Open(StorageOptions copy, string keysSecret, CancellationToken cancellation)
     {
-        await using var services = new ServiceCollection().AddLogging()
-            .AddNetworkStorage(copy.WithPatience()).AddNetworkGrains()
+        await using var services = new ServiceCollection()
+            .AddLogging()
+            .AddNetworkStorage(copy.WithPatience())
+            .AddNetworkGrains()
             .BuildServiceProvider();
         await services.GetRequiredService<StorageStart>().Prepare(cancellation);
         SiloSettings settings = new() { DataFolder = copy.DataFolder, KeysSecret = keysSecret };
@@ -91,20 +114,28 @@ internal sealed class TrialRestore(StorageOptions options, IDatabaseCopy origina
         }
         catch (StartRefusedException error)
         {
-            throw new StartRefusedException("The keys.secret of this installation does not belong to the backup: find the right one.", error);
+            throw new StartRefusedException(
+                "The keys.secret of this installation does not belong to the backup: find the right one.",
+                error
+            );
         }
     }
 
-    private string Find(string folder) => File.Exists(Path.Combine(folder, Manifest.Name))
-        ? folder
-        : RegularBackups.NewestIn(folder, clock.GetUtcNow())
-            ?? throw new StartRefusedException($"There is no backup in '{folder}': name a backup, or the folder of the nightly ones.");
+    private string Find(string folder) =>
+        File.Exists(Path.Combine(folder, Manifest.Name))
+            ? folder
+            : RegularBackups.NewestIn(folder, clock.GetUtcNow())
+                ?? throw new StartRefusedException(
+                    $"There is no backup in '{folder}': name a backup, or the folder of the nightly ones."
+                );
 
     private string ConnectionTo(string? scratchDatabase)
     {
         if (string.IsNullOrWhiteSpace(scratchDatabase))
         {
-            throw new StartRefusedException("This is a backup of PostgreSQL: name an empty database for the copy with --scratch-database.");
+            throw new StartRefusedException(
+                "This is a backup of PostgreSQL: name an empty database for the copy with --scratch-database."
+            );
         }
 
         if (scratchDatabase.Contains('=', StringComparison.Ordinal))
@@ -115,11 +146,19 @@ internal sealed class TrialRestore(StorageOptions options, IDatabaseCopy origina
         }
 
         return options.Database is null
-            ? throw new StartRefusedException("--scratch-database names no server: give a whole connection string, or --database, too.")
+            ? throw new StartRefusedException(
+                "--scratch-database names no server: give a whole connection string, or --database, too."
+            )
             : new NpgsqlConnectionStringBuilder(options.Database) { Database = scratchDatabase }.ConnectionString;
     }
 
-    private async Task Restore(string backup, Manifest manifest, Secrets known, StorageOptions copy, CancellationToken cancellation)
+    private async Task Restore(
+        string backup,
+        Manifest manifest,
+        Secrets known,
+        StorageOptions copy,
+        CancellationToken cancellation
+    )
     {
         if (Directory.Exists(copy.DataFolder))
         {
@@ -130,7 +169,13 @@ internal sealed class TrialRestore(StorageOptions options, IDatabaseCopy origina
         DemandRoom(backup, PrivateFolder.Create(copy.DataFolder));
         copy = copy with { JournalKey = known.JournalKey };
         IDatabaseCopy target = copy.Database is null ? new SqliteCopy(copy, known) : new PostgresCopy(copy);
-        await target.Restore(backup, manifest, new(copy.DataFolder, backup, known, isKeyLost: false), say, cancellation);
+        await target.Restore(
+            backup,
+            manifest,
+            new(copy.DataFolder, backup, known, isKeyLost: false),
+            say,
+            cancellation
+        );
         cancellation.ThrowIfCancellationRequested();
         await Open(copy, known.DemandKeysSecret(), cancellation);
     }
@@ -143,7 +188,9 @@ internal sealed class TrialRestore(StorageOptions options, IDatabaseCopy origina
         var keysSecret = secrets.KeysSecret ?? included.KeysSecret ?? secrets.DemandKeysSecret();
         return (included.JournalKey ?? journalKey) == journalKey && (included.KeysSecret ?? keysSecret) == keysSecret
             ? new(options.DataFolder, journalKey, keysSecret)
-            : throw new StartRefusedException("The backup has other secrets than this installation: name one of its own backups.");
+            : throw new StartRefusedException(
+                "The backup has other secrets than this installation: name one of its own backups."
+            );
     }
 
     /// <summary>The proof holds without it, as on another machine.</summary>
@@ -153,9 +200,12 @@ internal sealed class TrialRestore(StorageOptions options, IDatabaseCopy origina
         {
             await original.Note(database => BackupNote.Tried.Write(database, clock.GetUtcNow()));
         }
-        catch (Exception error) when (error is StartRefusedException or StorageException or StatementFailedException or DbException)
+        catch (Exception error)
+            when (error is StartRefusedException or StorageException or StatementFailedException or DbException)
         {
-            say($"/drift does not show this trial, because it could not be recorded: {error.Message.ReplaceLineEndings(" ")}");
+            say(
+                $"/drift does not show this trial, because it could not be recorded: {error.Message.ReplaceLineEndings(" ")}"
+            );
         }
     }
 }

@@ -16,20 +16,31 @@ namespace NetworkBackend.Silo.Demo;
 internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
 {
     public Task LoadPast(DemoFile demo, CancellationToken cancellation) =>
-        Task.WhenAll(Organised(demo).Where(it => it.Period is not null).Select(async activity =>
-        {
-            await Propose(demo, activity, cancellation);
-            await Confirm(activity, cancellation);
-        }));
+        Task.WhenAll(
+            Organised(demo)
+                .Where(it => it.Period is not null)
+                .Select(async activity =>
+                {
+                    await Propose(demo, activity, cancellation);
+                    await Confirm(activity, cancellation);
+                })
+        );
 
     public Task ProposeComing(DemoFile demo, CancellationToken cancellation) =>
-        Task.WhenAll(Organised(demo).Where(it => it.DaysAhead is not null).Select(it => Propose(demo, it, cancellation)));
+        Task.WhenAll(
+            Organised(demo).Where(it => it.DaysAhead is not null).Select(it => Propose(demo, it, cancellation))
+        );
 
     /// <summary>Confirms those that are more than proposals, which puts them into the feeds.</summary>
-    public Task AnnounceComing(DemoFile demo, CancellationToken cancellation) => Task.WhenAll(
-        Organised(demo).Where(it => it is { DaysAhead: not null, State: not ActivityState.Proposed }).Select(it => Confirm(it, cancellation)));
+    public Task AnnounceComing(DemoFile demo, CancellationToken cancellation) =>
+        Task.WhenAll(
+            Organised(demo)
+                .Where(it => it is { DaysAhead: not null, State: not ActivityState.Proposed })
+                .Select(it => Confirm(it, cancellation))
+        );
 
-    private static IEnumerable<DemoFile.Activity> Organised(DemoFile demo) => (demo.Activities ?? []).Where(it => !OrganisersOf(demo, it).IsEmpty);
+    private static IEnumerable<DemoFile.Activity> Organised(DemoFile demo) =>
+        (demo.Activities ?? []).Where(it => !OrganisersOf(demo, it).IsEmpty);
 
     private static ActivityId IdOf(DemoFile.Activity activity) => new($"act-{Digest.Of(activity.Id, 20)}");
 
@@ -38,13 +49,31 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         var organisers = OrganisersOf(demo, it);
         var grain = grains.Activity(IdOf(it));
         var (format, seats) = (it.PlannedFormat ?? it.Format, new PoolPlan(it.Seats, []));
-        SeatPlan pools = new(format == ActivityFormat.Digital ? null : seats, format == ActivityFormat.Physical ? null : PoolPlan.Unlimited, null);
+        SeatPlan pools = new(
+            format == ActivityFormat.Digital ? null : seats,
+            format == ActivityFormat.Physical ? null : PoolPlan.Unlimited,
+            null
+        );
         NewActivity activity = new(
-            organisers[0], ProfileOf(demo, it), format, TimeOf(it), [], [.. organisers[1..], .. DemoSteps.Ids(it.Invited)], pools, SeatRules.Usual);
+            organisers[0],
+            ProfileOf(demo, it),
+            format,
+            TimeOf(it),
+            [],
+            [.. organisers[1..], .. DemoSteps.Ids(it.Invited)],
+            pools,
+            SeatRules.Usual
+        );
         DemoSteps.Check(await grain.Propose(DemoSteps.CommandFor("propose", it.Id), activity, cancellation));
         Array.ForEach(
-            await Task.WhenAll(organisers[1..].Select(centre => grain.Accept(DemoSteps.CommandFor("arrange", $"{it.Id}/{centre}"), centre, cancellation))),
-            DemoSteps.Check);
+            await Task.WhenAll(
+                organisers[1..]
+                    .Select(centre =>
+                        grain.Accept(DemoSteps.CommandFor("arrange", $"{it.Id}/{centre}"), centre, cancellation)
+                    )
+            ),
+            DemoSteps.Check
+        );
     }
 
     private async Task Confirm(DemoFile.Activity it, CancellationToken cancellation)
@@ -54,8 +83,17 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         if (it.WhyChanged is { } why)
         {
             ShapeChange change = new(
-                it.Format == ActivityFormat.Digital ? ActivityShape.Digital : ActivityShape.Physical, null, null, null, null, Unanswered.Keep, why);
-            DemoSteps.Check(await grain.Reshape(DemoSteps.CommandFor("reshape", it.Id), null, change, false, cancellation));
+                it.Format == ActivityFormat.Digital ? ActivityShape.Digital : ActivityShape.Physical,
+                null,
+                null,
+                null,
+                null,
+                Unanswered.Keep,
+                why
+            );
+            DemoSteps.Check(
+                await grain.Reshape(DemoSteps.CommandFor("reshape", it.Id), null, change, false, cancellation)
+            );
         }
 
         await Finish(grain, IdOf(it), it, cancellation);
@@ -77,7 +115,11 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         foreach (var (i, question) in (it.GroupWork ?? []).Index())
         {
             PartText text = new(question.Asked, $"{question.Answers} svar.");
-            DemoSteps.Check(await grains.Proceedings(id).Write(DemoSteps.CommandFor("ask", $"{it.Id}/{i}"), PartId.OfQuestion(i + 1), 0, text, cancellation));
+            DemoSteps.Check(
+                await grains
+                    .Proceedings(id)
+                    .Write(DemoSteps.CommandFor("ask", $"{it.Id}/{i}"), PartId.OfQuestion(i + 1), 0, text, cancellation)
+            );
         }
 
         if (it.State == ActivityState.Reported)
@@ -92,25 +134,50 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
         List<RegistrationId> entered = [];
         foreach (var number in Enumerable.Range(1, activity.SignUps))
         {
-            RegistrantDetails label = new($"Eksempeldeltaker {number}", Email: null, Phone: $"00 00 00 {number:00}", Note: null, ExternalId: null);
-            NewRegistration registration = new(AttendanceMode.Physical, Party: 1, ShareOf: null, Organisation: null, Person: null, label);
-            var outcome = await grain.Enter(DemoSteps.CommandFor("enter", $"{activity.Id}/{number}"), registration, cancellation);
+            RegistrantDetails label = new(
+                $"Eksempeldeltaker {number}",
+                Email: null,
+                Phone: $"00 00 00 {number:00}",
+                Note: null,
+                ExternalId: null
+            );
+            NewRegistration registration = new(
+                AttendanceMode.Physical,
+                Party: 1,
+                ShareOf: null,
+                Organisation: null,
+                Person: null,
+                label
+            );
+            var outcome = await grain.Enter(
+                DemoSteps.CommandFor("enter", $"{activity.Id}/{number}"),
+                registration,
+                cancellation
+            );
             DemoSteps.Check(outcome);
             entered.Add(outcome.Value!.Id);
         }
 
         foreach (var (index, id) in entered.Take(activity.Cancellations).Index())
         {
-            DemoSteps.Check(await grain.Cancel(DemoSteps.CommandFor("cancel", $"{activity.Id}/{index}"), id, cancellation));
+            DemoSteps.Check(
+                await grain.Cancel(DemoSteps.CommandFor("cancel", $"{activity.Id}/{index}"), id, cancellation)
+            );
         }
     }
 
     private static ImmutableArray<OrganisationId> OrganisersOf(DemoFile demo, DemoFile.Activity it) =>
-    [
-        .. (it.Organisers ?? demo.Activities!.TakeWhile(other => other != it).LastOrDefault(
-            other => other.Organisers is not null && it.Series is not null && other.Series == it.Series)?.Organisers ?? [])
-            .Select(centre => new OrganisationId(centre)),
-    ];
+        [
+            .. (
+                it.Organisers
+                ?? demo.Activities!.TakeWhile(other => other != it)
+                    .LastOrDefault(other =>
+                        other.Organisers is not null && it.Series is not null && other.Series == it.Series
+                    )
+                    ?.Organisers
+                ?? []
+            ).Select(centre => new OrganisationId(centre)),
+        ];
 
     private static ActivityProfile ProfileOf(DemoFile demo, DemoFile.Activity it)
     {
@@ -137,7 +204,8 @@ internal sealed class DemoActivities(IGrainFactory grains, TimeProvider clock)
             Topics: [.. it.Topics ?? []],
             Partners: [.. (it.Partners ?? []).Select(partner => new ActivityPartner(new(partner.Id), partner.Role))],
             Location: it.Place is null ? null : Location.Elsewhere,
-            Access: OfferingAccess.SignUp);
+            Access: OfferingAccess.SignUp
+        );
     }
 
     /// <summary>From 9:00 to 16:00 on a future working day, or the known period of a past activity.</summary>

@@ -16,30 +16,49 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
     public async Task Submit(DemoFile.Consultation hearing, CancellationToken cancellation)
     {
         var grain = GrainOf(hearing);
-        DemoSteps.Check(await grain.Submit(
-            DemoSteps.CommandFor("submit", hearing.Id),
-            new(ResponseFormat.Docx, hearing.Channel ?? hearing.Issuer, null, null, null, hearing.Deadline), cancellation));
+        DemoSteps.Check(
+            await grain.Submit(
+                DemoSteps.CommandFor("submit", hearing.Id),
+                new(ResponseFormat.Docx, hearing.Channel ?? hearing.Issuer, null, null, null, hearing.Deadline),
+                cancellation
+            )
+        );
         DemoSteps.Check(await grain.Close(DemoSteps.CommandFor("close", hearing.Id), cancellation));
 
         // Later items must be newer in the feeds.
         await DemoSteps.DeliverOutbox(grain, clock, cancellation);
     }
 
-    private IConsultationGrain GrainOf(DemoFile.Consultation hearing) => grains.Consultation(new($"con-{Digest.Of(hearing.Id, 20)}"));
+    private IConsultationGrain GrainOf(DemoFile.Consultation hearing) =>
+        grains.Consultation(new($"con-{Digest.Of(hearing.Id, 20)}"));
 
     private async Task Prepare(DemoFile demo, DemoFile.Consultation hearing, CancellationToken cancellation)
     {
         var grain = GrainOf(hearing);
         var (lead, centres) = (new OrganisationId(hearing.Lead), DemoSteps.Ids(hearing.Centres));
         ConsultationProfile profile = new(
-            demo.Marked(hearing.Lead, hearing.Title), hearing.Issuer, null,
-            [.. (hearing.Documents ?? []).Select(it => new ConsultationDocument(it.Title, it.Url))], [.. hearing.Questions ?? []]);
-        DemoSteps.Check(await grain.Discover(
-            DemoSteps.CommandFor("discover", hearing.Id), new(lead, profile, DeadlineOf(hearing), PlanRule.Usual), cancellation));
+            demo.Marked(hearing.Lead, hearing.Title),
+            hearing.Issuer,
+            null,
+            [.. (hearing.Documents ?? []).Select(it => new ConsultationDocument(it.Title, it.Url))],
+            [.. hearing.Questions ?? []]
+        );
+        DemoSteps.Check(
+            await grain.Discover(
+                DemoSteps.CommandFor("discover", hearing.Id),
+                new(lead, profile, DeadlineOf(hearing), PlanRule.Usual),
+                cancellation
+            )
+        );
         DemoSteps.Check(await grain.Open(DemoSteps.CommandFor("open", hearing.Id), cancellation));
         NewResponse response = new(
-            lead, centres, "nb", new(hearing.Deadline is null ? 2 : centres.Length, [lead], IfMissed.SubmitForSigners), false,
-            [.. hearing.Sections.Select(it => new SectionText(it.Title, it.Text, null))])
+            lead,
+            centres,
+            "nb",
+            new(hearing.Deadline is null ? 2 : centres.Length, [lead], IfMissed.SubmitForSigners),
+            false,
+            [.. hearing.Sections.Select(it => new SectionText(it.Title, it.Text, null))]
+        )
         {
             LeadFinishes = hearing.Deadline is null,
             Asks = hearing.Signing,
@@ -51,21 +70,37 @@ internal sealed class DemoConsultations(IGrainFactory grains, TimeProvider clock
         }
     }
 
-    private async Task CollectSignatures(DemoFile.Consultation hearing, ImmutableArray<OrganisationId> signers, CancellationToken cancellation)
+    private async Task CollectSignatures(
+        DemoFile.Consultation hearing,
+        ImmutableArray<OrganisationId> signers,
+        CancellationToken cancellation
+    )
     {
         var grain = GrainOf(hearing);
         DemoSteps.Check(await grain.Freeze(DemoSteps.CommandFor("freeze", hearing.Id), cancellation));
         var signing = await grain.BeginSigning(DemoSteps.CommandFor("signing", hearing.Id), cancellation);
         DemoSteps.Check(signing);
         GivenVerdict verdict = new(
-            Verdict.Sign, [], null, [.. signing.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))], hearing.Deadline);
+            Verdict.Sign,
+            [],
+            null,
+            [.. signing.Value!.Sections.Select(it => new ReadSection(it.Number, it.Hash))],
+            hearing.Deadline
+        );
         foreach (var centre in signers)
         {
-            DemoSteps.Check(await grain.Judge(DemoSteps.CommandFor("sign", $"{hearing.Id}/{centre}"), centre, verdict, cancellation));
+            DemoSteps.Check(
+                await grain.Judge(DemoSteps.CommandFor("sign", $"{hearing.Id}/{centre}"), centre, verdict, cancellation)
+            );
         }
     }
 
     /// <summary>The given deadline, or the last minute of a future working day.</summary>
-    private Moment DeadlineOf(DemoFile.Consultation hearing) => hearing.Deadline is { } deadline ? new(deadline, null)
-        : new(null, DemoDates.WorkingDay(clock.GetUtcNow(), hearing.DaysLeft ?? 0).ToDateTime(new TimeOnly(23, 59)));
+    private Moment DeadlineOf(DemoFile.Consultation hearing) =>
+        hearing.Deadline is { } deadline
+            ? new(deadline, null)
+            : new(
+                null,
+                DemoDates.WorkingDay(clock.GetUtcNow(), hearing.DaysLeft ?? 0).ToDateTime(new TimeOnly(23, 59))
+            );
 }

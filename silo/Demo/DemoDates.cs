@@ -22,7 +22,10 @@ internal static class DemoDates
     public static DateOnly WorkingDay(DateTimeOffset now, int daysAhead)
     {
         var day = Oslo.DayOf(now).AddDays(daysAhead);
-        while (day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday || (PublicHolidays.On(day) ?? PublicHolidays.EveOn(day)) is not null)
+        while (
+            day.DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday
+            || (PublicHolidays.On(day) ?? PublicHolidays.EveOn(day)) is not null
+        )
         {
             day = day.AddDays(1);
         }
@@ -35,9 +38,12 @@ internal static class DemoDates
     /// Otherwise no door is open on Christmas Eve, and every desk begins with an overdue task.
     /// </summary>
     public static ImmutableArray<WeeklyException> SeasonsAsUsual(DateOnly today) =>
-    [
-        .. Enumerable.Range(0, DoorDays.DaysUntilUnchecked)
-            .Select(days => Seasons.AskedOn(today.AddDays(days))).OfType<SeasonQuestion>().Distinct()
-            .Select(season => new WeeklyException(season.From, season.Until, [], AsUsual: true)),
-    ];
+        [
+            .. Enumerable
+                .Range(0, DoorDays.DaysUntilUnchecked)
+                .Select(days => Seasons.AskedOn(today.AddDays(days)))
+                .OfType<SeasonQuestion>()
+                .Distinct()
+                .Select(season => new WeeklyException(season.From, season.Until, [], AsUsual: true)),
+        ];
 }

@@ -39,7 +39,10 @@ internal sealed record DemoFile
 
     /// <summary>The ids of the centres and organisations that do not exist.</summary>
     public IEnumerable<string> Examples =>
-        Centres.Where(it => it.Example).Select(it => it.Id).Concat(Organisations.Where(it => it.Example).Select(it => it.Id));
+        Centres
+            .Where(it => it.Example)
+            .Select(it => it.Id)
+            .Concat(Organisations.Where(it => it.Example).Select(it => it.Id));
 
     /// <summary>Reads a file, together with the one that it extends.</summary>
     /// <exception cref="SiloRefusedException">One of them cannot be read.</exception>
@@ -52,8 +55,11 @@ internal sealed record DemoFile
         }
 
         var basis = await ReadOne(Path.Combine(Path.GetDirectoryName(file)!, demo.Extends), cancellation);
-        return basis.Extends is null ? basis.With(demo)
-            : throw new SiloRefusedException($"The demo network '{file}' extends a file that extends another: merge two of them.");
+        return basis.Extends is null
+            ? basis.With(demo)
+            : throw new SiloRefusedException(
+                $"The demo network '{file}' extends a file that extends another: merge two of them."
+            );
     }
 
     /// <summary>
@@ -74,17 +80,18 @@ internal sealed record DemoFile
         return [.. texts.Select(it => it with { Title = Marked(centre, it.Title, it.Language) })];
     }
 
-    private DemoFile With(DemoFile more) => new()
-    {
-        Leader = more.Leader ?? Leader,
-        Centres = [.. Centres, .. more.Centres],
-        Organisations = [.. Organisations, .. more.Organisations],
-        Networks = [.. Networks, .. more.Networks],
-        Updates = [.. Updates, .. more.Updates],
-        Consultations = [.. Consultations ?? [], .. more.Consultations ?? []],
-        Activities = [.. Activities ?? [], .. more.Activities ?? []],
-        Offerings = [.. Offerings ?? [], .. more.Offerings ?? []],
-    };
+    private DemoFile With(DemoFile more) =>
+        new()
+        {
+            Leader = more.Leader ?? Leader,
+            Centres = [.. Centres, .. more.Centres],
+            Organisations = [.. Organisations, .. more.Organisations],
+            Networks = [.. Networks, .. more.Networks],
+            Updates = [.. Updates, .. more.Updates],
+            Consultations = [.. Consultations ?? [], .. more.Consultations ?? []],
+            Activities = [.. Activities ?? [], .. more.Activities ?? []],
+            Offerings = [.. Offerings ?? [], .. more.Offerings ?? []],
+        };
 
     private static async Task<DemoFile> ReadOne(string file, CancellationToken cancellation)
     {
@@ -93,7 +100,8 @@ internal sealed record DemoFile
             await using var stream = File.OpenRead(file);
             var demo = await JsonSerializer.DeserializeAsync<DemoFile>(stream, json, cancellation);
             return demo is null or { Extends: null, Centres: [], Organisations: [], Networks: [] }
-                ? throw new JsonException("it has no centres, organisations or networks. Use --empty for none.") : demo;
+                ? throw new JsonException("it has no centres, organisations or networks. Use --empty for none.")
+                : demo;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {
@@ -104,42 +112,106 @@ internal sealed record DemoFile
     internal sealed record Translation(string Title, string Text);
 
     internal sealed record Centre(
-        string Id, CentreKind Kind, string Name, string? Summary, string? Place, string? Region, string? Site = null,
-        IReadOnlyList<string>? Departments = null, IReadOnlyList<string>? Values = null, CentreContact? Contact = null, Picture? Picture = null,
-        Hours? Hours = null, bool Example = false);
+        string Id,
+        CentreKind Kind,
+        string Name,
+        string? Summary,
+        string? Place,
+        string? Region,
+        string? Site = null,
+        IReadOnlyList<string>? Departments = null,
+        IReadOnlyList<string>? Values = null,
+        CentreContact? Contact = null,
+        Picture? Picture = null,
+        Hours? Hours = null,
+        bool Example = false
+    );
 
     /// <summary>The opening hours of an example. Real centres write their own: an invented one would send people to a closed door.</summary>
     internal sealed record Hours(
-        Visits Visits, IReadOnlyList<Time> Times, string? FirstVisit = null, bool OnHolidays = false, StepFreeEntrance? StepFree = null);
+        Visits Visits,
+        IReadOnlyList<Time> Times,
+        string? FirstVisit = null,
+        bool OnHolidays = false,
+        StepFreeEntrance? StepFree = null
+    );
 
     internal sealed record Time(IReadOnlyList<DayOfWeek> Days, TimeOnly Starts, TimeOnly Ends);
 
     /// <summary>What an example centre has every week or, without times, for those who ask.</summary>
     internal sealed record Offering(
-        string Id, string Centre, OfferingKind Kind, string Title, string Text, OfferingAccess Access, IReadOnlyList<Time>? Times = null, string? Town = null,
-        string? Venue = null, string? Address = null, IReadOnlyList<string>? Topics = null, IReadOnlyList<ForWhom>? ForWhom = null,
-        IReadOnlyList<Facility>? Facilities = null, string? FirstTime = null, Translation? English = null, IReadOnlyList<string>? Tags = null);
+        string Id,
+        string Centre,
+        OfferingKind Kind,
+        string Title,
+        string Text,
+        OfferingAccess Access,
+        IReadOnlyList<Time>? Times = null,
+        string? Town = null,
+        string? Venue = null,
+        string? Address = null,
+        IReadOnlyList<string>? Topics = null,
+        IReadOnlyList<ForWhom>? ForWhom = null,
+        IReadOnlyList<Facility>? Facilities = null,
+        string? FirstTime = null,
+        Translation? English = null,
+        IReadOnlyList<string>? Tags = null
+    );
 
     internal sealed record Organisation(
-        string Id, string Kind, string Name, string? Summary = null, string? RecoveryContacts = null, bool Example = false);
+        string Id,
+        string Kind,
+        string Name,
+        string? Summary = null,
+        string? RecoveryContacts = null,
+        bool Example = false
+    );
 
     internal sealed record Network(
-        string Id, NetworkKind Kind, string Name, IReadOnlyList<Membership> Members, string? Since = null, string? From = null, string? To = null,
+        string Id,
+        NetworkKind Kind,
+        string Name,
+        IReadOnlyList<Membership> Members,
+        string? Since = null,
+        string? From = null,
+        string? To = null,
         IReadOnlyList<string>? Goals = null,
-        string? Purpose = null, string? Contact = null, bool? MembersPublish = null);
+        string? Purpose = null,
+        string? Contact = null,
+        bool? MembersPublish = null
+    );
 
     internal sealed record Membership(string Id, string Role);
 
     /// <summary>Published at a time, or <c>DaysAgo</c>. <c>JointWith</c> have accepted it, <c>Invited</c> have not answered.</summary>
     internal sealed record Update(
-        string Owner, string Title, string Summary, DateTimeOffset? Published = null, int DaysAgo = 0, Translation? English = null,
-        IReadOnlyList<string>? JointWith = null, IReadOnlyList<string>? Invited = null, IReadOnlyList<string>? Networks = null,
-        IReadOnlyList<string>? Topics = null, IReadOnlyList<string>? Tags = null, Picture? Picture = null, string Language = "nb",
-        MaterialKind? Material = null, IReadOnlyList<ForWhom>? ForWhom = null, IReadOnlyList<string>? Files = null,
-        IReadOnlyList<Recommendation>? Recommendations = null);
+        string Owner,
+        string Title,
+        string Summary,
+        DateTimeOffset? Published = null,
+        int DaysAgo = 0,
+        Translation? English = null,
+        IReadOnlyList<string>? JointWith = null,
+        IReadOnlyList<string>? Invited = null,
+        IReadOnlyList<string>? Networks = null,
+        IReadOnlyList<string>? Topics = null,
+        IReadOnlyList<string>? Tags = null,
+        Picture? Picture = null,
+        string Language = "nb",
+        MaterialKind? Material = null,
+        IReadOnlyList<ForWhom>? ForWhom = null,
+        IReadOnlyList<string>? Files = null,
+        IReadOnlyList<Recommendation>? Recommendations = null
+    );
 
     /// <summary>What a report says that a service should do, and its answer. Both look again after <c>DaysAhead</c> days.</summary>
-    internal sealed record Recommendation(string Service, string Text, ServiceAnswer? Answer = null, string? Said = null, int? DaysAhead = null);
+    internal sealed record Recommendation(
+        string Service,
+        string Text,
+        ServiceAnswer? Answer = null,
+        string? Said = null,
+        int? DaysAhead = null
+    );
 
     /// <summary>A picture in the folder <c>pictures</c> beside the file, in several widths.</summary>
     internal sealed record Picture(string Name, string Alt, int FocusX = 50, int FocusY = 50);
@@ -149,17 +221,40 @@ internal sealed record DemoFile
     /// previous activity in its series. If there are none either, it is skipped.
     /// </summary>
     internal sealed record Activity(
-        string Id, ActivityKind Kind, string Title, ActivityState State, ActivityFormat Format = ActivityFormat.Physical, ActivityFormat? PlannedFormat = null,
+        string Id,
+        ActivityKind Kind,
+        string Title,
+        ActivityState State,
+        ActivityFormat Format = ActivityFormat.Physical,
+        ActivityFormat? PlannedFormat = null,
         string? WhyChanged = null,
-        string? Summary = null, string? Series = null, string? Network = null, string? Place = null, FundingStatus Funding = FundingStatus.NotNeeded,
+        string? Summary = null,
+        string? Series = null,
+        string? Network = null,
+        string? Place = null,
+        FundingStatus Funding = FundingStatus.NotNeeded,
         IReadOnlyList<string>? Organisers = null,
-        IReadOnlyList<Partner>? Partners = null, IReadOnlyList<string>? Topics = null, string? Month = null, int? Year = null, string? Date = null,
-        string? From = null, string? To = null,
-        int? DaysAhead = null, int? Seats = null, int? Participants = null, int? Interested = null, IReadOnlyList<string>? ParticipatingCentres = null,
-        IReadOnlyList<Question>? GroupWork = null, IReadOnlyList<string>? Invited = null, int SignUps = 0, int Cancellations = 0)
+        IReadOnlyList<Partner>? Partners = null,
+        IReadOnlyList<string>? Topics = null,
+        string? Month = null,
+        int? Year = null,
+        string? Date = null,
+        string? From = null,
+        string? To = null,
+        int? DaysAhead = null,
+        int? Seats = null,
+        int? Participants = null,
+        int? Interested = null,
+        IReadOnlyList<string>? ParticipatingCentres = null,
+        IReadOnlyList<Question>? GroupWork = null,
+        IReadOnlyList<string>? Invited = null,
+        int SignUps = 0,
+        int Cancellations = 0
+    )
     {
         /// <summary>The known period of a past activity; null for a future one.</summary>
-        public string? Period => Date ?? Month ?? Year?.ToString(CultureInfo.InvariantCulture) ?? (From is null ? null : $"{From}/{To}");
+        public string? Period =>
+            Date ?? Month ?? Year?.ToString(CultureInfo.InvariantCulture) ?? (From is null ? null : $"{From}/{To}");
     }
 
     /// <summary>A question of the group work, and the number of answers.</summary>
@@ -169,9 +264,19 @@ internal sealed record DemoFile
 
     /// <summary>Submitted by its deadline, or open for <c>DaysLeft</c> more days: being written, or <c>Signing</c>.</summary>
     internal sealed record Consultation(
-        string Id, string Title, string Issuer, string Lead, IReadOnlyList<string> Centres, IReadOnlyList<Section> Sections, DateTimeOffset? Deadline = null,
-        int? DaysLeft = null, bool Signing = false,
-        string? Channel = null, IReadOnlyList<Document>? Documents = null, IReadOnlyList<string>? Questions = null);
+        string Id,
+        string Title,
+        string Issuer,
+        string Lead,
+        IReadOnlyList<string> Centres,
+        IReadOnlyList<Section> Sections,
+        DateTimeOffset? Deadline = null,
+        int? DaysLeft = null,
+        bool Signing = false,
+        string? Channel = null,
+        IReadOnlyList<Document>? Documents = null,
+        IReadOnlyList<string>? Questions = null
+    );
 
     internal sealed record Document(string Title, string Url);
 

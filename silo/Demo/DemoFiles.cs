@@ -7,7 +7,12 @@ namespace NetworkBackend.Silo.Demo;
 /// <summary>Stores the demo network's files. Each has its text beside it, because reading it from the PDF would delay the first start.</summary>
 internal sealed class DemoFiles(IGrainFactory grains)
 {
-    public async Task<ImmutableArray<FileId>> Load(OrganisationId owner, IReadOnlyList<string> names, string folder, CancellationToken cancellation)
+    public async Task<ImmutableArray<FileId>> Load(
+        OrganisationId owner,
+        IReadOnlyList<string> names,
+        string folder,
+        CancellationToken cancellation
+    )
     {
         if (!Directory.Exists(folder))
         {
@@ -17,14 +22,25 @@ internal sealed class DemoFiles(IGrainFactory grains)
         var stored = ImmutableArray.CreateBuilder<FileId>();
         foreach (var name in names)
         {
-            FileId id = new($"fil-demo{Path.GetFileNameWithoutExtension(name).Replace("-", "", StringComparison.Ordinal)}");
+            FileId id = new(
+                $"fil-demo{Path.GetFileNameWithoutExtension(name).Replace("-", "", StringComparison.Ordinal)}"
+            );
             var path = Path.Combine(folder, name);
             var text = await File.ReadAllTextAsync(Path.ChangeExtension(path, ".txt"), cancellation);
-            FileIntake intake = new(grains, (_, _, _, _, _) => Task.FromResult(new FileText(text, FileReading.Everything)));
+            FileIntake intake = new(grains, (_, _, _, _, _) =>
+                Task.FromResult(new FileText(text, FileReading.Everything))
+            );
             await using var content = File.OpenRead(path);
             var file = await intake.Receive(
-                name, (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop), cancellation);
-            DemoSteps.Check(await grains.File(id).Store(DemoSteps.CommandFor("file", id.Value), file.ToDraft(owner, null), cancellation));
+                name,
+                (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop),
+                cancellation
+            );
+            DemoSteps.Check(
+                await grains
+                    .File(id)
+                    .Store(DemoSteps.CommandFor("file", id.Value), file.ToDraft(owner, null), cancellation)
+            );
             await intake.Discard(file.Parts!); // unless the file has them
             stored.Add(id);
         }

@@ -24,10 +24,14 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
         }
 
         var person = grains.Person(Person);
-        DemoSteps.Check(await person.Register(DemoSteps.CommandFor("person", Person.Value), new(label, null), cancellation));
+        DemoSteps.Check(
+            await person.Register(DemoSteps.CommandFor("person", Person.Value), new(label, null), cancellation)
+        );
         foreach (var centre in demo.Examples)
         {
-            DemoSteps.Check(await person.Grant(DemoSteps.CommandFor(GrantStep, centre), new(centre), Role.Leader, cancellation));
+            DemoSteps.Check(
+                await person.Grant(DemoSteps.CommandFor(GrantStep, centre), new(centre), Role.Leader, cancellation)
+            );
         }
     }
 
@@ -53,7 +57,9 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
         var (stream, step) = ($"person/p:{Person}", DemoSteps.CommandFor(GrantStep, "").Id);
         return await readModel.Query(
             $"SELECT command FROM journal WHERE stream = {stream} AND command LIKE {step + "%"} ORDER BY version",
-            row => new OrganisationId(row.Text("command")[step.Length..]), cancellation);
+            row => new OrganisationId(row.Text("command")[step.Length..]),
+            cancellation
+        );
     }
 
     /// <summary>Null for a closed centre, and if the key is refused because the person is no longer its leader.</summary>
@@ -65,7 +71,14 @@ internal sealed class DemoLeader(IGrainFactory grains, IReadModel readModel, Tim
         }
 
         KeyRequest request = new(
-            "Sign-in link of the demo", centre, Role.Leader, Person, [], clock.GetUtcNow().AddDays(1), KeyPurpose.SignInLink);
+            "Sign-in link of the demo",
+            centre,
+            Role.Leader,
+            Person,
+            [],
+            clock.GetUtcNow().AddDays(1),
+            KeyPurpose.SignInLink
+        );
         var nonce = RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 10);
         var command = DemoSteps.CommandFor("link", nonce);
         if (previous is null)

@@ -12,15 +12,21 @@ namespace NetworkBackend.Silo.Demo;
 /// one.
 /// </summary>
 internal sealed class DemoNetwork(
-    IGrainFactory grains, DemoPictures pictures, DemoUpdates updates, DemoLeader leader,
-    DemoConsultations consultations, DemoActivities activities, DemoOfferings offerings, TimeProvider clock)
+    IGrainFactory grains,
+    DemoPictures pictures,
+    DemoUpdates updates,
+    DemoLeader leader,
+    DemoConsultations consultations,
+    DemoActivities activities,
+    DemoOfferings offerings,
+    TimeProvider clock
+)
 {
     public async Task Load(string file, CancellationToken cancellation)
     {
         var demo = await DemoFile.Read(file, cancellation);
         var folder = Path.GetDirectoryName(file)!;
-        await Task.WhenAll(
-        [
+        await Task.WhenAll([
             .. demo.Centres.Select(it => Load(it, Path.Combine(folder, "pictures"), cancellation)),
             .. demo.Organisations.Select(it => Load(it, cancellation)),
         ]);
@@ -28,15 +34,20 @@ internal sealed class DemoNetwork(
 
         // Only the first has entries in feeds, so the order of the others does not matter.
         await Task.WhenAll(
-            LoadFeeds(demo, folder, cancellation), activities.LoadPast(demo, cancellation),
-            offerings.Load(demo, cancellation), leader.Load(demo, cancellation));
+            LoadFeeds(demo, folder, cancellation),
+            activities.LoadPast(demo, cancellation),
+            offerings.Load(demo, cancellation),
+            leader.Load(demo, cancellation)
+        );
     }
 
     private async Task LoadFeeds(DemoFile demo, string folder, CancellationToken cancellation)
     {
         await Task.WhenAll(
-            updates.Draft(demo, folder, cancellation), consultations.Prepare(demo, cancellation),
-            activities.ProposeComing(demo, cancellation));
+            updates.Draft(demo, folder, cancellation),
+            consultations.Prepare(demo, cancellation),
+            activities.ProposeComing(demo, cancellation)
+        );
 
         // Feeds are ordered by when entries joined, so the oldest is published first.
         List<(DateTimeOffset At, Func<Task> Publish)> steps = [];
@@ -70,12 +81,25 @@ internal sealed class DemoNetwork(
             Departments: [.. centre.Departments ?? []],
             Values: [.. centre.Values ?? []],
             Board: null,
-            Contact: centre.Contact);
-        DemoSteps.Check(await grains.Centre(new(centre.Id)).Put(DemoSteps.CommandFor("centre", centre.Id), profile, cancellation));
+            Contact: centre.Contact
+        );
+        DemoSteps.Check(
+            await grains.Centre(new(centre.Id)).Put(DemoSteps.CommandFor("centre", centre.Id), profile, cancellation)
+        );
         if (await pictures.Load(new(centre.Id), centre.Picture, folder, cancellation) is { } picture)
         {
-            DemoSteps.Check(await grains.Centre(new(centre.Id)).Put(
-                DemoSteps.CommandFor("centre-picture", centre.Id), profile with { Picture = picture }, cancellation));
+            DemoSteps.Check(
+                await grains
+                    .Centre(new(centre.Id))
+                    .Put(
+                        DemoSteps.CommandFor("centre-picture", centre.Id),
+                        profile with
+                        {
+                            Picture = picture,
+                        },
+                        cancellation
+                    )
+            );
         }
 
         if (centre.Hours is { } hours)
@@ -84,39 +108,86 @@ internal sealed class DemoNetwork(
             WeeklyTimes week = new(
                 Times: [.. hours.Times.Select(it => new WeeklyTime([.. it.Days], it.Starts, it.Ends))],
                 Exceptions: centre.Example ? DemoDates.SeasonsAsUsual(today) : [],
-                OnHolidays: hours.OnHolidays);
-            CentreHours written = new(week, hours.Visits, FirstVisit: hours.FirstVisit, Checked: today) { StepFree = hours.StepFree };
-            DemoSteps.Check(await grains.Hours(new(centre.Id)).Put(DemoSteps.CommandFor("hours", centre.Id), written, cancellation));
+                OnHolidays: hours.OnHolidays
+            );
+            CentreHours written = new(week, hours.Visits, FirstVisit: hours.FirstVisit, Checked: today)
+            {
+                StepFree = hours.StepFree,
+            };
+            DemoSteps.Check(
+                await grains.Hours(new(centre.Id)).Put(DemoSteps.CommandFor("hours", centre.Id), written, cancellation)
+            );
         }
     }
 
     private async Task Load(DemoFile.Organisation it, CancellationToken cancellation) =>
-        DemoSteps.Check(await grains.Member(new(it.Id)).Put(
-            DemoSteps.CommandFor("member", it.Id),
-            new(it.Kind, it.Name, OrganisationNumber: null, Municipality: null, Summary: it.Summary, RecoveryContacts: it.RecoveryContacts),
-            cancellation));
+        DemoSteps.Check(
+            await grains
+                .Member(new(it.Id))
+                .Put(
+                    DemoSteps.CommandFor("member", it.Id),
+                    new(
+                        it.Kind,
+                        it.Name,
+                        OrganisationNumber: null,
+                        Municipality: null,
+                        Summary: it.Summary,
+                        RecoveryContacts: it.RecoveryContacts
+                    ),
+                    cancellation
+                )
+        );
 
     private async Task Load(DemoFile.Network network, CancellationToken cancellation)
     {
         NetworkId id = new(network.Id);
         var from = Day(network.From ?? network.Since);
-        DemoSteps.Check(await grains.Network(id).Put(
-            DemoSteps.CommandFor("network", network.Id),
-            new(network.Kind, network.Name, [.. network.Goals ?? []], from, Day(network.To), network.Purpose, network.Contact, network.MembersPublish),
-            cancellation));
-        await Task.WhenAll(network.Members.Select(async member =>
-        {
-            var membership = grains.Membership(id, new(member.Id));
-            DemoSteps.Check(await membership.Invite(DemoSteps.CommandFor("invite", $"{network.Id}/{member.Id}"), member.Role, cancellation));
-            DemoSteps.Check(await membership.Accept(DemoSteps.CommandFor("accept", $"{network.Id}/{member.Id}"), from, cancellation));
-        }));
+        DemoSteps.Check(
+            await grains
+                .Network(id)
+                .Put(
+                    DemoSteps.CommandFor("network", network.Id),
+                    new(
+                        network.Kind,
+                        network.Name,
+                        [.. network.Goals ?? []],
+                        from,
+                        Day(network.To),
+                        network.Purpose,
+                        network.Contact,
+                        network.MembersPublish
+                    ),
+                    cancellation
+                )
+        );
+        await Task.WhenAll(
+            network.Members.Select(async member =>
+            {
+                var membership = grains.Membership(id, new(member.Id));
+                DemoSteps.Check(
+                    await membership.Invite(
+                        DemoSteps.CommandFor("invite", $"{network.Id}/{member.Id}"),
+                        member.Role,
+                        cancellation
+                    )
+                );
+                DemoSteps.Check(
+                    await membership.Accept(
+                        DemoSteps.CommandFor("accept", $"{network.Id}/{member.Id}"),
+                        from,
+                        cancellation
+                    )
+                );
+            })
+        );
     }
 
     /// <summary>A date, or the first day of a year.</summary>
-    private static DateOnly? Day(string? text) => text switch
-    {
-        null => null,
-        { Length: 4 } => new DateOnly(int.Parse(text, CultureInfo.InvariantCulture), 1, 1),
-        _ => DateOnly.ParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture),
-    };
+    private static DateOnly? Day(string? text) =>
+        text switch
+        {
+            null => null,
+            { Length: 4 } => new DateOnly(int.Parse(text, CultureInfo.InvariantCulture), 1, 1),
+            _ => DateOnly.ParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture),
+        };
 }

@@ -11,7 +11,12 @@ internal sealed class DemoPictures(IGrainFactory grains)
     private const double HeightOfWidth = 1067.0 / 1600;
 
     /// <summary>The picture's id; null without a picture.</summary>
-    public async Task<PictureId?> Load(OrganisationId owner, DemoFile.Picture? picture, string folder, CancellationToken cancellation)
+    public async Task<PictureId?> Load(
+        OrganisationId owner,
+        DemoFile.Picture? picture,
+        string folder,
+        CancellationToken cancellation
+    )
     {
         if (picture is null || !Directory.Exists(folder))
         {
@@ -23,12 +28,23 @@ internal sealed class DemoPictures(IGrainFactory grains)
         foreach (var width in new[] { 480, 960, 1600 })
         {
             var content = await File.ReadAllBytesAsync(
-                Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"{picture.Name}-{width}.jpg")), cancellation);
+                Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"{picture.Name}-{width}.jpg")),
+                cancellation
+            );
             files.Add(new(width, (int)Math.Round(width * HeightOfWidth), ImmutableArray.Create(content)));
         }
 
-        DemoSteps.Check(await grains.Picture(id).Store(
-            DemoSteps.CommandFor("picture", id.Value), owner, new(picture.Alt, picture.FocusX, picture.FocusY), files.ToImmutable(), cancellation));
+        DemoSteps.Check(
+            await grains
+                .Picture(id)
+                .Store(
+                    DemoSteps.CommandFor("picture", id.Value),
+                    owner,
+                    new(picture.Alt, picture.FocusX, picture.FocusY),
+                    files.ToImmutable(),
+                    cancellation
+                )
+        );
         return id;
     }
 }

@@ -15,7 +15,8 @@ internal static class DemoSteps
 
     public static Command CommandFor(string step, string id) => new(Caller.System, $"demo:{step}:{id}", "");
 
-    public static ImmutableArray<OrganisationId> Ids(IEnumerable<string>? ids) => [.. (ids ?? []).Select(it => new OrganisationId(it))];
+    public static ImmutableArray<OrganisationId> Ids(IEnumerable<string>? ids) =>
+        [.. (ids ?? []).Select(it => new OrganisationId(it))];
 
     public static void Check<T>(Outcome<T> outcome)
     {

@@ -10,17 +10,21 @@ namespace NetworkBackend.Silo.Demo;
 /// <summary>Creates the demo network's updates, in two steps: only publishing has to happen in order.</summary>
 internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, DemoFiles files, TimeProvider clock)
 {
-    public DateTimeOffset TimeOf(DemoFile.Update update) => update.Published ?? DemoDates.Recent(clock.GetUtcNow(), update.DaysAgo);
+    public DateTimeOffset TimeOf(DemoFile.Update update) =>
+        update.Published ?? DemoDates.Recent(clock.GetUtcNow(), update.DaysAgo);
 
     /// <summary>Drafts all updates. Those of one centre take turns, because they can share a picture or a file.</summary>
     public Task Draft(DemoFile demo, string folder, CancellationToken cancellation) =>
-        Task.WhenAll(demo.Updates.GroupBy(it => it.Owner).Select(async ofCentre =>
-        {
-            foreach (var update in ofCentre)
-            {
-                await Draft(demo, update, folder, cancellation);
-            }
-        }));
+        Task.WhenAll(
+            demo.Updates.GroupBy(it => it.Owner)
+                .Select(async ofCentre =>
+                {
+                    foreach (var update in ofCentre)
+                    {
+                        await Draft(demo, update, folder, cancellation);
+                    }
+                })
+        );
 
     public async Task Publish(DemoFile.Update update, CancellationToken cancellation)
     {
@@ -29,15 +33,19 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
         await Recommend(id, update.Recommendations ?? [], cancellation);
     }
 
-    private static UpdateId IdOf(DemoFile.Update update) => new($"upd-{Digest.Of($"{update.Owner}\n{update.Title}", 20)}");
+    private static UpdateId IdOf(DemoFile.Update update) =>
+        new($"upd-{Digest.Of($"{update.Owner}\n{update.Title}", 20)}");
 
     private async Task Draft(DemoFile demo, DemoFile.Update update, string folder, CancellationToken cancellation)
     {
         var (id, owner) = (IdOf(update), new OrganisationId(update.Owner));
         UpdateContent content = new(
             demo.TextsOf(update.Owner, new(update.Language, update.Title, update.Summary), update.English),
-            [.. update.Topics ?? []], [.. update.Tags ?? []], [.. (update.Networks ?? []).Select(it => new NetworkId(it))],
-            Picture: await pictures.Load(owner, update.Picture, Path.Combine(folder, "pictures"), cancellation))
+            [.. update.Topics ?? []],
+            [.. update.Tags ?? []],
+            [.. (update.Networks ?? []).Select(it => new NetworkId(it))],
+            Picture: await pictures.Load(owner, update.Picture, Path.Combine(folder, "pictures"), cancellation)
+        )
         {
             Material = update.Material is { } kind ? new(kind, [.. update.ForWhom ?? []]) : null,
         };
@@ -55,7 +63,11 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
         }
     }
 
-    private async Task Recommend(UpdateId report, IReadOnlyList<DemoFile.Recommendation> all, CancellationToken cancellation)
+    private async Task Recommend(
+        UpdateId report,
+        IReadOnlyList<DemoFile.Recommendation> all,
+        CancellationToken cancellation
+    )
     {
         if (all.Count == 0)
         {
@@ -63,13 +75,25 @@ internal sealed class DemoUpdates(IGrainFactory grains, DemoPictures pictures, D
         }
 
         var grain = grains.Recommendations(report);
-        DemoSteps.Check(await grain.Write(
-            DemoSteps.CommandFor("recommend", report.Value), [.. all.Select(it => new WrittenRecommendation(null, it.Text, null, it.Service))], cancellation));
+        DemoSteps.Check(
+            await grain.Write(
+                DemoSteps.CommandFor("recommend", report.Value),
+                [.. all.Select(it => new WrittenRecommendation(null, it.Text, null, it.Service))],
+                cancellation
+            )
+        );
         foreach (var (i, it) in all.Index().Where(it => it.Item.Answer is not null))
         {
             DateOnly? again = it.DaysAhead is { } days ? Oslo.DayOf(clock.GetUtcNow()).AddDays(days) : null;
-            DemoSteps.Check(await grain.Answer(
-                DemoSteps.CommandFor("answer-recommendation", $"{report}/{i + 1}"), i + 1, new(it.Answer!.Value, it.Said!, again), false, cancellation));
+            DemoSteps.Check(
+                await grain.Answer(
+                    DemoSteps.CommandFor("answer-recommendation", $"{report}/{i + 1}"),
+                    i + 1,
+                    new(it.Answer!.Value, it.Said!, again),
+                    false,
+                    cancellation
+                )
+            );
         }
     }
 }

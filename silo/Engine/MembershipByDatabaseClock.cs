@@ -7,7 +7,8 @@ namespace NetworkBackend.Silo.Engine;
 /// Converts the times in Orleans' membership table to the clock of the database. Silos judge each other by the time of the last heartbeat. With local clocks,
 /// a silo whose clock is ahead would declare healthy silos dead.
 /// </summary>
-internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabase database, TimeProvider clock) : IMembershipTable
+internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabase database, TimeProvider clock)
+    : IMembershipTable
 {
     /// <summary>How far the local clock is ahead of the database's, in ticks.</summary>
     private long _aheadTicks;
@@ -29,7 +30,9 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
         await table.CleanupDefunctSiloEntriesAsync(beforeDate - Ahead, cancellationToken);
         await database.Write(async session =>
         {
-            await session.Execute($"DELETE FROM membership WHERE status <> {(long)SiloStatus.Active} AND alive_time < {beforeDate - Ahead}");
+            await session.Execute(
+                $"DELETE FROM membership WHERE status <> {(long)SiloStatus.Active} AND alive_time < {beforeDate - Ahead}"
+            );
             await session.Commit();
             return true;
         });
@@ -44,27 +47,38 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
         return Here(await table.ReadAllAsync(cancellationToken));
     }
 
-    public Task<bool> InsertRowAsync(MembershipEntry entry, TableVersion tableVersion, CancellationToken cancellationToken) =>
-        table.InsertRowAsync(Shifted(entry, -Ahead), tableVersion, cancellationToken);
+    public Task<bool> InsertRowAsync(
+        MembershipEntry entry,
+        TableVersion tableVersion,
+        CancellationToken cancellationToken
+    ) => table.InsertRowAsync(Shifted(entry, -Ahead), tableVersion, cancellationToken);
 
-    public Task<bool> UpdateRowAsync(MembershipEntry entry, string etag, TableVersion tableVersion, CancellationToken cancellationToken) =>
-        table.UpdateRowAsync(Shifted(entry, -Ahead), etag, tableVersion, cancellationToken);
+    public Task<bool> UpdateRowAsync(
+        MembershipEntry entry,
+        string etag,
+        TableVersion tableVersion,
+        CancellationToken cancellationToken
+    ) => table.UpdateRowAsync(Shifted(entry, -Ahead), etag, tableVersion, cancellationToken);
 
     public Task UpdateIAmAliveAsync(MembershipEntry entry, CancellationToken cancellationToken) =>
         table.UpdateIAmAliveAsync(Shifted(entry, -Ahead), cancellationToken);
 
     // The interface also has this overload without a cancellation token.
-    public Task InitializeMembershipTable(bool tryInitTableVersion) => InitializeMembershipTableAsync(tryInitTableVersion, CancellationToken.None);
+    public Task InitializeMembershipTable(bool tryInitTableVersion) =>
+        InitializeMembershipTableAsync(tryInitTableVersion, CancellationToken.None);
 
-    public Task DeleteMembershipTableEntries(string clusterId) => DeleteMembershipTableEntriesAsync(clusterId, CancellationToken.None);
+    public Task DeleteMembershipTableEntries(string clusterId) =>
+        DeleteMembershipTableEntriesAsync(clusterId, CancellationToken.None);
 
-    public Task CleanupDefunctSiloEntries(DateTimeOffset beforeDate) => CleanupDefunctSiloEntriesAsync(beforeDate, CancellationToken.None);
+    public Task CleanupDefunctSiloEntries(DateTimeOffset beforeDate) =>
+        CleanupDefunctSiloEntriesAsync(beforeDate, CancellationToken.None);
 
     public Task<MembershipTableData> ReadRow(SiloAddress key) => ReadRowAsync(key, CancellationToken.None);
 
     public Task<MembershipTableData> ReadAll() => ReadAllAsync(CancellationToken.None);
 
-    public Task<bool> InsertRow(MembershipEntry entry, TableVersion tableVersion) => InsertRowAsync(entry, tableVersion, CancellationToken.None);
+    public Task<bool> InsertRow(MembershipEntry entry, TableVersion tableVersion) =>
+        InsertRowAsync(entry, tableVersion, CancellationToken.None);
 
     public Task<bool> UpdateRow(MembershipEntry entry, string etag, TableVersion tableVersion) =>
         UpdateRowAsync(entry, etag, tableVersion, CancellationToken.None);
@@ -75,7 +89,9 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     private async Task Compare(CancellationToken cancellation)
     {
         var before = clock.GetUtcNow();
-        var there = (await database.Read(Statement.Of($"SELECT clock_timestamp() AS now"), row => row.Time("now"), cancellation))[0];
+        var there = (
+            await database.Read(Statement.Of($"SELECT clock_timestamp() AS now"), row => row.Time("now"), cancellation)
+        )[0];
         var after = clock.GetUtcNow();
         Interlocked.Exchange(ref _aheadTicks, (before + ((after - before) / 2) - there).Ticks);
     }
@@ -83,20 +99,21 @@ internal sealed class MembershipByDatabaseClock(IMembershipTable table, IDatabas
     private MembershipTableData Here(MembershipTableData data) =>
         new([.. data.Members.Select(it => Tuple.Create(Shifted(it.Item1, Ahead), it.Item2))], data.Version);
 
-    private static MembershipEntry Shifted(MembershipEntry entry, TimeSpan by) => new()
-    {
-        SiloAddress = entry.SiloAddress,
-        Status = entry.Status,
-        SuspectTimes = entry.SuspectTimes?.Select(it => Tuple.Create(it.Item1, Shifted(it.Item2, by))).ToList(),
-        ProxyPort = entry.ProxyPort,
-        HostName = entry.HostName,
-        SiloName = entry.SiloName,
-        RoleName = entry.RoleName,
-        UpdateZone = entry.UpdateZone,
-        FaultZone = entry.FaultZone,
-        StartTime = Shifted(entry.StartTime, by),
-        IAmAliveTime = Shifted(entry.IAmAliveTime, by),
-    };
+    private static MembershipEntry Shifted(MembershipEntry entry, TimeSpan by) =>
+        new()
+        {
+            SiloAddress = entry.SiloAddress,
+            Status = entry.Status,
+            SuspectTimes = entry.SuspectTimes?.Select(it => Tuple.Create(it.Item1, Shifted(it.Item2, by))).ToList(),
+            ProxyPort = entry.ProxyPort,
+            HostName = entry.HostName,
+            SiloName = entry.SiloName,
+            RoleName = entry.RoleName,
+            UpdateZone = entry.UpdateZone,
+            FaultZone = entry.FaultZone,
+            StartTime = Shifted(entry.StartTime, by),
+            IAmAliveTime = Shifted(entry.IAmAliveTime, by),
+        };
 
     /// <summary>Leaves a time that was never set unchanged.</summary>
     private static DateTime Shifted(DateTime time, TimeSpan by) => time == default ? time : time + by;

@@ -6,7 +6,8 @@ namespace NetworkBackend.Silo.Engine;
 /// <summary>A listener that opens no port and never accepts a connection.</summary>
 internal sealed class NullConnectionListener : IConnectionListenerFactory
 {
-    public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken) => new(new Nowhere(endpoint));
+    public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken) =>
+        new(new Nowhere(endpoint));
 
     private sealed class Nowhere(EndPoint endpoint) : IConnectionListener
     {

@@ -60,35 +60,52 @@ internal static class OrleansHosting
             }
 
             silo.UseSystemTextJsonGrainStorageSerializer();
-            silo.AddAdoNetGrainStorage("Default", (OptionsBuilder<AdoNetGrainStorageOptions> options) => options.Configure<IDatabase>(
-                (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)));
-            silo.Services.AddKeyedSingleton<IGrainStorage>(
-                "Default", (services, name) => new GrainStates(AdoNetGrainStorageFactory.Create(services, (string)name!)));
-            silo.UseAdoNetReminderService((OptionsBuilder<AdoNetReminderTableOptions> options) => options.Configure<IDatabase>(
-                (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)));
+            silo.AddAdoNetGrainStorage("Default", (OptionsBuilder<AdoNetGrainStorageOptions> options) =>
+                options.Configure<IDatabase>(
+                    (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)
+                )
+            );
+            silo.Services.AddKeyedSingleton<IGrainStorage>("Default", (services, name) =>
+                new GrainStates(AdoNetGrainStorageFactory.Create(services, (string)name!))
+            );
+            silo.UseAdoNetReminderService(
+                (OptionsBuilder<AdoNetReminderTableOptions> options) =>
+                    options.Configure<IDatabase>(
+                        (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)
+                    )
+            );
             silo.AddActivityPropagation();
             silo.Services.Configure<SiloMessagingOptions>(options => options.ResponseTimeout = ResponseTimeout);
             silo.Configure<GrainDirectoryOptions>(options => options.CacheSize = CachedGrainAddresses);
         });
     }
 
-    public static void UseClient(IHostApplicationBuilder builder, ImmutableArray<SiloName> silos) => builder.UseOrleansClient(client =>
-    {
-        UseSystemClock(client.Services);
-        client.Services.Configure<ClusterOptions>(options => (options.ClusterId, options.ServiceId) = (Service, Service));
-        client.Services.AddSingleton<IGatewayListProvider>(services => new RespondingSilos(
-            new NamedSilos(silos, Dns.GetHostAddressesAsync), services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Messaging),
-            services.GetRequiredService<ILogger<RespondingSilos>>(), services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping));
-        client.Services.Configure<GatewayOptions>(options => options.GatewayListRefreshPeriod = ProbeInterval);
-        client.Services.Configure<ClientMessagingOptions>(options => options.ResponseTimeout = GatewayTimeout);
-        client.UseConnectionRetryFilter(async (_, cancellation) =>
+    public static void UseClient(IHostApplicationBuilder builder, ImmutableArray<SiloName> silos) =>
+        builder.UseOrleansClient(client =>
         {
-            // Without a limit: nothing signals when a silo becomes available.
-            await Task.Delay(BetweenAttempts, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return !cancellation.IsCancellationRequested;
+            UseSystemClock(client.Services);
+            client.Services.Configure<ClusterOptions>(options =>
+                (options.ClusterId, options.ServiceId) = (Service, Service)
+            );
+            client.Services.AddSingleton<IGatewayListProvider>(services => new RespondingSilos(
+                new NamedSilos(silos, Dns.GetHostAddressesAsync),
+                services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Messaging),
+                services.GetRequiredService<ILogger<RespondingSilos>>(),
+                services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping
+            ));
+            client.Services.Configure<GatewayOptions>(options => options.GatewayListRefreshPeriod = ProbeInterval);
+            client.Services.Configure<ClientMessagingOptions>(options => options.ResponseTimeout = GatewayTimeout);
+            client.UseConnectionRetryFilter(
+                async (_, cancellation) =>
+                {
+                    // Without a limit: nothing signals when a silo becomes available.
+                    await Task.Delay(BetweenAttempts, cancellation)
+                        .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                    return !cancellation.IsCancellationRequested;
+                }
+            );
+            client.AddActivityPropagation();
         });
-        client.AddActivityPropagation();
-    });
 
     /// <summary>
     /// Keeps Orleans' background work on the system's clock when the application has another one, as in tests. Orleans compares its times
@@ -98,8 +115,12 @@ internal static class OrleansHosting
     {
         string[] areas =
         [
-            TimeProviderNames.Messaging, TimeProviderNames.SystemTimers, TimeProviderNames.Membership,
-            TimeProviderNames.ActivationManagement, TimeProviderNames.GrainDirectory, ReminderTimeProviderNames.Reminders,
+            TimeProviderNames.Messaging,
+            TimeProviderNames.SystemTimers,
+            TimeProviderNames.Membership,
+            TimeProviderNames.ActivationManagement,
+            TimeProviderNames.GrainDirectory,
+            ReminderTimeProviderNames.Reminders,
         ];
         foreach (var area in areas)
         {
@@ -120,11 +141,17 @@ internal static class OrleansHosting
         silo.ConfigureEndpoints(cluster.Address, cluster.SiloPort, cluster.GatewayPort);
         silo.Configure<SiloMessagingOptions>(options => options.ClientDropTimeout = GatewayDropTimeout);
         silo.Configure<SiloConnectionOptions>(options => options.ConfigureGatewayInboundConnection(RespondToProbes));
-        silo.UseAdoNetClustering((OptionsBuilder<AdoNetClusteringSiloOptions> options) => options.Configure<IDatabase>(
-            (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)));
+        silo.UseAdoNetClustering(
+            (OptionsBuilder<AdoNetClusteringSiloOptions> options) =>
+                options.Configure<IDatabase>(
+                    (it, database) => (it.Invariant, it.DataSource, it.ConnectionString) = Reach(database)
+                )
+        );
         silo.Services.AddSingleton<IMembershipTable>(services => new MembershipByDatabaseClock(
-            ActivatorUtilities.CreateInstance<AdoNetClusteringTable>(services), services.GetRequiredService<IDatabase>(),
-            services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Membership)));
+            ActivatorUtilities.CreateInstance<AdoNetClusteringTable>(services),
+            services.GetRequiredService<IDatabase>(),
+            services.GetRequiredKeyedService<TimeProvider>(TimeProviderNames.Membership)
+        ));
         silo.Configure<ClusterMembershipOptions>(options =>
         {
             options.ProbeTimeout = TimeSpan.FromSeconds(1);
@@ -138,18 +165,30 @@ internal static class OrleansHosting
         });
 
         // By default Orleans uses the same time limit for stopping as for joining: several minutes, after which supervisors have killed the process.
-        silo.Services.AddOptions<ClusterMembershipOptions>().Configure<IHostApplicationLifetime>(
-            (options, lifetime) => lifetime.ApplicationStopping.Register(() => options.MaxJoinAttemptTime = Farewell));
+        silo.Services.AddOptions<ClusterMembershipOptions>()
+            .Configure<IHostApplicationLifetime>(
+                (options, lifetime) =>
+                    lifetime.ApplicationStopping.Register(() => options.MaxJoinAttemptTime = Farewell)
+            );
     }
 
     private static void RespondToProbes(IConnectionBuilder connections)
     {
-        var own = connections.ApplicationServices.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString();
+        var own = connections
+            .ApplicationServices.GetRequiredService<ILocalSiloDetails>()
+            .SiloAddress.ToParsableString();
         var membership = connections.ApplicationServices.GetRequiredService<IClusterMembershipService>();
         connections.Use(next => connection => ProbeResponder.Serve(connection, next, Report));
 
-        ProbeResult.Responded Report() => new(
-            own, [.. membership.CurrentSnapshot.Members.Values.Where(it => it.Status == SiloStatus.Dead).Select(it => it.SiloAddress.ToParsableString())]);
+        ProbeResult.Responded Report() =>
+            new(
+                own,
+                [
+                    .. membership
+                        .CurrentSnapshot.Members.Values.Where(it => it.Status == SiloStatus.Dead)
+                        .Select(it => it.SiloAddress.ToParsableString()),
+                ]
+            );
     }
 
     /// <summary>
@@ -163,10 +202,16 @@ internal static class OrleansHosting
     private static void BeAlone(ISiloBuilder silo)
     {
         silo.UseLocalhostClustering(gatewayPort: 0, serviceId: Service, clusterId: Service);
-        foreach (var listens in silo.Services.Where(it => it.IsKeyedService && it.ServiceType == typeof(IConnectionListenerFactory)).ToList())
+        foreach (
+            var listens in silo
+                .Services.Where(it => it.IsKeyedService && it.ServiceType == typeof(IConnectionListenerFactory))
+                .ToList()
+        )
         {
             silo.Services.Remove(listens);
-            silo.Services.AddKeyedSingleton<IConnectionListenerFactory>(listens.ServiceKey, (_, _) => new NullConnectionListener());
+            silo.Services.AddKeyedSingleton<IConnectionListenerFactory>(listens.ServiceKey, (_, _) =>
+                new NullConnectionListener()
+            );
         }
     }
 }

@@ -9,8 +9,13 @@ namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>Checks the clock every minute, and gets the work in the background going again after it was set back.</summary>
 internal sealed partial class ClockService(
-    ClockWatch watch, IEventStore store, IGrainFactory grains, MaintenanceMetrics metrics, TimeProvider clock, ILogger<ClockService> log)
-    : BackgroundService
+    ClockWatch watch,
+    IEventStore store,
+    IGrainFactory grains,
+    MaintenanceMetrics metrics,
+    TimeProvider clock,
+    ILogger<ClockService> log
+) : BackgroundService
 {
     private static readonly TimeSpan between = TimeSpan.FromMinutes(1);
     private readonly TaskCompletionSource begun = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -36,9 +41,15 @@ internal sealed partial class ClockService(
 
             // Their reminders have a stored start, too.
             await Task.WhenAll(
-                grains.Courier.Start(cancellation), grains.Alarm.Start(cancellation), grains.Poller.Start(cancellation),
-                grains.Mailer.Start(cancellation), grains.HearingWatch.Start(cancellation), grains.Hub.Start(cancellation),
-                grains.Dispatcher.Start(cancellation), grains.HouseWatch.Start(cancellation));
+                grains.Courier.Start(cancellation),
+                grains.Alarm.Start(cancellation),
+                grains.Poller.Start(cancellation),
+                grains.Mailer.Start(cancellation),
+                grains.HearingWatch.Start(cancellation),
+                grains.Hub.Start(cancellation),
+                grains.Dispatcher.Start(cancellation),
+                grains.HouseWatch.Start(cancellation)
+            );
         }
 
         last = now;
@@ -61,6 +72,9 @@ internal sealed partial class ClockService(
         }
     }
 
-    [LoggerMessage(LogLevel.Warning, "The clock could not be compared with the last trusted time; it is tried again in a minute")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The clock could not be compared with the last trusted time; it is tried again in a minute"
+    )]
     private partial void NotChecked(Exception error);
 }

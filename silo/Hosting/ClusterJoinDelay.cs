@@ -8,7 +8,12 @@ namespace NetworkBackend.Silo.Hosting;
 /// Delays joining a cluster until every other silo in the membership table is known to be alive or dead: it has written a new heartbeat, or none for so long
 /// that Orleans considers it dead. Otherwise, after a crash of all silos, the first one back would try to contact the dead ones for minutes.
 /// </summary>
-internal sealed class ClusterJoinDelay(SiloSettings settings, ILocalSiloDetails silo, IDatabase database, TimeProvider clock)
+internal sealed class ClusterJoinDelay(
+    SiloSettings settings,
+    ILocalSiloDetails silo,
+    IDatabase database,
+    TimeProvider clock
+)
 {
     /// <summary>The interval between heartbeats of a silo.</summary>
     public static readonly TimeSpan BetweenSigns = TimeSpan.FromSeconds(3);
@@ -31,7 +36,10 @@ internal sealed class ClusterJoinDelay(SiloSettings settings, ILocalSiloDetails 
         await ForgetLaterSelf();
         var began = clock.GetTimestamp();
         var first = (await Others(cancellation)).ToImmutableDictionary(it => it.Silo, it => it.Alive);
-        while (clock.GetElapsedTime(began) <= Longest && (await Others(cancellation)).Any(it => IsInDoubt(it.Silo, it.Alive, it.Now)))
+        while (
+            clock.GetElapsedTime(began) <= Longest
+            && (await Others(cancellation)).Any(it => IsInDoubt(it.Silo, it.Alive, it.Now))
+        )
         {
             // Until each has written a new heartbeat or missed too many.
             await Task.Delay(PollInterval, clock, cancellation);
@@ -47,20 +55,38 @@ internal sealed class ClusterJoinDelay(SiloSettings settings, ILocalSiloDetails 
     /// </summary>
     private async Task ForgetLaterSelf()
     {
-        var (address, port, generation) = (settings.Cluster!.Address.ToString(), (long)settings.Cluster.SiloPort, (long)silo.SiloAddress.Generation);
+        var (address, port, generation) = (
+            settings.Cluster!.Address.ToString(),
+            (long)settings.Cluster.SiloPort,
+            (long)silo.SiloAddress.Generation
+        );
         await database.Write(async session =>
         {
-            await session.Execute($"DELETE FROM membership WHERE address = {address} AND port = {port} AND generation > {generation}");
+            await session.Execute(
+                $"DELETE FROM membership WHERE address = {address} AND port = {port} AND generation > {generation}"
+            );
             await session.Commit();
             return true;
         });
     }
 
-    private async Task<ImmutableArray<(string Silo, DateTimeOffset Alive, DateTimeOffset Now)>> Others(CancellationToken cancellation) => await database.Read(
-        Statement.Of($"""
-            SELECT address, port, generation, alive_time, clock_timestamp() AS now FROM membership
-            WHERE status = {Active} AND NOT (address = {settings.Cluster!.Address.ToString()} AND port = {(long)settings.Cluster.SiloPort})
-            """),
-        row => ($"{row.Text("address")}:{row.Long("port")}@{row.Long("generation")}", row.Time("alive_time"), row.Time("now")),
-        cancellation);
+    private async Task<ImmutableArray<(string Silo, DateTimeOffset Alive, DateTimeOffset Now)>> Others(
+        CancellationToken cancellation
+    ) =>
+        await database.Read(
+            Statement.Of(
+                $"""
+                SELECT address, port, generation, alive_time, clock_timestamp() AS now FROM membership
+                WHERE status = {Active} AND NOT (address = {settings.Cluster!.Address.ToString()} AND port = {(long)
+                    settings.Cluster.SiloPort})
+                """
+            ),
+            row =>
+                (
+                    $"{row.Text("address")}:{row.Long("port")}@{row.Long("generation")}",
+                    row.Time("alive_time"),
+                    row.Time("now")
+                ),
+            cancellation
+        );
 }

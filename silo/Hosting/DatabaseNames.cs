@@ -17,12 +17,18 @@ internal static class DatabaseNames
         try
         {
             NpgsqlConnectionStringBuilder it = new(settings.Database);
-            return string.Create(CultureInfo.InvariantCulture, $"PostgreSQL, {it.Database ?? it.Username} on {it.Host}:{it.Port}");
+            return string.Create(
+                CultureInfo.InvariantCulture,
+                $"PostgreSQL, {it.Database ?? it.Username} on {it.Host}:{it.Port}"
+            );
         }
         catch (Exception e) when (e is ArgumentException or FormatException or KeyNotFoundException)
         {
             // The exception's message may contain a misplaced password.
-            throw new SiloRefusedException("The database must be a connection string such as Host=localhost;Database=network;Username=network.", e);
+            throw new SiloRefusedException(
+                "The database must be a connection string such as Host=localhost;Database=network;Username=network.",
+                e
+            );
         }
     }
 }

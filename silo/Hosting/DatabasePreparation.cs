@@ -11,10 +11,17 @@ internal static class DatabasePreparation
 {
     /// <summary>Reports each step, and finally that the database is ready.</summary>
     /// <exception cref="StartRefusedException">The database cannot be prepared in its current state.</exception>
-    public static async Task Run(StorageOptions options, Action<string> say, Action<long, long> progress, CancellationToken cancellation)
+    public static async Task Run(
+        StorageOptions options,
+        Action<string> say,
+        Action<long, long> progress,
+        CancellationToken cancellation
+    )
     {
-        await using var services = new ServiceCollection().AddLogging()
-            .AddNetworkStorage(options.WithPatience()).AddNetworkGrains()
+        await using var services = new ServiceCollection()
+            .AddLogging()
+            .AddNetworkStorage(options.WithPatience())
+            .AddNetworkGrains()
             .BuildServiceProvider();
         var start = services.GetRequiredService<StorageStart>();
         var (applied, rebuilt) = await start.PrepareAhead(new(say, progress), cancellation);
@@ -28,7 +35,10 @@ internal static class DatabasePreparation
     {
         foreach (var script in applied)
         {
-            yield return string.Create(CultureInfo.InvariantCulture, $"Applied the schema migration {script.Number:D4}-{script.Name}.");
+            yield return string.Create(
+                CultureInfo.InvariantCulture,
+                $"Applied the schema migration {script.Number:D4}-{script.Name}."
+            );
         }
 
         if (rebuilt)
@@ -36,7 +46,8 @@ internal static class DatabasePreparation
             yield return "Rebuilt the read model.";
         }
 
-        yield return applied.IsEmpty && !rebuilt ? "Nothing to do: the database is ready for this version."
+        yield return applied.IsEmpty && !rebuilt
+            ? "Nothing to do: the database is ready for this version."
             : "The database is ready for this version.";
     }
 }

@@ -6,7 +6,12 @@ using NetworkBackend.Silo.Storage;
 namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>Logs a warning at the start, and every hour, while the disk with the data folder is almost full.</summary>
-internal sealed partial class DiskWatch(SiloSettings settings, MaintenanceMetrics upkeep, TimeProvider clock, ILogger<DiskWatch> log) : BackgroundService
+internal sealed partial class DiskWatch(
+    SiloSettings settings,
+    MaintenanceMetrics upkeep,
+    TimeProvider clock,
+    ILogger<DiskWatch> log
+) : BackgroundService
 {
     private static readonly TimeSpan between = TimeSpan.FromHours(1);
 
@@ -19,10 +24,12 @@ internal sealed partial class DiskWatch(SiloSettings settings, MaintenanceMetric
             {
                 AlmostFull(settings.DataFolder, free / (1024 * 1024));
             }
-        }
-        while (await timer.WaitForNextTickAsync(stoppingToken));
+        } while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
-    [LoggerMessage(LogLevel.Warning, "The disk with the data folder '{Folder}' is almost full: {Free} MiB free. Make room: the server cannot write when the disk is full")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The disk with the data folder '{Folder}' is almost full: {Free} MiB free. Make room: the server cannot write when the disk is full"
+    )]
     private partial void AlmostFull(string folder, long free);
 }

@@ -11,7 +11,13 @@ namespace NetworkBackend.Silo.Hosting;
 /// Issues an operator key if no valid one exists, or if the start asks for one, and writes it to a file that only its owner can read.
 /// Other starts change nothing.
 /// </summary>
-internal sealed class FirstOperator(IGrainFactory grains, IKeySecrets secrets, IReadModel readModel, TimeProvider clock, SiloSettings settings)
+internal sealed class FirstOperator(
+    IGrainFactory grains,
+    IKeySecrets secrets,
+    IReadModel readModel,
+    TimeProvider clock,
+    SiloSettings settings
+)
 {
     private static readonly KeyId First = new("key-firstoperator");
 
@@ -21,7 +27,8 @@ internal sealed class FirstOperator(IGrainFactory grains, IKeySecrets secrets, I
     public string File => Path.Combine(Path.GetFullPath(settings.DataFolder), DataFiles.OperatorKey);
 
     /// <summary>True after the first start has completed.</summary>
-    public async Task<bool> IsIssued(CancellationToken cancellation) => (await Keys(cancellation)).Any(it => it.Id == First);
+    public async Task<bool> IsIssued(CancellationToken cancellation) =>
+        (await Keys(cancellation)).Any(it => it.Id == First);
 
     public async Task Ensure(CancellationToken cancellation)
     {
@@ -31,14 +38,27 @@ internal sealed class FirstOperator(IGrainFactory grains, IKeySecrets secrets, I
             return; // the file is not written again after somebody has moved it to a safe place
         }
 
-        var id = _unfinished ??= keys.All(it => it.Id != First) ? First
+        var id = _unfinished ??= keys.All(it => it.Id != First)
+            ? First
             : new($"key-operator{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 16)}");
         Command command = new(Caller.System, $"operator-key:{id}", "");
 
         // Written first: a key that was issued but not written would be lost.
         PrivateFile.Write(File, secrets.For(id, command.Id));
-        var issued = await grains.ApiKey(id).Issue(
-            command, new(id == First ? "First operator" : "Operator, issued by a start", null, Role.Operator, null, [], null), cancellation);
+        var issued = await grains
+            .ApiKey(id)
+            .Issue(
+                command,
+                new(
+                    id == First ? "First operator" : "Operator, issued by a start",
+                    null,
+                    Role.Operator,
+                    null,
+                    [],
+                    null
+                ),
+                cancellation
+            );
         StartRetry.ThrowIfStillRunning(issued.Refusal);
         _unfinished = null;
         if (!issued.Succeeded)
@@ -51,17 +71,35 @@ internal sealed class FirstOperator(IGrainFactory grains, IKeySecrets secrets, I
     public async Task<string> Link(CancellationToken cancellation)
     {
         KeyId id = new($"key-link{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 20)}");
-        KeyRequest request = new("Sign-in link of a start", null, Role.Operator, null, [], clock.GetUtcNow().AddDays(1)) { Purpose = KeyPurpose.SignInLink };
+        KeyRequest request = new("Sign-in link of a start", null, Role.Operator, null, [], clock.GetUtcNow().AddDays(1))
+        {
+            Purpose = KeyPurpose.SignInLink,
+        };
         var issued = await grains.ApiKey(id).Issue(new(Caller.System, $"sign-in-link:{id}", ""), request, cancellation);
-        return issued.Succeeded ? issued.Value.Secret!
-            : throw new SiloRefusedException($"The operator's sign-in link could not be created: {issued.Refusal.Detail}");
+        return issued.Succeeded
+            ? issued.Value.Secret!
+            : throw new SiloRefusedException(
+                $"The operator's sign-in link could not be created: {issued.Refusal.Detail}"
+            );
     }
 
     private bool Works((KeyId Id, KeyRequest Request, DateTimeOffset? Revoked) key) =>
-        key.Revoked is null && key.Request.Purpose is null && key.Request.Scopes.IsDefaultOrEmpty && !(key.Request.Expires <= clock.GetUtcNow());
+        key.Revoked is null
+        && key.Request.Purpose is null
+        && key.Request.Scopes.IsDefaultOrEmpty
+        && !(key.Request.Expires <= clock.GetUtcNow());
 
-    private async Task<ImmutableArray<(KeyId Id, KeyRequest Request, DateTimeOffset? Revoked)>> Keys(CancellationToken cancellation) => await readModel.Query(
-        $"SELECT id, request, revoked FROM key_row WHERE organisation IS NULL",
-        row => (new KeyId(row.Text("id")), JournalJson.Read<KeyRequest>(row.Text("request")), row.TimeOrNull("revoked")),
-        cancellation);
+    private async Task<ImmutableArray<(KeyId Id, KeyRequest Request, DateTimeOffset? Revoked)>> Keys(
+        CancellationToken cancellation
+    ) =>
+        await readModel.Query(
+            $"SELECT id, request, revoked FROM key_row WHERE organisation IS NULL",
+            row =>
+                (
+                    new KeyId(row.Text("id")),
+                    JournalJson.Read<KeyRequest>(row.Text("request")),
+                    row.TimeOrNull("revoked")
+                ),
+            cancellation
+        );
 }

@@ -15,7 +15,12 @@ namespace NetworkBackend.Silo.Hosting;
 /// Pictures that nothing has ever shown go after a year. Every silo looks twice a day; deleting twice is harmless.
 /// </summary>
 internal sealed partial class ForgottenTexts(
-    StorageStart start, IEventStore store, TimeProvider clock, ClockWatch clockWatch, ILogger<ForgottenTexts> log) : BackgroundService
+    StorageStart start,
+    IEventStore store,
+    TimeProvider clock,
+    ClockWatch clockWatch,
+    ILogger<ForgottenTexts> log
+) : BackgroundService
 {
     /// <summary>With the time between two looks, less than the 30 days that people are told.</summary>
     private static readonly TimeSpan kept = TimeSpan.FromDays(29);
@@ -42,12 +47,20 @@ internal sealed partial class ForgottenTexts(
             RemovalRows.Unlogged([
                 Statement.Of($"DELETE FROM unsaved_text WHERE at < {now - kept}"),
                 RecentErasures.ForgetOld(now),
-                Statement.Of($"DELETE FROM file WHERE stored < {now - kept} AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = file.id)")
-                    with { Erases = true },
-                Statement.Of($"DELETE FROM file_part WHERE upload < {uploads} AND NOT EXISTS (SELECT 1 FROM file f WHERE f.upload = file_part.upload)"),
+                Statement.Of(
+                    $"DELETE FROM file WHERE stored < {now - kept} AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = file.id)"
+                ) with
+                {
+                    Erases = true,
+                },
+                Statement.Of(
+                    $"DELETE FROM file_part WHERE upload < {uploads} AND NOT EXISTS (SELECT 1 FROM file f WHERE f.upload = file_part.upload)"
+                ),
                 .. StoredPictures.EraseNeverUsed(storedBefore: now - picturesKept),
             ]),
-            now, cancellation);
+            now,
+            cancellation
+        );
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -67,6 +80,9 @@ internal sealed partial class ForgottenTexts(
         }
     }
 
-    [LoggerMessage(LogLevel.Warning, "Unsaved texts of the desk that are older than a month could not be deleted; it is tried again in half a day")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "Unsaved texts of the desk that are older than a month could not be deleted; it is tried again in half a day"
+    )]
     private partial void NotDeleted(Exception error);
 }

@@ -16,11 +16,17 @@ namespace NetworkBackend.Silo.Hosting;
 /// harmless.
 /// </summary>
 internal sealed partial class FormerColleagues(
-    StorageStart start, IDatabase database, IGrainFactory grains, TimeProvider clock, ClockWatch clockWatch, ILogger<FormerColleagues> log)
-    : BackgroundService
+    StorageStart start,
+    IDatabase database,
+    IGrainFactory grains,
+    TimeProvider clock,
+    ClockWatch clockWatch,
+    ILogger<FormerColleagues> log
+) : BackgroundService
 {
     /// <summary>Long enough to notice a role that was ended by mistake, and to finish what the person had begun.</summary>
     private static readonly TimeSpan kept = TimeSpan.FromDays(30);
+
     /// <summary>Staff of a centre that has closed down may still have to report, and to withdraw what it published.</summary>
     private static readonly TimeSpan afterClosing = TimeSpan.FromDays(365);
 
@@ -39,7 +45,9 @@ internal sealed partial class FormerColleagues(
         {
             try
             {
-                await grains.Person(person).Erase(new(Caller.System, $"unneeded/{person}", "") { IsExpiry = true }, cancellation);
+                await grains
+                    .Person(person)
+                    .Erase(new(Caller.System, $"unneeded/{person}", "") { IsExpiry = true }, cancellation);
             }
             catch (Exception error) when (IsOutage(error))
             {
@@ -72,13 +80,17 @@ internal sealed partial class FormerColleagues(
     {
         var now = clock.GetUtcNow();
         var roles = await database.Read(
-            Statement.Of($"""
+            Statement.Of(
+                $"""
                 SELECT a.person AS person, c.id AS centre FROM centre_row c JOIN authority_row a ON a.organisation = c.id
                 WHERE c.closing IS NOT NULL AND NOT EXISTS (
                   SELECT 1 FROM journal j WHERE j.stream IN ('centre/o:' || c.id, 'person/p:' || a.person)
                     AND j.type IN ('centre.closed', 'person.authority_granted') AND j.at >= {now - afterClosing})
-                """),
-            row => (row.Text("person"), row.Text("centre")), cancellation);
+                """
+            ),
+            row => (row.Text("person"), row.Text("centre")),
+            cancellation
+        );
         foreach (var (person, centre) in roles)
         {
             Command command = new(Caller.System, $"closed/{centre}/{person}/{now:O}", "") { IsExpiry = true };
@@ -92,15 +104,21 @@ internal sealed partial class FormerColleagues(
     /// People who had a role, and now have none, no operator key and no registration with their account. People who never had a role are registered for a
     /// reason that only their organisation knows.
     /// </summary>
-    private async Task<ImmutableArray<PersonId>> Due(CancellationToken cancellation) => await database.Read(
-        Statement.Of($"""
-            SELECT p.id AS id FROM person p WHERE p.name IS NOT NULL
-              AND NOT EXISTS (SELECT 1 FROM authority_row a WHERE a.person = p.id)
-              AND NOT EXISTS (SELECT 1 FROM registrant r WHERE r.person = p.id)
-              AND NOT EXISTS (SELECT 1 FROM key_row k WHERE k.person = p.id AND k.organisation IS NULL AND k.revoked IS NULL)
-              AND (SELECT MAX(j.at) FROM journal j WHERE j.stream = 'person/p:' || p.id AND j.type = 'person.authority_revoked') < {clock.GetUtcNow() - kept}
-            """),
-        row => new PersonId(row.Text("id")), cancellation);
+    private async Task<ImmutableArray<PersonId>> Due(CancellationToken cancellation) =>
+        await database.Read(
+            Statement.Of(
+                $"""
+                SELECT p.id AS id FROM person p WHERE p.name IS NOT NULL
+                  AND NOT EXISTS (SELECT 1 FROM authority_row a WHERE a.person = p.id)
+                  AND NOT EXISTS (SELECT 1 FROM registrant r WHERE r.person = p.id)
+                  AND NOT EXISTS (SELECT 1 FROM key_row k WHERE k.person = p.id AND k.organisation IS NULL AND k.revoked IS NULL)
+                  AND (SELECT MAX(j.at) FROM journal j WHERE j.stream = 'person/p:' || p.id AND j.type = 'person.authority_revoked') < {clock.GetUtcNow()
+                    - kept}
+                """
+            ),
+            row => new PersonId(row.Text("id")),
+            cancellation
+        );
 
     [LoggerMessage(LogLevel.Warning, "The names of former colleagues could not be erased; it is tried again tomorrow")]
     private partial void NotErased(Exception error);

@@ -10,19 +10,29 @@ internal static class JournalKeyReset
 {
     /// <returns>True if the event log is intact with the new key.</returns>
     /// <exception cref="StartRefusedException">The key cannot be replaced.</exception>
-    public static async Task<bool> Run(StorageOptions options, Action<string> say, Action<long, long> progress, CancellationToken cancellation)
+    public static async Task<bool> Run(
+        StorageOptions options,
+        Action<string> say,
+        Action<long, long> progress,
+        CancellationToken cancellation
+    )
     {
         options.DemandDatabase();
         try
         {
             // Needs an exclusive lock, also in a cluster: running silos would continue with the old key.
-            await using var services = new ServiceCollection().AddLogging().AddNetworkStorage(options.WithPatience() with { Alone = true })
+            await using var services = new ServiceCollection()
+                .AddLogging()
+                .AddNetworkStorage(options.WithPatience() with { Alone = true })
                 .BuildServiceProvider();
             await services.GetRequiredService<JournalKeyReplacement>().Run(progress, cancellation);
         }
         catch (StorageException error)
         {
-            throw new StartRefusedException($"The journal key could not be replaced, and nothing was changed: {error.Message}", error);
+            throw new StartRefusedException(
+                $"The journal key could not be replaced, and nothing was changed: {error.Message}",
+                error
+            );
         }
 
         return await JournalVerification.Run(options, say, cancellation);
@@ -31,7 +41,10 @@ internal static class JournalKeyReset
     /// <summary>True if the key is missing, or does not belong to the event log.</summary>
     public static async Task<bool> IsLost(StorageOptions options)
     {
-        await using var services = new ServiceCollection().AddLogging().AddNetworkStorage(options with { ReadOnly = true }).BuildServiceProvider();
+        await using var services = new ServiceCollection()
+            .AddLogging()
+            .AddNetworkStorage(options with { ReadOnly = true })
+            .BuildServiceProvider();
         try
         {
             await services.GetRequiredService<JournalKey>().Find();

@@ -18,19 +18,22 @@ internal static class JournalVerification
     public static async Task<bool> Run(StorageOptions options, Action<string> say, CancellationToken cancellation)
     {
         options.DemandDatabase();
-        await using var services = new ServiceCollection().AddLogging()
+        await using var services = new ServiceCollection()
+            .AddLogging()
             .AddNetworkStorage(options.WithPatience() with { ReadOnly = true })
             .BuildServiceProvider();
         try
         {
             await services.GetRequiredService<JournalKey>().Find();
-            var found = await services.GetRequiredService<JournalVerifier>().Verify(cancellation, events =>
-            {
-                if (events % EventsForALine == 0)
+            var found = await services
+                .GetRequiredService<JournalVerifier>()
+                .Verify(cancellation, events =>
                 {
-                    say(string.Create(CultureInfo.InvariantCulture, $"{events} events verified"));
-                }
-            });
+                    if (events % EventsForALine == 0)
+                    {
+                        say(string.Create(CultureInfo.InvariantCulture, $"{events} events verified"));
+                    }
+                });
             say(Sentence(found));
             return found.Break is null;
         }
@@ -44,12 +47,21 @@ internal static class JournalVerification
         }
     }
 
-    private static string Sentence(Verification found) => found.Break switch
-    {
-        null => string.Create(CultureInfo.InvariantCulture, $"The event log is intact: {found.Events} events in {found.Streams} streams, {found.Texts} texts."),
-        { Stream: { } stream, Version: { } version, What: var what } =>
-            string.Create(CultureInfo.InvariantCulture, $"The event log is not intact in {stream} at version {version}: {what}"),
-        { Stream: { } stream, What: var what } => $"The event log is not intact in {stream}: {what}",
-        { Position: var position, What: var what } => string.Create(CultureInfo.InvariantCulture, $"The event log is not intact at position {position}: {what}"),
-    };
+    private static string Sentence(Verification found) =>
+        found.Break switch
+        {
+            null => string.Create(
+                CultureInfo.InvariantCulture,
+                $"The event log is intact: {found.Events} events in {found.Streams} streams, {found.Texts} texts."
+            ),
+            { Stream: { } stream, Version: { } version, What: var what } => string.Create(
+                CultureInfo.InvariantCulture,
+                $"The event log is not intact in {stream} at version {version}: {what}"
+            ),
+            { Stream: { } stream, What: var what } => $"The event log is not intact in {stream}: {what}",
+            { Position: var position, What: var what } => string.Create(
+                CultureInfo.InvariantCulture,
+                $"The event log is not intact at position {position}: {what}"
+            ),
+        };
 }

@@ -17,11 +17,19 @@ namespace NetworkBackend.Silo.Hosting;
 /// them.
 /// </summary>
 internal sealed class KeySecrets(SiloSettings settings, IDatabase database)
-    : IKeySecrets, IErasuresKey, IFindingsKey, IRegistrationsKey, ISealingKey, IWebhookSecrets
+    : IKeySecrets,
+        IErasuresKey,
+        IFindingsKey,
+        IRegistrationsKey,
+        ISealingKey,
+        IWebhookSecrets
 {
     private const string Letters = "abcdefghijklmnopqrstuvwxyz234567";
 
-    private readonly ProvenSecret _kept = Kept(Path.Combine(settings.DataFolder, DataFiles.KeysSecret), settings.KeysSecret);
+    private readonly ProvenSecret _kept = Kept(
+        Path.Combine(settings.DataFolder, DataFiles.KeysSecret),
+        settings.KeysSecret
+    );
     private byte[]? _secret;
 
     /// <summary>Reads the master secret, or creates one if no keys were ever issued.</summary>
@@ -45,12 +53,15 @@ internal sealed class KeySecrets(SiloSettings settings, IDatabase database)
 
     private byte[] Secret => _secret ?? throw new InvalidOperationException("the silo has not been prepared");
 
-    private static ProvenSecret Kept(string file, string? given) => new("keys-secret", file, given)
-    {
-        Missing = $"The database has API keys, but the secret that they are derived from is missing: put it into '{file}'.",
-        Wrong = $"The API keys in this database were not derived from the secret in '{file}': restore the right secret.",
-        Malformed = "The secret of the API keys must be 64 hex digits.",
-    };
+    private static ProvenSecret Kept(string file, string? given) =>
+        new("keys-secret", file, given)
+        {
+            Missing =
+                $"The database has API keys, but the secret that they are derived from is missing: put it into '{file}'.",
+            Wrong =
+                $"The API keys in this database were not derived from the secret in '{file}': restore the right secret.",
+            Malformed = "The secret of the API keys must be 64 hex digits.",
+        };
 
     public string For(KeyId id, string command)
     {

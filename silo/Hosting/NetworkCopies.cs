@@ -31,9 +31,22 @@ public static class NetworkCopies
     /// <param name="withSecrets">True to include the secrets.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="SiloRefusedException">The backup failed. The newest whole one is still there.</exception>
-    public static Task BackupAgain(SiloSettings settings, string folder, int kept, bool withSecrets, Action<string> say) => Try("The backup failed", () =>
-        new RegularBackups(BackupOf(settings), Room(settings, say), ProcessClock.Current)
-            .Add(folder, kept, withSecrets, say, CancellationToken.None));
+    public static Task BackupAgain(
+        SiloSettings settings,
+        string folder,
+        int kept,
+        bool withSecrets,
+        Action<string> say
+    ) =>
+        Try("The backup failed", () =>
+            new RegularBackups(BackupOf(settings), Room(settings, say), ProcessClock.Current).Add(
+                folder,
+                kept,
+                withSecrets,
+                say,
+                CancellationToken.None
+            )
+        );
 
     /// <summary>Restores a backup into an empty data folder and, for PostgreSQL, an empty database.</summary>
     /// <param name="settings">The target.</param>
@@ -41,8 +54,15 @@ public static class NetworkCopies
     /// <param name="isKeyLost">True if the journal key is lost, and will be replaced afterwards.</param>
     /// <param name="say">Called with each line of output.</param>
     /// <exception cref="SiloRefusedException">The backup cannot be restored.</exception>
-    public static Task Restore(SiloSettings settings, string backup, bool isKeyLost, Action<string> say) => Try("The restore failed", () =>
-        new Restoration(settings.Storage, Copy(settings), Secrets(settings)).Run(backup, isKeyLost, say, CancellationToken.None));
+    public static Task Restore(SiloSettings settings, string backup, bool isKeyLost, Action<string> say) =>
+        Try("The restore failed", () =>
+            new Restoration(settings.Storage, Copy(settings), Secrets(settings)).Run(
+                backup,
+                isKeyLost,
+                say,
+                CancellationToken.None
+            )
+        );
 
     /// <summary>Restores a backup beside the installation, verifies the copy and removes it. Servers may run meanwhile.</summary>
     /// <param name="settings">The installation.</param>
@@ -51,9 +71,20 @@ public static class NetworkCopies
     /// <param name="say">Called with each line of output.</param>
     /// <param name="cancellation">Interrupts it.</param>
     /// <exception cref="SiloRefusedException">The backup cannot be restored.</exception>
-    public static Task TryRestore(SiloSettings settings, string folder, string? scratchDatabase, Action<string> say, CancellationToken cancellation) =>
-        Try("The trial restore failed", () => new TrialRestore(settings.Storage, Copy(settings), Secrets(settings), ProcessClock.Current, say)
-            .Run(folder, scratchDatabase, cancellation));
+    public static Task TryRestore(
+        SiloSettings settings,
+        string folder,
+        string? scratchDatabase,
+        Action<string> say,
+        CancellationToken cancellation
+    ) =>
+        Try("The trial restore failed", () =>
+            new TrialRestore(settings.Storage, Copy(settings), Secrets(settings), ProcessClock.Current, say).Run(
+                folder,
+                scratchDatabase,
+                cancellation
+            )
+        );
 
     /// <summary>Migrates an installation from SQLite to PostgreSQL, or continues an interrupted migration. No server may run on either.</summary>
     /// <param name="settings">The data folder of the source, and the target database.</param>
@@ -63,7 +94,8 @@ public static class NetworkCopies
     /// <exception cref="SiloRefusedException">The migration failed, and can be continued.</exception>
     public static Task Move(SiloSettings settings, string folder, Action<string> say, Action<long, long> progress) =>
         Try("The migration was interrupted; run it again to continue", () =>
-        new Move(settings.Storage, Secrets(settings), say, progress).Run(folder, CancellationToken.None));
+            new Move(settings.Storage, Secrets(settings), say, progress).Run(folder, CancellationToken.None)
+        );
 
     /// <summary>
     /// Makes an installation usable again after its migration. If the migration was complete, its next start begins an epoch, because the other one may have
@@ -106,9 +138,12 @@ public static class NetworkCopies
     private static BackupRoom Room(SiloSettings settings, Action<string> say) => new(Copy(settings), DiskSpace.Of, say);
 
     private static IDatabaseCopy Copy(SiloSettings settings) =>
-        settings.Database is null ? new SqliteCopy(settings.Storage, Secrets(settings)) : new PostgresCopy(settings.Storage);
+        settings.Database is null
+            ? new SqliteCopy(settings.Storage, Secrets(settings))
+            : new PostgresCopy(settings.Storage);
 
-    private static Secrets Secrets(SiloSettings settings) => new(settings.DataFolder, settings.JournalKey, settings.KeysSecret);
+    private static Secrets Secrets(SiloSettings settings) =>
+        new(settings.DataFolder, settings.JournalKey, settings.KeysSecret);
 
     private static async Task Try(string failed, Func<Task> work)
     {
@@ -116,7 +151,8 @@ public static class NetworkCopies
         {
             await work();
         }
-        catch (Exception error) when (error is StorageException or DbException or IOException or UnauthorizedAccessException)
+        catch (Exception error)
+            when (error is StorageException or DbException or IOException or UnauthorizedAccessException)
         {
             throw new SiloRefusedException($"{failed}: {error.Message.ReplaceLineEndings(" ")}", error);
         }

@@ -78,14 +78,28 @@ public sealed record SiloSettings
     internal OutboundOptions Fetching =>
         new OutboundOptions
         {
-            AllowLoopback = SourcesAllowLoopback, IsOffline = Offline, CallsItself = CallsItself, PublicAddress = PublicAddress,
-        } is var options
-        && SourcesContact is { } contact ? options with { Contact = contact.AbsoluteUri } : options;
+            AllowLoopback = SourcesAllowLoopback,
+            IsOffline = Offline,
+            CallsItself = CallsItself,
+            PublicAddress = PublicAddress,
+        }
+            is var options
+        && SourcesContact is { } contact
+            ? options with
+            {
+                Contact = contact.AbsoluteUri,
+            }
+            : options;
 
-    internal StorageOptions Storage => new()
-    {
-        Database = Database, DataFolder = DataFolder, JournalKey = JournalKey, Restored = Restored, Alone = Cluster is null,
-    };
+    internal StorageOptions Storage =>
+        new()
+        {
+            Database = Database,
+            DataFolder = DataFolder,
+            JournalKey = JournalKey,
+            Restored = Restored,
+            Alone = Cluster is null,
+        };
 }
 
 /// <summary>What the start banner shows about the silo.</summary>
@@ -93,7 +107,12 @@ public sealed record SiloSettings
 /// <param name="Loaded">True if this start loaded the demo network, or waited for another silo that did.</param>
 /// <param name="SignInKey">The secret of the operator's sign-in link; null if none was requested.</param>
 /// <param name="DemoCodes">The secret of the link to the example centres; null if none was requested, or the demo created none.</param>
-public sealed record SiloStarted(string OperatorKeyFile, bool Loaded, string? SignInKey = null, string? DemoCodes = null);
+public sealed record SiloStarted(
+    string OperatorKeyFile,
+    bool Loaded,
+    string? SignInKey = null,
+    string? DemoCodes = null
+);
 
 /// <summary>The server cannot start. The message is one sentence for the person who starts it.</summary>
 public class SiloRefusedException(string sentence, Exception? inner = null) : Exception(sentence, inner);
@@ -107,22 +126,41 @@ public static class NetworkSilo
         builder.Services.TryAddSingleton(ProcessClock.Current);
         builder.Services.AddSingleton(settings).AddSingleton(settings.Fetching);
         builder.Services.AddNetworkStorage(settings.Storage).AddNetworkGrains();
-        builder.Services.AddSingleton<KeySecrets>()
-            .AddSingleton<IKeySecrets>(it => it.GetRequiredService<KeySecrets>()).AddSingleton<IFindingsKey>(it => it.GetRequiredService<KeySecrets>())
+        builder
+            .Services.AddSingleton<KeySecrets>()
+            .AddSingleton<IKeySecrets>(it => it.GetRequiredService<KeySecrets>())
+            .AddSingleton<IFindingsKey>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IErasuresKey>(it => it.GetRequiredService<KeySecrets>())
-            .AddSingleton<IRegistrationsKey>(it => it.GetRequiredService<KeySecrets>()).AddSingleton<ISealingKey>(it => it.GetRequiredService<KeySecrets>())
+            .AddSingleton<IRegistrationsKey>(it => it.GetRequiredService<KeySecrets>())
+            .AddSingleton<ISealingKey>(it => it.GetRequiredService<KeySecrets>())
             .AddSingleton<IWebhookSecrets>(it => it.GetRequiredService<KeySecrets>());
         builder.Services.AddSingleton(new HearingLists([.. settings.Offline ? [] : settings.Hearings]));
         builder.Services.AddSingleton(new MailSignInOption(IsOn: !settings.NoMailSignIn));
         builder.Services.AddSingleton(MailServer.Of(settings.Offline ? null : settings.Smtp, settings.PublicAddress));
-        builder.Services.AddSingleton<ClusterJoinDelay>().AddSingleton<FirstOperator>().AddSingleton<DemoNetwork>().AddSingleton<DemoPictures>()
-            .AddSingleton<DemoFiles>().AddSingleton<SetUpLock>().AddSingleton<StartRetry>()
-            .AddSingleton<DemoConsultations>().AddSingleton<DemoActivities>().AddSingleton<DemoOfferings>()
-            .AddSingleton<DemoUpdates>().AddSingleton<DemoLeader>()
-            .AddSingleton<RepeatedErasures>().AddSingleton<RepeatedRemovals>().AddSingleton<FirstStart>();
-        builder.Services.AddHostedService<ClaimWatch>().AddHostedService<SecretsWatch>().AddSingleton<FormerColleagues>()
-            .AddHostedService(it => it.GetRequiredService<FormerColleagues>()).AddHostedService<DiskWatch>()
-            .AddSingleton<ForgottenTexts>().AddHostedService(it => it.GetRequiredService<ForgottenTexts>());
+        builder
+            .Services.AddSingleton<ClusterJoinDelay>()
+            .AddSingleton<FirstOperator>()
+            .AddSingleton<DemoNetwork>()
+            .AddSingleton<DemoPictures>()
+            .AddSingleton<DemoFiles>()
+            .AddSingleton<SetUpLock>()
+            .AddSingleton<StartRetry>()
+            .AddSingleton<DemoConsultations>()
+            .AddSingleton<DemoActivities>()
+            .AddSingleton<DemoOfferings>()
+            .AddSingleton<DemoUpdates>()
+            .AddSingleton<DemoLeader>()
+            .AddSingleton<RepeatedErasures>()
+            .AddSingleton<RepeatedRemovals>()
+            .AddSingleton<FirstStart>();
+        builder
+            .Services.AddHostedService<ClaimWatch>()
+            .AddHostedService<SecretsWatch>()
+            .AddSingleton<FormerColleagues>()
+            .AddHostedService(it => it.GetRequiredService<FormerColleagues>())
+            .AddHostedService<DiskWatch>()
+            .AddSingleton<ForgottenTexts>()
+            .AddHostedService(it => it.GetRequiredService<ForgottenTexts>());
         builder.Services.AddSingleton<ClockService>().AddHostedService(it => it.GetRequiredService<ClockService>());
         OrleansHosting.Use(builder, settings.Cluster);
     }
@@ -133,7 +171,10 @@ public static class NetworkSilo
         Prepare(services, progress: null, cancellation);
 
     private static async Task Prepare(
-        IServiceProvider services, PreparationProgress? progress, CancellationToken cancellation)
+        IServiceProvider services,
+        PreparationProgress? progress,
+        CancellationToken cancellation
+    )
     {
         await services.GetRequiredService<StorageStart>().Prepare(cancellation, progress);
         await services.GetRequiredService<KeySecrets>().Prepare();
@@ -209,24 +250,39 @@ public static class NetworkSilo
     /// <param name="progress">Called with the number of events with a new hash, and of all events.</param>
     /// <returns>True if the event log is intact with the new key.</returns>
     /// <exception cref="SiloRefusedException">The key is not lost, or cannot be replaced.</exception>
-    public static Task<bool> ReplaceJournalKey(SiloSettings settings, Action<string> say, Action<long, long> progress) =>
-        JournalKeyReset.Run(settings.Storage, say, progress, CancellationToken.None);
+    public static Task<bool> ReplaceJournalKey(
+        SiloSettings settings,
+        Action<string> say,
+        Action<long, long> progress
+    ) => JournalKeyReset.Run(settings.Storage, say, progress, CancellationToken.None);
 
     /// <summary>Replaces the journal key of a restored database, unless the right key is there after all.</summary>
     /// <returns>True if the event log is intact.</returns>
     /// <exception cref="SiloRefusedException">The key cannot be replaced.</exception>
-    public static async Task<bool> ReplaceLostJournalKey(SiloSettings settings, Action<string> say, Action<long, long> progress) =>
-        await JournalKeyReset.IsLost(settings.Storage) ? await ReplaceJournalKey(settings, say, progress) : await Verify(settings, say);
+    public static async Task<bool> ReplaceLostJournalKey(
+        SiloSettings settings,
+        Action<string> say,
+        Action<long, long> progress
+    ) =>
+        await JournalKeyReset.IsLost(settings.Storage)
+            ? await ReplaceJournalKey(settings, say, progress)
+            : await Verify(settings, say);
 
     /// <summary>Imports posts, pages and pictures of a WordPress site.</summary>
     /// <exception cref="SiloRefusedException">The export cannot be read, or the owner is not a centre.</exception>
     public static async Task<WordPressReport> ImportWordPress(
-        IServiceProvider services, WordPressSite site, Action<long, long> progress, CancellationToken cancellation)
+        IServiceProvider services,
+        WordPressSite site,
+        Action<long, long> progress,
+        CancellationToken cancellation
+    )
     {
         var pictures = ActivatorUtilities.CreateInstance<WordPressPictures>(services);
         var documents = ActivatorUtilities.CreateInstance<WordPressDocuments>(services);
         var written = ActivatorUtilities.CreateInstance<WrittenHere>(services);
-        return await ActivatorUtilities.CreateInstance<WordPressImport>(services, written, pictures, documents).Run(site, progress, cancellation);
+        return await ActivatorUtilities
+            .CreateInstance<WordPressImport>(services, written, pictures, documents)
+            .Run(site, progress, cancellation);
     }
 
     /// <summary>Resumes the work of an earlier process, and loads the demo network into an empty database.</summary>

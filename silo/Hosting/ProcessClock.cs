@@ -11,12 +11,13 @@ namespace NetworkBackend.Silo.Hosting;
 internal static class ProcessClock
 {
 #if FAILURE_POINTS
-    public static TimeProvider Current { get; } = (Variable("NETWORK_CLOCK_STARTS"), Variable("NETWORK_CLOCK_SHIFT")) switch
-    {
-        ({ Length: > 0 } instant, _) => StartingAt(DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture)),
-        (_, { Length: > 0 } shift) => ShiftedBy(TimeSpan.Parse(shift, CultureInfo.InvariantCulture)),
-        _ => TimeProvider.System,
-    };
+    public static TimeProvider Current { get; } =
+        (Variable("NETWORK_CLOCK_STARTS"), Variable("NETWORK_CLOCK_SHIFT")) switch
+        {
+            ({ Length: > 0 } instant, _) => StartingAt(DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture)),
+            (_, { Length: > 0 } shift) => ShiftedBy(TimeSpan.Parse(shift, CultureInfo.InvariantCulture)),
+            _ => TimeProvider.System,
+        };
 
     private static string? Variable(string name) => Environment.GetEnvironmentVariable(name);
 #else
@@ -24,7 +25,8 @@ internal static class ProcessClock
 #endif
 
     /// <summary>A running clock that shows this instant now.</summary>
-    public static TimeProvider StartingAt(DateTimeOffset instant) => ShiftedBy(instant - TimeProvider.System.GetUtcNow());
+    public static TimeProvider StartingAt(DateTimeOffset instant) =>
+        ShiftedBy(instant - TimeProvider.System.GetUtcNow());
 
     /// <summary>A running clock that is this much ahead of the system's.</summary>
     public static TimeProvider ShiftedBy(TimeSpan shift) => new Shifted(shift);

@@ -46,16 +46,23 @@ internal sealed partial class RepeatedErasures(IGrainFactory grains, IDatabase d
         }
     }
 
-    private async Task<ImmutableArray<Erasure>> Due(CancellationToken cancellation) => await database.Read(
-        Statement.Of($"SELECT number, kind, owner, id FROM erasure WHERE due ORDER BY number LIMIT {(long)Page}"), Erasure.Of, cancellation);
+    private async Task<ImmutableArray<Erasure>> Due(CancellationToken cancellation) =>
+        await database.Read(
+            Statement.Of($"SELECT number, kind, owner, id FROM erasure WHERE due ORDER BY number LIMIT {(long)Page}"),
+            Erasure.Of,
+            cancellation
+        );
 
-    private async Task Done(ImmutableArray<Erasure> recorded) => await database.Write(async session =>
-    {
-        await session.Execute([.. recorded.Select(it => Statement.Of($"UPDATE erasure SET due = FALSE WHERE number = {it.Number}"))]);
-        await session.Execute([.. recorded.Select(Listed)]);
-        await session.Commit();
-        return true;
-    });
+    private async Task Done(ImmutableArray<Erasure> recorded) =>
+        await database.Write(async session =>
+        {
+            await session.Execute([
+                .. recorded.Select(it => Statement.Of($"UPDATE erasure SET due = FALSE WHERE number = {it.Number}")),
+            ]);
+            await session.Execute([.. recorded.Select(Listed)]);
+            await session.Commit();
+            return true;
+        });
 
     private Statement Listed(Erasure erasure)
     {
@@ -76,14 +83,15 @@ internal sealed partial class RepeatedErasures(IGrainFactory grains, IDatabase d
         return RemovalRows.ListErasure(stream, step);
     }
 
-    private Task Record(Erasure it, CancellationToken cancellation) => it.Kind switch
-    {
-        Erasure.Person => grains.Person(new(it.Id)).Erase(CommandFor(it), cancellation),
-        Erasure.Registration => grains.Activity(new(it.Owner)).EraseEntry(CommandFor(it), new(it.Id), cancellation),
-        Erasure.Picture => grains.Picture(new(it.Id)).Remove(CommandFor(it), cancellation),
-        Erasure.File => grains.File(new(it.Id)).Remove(CommandFor(it), cancellation),
-        _ => Task.CompletedTask,
-    };
+    private Task Record(Erasure it, CancellationToken cancellation) =>
+        it.Kind switch
+        {
+            Erasure.Person => grains.Person(new(it.Id)).Erase(CommandFor(it), cancellation),
+            Erasure.Registration => grains.Activity(new(it.Owner)).EraseEntry(CommandFor(it), new(it.Id), cancellation),
+            Erasure.Picture => grains.Picture(new(it.Id)).Remove(CommandFor(it), cancellation),
+            Erasure.File => grains.File(new(it.Id)).Remove(CommandFor(it), cancellation),
+            _ => Task.CompletedTask,
+        };
 
     /// <summary>One event can list all texts of a stream, whatever the stream is about.</summary>
     private async Task Record(string stream, ImmutableArray<Erasure> texts, CancellationToken cancellation)
@@ -100,13 +108,21 @@ internal sealed partial class RepeatedErasures(IGrainFactory grains, IDatabase d
         }
     }
 
-    private IErasesAgain GrainOf(string stream) => grains.GetGrain<IErasesAgain>(GrainId.Parse(stream, CultureInfo.InvariantCulture));
+    private IErasesAgain GrainOf(string stream) =>
+        grains.GetGrain<IErasesAgain>(GrainId.Parse(stream, CultureInfo.InvariantCulture));
 
-    private static Command CommandFor(Erasure it) => new(Caller.System, string.Create(CultureInfo.InvariantCulture, $"erased-again/{it.Number}"), "");
+    private static Command CommandFor(Erasure it) =>
+        new(Caller.System, string.Create(CultureInfo.InvariantCulture, $"erased-again/{it.Number}"), "");
 
-    [LoggerMessage(LogLevel.Warning, "After the restore, {Texts} texts of {Stream} were erased again. Look whether it needs a new title or text")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "After the restore, {Texts} texts of {Stream} were erased again. Look whether it needs a new title or text"
+    )]
     private partial void Recorded(int texts, string stream);
 
-    [LoggerMessage(LogLevel.Error, "After the restore, texts of {Stream} were erased again, but the event log does not say so, and --verify will fail: {What}")]
+    [LoggerMessage(
+        LogLevel.Error,
+        "After the restore, texts of {Stream} were erased again, but the event log does not say so, and --verify will fail: {What}"
+    )]
     private partial void NotRecorded(string stream, string what);
 }

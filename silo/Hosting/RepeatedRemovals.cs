@@ -16,7 +16,13 @@ namespace NetworkBackend.Silo.Hosting;
 
 /// <summary>Completes a restore before the first request: repeats the steps that are due, and tells people and programs.</summary>
 internal sealed partial class RepeatedRemovals(
-    IGrainFactory grains, IReadModel readModel, IEventStore store, RestoreMail mail, LastRestore restore, ILogger<RepeatedRemovals> log)
+    IGrainFactory grains,
+    IReadModel readModel,
+    IEventStore store,
+    RestoreMail mail,
+    LastRestore restore,
+    ILogger<RepeatedRemovals> log
+)
 {
     private const long Page = 100;
     private const int MostLogged = 100;
@@ -39,10 +45,12 @@ internal sealed partial class RepeatedRemovals(
 
         await grains.HouseWatch.CatchUp(cancellation);
         await mail.DropRepeated(lost.Until, cancellation);
-        var tasks = Statement.Of($"""
+        var tasks = Statement.Of(
+            $"""
             INSERT INTO restore_task (organisation, type, stream, detail) SELECT id, {RestoreTaskTypes.Check}, '', '' FROM organisation
             WHERE TRUE ON CONFLICT DO NOTHING
-            """);
+            """
+        );
         var resync = WebhookResync.Queue(await grains.Installation.Epoch(cancellation), lost.Until);
         await store.Write([tasks, resync, InstallationTimes.Clear(RestoreRecord.Unfinished)], lost.Until, cancellation);
         restore.IsUnfinished = false;
@@ -52,8 +60,12 @@ internal sealed partial class RepeatedRemovals(
         Restored(lost.From, repeated.Length, string.Join("; ", first));
     }
 
-    private Task<ImmutableArray<LoggedRemoval>> Due(CancellationToken cancellation) => readModel.Query(
-        $"SELECT number, stream, step, reversed FROM removal WHERE due ORDER BY number LIMIT {Page}", LoggedRemoval.Of, cancellation);
+    private Task<ImmutableArray<LoggedRemoval>> Due(CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT number, stream, step, reversed FROM removal WHERE due ORDER BY number LIMIT {Page}",
+            LoggedRemoval.Of,
+            cancellation
+        );
 
     private async Task Repeat(LoggedRemoval removal, DateTimeOffset at, CancellationToken cancellation)
     {
@@ -66,13 +78,17 @@ internal sealed partial class RepeatedRemovals(
             await grains.Teller(removal.Stream).Tell(cancellation);
         }
 
-        var done = Statement.Of($"""
+        var done = Statement.Of(
+            $"""
             UPDATE removal SET due = FALSE, repeated = {isRepeated} WHERE stream = {removal.Stream} AND step = {removal.Step}
-            """);
+            """
+        );
         await store.Write([done], at, cancellation);
     }
 
-    [LoggerMessage(LogLevel.Warning,
-        "The restore has lost the changes since {From:u}, and each desk has a task. It has repeated {Count} steps, which /drift/gjenoppretting lists in full: [{Steps}]")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The restore has lost the changes since {From:u}, and each desk has a task. It has repeated {Count} steps, which /drift/gjenoppretting lists in full: [{Steps}]"
+    )]
     private partial void Restored(DateTimeOffset from, int count, string steps);
 }

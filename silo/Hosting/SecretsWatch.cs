@@ -11,7 +11,13 @@ namespace NetworkBackend.Silo.Hosting;
 /// the files, but no other process could start afterwards.
 /// </summary>
 internal sealed partial class SecretsWatch(
-    SiloSettings settings, StorageStart start, JournalKey journal, KeySecrets keys, TimeProvider clock, ILogger<SecretsWatch> log) : BackgroundService
+    SiloSettings settings,
+    StorageStart start,
+    JournalKey journal,
+    KeySecrets keys,
+    TimeProvider clock,
+    ILogger<SecretsWatch> log
+) : BackgroundService
 {
     private static readonly TimeSpan between = TimeSpan.FromMinutes(1);
 
@@ -49,15 +55,21 @@ internal sealed partial class SecretsWatch(
         }
     }
 
-    [LoggerMessage(LogLevel.Error,
-        "The file '{File}' was missing, and this server has written it again. Back it up: without it no server can start")]
+    [LoggerMessage(
+        LogLevel.Error,
+        "The file '{File}' was missing, and this server has written it again. Back it up: without it no server can start"
+    )]
     private partial void WrittenAgain(string file);
 
-    [LoggerMessage(LogLevel.Error,
-        "The secret in '{File}' is not the one that this server uses, and the next start will fail. Move that file away: this server then writes the right one within a minute")]
+    [LoggerMessage(
+        LogLevel.Error,
+        "The secret in '{File}' is not the one that this server uses, and the next start will fail. Move that file away: this server then writes the right one within a minute"
+    )]
     private partial void Another(string file);
 
-    [LoggerMessage(LogLevel.Error,
-        "The file '{File}' cannot be read, or is missing and cannot be written. Do not stop this server before that is solved: only its memory has the secret")]
+    [LoggerMessage(
+        LogLevel.Error,
+        "The file '{File}' cannot be read, or is missing and cannot be written. Do not stop this server before that is solved: only its memory has the secret"
+    )]
     private partial void NotKept(Exception error, string file);
 }

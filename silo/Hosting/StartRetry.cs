@@ -17,26 +17,29 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(500);
 
     /// <inheritdoc cref="Run{T}"/>
-    public Task Run(Func<CancellationToken, Task> step, CancellationToken cancellation) => Run(
-        async token =>
-        {
-            await step(token);
-            return true;
-        },
-        cancellation);
+    public Task Run(Func<CancellationToken, Task> step, CancellationToken cancellation) =>
+        Run(
+            async token =>
+            {
+                await step(token);
+                return true;
+            },
+            cancellation
+        );
 
     /// <param name="step">Must be safe to repeat, also if it was carried out although it failed.</param>
     /// <param name="cancellation">Ends the attempts.</param>
     /// <exception cref="SiloRefusedException">The step has failed for too long.</exception>
     public async Task<T> Run<T>(Func<CancellationToken, Task<T>> step, CancellationToken cancellation)
     {
-        for (long? firstFailure = null; ;)
+        for (long? firstFailure = null; ; )
         {
             try
             {
                 return await step(cancellation);
             }
-            catch (Exception error) when (settings.Cluster is not null && IsOutage(error) && !cancellation.IsCancellationRequested)
+            catch (Exception error)
+                when (settings.Cluster is not null && IsOutage(error) && !cancellation.IsCancellationRequested)
             {
                 var cause = error.GetType().Name;
                 if (firstFailure is null)
@@ -49,8 +52,9 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
                 {
                     throw new SiloRefusedException(
                         "This silo has joined the cluster, but its calls have failed for two minutes: check that it reaches the database and the other "
-                        + $"silos (--advertise, --silo-port). The last error was {cause}.",
-                        error);
+                            + $"silos (--advertise, --silo-port). The last error was {cause}.",
+                        error
+                    );
                 }
             }
 
@@ -69,7 +73,8 @@ internal sealed partial class StartRetry(SiloSettings settings, TimeProvider clo
         }
     }
 
-    private static bool IsOutage(Exception error) => error is OrleansException or TimeoutException or StorageException or OperationCanceledException;
+    private static bool IsOutage(Exception error) =>
+        error is OrleansException or TimeoutException or StorageException or OperationCanceledException;
 
     [LoggerMessage(LogLevel.Information, "The start waits for the cluster or the database: {Cause}")]
     private partial void Waits(string cause);

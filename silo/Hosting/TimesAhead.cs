@@ -17,7 +17,9 @@ internal static class TimesAhead
         var today = (long)Oslo.DayOf(latestLast).DayNumber;
         return
         [
-            Statement.Of($"UPDATE mail SET next = {now} WHERE next > {latestNext} OR (attempts = 0 AND next > {latestLast})"),
+            Statement.Of(
+                $"UPDATE mail SET next = {now} WHERE next > {latestNext} OR (attempts = 0 AND next > {latestLast})"
+            ),
             Statement.Of($"DELETE FROM mail_position WHERE name = 'reminders' AND seq > {today}"),
             Statement.Of($"UPDATE attention SET mailed = NULL WHERE mailed > {latestLast}"),
             Statement.Of($"UPDATE registrant SET link_resent = NULL WHERE link_resent > {latestLast}"),

@@ -30,7 +30,8 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
         // Spam filters think less of text in Base64, which is the default for some servers.
         TextPart text = new("plain") { Text = message.Text, ContentTransferEncoding = ContentEncoding.QuotedPrintable };
         using MimeMessage mime = new([server.From], [to], message.Subject, text);
-        mime.MessageId = $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{message.Id}\n{message.Address}")))[..40]}@{server.Name}";
+        mime.MessageId =
+            $"{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{message.Id}\n{message.Address}")))[..40]}@{server.Name}";
         mime.Headers.Add("Auto-Submitted", "auto-generated");
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(longest);
@@ -61,9 +62,14 @@ internal sealed class MailConnection(MailServer server) : IMailConnection
         _client = new(server);
         try
         {
-            var security = server.Address.Scheme == "smtps" ? SecureSocketOptions.SslOnConnect
-                : server.IsHere ? SecureSocketOptions.StartTlsWhenAvailable : SecureSocketOptions.StartTls;
-            var port = server.Address.Port > 0 ? server.Address.Port : server.Address.Scheme == "smtps" ? WithTls : Submission;
+            var security =
+                server.Address.Scheme == "smtps" ? SecureSocketOptions.SslOnConnect
+                : server.IsHere ? SecureSocketOptions.StartTlsWhenAvailable
+                : SecureSocketOptions.StartTls;
+            var port =
+                server.Address.Port > 0 ? server.Address.Port
+                : server.Address.Scheme == "smtps" ? WithTls
+                : Submission;
             await _client.ConnectAsync(server.Address.Host, port, security, cancellation);
             if (server.User is [var name, var password])
             {

@@ -17,49 +17,81 @@ internal static partial class MailFailures
     private const int Longest = 300;
 
     /// <summary>The reason why nothing can be sent: no connection, or no sign-in.</summary>
-    public static MailException OfServer(Exception e) => new(
-        MailFault.Server,
-        e switch
-        {
-            AuthenticationException => $"the mail server refused the sign-in: {Answer(e.Message)}",
-            SslHandshakeException => $"the certificate of the mail server was not accepted: {Answer((e.InnerException ?? e).Message)}",
-            NotSupportedException => $"the mail server does not offer what --smtp needs: {Answer(e.Message)}",
-            SmtpCommandException command => $"the mail server refused the connection: {(int)command.StatusCode} {Answer(e.Message)}",
-            SocketException => $"the mail server cannot be reached: {Answer(e.Message)}",
-            TimeoutException or OperationCanceledException => "the mail server did not answer in time",
-            _ => $"the connection to the mail server failed: {Answer(e.Message)}",
-        },
-        e);
+    public static MailException OfServer(Exception e) =>
+        new(
+            MailFault.Server,
+            e switch
+            {
+                AuthenticationException => $"the mail server refused the sign-in: {Answer(e.Message)}",
+                SslHandshakeException =>
+                    $"the certificate of the mail server was not accepted: {Answer((e.InnerException ?? e).Message)}",
+                NotSupportedException => $"the mail server does not offer what --smtp needs: {Answer(e.Message)}",
+                SmtpCommandException command =>
+                    $"the mail server refused the connection: {(int)command.StatusCode} {Answer(e.Message)}",
+                SocketException => $"the mail server cannot be reached: {Answer(e.Message)}",
+                TimeoutException or OperationCanceledException => "the mail server did not answer in time",
+                _ => $"the connection to the mail server failed: {Answer(e.Message)}",
+            },
+            e
+        );
 
     /// <summary>The reason why a message was not accepted. Before the recipient is named, it concerns all messages.</summary>
-    public static MailException OfMessage(Exception e) => e switch
-    {
-        SmtpCommandException { ErrorCode: SmtpErrorCode.SenderNotAccepted } sender => new(
-            MailFault.Server, $"the mail server refused the sender: {(int)sender.StatusCode} {Answer(e.Message)}", e),
-        ServiceNotAuthenticatedException => new(MailFault.Server, $"the mail server wants a user and password in --smtp: {Answer(e.Message)}", e),
-        SmtpCommandException command when IsOfSender(command) => new(MailFault.Server, $"the mail server refused the sender ({Codes(command)})", e),
-        SmtpCommandException command => new(
-            IsFinal(command) ? MailFault.Refused : MailFault.Message,
-            $"the mail server refused the {(IsOfRecipient(e) ? "recipient's address" : "message")} ({Codes(command)})", e),
-        TimeoutException or OperationCanceledException => new(MailFault.Message, "the mail server did not answer in time", e),
-        _ => new(MailFault.Message, $"the connection to the mail server ended before it had accepted the message ({e.GetType().Name})", e),
-    };
+    public static MailException OfMessage(Exception e) =>
+        e switch
+        {
+            SmtpCommandException { ErrorCode: SmtpErrorCode.SenderNotAccepted } sender => new(
+                MailFault.Server,
+                $"the mail server refused the sender: {(int)sender.StatusCode} {Answer(e.Message)}",
+                e
+            ),
+            ServiceNotAuthenticatedException => new(
+                MailFault.Server,
+                $"the mail server wants a user and password in --smtp: {Answer(e.Message)}",
+                e
+            ),
+            SmtpCommandException command when IsOfSender(command) => new(
+                MailFault.Server,
+                $"the mail server refused the sender ({Codes(command)})",
+                e
+            ),
+            SmtpCommandException command => new(
+                IsFinal(command) ? MailFault.Refused : MailFault.Message,
+                $"the mail server refused the {(IsOfRecipient(e) ? "recipient's address" : "message")} ({Codes(command)})",
+                e
+            ),
+            TimeoutException or OperationCanceledException => new(
+                MailFault.Message,
+                "the mail server did not answer in time",
+                e
+            ),
+            _ => new(
+                MailFault.Message,
+                $"the connection to the mail server ended before it had accepted the message ({e.GetType().Name})",
+                e
+            ),
+        };
 
     /// <summary>True if the mail server refused the recipient, and not the whole connection.</summary>
     public static bool IsOfRecipient(Exception e) =>
-        e is SmtpCommandException { ErrorCode: SmtpErrorCode.RecipientNotAccepted, StatusCode: not SmtpStatusCode.ServiceNotAvailable };
+        e
+            is SmtpCommandException
+            {
+                ErrorCode: SmtpErrorCode.RecipientNotAccepted,
+                StatusCode: not SmtpStatusCode.ServiceNotAvailable
+            };
 
     /// <summary>
     /// True if the answer says that the recipient does not exist, has moved or is disabled (RFC 3463, RFC 7505). Any other can come from a wrong setting, which
     /// the operator can correct, and many servers give no such code at all. Some use the same codes for the sender's mailbox.
     /// </summary>
-    private static bool IsFinal(SmtpCommandException e) => Code(e) switch
-    {
-        _ when (int)e.StatusCode < 500 || OtherCause().IsMatch(Answer(e.Message)) => false,
-        "5.1.1" or "5.1.2" or "5.1.3" or "5.1.4" or "5.1.6" or "5.1.10" => true,
-        "5.2.1" => IsOfRecipient(e),
-        _ => false,
-    };
+    private static bool IsFinal(SmtpCommandException e) =>
+        Code(e) switch
+        {
+            _ when (int)e.StatusCode < 500 || OtherCause().IsMatch(Answer(e.Message)) => false,
+            "5.1.1" or "5.1.2" or "5.1.3" or "5.1.4" or "5.1.6" or "5.1.10" => true,
+            "5.2.1" => IsOfRecipient(e),
+            _ => false,
+        };
 
     /// <summary>Many servers check the sender only when they have the recipient, or the whole message. The last two codes are Microsoft's.</summary>
     private static bool IsOfSender(SmtpCommandException e) => Code(e) is "5.1.7" or "5.1.8" or "5.2.252" or "5.7.60";
@@ -72,14 +104,18 @@ internal static partial class MailFailures
     /// <summary>An answer in one line, without e-mail addresses.</summary>
     private static string Answer(string text)
     {
-        var line = Address().Replace(string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)), "…");
+        var line = Address()
+            .Replace(string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)), "…");
         return new([.. line.Where(it => !char.IsControl(it)).Take(Longest)]);
     }
 
     [GeneratedRegex(@"^\s*[45]\.\d{1,3}\.\d{1,3}\b")]
     private static partial Regex Enhanced();
 
-    [GeneratedRegex(@"\b(?:sender|from address|relaying|relay (?:access|not)|authenticat)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\b(?:sender|from address|relaying|relay (?:access|not)|authenticat)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex OtherCause();
 
     [GeneratedRegex(@"[^\s<>]+@[^\s<>]+")]

@@ -19,14 +19,20 @@ internal sealed record MailServer(Uri Address, MailboxAddress From, Uri Public) 
     /// The name under which this server introduces itself, also in message ids. Mail servers refuse names without a domain, such as those of containers
     /// (RFC 5321, section 4.1.1.1).
     /// </summary>
-    public string Name { get; } = Public.HostNameType == UriHostNameType.Dns && Public.IdnHost.Contains('.', StringComparison.Ordinal) ? Public.IdnHost
-        : MailboxAddress.EncodeAddrspec(From.Address).Split('@')[^1];
+    public string Name { get; } =
+        Public.HostNameType == UriHostNameType.Dns && Public.IdnHost.Contains('.', StringComparison.Ordinal)
+            ? Public.IdnHost
+            : MailboxAddress.EncodeAddrspec(From.Address).Split('@')[^1];
 
     /// <summary>User and password; empty to send without signing in.</summary>
-    public string[] User => [.. Address.UserInfo.Split(':', 2, StringSplitOptions.RemoveEmptyEntries).Select(Uri.UnescapeDataString)];
+    public string[] User =>
+        [.. Address.UserInfo.Split(':', 2, StringSplitOptions.RemoveEmptyEntries).Select(Uri.UnescapeDataString)];
 
     /// <summary>True if the mail server runs on this machine, so that nobody is in between.</summary>
-    public bool IsHere => IPAddress.TryParse(Address.Host.Trim('[', ']'), out var ip) ? IPAddress.IsLoopback(ip) : Address.Host == "localhost";
+    public bool IsHere =>
+        IPAddress.TryParse(Address.Host.Trim('[', ']'), out var ip)
+            ? IPAddress.IsLoopback(ip)
+            : Address.Host == "localhost";
 
     /// <summary>Parses the option <c>--smtp</c>.</summary>
     /// <exception cref="SiloRefusedException">It is incomplete.</exception>
@@ -38,17 +44,23 @@ internal sealed record MailServer(Uri Address, MailboxAddress From, Uri Public) 
         }
 
         const string form = "--smtp must be like smtps://user:password@smtp.example.org?from=nettverk@example.org";
-        if (!Uri.TryCreate(WithEncodedAccount(setting), UriKind.Absolute, out var address)
-            || address.Scheme is not ("smtp" or "smtps") || address.Host.Length == 0)
+        if (
+            !Uri.TryCreate(WithEncodedAccount(setting), UriKind.Absolute, out var address)
+            || address.Scheme is not ("smtp" or "smtps")
+            || address.Host.Length == 0
+        )
         {
             throw new SiloRefusedException($"{form}.");
         }
 
         var query = address.Query.TrimStart('?');
-        var sender = query.StartsWith("from=", StringComparison.Ordinal) ? Uri.UnescapeDataString(query["from=".Length..])
+        var sender = query.StartsWith("from=", StringComparison.Ordinal)
+            ? Uri.UnescapeDataString(query["from=".Length..])
             : Uri.UnescapeDataString(address.UserInfo.Split(':')[0]);
-        return !MailboxAddress.TryParse(sender, out var from) ? throw new SiloRefusedException($"{form}; the sender is missing or invalid.")
-            : publicAddress is null ? throw new SiloRefusedException("--smtp needs --public-address, for the links in e-mails.")
+        return !MailboxAddress.TryParse(sender, out var from)
+                ? throw new SiloRefusedException($"{form}; the sender is missing or invalid.")
+            : publicAddress is null
+                ? throw new SiloRefusedException("--smtp needs --public-address, for the links in e-mails.")
             : new MailServer(address, from, publicAddress);
     }
 
@@ -69,7 +81,8 @@ internal sealed record MailServer(Uri Address, MailboxAddress From, Uri Public) 
         {
             throw new SiloRefusedException(
                 "The user and the password in --smtp must be percent-encoded: "
-                + "write %23 for #, %2F for /, %3F for ? and %25 for %. The sender follows as ?from=address.");
+                    + "write %23 for #, %2F for /, %3F for ? and %25 for %. The sender follows as ?from=address."
+            );
         }
 
         var parts = account.Split(':', 2).Select(it => Uri.EscapeDataString(Uri.UnescapeDataString(it)));

@@ -34,7 +34,9 @@ internal sealed class Move(StorageOptions options, Secrets secrets, Action<strin
         await using var database = new PostgresDatabase(options.WithPatience(), NullLogger<PostgresDatabase>.Instance);
         await database.Open(cancellation);
         await using var held = await database.TryLock(alone: true, cancellation)
-            ?? throw new StartRefusedException("Another server uses the PostgreSQL database: stop it, or choose another database with --to.");
+            ?? throw new StartRefusedException(
+                "Another server uses the PostgreSQL database: stop it, or choose another database with --to."
+            );
 
         MoveTarget target = new(database);
         if (!await target.Demand(await MoveSource.Known(source, cancellation), cancellation))
@@ -51,7 +53,9 @@ internal sealed class Move(StorageOptions options, Secrets secrets, Action<strin
         await new MoveComparison(source, database).Run(tables, say, cancellation);
         if (!await JournalVerification.Run(options with { JournalKey = journalKey }, say, cancellation))
         {
-            throw new StartRefusedException("The copied event log is not intact, so the migration was not completed: see docs/operate/security.md, Verify the event log.");
+            throw new StartRefusedException(
+                "The copied event log is not intact, so the migration was not completed: see docs/operate/security.md, Verify the event log."
+            );
         }
 
         there.Settle();
@@ -65,10 +69,15 @@ internal sealed class Move(StorageOptions options, Secrets secrets, Action<strin
     {
         if (!File.Exists(Path.Combine(folder, DataFiles.Sqlite)))
         {
-            throw new StartRefusedException($"There is no {DataFiles.Sqlite} in '{folder}': give the data folder of the installation with --from.");
+            throw new StartRefusedException(
+                $"There is no {DataFiles.Sqlite} in '{folder}': give the data folder of the installation with --from."
+            );
         }
 
-        SqliteDatabase source = new(new StorageOptions { DataFolder = folder }.WithPatience(), NullLogger<SqliteDatabase>.Instance);
+        SqliteDatabase source = new(
+            new StorageOptions { DataFolder = folder }.WithPatience(),
+            NullLogger<SqliteDatabase>.Instance
+        );
         try
         {
             await source.Open(cancellation);
@@ -93,11 +102,17 @@ internal sealed class Move(StorageOptions options, Secrets secrets, Action<strin
         if (File.Exists(Path.Combine(options.DataFolder, DataFiles.RestoreDue)))
         {
             throw new StartRefusedException(
-                $"A restore or --take-back has not begun its new epoch in '{options.DataFolder}': start the server once, stop it, and migrate then.");
+                $"A restore or --take-back has not begun its new epoch in '{options.DataFolder}': start the server once, stop it, and migrate then."
+            );
         }
     }
 
-    private async Task Copy(SqliteDatabase source, MoveTarget target, ImmutableArray<MovedTable> tables, CancellationToken cancellation)
+    private async Task Copy(
+        SqliteDatabase source,
+        MoveTarget target,
+        ImmutableArray<MovedTable> tables,
+        CancellationToken cancellation
+    )
     {
         long all = 0;
         foreach (var table in tables)
@@ -115,7 +130,10 @@ internal sealed class Move(StorageOptions options, Secrets secrets, Action<strin
             }
             else if (last is not null)
             {
-                after = [.. MovedValue.Key(last, table.Key.Select(name => table.Columns.Single(it => it.Name == name).Type))];
+                after =
+                [
+                    .. MovedValue.Key(last, table.Key.Select(name => table.Columns.Single(it => it.Name == name).Type)),
+                ];
             }
 
             while (await table.Next(source, after, cancellation) is { IsEmpty: false } rows)

@@ -15,7 +15,7 @@ internal sealed class MoveComparison(IDatabase source, IDatabase target)
         foreach (var table in tables)
         {
             var (rows, hash) = await Run(table, cancellation);
-            say(FormattableString.Invariant($"{table.Name,-20} {rows,10} rows  {hash}"));
+            say(FormattableString.Invariant($"{table.Name, -20} {rows, 10} rows  {hash}"));
         }
     }
 
@@ -23,9 +23,12 @@ internal sealed class MoveComparison(IDatabase source, IDatabase target)
     {
         using var all = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         ImmutableArray<object?> after = [];
-        for (long rows = 0; ;)
+        for (long rows = 0; ; )
         {
-            var (here, there) = (await table.Next(source, after, cancellation), await table.Next(target, after, cancellation));
+            var (here, there) = (
+                await table.Next(source, after, cancellation),
+                await table.Next(target, after, cancellation)
+            );
             for (var i = 0; i < Math.Max(here.Length, there.Length); i++)
             {
                 var row = Hash(here.ElementAtOrDefault(i));
@@ -59,5 +62,7 @@ internal sealed class MoveComparison(IDatabase source, IDatabase target)
     }
 
     private static StartRefusedException Another(MovedTable table, MovedRow row) =>
-        new($"The row {MovedValue.ToText(table.KeyOf(row))} of the table {table.Name} differs between the two databases: drop the PostgreSQL database, and migrate into a new one.");
+        new(
+            $"The row {MovedValue.ToText(table.KeyOf(row))} of the table {table.Name} differs between the two databases: drop the PostgreSQL database, and migrate into a new one."
+        );
 }

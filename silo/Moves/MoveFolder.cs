@@ -6,7 +6,13 @@ namespace NetworkBackend.Silo.Moves;
 /// <summary>The new data folder of a migration. It gets the secrets and the anchors, because the event log is the same.</summary>
 internal sealed class MoveFolder
 {
-    private static readonly ImmutableArray<string> files = [DataFiles.JournalKey, DataFiles.KeysSecret, DataFiles.OperatorKey, DataFiles.Anchors];
+    private static readonly ImmutableArray<string> files =
+    [
+        DataFiles.JournalKey,
+        DataFiles.KeysSecret,
+        DataFiles.OperatorKey,
+        DataFiles.Anchors,
+    ];
     private readonly string _from;
     private readonly string _to;
 
@@ -15,10 +21,14 @@ internal sealed class MoveFolder
     public MoveFolder(string from, string to)
     {
         (_from, _to) = (from, to);
-        if (Directory.Exists(to) && Directory.GetFileSystemEntries(to).FirstOrDefault(it => !IsOurs(Path.GetFileName(it))) is { } strange)
+        if (
+            Directory.Exists(to)
+            && Directory.GetFileSystemEntries(to).FirstOrDefault(it => !IsOurs(Path.GetFileName(it))) is { } strange
+        )
         {
             throw new StartRefusedException(
-                $"The data folder '{to}' contains '{Path.GetFileName(strange)}', and a migration overwrites nothing: choose an empty folder with --data.");
+                $"The data folder '{to}' contains '{Path.GetFileName(strange)}', and a migration overwrites nothing: choose an empty folder with --data."
+            );
         }
     }
 
@@ -26,7 +36,9 @@ internal sealed class MoveFolder
     public void Settle()
     {
         PrivateFolder.Create(_to);
-        foreach (var name in files.Where(it => File.Exists(Path.Combine(_from, it)) && !File.Exists(Path.Combine(_to, it))))
+        foreach (
+            var name in files.Where(it => File.Exists(Path.Combine(_from, it)) && !File.Exists(Path.Combine(_to, it)))
+        )
         {
             var (part, whole) = (PrivateFile.Part(Path.Combine(_to, name)), Path.Combine(_to, name));
             File.Copy(Path.Combine(_from, name), part, overwrite: true);
@@ -37,6 +49,11 @@ internal sealed class MoveFolder
     }
 
     private bool IsOurs(string name) =>
-        name == DataFiles.Lock || files.Any(it => name == PrivateFile.Part(it)) || files.Contains(name) && File.Exists(Path.Combine(_from, name))
-            && File.ReadAllBytes(Path.Combine(_from, name)).AsSpan().SequenceEqual(File.ReadAllBytes(Path.Combine(_to, name)));
+        name == DataFiles.Lock
+        || files.Any(it => name == PrivateFile.Part(it))
+        || files.Contains(name)
+            && File.Exists(Path.Combine(_from, name))
+            && File.ReadAllBytes(Path.Combine(_from, name))
+                .AsSpan()
+                .SequenceEqual(File.ReadAllBytes(Path.Combine(_to, name)));
 }

@@ -8,16 +8,22 @@ namespace NetworkBackend.Silo.Moves;
 internal static class MoveSource
 {
     /// <summary>Names a migration that begins. An earlier incomplete target has another name and can never be completed.</summary>
-    public static Task<string> Mark(IDatabase source) => source.Write(async session =>
-    {
-        await session.Script(
-            $"CREATE TABLE IF NOT EXISTS {StartObstacle.Moved} (one INTEGER NOT NULL PRIMARY KEY CHECK (one = 1), name TEXT NOT NULL, whole INTEGER NOT NULL)");
-        var name = Guid.NewGuid().ToString("N");
-        await session.Execute(
-            [new($"INSERT INTO {StartObstacle.Moved} (one, name, whole) VALUES (1, @p0, 0) ON CONFLICT (one) DO UPDATE SET name = excluded.name", [name])]);
-        await session.Commit();
-        return name;
-    });
+    public static Task<string> Mark(IDatabase source) =>
+        source.Write(async session =>
+        {
+            await session.Script(
+                $"CREATE TABLE IF NOT EXISTS {StartObstacle.Moved} (one INTEGER NOT NULL PRIMARY KEY CHECK (one = 1), name TEXT NOT NULL, whole INTEGER NOT NULL)"
+            );
+            var name = Guid.NewGuid().ToString("N");
+            await session.Execute([
+                new(
+                    $"INSERT INTO {StartObstacle.Moved} (one, name, whole) VALUES (1, @p0, 0) ON CONFLICT (one) DO UPDATE SET name = excluded.name",
+                    [name]
+                ),
+            ]);
+            await session.Commit();
+            return name;
+        });
 
     /// <summary>Records that every row was copied. The target is marked as complete afterwards; until then the migration can be run again.</summary>
     public static Task MarkWhole(IDatabase source) => source.Run($"UPDATE {StartObstacle.Moved} SET whole = 1");
@@ -25,7 +31,13 @@ internal static class MoveSource
     /// <summary>The name of the migration, and whether every row was copied; null if none was begun.</summary>
     public static async Task<(string Name, bool IsWhole)?> Known(IDatabase source, CancellationToken cancellation) =>
         (await Tables.Of(source, cancellation)).Contains(StartObstacle.Moved)
-            ? (await source.Read(new($"SELECT name, whole FROM {StartObstacle.Moved}", []), row => (row.Text("name"), row.Bool("whole")), cancellation))[0]
+            ? (
+                await source.Read(
+                    new($"SELECT name, whole FROM {StartObstacle.Moved}", []),
+                    row => (row.Text("name"), row.Bool("whole")),
+                    cancellation
+                )
+            )[0]
             : null;
 
     /// <summary>Makes the source usable again. After a complete migration it begins a new epoch, because the target may have continued.</summary>
@@ -33,7 +45,8 @@ internal static class MoveSource
     /// <exception cref="StartRefusedException">The installation was not migrated.</exception>
     public static async Task<bool> TakeBack(IDatabase source, string folder, CancellationToken cancellation)
     {
-        var move = await Known(source, cancellation) ?? throw new StartRefusedException("This installation was not migrated, so --take-back has nothing to do.");
+        var move = await Known(source, cancellation)
+            ?? throw new StartRefusedException("This installation was not migrated, so --take-back has nothing to do.");
         if (!move.IsWhole)
         {
             // An incomplete target can never start: no later migration has its name.

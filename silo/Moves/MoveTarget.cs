@@ -20,11 +20,14 @@ internal sealed class MoveTarget(IDatabase database)
     public async Task<bool> Demand((string Name, bool IsWhole)? move, CancellationToken cancellation)
     {
         var tables = await Tables.Of(database, cancellation);
-        var known = tables.Contains(Table) ? await database.Read(new($"SELECT source FROM {Table}", []), row => row.Text("source"), cancellation) : [];
+        var known = tables.Contains(Table)
+            ? await database.Read(new($"SELECT source FROM {Table}", []), row => row.Text("source"), cancellation)
+            : [];
         var sentence = known switch
         {
             [var name] when name == move?.Name => null,
-            [_] => "The PostgreSQL database contains an incomplete migration of another installation, or an earlier one of this installation: drop it, or choose an empty database with --to.",
+            [_] =>
+                "The PostgreSQL database contains an incomplete migration of another installation, or an earlier one of this installation: drop it, or choose an empty database with --to.",
             _ when move is { IsWhole: true } =>
                 "This installation was already migrated: start the new one, or run --take-back before you migrate again.",
             _ when tables.Any(it => it != Table) =>
@@ -51,41 +54,63 @@ internal sealed class MoveTarget(IDatabase database)
         catch (DbException error)
         {
             throw new StartRefusedException(
-                $"Tables cannot be created in the PostgreSQL database, so the migration was not begun: {error.Message.ReplaceLineEndings(" ")}", error);
+                $"Tables cannot be created in the PostgreSQL database, so the migration was not begun: {error.Message.ReplaceLineEndings(" ")}",
+                error
+            );
         }
     }
 
     /// <summary>Called before the schema is created, so that an incomplete target never looks like an empty installation.</summary>
-    public Task Begin(string name) => database.Write(async session =>
-    {
-        await session.Script(Creation);
-        await session.Execute([new($"INSERT INTO {Table} (one, source, done) VALUES (1, @p0, 0) ON CONFLICT (one) DO NOTHING", [name])]);
-        await session.Commit();
-        return true;
-    });
+    public Task Begin(string name) =>
+        database.Write(async session =>
+        {
+            await session.Script(Creation);
+            await session.Execute([
+                new($"INSERT INTO {Table} (one, source, done) VALUES (1, @p0, 0) ON CONFLICT (one) DO NOTHING", [name]),
+            ]);
+            await session.Commit();
+            return true;
+        });
 
     /// <summary>The table that is being copied, its last copied key, and the number of copied rows.</summary>
     public async Task<(string? Table, string? Key, long Done)> Place(CancellationToken cancellation) =>
-        (await database.Read(new($"SELECT at, key, done FROM {Table}", []), row => (row.TextOrNull("at"), row.TextOrNull("key"), row.Long("done")),
-            cancellation))[0];
+        (
+            await database.Read(
+                new($"SELECT at, key, done FROM {Table}", []),
+                row => (row.TextOrNull("at"), row.TextOrNull("key"), row.Long("done")),
+                cancellation
+            )
+        )[0];
 
     /// <summary>Begins a table, and deletes rows that schema migrations may have inserted.</summary>
-    public Task Enter(MovedTable table, long done) => database.Write(async session =>
-    {
-        await session.Script($"DELETE FROM {table.Name}");
-        await session.Execute([new($"UPDATE {Table} SET at = @p0, key = NULL, done = @p1", [table.Name, done])]);
-        await session.Commit();
-        return true;
-    }, hasNoTimeLimit: true);
+    public Task Enter(MovedTable table, long done) =>
+        database.Write(
+            async session =>
+            {
+                await session.Script($"DELETE FROM {table.Name}");
+                await session.Execute([
+                    new($"UPDATE {Table} SET at = @p0, key = NULL, done = @p1", [table.Name, done]),
+                ]);
+                await session.Commit();
+                return true;
+            },
+            hasNoTimeLimit: true
+        );
 
     /// <summary>Writes rows and the progress in one transaction.</summary>
-    public Task Add(MovedTable table, ImmutableArray<MovedRow> rows, long done) => database.Write(async session =>
-    {
-        await session.Execute(
-            [.. rows.Select(table.Insertion), new($"UPDATE {Table} SET key = @p0, done = @p1", [MovedValue.ToText(table.KeyOf(rows[^1])), done])]);
-        await session.Commit();
-        return true;
-    }, hasNoTimeLimit: true);
+    public Task Add(MovedTable table, ImmutableArray<MovedRow> rows, long done) =>
+        database.Write(
+            async session =>
+            {
+                await session.Execute([
+                    .. rows.Select(table.Insertion),
+                    new($"UPDATE {Table} SET key = @p0, done = @p1", [MovedValue.ToText(table.KeyOf(rows[^1])), done]),
+                ]);
+                await session.Commit();
+                return true;
+            },
+            hasNoTimeLimit: true
+        );
 
     /// <summary>Prevents further starts on the target, so that it cannot run beside the source. Safe to repeat.</summary>
     /// <param name="source">The database that was migrated.</param>
@@ -94,14 +119,20 @@ internal sealed class MoveTarget(IDatabase database)
     public async Task TakeBack(IDatabase source, CancellationToken cancellation)
     {
         var tables = await Tables.Of(database, cancellation);
-        if (!tables.Contains("installation") || !(await Proof(source, cancellation)).SequenceEqual(await Proof(database, cancellation)))
+        if (
+            !tables.Contains("installation")
+            || !(await Proof(source, cancellation)).SequenceEqual(await Proof(database, cancellation))
+        )
         {
             throw new StartRefusedException(
-                "The PostgreSQL database belongs to another installation: give the database that this one was migrated to with --to.");
+                "The PostgreSQL database belongs to another installation: give the database that this one was migrated to with --to."
+            );
         }
 
         await using var held = await database.TryLock(alone: true, cancellation)
-            ?? throw new StartRefusedException("A server uses the PostgreSQL database: stop it, and run --take-back again.");
+            ?? throw new StartRefusedException(
+                "A server uses the PostgreSQL database: stop it, and run --take-back again."
+            );
         await database.Run($"CREATE TABLE IF NOT EXISTS {StartObstacle.TakenBack} (one integer)");
     }
 
@@ -114,5 +145,9 @@ internal sealed class MoveTarget(IDatabase database)
 
     /// <summary>Identifies an installation by the check value of its journal key, which a migration keeps.</summary>
     private static async Task<ImmutableArray<string>> Proof(IDatabase database, CancellationToken cancellation) =>
-        await database.Read(new("SELECT value FROM installation WHERE name = 'journal-key-check'", []), row => row.Text("value"), cancellation);
+        await database.Read(
+            new("SELECT value FROM installation WHERE name = 'journal-key-check'", []),
+            row => row.Text("value"),
+            cancellation
+        );
 }

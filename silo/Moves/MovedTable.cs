@@ -27,21 +27,33 @@ internal sealed record MovedTable(string Name, ImmutableArray<MovedColumn> Colum
     /// <param name="database">The source or the target.</param>
     /// <param name="after">The last key; empty at the beginning.</param>
     /// <param name="cancellation">Interrupts the query.</param>
-    public async Task<ImmutableArray<MovedRow>> Next(IDatabase database, ImmutableArray<object?> after, CancellationToken cancellation)
+    public async Task<ImmutableArray<MovedRow>> Next(
+        IDatabase database,
+        ImmutableArray<object?> after,
+        CancellationToken cancellation
+    )
     {
         var where = after.IsEmpty ? "" : $"WHERE ({KeyNames}) > ({Places(Key.Length)}) ";
         return await database.Read(
             new($"SELECT {Names} FROM {Name} {where}ORDER BY {KeyNames} LIMIT {RowsAtOnce}", after),
             row => new MovedRow([.. row.Values().Select((value, place) => MovedValue.Of(value, Columns[place].Type))]),
-            cancellation);
+            cancellation
+        );
     }
 
     public Statement Insertion(MovedRow row) => new(Insert, row.Values);
 
-    public ImmutableArray<object?> KeyOf(MovedRow row) => [.. Key.Select(name => row.Values[Columns.Index().Single(it => it.Item.Name == name).Index])];
+    public ImmutableArray<object?> KeyOf(MovedRow row) =>
+        [.. Key.Select(name => row.Values[Columns.Index().Single(it => it.Item.Name == name).Index])];
 
     public async Task<long> Count(IDatabase database, CancellationToken cancellation) =>
-        (await database.Read(new($"SELECT count(*) AS number FROM {Name}", []), row => row.Long("number"), cancellation))[0];
+        (
+            await database.Read(
+                new($"SELECT count(*) AS number FROM {Name}", []),
+                row => row.Long("number"),
+                cancellation
+            )
+        )[0];
 
     private static string Places(int count) => string.Join(", ", Enumerable.Range(0, count).Select(it => $"@p{it}"));
 }

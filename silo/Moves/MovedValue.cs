@@ -10,19 +10,27 @@ internal static class MovedValue
 {
     /// <param name="value">The driver's value.</param>
     /// <param name="type">PostgreSQL's name of the column type.</param>
-    public static object? Of(object value, string type) => (value, type) switch
-    {
-        (DBNull, _) => null,
-        (string text, "text") => text,
-        (long or int, "bigint" or "integer") => Convert.ToInt64(value, CultureInfo.InvariantCulture),
-        (bool flag, "boolean") => flag,
-        (long number, "boolean") => number != 0,
-        (byte[] bytes, "bytea") => bytes,
-        (DateTime time, "timestamp with time zone") => Micro(time),
-        (string text, "timestamp with time zone") =>
-            Micro(DateTime.Parse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal)),
-        _ => throw new InvalidDataException($"a {value.GetType().Name} cannot be copied to a column of type {type}"),
-    };
+    public static object? Of(object value, string type) =>
+        (value, type) switch
+        {
+            (DBNull, _) => null,
+            (string text, "text") => text,
+            (long or int, "bigint" or "integer") => Convert.ToInt64(value, CultureInfo.InvariantCulture),
+            (bool flag, "boolean") => flag,
+            (long number, "boolean") => number != 0,
+            (byte[] bytes, "bytea") => bytes,
+            (DateTime time, "timestamp with time zone") => Micro(time),
+            (string text, "timestamp with time zone") => Micro(
+                DateTime.Parse(
+                    text,
+                    CultureInfo.InvariantCulture,
+                    DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal
+                )
+            ),
+            _ => throw new InvalidDataException(
+                $"a {value.GetType().Name} cannot be copied to a column of type {type}"
+            ),
+        };
 
     /// <summary>Adds a value with its length, so that different rows never give the same input.</summary>
     public static void Add(IncrementalHash hash, object? value)
@@ -44,15 +52,18 @@ internal static class MovedValue
     /// <param name="text">The result of <see cref="ToText"/>.</param>
     /// <param name="types">The types of the key's columns.</param>
     public static IEnumerable<object?> Key(string text, IEnumerable<string> types) =>
-        JsonSerializer.Deserialize<JsonElement[]>(text)!.Zip(types, (it, type) => type switch
-    {
-        "bigint" or "integer" => it.GetInt64(),
-        "boolean" => it.GetBoolean(),
-        "bytea" => it.GetBytesFromBase64(),
-        "timestamp with time zone" => it.GetDateTimeOffset(),
-        _ => (object?)it.GetString(),
-    });
+        JsonSerializer
+            .Deserialize<JsonElement[]>(text)!
+            .Zip(types, (it, type) => type switch
+                {
+                    "bigint" or "integer" => it.GetInt64(),
+                    "boolean" => it.GetBoolean(),
+                    "bytea" => it.GetBytesFromBase64(),
+                    "timestamp with time zone" => it.GetDateTimeOffset(),
+                    _ => (object?)it.GetString(),
+                });
 
     // PostgreSQL stores microseconds. Times that Orleans writes to SQLite are more precise.
-    private static DateTimeOffset Micro(DateTime time) => new(time.Ticks - (time.Ticks % TimeSpan.TicksPerMicrosecond), TimeSpan.Zero);
+    private static DateTimeOffset Micro(DateTime time) =>
+        new(time.Ticks - (time.Ticks % TimeSpan.TicksPerMicrosecond), TimeSpan.Zero);
 }

@@ -9,7 +9,13 @@ namespace NetworkBackend.Silo.Storage;
 
 /// <summary>Measures backlogs: undelivered outbox messages, events without an anchor, changes that are not queued for webhooks.</summary>
 internal sealed class BacklogMetrics(
-    StorageStart start, IDatabase database, Anchors anchors, Diagnostics signals, MaintenanceMetrics upkeep, TimeProvider clock) : BackgroundService
+    StorageStart start,
+    IDatabase database,
+    Anchors anchors,
+    Diagnostics signals,
+    MaintenanceMetrics upkeep,
+    TimeProvider clock
+) : BackgroundService
 {
     private static readonly TimeSpan between = TimeSpan.FromSeconds(10);
 
@@ -25,8 +31,7 @@ internal sealed class BacklogMetrics(
                 await Report(stoppingToken);
                 await TellOfBackups(stoppingToken);
             }
-        }
-        while (await timer.WaitForNextTickAsync(stoppingToken));
+        } while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
     private async Task Report(CancellationToken cancellation)
@@ -36,11 +41,19 @@ internal sealed class BacklogMetrics(
             var (untold, oldest) = await DatabaseProbe.Outbox(database, cancellation);
             signals.ReportOutbox(untold, Since(oldest));
             var next = anchors.Last() + 1;
-            var unanchored = await database.Read(Statement.Of($"SELECT at FROM journal WHERE position = {next}"), row => row.TimeOrNull("at"), cancellation);
+            var unanchored = await database.Read(
+                Statement.Of($"SELECT at FROM journal WHERE position = {next}"),
+                row => row.TimeOrNull("at"),
+                cancellation
+            );
             signals.ReportUnanchored(Since(unanchored.FirstOrDefault()));
             var unheard = await database.Read(
-                Statement.Of($"SELECT at FROM change WHERE seq > (SELECT seq FROM webhook_fanout WHERE name = {DeliveryFanout.Changes}) ORDER BY seq LIMIT 1"),
-                row => row.TimeOrNull("at"), cancellation);
+                Statement.Of(
+                    $"SELECT at FROM change WHERE seq > (SELECT seq FROM webhook_fanout WHERE name = {DeliveryFanout.Changes}) ORDER BY seq LIMIT 1"
+                ),
+                row => row.TimeOrNull("at"),
+                cancellation
+            );
             signals.ReportWebhookBacklog(Since(unheard.FirstOrDefault()));
         }
         catch (Exception error) when (error is StorageException or IOException)
@@ -64,5 +77,6 @@ internal sealed class BacklogMetrics(
     }
 
     /// <summary>Never negative, although the clock of another process may be ahead.</summary>
-    private TimeSpan Since(DateTimeOffset? time) => time is { } then && clock.GetUtcNow() > then ? clock.GetUtcNow() - then : TimeSpan.Zero;
+    private TimeSpan Since(DateTimeOffset? time) =>
+        time is { } then && clock.GetUtcNow() > then ? clock.GetUtcNow() - then : TimeSpan.Zero;
 }

@@ -33,16 +33,24 @@ internal sealed class BackupNote(string name)
         };
     }
 
-    public Task Write(IDatabase database, DateTimeOffset time) => database.Write(async session =>
-    {
-        await session.Execute([InstallationTimes.Set(name, time)]);
-        await session.Commit();
-        return true;
-    });
+    public Task Write(IDatabase database, DateTimeOffset time) =>
+        database.Write(async session =>
+        {
+            await session.Execute([InstallationTimes.Set(name, time)]);
+            await session.Commit();
+            return true;
+        });
 
     /// <summary>The time; null if it was never done.</summary>
     public async Task<DateTimeOffset?> Read(IDatabase database, CancellationToken cancellation) =>
-        (await database.Read(Statement.Of($"SELECT value FROM installation WHERE name = {name}"), row => row.Text("value"), cancellation)) is [var value]
+        (
+            await database.Read(
+                Statement.Of($"SELECT value FROM installation WHERE name = {name}"),
+                row => row.Text("value"),
+                cancellation
+            )
+        )
+            is [var value]
             ? DateTimeOffset.Parse(value, CultureInfo.InvariantCulture)
             : null;
 }

@@ -23,25 +23,32 @@ internal static class BackupShortfall
     /// <summary>0 if there is room, and while other programs make the backups.</summary>
     public static async Task<long> Read(IDatabase database, CancellationToken cancellation)
     {
-        var query = Statement.Of($"""
+        var query = Statement.Of(
+            $"""
             SELECT CAST(value AS bigint) AS bytes FROM installation WHERE name IN ({Regular}, {Latest})
               AND NOT EXISTS (SELECT 1 FROM installation WHERE name = {MaintenanceGrain.BackupsElsewhere})
-            """);
+            """
+        );
         var stored = await database.Read(query, row => row.Long("bytes"), cancellation);
         return stored.DefaultIfEmpty().Max();
     }
 
-    private static Task<bool> Set(IDatabase database, string[] names, long bytes) => database.Write(async session =>
-    {
-        foreach (var name in names)
+    private static Task<bool> Set(IDatabase database, string[] names, long bytes) =>
+        database.Write(async session =>
         {
-            await session.Execute($"""
-                INSERT INTO installation (name, value) VALUES ({name}, {bytes.ToString(CultureInfo.InvariantCulture)})
-                ON CONFLICT (name) DO UPDATE SET value = excluded.value
-                """);
-        }
+            foreach (var name in names)
+            {
+                await session.Execute(
+                    $"""
+                    INSERT INTO installation (name, value) VALUES ({name}, {bytes.ToString(
+                        CultureInfo.InvariantCulture
+                    )})
+                    ON CONFLICT (name) DO UPDATE SET value = excluded.value
+                    """
+                );
+            }
 
-        await session.Commit();
-        return true;
-    });
+            await session.Commit();
+            return true;
+        });
 }

@@ -40,5 +40,5 @@ public static class DataFiles
 
     /// <summary>Files that nobody else on the machine may read, besides the database.</summary>
     public static ImmutableArray<string> Private { get; } =
-        [JournalKey, KeysSecret, OperatorKey, Anchors, Newest, Epoch, Erased, RestoreDue, WordPressReport];
+    [JournalKey, KeysSecret, OperatorKey, Anchors, Newest, Epoch, Erased, RestoreDue, WordPressReport];
 }

@@ -13,7 +13,12 @@ namespace NetworkBackend.Silo.Storage;
 /// compares the newest known event, so nothing is recorded on an older copy.
 /// </summary>
 internal sealed partial class DatabaseClaim(
-    StorageOptions options, IDatabase database, KnownJournal known, TimeProvider clock, ILogger<DatabaseClaim> log) : IAsyncDisposable
+    StorageOptions options,
+    IDatabase database,
+    KnownJournal known,
+    TimeProvider clock,
+    ILogger<DatabaseClaim> log
+) : IAsyncDisposable
 {
     private const string Sharing = "shared";
     private const string Taken = "Another server has taken over the database, so this one has stopped.";
@@ -48,9 +53,12 @@ internal sealed partial class DatabaseClaim(
         await database.Open(cancellation);
         if (keeping is null)
         {
-            var held = await Try(cancellation) ?? throw new StartRefusedException(options.Alone
-                ? "Another server uses this PostgreSQL database, and a server without --advertise must be the only one: stop the other server first."
-                : "A server without --advertise uses this PostgreSQL database and must be the only one: stop it first.");
+            var held = await Try(cancellation)
+                ?? throw new StartRefusedException(
+                    options.Alone
+                        ? "Another server uses this PostgreSQL database, and a server without --advertise must be the only one: stop the other server first."
+                        : "A server without --advertise uses this PostgreSQL database and must be the only one: stop it first."
+                );
             keeping = Keep(held);
         }
 
@@ -60,12 +68,13 @@ internal sealed partial class DatabaseClaim(
     /// <summary>
     /// Replaces the owner in <c>journal_head</c>, which stops appends of an earlier process. Must precede everything that is read and cached.
     /// </summary>
-    public Task Enter() => database.Write(async session =>
-    {
-        await session.Execute($"UPDATE journal_head SET holder = {name} WHERE holder <> {CommitLoss.Holder}");
-        await session.Commit();
-        return true;
-    });
+    public Task Enter() =>
+        database.Write(async session =>
+        {
+            await session.Execute($"UPDATE journal_head SET holder = {name} WHERE holder <> {CommitLoss.Holder}");
+            await session.Commit();
+            return true;
+        });
 
     /// <summary>Checks the end of the event log that an append has seen under its lock.</summary>
     /// <exception cref="StorageException">This process has lost the database.</exception>
@@ -93,12 +102,13 @@ internal sealed partial class DatabaseClaim(
     }
 
     /// <summary>Another silo can mark lost commits just after this one has compared its events.</summary>
-    private string? ObjectionTo(string? holder) => holder switch
-    {
-        CommitLoss.Holder => CommitLoss.Sentence,
-        _ when holder == name => null,
-        _ => Taken,
-    };
+    private string? ObjectionTo(string? holder) =>
+        holder switch
+        {
+            CommitLoss.Holder => CommitLoss.Sentence,
+            _ when holder == name => null,
+            _ => Taken,
+        };
 
     private async Task StopOthers()
     {
@@ -137,7 +147,9 @@ internal sealed partial class DatabaseClaim(
         {
             // Without the lock, the process must not continue.
             NotTaken(error);
-            Lose($"The lock on the database was lost and could not be acquired again, so this server has stopped: {error.Message}");
+            Lose(
+                $"The lock on the database was lost and could not be acquired again, so this server has stopped: {error.Message}"
+            );
         }
     }
 
@@ -197,7 +209,7 @@ internal sealed partial class DatabaseClaim(
     /// <summary>Retries for a while, because PostgreSQL needs a moment to notice that a process has ended.</summary>
     private async Task<IProcessLock?> Try(CancellationToken cancellation)
     {
-        for (var began = clock.GetTimestamp(); ;)
+        for (var began = clock.GetTimestamp(); ; )
         {
             if (await database.TryLock(options.Alone, cancellation) is { } held)
             {

@@ -12,17 +12,29 @@ internal sealed class DatabaseProbe(IDatabase database, MaintenanceMetrics upkee
     public DiskStatus Disk => upkeep.DiskStatus();
 
     /// <summary>Distributions append their own name to PostgreSQL's version.</summary>
-    private Statement VersionAndSize => Engine == DatabaseEngine.Sqlite
-        ? Statement.Of($"SELECT sqlite_version() AS version, page_count * page_size AS bytes FROM pragma_page_count(), pragma_page_size()")
-        : Statement.Of($"SELECT split_part(current_setting('server_version'), ' ', 1) AS version, pg_database_size(current_database()) AS bytes");
+    private Statement VersionAndSize =>
+        Engine == DatabaseEngine.Sqlite
+            ? Statement.Of(
+                $"SELECT sqlite_version() AS version, page_count * page_size AS bytes FROM pragma_page_count(), pragma_page_size()"
+            )
+            : Statement.Of(
+                $"SELECT split_part(current_setting('server_version'), ' ', 1) AS version, pg_database_size(current_database()) AS bytes"
+            );
 
-    public static async Task<OutboxBacklog> Outbox(IDatabase database, CancellationToken cancellation) => (await database.Read(
-        Statement.Of($"SELECT count(*) AS number, min(at) AS oldest FROM untold"), row => new OutboxBacklog(row.Long("number"), row.TimeOrNull("oldest")),
-        cancellation))[0];
+    public static async Task<OutboxBacklog> Outbox(IDatabase database, CancellationToken cancellation) =>
+        (
+            await database.Read(
+                Statement.Of($"SELECT count(*) AS number, min(at) AS oldest FROM untold"),
+                row => new OutboxBacklog(row.Long("number"), row.TimeOrNull("oldest")),
+                cancellation
+            )
+        )[0];
 
     public async Task<DatabaseFacts> Read(CancellationToken cancellation)
     {
-        var (version, bytes) = (await database.Read(VersionAndSize, row => (row.Text("version"), row.Long("bytes")), cancellation))[0];
+        var (version, bytes) = (
+            await database.Read(VersionAndSize, row => (row.Text("version"), row.Long("bytes")), cancellation)
+        )[0];
 
         // The second query is timed, because the first may have had to open a connection.
         var began = clock.GetTimestamp();

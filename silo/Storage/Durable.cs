@@ -44,7 +44,8 @@ internal static class Durable
         Flush(Path.GetDirectoryName(Path.GetFullPath(to))!);
     }
 
-    private static IOException Failed(string path) => new($"'{path}' could not be synced to disk: {Marshal.GetLastPInvokeErrorMessage()}");
+    private static IOException Failed(string path) =>
+        new($"'{path}' could not be synced to disk: {Marshal.GetLastPInvokeErrorMessage()}");
 
     [DllImport("libc", EntryPoint = "open", SetLastError = true)]
     private static extern int Open(byte[] path, int flags);

@@ -20,7 +20,9 @@ internal sealed class EarlierJointFeed(CommitQueue queue, IReadModel readModel, 
             SELECT e.update_id AS update_id, u.version AS version FROM feed_entry e JOIN update_row u ON u.id = e.update_id
             WHERE e.feed = {FeedId.Joint.Value} AND NOT e.gone AND u.others NOT LIKE '%"consent":"accepted"%' ORDER BY e.place
             """,
-            row => new EntryLeft(new(row.Text("update_id")), row.Long("version")), cancellation);
+            row => new EntryLeft(new(row.Text("update_id")), row.Long("version")),
+            cancellation
+        );
         foreach (var change in alone)
         {
             await queue.Add(new AppendItem(Request(change, clock.Now())), cancellation);
@@ -29,14 +31,19 @@ internal sealed class EarlierJointFeed(CommitQueue queue, IReadModel readModel, 
         return alone.Length;
     }
 
-    private static AppendRequest Request(EntryLeft change, DateTimeOffset at) => new(
-        Stream: FeedEntries.Stream(FeedId.Joint),
-        Expected: AppendRequest.AnyVersion,
-        Events: [],
-        Texts: [],
-        Personal: [],
-        Message: null,
-        Command: null,
-        By: Caller.System,
-        At: at) { Shared = [FeedChanges.Shared(FeedId.Joint, change, Caller.System, at)] };
+    private static AppendRequest Request(EntryLeft change, DateTimeOffset at) =>
+        new(
+            Stream: FeedEntries.Stream(FeedId.Joint),
+            Expected: AppendRequest.AnyVersion,
+            Events: [],
+            Texts: [],
+            Personal: [],
+            Message: null,
+            Command: null,
+            By: Caller.System,
+            At: at
+        )
+        {
+            Shared = [FeedChanges.Shared(FeedId.Joint, change, Caller.System, at)],
+        };
 }

@@ -8,10 +8,18 @@ namespace NetworkBackend.Silo.Storage;
 /// Removes erased data from the files of SQLite. Retries until no reader needs the old data, and runs after each start, in case a crash prevented it.
 /// <see cref="ErasedTables"/> does it on PostgreSQL.
 /// </summary>
-internal sealed class ErasedBytes(StorageStart start, IDatabase database, ErasureLog log, ErasedTables tables, TimeProvider clock) : BackgroundService
+internal sealed class ErasedBytes(
+    StorageStart start,
+    IDatabase database,
+    ErasureLog log,
+    ErasedTables tables,
+    TimeProvider clock
+) : BackgroundService
 {
     private static readonly TimeSpan between = TimeSpan.FromMilliseconds(200);
-    private readonly Channel<bool> due = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<bool> due = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+    );
 
     /// <summary>Called after something was erased.</summary>
     public void Due()

@@ -15,7 +15,12 @@ namespace NetworkBackend.Silo.Storage;
 /// erasure, once no older transaction needs the rows, and each night until all tables are done. It also runs after each start, in case a crash prevented it.
 /// It leaves out the tables that an operator or another silo has rewritten meanwhile.
 /// </summary>
-internal sealed partial class ErasedTables(StorageStart start, IDatabase database, TimeProvider clock, ILogger<ErasedTables> log) : BackgroundService
+internal sealed partial class ErasedTables(
+    StorageStart start,
+    IDatabase database,
+    TimeProvider clock,
+    ILogger<ErasedTables> log
+) : BackgroundService
 {
     /// <summary>When it may run, in Norway.</summary>
     private static readonly (TimeOnly From, TimeOnly To) night = (new(3, 0), new(5, 0));
@@ -174,39 +179,61 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
     }
 
     private async Task<ImmutableArray<string>> TablesStillIn(
-        ImmutableArray<TableFile> files, CancellationToken cancellation)
+        ImmutableArray<TableFile> files,
+        CancellationToken cancellation
+    )
     {
         var current = await ErasureProgress.Files(database, cancellation);
         return [.. current.Intersect(files).Select(it => it.Table)];
     }
 
     /// <summary>A rewrite that is under way must not count: it may have begun beside an older transaction.</summary>
-    private async Task<bool> IsBeingRewritten(CancellationToken cancellation) => !(await database.Read(
-        new Statement(
-            """
-            SELECT 1 AS one FROM pg_locks l JOIN pg_database d ON d.oid = l.database
-            WHERE d.datname = current_database() AND l.mode = 'AccessExclusiveLock'
-              AND l.relation IN (SELECT name::regclass FROM unnest(@p0) AS name)
-            """,
-            [All.ToArray()]),
-        row => row.Long("one"), cancellation)).IsEmpty;
+    private async Task<bool> IsBeingRewritten(CancellationToken cancellation) =>
+        !(
+            await database.Read(
+                new Statement(
+                    """
+                    SELECT 1 AS one FROM pg_locks l JOIN pg_database d ON d.oid = l.database
+                    WHERE d.datname = current_database() AND l.mode = 'AccessExclusiveLock'
+                      AND l.relation IN (SELECT name::regclass FROM unnest(@p0) AS name)
+                    """,
+                    [All.ToArray()]
+                ),
+                row => row.Long("one"),
+                cancellation
+            )
+        ).IsEmpty;
 
-    private async Task<Horizon> CurrentHorizon(CancellationToken cancellation) => (await database.Read(
-        Statement.Of($"SELECT pg_snapshot_xmax(pg_current_snapshot())::text AS id, coalesce(max(number), 0) AS number FROM erasure"),
-        row => new Horizon(row.Text("id"), row.Long("number")), cancellation))[0];
+    private async Task<Horizon> CurrentHorizon(CancellationToken cancellation) =>
+        (
+            await database.Read(
+                Statement.Of(
+                    $"SELECT pg_snapshot_xmax(pg_current_snapshot())::text AS id, coalesce(max(number), 0) AS number FROM erasure"
+                ),
+                row => new Horizon(row.Text("id"), row.Long("number")),
+                cancellation
+            )
+        )[0];
 
     /// <summary>
     /// True while a transaction or a standby may still need erased rows: PostgreSQL would copy them to the new files. It compares transaction ids, because an
     /// ordinary role does not see when those of other roles began.
     /// </summary>
-    private async Task<bool> HasOlderTransaction(string than, CancellationToken cancellation) => !(await database.Read(
-        Statement.Of($"""
-            SELECT 1 AS one FROM (
-              SELECT backend_xmin AS oldest FROM pg_stat_activity WHERE datname = current_database() OR datname IS NULL
-              UNION ALL SELECT xmin FROM pg_replication_slots) AS readers
-            WHERE oldest IS NOT NULL AND age(oldest) > age({than}::xid8::xid) LIMIT 1
-            """),
-        row => row.Long("one"), cancellation)).IsEmpty;
+    private async Task<bool> HasOlderTransaction(string than, CancellationToken cancellation) =>
+        !(
+            await database.Read(
+                Statement.Of(
+                    $"""
+                    SELECT 1 AS one FROM (
+                      SELECT backend_xmin AS oldest FROM pg_stat_activity WHERE datname = current_database() OR datname IS NULL
+                      UNION ALL SELECT xmin FROM pg_replication_slots) AS readers
+                    WHERE oldest IS NOT NULL AND age(oldest) > age({than}::xid8::xid) LIMIT 1
+                    """
+                ),
+                row => row.Long("one"),
+                cancellation
+            )
+        ).IsEmpty;
 
     private async Task<RewriteResult> Rewrite(PostgresPool pool, string table, CancellationToken cancellation)
     {
@@ -257,22 +284,34 @@ internal sealed partial class ErasedTables(StorageStart start, IDatabase databas
         return await command.ExecuteScalarAsync(cancellation);
     }
 
-    [LoggerMessage(LogLevel.Warning,
-        "Erased rows are still in the files of the table {Table}, because writing it anew takes too long. Run VACUUM (FULL) {Table} at a quiet time")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "Erased rows are still in the files of the table {Table}, because writing it anew takes too long. Run VACUUM (FULL) {Table} at a quiet time"
+    )]
     private partial void NotRewritten(Exception error, string table);
 
-    [LoggerMessage(LogLevel.Warning,
-        "Erased rows are still in the files, because an older transaction or a standby may need them. If this lasts, look at backend_xmin in pg_stat_activity")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "Erased rows are still in the files, because an older transaction or a standby may need them. If this lasts, look at backend_xmin in pg_stat_activity"
+    )]
     private partial void StillNeeded();
 
-    [LoggerMessage(LogLevel.Warning, "Erased rows may still be in the files, because a query failed. It is tried again")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "Erased rows may still be in the files, because a query failed. It is tried again"
+    )]
     private partial void NotChecked(Exception error);
 
-    [LoggerMessage(LogLevel.Warning, "Erased rows are still in the files of the table {Table}. Make the server's role the owner of the database")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "Erased rows are still in the files of the table {Table}. Make the server's role the owner of the database"
+    )]
     private partial void NotOwned(string table);
 
-    [LoggerMessage(LogLevel.Warning,
-        "Erased rows are still in the files, because another session uses the table {Table}. It is tried again")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "Erased rows are still in the files, because another session uses the table {Table}. It is tried again"
+    )]
     private partial void InUse(string table);
 
     private enum RewriteResult

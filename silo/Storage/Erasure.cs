@@ -26,7 +26,8 @@ internal sealed record Erasure(long Number, string Kind, string Owner, string Id
     /// <summary>What a participant wrote, by the name of its column.</summary>
     public static ImmutableArray<string> Notes { get; } = ["note", "food", "overnight", "transport"];
 
-    public string Line => string.Create(CultureInfo.InvariantCulture, $"{Number} {Kind} {(Owner.Length == 0 ? NoOwner : Owner)} {Id}");
+    public string Line =>
+        string.Create(CultureInfo.InvariantCulture, $"{Number} {Kind} {(Owner.Length == 0 ? NoOwner : Owner)} {Id}");
 
     public static Erasure Of(IRow row) => new(row.Long("number"), row.Text("kind"), row.Text("owner"), row.Text("id"));
 }

@@ -11,12 +11,19 @@ namespace NetworkBackend.Silo.Storage;
 /// Copies the tables <c>erasure</c> and <c>removal</c> to <c>erased.log</c> in the data folder, which survives the loss of the database:
 /// at once after those of this process, and every minute for those of other silos. Each silo therefore has all of them.
 /// </summary>
-internal sealed partial class ErasureLog(StorageOptions options, StorageStart start, IDatabase database, TimeProvider clock, ILogger<ErasureLog> log)
-    : BackgroundService
+internal sealed partial class ErasureLog(
+    StorageOptions options,
+    StorageStart start,
+    IDatabase database,
+    TimeProvider clock,
+    ILogger<ErasureLog> log
+) : BackgroundService
 {
     private const int Page = 1000;
     private static readonly TimeSpan look = TimeSpan.FromMinutes(1);
-    private readonly Channel<bool> due = Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    private readonly Channel<bool> due = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
+    );
     private readonly ErasureFile file = new(Path.Combine(options.DataFolder, DataFiles.Erased));
     private long? last;
     private long? lastRemoval;
@@ -90,13 +97,23 @@ internal sealed partial class ErasureLog(StorageOptions options, StorageStart st
         await due.Reader.ReadAsync(cancellation);
     }
 
-    private async Task<IReadOnlyList<Erasure>> Next(long after, CancellationToken cancellation) => await database.Read(
-        Statement.Of($"SELECT number, kind, owner, id FROM erasure WHERE number > {after} AND unlogged <> number ORDER BY number LIMIT {(long)Page}"),
-        Erasure.Of, cancellation);
+    private async Task<IReadOnlyList<Erasure>> Next(long after, CancellationToken cancellation) =>
+        await database.Read(
+            Statement.Of(
+                $"SELECT number, kind, owner, id FROM erasure WHERE number > {after} AND unlogged <> number ORDER BY number LIMIT {(long)Page}"
+            ),
+            Erasure.Of,
+            cancellation
+        );
 
-    private async Task<IReadOnlyList<LoggedRemoval>> NextRemovals(long after, CancellationToken cancellation) => await database.Read(
-        Statement.Of($"SELECT number, stream, step, reversed FROM removal WHERE number > {after} ORDER BY number LIMIT {(long)Page}"),
-        LoggedRemoval.Of, cancellation);
+    private async Task<IReadOnlyList<LoggedRemoval>> NextRemovals(long after, CancellationToken cancellation) =>
+        await database.Read(
+            Statement.Of(
+                $"SELECT number, stream, step, reversed FROM removal WHERE number > {after} ORDER BY number LIMIT {(long)Page}"
+            ),
+            LoggedRemoval.Of,
+            cancellation
+        );
 
     [LoggerMessage(LogLevel.Error, "erased.log could not be written. Check the database and the data folder")]
     private partial void NotWritten(Exception error);

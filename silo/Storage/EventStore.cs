@@ -7,8 +7,13 @@ using NetworkBackend.Silo.Storage.Databases;
 namespace NetworkBackend.Silo.Storage;
 
 /// <summary>The event log, on both databases.</summary>
-internal sealed class EventStore(IDatabase database, CommitQueue queue, ErasedBytes erased, ErasureLog log, MaintenanceMetrics upkeep)
-    : IEventStore
+internal sealed class EventStore(
+    IDatabase database,
+    CommitQueue queue,
+    ErasedBytes erased,
+    ErasureLog log,
+    MaintenanceMetrics upkeep
+) : IEventStore
 {
     private const int HashesAtOnce = 100;
 
@@ -16,17 +21,27 @@ internal sealed class EventStore(IDatabase database, CommitQueue queue, ErasedBy
     internal static readonly string Columns =
         $"position, version, type, payload, {EventTexts.Of("journal")} AS texts, person, organisation, role, command, at";
 
-    private static readonly string page = $"SELECT {Columns} FROM journal WHERE stream = @p0 AND version > @p1 ORDER BY version LIMIT @p2";
+    private static readonly string page =
+        $"SELECT {Columns} FROM journal WHERE stream = @p0 AND version > @p1 ORDER BY version LIMIT @p2";
 
-    public async Task<ImmutableArray<RecordedEvent>> Read(string stream, long after, int limit, CancellationToken cancellation) =>
-        await database.Read(new(page, [stream, after, limit]), ToEvent, cancellation);
+    public async Task<ImmutableArray<RecordedEvent>> Read(
+        string stream,
+        long after,
+        int limit,
+        CancellationToken cancellation
+    ) => await database.Read(new(page, [stream, after, limit]), ToEvent, cancellation);
 
     public async Task<AppendResult> Append(AppendRequest request, CancellationToken cancellation)
     {
-        if ((request.Expected < 0 && (request.Expected != AppendRequest.AnyVersion || !request.Events.IsEmpty))
-            || (request.Message is not null && request.Events.IsEmpty))
+        if (
+            (request.Expected < 0 && (request.Expected != AppendRequest.AnyVersion || !request.Events.IsEmpty))
+            || (request.Message is not null && request.Events.IsEmpty)
+        )
         {
-            throw new ArgumentException("a version is never negative, and outbox messages need an event", nameof(request));
+            throw new ArgumentException(
+                "a version is never negative, and outbox messages need an event",
+                nameof(request)
+            );
         }
 
         try
@@ -60,7 +75,9 @@ internal sealed class EventStore(IDatabase database, CommitQueue queue, ErasedBy
 
     public async Task<RecordedCommand?> FindCommand(string id, CancellationToken cancellation)
     {
-        var found = (await database.Read(JournalSql.FindCommand(id), JournalSql.ToCommand, cancellation)).FirstOrDefault();
+        var found = (
+            await database.Read(JournalSql.FindCommand(id), JournalSql.ToCommand, cancellation)
+        ).FirstOrDefault();
         if (found is not null)
         {
             await Confirm(cancellation);
@@ -69,27 +86,47 @@ internal sealed class EventStore(IDatabase database, CommitQueue queue, ErasedBy
         return found;
     }
 
-    public async Task<ImmutableDictionary<string, StoredText>> ReadTexts(string stream, IReadOnlyCollection<string> hashes, CancellationToken cancellation)
+    public async Task<ImmutableDictionary<string, StoredText>> ReadTexts(
+        string stream,
+        IReadOnlyCollection<string> hashes,
+        CancellationToken cancellation
+    )
     {
         var found = ImmutableDictionary.CreateBuilder<string, StoredText>();
         foreach (var some in hashes.Distinct().Chunk(HashesAtOnce))
         {
             var places = string.Join(", ", Enumerable.Range(1, some.Length).Select(place => $"@p{place}"));
             var query = new Statement(
-                $"SELECT hash, title, summary, body FROM content WHERE stream = @p0 AND NOT redacted AND hash IN ({places})", [stream, .. some]);
-            found.AddRange((await database.Read(query, ToText, cancellation)).Select(text => KeyValuePair.Create(text.Hash, text)));
+                $"SELECT hash, title, summary, body FROM content WHERE stream = @p0 AND NOT redacted AND hash IN ({places})",
+                [stream, .. some]
+            );
+            found.AddRange(
+                (await database.Read(query, ToText, cancellation)).Select(text => KeyValuePair.Create(text.Hash, text))
+            );
         }
 
         return found.ToImmutable();
     }
 
-    public async Task<ImmutableArray<OutboxMessage>> ReadOutbox(string stream, CancellationToken cancellation) => await database.Read(
-        Statement.Of($"SELECT version, message FROM untold WHERE stream = {stream} ORDER BY version"),
-        row => new OutboxMessage(row.Long("version"), row.Text("message")), cancellation);
+    public async Task<ImmutableArray<OutboxMessage>> ReadOutbox(string stream, CancellationToken cancellation) =>
+        await database.Read(
+            Statement.Of($"SELECT version, message FROM untold WHERE stream = {stream} ORDER BY version"),
+            row => new OutboxMessage(row.Long("version"), row.Text("message")),
+            cancellation
+        );
 
-    public async Task<ImmutableArray<string>> StreamsWithOutbox(string? after, int limit, CancellationToken cancellation) => await database.Read(
-        Statement.Of($"SELECT DISTINCT stream FROM untold WHERE stream > {after ?? string.Empty} ORDER BY stream LIMIT {limit}"),
-        row => row.Text("stream"), cancellation);
+    public async Task<ImmutableArray<string>> StreamsWithOutbox(
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        await database.Read(
+            Statement.Of(
+                $"SELECT DISTINCT stream FROM untold WHERE stream > {after ?? string.Empty} ORDER BY stream LIMIT {limit}"
+            ),
+            row => row.Text("stream"),
+            cancellation
+        );
 
     public Task MarkDelivered(string stream, long version, CancellationToken cancellation) =>
         queue.Add(new StatementItem(JournalSql.MarkDelivered(stream, version)), cancellation);
@@ -98,14 +135,24 @@ internal sealed class EventStore(IDatabase database, CommitQueue queue, ErasedBy
     /// Makes sure that a standby has a recorded command: the response to its commit may have been lost before a standby had it. A later commit that waits for
     /// the standby proves that it has both.
     /// </summary>
-    private async Task Confirm(CancellationToken cancellation) => await queue.Add(new StatementItem(JournalSql.Confirm()), cancellation);
+    private async Task Confirm(CancellationToken cancellation) =>
+        await queue.Add(new StatementItem(JournalSql.Confirm()), cancellation);
 
-    internal static RecordedEvent ToEvent(IRow row) => new(
-        row.Long("position"), row.Long("version"), row.Text("type"), EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts")),
-        row.TextOrNull("person"), row.TextOrNull("organisation"), row.Text("role"), row.Time("at"))
-    {
-        Command = row.TextOrNull("command"),
-    };
+    internal static RecordedEvent ToEvent(IRow row) =>
+        new(
+            row.Long("position"),
+            row.Long("version"),
+            row.Text("type"),
+            EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts")),
+            row.TextOrNull("person"),
+            row.TextOrNull("organisation"),
+            row.Text("role"),
+            row.Time("at")
+        )
+        {
+            Command = row.TextOrNull("command"),
+        };
 
-    private static StoredText ToText(IRow row) => new(row.Text("hash"), row.Text("title"), row.Text("summary"), row.Text("body"));
+    private static StoredText ToText(IRow row) =>
+        new(row.Text("hash"), row.Text("title"), row.Text("summary"), row.Text("body"));
 }

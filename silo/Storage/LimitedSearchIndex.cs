@@ -15,12 +15,19 @@ internal sealed class LimitedSearchIndex(IDatabase database) : ISearchIndex
     private readonly Lazy<SemaphoreSlim> connections = new(() => new(Math.Max(1, database.ReadConnections / 2)));
 
     public Task<ImmutableArray<T>> Find<T>(
-        Clause match, SearchRange range, int limit, Func<IRow, T> view, CancellationToken cancellation) =>
-        InTurn(() => index.Find(match, range, limit, view, cancellation), cancellation);
+        Clause match,
+        SearchRange range,
+        int limit,
+        Func<IRow, T> view,
+        CancellationToken cancellation
+    ) => InTurn(() => index.Find(match, range, limit, view, cancellation), cancellation);
 
     public Task<ImmutableArray<string>> Among(
-        Clause match, ThingKind kind, IReadOnlyCollection<string> ids, CancellationToken cancellation) =>
-        InTurn(() => index.Among(match, kind, ids, cancellation), cancellation);
+        Clause match,
+        ThingKind kind,
+        IReadOnlyCollection<string> ids,
+        CancellationToken cancellation
+    ) => InTurn(() => index.Among(match, kind, ids, cancellation), cancellation);
 
     private async Task<T> InTurn<T>(Func<Task<T>> search, CancellationToken cancellation)
     {

@@ -13,9 +13,14 @@ internal sealed record LoggedRemoval(long Number, string Stream, string Step, bo
     private const string Reversed = "reversed";
 
     /// <summary>The last word shows that the line is complete.</summary>
-    public string Line => string.Create(CultureInfo.InvariantCulture, $"{Number} {Kind} {Stream} {Step} {(IsReversed ? Reversed : Taken)}");
+    public string Line =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Number} {Kind} {Stream} {Step} {(IsReversed ? Reversed : Taken)}"
+        );
 
-    public static LoggedRemoval Of(IRow row) => new(row.Long("number"), row.Text("stream"), row.Text("step"), row.Bool("reversed"));
+    public static LoggedRemoval Of(IRow row) =>
+        new(row.Long("number"), row.Text("stream"), row.Text("step"), row.Bool("reversed"));
 
     public static LoggedRemoval? Parse(string line)
     {

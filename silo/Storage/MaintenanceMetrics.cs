@@ -21,19 +21,48 @@ internal sealed class MaintenanceMetrics : IDisposable
     public MaintenanceMetrics(StorageOptions options, TimeProvider clock)
     {
         (_folder, _clock) = (options.DataFolder, clock);
-        _meter.CreateObservableGauge<long>("network.disk.free", () => Bytes(it => it.Free), "By", "Free space on the disk with the data folder.");
-        _meter.CreateObservableGauge<long>("network.disk.size", () => Bytes(it => it.Size), "By", "The size of the disk with the data folder.");
-        _meter.CreateObservableGauge<double>("network.backup.age", Age, "s", "Time since the last backup of the database began.");
+        _meter.CreateObservableGauge<long>(
+            "network.disk.free",
+            () => Bytes(it => it.Free),
+            "By",
+            "Free space on the disk with the data folder."
+        );
+        _meter.CreateObservableGauge<long>(
+            "network.disk.size",
+            () => Bytes(it => it.Size),
+            "By",
+            "The size of the disk with the data folder."
+        );
+        _meter.CreateObservableGauge<double>(
+            "network.backup.age",
+            Age,
+            "s",
+            "Time since the last backup of the database began."
+        );
         _meter.CreateObservableGauge<int>(
-            "network.backup.missing", () => Backups is { } known ? Flag(known == BackupState.Missing) : [],
-            "{flag}", "1 if there is no backup, and the operator has not declared that they are made elsewhere.");
+            "network.backup.missing",
+            () => Backups is { } known ? Flag(known == BackupState.Missing) : [],
+            "{flag}",
+            "1 if there is no backup, and the operator has not declared that they are made elsewhere."
+        );
         _meter.CreateObservableGauge(
-            "network.backup.shortfall", () => BackupShortfall,
-            "By", "The disk space that was missing for future backups when the last backup ran.");
+            "network.backup.shortfall",
+            () => BackupShortfall,
+            "By",
+            "The disk space that was missing for future backups when the last backup ran."
+        );
         _meter.CreateObservableGauge<int>(
-            "network.disk.full", () => Flag(DiskStatus().State == DiskState.Full), "{flag}", "1 if there is no room to write.");
+            "network.disk.full",
+            () => Flag(DiskStatus().State == DiskState.Full),
+            "{flag}",
+            "1 if there is no room to write."
+        );
         _meter.CreateObservableGauge<int>(
-            "network.clock.doubted", () => Flag(IsClockDoubted), "{flag}", "1 while deadlines wait, because the clock has jumped ahead.");
+            "network.clock.doubted",
+            () => Flag(IsClockDoubted),
+            "{flag}",
+            "1 while deadlines wait, because the clock has jumped ahead."
+        );
     }
 
     /// <summary>When the last backup began; null if it is unknown.</summary>
@@ -72,5 +101,7 @@ internal sealed class MaintenanceMetrics : IDisposable
 
     /// <summary>A time from a wrong clock must not look recent until it has come.</summary>
     private IEnumerable<Measurement<double>> Age() =>
-        LastBackup is { } last && Backups != BackupState.Elsewhere ? [new((_clock.GetUtcNow() - last).Duration().TotalSeconds)] : [];
+        LastBackup is { } last && Backups != BackupState.Elsewhere
+            ? [new((_clock.GetUtcNow() - last).Duration().TotalSeconds)]
+            : [];
 }

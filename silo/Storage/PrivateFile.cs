@@ -29,7 +29,12 @@ public static class PrivateFile
     /// <summary>Opens a file for reading and writing. If it creates the file, only the owner can read it.</summary>
     public static FileStream Open(string file, FileMode mode, FileShare share = FileShare.None)
     {
-        FileStreamOptions options = new() { Mode = mode, Access = FileAccess.ReadWrite, Share = share };
+        FileStreamOptions options = new()
+        {
+            Mode = mode,
+            Access = FileAccess.ReadWrite,
+            Share = share,
+        };
         if (!OperatingSystem.IsWindows())
         {
             options.UnixCreateMode = OwnersAlone;

@@ -14,26 +14,35 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
 
     private const int Page = 500;
 
-    private static readonly string events = $"SELECT stream, {EventStore.Columns} FROM journal WHERE position > @p0 AND position <= @p1 ORDER BY position";
+    private static readonly string events =
+        $"SELECT stream, {EventStore.Columns} FROM journal WHERE position > @p0 AND position <= @p1 ORDER BY position";
 
     /// <summary>Rebuilds the read model if a schema migration or new search terms require it.</summary>
     /// <param name="cancellation">Cancels it without any change.</param>
     /// <param name="progress">Hears of the last event only after the commit.</param>
     /// <returns>1 if it was rebuilt, otherwise 0.</returns>
     public async Task<int> RunIfDue(CancellationToken cancellation, PreparationProgress? progress = null) =>
-        await database.Write(IsDue, hasNoTimeLimit: true) && await Run(onlyIfDue: true, progress, cancellation) is not null ? 1 : 0;
+        await database.Write(IsDue, hasNoTimeLimit: true)
+        && await Run(onlyIfDue: true, progress, cancellation) is not null
+            ? 1
+            : 0;
 
     /// <summary>Empties the tables and replays all events in the order of their positions, in one transaction.</summary>
     /// <returns>The number of events.</returns>
     /// <exception cref="InvalidDataException">A row violates a rule that the events should guarantee.</exception>
-    public async Task<long> Run(CancellationToken cancellation) => (await Run(onlyIfDue: false, null, cancellation))!.Value;
+    public async Task<long> Run(CancellationToken cancellation) =>
+        (await Run(onlyIfDue: false, null, cancellation))!.Value;
 
     /// <summary>Returns null if the rebuild was no longer due when this process got the lock of the event log.</summary>
     private Task<long?> Run(bool onlyIfDue, PreparationProgress? progress, CancellationToken cancellation) =>
         database.Write(session => Run(session, onlyIfDue, progress, cancellation), hasNoTimeLimit: true);
 
     private async ValueTask<long?> Run(
-        ISession session, bool onlyIfDue, PreparationProgress? progress, CancellationToken cancellation)
+        ISession session,
+        bool onlyIfDue,
+        PreparationProgress? progress,
+        CancellationToken cancellation
+    )
     {
         var head = (await session.Query([JournalSql.Lock(KnownEvent.None)], row => row.Long("position")))[0];
         if (onlyIfDue && !await IsDue(session))
@@ -68,18 +77,23 @@ internal sealed class ReadModelRebuild(IDatabase database, IEnumerable<IReplay> 
     }
 
     private async ValueTask Replay(
-        ISession session, long head, PreparationProgress? progress, CancellationToken cancellation)
+        ISession session,
+        long head,
+        PreparationProgress? progress,
+        CancellationToken cancellation
+    )
     {
-        var lastPositions = await session.Query(
-            $"SELECT max(position) AS position FROM journal GROUP BY stream", row => row.Long("position"));
+        var lastPositions = await session.Query($"SELECT max(position) AS position FROM journal GROUP BY stream", row =>
+            row.Long("position")
+        );
         OpenStreams streams = new(replays.ToDictionary(it => it.Name, StringComparer.Ordinal), [.. lastPositions]);
         for (long after = 0; after < head; after += Page)
         {
             cancellation.ThrowIfCancellationRequested();
             progress?.Replayed(after, head);
-            var found = await session.Query(
-                [new Statement(events, [after, after + Page])],
-                row => (Stream: row.Text("stream"), Event: EventStore.ToEvent(row)));
+            var found = await session.Query([new Statement(events, [after, after + Page])], row =>
+                (Stream: row.Text("stream"), Event: EventStore.ToEvent(row))
+            );
 
             // PostgreSQL keeps each version of a feed's counter until the commit, and reads them all at each write.
             var rows = Increments.Summed([.. found.SelectMany(it => streams.Rows(it.Stream, it.Event))]);

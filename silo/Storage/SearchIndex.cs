@@ -13,7 +13,8 @@ namespace NetworkBackend.Silo.Storage;
 /// </summary>
 internal sealed class SearchIndex(IDatabase database) : ISearchIndex
 {
-    private const string Columns = "d.number AS number, d.kind AS kind, d.id AS id, d.dated AS dated, d.texts AS texts, d.labels AS labels";
+    private const string Columns =
+        "d.number AS number, d.kind AS kind, d.id AS id, d.dated AS dated, d.texts AS texts, d.labels AS labels";
 
     /// <summary>The number of candidates for a phrase that are checked first; ten times as many each time that too few match.</summary>
     private const int FirstCandidates = 200;
@@ -26,11 +27,21 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
 
     private readonly bool _isSqlite = database.Dialect == "sqlite";
 
-    public async Task<ImmutableArray<T>> Find<T>(Clause match, SearchRange range, int limit, Func<IRow, T> view, CancellationToken cancellation)
+    public async Task<ImmutableArray<T>> Find<T>(
+        Clause match,
+        SearchRange range,
+        int limit,
+        Func<IRow, T> view,
+        CancellationToken cancellation
+    )
     {
         var low = range.From is { } from ? SearchDocument.Lowest(from) : long.MinValue;
-        var below = Math.Min(range.Below,
-            range.To is { } to ? SearchDocument.Lowest(to) : range.From is null ? long.MaxValue : SearchDocument.Lowest(DateTimeOffset.MaxValue));
+        var below = Math.Min(
+            range.Below,
+            range.To is { } to ? SearchDocument.Lowest(to)
+                : range.From is null ? long.MaxValue
+                : SearchDocument.Lowest(DateTimeOffset.MaxValue)
+        );
         if (!_isSqlite && HasPhrase(match))
         {
             return await FindPhrases(match, low, below, limit, view, cancellation);
@@ -39,12 +50,19 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         var found = _isSqlite
             ? "search_index i CROSS JOIN search_document d WHERE i.search_index MATCH @p0 AND i.rowid >= @p1 AND i.rowid < @p2 AND d.number = i.rowid"
             : "search_find(CAST(@p0 AS tsquery), @p1, @p2, @p3) AS i (number) JOIN search_document d ON d.number = i.number WHERE TRUE";
-        Statement query = new($"SELECT {Columns} FROM {found} ORDER BY {(_isSqlite ? "i.rowid" : "d.number")} DESC LIMIT @p3",
-            [_isSqlite ? Sqlite(match) : Postgres(match), low, below, (long)limit]);
+        Statement query = new(
+            $"SELECT {Columns} FROM {found} ORDER BY {(_isSqlite ? "i.rowid" : "d.number")} DESC LIMIT @p3",
+            [_isSqlite ? Sqlite(match) : Postgres(match), low, below, (long)limit]
+        );
         return await database.Read(query, view, cancellation);
     }
 
-    public async Task<ImmutableArray<string>> Among(Clause match, ThingKind kind, IReadOnlyCollection<string> ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<string>> Among(
+        Clause match,
+        ThingKind kind,
+        IReadOnlyCollection<string> ids,
+        CancellationToken cancellation
+    )
     {
         if (ids.Count == 0)
         {
@@ -75,7 +93,14 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     /// Finds phrases in two steps, because PostgreSQL's index lacks some word positions of long texts: the index finds documents with all words of the
     /// phrase, and then their terms are checked for the phrase itself.
     /// </summary>
-    private async Task<ImmutableArray<T>> FindPhrases<T>(Clause match, long low, long below, int limit, Func<IRow, T> view, CancellationToken cancellation)
+    private async Task<ImmutableArray<T>> FindPhrases<T>(
+        Clause match,
+        long low,
+        long below,
+        int limit,
+        Func<IRow, T> view,
+        CancellationToken cancellation
+    )
     {
         var found = ImmutableArray.CreateBuilder<T>();
         for (var most = (long)Math.Max(FirstCandidates, limit); ; most *= 10)
@@ -90,11 +115,16 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
                     LEFT JOIN (SELECT {Columns} FROM candidate c JOIN search_document d ON d.number = c.number WHERE {fits} ORDER BY d.number DESC LIMIT @p4) f ON TRUE
                     ORDER BY f.number DESC
                     """,
-                    [.. values]),
-                row => (
-                    Candidates: row.Long("candidates"), Lowest: row.LongOrNull("lowest"),
-                    Found: row.LongOrNull("number") is null ? default : new Box<T>(view(row))),
-                cancellation);
+                    [.. values]
+                ),
+                row =>
+                    (
+                        Candidates: row.Long("candidates"),
+                        Lowest: row.LongOrNull("lowest"),
+                        Found: row.LongOrNull("number") is null ? default : new Box<T>(view(row))
+                    ),
+                cancellation
+            );
             found.AddRange(rows.Select(it => it.Found).OfType<Box<T>>().Select(it => it.Value));
             if (found.Count == limit || rows[0].Candidates < most)
             {
@@ -108,24 +138,28 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
     /// <summary>Wraps a found row, which may be of any type.</summary>
     private sealed record Box<T>(T Value);
 
-    private static bool HasPhrase(Clause clause) => clause switch
-    {
-        Clause.Phrase => true,
-        Clause.All it => it.Of.Any(HasPhrase),
-        Clause.Any it => it.Of.Any(HasPhrase),
-        Clause.Except it => HasPhrase(it.What) || HasPhrase(it.Without),
-        _ => false,
-    };
+    private static bool HasPhrase(Clause clause) =>
+        clause switch
+        {
+            Clause.Phrase => true,
+            Clause.All it => it.Of.Any(HasPhrase),
+            Clause.Any it => it.Of.Any(HasPhrase),
+            Clause.Except it => HasPhrase(it.What) || HasPhrase(it.Without),
+            _ => false,
+        };
 
     /// <summary>A clause without phrases that matches at least the same documents.</summary>
-    private static Clause Candidates(Clause clause) => clause switch
-    {
-        Clause.Phrase it => new Clause.All([.. it.Terms.Select(term => new Clause.Term(term))]),
-        Clause.All it => new Clause.All([.. it.Of.Select(Candidates)]),
-        Clause.Any it => new Clause.Any([.. it.Of.Select(Candidates)]),
-        Clause.Except it => HasPhrase(it.Without) ? Candidates(it.What) : new Clause.Except(Candidates(it.What), it.Without),
-        _ => clause,
-    };
+    private static Clause Candidates(Clause clause) =>
+        clause switch
+        {
+            Clause.Phrase it => new Clause.All([.. it.Terms.Select(term => new Clause.Term(term))]),
+            Clause.All it => new Clause.All([.. it.Of.Select(Candidates)]),
+            Clause.Any it => new Clause.Any([.. it.Of.Select(Candidates)]),
+            Clause.Except it => HasPhrase(it.Without)
+                ? Candidates(it.What)
+                : new Clause.Except(Candidates(it.What), it.Without),
+            _ => clause,
+        };
 
     /// <summary>Renders the clause as an SQL condition for a row <c>d</c>.</summary>
     /// <param name="clause">The clause.</param>
@@ -172,27 +206,29 @@ internal sealed class SearchIndex(IDatabase database) : ISearchIndex
         };
     }
 
-    private static string Postgres(Clause clause) => clause switch
-    {
-        Clause.Term it => it.Text,
-        Clause.Beginning it => $"{it.Text}:*",
-        Clause.Phrase it => $"({string.Join(" <-> ", it.Terms)})",
-        Clause.All it => $"({string.Join(" & ", it.Of.Select(Postgres))})",
-        Clause.Any it => $"({string.Join(" | ", it.Of.Select(Postgres))})",
-        Clause.Except it => $"({Postgres(it.What)} & !{Postgres(it.Without)})",
-        _ => throw new ArgumentOutOfRangeException(nameof(clause)),
-    };
+    private static string Postgres(Clause clause) =>
+        clause switch
+        {
+            Clause.Term it => it.Text,
+            Clause.Beginning it => $"{it.Text}:*",
+            Clause.Phrase it => $"({string.Join(" <-> ", it.Terms)})",
+            Clause.All it => $"({string.Join(" & ", it.Of.Select(Postgres))})",
+            Clause.Any it => $"({string.Join(" | ", it.Of.Select(Postgres))})",
+            Clause.Except it => $"({Postgres(it.What)} & !{Postgres(it.Without)})",
+            _ => throw new ArgumentOutOfRangeException(nameof(clause)),
+        };
 
-    private static string Sqlite(Clause clause) => clause switch
-    {
-        Clause.Term it => $"\"{it.Text}\"",
-        Clause.Beginning it => $"\"{it.Text}\" *",
-        Clause.Phrase it => $"\"{string.Join(' ', it.Terms)}\"",
-        Clause.All it => $"({string.Join(" AND ", it.Of.Select(KeptTogether))})",
-        Clause.Any it => $"({string.Join(" OR ", it.Of.Select(Sqlite))})",
-        Clause.Except it => $"({Sqlite(it.What)} NOT {Sqlite(it.Without)})",
-        _ => throw new ArgumentOutOfRangeException(nameof(clause)),
-    };
+    private static string Sqlite(Clause clause) =>
+        clause switch
+        {
+            Clause.Term it => $"\"{it.Text}\"",
+            Clause.Beginning it => $"\"{it.Text}\" *",
+            Clause.Phrase it => $"\"{string.Join(' ', it.Terms)}\"",
+            Clause.All it => $"({string.Join(" AND ", it.Of.Select(KeptTogether))})",
+            Clause.Any it => $"({string.Join(" OR ", it.Of.Select(Sqlite))})",
+            Clause.Except it => $"({Sqlite(it.What)} NOT {Sqlite(it.Without)})",
+            _ => throw new ArgumentOutOfRangeException(nameof(clause)),
+        };
 
     /// <summary>
     /// FTS5 flattens nested conjunctions, and then looks up every match of one word in the long list of public

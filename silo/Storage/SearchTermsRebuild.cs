@@ -32,13 +32,17 @@ internal sealed class SearchTermsRebuild(IDatabase database)
 
     private static async ValueTask<bool> IsDue(ISession session)
     {
-        var forms = await session.Query(
-            $"SELECT value FROM installation WHERE name = {Form}", row => int.Parse(row.Text("value"), CultureInfo.InvariantCulture));
+        var forms = await session.Query($"SELECT value FROM installation WHERE name = {Form}", row =>
+            int.Parse(row.Text("value"), CultureInfo.InvariantCulture)
+        );
         return forms.IsEmpty || forms[0] < SearchTerms.Form;
     }
 
     private static async ValueTask<int> Run(
-        ISession session, PreparationProgress? progress, CancellationToken cancellation)
+        ISession session,
+        PreparationProgress? progress,
+        CancellationToken cancellation
+    )
     {
         await session.Query([JournalSql.Lock(KnownEvent.None)], row => row.Long("position")); // prevents other writes until the end
         if (!await IsDue(session))
@@ -47,7 +51,7 @@ internal sealed class SearchTermsRebuild(IDatabase database)
         }
 
         var count = 0;
-        for ((string Hash, string Stream) last = ("", ""); ;)
+        for ((string Hash, string Stream) last = ("", ""); ; )
         {
             cancellation.ThrowIfCancellationRequested();
             var texts = await session.Query(
@@ -57,7 +61,14 @@ internal sealed class SearchTermsRebuild(IDatabase database)
                   AND ((body NOT LIKE {Attachments.Pattern} AND body NOT LIKE {GalleryTexts.Pattern}) OR (summary = '' AND terms <> ''))
                 ORDER BY hash, stream LIMIT {(long)Page}
                 """,
-                row => (Hash: row.Text("hash"), Stream: row.Text("stream"), Title: row.Text("title"), Body: row.Text("body")));
+                row =>
+                    (
+                        Hash: row.Text("hash"),
+                        Stream: row.Text("stream"),
+                        Title: row.Text("title"),
+                        Body: row.Text("body")
+                    )
+            );
             if (texts.IsEmpty)
             {
                 break;
@@ -68,18 +79,29 @@ internal sealed class SearchTermsRebuild(IDatabase database)
                 progress?.Step(FormattableString.Invariant($"Analysing texts for the search: {count} are done."));
             }
 
-            await session.Execute([.. texts.Select(it => (it.Hash, it.Stream, Text: Analyse(it.Title, it.Body))).Select(it => Statement.Of(
-                $"UPDATE content SET terms = {it.Text.Terms}, summary = {it.Text.Summary} WHERE hash = {it.Hash} AND stream = {it.Stream}"))]);
+            await session.Execute([
+                .. texts
+                    .Select(it => (it.Hash, it.Stream, Text: Analyse(it.Title, it.Body)))
+                    .Select(it =>
+                        Statement.Of(
+                            $"UPDATE content SET terms = {it.Text.Terms}, summary = {it.Text.Summary} WHERE hash = {it.Hash} AND stream = {it.Stream}"
+                        )
+                    ),
+            ]);
             count += texts.Length;
             last = (texts[^1].Hash, texts[^1].Stream);
         }
 
         count += await OfFiles(session, cancellation);
         var form = SearchTerms.Form.ToString(CultureInfo.InvariantCulture);
-        await session.Execute($"INSERT INTO installation (name, value) VALUES ({Form}, {form}) ON CONFLICT (name) DO UPDATE SET value = excluded.value");
+        await session.Execute(
+            $"INSERT INTO installation (name, value) VALUES ({Form}, {form}) ON CONFLICT (name) DO UPDATE SET value = excluded.value"
+        );
         if (count > 0)
         {
-            await session.Execute($"INSERT INTO installation (name, value) VALUES ({ReadModelRebuild.Due}, {"1"}) ON CONFLICT (name) DO NOTHING");
+            await session.Execute(
+                $"INSERT INTO installation (name, value) VALUES ({ReadModelRebuild.Due}, {"1"}) ON CONFLICT (name) DO NOTHING"
+            );
         }
 
         await session.Commit();
@@ -104,14 +126,17 @@ internal sealed class SearchTermsRebuild(IDatabase database)
         for (var last = ""; ; count++)
         {
             cancellation.ThrowIfCancellationRequested();
-            var next = await session.Query(
-                $"SELECT id, body FROM file WHERE id > {last} ORDER BY id LIMIT 1", row => (Id: row.Text("id"), Text: row.Text("body")));
+            var next = await session.Query($"SELECT id, body FROM file WHERE id > {last} ORDER BY id LIMIT 1", row =>
+                (Id: row.Text("id"), Text: row.Text("body"))
+            );
             if (next.IsEmpty)
             {
                 return count;
             }
 
-            await session.Execute($"UPDATE file SET terms = {SearchTerms.OfFile(next[0].Text)} WHERE id = {next[0].Id}");
+            await session.Execute(
+                $"UPDATE file SET terms = {SearchTerms.OfFile(next[0].Text)} WHERE id = {next[0].Id}"
+            );
             last = next[0].Id;
         }
     }

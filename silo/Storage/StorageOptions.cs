@@ -54,7 +54,9 @@ internal sealed record StorageOptions
     {
         if (Database is null && !File.Exists(Path.Combine(DataFolder, DataFiles.Sqlite)))
         {
-            throw new StartRefusedException($"There is no {DataFiles.Sqlite} in '{DataFolder}': give the data folder of the installation with --data.");
+            throw new StartRefusedException(
+                $"There is no {DataFiles.Sqlite} in '{DataFolder}': give the data folder of the installation with --data."
+            );
         }
     }
 

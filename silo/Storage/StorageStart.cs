@@ -12,8 +12,16 @@ internal sealed record StorageFound(int SchemaVersion, bool Fresh);
 
 /// <summary>Prepares the storage. Everything else waits for <see cref="Ready"/>.</summary>
 internal sealed class StorageStart(
-    StorageOptions options, DatabaseClaim claim, Migrations migrations, JournalKey key, Restore restore, SearchTermsRebuild terms, ReadModelRebuild rebuild,
-    UndeliveredFeedNews news, EarlierJointFeed joint)
+    StorageOptions options,
+    DatabaseClaim claim,
+    Migrations migrations,
+    JournalKey key,
+    Restore restore,
+    SearchTermsRebuild terms,
+    ReadModelRebuild rebuild,
+    UndeliveredFeedNews news,
+    EarlierJointFeed joint
+)
 {
     private readonly TaskCompletionSource ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -24,18 +32,18 @@ internal sealed class StorageStart(
     /// Opens and locks the database, migrates its schema, reads the journal key, compares the event log with its anchors, and rebuilds derived data if needed.
     /// </summary>
     /// <exception cref="StartRefusedException">The database cannot be used; the message says why in one sentence.</exception>
-    public Task<StorageFound> Prepare(
-        CancellationToken cancellation, PreparationProgress? progress = null) => Try(async () =>
-    {
-        var (version, fresh) = await Open(applied: null, progress, cancellation);
-        await restore.Prepare(cancellation);
-        await terms.RunIfDue(cancellation, progress);
-        await rebuild.RunIfDue(cancellation, progress);
-        await news.Deliver(cancellation);
-        await joint.Correct(cancellation);
-        ready.TrySetResult();
-        return new StorageFound(version, fresh);
-    });
+    public Task<StorageFound> Prepare(CancellationToken cancellation, PreparationProgress? progress = null) =>
+        Try(async () =>
+        {
+            var (version, fresh) = await Open(applied: null, progress, cancellation);
+            await restore.Prepare(cancellation);
+            await terms.RunIfDue(cancellation, progress);
+            await rebuild.RunIfDue(cancellation, progress);
+            await news.Deliver(cancellation);
+            await joint.Correct(cancellation);
+            ready.TrySetResult();
+            return new StorageFound(version, fresh);
+        });
 
     /// <summary>Does the slow part before a start, which then has nothing left to do. Repeated or concurrent runs do it once.</summary>
     /// <param name="progress">Hears of the slow steps.</param>
@@ -43,20 +51,26 @@ internal sealed class StorageStart(
     /// <returns>The applied migrations, and whether the read model was rebuilt.</returns>
     /// <exception cref="StartRefusedException">The database cannot be used; the message says why in one sentence.</exception>
     public Task<(ImmutableArray<Script> Applied, bool Rebuilt)> PrepareAhead(
-        PreparationProgress progress, CancellationToken cancellation) => Try(async () =>
-    {
-        List<Script> applied = [];
-        await Open(applied.Add, progress, cancellation);
-        await restore.Look(cancellation);
-        await terms.RunIfDue(cancellation, progress);
-        var rebuilt = await rebuild.RunIfDue(cancellation, progress) > 0;
-        await news.Deliver(cancellation);
-        await joint.Correct(cancellation);
-        return (applied.ToImmutableArray(), rebuilt);
-    });
+        PreparationProgress progress,
+        CancellationToken cancellation
+    ) =>
+        Try(async () =>
+        {
+            List<Script> applied = [];
+            await Open(applied.Add, progress, cancellation);
+            await restore.Look(cancellation);
+            await terms.RunIfDue(cancellation, progress);
+            var rebuilt = await rebuild.RunIfDue(cancellation, progress) > 0;
+            await news.Deliver(cancellation);
+            await joint.Correct(cancellation);
+            return (applied.ToImmutableArray(), rebuilt);
+        });
 
     private async Task<(int Version, bool Fresh)> Open(
-        Action<Script>? applied, PreparationProgress? progress, CancellationToken cancellation)
+        Action<Script>? applied,
+        PreparationProgress? progress,
+        CancellationToken cancellation
+    )
     {
         TryFolder();
         restore.DemandWhole();
@@ -85,13 +99,23 @@ internal sealed class StorageStart(
         {
             PrivateFolder.Create(options.DataFolder);
             var probe = Path.Combine(options.DataFolder, $".probe-{Guid.NewGuid():N}");
-            using (new FileStream(probe, FileMode.CreateNew, FileAccess.Write, FileShare.None, 1, FileOptions.DeleteOnClose))
-            {
-            }
+            using (
+                new FileStream(
+                    probe,
+                    FileMode.CreateNew,
+                    FileAccess.Write,
+                    FileShare.None,
+                    1,
+                    FileOptions.DeleteOnClose
+                )
+            ) { }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw new StartRefusedException($"The data folder '{options.DataFolder}' is not writable: {error.Message}", error);
+            throw new StartRefusedException(
+                $"The data folder '{options.DataFolder}' is not writable: {error.Message}",
+                error
+            );
         }
 
         foreach (var file in DataFiles.Private.Select(it => Path.Combine(options.DataFolder, it)))
@@ -102,7 +126,10 @@ internal sealed class StorageStart(
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                throw new StartRefusedException($"Others can read '{file}', and the server cannot change that: run chmod 600 on it as its owner.", error);
+                throw new StartRefusedException(
+                    $"Others can read '{file}', and the server cannot change that: run chmod 600 on it as its owner.",
+                    error
+                );
             }
         }
     }

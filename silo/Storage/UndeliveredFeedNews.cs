@@ -26,24 +26,30 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
     /// <returns>The number of delivered messages.</returns>
     public async Task<int> Deliver(CancellationToken cancellation)
     {
-        for (var (delivered, attempts) = (0, 0); ;)
+        for (var (delivered, attempts) = (0, 0); ; )
         {
             var next = await readModel.Query(
                 $"SELECT stream, version, message FROM untold WHERE stream LIKE 'update/%' ORDER BY stream, version LIMIT 1",
-                row => (Stream: row.Text("stream"), Version: row.Long("version"), Message: row.Text("message")), cancellation);
+                row => (Stream: row.Text("stream"), Version: row.Long("version"), Message: row.Text("message")),
+                cancellation
+            );
             if (next.IsEmpty)
             {
                 return delivered;
             }
 
             var (stream, version, message) = next[0];
-            if (await Take(stream, version, JournalJson.Read<TellFeeds>(message), cancellation) is AppendResult.Appended)
+            if (
+                await Take(stream, version, JournalJson.Read<TellFeeds>(message), cancellation) is AppendResult.Appended
+            )
             {
                 (delivered, attempts) = (delivered + 1, 0);
             }
             else if (++attempts == Attempts)
             {
-                throw new StartRefusedException($"The feeds could not be updated to version {version} of {stream}, which an earlier version left in the outbox.");
+                throw new StartRefusedException(
+                    $"The feeds could not be updated to version {version} of {stream}, which an earlier version left in the outbox."
+                );
             }
         }
     }
@@ -54,8 +60,11 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
         UpdateId update = new(GrainAccess.IdOfStream(stream));
         var at = clock.Now();
         var shared = ImmutableArray.CreateBuilder<SharedEvent>();
-        foreach (var (feed, belongs) in (news.In.IsDefault ? [] : news.In).Select(it => (it, true)).Concat(
-            (news.Out.IsDefault ? [] : news.Out).Select(it => (it, false))))
+        foreach (
+            var (feed, belongs) in (news.In.IsDefault ? [] : news.In)
+                .Select(it => (it, true))
+                .Concat((news.Out.IsDefault ? [] : news.Out).Select(it => (it, false)))
+        )
         {
             if (await Change(feed, update, version, belongs ? news.Revision : null, at, cancellation) is { } change)
             {
@@ -73,12 +82,23 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
             Message: null,
             Command: null,
             By: Caller.System,
-            At: at) { Shared = shared.ToImmutable() };
+            At: at
+        )
+        {
+            Shared = shared.ToImmutable(),
+        };
         return await queue.Add(new AppendItem(request), cancellation);
     }
 
     /// <summary>The event that a feed needs; null if it is up to date.</summary>
-    private async Task<FeedEvent?> Change(FeedId feed, UpdateId update, long version, int? revision, DateTimeOffset at, CancellationToken cancellation) =>
+    private async Task<FeedEvent?> Change(
+        FeedId feed,
+        UpdateId update,
+        long version,
+        int? revision,
+        DateTimeOffset at,
+        CancellationToken cancellation
+    ) =>
         (await entries.Known(feed, update, cancellation), revision) switch
         {
             ({ } known, _) when known.Source >= version => null,
@@ -92,8 +112,11 @@ internal sealed class UndeliveredFeedNews(CommitQueue queue, IReadModel readMode
     {
         var times = await readModel.Query(
             $"SELECT published, created FROM update_row WHERE id = {update.Value}",
-            row => (Published: row.TimeOrNull("published"), Created: row.Time("created")), cancellation);
+            row => (Published: row.TimeOrNull("published"), Created: row.Time("created")),
+            cancellation
+        );
         return times is [{ Published: { } published, Created: var created }] && created - published > Standing.Late
-            ? await entries.StandsSince(feed, published, cancellation) : null;
+            ? await entries.StandsSince(feed, published, cancellation)
+            : null;
     }
 }

@@ -11,7 +11,10 @@ namespace NetworkBackend.Silo.Telemetry;
 internal sealed class ExceptionMessageFilter : BaseProcessor<Activity>
 {
     private const string Exceptions = "exception";
-    private static readonly FieldInfo? events = typeof(Activity).GetField("_events", BindingFlags.Instance | BindingFlags.NonPublic);
+    private static readonly FieldInfo? events = typeof(Activity).GetField(
+        "_events",
+        BindingFlags.Instance | BindingFlags.NonPublic
+    );
 
     public override void OnEnd(Activity data)
     {

@@ -15,13 +15,17 @@ internal sealed class LastExport(IServiceProvider services) : IHostedLifecycleSe
 {
     public Task StoppedAsync(CancellationToken cancellationToken)
     {
-        var (traces, metrics) = (services.GetRequiredService<TracerProvider>(), services.GetRequiredService<MeterProvider>());
+        var (traces, metrics) = (
+            services.GetRequiredService<TracerProvider>(),
+            services.GetRequiredService<MeterProvider>()
+        );
         var logs = services.GetRequiredService<LoggerProvider>();
         var patience = (int)NetworkTelemetry.Timeout.TotalMilliseconds;
         return Task.WhenAll(
             Task.Run(() => traces.Shutdown(patience), CancellationToken.None),
             Task.Run(() => metrics.Shutdown(patience), CancellationToken.None),
-            Task.Run(() => logs.Shutdown(patience), CancellationToken.None));
+            Task.Run(() => logs.Shutdown(patience), CancellationToken.None)
+        );
     }
 
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;

@@ -41,23 +41,37 @@ public static class NetworkTelemetry
             logs.SetResourceBuilder(Named(ResourceBuilder.CreateDefault()));
             logs.AddOtlpExporter(exporter => To(exporter, settings, "v1/logs"));
         });
-        builder.Services.AddOpenTelemetry()
+        builder
+            .Services.AddOpenTelemetry()
             .ConfigureResource(it => Named(it))
-            .WithTracing(traces => traces
-                .AddSource(Requests, Calls, Diagnostics.Name, "Npgsql", SqliteSpans.Name)
-                .AddProcessor(new ExceptionMessageFilter())
-                .AddProcessor(new PersonIdFilter())
-                .AddProcessor(new PollingFilter())
-                .AddOtlpExporter(exporter => To(exporter, settings, "v1/traces")))
-            .WithMetrics(metrics => metrics
-                .AddMeter(Diagnostics.Name, "Microsoft.AspNetCore.Hosting", "Microsoft.AspNetCore.Server.Kestrel", "Microsoft.Orleans", "Npgsql",
-                    "System.Runtime")
-                .AddOtlpExporter(exporter => To(exporter, settings, "v1/metrics")));
+            .WithTracing(traces =>
+                traces
+                    .AddSource(Requests, Calls, Diagnostics.Name, "Npgsql", SqliteSpans.Name)
+                    .AddProcessor(new ExceptionMessageFilter())
+                    .AddProcessor(new PersonIdFilter())
+                    .AddProcessor(new PollingFilter())
+                    .AddOtlpExporter(exporter => To(exporter, settings, "v1/traces"))
+            )
+            .WithMetrics(metrics =>
+                metrics
+                    .AddMeter(
+                        Diagnostics.Name,
+                        "Microsoft.AspNetCore.Hosting",
+                        "Microsoft.AspNetCore.Server.Kestrel",
+                        "Microsoft.Orleans",
+                        "Npgsql",
+                        "System.Runtime"
+                    )
+                    .AddOtlpExporter(exporter => To(exporter, settings, "v1/metrics"))
+            );
         builder.Services.AddHostedService<LastExport>();
     }
 
-    private static ResourceBuilder Named(ResourceBuilder resource) => resource.AddService(
-        "network-backend", serviceVersion: typeof(NetworkTelemetry).Assembly.GetName().Version?.ToString(3));
+    private static ResourceBuilder Named(ResourceBuilder resource) =>
+        resource.AddService(
+            "network-backend",
+            serviceVersion: typeof(NetworkTelemetry).Assembly.GetName().Version?.ToString(3)
+        );
 
     /// <summary>
     /// Configures an exporter. Without <see cref="TelemetrySettings.Endpoint"/>, OpenTelemetry's environment variables apply, with our defaults for what they
@@ -78,12 +92,18 @@ public static class NetworkTelemetry
         else if (!IsGiven("PROTOCOL", signal))
         {
             // The library defaults to gRPC, which does not work on a collector's HTTP port. Port 4317 is the usual one for gRPC.
-            exporter.Protocol = settings.Grpc || exporter.Endpoint.Port == GrpcPort ? OtlpExportProtocol.Grpc : OtlpExportProtocol.HttpProtobuf;
+            exporter.Protocol =
+                settings.Grpc || exporter.Endpoint.Port == GrpcPort
+                    ? OtlpExportProtocol.Grpc
+                    : OtlpExportProtocol.HttpProtobuf;
         }
     }
 
     /// <summary>True if an environment variable sets this for all signals or for this one.</summary>
     private static bool IsGiven(string what, string signal) =>
-        new[] { $"OTEL_EXPORTER_OTLP_{what}", $"OTEL_EXPORTER_OTLP_{signal.Split('/')[1].ToUpperInvariant()}_{what}" }.Any(
-            it => !string.IsNullOrEmpty(Environment.GetEnvironmentVariable(it)));
+        new[]
+        {
+            $"OTEL_EXPORTER_OTLP_{what}",
+            $"OTEL_EXPORTER_OTLP_{signal.Split('/')[1].ToUpperInvariant()}_{what}",
+        }.Any(it => !string.IsNullOrEmpty(Environment.GetEnvironmentVariable(it)));
 }

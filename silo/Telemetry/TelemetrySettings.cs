@@ -10,5 +10,6 @@ public sealed record TelemetrySettings
     public bool Grpc { get; init; }
 
     /// <summary>True if an endpoint is configured.</summary>
-    public bool IsOn => Endpoint is not null || Environment.GetEnvironmentVariable("OTEL_EXPORTER_OTLP_ENDPOINT") is { Length: > 0 };
+    public bool IsOn =>
+        Endpoint is not null || Environment.GetEnvironmentVariable("OTEL_EXPORTER_OTLP_ENDPOINT") is { Length: > 0 };
 }

@@ -12,9 +12,13 @@ internal sealed partial class EarlierPaths(WordPressExport export)
     public IEnumerable<string> Of(WordPressItem item)
     {
         var path = PathOf(item);
-        var renamed = item.OldSlugs.Select(it => WithSlug(path, OldAddresses.Normal(item.Slug), OldAddresses.Normal(it))).Append(path);
-        return renamed.SelectMany(named => item.OldDates.Select(date => WithDate(named, date)).Append(named))
-            .Where(it => !current.Contains(it)).Distinct();
+        var renamed = item
+            .OldSlugs.Select(it => WithSlug(path, OldAddresses.Normal(item.Slug), OldAddresses.Normal(it)))
+            .Append(path);
+        return renamed
+            .SelectMany(named => item.OldDates.Select(date => WithDate(named, date)).Append(named))
+            .Where(it => !current.Contains(it))
+            .Distinct();
     }
 
     private static string PathOf(WordPressItem item) =>
@@ -23,12 +27,15 @@ internal sealed partial class EarlierPaths(WordPressExport export)
     private static string WithSlug(string path, string slug, string earlier)
     {
         var start = path.LastIndexOf(slug, StringComparison.Ordinal);
-        return start < 0 || slug.Length == 0 || earlier.Length == 0 ? path : $"{path[..start]}{earlier}{path[(start + slug.Length)..]}";
+        return start < 0 || slug.Length == 0 || earlier.Length == 0
+            ? path
+            : $"{path[..start]}{earlier}{path[(start + slug.Length)..]}";
     }
 
     /// <summary>A path has the year, the year and the month, or the whole date.</summary>
     private static string WithDate(string path, string date) =>
-        DateInPath().Replace(path, it => date.Length < it.Length ? it.Value : date[..it.Length].Replace('-', '/'), count: 1);
+        DateInPath()
+            .Replace(path, it => date.Length < it.Length ? it.Value : date[..it.Length].Replace('-', '/'), count: 1);
 
     [GeneratedRegex("(?<=/)(?:19|20)[0-9]{2}(?:/[0-9]{2}){0,2}(?=/)")]
     private static partial Regex DateInPath();

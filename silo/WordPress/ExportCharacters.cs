@@ -15,7 +15,8 @@ internal sealed partial class ExportCharacters : TextReader
 
     private readonly StreamReader _file;
     private readonly char[] _begun = new char[LongestPreamble];
-    private int _next, _end;
+    private int _next,
+        _end;
 
     public ExportCharacters(Stream file)
     {

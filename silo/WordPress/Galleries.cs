@@ -12,7 +12,15 @@ internal sealed partial class Galleries
     private const string Gallery = "gallery";
 
     private static readonly string[] numberKeys =
-        ["ids", "include", "image", "images", "image_id", "gallery_ids", "attachment_id"];
+    [
+        "ids",
+        "include",
+        "image",
+        "images",
+        "image_id",
+        "gallery_ids",
+        "attachment_id",
+    ];
 
     // csharpier-ignore
     private static readonly string[] galleryKeys =
@@ -92,13 +100,16 @@ internal sealed partial class Galleries
     }
 
     /// <summary>Empty without a value; null unless there is one list of numbers.</summary>
-    private static long[]? NumbersIn(IEnumerable<string> values) => values.ToArray() switch
-    {
-        [] => [],
-        [var list] when Numbers().IsMatch(list) =>
-            [.. list.TrimEnd(',', ' ').Split(',').Select(it => long.Parse(it, CultureInfo.InvariantCulture))],
-        _ => null,
-    };
+    private static long[]? NumbersIn(IEnumerable<string> values) =>
+        values.ToArray() switch
+        {
+            [] => [],
+            [var list] when Numbers().IsMatch(list) =>
+            [
+                .. list.TrimEnd(',', ' ').Split(',').Select(it => long.Parse(it, CultureInfo.InvariantCulture)),
+            ],
+            _ => null,
+        };
 
     [GeneratedRegex("^ *[0-9]{1,18}(?: *, *[0-9]{1,18})*[ ,]*$")]
     private static partial Regex Numbers();

@@ -9,7 +9,13 @@ namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>Imports the pages of a site, one after the other.</summary>
 internal sealed class ImportedPages(
-    IGrainFactory grains, IEventStore store, WrittenHere written, SiteRedirects redirects, ImportedSite site, LeftBehind left)
+    IGrainFactory grains,
+    IEventStore store,
+    WrittenHere written,
+    SiteRedirects redirects,
+    ImportedSite site,
+    LeftBehind left
+)
 {
     private const string Stream = "page/g:";
 
@@ -24,7 +30,10 @@ internal sealed class ImportedPages(
     {
         if (it.Clean.WithDescriptions(it.Title) is not { Length: > 0 } body)
         {
-            var instead = site.Owner is not { } centre ? "/nyheter" : it.Text.Missing.IsEmpty ? $"/nyheter?senter={centre}" : $"/sentre/{centre}";
+            var instead =
+                site.Owner is not { } centre ? "/nyheter"
+                : it.Text.Missing.IsEmpty ? $"/nyheter?senter={centre}"
+                : $"/sentre/{centre}";
             left.Add(it, $"it has no text of its own; its URL leads to {instead}");
             return instead;
         }
@@ -42,7 +51,9 @@ internal sealed class ImportedPages(
 
     /// <summary>Returns where an earlier import published a page; null if it is not there.</summary>
     public async Task<string?> Find(WordPressItem page, CancellationToken cancellation) =>
-        await IdOf(page, cancellation) is { } id && (await grains.Page(id).Get(cancellation)).Succeeded ? id.Path : null;
+        await IdOf(page, cancellation) is { } id && (await grains.Page(id).Get(cancellation)).Succeeded
+            ? id.Path
+            : null;
 
     private async Task<string?> Add(ImportedText it, ImmutableArray<UpdateText> texts, CancellationToken cancellation)
     {
@@ -54,7 +65,9 @@ internal sealed class ImportedPages(
                 continue;
             }
 
-            var outcome = await grains.Page(id).Bring(site.CommandFor("page", it.Item) with { Expected = 0 }, site.Owner, texts, cancellation);
+            var outcome = await grains
+                .Page(id)
+                .Bring(site.CommandFor("page", it.Item) with { Expected = 0 }, site.Owner, texts, cancellation);
             if (outcome.Succeeded)
             {
                 Added++;
@@ -74,8 +87,11 @@ internal sealed class ImportedPages(
         foreach (var isOld in site.Folder.Length > 0 ? new[] { false, true } : [false])
         {
             var stream = (await store.FindCommand(site.CommandFor("page", item, isOld).Id, cancellation))?.Stream;
-            if (stream?.StartsWith(Stream, StringComparison.Ordinal) == true && PageId.TryFrom(stream[Stream.Length..], out var id)
-                && (!isOld || await redirects.LedTo(item, id.Path, cancellation)))
+            if (
+                stream?.StartsWith(Stream, StringComparison.Ordinal) == true
+                && PageId.TryFrom(stream[Stream.Length..], out var id)
+                && (!isOld || await redirects.LedTo(item, id.Path, cancellation))
+            )
             {
                 return id;
             }
@@ -87,7 +103,12 @@ internal sealed class ImportedPages(
     /// <summary>
     /// Brings along what was changed in WordPress, and names the centre, which release 0.3.0 did not know. A page that was deleted here stays so.
     /// </summary>
-    private async Task Renew(PageId id, ImportedText it, ImmutableArray<UpdateText> texts, CancellationToken cancellation)
+    private async Task Renew(
+        PageId id,
+        ImportedText it,
+        ImmutableArray<UpdateText> texts,
+        CancellationToken cancellation
+    )
     {
         if ((await grains.Page(id).Get(cancellation)).Value is not { } page)
         {
@@ -99,7 +120,10 @@ internal sealed class ImportedPages(
         {
             if (isOurs)
             {
-                left.Add(it, $"an earlier import made it the page {id.Path} of the whole network; write that page anew if this is wrong");
+                left.Add(
+                    it,
+                    $"an earlier import made it the page {id.Path} of the whole network; write that page anew if this is wrong"
+                );
             }
 
             return;
@@ -108,7 +132,13 @@ internal sealed class ImportedPages(
         var wanted = isOurs ? texts : page.Texts;
         if (!wanted.SequenceEqual(page.Texts) || (page.Centre is null && site.Owner is not null))
         {
-            var command = site.CommandFor(string.Create(CultureInfo.InvariantCulture, $"page-{page.Version}"), it.Item) with { Expected = page.Version };
+            var command = site.CommandFor(
+                string.Create(CultureInfo.InvariantCulture, $"page-{page.Version}"),
+                it.Item
+            ) with
+            {
+                Expected = page.Version,
+            };
             left.Check(await grains.Page(id).Bring(command, page.Centre ?? site.Owner, wanted, cancellation), it);
         }
     }

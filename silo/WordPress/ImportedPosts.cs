@@ -7,10 +7,19 @@ namespace NetworkBackend.Silo.WordPress;
 
 /// <summary>Imports the posts of a site as updates, and also documents that only pages link to, because pages have no files. Thread-safe.</summary>
 internal sealed class ImportedPosts(
-    IGrainFactory grains, WrittenHere written, WordPressPictures pictures, WordPressDocuments documents, SiteRedirects redirects, ImportedSite site,
-    Uploads uploads, WrongPictures wrongPictures, LeftBehind left)
+    IGrainFactory grains,
+    WrittenHere written,
+    WordPressPictures pictures,
+    WordPressDocuments documents,
+    SiteRedirects redirects,
+    ImportedSite site,
+    Uploads uploads,
+    WrongPictures wrongPictures,
+    LeftBehind left
+)
 {
-    private int added, known;
+    private int added,
+        known;
 
     /// <summary>The number of posts that were not here before.</summary>
     public int Added => added;
@@ -56,8 +65,16 @@ internal sealed class ImportedPosts(
         }
 
         var takesLead = update?.Writer != PostWriter.Mirror;
-        var (gallery, figures) =
-            await pictures.Take(it, centre, site, uploads, left, mayStore: isOurs, takesLead, cancellation);
+        var (gallery, figures) = await pictures.Take(
+            it,
+            centre,
+            site,
+            uploads,
+            left,
+            mayStore: isOurs,
+            takesLead,
+            cancellation
+        );
         var files = await documents.Take(it, centre, site, uploads, left, mayStore: isOurs, cancellation);
         if (it.Item.Upload is not null && files.IsEmpty)
         {
@@ -65,19 +82,28 @@ internal sealed class ImportedPosts(
         }
 
         gallery =
-            gallery.Count > 0 ? gallery : [.. (update?.View.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
+            gallery.Count > 0
+                ? gallery
+                : [.. (update?.View.Content.Pictures ?? []).ExceptBy(wrong, picture => picture.Id)];
         var body = gallery.Count == 0 ? it.Clean.WithDescriptions(it.Title) : it.Without(figures);
-        var content = new UpdateContent([new(it.Language, it.Title, body)], [], tags, []) { Files = files }
-            .WithPictures(gallery);
+        var content = new UpdateContent([new(it.Language, it.Title, body)], [], tags, [])
+        {
+            Files = files,
+        }.WithPictures(gallery);
         if (update is not null)
         {
             Interlocked.Add(ref known, it.Item.Upload is null ? 1 : 0);
             return isOurs && !await Renew(update.View, it, content, cancellation) ? null : PathOf(kept);
         }
 
-        UpdateDraft draft = new(centre, content, [], it.Item.Published) { Files = [.. content.Files.Select(file => file.Id)] };
-        if (!left.Check(await grains.Update(id).Draft(site.CommandFor("draft", it.Item), draft, cancellation), it)
-            || !left.Check(await grains.Update(id).Publish(site.CommandFor("publish", it.Item), cancellation), it))
+        UpdateDraft draft = new(centre, content, [], it.Item.Published)
+        {
+            Files = [.. content.Files.Select(file => file.Id)],
+        };
+        if (
+            !left.Check(await grains.Update(id).Draft(site.CommandFor("draft", it.Item), draft, cancellation), it)
+            || !left.Check(await grains.Update(id).Publish(site.CommandFor("publish", it.Item), cancellation), it)
+        )
         {
             return null;
         }
@@ -102,7 +128,12 @@ internal sealed class ImportedPosts(
     private static string PathOf(UpdateId id) => $"/nyheter/{id}";
 
     /// <summary>Brings along what the update lacks of the post, and publishes a draft.</summary>
-    private async Task<bool> Renew(UpdateView update, ImportedText it, UpdateContent content, CancellationToken cancellation)
+    private async Task<bool> Renew(
+        UpdateView update,
+        ImportedText it,
+        UpdateContent content,
+        CancellationToken cancellation
+    )
     {
         var command = site.CommandFor(string.Create(CultureInfo.InvariantCulture, $"revise-{update.Version}"), it.Item);
         UpdateChange change = new(content.Texts, Topics: null, content.Tags, Networks: null, Invite: null)
@@ -119,6 +150,8 @@ internal sealed class ImportedPosts(
     private async Task<UpdateId> IdOf(WordPressItem post, CancellationToken cancellation)
     {
         UpdateId old = new($"upd-{site.DigestOf(post, isOld: true)}");
-        return site.Folder.Length == 0 || await redirects.LedTo(post, PathOf(old), cancellation) ? old : new($"upd-{site.DigestOf(post)}");
+        return site.Folder.Length == 0 || await redirects.LedTo(post, PathOf(old), cancellation)
+            ? old
+            : new($"upd-{site.DigestOf(post)}");
     }
 }

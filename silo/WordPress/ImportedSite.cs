@@ -34,7 +34,10 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owne
     /// which took the sites of a host for one.
     /// </summary>
     public string DigestOf(WordPressItem item, string more = "", bool isOld = false) =>
-        Digest.Of($"{(Uri.TryCreate(item.Link, UriKind.Absolute, out var at) ? at.Host : "")}{(isOld ? "" : Folder)} {(item.Id == 0 ? item.Link : item.Id)} {more}", 24);
+        Digest.Of(
+            $"{(Uri.TryCreate(item.Link, UriKind.Absolute, out var at) ? at.Host : "")}{(isOld ? "" : Folder)} {(item.Id == 0 ? item.Link : item.Id)} {more}",
+            24
+        );
 
     /// <summary>A command of the import. Repeating it changes nothing.</summary>
     public Command CommandFor(string step, WordPressItem item, bool isOld = false) =>
@@ -45,15 +48,19 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owne
     /// </summary>
     public string NamingPathOf(WordPressItem page)
     {
-        var isAlone = page.Parent == 0 && page.Slug.Length > 0
+        var isAlone =
+            page.Parent == 0
+            && page.Slug.Length > 0
             && Export.Items.Count(it => it is { Type: "page", Status: "publish" } && it.Slug == page.Slug) == 1;
-        var path = !isAlone && Uri.TryCreate(page.Link, UriKind.Absolute, out var link) ? link.AbsolutePath.Trim('/') : "";
+        var path =
+            !isAlone && Uri.TryCreate(page.Link, UriKind.Absolute, out var link) ? link.AbsolutePath.Trim('/') : "";
         path = path.StartsWith(Folder.Trim('/'), StringComparison.Ordinal) ? path[Folder.Trim('/').Length..] : path;
         return path.Trim('/') is { Length: > 0 } whole ? whole : page.Slug;
     }
 
     /// <summary>The centre of a post: the one that a category names, else that of the site.</summary>
-    public OrganisationId? OwnerOf(WordPressItem post) => Centres.FirstOrDefault(it => post.Categories.Any(category => Is(it, category)))?.Id ?? Owner;
+    public OrganisationId? OwnerOf(WordPressItem post) =>
+        Centres.FirstOrDefault(it => post.Categories.Any(category => Is(it, category)))?.Id ?? Owner;
 
     /// <summary>The centre that a category names; null for another category.</summary>
     public OrganisationId? CentreOf(WordPressTerm category) => Centres.FirstOrDefault(it => Is(it, category))?.Id;
@@ -62,7 +69,14 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owne
     public (ImmutableArray<string> Taken, ImmutableArray<string> Left) TagsOf(WordPressItem post)
     {
         string[] all =
-            [.. post.Categories.Where(it => CentreOf(it) is null && !IsNone(it)).Concat(post.Tags).Select(TagOf).Where(it => it.Length > 0).Distinct()];
+        [
+            .. post
+                .Categories.Where(it => CentreOf(it) is null && !IsNone(it))
+                .Concat(post.Tags)
+                .Select(TagOf)
+                .Where(it => it.Length > 0)
+                .Distinct(),
+        ];
         ImmutableArray<string> taken = [.. all.Where(it => it.Length <= LongestTag).Take(MostTags)];
         return (taken, [.. all.Except(taken)]);
     }
@@ -70,13 +84,16 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owne
     public static string TagOf(WordPressTerm term) => Plain(term.Name);
 
     /// <summary>True for the category of posts without one.</summary>
-    public static bool IsNone(WordPressTerm category) => category.Slug is "uncategorized" or "ukategorisert" or "uten-kategori" or "ukategoriserte";
+    public static bool IsNone(WordPressTerm category) =>
+        category.Slug is "uncategorized" or "ukategorisert" or "uten-kategori" or "ukategoriserte";
 
     /// <summary>The title, or the first sentence of a text without one, or the name of a file.</summary>
     public static string TitleOf(WordPressItem item, string text) =>
         Plain(item.Title) is { Length: > 0 } title ? WrittenText.Title(title)
-            : item.Upload is { } upload ? Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(new Uri(upload.Address).AbsolutePath))
-            : Titles.Of(null, text, isMade: false) ?? string.Create(CultureInfo.InvariantCulture, $"Uten tittel ({item.Id})");
+        : item.Upload is { } upload
+            ? Path.GetFileNameWithoutExtension(Uri.UnescapeDataString(new Uri(upload.Address).AbsolutePath))
+        : Titles.Of(null, text, isMade: false)
+            ?? string.Create(CultureInfo.InvariantCulture, $"Uten tittel ({item.Id})");
 
     /// <summary>The language of an item. Plugins for several languages store it as a term.</summary>
     public string LanguageOf(WordPressItem item, string text) =>
@@ -85,5 +102,6 @@ internal sealed record ImportedSite(WordPressExport Export, OrganisationId? Owne
     public static string Plain(string html) => FeedHeading.OfHtml(html) ?? "";
 
     private static bool Is(CentreView centre, WordPressTerm category) =>
-        centre.Id.Value == category.Slug || centre.Profile.Name.Equals(WebUtility.HtmlDecode(category.Name), StringComparison.OrdinalIgnoreCase);
+        centre.Id.Value == category.Slug
+        || centre.Profile.Name.Equals(WebUtility.HtmlDecode(category.Name), StringComparison.OrdinalIgnoreCase);
 }

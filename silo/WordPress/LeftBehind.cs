@@ -19,24 +19,36 @@ internal sealed class LeftBehind
     ];
 
     private readonly ConcurrentBag<(int Place, string Type, long Id, string Line)> _all = [];
-    private readonly ConcurrentDictionary<string, (WordPressItem Upload, string? Why, ImmutableSortedSet<string> Users)> _uploads = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<
+        string,
+        (WordPressItem Upload, string? Why, ImmutableSortedSet<string> Users)
+    > _uploads = new(StringComparer.Ordinal);
 
     /// <summary>One line for each thing: first what is public here and not there, then posts, pages, and the rest.</summary>
     /// <param name="uploads">The files, of which some were imported in the end.</param>
     public ImmutableArray<string> Lines(Uploads uploads) =>
-    [
-        .. _all.Concat(
-                from it in _uploads.Values
-                let isPicture = Uploads.IsPicture(it.Upload)
-                where uploads.TargetOf(it.Upload) is null || (isPicture && !it.Users.IsEmpty)
-                let users = it.Users.IsEmpty ? "no imported text uses it" : $"used by {string.Join(", ", it.Users)}"
-                let why = it.Why ?? Reason(it.Upload, uploads.HasFiles, !it.Users.IsEmpty)
-                let caption = ImportedSite.Plain(it.Upload.Excerpt) is { Length: > 0 } text ? $"; its caption: {text}" : ""
-                select Line(
-                    isPicture ? "picture" : "file", it.Upload.Id, $"{it.Upload.Upload!.Address}: {(why is null ? "" : $"{why}; ")}{users}{caption}"))
-            .OrderBy(it => it.Place).ThenBy(it => it.Type, StringComparer.Ordinal).ThenBy(it => it.Id).ThenBy(it => it.Line, StringComparer.Ordinal)
-            .Select(it => it.Line),
-    ];
+        [
+            .. _all.Concat(
+                    from it in _uploads.Values
+                    let isPicture = Uploads.IsPicture(it.Upload)
+                    where uploads.TargetOf(it.Upload) is null || (isPicture && !it.Users.IsEmpty)
+                    let users = it.Users.IsEmpty ? "no imported text uses it" : $"used by {string.Join(", ", it.Users)}"
+                    let why = it.Why ?? Reason(it.Upload, uploads.HasFiles, !it.Users.IsEmpty)
+                    let caption = ImportedSite.Plain(it.Upload.Excerpt) is { Length: > 0 } text
+                        ? $"; its caption: {text}"
+                        : ""
+                    select Line(
+                        isPicture ? "picture" : "file",
+                        it.Upload.Id,
+                        $"{it.Upload.Upload!.Address}: {(why is null ? "" : $"{why}; ")}{users}{caption}"
+                    )
+                )
+                .OrderBy(it => it.Place)
+                .ThenBy(it => it.Type, StringComparer.Ordinal)
+                .ThenBy(it => it.Id)
+                .ThenBy(it => it.Line, StringComparer.Ordinal)
+                .Select(it => it.Line),
+        ];
 
     public static bool IsSetting(WordPressItem item) => settings.Contains(item.Type);
 
@@ -50,14 +62,20 @@ internal sealed class LeftBehind
     public void AddWrongPicture(ImportedText post, string what) =>
         _all.Add(Line(post.Item.Type, post.Item.Id, $"{Name(post.Item, post.Title)}: {what}") with { Place = -2 });
 
-    public void Add(WordPressItem item, string title, string why) => _all.Add(Line(item.Type, item.Id, $"{Name(item, title)}: {why}"));
+    public void Add(WordPressItem item, string title, string why) =>
+        _all.Add(Line(item.Type, item.Id, $"{Name(item, title)}: {why}"));
 
     /// <summary>Adds something that WordPress stores in several items.</summary>
     public void Add(string type, string name, string why) => _all.Add(Line(type, 0, $"{type} '{name}': {why}"));
 
     /// <summary>Adds a text that is public here, because an earlier import published it, and not there. These are listed first.</summary>
     public void AddPublic(string type, long id, string title, string why, string there) =>
-        _all.Add(Line(type, id, $"{Name(type, id, title)}: {why}, but an earlier import published it at {there}") with { Place = -1 });
+        _all.Add(
+            Line(type, id, $"{Name(type, id, title)}: {why}, but an earlier import published it at {there}") with
+            {
+                Place = -1,
+            }
+        );
 
     public void Add(ImportedText text, string why) => Add(text.Item, text.Title, why);
 
@@ -77,15 +95,20 @@ internal sealed class LeftBehind
     {
         var lacksLead = text.Item.LeadPicture is { } lead && uploads.Find(lead) is null;
         var missing = string.Join(", ", text.Text.Pictures.Where(it => uploads.Find(it) is null));
-        foreach (var (isThere, why) in new[]
-        {
-            (text.Item.Comments > 0, $"its comments are not taken ({text.Item.Comments})"),
-            (!text.Text.Missing.IsEmpty, $"what WordPress and plugins showed in it is not taken: {string.Join(", ", text.Text.Missing)}"),
-            (!text.Item.Fields.IsEmpty, $"its custom fields are not taken: {string.Join(", ", text.Item.Fields)}"),
-            (lacksLead, $"its leading picture (attachment {text.Item.LeadPicture}) is not in the export"),
-            (missing.Length > 0, $"these attachments of its galleries are not in the export: {missing}"),
-            (text.Clean.IsCut, "its text is too long, and the end is not taken"),
-        })
+        foreach (
+            var (isThere, why) in new[]
+            {
+                (text.Item.Comments > 0, $"its comments are not taken ({text.Item.Comments})"),
+                (
+                    !text.Text.Missing.IsEmpty,
+                    $"what WordPress and plugins showed in it is not taken: {string.Join(", ", text.Text.Missing)}"
+                ),
+                (!text.Item.Fields.IsEmpty, $"its custom fields are not taken: {string.Join(", ", text.Item.Fields)}"),
+                (lacksLead, $"its leading picture (attachment {text.Item.LeadPicture}) is not in the export"),
+                (missing.Length > 0, $"these attachments of its galleries are not in the export: {missing}"),
+                (text.Clean.IsCut, "its text is too long, and the end is not taken"),
+            }
+        )
         {
             if (isThere)
             {
@@ -113,22 +136,37 @@ internal sealed class LeftBehind
     /// <param name="user">A text that shows it or links to it; null if there is none.</param>
     /// <param name="title">The title of that text.</param>
     /// <param name="why">Why it could not be taken; null for the usual reason.</param>
-    public void AddUpload(WordPressItem upload, WordPressItem? user = null, string title = "", string? why = null) => _uploads.AddOrUpdate(
-        upload.Upload!.Address, _ => (upload, why, user is null ? [] : [Name(user, title)]),
-        (_, it) => it with { Why = it.Why ?? why, Users = user is null ? it.Users : it.Users.Add(Name(user, title)) });
+    public void AddUpload(WordPressItem upload, WordPressItem? user = null, string title = "", string? why = null) =>
+        _uploads.AddOrUpdate(
+            upload.Upload!.Address,
+            _ => (upload, why, user is null ? [] : [Name(user, title)]),
+            (_, it) =>
+                it with
+                {
+                    Why = it.Why ?? why,
+                    Users = user is null ? it.Users : it.Users.Add(Name(user, title)),
+                }
+        );
 
     private static string? Reason(WordPressItem upload, bool hasFiles, bool isUsed) =>
         !Uploads.IsPicture(upload) && !WordPressDocuments.IsDocument(upload) ? "files of this type are not taken"
         : !hasFiles ? "there is no uploads folder; import again with --import-uploads"
-        : Uploads.IsPicture(upload) ? isUsed ? "pages have no pictures here" : null
+        : Uploads.IsPicture(upload)
+            ? isUsed ? "pages have no pictures here"
+                : null
         : isUsed ? "pages have no files; name the centre of the site with --import-owner"
         : null;
 
     private static string Name(WordPressItem item, string title) => Name(item.Type, item.Id, title);
 
-    private static string Name(string type, long id, string title) => string.Create(CultureInfo.InvariantCulture, $"{type} {id} '{title}'");
+    private static string Name(string type, long id, string title) =>
+        string.Create(CultureInfo.InvariantCulture, $"{type} {id} '{title}'");
 
-    private static (int Place, string Type, long Id, string Line) Line(string type, long id, string text) => (
-        Array.IndexOf(order, type) is >= 0 and var place ? place : order.Length, type, id,
-        text.StartsWith(type, StringComparison.Ordinal) ? text : $"{type} {text}");
+    private static (int Place, string Type, long Id, string Line) Line(string type, long id, string text) =>
+        (
+            Array.IndexOf(order, type) is >= 0 and var place ? place : order.Length,
+            type,
+            id,
+            text.StartsWith(type, StringComparison.Ordinal) ? text : $"{type} {text}"
+        );
 }

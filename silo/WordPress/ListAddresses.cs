@@ -20,7 +20,10 @@ internal static class ListAddresses
             var centre = site.CentreOf(category);
             var tag = centre is null && !ImportedSite.IsNone(category) ? ImportedSite.TagOf(category) : null;
             var (to, any) = (News(centre ?? site.Owner, tag), News(centre, tag));
-            foreach (var path in PathsOf(category.Slug, site.Export).SelectMany(_ => categories, (path, first) => $"{site.Folder}/{first}/{path}"))
+            foreach (
+                var path in PathsOf(category.Slug, site.Export)
+                    .SelectMany(_ => categories, (path, first) => $"{site.Folder}/{first}/{path}")
+            )
             {
                 yield return (path, to, any);
                 yield return ($"{path}/feed", Feed(centre ?? site.Owner), Feed(centre));
@@ -36,14 +39,32 @@ internal static class ListAddresses
         {
             foreach (var first in tags)
             {
-                yield return ($"{site.Folder}/{first}/{tag.Slug}", News(site.Owner, ImportedSite.TagOf(tag)), News(null, ImportedSite.TagOf(tag)));
+                yield return (
+                    $"{site.Folder}/{first}/{tag.Slug}",
+                    News(site.Owner, ImportedSite.TagOf(tag)),
+                    News(null, ImportedSite.TagOf(tag))
+                );
             }
         }
 
-        foreach (var day in posts.Select(it => it.Published).OfType<DateTimeOffset>().Select(Oslo.DayOf).DistinctBy(it => (it.Year, it.Month)))
+        foreach (
+            var day in posts
+                .Select(it => it.Published)
+                .OfType<DateTimeOffset>()
+                .Select(Oslo.DayOf)
+                .DistinctBy(it => (it.Year, it.Month))
+        )
         {
-            yield return ($"{site.Folder}/{day:yyyy'/'MM}", News(site.Owner, null, $"maned={day:yyyy-MM}"), News(null, null, $"maned={day:yyyy-MM}"));
-            yield return ($"{site.Folder}/{day:yyyy}", News(site.Owner, null, $"ar={day:yyyy}"), News(null, null, $"ar={day:yyyy}"));
+            yield return (
+                $"{site.Folder}/{day:yyyy'/'MM}",
+                News(site.Owner, null, $"maned={day:yyyy-MM}"),
+                News(null, null, $"maned={day:yyyy-MM}")
+            );
+            yield return (
+                $"{site.Folder}/{day:yyyy}",
+                News(site.Owner, null, $"ar={day:yyyy}"),
+                News(null, null, $"ar={day:yyyy}")
+            );
         }
 
         yield return ($"{site.Folder}/author", News(site.Owner, null), News(null, null));
@@ -59,7 +80,9 @@ internal static class ListAddresses
         yield return slug;
         var path = slug;
         HashSet<string> seen = [slug];
-        while (export.Categories.FirstOrDefault(it => it.Slug == slug).Parent is { Length: > 0 } parent && seen.Add(parent))
+        while (
+            export.Categories.FirstOrDefault(it => it.Slug == slug).Parent is { Length: > 0 } parent && seen.Add(parent)
+        )
         {
             (slug, path) = (parent, $"{parent}/{path}");
             yield return path;
@@ -68,9 +91,15 @@ internal static class ListAddresses
 
     private static string News(OrganisationId? centre, string? tag, string? time = null)
     {
-        string?[] query = [centre is { } id ? $"senter={id}" : null, tag is null ? null : $"merke={Uri.EscapeDataString(tag)}", time];
+        string?[] query =
+        [
+            centre is { } id ? $"senter={id}" : null,
+            tag is null ? null : $"merke={Uri.EscapeDataString(tag)}",
+            time,
+        ];
         return $"/nyheter?{string.Join('&', query.OfType<string>())}".TrimEnd('?');
     }
 
-    private static string Feed(OrganisationId? centre) => centre is { } id ? $"/feeds/centres/{id}.rss" : "/feeds/all.rss";
+    private static string Feed(OrganisationId? centre) =>
+        centre is { } id ? $"/feeds/centres/{id}.rss" : "/feeds/all.rss";
 }

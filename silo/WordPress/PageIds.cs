@@ -24,7 +24,10 @@ internal static partial class PageIds
     {
         path = OldAddresses.Normal(path);
         var name = $"{(centre is null ? "" : $"{centre}-")}{Other().Replace(path, "-").Trim('-')}".Trim('-');
-        string Ended(string end) => $"{(name.Length + end.Length < Longest ? name : name[..(Longest - end.Length - 1)].TrimEnd('-'))}-{end}".TrimStart('-');
+        string Ended(string end) =>
+            $"{(name.Length + end.Length < Longest ? name : name[..(Longest - end.Length - 1)].TrimEnd('-'))}-{end}".TrimStart(
+                '-'
+            );
         var isWhole = name.Length is > 0 and <= Longest && !path.Any(it => char.IsLetter(it) && !char.IsAscii(it));
         return new[] { isWhole ? name : "", Ended(page.Id.ToString(CultureInfo.InvariantCulture)), Ended(digest[..12]) }
             .Select(it => PageId.TryFrom(it, out var id) ? id : default)

@@ -10,7 +10,13 @@ namespace NetworkBackend.Silo.WordPress;
 /// <param name="Caption">What readers saw below it; null for nothing.</param>
 /// <param name="Figures">The places in the text that have this very caption.</param>
 /// <param name="MayBeIcon">True unless it is featured, in a gallery or captioned.</param>
-internal sealed record PostPicture(WordPressItem Upload, string Alt, string? Caption, ImmutableArray<HtmlFigure> Figures, bool MayBeIcon)
+internal sealed record PostPicture(
+    WordPressItem Upload,
+    string Alt,
+    string? Caption,
+    ImmutableArray<HtmlFigure> Figures,
+    bool MayBeIcon
+)
 {
     /// <summary>The featured picture, then those in the text, then those of shortcodes, each once.</summary>
     public static IEnumerable<PostPicture> AllOf(ImportedText post, Uploads uploads)
@@ -18,7 +24,9 @@ internal sealed record PostPicture(WordPressItem Upload, string Alt, string? Cap
         var featured = post.Item.LeadPicture is { } number ? uploads.Find(number) : null;
         var inGalleries = uploads.InGalleries(post.Item, post.Text).ToArray();
         var figures = HtmlFigures.In(post.Text.Html, post.At);
-        var byUpload = uploads.At(post.Text, figures.Select(it => it.Address)).Zip(figures)
+        var byUpload = uploads
+            .At(post.Text, figures.Select(it => it.Address))
+            .Zip(figures)
             .ToLookup(it => it.First.Upload!.Address, it => it.Second);
         var shown = uploads.ShownIn(post.Item, post.Text, post.Clean.Pictures);
         foreach (var upload in shown.Prepend(featured).OfType<WordPressItem>().DistinctBy(it => it.Upload!.Address))
@@ -32,8 +40,12 @@ internal sealed record PostPicture(WordPressItem Upload, string Alt, string? Cap
             var caption = FirstOf([ofLibrary, .. fitting]);
             var alt = FirstOf([ImportedSite.Plain(upload.Upload.Alt ?? ""), .. own.Select(it => it.Alt)]);
             yield return new(
-                upload, alt ?? "", caption, [.. own.Where(it => caption is not null && it.Caption == caption)],
-                MayBeIcon: upload != featured && !isInGallery && caption is null);
+                upload,
+                alt ?? "",
+                caption,
+                [.. own.Where(it => caption is not null && it.Caption == caption)],
+                MayBeIcon: upload != featured && !isInGallery && caption is null
+            );
         }
     }
 

@@ -12,8 +12,14 @@ internal static partial class Restriction
     /// <summary>Plugins that keep outside the export which texts are for members, by the type or text of an item that only their sites have.</summary>
     private static readonly (string Sign, string Plugin)[] plugins =
     [
-        ("memberpressrule", "MemberPress"), ("[mepr-", "MemberPress"), ("wc_membership_plan", "WooCommerce Memberships"), ("cc_restriction", "Content Control"),
-        ("[pmpro_", "Paid Memberships Pro"), ("<!-- wp:pmpro/", "Paid Memberships Pro"), ("[swpm_", "Simple Membership"), ("[wlm_", "WishList Member"),
+        ("memberpressrule", "MemberPress"),
+        ("[mepr-", "MemberPress"),
+        ("wc_membership_plan", "WooCommerce Memberships"),
+        ("cc_restriction", "Content Control"),
+        ("[pmpro_", "Paid Memberships Pro"),
+        ("<!-- wp:pmpro/", "Paid Memberships Pro"),
+        ("[swpm_", "Simple Membership"),
+        ("[wlm_", "WishList Member"),
         ("[s2Member-", "s2Member"),
     ];
 
@@ -32,15 +38,27 @@ internal static partial class Restriction
     /// <param name="text">The stored text, with its reusable blocks.</param>
     public static string? In(string text)
     {
-        if (Block().Matches(text).FirstOrDefault(it => Guard().IsMatch(it.Groups["name"].Value) || Key().Matches(it.Value).Any(IsGuard)) is { } block)
+        if (
+            Block()
+                .Matches(text)
+                .FirstOrDefault(it =>
+                    Guard().IsMatch(it.Groups["name"].Value) || Key().Matches(it.Value).Any(IsGuard)
+                ) is
+            { } block
+        )
         {
             var key = Key().Matches(block.Value).FirstOrDefault(IsGuard)?.Groups[1].Value;
             return $"not everybody may have seen its block {block.Groups["name"].Value}{(key is null ? "" : $" ({key})")}";
         }
 
-        var ended = Shortcode().Matches(text).Where(it => it.Groups["end"].Length > 0).Select(it => it.Groups["name"].Value)
+        var ended = Shortcode()
+            .Matches(text)
+            .Where(it => it.Groups["end"].Length > 0)
+            .Select(it => it.Groups["name"].Value)
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var name = Shortcode().Matches(text).Select(it => it.Groups["name"].Value)
+        var name = Shortcode()
+            .Matches(text)
+            .Select(it => it.Groups["name"].Value)
             .FirstOrDefault(it => ended.Contains(it) ? Guard().IsMatch(it) || !IsLook(it) : FromHere().IsMatch(it));
         name ??= Disabled().Match(text) is { Success: true } disabled ? disabled.Groups["name"].Value : null;
         return name is null ? null : $"not everybody may have seen what is in [{name}]";
@@ -49,28 +67,40 @@ internal static partial class Restriction
     }
 
     /// <summary>The name of a field with which a plugin restricts a text, a file or a category; null if none does.</summary>
-    public static string? Field(IEnumerable<(string Key, string Value)> fields) => fields
-        .Where(it => it.Key == "_elementor_data" ? Condition().IsMatch(it.Value) : it.Key == "_wp_page_template" ? Guard().IsMatch(it.Value)
-            : MemberField().IsMatch(it.Key) && (it.Key.StartsWith("arm_", StringComparison.Ordinal) || !ForAll().IsMatch(it.Value)))
-        .Select(it => it.Key).FirstOrDefault();
+    public static string? Field(IEnumerable<(string Key, string Value)> fields) =>
+        fields
+            .Where(it =>
+                it.Key == "_elementor_data" ? Condition().IsMatch(it.Value)
+                : it.Key == "_wp_page_template" ? Guard().IsMatch(it.Value)
+                : MemberField().IsMatch(it.Key)
+                    && (it.Key.StartsWith("arm_", StringComparison.Ordinal) || !ForAll().IsMatch(it.Value))
+            )
+            .Select(it => it.Key)
+            .FirstOrDefault();
 
     /// <summary>The plugin that kept elsewhere who may read the texts of a site; null if there is no sign of one.</summary>
-    public static string? PluginOf(IEnumerable<WordPressItem> site) => (
-        from item in site
-        where item.Status == "publish"
-        from it in plugins
-        where item.Type == it.Sign || item.Content.Contains(it.Sign, StringComparison.OrdinalIgnoreCase)
-        select it.Plugin).FirstOrDefault();
+    public static string? PluginOf(IEnumerable<WordPressItem> site) =>
+        (
+            from item in site
+            where item.Status == "publish"
+            from it in plugins
+            where item.Type == it.Sign || item.Content.Contains(it.Sign, StringComparison.OrdinalIgnoreCase)
+            select it.Plugin
+        ).FirstOrDefault();
 
-    private static bool IsLook(string name) => Builder().IsMatch(name) || Separator().Split(name).All(it => it.Length == 0 || looks.Contains(it));
+    private static bool IsLook(string name) =>
+        Builder().IsMatch(name) || Separator().Split(name).All(it => it.Length == 0 || looks.Contains(it));
 
     [GeneratedRegex(@"<!--\s*wp:(?<name>[a-z0-9/_-]+).*?-->", RegexOptions.IgnoreCase | RegexOptions.Singleline)]
     private static partial Regex Block();
 
     /// <summary>The name of a setting in a block.</summary>
-    [GeneratedRegex("""
-        "([^"\\]+)"\s*:
-        """, RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            "([^"\\]+)"\s*:
+            """,
+        RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Key();
 
     /// <summary>Also with values that WordPress would not accept, such as typographic quotation marks.</summary>
@@ -80,7 +110,8 @@ internal static partial class Restriction
     /// <summary>Words in the names of shortcodes, blocks and their settings that decide who sees a text.</summary>
     [GeneratedRegex(
         @"privat|restrict|protect|premium[-_]?content|paywall|passw|passster|(?<!team[-_]?)member|medlem|(?<!\p{L})access(?!ib)|visib|hid(?:e|den)|skjul|logged|(?<!\p{L})roles?(?!\p{L})|condition|capabilit|permission|subscriber|audience|who_access",
-        RegexOptions.IgnoreCase)]
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex Guard();
 
     /// <summary>Names of shortcodes that hide what follows, without an end.</summary>
@@ -88,10 +119,13 @@ internal static partial class Restriction
     private static partial Regex FromHere();
 
     /// <summary>A part that somebody switched off in a page builder, or showed to some only.</summary>
-    [GeneratedRegex("""
-        \[(?<name>[\w-]+)\b[^\[\]]*\s(?:disabled="on"|disabled_on="on\|on\|on"|disable_element="yes"|status="(?:draft|private)"
-        |display_conditions="[^"]|render_logics="(?!"|W10="))
-        """, RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            \[(?<name>[\w-]+)\b[^\[\]]*\s(?:disabled="on"|disabled_on="on\|on\|on"|disable_element="yes"|status="(?:draft|private)"
+            |display_conditions="[^"]|render_logics="(?!"|W10="))
+            """,
+        RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Disabled();
 
     [GeneratedRegex("^(?:vc|et_pb|fusion|av|su|wpb|tm_pb|cs|x|mk|nectar|qode|themify)_", RegexOptions.IgnoreCase)]
@@ -106,20 +140,27 @@ internal static partial class Restriction
     /// </summary>
     [GeneratedRegex(
         @"restrict|protect|paywall|passster|membership|members?[-_](?:access|only|level)|(?:^|[-_])access(?:$|[-_])|_um_|^rcp?_?(?:user|access|subscription)|groups-read|_wpmem_block|^ihc_mb|^_is_paid$|^arm_access|^_?(?:ppwp?|pda)_|private",
-        RegexOptions.IgnoreCase)]
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex MemberField();
 
     /// <summary>The values of such fields in texts for everybody. Ultimate Member has one in every text.</summary>
-    [GeneratedRegex("""
-        ^(?:|0|no|off|false|none|all|default|public|everyone|everybody|a:0:\{\}|b:0;|\[\]
-        |(?!.*"_um_custom_access_settings";(?:b:1|i:1|s:1:"1")).*"_um_accessible".*)$
-        """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline)]
+    [GeneratedRegex(
+        """
+            ^(?:|0|no|off|false|none|all|default|public|everyone|everybody|a:0:\{\}|b:0;|\[\]
+            |(?!.*"_um_custom_access_settings";(?:b:1|i:1|s:1:"1")).*"_um_accessible".*)$
+            """,
+        RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace | RegexOptions.Singleline
+    )]
     private static partial Regex ForAll();
 
     /// <summary>A part that Elementor shows on some conditions, or on no device.</summary>
-    [GeneratedRegex("""
-        "[^"\\]*(?:condition|visibility|restrict|protect|logged)[^"\\]*"\s*:\s*(?:"(?!"|no"|none")|true|\[[^\]]|\{)
-        |(?:"hide_(?:desktop|tablet|mobile)"\s*:\s*"hidden[^"]*"[^{}]*?){3}
-        """, RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            "[^"\\]*(?:condition|visibility|restrict|protect|logged)[^"\\]*"\s*:\s*(?:"(?!"|no"|none")|true|\[[^\]]|\{)
+            |(?:"hide_(?:desktop|tablet|mobile)"\s*:\s*"hidden[^"]*"[^{}]*?){3}
+            """,
+        RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Condition();
 }

@@ -8,8 +8,9 @@ internal sealed class ReusedBlocks(WordPressExport export)
 {
     public const string Type = "wp_block";
 
-    private readonly ImmutableDictionary<long, WordPressItem> all =
-        export.Items.Where(it => it is { Type: Type, Status: "publish", HasPassword: false, Restriction: null }).ToImmutableDictionary(it => it.Id);
+    private readonly ImmutableDictionary<long, WordPressItem> all = export
+        .Items.Where(it => it is { Type: Type, Status: "publish", HasPassword: false, Restriction: null })
+        .ToImmutableDictionary(it => it.Id);
 
     private readonly ConcurrentDictionary<long, bool> used = [];
 

@@ -14,10 +14,33 @@ internal sealed partial class Shortcodes
     /// <summary>Commands that need no value to be recognised.</summary>
     private static readonly FrozenSet<string> known = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
-        "audio", "caption", "embed", "gallery", "googlemaps", "playlist", "soundcloud", "video", "vimeo", "wpforms", "wpvideo", "youtube");
+        "audio",
+        "caption",
+        "embed",
+        "gallery",
+        "googlemaps",
+        "playlist",
+        "soundcloud",
+        "video",
+        "vimeo",
+        "wpforms",
+        "wpvideo",
+        "youtube"
+    );
 
     /// <summary>The beginnings of the commands of page builders, whose titles are texts for readers.</summary>
-    private static readonly string[] builders = ["vc_", "et_pb_", "fusion_", "av_", "su_", "tabs", "tab", "toggle", "accordion"];
+    private static readonly string[] builders =
+    [
+        "vc_",
+        "et_pb_",
+        "fusion_",
+        "av_",
+        "su_",
+        "tabs",
+        "tab",
+        "toggle",
+        "accordion",
+    ];
 
     private static readonly string[] titles = ["title", "heading", "text", "question", "subhead", "caption"];
     private static readonly string[] buttons = ["button_text", "text", "title", "label"];
@@ -46,11 +69,12 @@ internal sealed partial class Shortcodes
         }
 
         var visible = HtmlFigures.VisibleText(Command().Replace(text, MarkerOf));
-        return Command().Replace(text, command =>
-        {
-            var isHidden = IsGallery(command) && !visible.Contains(MarkerOf(command), StringComparison.Ordinal);
-            return isHidden ? Lost(command.Groups["name"].Value) : command.Value;
-        });
+        return Command()
+            .Replace(text, command =>
+            {
+                var isHidden = IsGallery(command) && !visible.Contains(MarkerOf(command), StringComparison.Ordinal);
+                return isHidden ? Lost(command.Groups["name"].Value) : command.Value;
+            });
 
         static bool IsGallery(Match command) => Galleries.IsKnown(command.Groups["name"].Value);
 
@@ -82,16 +106,19 @@ internal sealed partial class Shortcodes
             return command.Value;
         }
 
-        var values = Value().Matches(given).ToLookup(
-            it => it.Groups["key"].Value.ToLowerInvariant(), it => it.Groups["value"].Value.Trim('"', '\''));
-        string? First(IEnumerable<string> keys) => keys.SelectMany(it => values[it]).FirstOrDefault(it => it.Length > 0);
+        var values = Value()
+            .Matches(given)
+            .ToLookup(it => it.Groups["key"].Value.ToLowerInvariant(), it => it.Groups["value"].Value.Trim('"', '\''));
+        string? First(IEnumerable<string> keys) =>
+            keys.SelectMany(it => values[it]).FirstOrDefault(it => it.Length > 0);
         var namesUploads = Galleries.IsAboutUploads(name, values);
         if (namesUploads && !Galleries.TryAdd(name, values))
         {
             Lost(name);
         }
 
-        var isLayout = builders.Any(it => name.StartsWith(it, StringComparison.OrdinalIgnoreCase)) && !Computed().IsMatch(name);
+        var isLayout =
+            builders.Any(it => name.StartsWith(it, StringComparison.OrdinalIgnoreCase)) && !Computed().IsMatch(name);
         if (values.SelectMany(it => it).Select(AddressIn).FirstOrDefault(it => it is not null) is { } address)
         {
             if (!PictureFile().IsMatch(address))
@@ -103,7 +130,9 @@ internal sealed partial class Shortcodes
         }
 
         return name is "caption" or "wp_caption" ? First(["caption"]) ?? ""
-            : isLayout ? First(titles) is { } title ? $"\n\n<h3>{title}</h3>\n\n" : ""
+            : isLayout
+                ? First(titles) is { } title ? $"\n\n<h3>{title}</h3>\n\n"
+                    : ""
             : name is "embed" || namesUploads ? "\n\n"
             : Lost(name);
     }
@@ -117,25 +146,36 @@ internal sealed partial class Shortcodes
     /// <summary>The URL in a value; null if it has none. WPBakery writes <c>url:https%3A%2F%2F…|title:…</c>.</summary>
     private static string? AddressIn(string value)
     {
-        var plain = value.StartsWith("url:", StringComparison.Ordinal) ? WebUtility.UrlDecode(value[4..].Split('|')[0]) : value;
+        var plain = value.StartsWith("url:", StringComparison.Ordinal)
+            ? WebUtility.UrlDecode(value[4..].Split('|')[0])
+            : value;
         return Address().IsMatch(plain) ? plain : null;
     }
 
     /// <summary>
     /// A command with its values: <c>[name key="value"]</c>, <c>[name https://…]</c> or <c>[/name]</c>, in two pairs of brackets to show it as it is.
     /// </summary>
-    [GeneratedRegex("""
-        \[?\[(?<end>/?)(?<name>[A-Za-z][\w-]*)(?<given>(?>(?:\s+[\w-]+\s*=\s*(?:"[^"]*"|'[^']*'|[^\s"'\]]+)|[\s=]\s*https?://[^\s\]"']+)*))\s*/?\]\]?
-        """, RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            \[?\[(?<end>/?)(?<name>[A-Za-z][\w-]*)(?<given>(?>(?:\s+[\w-]+\s*=\s*(?:"[^"]*"|'[^']*'|[^\s"'\]]+)|[\s=]\s*https?://[^\s\]"']+)*))\s*/?\]\]?
+            """,
+        RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Command();
 
-    [GeneratedRegex("""(?:(?<key>[\w-]+)\s*=\s*)?(?<value>"[^"]*"|'[^']*'|[^\s"'=]\S*)""", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        """(?:(?<key>[\w-]+)\s*=\s*)?(?<value>"[^"]*"|'[^']*'|[^\s"'=]\S*)""",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex Value();
 
-    [GeneratedRegex("""
-        (?<!\[)(?<command>\[(?:wp_)?caption\b[^\]]*\])\s*(?<picture>(?:<a\b[^>]*>\s*)?<img\b[^>]*>(?:\s*</a>)?)
-        (?<caption>(?:(?!\[/?(?:wp_)?caption\b).)*)\[/(?:wp_)?caption\]
-        """, RegexOptions.Singleline | RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            (?<!\[)(?<command>\[(?:wp_)?caption\b[^\]]*\])\s*(?<picture>(?:<a\b[^>]*>\s*)?<img\b[^>]*>(?:\s*</a>)?)
+            (?<caption>(?:(?!\[/?(?:wp_)?caption\b).)*)\[/(?:wp_)?caption\]
+            """,
+        RegexOptions.Singleline | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Captioned();
 
     /// <summary>Commands whose content is code, and no text.</summary>

@@ -14,7 +14,9 @@ internal static partial class SiteMenus
             where entry is { Type: "nav_menu_item", Status: "publish" }
             from menu in entry.Terms
             where menu.Kind == "nav_menu"
-            group titles[entry.Id] is { Length: > 0 } own ? own : titles.GetValueOrDefault(entry.LeadsTo ?? 0) ?? "" by menu.Name;
+            group titles[entry.Id] is { Length: > 0 } own
+                ? own
+                : titles.GetValueOrDefault(entry.LeadsTo ?? 0) ?? "" by menu.Name;
         foreach (var menu in older)
         {
             Add(menu.Key, menu);
@@ -22,16 +24,26 @@ internal static partial class SiteMenus
 
         foreach (var menu in export.Items.Where(it => it is { Type: "wp_navigation", Status: "publish" }))
         {
-            Add(titles[menu.Id], Label().Matches(menu.Content).Select(it => ImportedSite.Plain(Regex.Unescape(it.Groups[1].Value))));
+            Add(
+                titles[menu.Id],
+                Label().Matches(menu.Content).Select(it => ImportedSite.Plain(Regex.Unescape(it.Groups[1].Value)))
+            );
         }
 
         void Add(string name, IEnumerable<string> entries) =>
-            left.Add("menu", name, $"menus are not taken; it had {string.Join(", ", entries.Where(it => it.Length > 0))}");
+            left.Add(
+                "menu",
+                name,
+                $"menus are not taken; it had {string.Join(", ", entries.Where(it => it.Length > 0))}"
+            );
     }
 
     /// <summary>The text of a link in a menu of the block editor.</summary>
-    [GeneratedRegex("""
-        "label"\s*:\s*"((?:[^"\\]|\\(?:["\\/bfnrt]|u[0-9a-f]{4}))*)"
-        """, RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            "label"\s*:\s*"((?:[^"\\]|\\(?:["\\/bfnrt]|u[0-9a-f]{4}))*)"
+            """,
+        RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Label();
 }

@@ -42,24 +42,37 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
                     .. ToIfAny(there ?? file, AddressesOf(upload)),
                     .. ToIfAny(file ?? (Uploads.IsPicture(upload) ? there : null), Uploads.PathsOf(upload.Upload!)),
                 ],
-                cancellation);
+                cancellation
+            );
         }
     }
 
     /// <summary>Redirects lists, and the front page of a centre's site, unless the whole network has that host now.</summary>
     public Task LeadLists(Uri? here, CancellationToken cancellation)
     {
-        var isOfNetwork = site.Owner is null || OldAddresses.NormalHost(here?.IdnHost ?? "") == OldAddresses.NormalHost(site.Host);
-        (string, string, string)[] front =
-            isOfNetwork ? [] : [(site.Host, site.Folder.Length > 0 ? site.Folder : OldAddresses.Front, $"/sentre/{site.Owner}")];
+        var isOfNetwork =
+            site.Owner is null || OldAddresses.NormalHost(here?.IdnHost ?? "") == OldAddresses.NormalHost(site.Host);
+        (string, string, string)[] front = isOfNetwork
+            ? []
+            : [(site.Host, site.Folder.Length > 0 ? site.Folder : OldAddresses.Front, $"/sentre/{site.Owner}")];
         var lists = ListAddresses.Of(site).ToArray();
-        return Write(front.Concat(lists.Select(it => (site.Host, it.From, it.To))).Concat(lists.Select(it => ("", it.From, it.ToOfAny))), cancellation);
+        return Write(
+            front
+                .Concat(lists.Select(it => (site.Host, it.From, it.To)))
+                .Concat(lists.Select(it => ("", it.From, it.ToOfAny))),
+            cancellation
+        );
     }
 
     /// <summary>True if an earlier import redirected the URL of an item to a path.</summary>
     public async Task<bool> LedTo(WordPressItem item, string there, CancellationToken cancellation) =>
         Uri.TryCreate(item.Link, UriKind.Absolute, out var link)
-        && await grains.PageQueries.MovedTo(OldAddresses.Normal(link.AbsolutePath), link.IdnHost, isOnlyOfHost: false, cancellation) == there;
+        && await grains.PageQueries.MovedTo(
+            OldAddresses.Normal(link.AbsolutePath),
+            link.IdnHost,
+            isOnlyOfHost: false,
+            cancellation
+        ) == there;
 
     /// <summary>Reports texts that an earlier import published, and that somebody has deleted in WordPress since.</summary>
     public async Task ReportDeleted(WrittenHere written, LeftBehind left, CancellationToken cancellation)
@@ -71,15 +84,27 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         {
             var (type, title) = text.Key.Split('/') switch
             {
-                ["", "nyheter", var id] when UpdateId.TryFrom(id, out var update) =>
-                    ("post", (await grains.Update(update).Get(Caller.Public, cancellation)).Value?.Content.Texts.FirstOrDefault()?.Title),
-                ["", "sider", var id] when PageId.TryFrom(id, out var page) =>
-                    ("page", (await grains.Page(page).Get(cancellation)).Value?.Texts.FirstOrDefault()?.Title),
+                ["", "nyheter", var id] when UpdateId.TryFrom(id, out var update) => (
+                    "post",
+                    (await grains.Update(update).Get(Caller.Public, cancellation))
+                        .Value?.Content.Texts.FirstOrDefault()
+                        ?.Title
+                ),
+                ["", "sider", var id] when PageId.TryFrom(id, out var page) => (
+                    "page",
+                    (await grains.Page(page).Get(cancellation)).Value?.Texts.FirstOrDefault()?.Title
+                ),
                 _ => ("", null),
             };
             if (title is not null && types.Contains(type))
             {
-                left.AddPublic(type, text.Min(it => it.Id), title, "it is not in the export, perhaps because it was deleted", text.Key);
+                left.AddPublic(
+                    type,
+                    text.Min(it => it.Id),
+                    title,
+                    "it is not in the export, perhaps because it was deleted",
+                    text.Key
+                );
             }
         }
     }
@@ -88,13 +113,22 @@ internal sealed class SiteRedirects(IGrainFactory grains, IEventStore store, Tim
         there is null ? [] : addresses.Select(it => (site.Host, it, there));
 
     private IEnumerable<string> AddressesOf(WordPressItem item) =>
-        ids.Where(_ => item.Id > 0).Select(it => string.Create(CultureInfo.InvariantCulture, $"{site.Folder}?{it}={item.Id}"))
+        ids.Where(_ => item.Id > 0)
+            .Select(it => string.Create(CultureInfo.InvariantCulture, $"{site.Folder}?{it}={item.Id}"))
             .Prepend(Uri.TryCreate(item.Link, UriKind.Absolute, out var link) ? link.AbsolutePath : "");
 
-    private async Task Write(IEnumerable<(string Host, string From, string To)> addresses, CancellationToken cancellation)
+    private async Task Write(
+        IEnumerable<(string Host, string From, string To)> addresses,
+        CancellationToken cancellation
+    )
     {
-        Statement[] rows = [.. addresses.Select(it => it with { From = OldAddresses.Normal(it.From) }).Where(it => it.From.Length > 0)
-            .Select(it => OldAddresses.Lead(it.Host, it.From, it.To))];
+        Statement[] rows =
+        [
+            .. addresses
+                .Select(it => it with { From = OldAddresses.Normal(it.From) })
+                .Where(it => it.From.Length > 0)
+                .Select(it => OldAddresses.Lead(it.Host, it.From, it.To)),
+        ];
         if (rows.Length > 0)
         {
             await store.Write([.. rows], clock.GetUtcNow(), cancellation);

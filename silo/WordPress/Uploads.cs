@@ -17,7 +17,9 @@ internal sealed partial class Uploads
     private readonly string? _folder;
     private readonly HashSet<string> _hosts;
     private readonly HashSet<string> _files;
-    private readonly ConcurrentDictionary<string, (WordPressItem Upload, string Target)> _taken = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (WordPressItem Upload, string Target)> _taken = new(
+        StringComparer.Ordinal
+    );
 
     /// <param name="export">The export.</param>
     /// <param name="folder">A copy of the folder <c>wp-content/uploads</c>; null if there is none.</param>
@@ -43,8 +45,11 @@ internal sealed partial class Uploads
             _byPath.TryAdd(PathOf(Edited().Replace(item.Upload!.Address, "")), item);
         }
 
-        _folder = folder is null ? null : new[] { Path.Combine(folder, "wp-content", "uploads"), Path.Combine(folder, "uploads"), folder }.First(
-            it => it == folder || Directory.Exists(it));
+        _folder = folder is null
+            ? null
+            : new[] { Path.Combine(folder, "wp-content", "uploads"), Path.Combine(folder, "uploads"), folder }.First(
+                it => it == folder || Directory.Exists(it)
+            );
     }
 
     public IReadOnlyList<WordPressItem> All { get; }
@@ -79,22 +84,37 @@ internal sealed partial class Uploads
     /// <summary>The upload for each URL of a picture in a text.</summary>
     public IEnumerable<WordPressItem> At(WordPressText text, IEnumerable<string> shown)
     {
-        var ids = Picture().Matches(text.Html).Select(it => (Source: Source().Match(it.Value), Id: IdOfPicture().Match(it.Value)))
-            .Where(it => it is { Source.Success: true, Id.Success: true }).ToLookup(
-                it => PathOf(WebUtility.HtmlDecode(it.Source.Groups[1].Value)), it => long.Parse(it.Id.Groups[1].ValueSpan, CultureInfo.InvariantCulture));
+        var ids = Picture()
+            .Matches(text.Html)
+            .Select(it => (Source: Source().Match(it.Value), Id: IdOfPicture().Match(it.Value)))
+            .Where(it => it is { Source.Success: true, Id.Success: true })
+            .ToLookup(
+                it => PathOf(WebUtility.HtmlDecode(it.Source.Groups[1].Value)),
+                it => long.Parse(it.Id.Groups[1].ValueSpan, CultureInfo.InvariantCulture)
+            );
 
         // The number alone proves nothing: it comes along when a picture is copied from another site.
         return shown.Select(address =>
-            ids[PathOf(address)].Select(Find).FirstOrDefault(it => HasFile(it, address)) ?? At(address));
+            ids[PathOf(address)].Select(Find).FirstOrDefault(it => HasFile(it, address)) ?? At(address)
+        );
     }
 
     /// <summary>The uploads of the site that a text links to.</summary>
-    public IEnumerable<WordPressItem> LinkedIn(WordPressText text, Uri? at) => (
-        from link in Link().Matches(text.Html)
-        let address = Uri.TryCreate(at, WebUtility.HtmlDecode(link.Groups[1].Value), out var whole) && whole.IsAbsoluteUri ? whole : null
-        where address is not null && (_byPath.ContainsKey(PathOf(address.AbsoluteUri))
-            || (IsOfSite(address.AbsoluteUri) && Folder().IsMatch(address.AbsolutePath)))
-        select At(address.AbsoluteUri)).DistinctBy(it => it.Upload!.Address);
+    public IEnumerable<WordPressItem> LinkedIn(WordPressText text, Uri? at) =>
+        (
+            from link in Link().Matches(text.Html)
+            let address = Uri.TryCreate(at, WebUtility.HtmlDecode(link.Groups[1].Value), out var whole)
+            && whole.IsAbsoluteUri
+                ? whole
+                : null
+            where
+                address is not null
+                && (
+                    _byPath.ContainsKey(PathOf(address.AbsoluteUri))
+                    || (IsOfSite(address.AbsoluteUri) && Folder().IsMatch(address.AbsolutePath))
+                )
+            select At(address.AbsoluteUri)
+        ).DistinctBy(it => it.Upload!.Address);
 
     /// <summary>True for pictures in formats that the site can show.</summary>
     public static bool IsPicture(WordPressItem upload) => PictureFile().IsMatch(PathOf(upload.Upload!.Address));
@@ -107,16 +127,22 @@ internal sealed partial class Uploads
             return null;
         }
 
-        var path = Uri.UnescapeDataString(Uri.TryCreate(upload.Address, UriKind.Absolute, out var address) ? address.AbsolutePath : upload.Address);
+        var path = Uri.UnescapeDataString(
+            Uri.TryCreate(upload.Address, UriKind.Absolute, out var address) ? address.AbsolutePath : upload.Address
+        );
         var root = Path.GetFullPath(_folder);
         var within = Folder().Match(path) is { Success: true } folder ? path[(folder.Index + folder.Length)..] : null;
 
         // macOS decomposes the letter å in the names of files.
         return new[] { upload.Path, within, Month().Match(path).Value }
-            .Where(it => !string.IsNullOrEmpty(it)).SelectMany(it => new[] { it!, Edited().Replace(it!, "") }).Distinct()
+            .Where(it => !string.IsNullOrEmpty(it))
+            .SelectMany(it => new[] { it!, Edited().Replace(it!, "") })
+            .Distinct()
             .SelectMany(it => new[] { it.Normalize(NormalizationForm.FormC), it.Normalize(NormalizationForm.FormD) })
             .Select(it => Path.GetFullPath(Path.Combine(root, it.TrimStart('/'))))
-            .FirstOrDefault(it => it.StartsWith($"{root}{Path.DirectorySeparatorChar}", StringComparison.Ordinal) && File.Exists(it));
+            .FirstOrDefault(it =>
+                it.StartsWith($"{root}{Path.DirectorySeparatorChar}", StringComparison.Ordinal) && File.Exists(it)
+            );
     }
 
     /// <summary>Why an upload stays behind: not everybody could open it. Null without a sign of that.</summary>
@@ -125,7 +151,8 @@ internal sealed partial class Uploads
         : MayBeForeign(upload) ? "it may be a file of another website"
         : upload.HasPassword ? "it has a password"
         : upload.Status is not (null or "" or "inherit" or "publish") ? $"it was not public ({upload.Status})"
-        : FileOf(upload.Upload!) is { } file && IsClosed(Path.GetDirectoryName(file)!) ? "not everybody could open the files in its folder"
+        : FileOf(upload.Upload!) is { } file && IsClosed(Path.GetDirectoryName(file)!)
+            ? "not everybody could open the files in its folder"
         : null;
 
     /// <summary>True for the folder of a plugin for members or sales, or one that the web server of the site kept closed.</summary>
@@ -141,7 +168,10 @@ internal sealed partial class Uploads
     /// <summary>The path of an upload for comparisons, without the host of a service that delivers its pictures.</summary>
     public static string PathOf(string address) =>
         Uri.TryCreate(address, UriKind.Absolute, out var whole)
-            ? OldAddresses.Normal(Delivery().IsMatch(whole.IdnHost) ? FirstPart().Replace(whole.AbsolutePath, "") : whole.AbsolutePath) : "";
+            ? OldAddresses.Normal(
+                Delivery().IsMatch(whole.IdnHost) ? FirstPart().Replace(whole.AbsolutePath, "") : whole.AbsolutePath
+            )
+            : "";
 
     /// <summary>The paths of an upload, also that of the original of a photo that was stored smaller.</summary>
     public static IEnumerable<string> PathsOf(WordPressUpload upload) =>
@@ -153,14 +183,32 @@ internal sealed partial class Uploads
         var path = PathOf(address);
         var listed = _byPath.GetValueOrDefault(path) ?? _byPath.GetValueOrDefault(Size().Replace(path, ""));
         return (IsOfSite(address) ? listed : null)
-            ?? new(0, "attachment", "inherit", "", address, "", 0, null, "", "", [], false, 0, null, new(address, null, null), []);
+            ?? new(
+                0,
+                "attachment",
+                "inherit",
+                "",
+                address,
+                "",
+                0,
+                null,
+                "",
+                "",
+                [],
+                false,
+                0,
+                null,
+                new(address, null, null),
+                []
+            );
     }
 
     private bool IsOfSite(string address) => _hosts.Contains(HostOf(address));
 
     /// <summary>The uploads folder can have another file of that name. Sites in a network share their host.</summary>
     private bool MayBeForeign(WordPressItem upload) =>
-        upload is { Id: 0, Upload.Address: var address } && (!IsOfSite(address) || _files.Contains(FileNameOf(address)));
+        upload is { Id: 0, Upload.Address: var address }
+        && (!IsOfSite(address) || _files.Contains(FileNameOf(address)));
 
     private static bool HasFile(WordPressItem? upload, string address) =>
         upload is not null && FileNameOf(upload.Upload!.Address) == FileNameOf(address);
@@ -180,7 +228,9 @@ internal sealed partial class Uploads
         }
 
         var host = Delivery().IsMatch(whole.IdnHost) ? whole.AbsolutePath.Split('/')[1] : whole.IdnHost;
-        return OldAddresses.NormalHost(host).Replace(".files.wordpress.com", ".wordpress.com", StringComparison.Ordinal);
+        return OldAddresses
+            .NormalHost(host)
+            .Replace(".files.wordpress.com", ".wordpress.com", StringComparison.Ordinal);
     }
 
     /// <summary>Jetpack delivers pictures from i0.wp.com/{host}/{path}.</summary>
@@ -209,10 +259,16 @@ internal sealed partial class Uploads
     [GeneratedRegex(@"/(?:uploads/(?:sites/[0-9]+/)?|files/)")]
     private static partial Regex Folder();
 
-    [GeneratedRegex("(?:^|/)(?:_pda|dlm_uploads|woocommerce_uploads|edd)(?:/|$)|privat|protect|restrict|members?[-_]?only", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        "(?:^|/)(?:_pda|dlm_uploads|woocommerce_uploads|edd)(?:/|$)|privat|protect|restrict|members?[-_]?only",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex ClosedFolder();
 
-    [GeneratedRegex(@"^\s*(?:deny\s+from\s+all|require\s+all\s+denied)", RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    [GeneratedRegex(
+        @"^\s*(?:deny\s+from\s+all|require\s+all\s+denied)",
+        RegexOptions.IgnoreCase | RegexOptions.Multiline
+    )]
     private static partial Regex Denied();
 
     /// <summary>Rules for some files only, such as programs, which no site delivers.</summary>

@@ -20,7 +20,8 @@ internal sealed class WordPressDocuments(IGrainFactory grains, FileIntake intake
     public int Added => _added;
 
     /// <summary>True for documents of a type that updates can have.</summary>
-    public static bool IsDocument(WordPressItem upload) => FileKind.Of(Uploads.PathOf(upload.Upload!.Address)) is not null;
+    public static bool IsDocument(WordPressItem upload) =>
+        FileKind.Of(Uploads.PathOf(upload.Upload!.Address)) is not null;
 
     /// <summary>Takes the documents that a text links to, and reports those that cannot be taken.</summary>
     /// <param name="text">The text, or an upload itself.</param>
@@ -31,13 +32,21 @@ internal sealed class WordPressDocuments(IGrainFactory grains, FileIntake intake
     /// <param name="mayStore">False to find only what an earlier import has stored.</param>
     /// <param name="cancellation">Cancels the call.</param>
     public async Task<ImmutableArray<AttachedFile>> Take(
-        ImportedText text, OrganisationId owner, ImportedSite site, Uploads uploads, LeftBehind left, bool mayStore, CancellationToken cancellation)
+        ImportedText text,
+        OrganisationId owner,
+        ImportedSite site,
+        Uploads uploads,
+        LeftBehind left,
+        bool mayStore,
+        CancellationToken cancellation
+    )
     {
         var taken = ImmutableArray.CreateBuilder<AttachedFile>();
         var linked = text.Item.Upload is null ? uploads.LinkedIn(text.Text, text.At) : [text.Item];
         foreach (var document in linked.Where(it => !Uploads.IsPicture(it)))
         {
-            var against = uploads.ReasonAgainst(document) ?? (taken.Count == Most ? "a post can have 20 files here" : null);
+            var against = uploads.ReasonAgainst(document)
+                ?? (taken.Count == Most ? "a post can have 20 files here" : null);
             if (!IsDocument(document) || against is not null)
             {
                 left.AddUpload(document, text.Item, text.Title, against);
@@ -45,7 +54,8 @@ internal sealed class WordPressDocuments(IGrainFactory grains, FileIntake intake
             }
 
             FileId id = new($"fil-{site.DigestOf(document, owner.Value)}");
-            var (file, why) = mayStore ? await _stored.GetOrAdd(id, _ => new(() => Stored(id, document, owner, uploads, cancellation))).Value
+            var (file, why) = mayStore
+                ? await _stored.GetOrAdd(id, _ => new(() => Stored(id, document, owner, uploads, cancellation))).Value
                 : ((await grains.FileQueries.OfOwner(owner, [id], cancellation)).FirstOrDefault(), null);
             if (file is null)
             {
@@ -53,7 +63,10 @@ internal sealed class WordPressDocuments(IGrainFactory grains, FileIntake intake
                 continue;
             }
 
-            uploads.Take(document, $"/filer/{file.Address}/{Path.GetFileName(new Uri(document.Upload!.Address).AbsolutePath)}");
+            uploads.Take(
+                document,
+                $"/filer/{file.Address}/{Path.GetFileName(new Uri(document.Upload!.Address).AbsolutePath)}"
+            );
             taken.Add(file);
         }
 
@@ -61,7 +74,12 @@ internal sealed class WordPressDocuments(IGrainFactory grains, FileIntake intake
     }
 
     private async Task<(AttachedFile? File, string? Why)> Stored(
-        FileId id, WordPressItem document, OrganisationId owner, Uploads uploads, CancellationToken cancellation)
+        FileId id,
+        WordPressItem document,
+        OrganisationId owner,
+        Uploads uploads,
+        CancellationToken cancellation
+    )
     {
         if (await grains.FileQueries.OfOwner(owner, [id], cancellation) is [var known])
         {
@@ -75,21 +93,34 @@ internal sealed class WordPressDocuments(IGrainFactory grains, FileIntake intake
 
         await using var content = File.OpenRead(path);
         var received = await intake.Receive(
-            Path.GetFileName(path), (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop), cancellation);
+            Path.GetFileName(path),
+            (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop),
+            cancellation
+        );
         if (received.Fault is { } fault)
         {
-            return (null, fault switch
-            {
-                FileFault.Empty => "the file is empty",
-                FileFault.TooLarge => "the file is larger than 100 MiB",
-                _ => "the file is not what its name says",
-            });
+            return (
+                null,
+                fault switch
+                {
+                    FileFault.Empty => "the file is empty",
+                    FileFault.TooLarge => "the file is larger than 100 MiB",
+                    _ => "the file is not what its name says",
+                }
+            );
         }
 
-        var stored = await grains.File(id).Store(new(Caller.System, $"{WrittenHere.Prefix}file:{id}", ""), received.ToDraft(owner, null), cancellation);
+        var stored = await grains
+            .File(id)
+            .Store(
+                new(Caller.System, $"{WrittenHere.Prefix}file:{id}", ""),
+                received.ToDraft(owner, null),
+                cancellation
+            );
         await intake.Discard(received.Parts!); // unless the file has them
         Interlocked.Add(ref _added, stored.Succeeded ? 1 : 0);
-        return stored.Succeeded ? (stored.Value.File, null)
+        return stored.Succeeded
+            ? (stored.Value.File, null)
             : (null, stored.Refusal.Kind == RefusalKind.NotFound ? "it was deleted here" : stored.Refusal.Detail);
     }
 }

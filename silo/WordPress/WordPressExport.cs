@@ -14,7 +14,11 @@ namespace NetworkBackend.Silo.WordPress;
 /// <param name="Categories">All categories, with the slug of the one above, which is empty for none.</param>
 /// <param name="Items">Everything on the site, each once.</param>
 internal sealed partial record WordPressExport(
-    Uri? Home, string? Language, ImmutableArray<(long Id, string Slug, string Parent)> Categories, ImmutableArray<WordPressItem> Items)
+    Uri? Home,
+    string? Language,
+    ImmutableArray<(long Id, string Slug, string Parent)> Categories,
+    ImmutableArray<WordPressItem> Items
+)
 {
     /// <summary>The slugs of categories, tags and other terms whose texts a plugin hides from some readers.</summary>
     public ImmutableHashSet<string> Restricted { get; init; } = [];
@@ -22,14 +26,21 @@ internal sealed partial record WordPressExport(
     private const string Advice = "Create one in WordPress under Tools, Export, All content.";
 
     /// <summary>External references are never fetched. References to control characters (<c>&amp;#11;</c>) are accepted.</summary>
-    private static readonly XmlReaderSettings settings =
-        new() { CheckCharacters = false, DtdProcessing = DtdProcessing.Ignore, XmlResolver = null, Async = false };
+    private static readonly XmlReaderSettings settings = new()
+    {
+        CheckCharacters = false,
+        DtdProcessing = DtdProcessing.Ignore,
+        XmlResolver = null,
+        Async = false,
+    };
 
     /// <summary>Reads an export, or a folder with all parts of one: WordPress.com divides large sites.</summary>
     /// <exception cref="SiloRefusedException">There is no whole export. The message says what to do.</exception>
     public static WordPressExport Read(string path)
     {
-        string[] files = Directory.Exists(path) ? [.. Directory.EnumerateFiles(path, "*.xml").Order(StringComparer.Ordinal)] : [path];
+        string[] files = Directory.Exists(path)
+            ? [.. Directory.EnumerateFiles(path, "*.xml").Order(StringComparer.Ordinal)]
+            : [path];
         if (files.Length == 0)
         {
             throw new SiloRefusedException($"There is no WordPress export (*.xml) in the folder '{path}'. {Advice}");
@@ -42,7 +53,9 @@ internal sealed partial record WordPressExport(
                 Items = [.. parts.SelectMany(it => it.Items).DistinctBy(it => it.Id == 0 ? new object() : it.Id)],
                 Restricted = [.. parts.SelectMany(it => it.Restricted)],
             }
-            : throw new SiloRefusedException($"The folder '{path}' has exports of several sites: {string.Join(", ", parts.Select(it => it.Home).Distinct())}. Import each alone.");
+            : throw new SiloRefusedException(
+                $"The folder '{path}' has exports of several sites: {string.Join(", ", parts.Select(it => it.Home).Distinct())}. Import each alone."
+            );
     }
 
     private static WordPressExport ReadFile(string file)
@@ -76,7 +89,9 @@ internal sealed partial record WordPressExport(
         catch (XmlException e) when (items.Count > 0)
         {
             throw new SiloRefusedException(
-                $"'{file}' ends or is damaged after {items[^1].Type} {items[^1].Id} '{items[^1].Title}': {e.Message} WordPress had too little memory or time. Export posts, pages and media one after the other, put the files into one folder, and name that folder.", e);
+                $"'{file}' ends or is damaged after {items[^1].Type} {items[^1].Id} '{items[^1].Title}': {e.Message} WordPress had too little memory or time. Export posts, pages and media one after the other, put the files into one folder, and name that folder.",
+                e
+            );
         }
         catch (Exception e) when (e is XmlException or IOException or UnauthorizedAccessException)
         {
@@ -84,8 +99,14 @@ internal sealed partial record WordPressExport(
         }
 
         return items.Count == 0 ? throw new SiloRefusedException($"'{file}' has no posts or pages. {Advice}")
-            : items.All(it => it.Id == 0) ? throw new SiloRefusedException($"'{file}' is a feed and not a WordPress export: its items have no id. {Advice}")
-            : new(header.Home, header.Language, [.. header.Categories], [.. items]) { Restricted = [.. header.Restricted] };
+            : items.All(it => it.Id == 0)
+                ? throw new SiloRefusedException(
+                    $"'{file}' is a feed and not a WordPress export: its items have no id. {Advice}"
+                )
+            : new(header.Home, header.Language, [.. header.Categories], [.. items])
+            {
+                Restricted = [.. header.Restricted],
+            };
     }
 
     private static WordPressItem ItemOf(XElement item)
@@ -103,15 +124,36 @@ internal sealed partial record WordPressExport(
             Published: Time(Own(item, "post_date_gmt")) ?? LocalTime(Own(item, "post_date")),
             Content: Encoded(item, "/content/"),
             Excerpt: Encoded(item, "/excerpt/"),
-            Terms: [.. item.Elements("category").Select(it => new WordPressTerm(
-                (string?)it.Attribute("domain") ?? "", (string?)it.Attribute("nicename") ?? "", it.Value.Trim()))],
+            Terms:
+            [
+                .. item.Elements("category")
+                    .Select(it => new WordPressTerm(
+                        (string?)it.Attribute("domain") ?? "",
+                        (string?)it.Attribute("nicename") ?? "",
+                        it.Value.Trim()
+                    )),
+            ],
             HasPassword: !string.IsNullOrEmpty(Own(item, "post_password")),
-            Comments: item.Elements().Count(
-                it => IsOwn(it, "comment") && Own(it, "comment_approved") == "1" && Own(it, "comment_type") is null or "" or "comment"),
+            Comments: item.Elements()
+                .Count(it =>
+                    IsOwn(it, "comment")
+                    && Own(it, "comment_approved") == "1"
+                    && Own(it, "comment_type") is null or "" or "comment"
+                ),
             LeadPicture: Number(meta["_thumbnail_id"].FirstOrDefault()),
             Upload: Own(item, "attachment_url") is { Length: > 0 } address
-                ? new(address, meta["_wp_attached_file"].FirstOrDefault(), meta["_wp_attachment_image_alt"].FirstOrDefault()) : null,
-            Fields: [.. meta.Where(it => !Hidden().IsMatch(it.Key) && it.Any(value => Words().IsMatch(value))).Select(it => it.Key)])
+                ? new(
+                    address,
+                    meta["_wp_attached_file"].FirstOrDefault(),
+                    meta["_wp_attachment_image_alt"].FirstOrDefault()
+                )
+                : null,
+            Fields:
+            [
+                .. meta.Where(it => !Hidden().IsMatch(it.Key) && it.Any(value => Words().IsMatch(value)))
+                    .Select(it => it.Key),
+            ]
+        )
         {
             Restriction = WordPress.Restriction.Field(fields),
             OldSlugs = [.. meta["_wp_old_slug"]],
@@ -121,22 +163,41 @@ internal sealed partial record WordPressExport(
     }
 
     private static IEnumerable<(string Key, string Value)> FieldsOf(XElement parent, string kind) =>
-        parent.Elements().Where(it => IsOwn(it, kind)).Select(it => (Own(it, "meta_key") ?? "", Own(it, "meta_value") ?? ""));
+        parent
+            .Elements()
+            .Where(it => IsOwn(it, kind))
+            .Select(it => (Own(it, "meta_key") ?? "", Own(it, "meta_value") ?? ""));
 
-    private static string? Own(XElement parent, string name) => parent.Elements().FirstOrDefault(it => IsOwn(it, name))?.Value.Trim();
+    private static string? Own(XElement parent, string name) =>
+        parent.Elements().FirstOrDefault(it => IsOwn(it, name))?.Value.Trim();
 
     /// <summary>Files declare the namespace with their version, and with http or https.</summary>
     private static bool IsOwn(XElement element, string name) =>
-        element.Name.LocalName == name && element.Name.NamespaceName.Contains("://wordpress.org/export/", StringComparison.Ordinal);
+        element.Name.LocalName == name
+        && element.Name.NamespaceName.Contains("://wordpress.org/export/", StringComparison.Ordinal);
 
     private static string Encoded(XElement item, string part) =>
-        item.Elements().FirstOrDefault(it => it.Name.LocalName == "encoded" && it.Name.NamespaceName.EndsWith(part, StringComparison.Ordinal))?.Value ?? "";
+        item.Elements()
+            .FirstOrDefault(it =>
+                it.Name.LocalName == "encoded" && it.Name.NamespaceName.EndsWith(part, StringComparison.Ordinal)
+            )
+            ?.Value
+        ?? "";
 
-    private static long? Number(string? text) => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static long? Number(string? text) =>
+        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Null for 0000-00-00, which WordPress writes for a missing time.</summary>
     private static DateTimeOffset? Time(string? text) =>
-        DateTimeOffset.TryParseExact(text, "yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time) ? time : null;
+        DateTimeOffset.TryParseExact(
+            text,
+            "yyyy-MM-dd HH:mm:ss",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal,
+            out var time
+        )
+            ? time
+            : null;
 
     /// <summary>An export does not name its time zone. In Norway's, the post shows the day that it showed there.</summary>
     private static DateTimeOffset? LocalTime(string? text) =>
@@ -161,8 +222,10 @@ internal sealed partial record WordPressExport(
 
         public void Add(XElement element)
         {
-            if ((Own(element, "category_nicename") ?? Own(element, "tag_slug") ?? Own(element, "term_slug")) is { } slug
-                && Restriction.Field(FieldsOf(element, "termmeta")) is not null)
+            if (
+                (Own(element, "category_nicename") ?? Own(element, "tag_slug") ?? Own(element, "term_slug")) is { } slug
+                && Restriction.Field(FieldsOf(element, "termmeta")) is not null
+            )
             {
                 Restricted.Add(slug);
             }
@@ -177,7 +240,13 @@ internal sealed partial record WordPressExport(
             }
             else if (IsOwn(element, "category"))
             {
-                Categories.Add((Number(Own(element, "term_id")) ?? 0, Own(element, "category_nicename") ?? "", Own(element, "category_parent") ?? ""));
+                Categories.Add(
+                    (
+                        Number(Own(element, "term_id")) ?? 0,
+                        Own(element, "category_nicename") ?? "",
+                        Own(element, "category_parent") ?? ""
+                    )
+                );
             }
         }
     }

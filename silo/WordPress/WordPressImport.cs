@@ -21,7 +21,15 @@ public sealed record WordPressSite(string File, string? Uploads, string? Owner, 
 /// <param name="Left">What could not be imported, each thing by name and with the reason.</param>
 /// <param name="Documents">The number of documents that were imported now.</param>
 /// <param name="StillPublic">How many texts an earlier import published that are not public there; the first lines of <paramref name="Left"/>.</param>
-public sealed record WordPressReport(int Posts, int Pages, int Pictures, int Known, ImmutableArray<string> Left, int Documents = 0, int StillPublic = 0)
+public sealed record WordPressReport(
+    int Posts,
+    int Pages,
+    int Pictures,
+    int Known,
+    ImmutableArray<string> Left,
+    int Documents = 0,
+    int StillPublic = 0
+)
 {
     /// <summary>
     /// How many pictures an earlier import should not have taken. Their lines come before all others.
@@ -34,7 +42,13 @@ public sealed record WordPressReport(int Posts, int Pages, int Pictures, int Kno
 /// an interrupted one without duplicates. It also brings along what was changed in WordPress since, except in texts that somebody has changed here.
 /// </summary>
 internal sealed class WordPressImport(
-    IGrainFactory grains, IEventStore store, WrittenHere written, WordPressPictures pictures, WordPressDocuments documents, TimeProvider clock)
+    IGrainFactory grains,
+    IEventStore store,
+    WrittenHere written,
+    WordPressPictures pictures,
+    WordPressDocuments documents,
+    TimeProvider clock
+)
 {
     private const int AtOnce = 4;
     private const int MostCentres = 1000;
@@ -45,7 +59,11 @@ internal sealed class WordPressImport(
     /// <param name="progress">Called with the number of finished items, and of all items.</param>
     /// <param name="cancellation">Interrupts the import; another one continues it.</param>
     /// <exception cref="SiloRefusedException">The file cannot be read, or the owner is not a centre.</exception>
-    public async Task<WordPressReport> Run(WordPressSite of, Action<long, long> progress, CancellationToken cancellation)
+    public async Task<WordPressReport> Run(
+        WordPressSite of,
+        Action<long, long> progress,
+        CancellationToken cancellation
+    )
     {
         var site = await Read(of, cancellation);
         Uploads uploads = new(site.Export, of.Uploads);
@@ -54,7 +72,9 @@ internal sealed class WordPressImport(
         ImportedPages pages = new(grains, store, written, redirects, site, left);
         WrongPictures wrongPictures = new(grains, site, uploads);
         ImportedPosts posts = new(grains, written, pictures, documents, redirects, site, uploads, wrongPictures, left);
-        var rest = site.Export.Items.Where(it => it.Upload is null && it.Type != ReusedBlocks.Type && !LeftBehind.IsSetting(it)).ToArray();
+        var rest = site
+            .Export.Items.Where(it => it.Upload is null && it.Type != ReusedBlocks.Type && !LeftBehind.IsSetting(it))
+            .ToArray();
         List<WordPressItem> ofPages = [];
         var done = 0;
 
@@ -71,7 +91,11 @@ internal sealed class WordPressImport(
             await Take(item, token);
             progress(Interlocked.Increment(ref done), rest.Length);
         });
-        foreach (var document in ofPages.DistinctBy(it => it.Upload!.Address).Where(it => site.Owner is not null && uploads.TargetOf(it) is null))
+        foreach (
+            var document in ofPages
+                .DistinctBy(it => it.Upload!.Address)
+                .Where(it => site.Owner is not null && uploads.TargetOf(it) is null)
+        )
         {
             await Take(document, cancellation);
         }
@@ -87,7 +111,15 @@ internal sealed class WordPressImport(
         await redirects.ReportDeleted(written, left, cancellation);
         await redirects.LeadUploads(uploads, cancellation);
         await redirects.LeadLists(of.Here, cancellation);
-        return new(posts.Added, pages.Added, pictures.Added, posts.Known + pages.Known, left.Lines(uploads), documents.Added, left.StillPublic)
+        return new(
+            posts.Added,
+            pages.Added,
+            pictures.Added,
+            posts.Known + pages.Known,
+            left.Lines(uploads),
+            documents.Added,
+            left.StillPublic
+        )
         {
             WrongPictures = left.WrongPictures,
         };
@@ -97,7 +129,12 @@ internal sealed class WordPressImport(
             var it = ImportedText.Of(item, site, blocks);
             if (ReasonAgainst(it, site) is { } reason)
             {
-                var copy = item.Type switch { "page" => await pages.Find(item, token), "post" => await posts.Find(item, token), _ => null };
+                var copy = item.Type switch
+                {
+                    "page" => await pages.Find(item, token),
+                    "post" => await posts.Find(item, token),
+                    _ => null,
+                };
                 if (copy is null)
                 {
                     left.Add(it, reason);
@@ -124,7 +161,9 @@ internal sealed class WordPressImport(
         var centres = await grains.CentreQueries.List(null, null, false, null, MostCentres, cancellation);
         if (of.Owner is not null && centres.All(it => it.Id.Value != of.Owner))
         {
-            throw new SiloRefusedException($"There is no centre '{of.Owner}'. Choose one of these with --import-owner: {string.Join(", ", centres.Select(it => it.Id))}.");
+            throw new SiloRefusedException(
+                $"There is no centre '{of.Owner}'. Choose one of these with --import-owner: {string.Join(", ", centres.Select(it => it.Id))}."
+            );
         }
 
         var export = WordPressExport.Read(of.File);
@@ -133,23 +172,31 @@ internal sealed class WordPressImport(
             left.Add(item, ImportedSite.Plain(item.Title), "it has no id in the file");
         }
 
-        return new(export with { Items = export.Items.RemoveAll(it => it.Id == 0) }, of.Owner is { } owner ? new OrganisationId(owner) : null, centres);
+        return new(
+            export with
+            {
+                Items = export.Items.RemoveAll(it => it.Id == 0),
+            },
+            of.Owner is { } owner ? new OrganisationId(owner) : null,
+            centres
+        );
     }
 
     /// <summary>Why an item stays behind; null for public posts and pages.</summary>
-    private static string? ReasonAgainst(ImportedText it, ImportedSite site) => it.Item switch
-    {
-        { Upload: not null } => it.Text.Restriction,
-        { HasPassword: true } => "it has a password",
-        { Status: null } => "the file does not say whether it was public",
-        { Status: not "publish" } => $"it was not public ({it.Item.Status})",
-        { Type: not ("post" or "page") } => "it is neither a post nor a page",
-        { Restriction: { } field } => $"not everybody may have seen it ({field})",
-        _ when it.Item.Terms.FirstOrDefault(term => site.Export.Restricted.Contains(term.Slug)) is { } term =>
-            $"not everybody may have seen what is in '{term.Name}'",
-        _ when site.Guard is { } plugin => $"{plugin} decided who saw it, and the export does not say who",
-        _ => it.Text.Restriction ?? Restriction.In(it.Item.Excerpt),
-    };
+    private static string? ReasonAgainst(ImportedText it, ImportedSite site) =>
+        it.Item switch
+        {
+            { Upload: not null } => it.Text.Restriction,
+            { HasPassword: true } => "it has a password",
+            { Status: null } => "the file does not say whether it was public",
+            { Status: not "publish" } => $"it was not public ({it.Item.Status})",
+            { Type: not ("post" or "page") } => "it is neither a post nor a page",
+            { Restriction: { } field } => $"not everybody may have seen it ({field})",
+            _ when it.Item.Terms.FirstOrDefault(term => site.Export.Restricted.Contains(term.Slug)) is { } term =>
+                $"not everybody may have seen what is in '{term.Name}'",
+            _ when site.Guard is { } plugin => $"{plugin} decided who saw it, and the export does not say who",
+            _ => it.Text.Restriction ?? Restriction.In(it.Item.Excerpt),
+        };
 }
 
 /// <summary>A post or page with its text as it will be here.</summary>
@@ -159,7 +206,14 @@ internal sealed class WordPressImport(
 /// <param name="Text">The text as visitors saw it.</param>
 /// <param name="Clean">The text as it is stored here.</param>
 /// <param name="At">The URL for relative links.</param>
-internal sealed record ImportedText(WordPressItem Item, string Title, string Language, WordPressText Text, CleanText Clean, Uri? At)
+internal sealed record ImportedText(
+    WordPressItem Item,
+    string Title,
+    string Language,
+    WordPressText Text,
+    CleanText Clean,
+    Uri? At
+)
 {
     public static ImportedText Of(WordPressItem item, ImportedSite site, ReusedBlocks blocks)
     {

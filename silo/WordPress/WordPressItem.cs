@@ -20,9 +20,23 @@ namespace NetworkBackend.Silo.WordPress;
 /// <param name="Upload">The uploaded file, if it is one.</param>
 /// <param name="Fields">The names of custom fields with a text, which themes and plugins show.</param>
 internal sealed record WordPressItem(
-    long Id, string Type, string? Status, string Title, string Link, string Slug, long Parent, DateTimeOffset? Published, string Content, string Excerpt,
-    ImmutableArray<WordPressTerm> Terms, bool HasPassword, int Comments, long? LeadPicture, WordPressUpload? Upload,
-    ImmutableArray<string> Fields)
+    long Id,
+    string Type,
+    string? Status,
+    string Title,
+    string Link,
+    string Slug,
+    long Parent,
+    DateTimeOffset? Published,
+    string Content,
+    string Excerpt,
+    ImmutableArray<WordPressTerm> Terms,
+    bool HasPassword,
+    int Comments,
+    long? LeadPicture,
+    WordPressUpload? Upload,
+    ImmutableArray<string> Fields
+)
 {
     /// <summary>The field with which a plugin hides it from some readers; null for none.</summary>
     public string? Restriction { get; init; }

@@ -33,8 +33,15 @@ internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding en
     /// <param name="cancellation">Cancels the call.</param>
     /// <returns>The pictures, and the places in the text whose captions they have taken along.</returns>
     public async Task<(List<UpdatePicture> Pictures, List<HtmlFigure> Figures)> Take(
-        ImportedText post, OrganisationId owner, ImportedSite site, Uploads uploads, LeftBehind left, bool mayStore,
-        bool takesLead, CancellationToken cancellation)
+        ImportedText post,
+        OrganisationId owner,
+        ImportedSite site,
+        Uploads uploads,
+        LeftBehind left,
+        bool mayStore,
+        bool takesLead,
+        CancellationToken cancellation
+    )
     {
         List<UpdatePicture> taken = [];
         List<HtmlFigure> figures = [];
@@ -49,11 +56,19 @@ internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding en
             }
 
             PictureId id = new($"pic-{site.DigestOf(picture.Upload, owner.Value)}");
-            var why = taken.Count == UpdatePicture.Most ? "a post can have 30 pictures here" : uploads.ReasonAgainst(picture.Upload);
+            var why =
+                taken.Count == UpdatePicture.Most
+                    ? "a post can have 30 pictures here"
+                    : uploads.ReasonAgainst(picture.Upload);
             var stored = why is null ? await Stored(id, picture, owner, uploads, mayStore, cancellation) : null;
             if (stored is not { Succeeded: true })
             {
-                left.AddUpload(picture.Upload, post.Item, post.Title, why ?? ReasonOf(stored?.Refusal, uploads, mayStore));
+                left.AddUpload(
+                    picture.Upload,
+                    post.Item,
+                    post.Title,
+                    why ?? ReasonOf(stored?.Refusal, uploads, mayStore)
+                );
                 continue;
             }
 
@@ -65,19 +80,23 @@ internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding en
 
             taken.Add(new(id, caption));
             figures.AddRange(picture.Figures);
-            uploads.Take(picture.Upload, string.Create(CultureInfo.InvariantCulture, $"/pictures/{id}-{stored.Value.Picture.Width}.jpg"));
+            uploads.Take(
+                picture.Upload,
+                string.Create(CultureInfo.InvariantCulture, $"/pictures/{id}-{stored.Value.Picture.Width}.jpg")
+            );
         }
 
         return (taken, figures);
     }
 
-    private static string? ReasonOf(Refusal? refusal, Uploads uploads, bool mayStore) => refusal switch
-    {
-        _ when !mayStore => "staff have changed the post here, or erased from it",
-        { Kind: RefusalKind.NotFound } => "it was deleted here",
-        not null => refusal.Detail,
-        _ => uploads.HasFiles ? "the file is missing in the uploads folder, is no picture, or is too small" : null,
-    };
+    private static string? ReasonOf(Refusal? refusal, Uploads uploads, bool mayStore) =>
+        refusal switch
+        {
+            _ when !mayStore => "staff have changed the post here, or erased from it",
+            { Kind: RefusalKind.NotFound } => "it was deleted here",
+            not null => refusal.Detail,
+            _ => uploads.HasFiles ? "the file is missing in the uploads folder, is no picture, or is too small" : null,
+        };
 
     /// <summary>False for a picture that can never have been the lead: a restricted one, an icon or a logo.</summary>
     private async Task<bool> IsUsable(PostPicture picture, Uploads uploads, CancellationToken cancellation)
@@ -98,7 +117,13 @@ internal sealed class WordPressPictures(IGrainFactory grains, PictureEncoding en
 
     /// <summary>The picture; null if there is no such file, or if it is an icon.</summary>
     private async Task<Outcome<PictureView>?> Stored(
-        PictureId id, PostPicture picture, OrganisationId owner, Uploads uploads, bool mayStore, CancellationToken cancellation)
+        PictureId id,
+        PostPicture picture,
+        OrganisationId owner,
+        Uploads uploads,
+        bool mayStore,
+        CancellationToken cancellation
+    )
     {
         var narrowest = picture.MayBeIcon ? Narrowest : 1;
         var known = await grains.Picture(id).Get(cancellation);

@@ -9,7 +9,12 @@ namespace NetworkBackend.Silo.WordPress;
 /// <param name="Pictures">The ids of pictures that are shown without an HTML element, in order.</param>
 /// <param name="ShowsAllPictures">True if a gallery shows all pictures that were uploaded for the text.</param>
 /// <param name="Missing">The names of shortcodes and blocks whose content is not in the text, such as forms and maps.</param>
-internal sealed partial record WordPressText(string Html, ImmutableArray<long> Pictures, bool ShowsAllPictures, ImmutableArray<string> Missing)
+internal sealed partial record WordPressText(
+    string Html,
+    ImmutableArray<long> Pictures,
+    bool ShowsAllPictures,
+    ImmutableArray<string> Missing
+)
 {
     /// <summary>Reusable blocks can contain others, and also themselves.</summary>
     private const int DeepestBlock = 5;
@@ -43,9 +48,16 @@ internal sealed partial record WordPressText(string Html, ImmutableArray<long> P
         };
     }
 
-    private static string WithReused(string text, Func<long, string?> reused, int depth) => depth == DeepestBlock ? text : Reused().Replace(
-        text, it => long.Parse(it.Groups[1].ValueSpan, CultureInfo.InvariantCulture) is var id && reused(id) is { } block
-            ? WithReused(block.ReplaceLineEndings("\n"), reused, depth + 1) : "");
+    private static string WithReused(string text, Func<long, string?> reused, int depth) =>
+        depth == DeepestBlock
+            ? text
+            : Reused()
+                .Replace(text, it =>
+                    long.Parse(it.Groups[1].ValueSpan, CultureInfo.InvariantCulture) is var id
+                    && reused(id) is { } block
+                        ? WithReused(block.ReplaceLineEndings("\n"), reused, depth + 1)
+                        : ""
+                );
 
     /// <summary>The link in a block without a text, such as that to a social network. Another one is missing here.</summary>
     private static string LinkOf(Match block, SortedSet<string> missing)
@@ -65,10 +77,12 @@ internal sealed partial record WordPressText(string Html, ImmutableArray<long> P
     }
 
     /// <summary>A link to a film or a recording, because texts cannot contain them.</summary>
-    private static string LinkTo(Match media) => Source().Match(media.Value) is { Success: true } source
-        ? Film().Replace(source.Groups[1].Value, "https://www.youtube.com/watch?v=$1") is var address
-            ? $"\n\n<a href=\"{address}\">{(address.StartsWith("//", StringComparison.Ordinal) ? "https:" : "")}{address}</a>\n\n" : ""
-        : "";
+    private static string LinkTo(Match media) =>
+        Source().Match(media.Value) is { Success: true } source
+            ? Film().Replace(source.Groups[1].Value, "https://www.youtube.com/watch?v=$1") is var address
+                ? $"\n\n<a href=\"{address}\">{(address.StartsWith("//", StringComparison.Ordinal) ? "https:" : "")}{address}</a>\n\n"
+                : ""
+            : "";
 
     private static string Paragraphs(string text)
     {
@@ -76,7 +90,10 @@ internal sealed partial record WordPressText(string Html, ImmutableArray<long> P
         text = WithinTag().Replace(text, it => it.Value.Replace('\n', ' '));
         text = Preformatted().Replace(text, it => it.Value.Replace("\n", "<br>", StringComparison.Ordinal));
         text = AfterBlock().Replace(BeforeBlock().Replace(text, "\n\n$0"), "$0\n\n");
-        return string.Join('\n', Blank().Split(text).Select(it => it.Trim()).Where(it => it.Length > 0).Select(Paragraph));
+        return string.Join(
+            '\n',
+            Blank().Split(text).Select(it => it.Trim()).Where(it => it.Length > 0).Select(Paragraph)
+        );
     }
 
     private static string Paragraph(string lines)
@@ -92,12 +109,18 @@ internal sealed partial record WordPressText(string Html, ImmutableArray<long> P
     [GeneratedRegex(@"<!--\s+wp:([a-z0-9/-]+)(?:\s+\{[^\n]*?\})?\s+/-->")]
     private static partial Regex Computed();
 
-    [GeneratedRegex("""
-        "url"\s*:\s*"(https?:[^"\s<>]+)"
-        """, RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            "url"\s*:\s*"(https?:[^"\s<>]+)"
+            """,
+        RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Target();
 
-    [GeneratedRegex(@"<(iframe|audio|video|object|embed)\b[^>]*>(?:(?:(?!<\1\b).)*?</\1\s*>)?", RegexOptions.IgnoreCase | RegexOptions.Singleline)]
+    [GeneratedRegex(
+        @"<(iframe|audio|video|object|embed)\b[^>]*>(?:(?:(?!<\1\b).)*?</\1\s*>)?",
+        RegexOptions.IgnoreCase | RegexOptions.Singleline
+    )]
     private static partial Regex Media();
 
     [GeneratedRegex("""\s(?:src|data)\s*=\s*["']?((?:https?:)?/[^"'\s>]+)""", RegexOptions.IgnoreCase)]

@@ -22,7 +22,10 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
     {
         var written = concepts.Single(it => it.Name == concept);
         var last = await readModel.Query(
-            TextHistory.Events("command", written.StreamOf(id), [.. written.Writing], long.MaxValue, 1), row => row.TextOrNull("command"), cancellation);
+            TextHistory.Events("command", written.StreamOf(id), [.. written.Writing], long.MaxValue, 1),
+            row => row.TextOrNull("command"),
+            cancellation
+        );
         return last.SingleOrDefault()?.StartsWith(Prefix, StringComparison.Ordinal) == true;
     }
 
@@ -38,15 +41,22 @@ internal sealed class WrittenHere(IReadModel readModel, IEnumerable<IConcept> co
     /// <param name="host">The host of the site.</param>
     /// <param name="folder">Its path, if it shares its host with others.</param>
     /// <param name="cancellation">Cancels the query.</param>
-    public async Task<ImmutableArray<(long Id, string There)>> Redirected(string host, string folder, CancellationToken cancellation)
+    public async Task<ImmutableArray<(long Id, string There)>> Redirected(
+        string host,
+        string folder,
+        CancellationToken cancellation
+    )
     {
         var begin = $"{OldAddresses.Normal(folder)}?p=";
         var known = await readModel.Query(
             $"SELECT path, target FROM old_address WHERE host = {OldAddresses.NormalHost(host)} AND path LIKE {$"{begin}%"}",
-            row => (Path: row.Text("path"), There: row.Text("target")), cancellation);
+            row => (Path: row.Text("path"), There: row.Text("target")),
+            cancellation
+        );
         return
         [
-            .. known.Where(it => it.Path.StartsWith(begin, StringComparison.Ordinal))
+            .. known
+                .Where(it => it.Path.StartsWith(begin, StringComparison.Ordinal))
                 .Select(it => (long.Parse(it.Path[begin.Length..], CultureInfo.InvariantCulture), it.There)),
         ];
     }

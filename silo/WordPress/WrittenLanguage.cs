@@ -20,11 +20,16 @@ internal static partial class WrittenLanguage
     /// <summary>Frequent words that the other languages do not have.</summary>
     private static readonly FrozenDictionary<string, string> languages = new Dictionary<string, string>
     {
-        ["nb"] = "ikke jeg fra være hva hvordan hvor hvem noen noe mer selv også hos hver sammen blir uke åpent åpen gjøre mye dere deres velkommen",
-        ["nn"] = "ikkje eg frå vere kva korleis kvar kven nokon noko meir sjølv òg hjå saman vert veke ope open gjere mykje dykk dykkar velkomen velkomne eit ein dei",
+        ["nb"] =
+            "ikke jeg fra være hva hvordan hvor hvem noen noe mer selv også hos hver sammen blir uke åpent åpen gjøre mye dere deres velkommen",
+        ["nn"] =
+            "ikkje eg frå vere kva korleis kvar kven nokon noko meir sjølv òg hjå saman vert veke ope open gjere mykje dykk dykkar velkomen velkomne eit ein dei",
         ["en"] = "the and of is with you are this we our will that your have not from they was",
         ["se"] = "lea leat mii dii sii eai dat dán dahje ovdal maŋŋel sámi",
-    }.SelectMany(it => it.Value.Split(' ').Select(word => (Word: word, Language: it.Key))).GroupBy(it => it.Word).Where(it => it.Count() == 1)
+    }
+        .SelectMany(it => it.Value.Split(' ').Select(word => (Word: word, Language: it.Key)))
+        .GroupBy(it => it.Word)
+        .Where(it => it.Count() == 1)
         .ToFrozenDictionary(it => it.Key, it => it.First().Language, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The language of a text, as updates and pages name it.</summary>
@@ -32,10 +37,21 @@ internal static partial class WrittenLanguage
     /// <param name="declared">The language tag of the site or of the text; it decides about short texts.</param>
     public static string Of(string plain, string? declared)
     {
-        var counts = Word().Matches(plain).Take(MostWords).Select(it => languages.GetValueOrDefault(it.Value)).OfType<string>().CountBy(it => it)
-            .OrderByDescending(it => it.Value).ToArray();
-        var isClear = counts.Length > 0 && counts[0].Value >= Least && (counts.Length == 1 || counts[0].Value >= Least * counts[1].Value);
-        return isClear ? counts[0].Key : FeedLanguages.Of(declared) is { } tag && Languages.Known.Contains(tag) ? tag : "nb";
+        var counts = Word()
+            .Matches(plain)
+            .Take(MostWords)
+            .Select(it => languages.GetValueOrDefault(it.Value))
+            .OfType<string>()
+            .CountBy(it => it)
+            .OrderByDescending(it => it.Value)
+            .ToArray();
+        var isClear =
+            counts.Length > 0
+            && counts[0].Value >= Least
+            && (counts.Length == 1 || counts[0].Value >= Least * counts[1].Value);
+        return isClear ? counts[0].Key
+            : FeedLanguages.Of(declared) is { } tag && Languages.Known.Contains(tag) ? tag
+            : "nb";
     }
 
     [GeneratedRegex(@"\p{L}+")]

@@ -31,39 +31,45 @@ internal static class Appends
         return 0;
     }
 
-    private static void Print(string what, double perSecond) => Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{what}\t{perSecond:0}"));
+    private static void Print(string what, double perSecond) =>
+        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{what}\t{perSecond:0}"));
 
     private static async Task<double> Measure(TimeSpan time, int callers, Func<int, Func<Task>> start)
     {
         var (done, clock) = (0L, Stopwatch.StartNew());
-        await Task.WhenAll(Enumerable.Range(0, callers).Select(async caller =>
-        {
-            var next = start(caller);
-            while (clock.Elapsed < time)
-            {
-                await next();
-                Interlocked.Increment(ref done);
-            }
-        }));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, callers)
+                .Select(async caller =>
+                {
+                    var next = start(caller);
+                    while (clock.Elapsed < time)
+                    {
+                        await next();
+                        Interlocked.Increment(ref done);
+                    }
+                })
+        );
         return done / clock.Elapsed.TotalSeconds;
     }
 
     private static Func<Task> Many(IEventStore store, int caller)
     {
         var (run, count) = (Guid.NewGuid().ToString("N"), 0);
-        return async () => Store.Must(await store.Append(Request($"bench/b:{run}-{caller}-{count++}", 0), CancellationToken.None));
+        return async () =>
+            Store.Must(await store.Append(Request($"bench/b:{run}-{caller}-{count++}", 0), CancellationToken.None));
     }
 
     private static async Task<double> Hot(IEventStore store, TimeSpan time)
     {
         var (stream, version) = ($"bench/b:{Guid.NewGuid():N}", 0L);
         return await Measure(time, Callers, _ => () =>
-        {
-            lock (store)
             {
-                return Appended(store.Append(Request(stream, version++), CancellationToken.None));
-            }
-        });
+                lock (store)
+                {
+                    return Appended(store.Append(Request(stream, version++), CancellationToken.None));
+                }
+            });
     }
 
     private static async Task Appended(Task<AppendResult> append) => Store.Must(await append);
@@ -80,10 +86,15 @@ internal static class Appends
         var (briefRate, lengthyRate) = (0.0, 0.0);
         for (var i = 0; i < Turns; i++)
         {
-            briefRate += await Measure(
-                time / Turns, 1, _ => async () => Store.Must(await store.Append(Request(brief, briefVersion++), CancellationToken.None))) / Turns;
-            lengthyRate += await Measure(
-                time / Turns, 1, _ => async () => Store.Must(await store.Append(Request(lengthy, lengthyVersion++), CancellationToken.None))) / Turns;
+            briefRate +=
+                await Measure(time / Turns, 1, _ =>
+                    async () => Store.Must(await store.Append(Request(brief, briefVersion++), CancellationToken.None))
+                ) / Turns;
+            lengthyRate +=
+                await Measure(time / Turns, 1, _ =>
+                    async () =>
+                        Store.Must(await store.Append(Request(lengthy, lengthyVersion++), CancellationToken.None))
+                ) / Turns;
         }
 
         return (briefRate, lengthyRate);
@@ -91,16 +102,36 @@ internal static class Appends
 
     private static async Task Lengthen(IEventStore store, string stream, long to)
     {
-        for (var version = 0L; version < to;)
+        for (var version = 0L; version < to; )
         {
             NewEvent[] events = [.. Enumerable.Range(0, (int)Math.Min(500, to - version)).Select(_ => Event())];
-            Store.Must(await store.Append(Request(stream, version) with { Events = [.. events], Command = null }, CancellationToken.None));
+            Store.Must(
+                await store.Append(
+                    Request(stream, version) with
+                    {
+                        Events = [.. events],
+                        Command = null,
+                    },
+                    CancellationToken.None
+                )
+            );
             version += events.Length;
         }
     }
 
-    private static NewEvent Event() => new("bench.happened", """{"at":"2026-01-01T00:00:00Z","of":"upd-0123456789abcdef0123"}""", []);
+    private static NewEvent Event() =>
+        new("bench.happened", """{"at":"2026-01-01T00:00:00Z","of":"upd-0123456789abcdef0123"}""", []);
 
     private static AppendRequest Request(string stream, long expected) =>
-        new(stream, expected, [Event()], [], [], null, new(Guid.NewGuid().ToString("N"), ""), Caller.System, ProcessClock.Current.Now());
+        new(
+            stream,
+            expected,
+            [Event()],
+            [],
+            [],
+            null,
+            new(Guid.NewGuid().ToString("N"), ""),
+            Caller.System,
+            ProcessClock.Current.Now()
+        );
 }

@@ -10,7 +10,9 @@ namespace NetworkBackend.Bench;
 internal static class Baseline
 {
     private static readonly HashSet<string> OfTheConnection = new(
-        ["Transfer-Encoding", "Connection", "Date", "Content-Length", "Keep-Alive"], StringComparer.OrdinalIgnoreCase);
+        ["Transfer-Encoding", "Connection", "Date", "Content-Length", "Keep-Alive"],
+        StringComparer.OrdinalIgnoreCase
+    );
 
     public static async Task<int> Run(string port, string address)
     {
@@ -19,8 +21,11 @@ internal static class Baseline
         using HttpRequestMessage request = new(HttpMethod.Get, address);
         using var answer = await client.SendAsync(request, CancellationToken.None);
         var body = await answer.Content.ReadAsByteArrayAsync();
-        var fields = answer.Headers.Concat(answer.Content.Headers).Where(it => !OfTheConnection.Contains(it.Key))
-            .Select(it => KeyValuePair.Create(it.Key, new StringValues(string.Join(", ", it.Value)))).ToArray();
+        var fields = answer
+            .Headers.Concat(answer.Content.Headers)
+            .Where(it => !OfTheConnection.Contains(it.Key))
+            .Select(it => KeyValuePair.Create(it.Key, new StringValues(string.Join(", ", it.Value))))
+            .ToArray();
 
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();

@@ -27,10 +27,13 @@ internal static class Comparison
 
         var sorted = measured.OrderBy(it => it.Ratio).ToArray();
         var median = sorted[sorted.Length / 2];
-        Console.WriteLine(string.Create(
-            CultureInfo.InvariantCulture,
-            $"| {what} | {median.Subject:0.00} ms | {reference}: {median.Reference:0.00} ms "
-            + $"| {median.Ratio:0.00} × the time ({sorted[0].Ratio:0.00} to {sorted[^1].Ratio:0.00}) |"));
+        Console.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {what} | {median.Subject:0.00} ms | {reference}: {median.Reference:0.00} ms "
+                    + $"| {median.Ratio:0.00} × the time ({sorted[0].Ratio:0.00} to {sorted[^1].Ratio:0.00}) |"
+            )
+        );
     }
 
     public static async Task<double> Milliseconds(Func<Task> call)

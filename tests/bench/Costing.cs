@@ -5,7 +5,13 @@ using System.Net.Http.Headers;
 namespace NetworkBackend.Bench;
 
 /// <summary>Repeats an operation with 16 concurrent callers and prints its average cost. Without meters it only warms up the server.</summary>
-internal sealed class Costing(HttpMessageInvoker client, string address, IReadOnlyDictionary<string, string> keys, Meters? meters, int number)
+internal sealed class Costing(
+    HttpMessageInvoker client,
+    string address,
+    IReadOnlyDictionary<string, string> keys,
+    Meters? meters,
+    int number
+)
 {
     private const int Callers = 16;
     private long _received;
@@ -34,13 +40,17 @@ internal sealed class Costing(HttpMessageInvoker client, string address, IReadOn
     {
         _last = null;
         ConcurrentQueue<int> left = new(Enumerable.Range(0, number));
-        await Task.WhenAll(Enumerable.Range(0, Callers).Select(async _ =>
-        {
-            while (left.TryDequeue(out var next))
-            {
-                await act(next);
-            }
-        }));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, Callers)
+                .Select(async _ =>
+                {
+                    while (left.TryDequeue(out var next))
+                    {
+                        await act(next);
+                    }
+                })
+        );
     }
 
     /// <param name="method">The HTTP method.</param>
@@ -48,13 +58,22 @@ internal sealed class Costing(HttpMessageInvoker client, string address, IReadOn
     /// <param name="by">The organisation whose key is used; null for an anonymous request.</param>
     /// <param name="tag">The ETag for <c>If-Match</c>; * to create a resource.</param>
     /// <param name="content">The body.</param>
-    public async Task<(string Body, string? Tag)> Send(HttpMethod method, string path, string? by, string? tag, object? content)
+    public async Task<(string Body, string? Tag)> Send(
+        HttpMethod method,
+        string path,
+        string? by,
+        string? tag,
+        object? content
+    )
     {
         using HttpRequestMessage request = new(method, address + path);
         request.Headers.Authorization = by is null ? null : new AuthenticationHeaderValue("Bearer", keys[by]);
         if (tag is not null)
         {
-            request.Headers.TryAddWithoutValidation(method == HttpMethod.Get || tag == "*" ? "If-None-Match" : "If-Match", tag);
+            request.Headers.TryAddWithoutValidation(
+                method == HttpMethod.Get || tag == "*" ? "If-None-Match" : "If-Match",
+                tag
+            );
         }
 
         if (content is not null)

@@ -24,7 +24,21 @@ internal static class Costs
         foreach (var centre in new[] { "kbt", "sagatun" })
         {
             using var issued = JsonDocument.Parse(
-                (await warm.Send(HttpMethod.Post, "/v1/keys", "", null, new { label = "costs", organisation = centre, role = "leader" })).Body);
+                (
+                    await warm.Send(
+                        HttpMethod.Post,
+                        "/v1/keys",
+                        "",
+                        null,
+                        new
+                        {
+                            label = "costs",
+                            organisation = centre,
+                            role = "leader",
+                        }
+                    )
+                ).Body
+            );
             keys[centre] = issued.RootElement.GetProperty("key").GetString()!;
         }
 

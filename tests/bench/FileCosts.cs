@@ -26,11 +26,19 @@ internal static class FileCosts
         var kind = database is "sqlite" ? "sqlite" : "postgres";
         var plain = Directory.CreateDirectory(Path.Combine(folder, "plain")).FullName;
         using var silo = await RunningSilo.Start(folder, database);
-        _ = (await silo.Grains.Centre(owner).Put(
-            new(Caller.System, "bench-centre", ""), new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null), none)).Value;
+        _ = (
+            await silo
+                .Grains.Centre(owner)
+                .Put(
+                    new(Caller.System, "bench-centre", ""),
+                    new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null),
+                    none
+                )
+        ).Value;
 
         var large = RandomNumberGenerator.GetBytes(LargeSize);
-        List<double> stored = [], written = [];
+        List<double> stored = [],
+            written = [];
         for (var round = 0; round < Rounds; round++)
         {
             stored.Add(await Took(() => Store(silo, $"large{round}", large)));
@@ -38,7 +46,12 @@ internal static class FileCosts
         }
 
         var (one, other) = (stored.Order().ElementAt(Rounds / 2), written.Order().ElementAt(Rounds / 2));
-        Row($"a file of {LargeSize / 1_000_000} MB is received and stored, {kind}", string.Create(CultureInfo.InvariantCulture, $"{one:0.00} s"), $"written to a folder: {other:0.00} s", one / other);
+        Row(
+            $"a file of {LargeSize / 1_000_000} MB is received and stored, {kind}",
+            string.Create(CultureInfo.InvariantCulture, $"{one:0.00} s"),
+            $"written to a folder: {other:0.00} s",
+            one / other
+        );
 
         for (var number = 0; number < Reports; number++)
         {
@@ -48,17 +61,32 @@ internal static class FileCosts
         }
 
         var backup = Path.Combine(folder, "backup");
-        var all = await Took(() => NetworkCopies.Backup(
-            new() { DataFolder = folder, Database = database is "sqlite" ? null : database }, backup, withSecrets: false, Console.Error.WriteLine));
+        var all = await Took(() =>
+            NetworkCopies.Backup(
+                new() { DataFolder = folder, Database = database is "sqlite" ? null : database },
+                backup,
+                withSecrets: false,
+                Console.Error.WriteLine
+            )
+        );
         var copied = await Took(() => Copy(plain, Path.Combine(folder, "copied")));
         var size = Directory.GetFiles(backup).Sum(it => new FileInfo(it).Length) / 1e9;
-        Row($"backup with {Reports} reports of {ReportSize / 1_000_000} MB, {kind}", string.Create(CultureInfo.InvariantCulture, $"{all:0.0} s, {size:0.00} GB"),
-            $"copying and hashing the reports: {copied:0.0} s", all / copied);
+        Row(
+            $"backup with {Reports} reports of {ReportSize / 1_000_000} MB, {kind}",
+            string.Create(CultureInfo.InvariantCulture, $"{all:0.0} s, {size:0.00} GB"),
+            $"copying and hashing the reports: {copied:0.0} s",
+            all / copied
+        );
         return 0;
     }
 
-    private static void Row(string what, string result, FormattableString reference, double ratio) => Console.WriteLine(
-        string.Create(CultureInfo.InvariantCulture, $"| {what} | {result} | {FormattableString.Invariant(reference)} | {ratio:0.0} × the time |"));
+    private static void Row(string what, string result, FormattableString reference, double ratio) =>
+        Console.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {what} | {result} | {FormattableString.Invariant(reference)} | {ratio:0.0} × the time |"
+            )
+        );
 
     private static async Task<double> Took(Func<Task> work)
     {
@@ -73,8 +101,13 @@ internal static class FileCosts
         FileIntake intake = new(silo.Grains, (_, _, _, _, _) => Task.FromResult(FileText.None));
         using MemoryStream stream = new(content);
         var file = await intake.Receive(
-            $"{name}.pdf", (buffer, stop) => stream.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop), none);
-        var stored = await silo.Grains.File(new($"fil-bench{name}")).Store(new(Caller.System, name, ""), file.ToDraft(owner, null), none);
+            $"{name}.pdf",
+            (buffer, stop) => stream.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop),
+            none
+        );
+        var stored = await silo
+            .Grains.File(new($"fil-bench{name}"))
+            .Store(new(Caller.System, name, ""), file.ToDraft(owner, null), none);
         _ = stored.Succeeded ? stored.Value : throw new InvalidOperationException(stored.Refusal.Detail);
     }
 

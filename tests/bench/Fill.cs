@@ -18,18 +18,28 @@ internal static class Fill
     public static async Task<int> Run(string folder, string database, string updates)
     {
         await using var services = await Store.Open(folder, database);
-        var (store, count) = (services.GetRequiredService<IEventStore>(), int.Parse(updates, CultureInfo.InvariantCulture));
+        var (store, count) = (
+            services.GetRequiredService<IEventStore>(),
+            int.Parse(updates, CultureInfo.InvariantCulture)
+        );
         var (updateConcept, feedConcept) = (new UpdateDefinition(), new FeedDefinition());
 
         // The demo network has entries in this feed.
         var earlier = await store.Read("feed/f:topics/hope", 0, int.MaxValue, CancellationToken.None);
-        var feed = earlier.Aggregate(Feed.Empty, (before, it) => before.With(EventJson<FeedEvent>.Read(it.Type, it.Payload)));
+        var feed = earlier.Aggregate(Feed.Empty, (before, it) =>
+            before.With(EventJson<FeedEvent>.Read(it.Type, it.Payload))
+        );
         var version = (long)earlier.Length;
         for (var at = 0; at < count; at += AtOnce)
         {
-            var ids = Enumerable.Range(at, Math.Min(AtOnce, count - at)).Select(
-                i => new UpdateId(string.Create(CultureInfo.InvariantCulture, $"upd-bench{i:000000000000000}"))).ToArray();
-            var writing = ids.Select((id, i) => store.Append(Published(updateConcept, id, at + i), CancellationToken.None)).ToArray();
+            var ids = Enumerable
+                .Range(at, Math.Min(AtOnce, count - at))
+                .Select(i => new UpdateId(string.Create(CultureInfo.InvariantCulture, $"upd-bench{i:000000000000000}")))
+                .ToArray();
+            var writing = ids.Select(
+                    (id, i) => store.Append(Published(updateConcept, id, at + i), CancellationToken.None)
+                )
+                .ToArray();
             foreach (var result in await Task.WhenAll(writing))
             {
                 Store.Must(result);
@@ -41,13 +51,31 @@ internal static class Fill
                 EntryJoined joined = new(id, 2, 1, Start.AddMinutes(version));
                 var next = feed.With(joined);
                 events.Add(
-                    new(EventJson<FeedEvent>.NameOf(joined), EventJson<FeedEvent>.Write(joined),
-                        feedConcept.Rows(new("topics/hope", joined, feed, next, ++version, Start))));
+                    new(
+                        EventJson<FeedEvent>.NameOf(joined),
+                        EventJson<FeedEvent>.Write(joined),
+                        feedConcept.Rows(new("topics/hope", joined, feed, next, ++version, Start))
+                    )
+                );
                 feed = next;
             }
 
-            Store.Must(await store.Append(
-                new("feed/f:topics/hope", version - events.Count, [.. events], [], [], null, null, Caller.System, Start), CancellationToken.None));
+            Store.Must(
+                await store.Append(
+                    new(
+                        "feed/f:topics/hope",
+                        version - events.Count,
+                        [.. events],
+                        [],
+                        [],
+                        null,
+                        null,
+                        Caller.System,
+                        Start
+                    ),
+                    CancellationToken.None
+                )
+            );
         }
 
         return 0;
@@ -56,8 +84,17 @@ internal static class Fill
     private static AppendRequest Published(UpdateDefinition concept, UpdateId id, int number)
     {
         UpdateContent content = new(
-            [new("nb", $"Nytt fra senteret, nummer {number}",
-                $"Vi møttes til **felles kaffe** og samtale for {number}. gang. Alle er velkomne neste torsdag.")], ["hope"], [], []);
+            [
+                new(
+                    "nb",
+                    $"Nytt fra senteret, nummer {number}",
+                    $"Vi møttes til **felles kaffe** og samtale for {number}. gang. Alle er velkomne neste torsdag."
+                ),
+            ],
+            ["hope"],
+            [],
+            []
+        );
         var (said, stored) = UpdateTexts.Of(content);
         var at = Start.AddMinutes(number);
         UpdateDrafted drafted = new(new("kbt"), said, null, at);
@@ -68,11 +105,23 @@ internal static class Fill
             $"update/u:{id}",
             0,
             [
-                new(EventJson<UpdateEvent>.NameOf(drafted), EventJson<UpdateEvent>.Write(drafted),
-                    concept.Rows(new(id.Value, drafted, Update.None, first, 1, at))),
-                new(EventJson<UpdateEvent>.NameOf(published), EventJson<UpdateEvent>.Write(published),
-                    concept.Rows(new(id.Value, published, first, second, 2, at))),
+                new(
+                    EventJson<UpdateEvent>.NameOf(drafted),
+                    EventJson<UpdateEvent>.Write(drafted),
+                    concept.Rows(new(id.Value, drafted, Update.None, first, 1, at))
+                ),
+                new(
+                    EventJson<UpdateEvent>.NameOf(published),
+                    EventJson<UpdateEvent>.Write(published),
+                    concept.Rows(new(id.Value, published, first, second, 2, at))
+                ),
             ],
-            stored, [], null, null, Caller.System, at);
+            stored,
+            [],
+            null,
+            null,
+            Caller.System,
+            at
+        );
     }
 }

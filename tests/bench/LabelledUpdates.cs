@@ -33,28 +33,42 @@ internal static class LabelledUpdates
         DROP TABLE seed
         """;
 
-    public static Task Fill(IDatabase database, int count) => database.Write(
-        async session =>
-        {
-            await session.Script(Seed);
-            Dictionary<string, string> terms = [];
-            foreach (var some in Enumerable.Range(1, count).Select(it => Update(it, count, terms)).Chunk(1000))
+    public static Task Fill(IDatabase database, int count) =>
+        database.Write(
+            async session =>
             {
-                await session.Execute(some);
-            }
+                await session.Script(Seed);
+                Dictionary<string, string> terms = [];
+                foreach (var some in Enumerable.Range(1, count).Select(it => Update(it, count, terms)).Chunk(1000))
+                {
+                    await session.Execute(some);
+                }
 
-            await session.Execute([.. Enumerable.Range(0, Centres).Select(Centre)]);
-            await session.Script(Rows);
-            await session.Commit();
-            return true;
-        },
-        hasNoTimeLimit: true);
+                await session.Execute([.. Enumerable.Range(0, Centres).Select(Centre)]);
+                await session.Script(Rows);
+                await session.Commit();
+                return true;
+            },
+            hasNoTimeLimit: true
+        );
 
     private static Statement Centre(int number)
     {
         var (town, region) = number % 8 == 0 ? ("Hamar", "Innlandet") : ("Bergen", "Vestland");
-        CentreProfile profile = new(CentreKind.Local, $"Senter {number}", Summary: null, town, region, Site: null, [], [], Board: null);
-        return Statement.Of($"INSERT INTO centre_row (id, version, kind, region, profile) VALUES ({$"c{number}"}, 1, 'local', {region}, {JournalJson.Write(profile)})");
+        CentreProfile profile = new(
+            CentreKind.Local,
+            $"Senter {number}",
+            Summary: null,
+            town,
+            region,
+            Site: null,
+            [],
+            [],
+            Board: null
+        );
+        return Statement.Of(
+            $"INSERT INTO centre_row (id, version, kind, region, profile) VALUES ({$"c{number}"}, 1, 'local', {region}, {JournalJson.Write(profile)})"
+        );
     }
 
     /// <summary>The rare ones are spread over the whole feed, so that no scan from either end finds them early.</summary>
@@ -74,9 +88,16 @@ internal static class LabelledUpdates
         var ofText = terms.GetValueOrDefault(word) ?? (terms[word] = SearchTerms.Of("Nytt", body));
         string[] all =
         [
-            SearchLabels.Kind(ThingKind.Update), SearchLabels.Public, SearchLabels.Centre(new(owner)), SearchLabels.Topic(topic), SearchLabels.Tag(tag), ofText,
+            SearchLabels.Kind(ThingKind.Update),
+            SearchLabels.Public,
+            SearchLabels.Centre(new(owner)),
+            SearchLabels.Topic(topic),
+            SearchLabels.Tag(tag),
+            ofText,
         ];
         var key = SearchDocument.Number(at, ThingKind.Update, id);
-        return Statement.Of($"INSERT INTO seed VALUES ({(long)number}, {key}, {id}, {at}, {owner}, {tag}, {topic}, {body}, {string.Join(' ', all)})");
+        return Statement.Of(
+            $"INSERT INTO seed VALUES ({(long)number}, {key}, {id}, {at}, {owner}, {tag}, {topic}, {body}, {string.Join(' ', all)})"
+        );
     }
 }

@@ -18,12 +18,20 @@ internal static class Long
 {
     private const int Chunk = 50_000;
     private static readonly int Few = Scale.Of(1_000, tiny: 50);
+
     /// <summary>An even number, so that each of a pair is activated first equally often.</summary>
     private static readonly int Starts = Scale.Of(12, tiny: 1);
     private static readonly int Rounds = Scale.Of(25, tiny: 1);
     private const int Page = 20;
     private static readonly string[] tables =
-        ["feed_row", "feed_entry", "update_row", "update_variant", "content", "picture"];
+    [
+        "feed_row",
+        "feed_entry",
+        "update_row",
+        "update_variant",
+        "content",
+        "picture",
+    ];
     private static readonly FeedId warm = FeedId.OfTopic("identity");
     private static readonly FeedId small = FeedId.OfTopic("meaning");
     private static readonly FeedId large = FeedId.OfTopic("hope");
@@ -34,7 +42,12 @@ internal static class Long
     public static async Task<int> Run(string folder, string database, string entries, int turns)
     {
         var most = long.Parse(entries, CultureInfo.InvariantCulture);
-        var lengths = new Dictionary<FeedId, long> { [warm] = Few, [small] = Few, [large] = most };
+        var lengths = new Dictionary<FeedId, long>
+        {
+            [warm] = Few,
+            [small] = Few,
+            [large] = most,
+        };
         var watch = Stopwatch.StartNew();
         await using (var services = await Store.Open(folder, database))
         {
@@ -120,16 +133,27 @@ internal static class Long
         for (var from = 1L; from <= updates; from += Chunk)
         {
             object?[] numbers = [from, Math.Min(from + Chunk - 1, updates), start];
-            await Write(database, $"""
+            await Write(
+                database,
+                $"""
                 INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, others, topics, tags, networks)
                 {Numbers} SELECT {Id}, 2, 'published', 'kbt', 1, @p2, @p2, @p2, '[]', '["hope"]', '[]', '[]' FROM n
-                """, numbers);
-            await Write(database, $"INSERT INTO update_variant (update_id, revision, place, language, hash) {Numbers} SELECT {Id}, 1, 0, 'nb', 'bench' FROM n",
-                numbers[..2]);
-            await Write(database, $"""
+                """,
+                numbers
+            );
+            await Write(
+                database,
+                $"INSERT INTO update_variant (update_id, revision, place, language, hash) {Numbers} SELECT {Id}, 1, 0, 'nb', 'bench' FROM n",
+                numbers[..2]
+            );
+            await Write(
+                database,
+                $"""
                 INSERT INTO content (hash, stream, title, summary, body, redacted)
                 {Numbers} SELECT 'bench', 'update/u:' || {Id}, 'Nytt fra senteret', 'Vi møttes til felles kaffe og samtale. Alle er velkomne neste torsdag.', '', FALSE FROM n
-                """, numbers[..2]);
+                """,
+                numbers[..2]
+            );
         }
 
         var position = 0L;
@@ -137,22 +161,37 @@ internal static class Long
         {
             const string Placeholder = "upd-placeholder";
             EntryJoined joined = new(new(Placeholder), 2, 1, start);
-            var (payload, type) = (EventJson<FeedEvent>.Write(joined).Split(Placeholder), EventJson<FeedEvent>.NameOf(joined));
+            var (payload, type) = (
+                EventJson<FeedEvent>.Write(joined).Split(Placeholder),
+                EventJson<FeedEvent>.NameOf(joined)
+            );
             for (var from = 1L; from <= length; from += Chunk)
             {
                 object?[] numbers = [from, Math.Min(from + Chunk - 1, length), feed.Value];
-                await Write(database, $"""
+                await Write(
+                    database,
+                    $"""
                     INSERT INTO feed_entry (feed, update_id, place, seq, revision, source, gone)
                     {Numbers} SELECT @p2, {Id}, i, i, 1, 2, FALSE FROM n
-                    """, numbers);
-                await Write(database, $"""
+                    """,
+                    numbers
+                );
+                await Write(
+                    database,
+                    $"""
                     INSERT INTO journal (position, stream, version, type, payload, role, at, hash)
                     {Numbers} SELECT i + @p3, 'feed/f:' || @p2, i, @p4, @p5 || {Id} || @p6, 'operator', @p7, @p8 FROM n
-                    """, [.. numbers, position, type, payload[0], payload[1], start, new byte[32]]);
+                    """,
+                    [.. numbers, position, type, payload[0], payload[1], start, new byte[32]]
+                );
             }
 
             position += length;
-            await Write(database, "INSERT INTO feed_row (id, version, count, last_entry) VALUES (@p0, @p1, @p1, @p2)", [feed.Value, length, start]);
+            await Write(
+                database,
+                "INSERT INTO feed_row (id, version, count, last_entry) VALUES (@p0, @p1, @p1, @p2)",
+                [feed.Value, length, start]
+            );
         }
 
         await Write(database, "UPDATE journal_head SET position = @p0", [position]);
@@ -160,16 +199,19 @@ internal static class Long
 
     private const string Numbers = "WITH RECURSIVE n (i) AS (SELECT @p0 UNION ALL SELECT i + 1 FROM n WHERE i < @p1)";
 
-    private static Task<bool> Write(IDatabase database, string sql, object?[] values) => database.Write(
-        async session =>
-        {
-            await session.Execute([new Statement(sql, [.. values])]);
-            await session.Commit();
-            return true;
-        },
-        hasNoTimeLimit: true);
+    private static Task<bool> Write(IDatabase database, string sql, object?[] values) =>
+        database.Write(
+            async session =>
+            {
+                await session.Execute([new Statement(sql, [.. values])]);
+                await session.Commit();
+                return true;
+            },
+            hasNoTimeLimit: true
+        );
 
-    private static Task Wake(IGrainFactory grains, FeedId feed) => Time("activation", feed, () => grains.Feed(feed).Window(none));
+    private static Task Wake(IGrainFactory grains, FeedId feed) =>
+        Time("activation", feed, () => grains.Feed(feed).Window(none));
 
     private static async Task Use(IGrainFactory grains, FeedId feed, long length)
     {
@@ -194,8 +236,12 @@ internal static class Long
     private static void Row(string title, string what, FeedId of, FeedId than, Dictionary<FeedId, long> lengths)
     {
         var (one, other) = (Median(times[(what, of)]), Median(times[(what, than)]));
-        Console.WriteLine(string.Create(
-            CultureInfo.InvariantCulture, $"| {title} | {one:0.00} ms | of {lengths[than]}: {other:0.00} ms | {one / other:0.00} × the time |"));
+        Console.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {title} | {one:0.00} ms | of {lengths[than]}: {other:0.00} ms | {one / other:0.00} × the time |"
+            )
+        );
     }
 
     private static double Median(List<double> of)

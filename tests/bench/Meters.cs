@@ -19,19 +19,27 @@ internal sealed class Meters(int server, string connection) : IAsyncDisposable
             """
             SELECT pg_backend_pid(), pg_current_wal_insert_lsn() - '0/0', pg_database_size(current_database()),
                    (SELECT sum(n_tup_ins) FROM pg_stat_user_tables), (SELECT sum(n_tup_upd + n_tup_del) FROM pg_stat_user_tables)
-            """);
+            """
+        );
         await using var row = await command.ExecuteReaderAsync();
         await row.ReadAsync();
         return new(
-            Processor(server), Family(row.GetInt32(0)).Sum(Processor), (long)row.GetDecimal(1), row.GetInt64(2), (long)row.GetDecimal(3),
-            (long)row.GetDecimal(4));
+            Processor(server),
+            Family(row.GetInt32(0)).Sum(Processor),
+            (long)row.GetDecimal(1),
+            row.GetInt64(2),
+            (long)row.GetDecimal(3),
+            (long)row.GetDecimal(4)
+        );
     }
 
     public ValueTask DisposeAsync() => _source.DisposeAsync();
 
     /// <summary>The processor time in seconds, from <c>/proc</c>, including ended child processes.</summary>
     private static double Processor(int process) =>
-        Fields(process) is { } fields ? fields[11..15].Sum(it => double.Parse(it, CultureInfo.InvariantCulture)) / TicksInASecond : 0;
+        Fields(process) is { } fields
+            ? fields[11..15].Sum(it => double.Parse(it, CultureInfo.InvariantCulture)) / TicksInASecond
+            : 0;
 
     /// <summary>The postmaster of a session, and all its child processes.</summary>
     private static List<int> Family(int session)
@@ -39,7 +47,8 @@ internal sealed class Meters(int server, string connection) : IAsyncDisposable
         var postmaster = int.Parse(Fields(session)![1], CultureInfo.InvariantCulture);
         return
         [
-            .. Directory.GetDirectories("/proc")
+            .. Directory
+                .GetDirectories("/proc")
                 .Select(it => int.TryParse(Path.GetFileName(it), out var process) ? process : 0)
                 .Where(it => it == postmaster || (it > 0 && Fields(it) is { } fields && fields[1] == $"{postmaster}")),
         ];
@@ -63,14 +72,32 @@ internal sealed class Meters(int server, string connection) : IAsyncDisposable
 /// <summary>The resources used up to a point in time: processor seconds, bytes, rows.</summary>
 internal readonly record struct Used(double Server, double Postgres, long Log, long Size, long Inserted, long Changed)
 {
-    public Cost Since(Used before, long received, int number) => new(
-        (Server - before.Server) * 1000 / number, (Postgres - before.Postgres) * 1000 / number, (double)(Inserted - before.Inserted) / number,
-        (double)(Changed - before.Changed) / number, (double)(Log - before.Log) / number, (double)(Size - before.Size) / number, (double)received / number);
+    public Cost Since(Used before, long received, int number) =>
+        new(
+            (Server - before.Server) * 1000 / number,
+            (Postgres - before.Postgres) * 1000 / number,
+            (double)(Inserted - before.Inserted) / number,
+            (double)(Changed - before.Changed) / number,
+            (double)(Log - before.Log) / number,
+            (double)(Size - before.Size) / number,
+            (double)received / number
+        );
 }
 
 /// <summary>The average cost of one operation: processor milliseconds, rows, bytes.</summary>
-internal readonly record struct Cost(double Server, double Postgres, double Inserted, double Changed, double Log, double Growth, double Received)
+internal readonly record struct Cost(
+    double Server,
+    double Postgres,
+    double Inserted,
+    double Changed,
+    double Log,
+    double Growth,
+    double Received
+)
 {
-    public string Row(string what) => string.Create(
-        CultureInfo.InvariantCulture, $"| {what} | {Server:0.00} | {Postgres:0.00} | {Inserted:0.0} | {Changed:0.0} | {Log:0} | {Growth:0} | {Received:0} |");
+    public string Row(string what) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"| {what} | {Server:0.00} | {Postgres:0.00} | {Inserted:0.0} | {Changed:0.0} | {Log:0} | {Growth:0} | {Received:0} |"
+        );
 }

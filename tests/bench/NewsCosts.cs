@@ -11,11 +11,27 @@ internal sealed class NewsCosts(Costing costing, string body)
     {
         await costing.Each("write a draft of 750 characters", async _ =>
         {
-            var draft = await costing.Send(HttpMethod.Post, "/v1/updates", "kbt", null, new
-            {
-                owner = "kbt", inviteCentres = new[] { "sagatun" }, topics = new[] { "hope" },
-                texts = new[] { new { language = "nb", title = "Felles verksted", body } },
-            });
+            var draft = await costing.Send(
+                HttpMethod.Post,
+                "/v1/updates",
+                "kbt",
+                null,
+                new
+                {
+                    owner = "kbt",
+                    inviteCentres = new[] { "sagatun" },
+                    topics = new[] { "hope" },
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Felles verksted",
+                            body,
+                        },
+                    },
+                }
+            );
             using var json = JsonDocument.Parse(draft.Body);
             lock (_updates)
             {
@@ -23,21 +39,59 @@ internal sealed class NewsCosts(Costing costing, string body)
             }
         });
         await costing.Each("publish it in four feeds", i => Step(i, "kbt", HttpMethod.Post, "/publish", new { }));
-        await costing.Each("accept it as another centre, one feed more",
-            i => Step(i, "sagatun", HttpMethod.Post, "/consents/sagatun", new { answer = "accept" }));
-        await costing.Each("revise it",
-            i => Step(i, "kbt", HttpMethod.Patch, "", new { texts = new[] { new { language = "nb", title = "Felles verksted, ny tid", body } } }));
-        await costing.Each("read it", i => costing.Send(HttpMethod.Get, $"/v1/updates/{_updates[i].Id}", null, null, null));
-        await costing.Each("read a cached feed page of 20", _ => costing.Send(HttpMethod.Get, "/v1/feeds/joint?limit=20", null, null, null));
+        await costing.Each("accept it as another centre, one feed more", i =>
+            Step(i, "sagatun", HttpMethod.Post, "/consents/sagatun", new { answer = "accept" })
+        );
+        await costing.Each("revise it", i => Step(
+                i,
+                "kbt",
+                HttpMethod.Patch,
+                "",
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Felles verksted, ny tid",
+                            body,
+                        },
+                    },
+                }
+            ));
+        await costing.Each("read it", i =>
+            costing.Send(HttpMethod.Get, $"/v1/updates/{_updates[i].Id}", null, null, null)
+        );
+        await costing.Each("read a cached feed page of 20", _ =>
+            costing.Send(HttpMethod.Get, "/v1/feeds/joint?limit=20", null, null, null)
+        );
         var tag = (await costing.Send(HttpMethod.Get, "/v1/feeds/joint?limit=20", null, null, null)).Tag!;
-        await costing.Each("conditional request without a change (304)", _ => costing.Send(HttpMethod.Get, "/v1/feeds/joint?limit=20", null, tag, null));
+        await costing.Each("conditional request without a change (304)", _ =>
+            costing.Send(HttpMethod.Get, "/v1/feeds/joint?limit=20", null, tag, null)
+        );
         var older = await Older();
-        await costing.Each("read an older page of 20, with a key", _ => costing.Send(HttpMethod.Get, older, "kbt", null, null));
-        await costing.Each("list updates of a centre, 20, with a key", _ => costing.Send(HttpMethod.Get, "/v1/updates?centre=kbt&limit=20", "kbt", null, null));
-        await costing.Each("follow changes, 100", _ => costing.Send(HttpMethod.Get, "/v1/changes?limit=100", null, null, null));
-        await costing.Each("withdraw it", i => Step(i, "kbt", HttpMethod.Post, "/withdraw", new { reason = "Flyttet" }));
-        await costing.Each("register an organisation",
-            i => costing.Send(HttpMethod.Put, $"/v1/members/m-{Guid.NewGuid():N}", "", "*", new { kind = "ngo", name = $"Forening {i}" }));
+        await costing.Each("read an older page of 20, with a key", _ =>
+            costing.Send(HttpMethod.Get, older, "kbt", null, null)
+        );
+        await costing.Each("list updates of a centre, 20, with a key", _ =>
+            costing.Send(HttpMethod.Get, "/v1/updates?centre=kbt&limit=20", "kbt", null, null)
+        );
+        await costing.Each("follow changes, 100", _ =>
+            costing.Send(HttpMethod.Get, "/v1/changes?limit=100", null, null, null)
+        );
+        await costing.Each("withdraw it", i =>
+            Step(i, "kbt", HttpMethod.Post, "/withdraw", new { reason = "Flyttet" })
+        );
+        await costing.Each("register an organisation", i =>
+            costing.Send(
+                HttpMethod.Put,
+                $"/v1/members/m-{Guid.NewGuid():N}",
+                "",
+                "*",
+                new { kind = "ngo", name = $"Forening {i}" }
+            )
+        );
     }
 
     /// <summary>The URL of a page that is not cached in memory.</summary>

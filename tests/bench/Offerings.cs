@@ -24,21 +24,41 @@ internal static class Offerings
     /// <summary>That of next week. No week has holidays on both Monday and Thursday.</summary>
     private static readonly DateOnly monday = today.AddDays(8 - (int)today.DayOfWeek);
 
-    private static readonly string[] farAway = ["Bergen", "Stavanger", "Kristiansand", "Trondheim", "Bodø", "Tromsø", "Alta", "Molde"];
+    private static readonly string[] farAway =
+    [
+        "Bergen",
+        "Stavanger",
+        "Kristiansand",
+        "Trondheim",
+        "Bodø",
+        "Tromsø",
+        "Alta",
+        "Molde",
+    ];
 
     public static async Task<int> Run(string folder, string database)
     {
         using var silo = await RunningSilo.Start(folder, database);
-        _ = (await silo.Grains.Centre(new("kbt")).Put(
-            new(Caller.System, "bench-centre", ""), new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null), none)).Value
+        _ = (
+            await silo
+                .Grains.Centre(new("kbt"))
+                .Put(
+                    new(Caller.System, "bench-centre", ""),
+                    new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null),
+                    none
+                )
+        ).Value
             ?? throw new InvalidOperationException("the centre was refused");
         await Create(silo.Grains, 0, Here, _ => "Hamar");
         var alone = await MeasureWhenCompiled(silo.Grains);
         await Create(silo.Grains, Here, Everywhere, number => farAway[number % farAway.Length]);
         var among = await MeasureWhenCompiled(silo.Grains);
         var name = database == "sqlite" ? "SQLite" : "PostgreSQL";
-        Console.WriteLine(FormattableString.Invariant(
-            $"| week of one town among {Everywhere:N0} offerings, {name} | {among:0.00} ms | among {Here}: {alone:0.00} ms | {among / alone:0.00} × the time |"));
+        Console.WriteLine(
+            FormattableString.Invariant(
+                $"| week of one town among {Everywhere:N0} offerings, {name} | {among:0.00} ms | among {Here}: {alone:0.00} ms | {among / alone:0.00} × the time |"
+            )
+        );
         return 0;
     }
 
@@ -46,19 +66,30 @@ internal static class Offerings
     {
         foreach (var some in Enumerable.Range(from, until - from).Chunk(32))
         {
-            await Task.WhenAll(some.Select(async number =>
-            {
-                OfferingFacts facts = new(
-                    OfferingKind.DropIn, [new("nb", $"Kafé {number}", "Kom innom når det passer. Noen møter deg i døra.")], [], [], [], null,
-                    new([new([DayOfWeek.Monday, DayOfWeek.Thursday], new(10, 0), new(14, 0))], []), OfferingAccess.WalkIn,
-                    new(town(number), "Senteret", "Storgata 1", []), "Noen møter deg i døra.");
-                var made = await grains.Offering(new(FormattableString.Invariant($"off-{number:00000000}"))).Create(
-                    new(Caller.System, $"offering-{number}", ""), new("kbt"), facts, publish: true, none);
-                if (!made.Succeeded)
+            await Task.WhenAll(
+                some.Select(async number =>
                 {
-                    throw new InvalidOperationException(made.Refusal.Detail);
-                }
-            }));
+                    OfferingFacts facts = new(
+                        OfferingKind.DropIn,
+                        [new("nb", $"Kafé {number}", "Kom innom når det passer. Noen møter deg i døra.")],
+                        [],
+                        [],
+                        [],
+                        null,
+                        new([new([DayOfWeek.Monday, DayOfWeek.Thursday], new(10, 0), new(14, 0))], []),
+                        OfferingAccess.WalkIn,
+                        new(town(number), "Senteret", "Storgata 1", []),
+                        "Noen møter deg i døra."
+                    );
+                    var made = await grains
+                        .Offering(new(FormattableString.Invariant($"off-{number:00000000}")))
+                        .Create(new(Caller.System, $"offering-{number}", ""), new("kbt"), facts, publish: true, none);
+                    if (!made.Succeeded)
+                    {
+                        throw new InvalidOperationException(made.Refusal.Detail);
+                    }
+                })
+            );
         }
     }
 
@@ -83,7 +114,11 @@ internal static class Offerings
         for (var call = 0; call < Calls; call++)
         {
             var begun = Stopwatch.GetTimestamp();
-            if ((await grains.AgendaQueries.Read(new(monday, monday.AddDays(6)) { Place = "Hamar" }, null, 100, none)).Items.Length < Here)
+            if (
+                (await grains.AgendaQueries.Read(new(monday, monday.AddDays(6)) { Place = "Hamar" }, null, 100, none))
+                    .Items
+                    .Length < Here
+            )
             {
                 throw new InvalidOperationException("the week has too few dates");
             }

@@ -21,15 +21,26 @@ internal sealed partial class ReaderMix : IDisposable
     private static readonly int Updates = Scale.Of(3000, tiny: 2);
 
     private static readonly string[] popular = ["/", "/sentre", "/tilbud", "/nyheter", "/aktiviteter"];
-    private static readonly string[] regions = ["Innlandet", "Vestland", "Nordland", "Agder", "Troms", "Rogaland", "Telemark"];
+    private static readonly string[] regions =
+    [
+        "Innlandet",
+        "Vestland",
+        "Nordland",
+        "Agder",
+        "Troms",
+        "Rogaland",
+        "Telemark",
+    ];
     private static readonly string[] weekdays = ["mon", "tue", "wed", "thu", "fri"];
-    private static readonly string[] words =
-        ("håp mestring fellesskap tur kaffe samtale erfaring kurs gruppe ungdom arbeid bolig musikk maling trening middag frivillig kommune møte dugnad "
-            + "hage verksted søvn økonomi identitet mening likeperson høring sommer vinter sykkel fiske kino bibliotek").Split(' ');
+    private static readonly string[] words = (
+        "håp mestring fellesskap tur kaffe samtale erfaring kurs gruppe ungdom arbeid bolig musikk maling trening middag frivillig kommune møte dugnad "
+        + "hage verksted søvn økonomi identitet mening likeperson høring sommer vinter sykkel fiske kino bibliotek"
+    ).Split(' ');
 
-    private static readonly string[] towns =
-        ("Oslo Bergen Trondheim Stavanger Drammen Hamar Tromsø Kristiansand Bodø Ålesund Skien Fredrikstad Elverum Gjøvik Molde Alta Narvik Harstad Førde "
-            + "Voss Arendal Larvik Moss Halden Steinkjer Namsos Mosjøen Røros Lillehammer Kongsberg").Split(' ');
+    private static readonly string[] towns = (
+        "Oslo Bergen Trondheim Stavanger Drammen Hamar Tromsø Kristiansand Bodø Ålesund Skien Fredrikstad Elverum Gjøvik Molde Alta Narvik Harstad Førde "
+        + "Voss Arendal Larvik Moss Halden Steinkjer Namsos Mosjøen Røros Lillehammer Kongsberg"
+    ).Split(' ');
 
     private readonly DateOnly today = Oslo.DayOf(ProcessClock.Current.GetUtcNow());
     private readonly HttpClient client;
@@ -45,8 +56,10 @@ internal sealed partial class ReaderMix : IDisposable
     {
         using ReaderMix mix = new(address, keyFile);
         var size = int.Parse(multiple, CultureInfo.InvariantCulture);
-        Task Each(int usual, Func<int, Task> make) => Parallel.ForAsync(
-            0, size * usual, new ParallelOptions { MaxDegreeOfParallelism = 128 }, (number, _) => new(make(number)));
+        Task Each(int usual, Func<int, Task> make) =>
+            Parallel.ForAsync(0, size * usual, new ParallelOptions { MaxDegreeOfParallelism = 128 }, (number, _) =>
+                new(make(number))
+            );
         await Each(Centres, mix.Centre);
         await Each(Offerings, it => mix.Offering(it, it % (size * Centres)));
         await Each(Activities, it => mix.Activity(it, it % (size * Centres)));
@@ -58,8 +71,14 @@ internal sealed partial class ReaderMix : IDisposable
     /// <summary>Prints the paths of different selections of news.</summary>
     public static async Task<int> PrintSelections()
     {
-        var places = regions.Take(Centres).Select(it => $"region={it}").Concat(towns.Select(it => $"place={Uri.EscapeDataString(it)}"));
-        var paths = places.SelectMany(_ => words[..Tags], (place, tag) => $"/feeds/all.rss?tag={Uri.EscapeDataString(tag)}&{place}");
+        var places = regions
+            .Take(Centres)
+            .Select(it => $"region={it}")
+            .Concat(towns.Select(it => $"place={Uri.EscapeDataString(it)}"));
+        var paths = places.SelectMany(
+            _ => words[..Tags],
+            (place, tag) => $"/feeds/all.rss?tag={Uri.EscapeDataString(tag)}&{place}"
+        );
         await Console.Out.WriteLineAsync(string.Join('\n', paths.Take(Selections)));
         return 0;
     }
@@ -111,46 +130,121 @@ internal sealed partial class ReaderMix : IDisposable
         Random random = new(1);
         string[] crawled = [.. all.Shuffle()];
         string One(string[] of) => of[random.Next(of.Length)];
-        return Enumerable.Range(0, Rounds).SelectMany(round => new[]
-        {
-            One(popular), crawled[2 * round % crawled.Length], One(popular), $"/sok?q={Uri.EscapeDataString($"{One(words)} {One(words)}")}",
-            One(popular), crawled[((2 * round) + 1) % crawled.Length], One(popular),
-            FormattableString.Invariant($"{One(popular[1..3])}?sted={random.Next(1000, 9990)}"),
-        });
+        return Enumerable
+            .Range(0, Rounds)
+            .SelectMany(round =>
+                new[]
+                {
+                    One(popular),
+                    crawled[2 * round % crawled.Length],
+                    One(popular),
+                    $"/sok?q={Uri.EscapeDataString($"{One(words)} {One(words)}")}",
+                    One(popular),
+                    crawled[((2 * round) + 1) % crawled.Length],
+                    One(popular),
+                    FormattableString.Invariant($"{One(popular[1..3])}?sted={random.Next(1000, 9990)}"),
+                }
+            );
     }
 
     /// <summary>One in five has no telephone.</summary>
     private async Task Centre(int number)
     {
-        var contact = new { address = $"Storgata 1, {TownOf(number)}", telephone = number % 5 == 4 ? null : "62 50 00 11" };
-        var profile = new { kind = "local", name = IdOf(number), place = TownOf(number), region = regions[number % regions.Length], contact };
+        var contact = new
+        {
+            address = $"Storgata 1, {TownOf(number)}",
+            telephone = number % 5 == 4 ? null : "62 50 00 11",
+        };
+        var profile = new
+        {
+            kind = "local",
+            name = IdOf(number),
+            place = TownOf(number),
+            region = regions[number % regions.Length],
+            contact,
+        };
         await Send(HttpMethod.Put, $"/v1/centres/{IdOf(number)}", profile, "If-None-Match");
-        var times = new[] { new { days = weekdays, starts = "09:00", ends = number % 3 == 0 ? "22:00" : "15:30" } };
-        await Send(HttpMethod.Put, $"/v1/centres/{IdOf(number)}/hours", new { times, visits = "walk-in", @checked = today }, "If-None-Match");
+        var times = new[]
+        {
+            new
+            {
+                days = weekdays,
+                starts = "09:00",
+                ends = number % 3 == 0 ? "22:00" : "15:30",
+            },
+        };
+        await Send(
+            HttpMethod.Put,
+            $"/v1/centres/{IdOf(number)}/hours",
+            new
+            {
+                times,
+                visits = "walk-in",
+                @checked = today,
+            },
+            "If-None-Match"
+        );
     }
 
-    private Task<JsonElement> Offering(int number, int centre) => Send(HttpMethod.Post, "/v1/offerings", new
-    {
-        owner = IdOf(centre), kind = "drop-in", access = "walk-in", town = TownOf(centre), publish = true, texts = Texts(number, 60),
-        times = new[] { new { days = new[] { weekdays[number % weekdays.Length] }, starts = "17:00", ends = "19:00" } },
-    });
+    private Task<JsonElement> Offering(int number, int centre) =>
+        Send(
+            HttpMethod.Post,
+            "/v1/offerings",
+            new
+            {
+                owner = IdOf(centre),
+                kind = "drop-in",
+                access = "walk-in",
+                town = TownOf(centre),
+                publish = true,
+                texts = Texts(number, 60),
+                times = new[]
+                {
+                    new
+                    {
+                        days = new[] { weekdays[number % weekdays.Length] },
+                        starts = "17:00",
+                        ends = "19:00",
+                    },
+                },
+            }
+        );
 
     private async Task Activity(int number, int centre)
     {
         var day = today.AddDays(2 + (number % 180)).ToString("O", CultureInfo.InvariantCulture);
-        var made = await Send(HttpMethod.Post, "/v1/activities", new
-        {
-            owner = IdOf(centre), kind = "seminar", title = Text(number, 3), summary = Text(number, 40), format = "physical", starts = $"{day}T10:00",
-            ends = $"{day}T15:00", place = TownOf(centre), pools = new { physical = new { capacity = 40 } },
-        });
+        var made = await Send(
+            HttpMethod.Post,
+            "/v1/activities",
+            new
+            {
+                owner = IdOf(centre),
+                kind = "seminar",
+                title = Text(number, 3),
+                summary = Text(number, 40),
+                format = "physical",
+                starts = $"{day}T10:00",
+                ends = $"{day}T15:00",
+                place = TownOf(centre),
+                pools = new { physical = new { capacity = 40 } },
+            }
+        );
         await Send(HttpMethod.Post, $"/v1/activities/{made.GetProperty("id")}/confirm", new { }, "If-Match");
         await Send(HttpMethod.Post, $"/v1/activities/{made.GetProperty("id")}/open", new { }, "If-Match");
     }
 
-    private Task<JsonElement> Update(int number, int centre) => Send(HttpMethod.Post, "/v1/updates", new
-    {
-        owner = IdOf(centre), publish = true, texts = Texts(number, 130), tags = new[] { words[number / Centres % Tags] },
-    });
+    private Task<JsonElement> Update(int number, int centre) =>
+        Send(
+            HttpMethod.Post,
+            "/v1/updates",
+            new
+            {
+                owner = IdOf(centre),
+                publish = true,
+                texts = Texts(number, 130),
+                tags = new[] { words[number / Centres % Tags] },
+            }
+        );
 
     /// <summary>A cold cluster can be too slow for its gateway, and a server stops right after its last turn.</summary>
     private async Task UpdateUnlessUnavailable(int number)
@@ -175,25 +269,41 @@ internal sealed partial class ReaderMix : IDisposable
         }
 
         using var response = await client.SendAsync(request);
-        return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonElement>()
+        return response.IsSuccessStatusCode
+            ? await response.Content.ReadFromJsonAsync<JsonElement>()
             : throw new HttpRequestException(
-                $"{method} {path}: {await response.Content.ReadAsStringAsync()}", inner: null, response.StatusCode);
+                $"{method} {path}: {await response.Content.ReadAsStringAsync()}",
+                inner: null,
+                response.StatusCode
+            );
     }
 
     private static string IdOf(int centre) => FormattableString.Invariant($"senter-{centre}");
 
     private static string TownOf(int centre) => towns[centre % towns.Length];
 
-    private static object[] Texts(int seed, int length) => [new { language = "nb", title = Text(seed, 3), body = Text(seed, length) }];
+    private static object[] Texts(int seed, int length) =>
+        [
+            new
+            {
+                language = "nb",
+                title = Text(seed, 3),
+                body = Text(seed, length),
+            },
+        ];
 
     /// <summary>Two words in three are ones that the search ignores.</summary>
     private static string Text(int seed, int length)
     {
         Random random = new(seed);
-        return string.Join(' ', Enumerable.Range(0, length).Select(it => it % 3 == 0 ? words[random.Next(words.Length)] : "og"));
+        return string.Join(
+            ' ',
+            Enumerable.Range(0, length).Select(it => it % 3 == 0 ? words[random.Next(words.Length)] : "og")
+        );
     }
 
-    private static IEnumerable<string> PathsIn(string sitemap) => Location().Matches(sitemap).Select(it => it.Groups[1].Value);
+    private static IEnumerable<string> PathsIn(string sitemap) =>
+        Location().Matches(sitemap).Select(it => it.Groups[1].Value);
 
     [GeneratedRegex("<loc>https?://[^/]+([^<]+)")]
     private static partial Regex Location();

@@ -31,8 +31,15 @@ internal static class Registrations
     {
         var kind = database is "sqlite" ? "sqlite" : "postgres";
         using var silo = await RunningSilo.Start(folder, database);
-        Done(await silo.Grains.Centre(owner).Put(
-            new(Caller.System, "bench-centre", ""), new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null), none));
+        Done(
+            await silo
+                .Grains.Centre(owner)
+                .Put(
+                    new(Caller.System, "bench-centre", ""),
+                    new(CentreKind.Regional, "KBT", null, null, null, null, [], [], null),
+                    none
+                )
+        );
         await Next(silo, kind);
         await Opening(silo, kind);
         return 0;
@@ -48,9 +55,12 @@ internal static class Registrations
         Console.Error.WriteLine($"{Many} registrations in {watch.Elapsed.TotalSeconds:0} s");
         await Turns(large, small, Rounds / 10);
         var (one, other) = await Turns(large, small, Rounds);
-        Console.WriteLine(string.Create(
-            CultureInfo.InvariantCulture,
-            $"| one more registration among {Many}, {kind} | {one:0.00} ms | among {Few}: {other:0.00} ms | {one / other:0.00} × the time |"));
+        Console.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| one more registration among {Many}, {kind} | {one:0.00} ms | among {Few}: {other:0.00} ms | {one / other:0.00} × the time |"
+            )
+        );
     }
 
     /// <summary>Sends each request at its planned time, whether earlier ones have completed or not.</summary>
@@ -62,7 +72,7 @@ internal static class Registrations
         List<Task<Asked>> asked = [];
         while (asked.Count < Rush)
         {
-            for (var due = Math.Min(Rush, (int)(Rush * (clock.Elapsed / rushed)) + 1); asked.Count < due;)
+            for (var due = Math.Min(Rush, (int)(Rush * (clock.Elapsed / rushed)) + 1); asked.Count < due; )
             {
                 asked.Add(Ask(there));
             }
@@ -72,25 +82,43 @@ internal static class Registrations
 
         var answers = await Task.WhenAll(asked);
         var rate = Rush / clock.Elapsed.TotalSeconds;
-        double[] took = [.. answers.Select(it => Stopwatch.GetElapsedTime(it.Began, it.Ended).TotalMilliseconds).Order()];
+        double[] took =
+        [
+            .. answers.Select(it => Stopwatch.GetElapsedTime(it.Began, it.Ended).TotalMilliseconds).Order(),
+        ];
         var pool = Done(await there.Get(Caller.Public, none)).Pools[0];
-        if (pool.Taken != 250 || pool.Waiting != Rush - 250 || answers.DistinctBy(it => it.View.Id).Count() != Rush || NotInOrder(answers) != 0)
+        if (
+            pool.Taken != 250
+            || pool.Waiting != Rush - 250
+            || answers.DistinctBy(it => it.View.Id).Count() != Rush
+            || NotInOrder(answers) != 0
+        )
         {
-            throw new InvalidOperationException($"{pool.Taken} taken, {pool.Waiting} waiting, {NotInOrder(answers)} not in the order of arrival");
+            throw new InvalidOperationException(
+                $"{pool.Taken} taken, {pool.Waiting} waiting, {NotInOrder(answers)} not in the order of arrival"
+            );
         }
 
-        Console.WriteLine(string.Create(
-            CultureInfo.InvariantCulture,
-            $"| {Rush} register in the first {rushed.TotalSeconds:0} s, none lost, in the order of arrival, {kind} | {rate:0} a second (median {took[Rush / 2]:0.0} ms, 99th {took[Rush * 99 / 100]:0.0} ms) | plain commits, one at a time: {plain:0} | {rate / plain:0.00} |"));
+        Console.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {Rush} register in the first {rushed.TotalSeconds:0} s, none lost, in the order of arrival, {kind} | {rate:0} a second (median {took[Rush / 2]:0.0} ms, 99th {took[Rush * 99 / 100]:0.0} ms) | plain commits, one at a time: {plain:0} | {rate / plain:0.00} |"
+            )
+        );
     }
 
     private static async Task<(double One, double Other)> Turns(IActivityGrain one, IActivityGrain other, int rounds)
     {
-        List<double> ones = [], others = [];
+        List<double> ones = [],
+            others = [];
         for (var round = 0; round < rounds; round++)
         {
             // The order alternates in each round.
-            foreach (var (there, times) in round % 2 == 0 ? [(one, ones), (other, others)] : new[] { (other, others), (one, ones) })
+            foreach (
+                var (there, times) in round % 2 == 0
+                    ? [(one, ones), (other, others)]
+                    : new[] { (other, others), (one, ones) }
+            )
             {
                 var asked = await Ask(there);
                 times.Add(Stopwatch.GetElapsedTime(asked.Began, asked.Ended).TotalMilliseconds);
@@ -103,13 +131,17 @@ internal static class Registrations
     private static async Task Fill(IActivityGrain there, int number)
     {
         var left = number;
-        await Task.WhenAll(Enumerable.Range(0, AtOnce).Select(async _ =>
-        {
-            while (Interlocked.Decrement(ref left) >= 0)
-            {
-                await Ask(there);
-            }
-        }));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, AtOnce)
+                .Select(async _ =>
+                {
+                    while (Interlocked.Decrement(ref left) >= 0)
+                    {
+                        await Ask(there);
+                    }
+                })
+        );
     }
 
     private static async Task<Asked> Ask(IActivityGrain there)
@@ -117,7 +149,13 @@ internal static class Registrations
         var person = Interlocked.Increment(ref _people);
         Caller by = new(new PersonId($"per-{person:d12}"), owner, Role.Reader, [], null);
         var began = Stopwatch.GetTimestamp();
-        var view = Done(await there.Register(new(by, $"register-{person}", ""), new(AttendanceMode.Physical, 1, null, null, null), none));
+        var view = Done(
+            await there.Register(
+                new(by, $"register-{person}", ""),
+                new(AttendanceMode.Physical, 1, null, null, null),
+                none
+            )
+        );
         return new(began, Stopwatch.GetTimestamp(), view);
     }
 
@@ -145,8 +183,16 @@ internal static class Registrations
         while (clock.Elapsed < rushed)
         {
             AppendRequest request = new(
-                stream, version++, [new("bench.happened", "{}", [])], [], [], null, new(Guid.NewGuid().ToString("N"), ""), Caller.System,
-                ProcessClock.Current.Now());
+                stream,
+                version++,
+                [new("bench.happened", "{}", [])],
+                [],
+                [],
+                null,
+                new(Guid.NewGuid().ToString("N"), ""),
+                Caller.System,
+                ProcessClock.Current.Now()
+            );
             Store.Must(await store.Append(request, none));
         }
 
@@ -157,17 +203,41 @@ internal static class Registrations
     {
         var (there, starts) = (silo.Grains.Activity(new(id)), ProcessClock.Current.GetUtcNow().AddDays(300));
         ActivityProfile profile = new(
-            Activities.ActivityKind.Conference, "Konferanse", "nb", null, null, null, "Gardermoen", null, FundingStatus.NotNeeded, [], []);
-        Done(await there.Propose(
-            new(editor, $"propose {id}", ""),
-            new(owner, profile, ActivityFormat.Physical, new(new(starts, null), new(starts.AddHours(7), null), null), [], [],
-                new(new(capacity, []), null, null), SeatRules.Usual), none));
+            Activities.ActivityKind.Conference,
+            "Konferanse",
+            "nb",
+            null,
+            null,
+            null,
+            "Gardermoen",
+            null,
+            FundingStatus.NotNeeded,
+            [],
+            []
+        );
+        Done(
+            await there.Propose(
+                new(editor, $"propose {id}", ""),
+                new(
+                    owner,
+                    profile,
+                    ActivityFormat.Physical,
+                    new(new(starts, null), new(starts.AddHours(7), null), null),
+                    [],
+                    [],
+                    new(new(capacity, []), null, null),
+                    SeatRules.Usual
+                ),
+                none
+            )
+        );
         Done(await there.Confirm(new(editor, $"confirm {id}", ""), null, none));
         Done(await there.Open(new(editor, $"open {id}", ""), null, none));
         return there;
     }
 
-    private static T Done<T>(Outcomes.Outcome<T> outcome) => outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);
+    private static T Done<T>(Outcomes.Outcome<T> outcome) =>
+        outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);
 
     private static double Median(List<double> of)
     {

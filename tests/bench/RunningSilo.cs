@@ -8,7 +8,8 @@ internal sealed class RunningSilo(IHost host) : IDisposable
 {
     public IGrainFactory Grains => host.Services.GetRequiredService<IGrainFactory>();
 
-    public T Get<T>() where T : notnull => host.Services.GetRequiredService<T>();
+    public T Get<T>()
+        where T : notnull => host.Services.GetRequiredService<T>();
 
     public IEventStore Store => host.Services.GetRequiredService<IEventStore>();
 
@@ -17,12 +18,22 @@ internal sealed class RunningSilo(IHost host) : IDisposable
     /// <param name="database"><c>sqlite</c>, or a PostgreSQL connection string.</param>
     /// <param name="configure">Replaces services.</param>
     public static async Task<RunningSilo> Start(
-        string folder, string database, bool allowLoopback = false, Action<IServiceCollection>? configure = null)
+        string folder,
+        string database,
+        bool allowLoopback = false,
+        Action<IServiceCollection>? configure = null
+    )
     {
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Logging.SetMinimumLevel(LogLevel.None);
         builder.AddNetworkSilo(
-            new SiloSettings { SourcesAllowLoopback = allowLoopback, DataFolder = folder, Database = database is "sqlite" ? null : database });
+            new SiloSettings
+            {
+                SourcesAllowLoopback = allowLoopback,
+                DataFolder = folder,
+                Database = database is "sqlite" ? null : database,
+            }
+        );
         configure?.Invoke(builder.Services);
         var host = builder.Build();
         await NetworkSilo.Prepare(host.Services, CancellationToken.None);

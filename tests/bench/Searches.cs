@@ -27,9 +27,15 @@ internal static class Searches
     {
         var count = int.Parse(items, CultureInfo.InvariantCulture);
         var isSqlite = database is "sqlite";
-        string[] asked = [.. File.ReadLines(questions).Where(it => it.Length > 0 && it[0] != '#').Select(it => it.Split("=>")[0].Trim())];
-        using var silo = await RunningSilo.Start(
-            folder, database, configure: services => services.AddSingleton<ISearchIndex, RecordingIndex>());
+        string[] asked =
+        [
+            .. File.ReadLines(questions)
+                .Where(it => it.Length > 0 && it[0] != '#')
+                .Select(it => it.Split("=>")[0].Trim()),
+        ];
+        using var silo = await RunningSilo.Start(folder, database, configure: services =>
+            services.AddSingleton<ISearchIndex, RecordingIndex>()
+        );
         var storage = silo.Get<IDatabase>();
         var watch = Stopwatch.StartNew();
         await Fill(storage, count, isSqlite);
@@ -57,9 +63,12 @@ internal static class Searches
         foreach (var (what, share) in new[] { ("p50", 0.5), ("p95", 0.95), ("p99", 0.99) })
         {
             var time = Comparison.Percentile(times, share);
-            Console.WriteLine(string.Create(
-                CultureInfo.InvariantCulture,
-                $"| {asked.Length} queries among {count} documents, {what}, {kind} | {time:0.0} ms | none | none |"));
+            Console.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {asked.Length} queries among {count} documents, {what}, {kind} | {time:0.0} ms | none | none |"
+                )
+            );
         }
 
         return 0;
@@ -70,9 +79,12 @@ internal static class Searches
 
     private static async Task Fill(IDatabase storage, int count, bool isSqlite)
     {
-        await Script(storage, isSqlite
-            ? "CREATE VIRTUAL TABLE plain USING fts5 (text)"
-            : "DROP INDEX search_index; CREATE TABLE plain (number bigint PRIMARY KEY, text text NOT NULL, vector tsvector GENERATED ALWAYS AS (to_tsvector('norwegian', text)) STORED)");
+        await Script(
+            storage,
+            isSqlite
+                ? "CREATE VIRTUAL TABLE plain USING fts5 (text)"
+                : "DROP INDEX search_index; CREATE TABLE plain (number bigint PRIMARY KEY, text text NOT NULL, vector tsvector GENERATED ALWAYS AS (to_tsvector('norwegian', text)) STORED)"
+        );
         if (!isSqlite)
         {
             await Script(storage, "ALTER TABLE search_document SET (autovacuum_enabled = off)");
@@ -82,18 +94,31 @@ internal static class Searches
         for (var at = 0; at < count; at += Chunk)
         {
             var from = at;
-            var texts = Enumerable.Range(at, Math.Min(Chunk, count - at)).AsParallel().AsOrdered().Select(i => Thing(words, i)).ToArray();
-            await storage.Write(async session =>
-            {
-                await session.Execute([.. texts.SelectMany((it, i) => Rows(from + i, it.Title, it.Text, it.Terms, isSqlite))]);
-                await session.Commit();
-                return true;
-            }, hasNoTimeLimit: true);
+            var texts = Enumerable
+                .Range(at, Math.Min(Chunk, count - at))
+                .AsParallel()
+                .AsOrdered()
+                .Select(i => Thing(words, i))
+                .ToArray();
+            await storage.Write(
+                async session =>
+                {
+                    await session.Execute([
+                        .. texts.SelectMany((it, i) => Rows(from + i, it.Title, it.Text, it.Terms, isSqlite)),
+                    ]);
+                    await session.Commit();
+                    return true;
+                },
+                hasNoTimeLimit: true
+            );
         }
 
         if (!isSqlite)
         {
-            await Script(storage, "CREATE INDEX search_index ON search_document USING gin (vector) WITH (gin_pending_list_limit = 256); CREATE INDEX plain_index ON plain USING gin (vector)");
+            await Script(
+                storage,
+                "CREATE INDEX search_index ON search_document USING gin (vector) WITH (gin_pending_list_limit = 256); CREATE INDEX plain_index ON plain USING gin (vector)"
+            );
 
             // Only the reference gets statistics.
             await Script(storage, "ANALYZE plain");
@@ -113,30 +138,42 @@ internal static class Searches
         var dated = start.AddMinutes(i);
         var number = SearchDocument.Number(dated, ThingKind.Activity, id);
         var labels = $"{SearchLabels.Kind(ThingKind.Activity)} {SearchLabels.Public} {SearchLabels.Language("nb")}";
-        yield return Statement.Of($"""
+        yield return Statement.Of(
+            $"""
             INSERT INTO search_document (number, kind, id, dated, texts, labels, terms)
-            VALUES ({number}, 'activity', {id}, {dated}, {JournalJson.Write(new[] { new SearchDocumentText("nb", null, title, text) })}, {JournalJson.Write(new SearchDocumentLabels([], [], []))}, {$"{labels} {terms}"})
-            """);
-        yield return isSqlite ? Statement.Of($"INSERT INTO plain (rowid, text) VALUES ({number}, {$"{title} {text}"})")
+            VALUES ({number}, 'activity', {id}, {dated}, {JournalJson.Write(
+                new[] { new SearchDocumentText("nb", null, title, text) }
+            )}, {JournalJson.Write(new SearchDocumentLabels([], [], []))}, {$"{labels} {terms}"})
+            """
+        );
+        yield return isSqlite
+            ? Statement.Of($"INSERT INTO plain (rowid, text) VALUES ({number}, {$"{title} {text}"})")
             : Statement.Of($"INSERT INTO plain (number, text) VALUES ({number}, {$"{title} {text}"})");
     }
 
-    private static Statement Plain(string question, bool isSqlite) => isSqlite
-        ? Statement.Of(
-            $"SELECT rowid AS number, text FROM plain WHERE plain MATCH {string.Join(' ', SearchWords.Of(question).Select(it => $"\"{it.Word}\""))} ORDER BY rank LIMIT {Page}")
-        : Statement.Of(
-            $"SELECT p.number AS number, p.text AS text FROM plain p, websearch_to_tsquery('norwegian', {question}) q WHERE p.vector @@ q ORDER BY ts_rank(p.vector, q) DESC LIMIT {Page}");
+    private static Statement Plain(string question, bool isSqlite) =>
+        isSqlite
+            ? Statement.Of(
+                $"SELECT rowid AS number, text FROM plain WHERE plain MATCH {string.Join(' ', SearchWords.Of(question).Select(it => $"\"{it.Word}\""))} ORDER BY rank LIMIT {Page}"
+            )
+            : Statement.Of(
+                $"SELECT p.number AS number, p.text AS text FROM plain p, websearch_to_tsquery('norwegian', {question}) q WHERE p.vector @@ q ORDER BY ts_rank(p.vector, q) DESC LIMIT {Page}"
+            );
 
-    private static Task<bool> Script(IDatabase storage, string script) => storage.Write(async session =>
-    {
-        foreach (var statement in script.Split("; "))
-        {
-            await session.Script(statement);
-        }
+    private static Task<bool> Script(IDatabase storage, string script) =>
+        storage.Write(
+            async session =>
+            {
+                foreach (var statement in script.Split("; "))
+                {
+                    await session.Script(statement);
+                }
 
-        await session.Commit();
-        return true;
-    }, hasNoTimeLimit: true);
+                await session.Commit();
+                return true;
+            },
+            hasNoTimeLimit: true
+        );
 
     /// <summary>Notes the queries of a search, so that they can be timed without word forms and snippets.</summary>
     private sealed class RecordingIndex(IDatabase database) : ISearchIndex
@@ -161,14 +198,22 @@ internal static class Searches
         }
 
         public Task<ImmutableArray<T>> Find<T>(
-            Clause match, SearchRange range, int limit, Func<IRow, T> view, CancellationToken cancellation)
+            Clause match,
+            SearchRange range,
+            int limit,
+            Func<IRow, T> view,
+            CancellationToken cancellation
+        )
         {
             recorded?.Add(() => index.Find(match, range, limit, row => row.Text("texts"), none));
             return index.Find(match, range, limit, view, cancellation);
         }
 
         public Task<ImmutableArray<string>> Among(
-            Clause match, ThingKind kind, IReadOnlyCollection<string> ids, CancellationToken cancellation) =>
-            index.Among(match, kind, ids, cancellation);
+            Clause match,
+            ThingKind kind,
+            IReadOnlyCollection<string> ids,
+            CancellationToken cancellation
+        ) => index.Among(match, kind, ids, cancellation);
     }
 }

@@ -28,7 +28,10 @@ internal static class SelectionCosts
 
     public static async Task<int> Run(string folder, string smallDatabase, string largeDatabase, string updates)
     {
-        var (count, name) = (int.Parse(updates, CultureInfo.InvariantCulture), largeDatabase is "sqlite" ? "SQLite" : "PostgreSQL");
+        var (count, name) = (
+            int.Parse(updates, CultureInfo.InvariantCulture),
+            largeDatabase is "sqlite" ? "SQLite" : "PostgreSQL"
+        );
         using var small = await RunningSilo.Start($"{folder}-small", smallDatabase);
         using var large = await RunningSilo.Start($"{folder}-large", largeDatabase);
         await LabelledUpdates.Fill(small.Get<IDatabase>(), count / 10);
@@ -38,7 +41,9 @@ internal static class SelectionCosts
         var before = GC.GetTotalMemory(forceFullCollection: true);
         var first = await Time(large, "tag=rus");
         var loaded = GC.GetTotalMemory(forceFullCollection: true);
-        Print($"| first selection among {count} updates, {name} | {first:0} ms | its index: {(loaded - before) / 1e6:0} MB | |");
+        Print(
+            $"| first selection among {count} updates, {name} | {first:0} ms | its index: {(loaded - before) / 1e6:0} MB | |"
+        );
         foreach (var (what, query) in selections)
         {
             List<(double Small, double Large)> times = [];
@@ -48,7 +53,9 @@ internal static class SelectionCosts
             }
 
             var (few, many) = (Median(times.Select(it => it.Small)), Median(times.Select(it => it.Large)));
-            Print($"| selection of {what}, {name} | {many:0.0} ms | among {count / 10}: {few:0.0} ms | {many / few:0.00} × the time |");
+            Print(
+                $"| selection of {what}, {name} | {many:0.0} ms | among {count / 10}: {few:0.0} ms | {many / few:0.00} × the time |"
+            );
         }
 
         var (different, warm) = (Rounds * 50, GC.GetTotalMemory(forceFullCollection: true));
@@ -57,7 +64,9 @@ internal static class SelectionCosts
             await Time(large, $"tag=sjelden&tag=emne{i}");
         }
 
-        Print($"| added memory after {different} different selections, {name} | {(GC.GetTotalMemory(forceFullCollection: true) - warm) / 1e6:0.0} MB | | |");
+        Print(
+            $"| added memory after {different} different selections, {name} | {(GC.GetTotalMemory(forceFullCollection: true) - warm) / 1e6:0.0} MB | | |"
+        );
         return 0;
     }
 
@@ -65,8 +74,16 @@ internal static class SelectionCosts
     {
         var selection = SelectedList.Read($"/feeds/all.rss?{query}").List!.Selection;
         var began = Stopwatch.GetTimestamp();
-        var page = await silo.Grains.SyndicationQueries.Select(FeedId.All, selection, before: null, Page, CancellationToken.None);
-        return page.Entries.IsEmpty ? throw new InvalidOperationException($"nothing has {query}") : Stopwatch.GetElapsedTime(began).TotalMilliseconds;
+        var page = await silo.Grains.SyndicationQueries.Select(
+            FeedId.All,
+            selection,
+            before: null,
+            Page,
+            CancellationToken.None
+        );
+        return page.Entries.IsEmpty
+            ? throw new InvalidOperationException($"nothing has {query}")
+            : Stopwatch.GetElapsedTime(began).TotalMilliseconds;
     }
 
     private static double Median(IEnumerable<double> times) => times.Order().ElementAt(Rounds / 2);

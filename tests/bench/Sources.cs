@@ -32,14 +32,33 @@ internal static class Sources
         using var silo = await RunningSilo.Start(folder, database, allowLoopback: true);
         for (var i = 0; i < Centres; i++)
         {
-            Must((await silo.Grains.Centre(Centre(i)).Put(
-                new(Caller.System, $"bench:centre:{i}", ""), new(CentreKind.Local, $"Senter {i}", null, null, null, null, [], [], null), none)).Succeeded);
+            Must(
+                (
+                    await silo
+                        .Grains.Centre(Centre(i))
+                        .Put(
+                            new(Caller.System, $"bench:centre:{i}", ""),
+                            new(CentreKind.Local, $"Senter {i}", null, null, null, null, [], [], null),
+                            none
+                        )
+                ).Succeeded
+            );
         }
 
         var before = Memory();
-        await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = 16 },
-            async (i, _) => Must((await silo.Grains.Source(Source(i)).Register(
-            new(Caller.System, $"bench:source:{i}", ""), new(Centre(i % Centres), elsewhere.Address(i), $"Kilde {i}", "nb", false), none)).Succeeded));
+        await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = 16 }, async (i, _) =>
+            Must(
+                (
+                    await silo
+                        .Grains.Source(Source(i))
+                        .Register(
+                            new(Caller.System, $"bench:source:{i}", ""),
+                            new(Centre(i % Centres), elsewhere.Address(i), $"Kilde {i}", "nb", false),
+                            none
+                        )
+                ).Succeeded
+            )
+        );
         if (Scale.IsTiny)
         {
             await MakeDue(silo, count); // first polls are spread over a minute
@@ -48,7 +67,12 @@ internal static class Sources
         var watch = Stopwatch.StartNew();
         await Until(() => Elsewhere.Asked >= count);
         var first = count / watch.Elapsed.TotalSeconds;
-        Row($"{count} sources polled the first time, {Items} items each, {kind}", first, count / 3600.0, "due each second if each is polled hourly");
+        Row(
+            $"{count} sources polled the first time, {Items} items each, {kind}",
+            first,
+            count / 3600.0,
+            "due each second if each is polled hourly"
+        );
         await UntilRecorded(silo);
         watch.Restart();
         var asked = Elsewhere.Answered;
@@ -57,10 +81,18 @@ internal static class Sources
         var again = (Elsewhere.Answered - asked) / watch.Elapsed.TotalSeconds;
         var most = Memory();
         var needed = count / 300.0;
-        Row($"{count} sources polled again, nothing new, {kind}", again, needed, "due each second if each is polled every five minutes");
-        Console.WriteLine(string.Create(
-            CultureInfo.InvariantCulture,
-            $"| memory of the process, {count} sources, {kind} | {most / 1e6:0} MB | before them: {before / 1e6:0} MB | {(most - before) / 1e3 / count:0.0} kB for each |"));
+        Row(
+            $"{count} sources polled again, nothing new, {kind}",
+            again,
+            needed,
+            "due each second if each is polled every five minutes"
+        );
+        Console.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| memory of the process, {count} sources, {kind} | {most / 1e6:0} MB | before them: {before / 1e6:0} MB | {(most - before) / 1e3 / count:0.0} kB for each |"
+            )
+        );
         return 0;
     }
 
@@ -69,7 +101,11 @@ internal static class Sources
     {
         var asked = ProcessClock.Current.GetUtcNow();
         var readModel = silo.Get<IReadModel>();
-        while (!(await readModel.Query($"SELECT source FROM source_poll WHERE next <= {asked} LIMIT 1", _ => true, none)).IsEmpty)
+        while (
+            !(
+                await readModel.Query($"SELECT source FROM source_poll WHERE next <= {asked} LIMIT 1", _ => true, none)
+            ).IsEmpty
+        )
         {
             await Task.Delay(200); // nothing signals that a poll is recorded
         }
@@ -82,17 +118,25 @@ internal static class Sources
         foreach (var some in Enumerable.Range(0, count).Chunk(500))
         {
             var known = await Task.WhenAll(some.Select(async i => (Source(i), await records.Read(Source(i), none))));
-            await silo.Get<IDatabase>().Write(async session =>
-            {
-                await session.Execute([.. known.Select(it => PollRecords.Put(it.Item1, it.Item2 with { Next = due }))]);
-                await session.Commit();
-                return true;
-            });
+            await silo.Get<IDatabase>()
+                .Write(async session =>
+                {
+                    await session.Execute([
+                        .. known.Select(it => PollRecords.Put(it.Item1, it.Item2 with { Next = due })),
+                    ]);
+                    await session.Commit();
+                    return true;
+                });
         }
     }
 
     private static void Row(string what, double rate, double needed, string beside) =>
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"| {what} | {rate:0}/s | {beside}: {needed:0.0}/s | {rate / needed:0.0} × as many |"));
+        Console.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {what} | {rate:0}/s | {beside}: {needed:0.0}/s | {rate / needed:0.0} × as many |"
+            )
+        );
 
     private static async Task Until(Func<bool> done)
     {
@@ -111,7 +155,8 @@ internal static class Sources
 
     private static OrganisationId Centre(int i) => new(string.Create(CultureInfo.InvariantCulture, $"bench-{i}"));
 
-    private static SourceId Source(int i) => new(string.Create(CultureInfo.InvariantCulture, $"src-bench{i:000000000000}"));
+    private static SourceId Source(int i) =>
+        new(string.Create(CultureInfo.InvariantCulture, $"src-bench{i:000000000000}"));
 
     private static void Must(bool succeeded)
     {
@@ -144,7 +189,11 @@ internal static class Sources
             return new(app, new Uri(app.Urls.First()).Port);
         }
 
-        public string Address(int i) => string.Create(CultureInfo.InvariantCulture, $"http://127.{1 + (i >> 16)}.{(i >> 8) & 255}.{i & 255}:{port}/{i}");
+        public string Address(int i) =>
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"http://127.{1 + (i >> 16)}.{(i >> 8) & 255}.{i & 255}:{port}/{i}"
+            );
 
         public async ValueTask DisposeAsync() => await app.DisposeAsync();
 
@@ -164,19 +213,24 @@ internal static class Sources
 
             Interlocked.Increment(ref answered);
             http.Response.Headers.ETag = "\"1\"";
-            return http.Request.Headers.IfNoneMatch == "\"1\"" ? Results.StatusCode(304)
+            return http.Request.Headers.IfNoneMatch == "\"1\""
+                ? Results.StatusCode(304)
                 : Results.Bytes(Encoding.UTF8.GetBytes(Feed(number)), "application/rss+xml");
         }
 
         private static string Feed(int number)
         {
             Random random = new(number);
-            StringBuilder feed = new("<rss version=\"2.0\"><channel><title>Nyheter</title><link>https://example.org/</link>");
+            StringBuilder feed = new(
+                "<rss version=\"2.0\"><channel><title>Nyheter</title><link>https://example.org/</link>"
+            );
             for (var i = 0; i < Items; i++)
             {
                 var text = string.Join(' ', Enumerable.Range(0, 40).Select(_ => $"ord{random.Next(5000)}"));
-                feed.Append(CultureInfo.InvariantCulture,
-                    $"<item><title>Nytt {number} {i}</title><link>https://example.org/{number}/{i}</link><pubDate>{DateTimeOffset.UnixEpoch.AddDays(20000 + i).AddSeconds(number):R}</pubDate><description>{text}</description></item>");
+                feed.Append(
+                    CultureInfo.InvariantCulture,
+                    $"<item><title>Nytt {number} {i}</title><link>https://example.org/{number}/{i}</link><pubDate>{DateTimeOffset.UnixEpoch.AddDays(20000 + i).AddSeconds(number):R}</pubDate><description>{text}</description></item>"
+                );
             }
 
             return feed.Append("</channel></rss>").ToString();

@@ -6,10 +6,11 @@ namespace NetworkBackend.Bench;
 /// <summary>Creates the storage without a host.</summary>
 internal static class Store
 {
-    public static IServiceCollection Services(string folder, string database) => new ServiceCollection()
-        .AddLogging()
-        .AddNetworkStorage(new() { DataFolder = folder, Database = database is "sqlite" ? null : database })
-        .AddNetworkGrains();
+    public static IServiceCollection Services(string folder, string database) =>
+        new ServiceCollection()
+            .AddLogging()
+            .AddNetworkStorage(new() { DataFolder = folder, Database = database is "sqlite" ? null : database })
+            .AddNetworkGrains();
 
     public static async Task<ServiceProvider> Open(string folder, string database)
     {

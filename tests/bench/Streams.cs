@@ -17,7 +17,14 @@ internal static class Streams
     private static readonly int Times = Scale.Of(21, tiny: 1);
     private static readonly TimeSpan untilQuiet = TimeSpan.FromSeconds(Scale.Of(5, tiny: 0));
 
-    public static async Task<int> Run(string address, string keyFile, string server, string bareAddress, string bareServer, string readers)
+    public static async Task<int> Run(
+        string address,
+        string keyFile,
+        string server,
+        string bareAddress,
+        string bareServer,
+        string readers
+    )
     {
         using SocketsHttpHandler handler = new() { PooledConnectionIdleTimeout = TimeSpan.FromSeconds(1) };
         using HttpClient client = new(handler) { BaseAddress = new(address) };
@@ -27,16 +34,35 @@ internal static class Streams
 
         // Each publication appears in all three.
         string[] streams = ["/v1/changes/stream", "/v1/feeds/all/stream", "/v1/feeds/centres/kbt/stream"];
-        var here = await Measure(new(address), server, count, it => streams[it % streams.Length], () => Publish(client, key));
+        var here = await Measure(
+            new(address),
+            server,
+            count,
+            it => streams[it % streams.Length],
+            () => Publish(client, key)
+        );
         using HttpClient bareClient = new(handler, disposeHandler: false) { BaseAddress = new(bareAddress) };
         var bare = await Measure(new(bareAddress), bareServer, count, _ => "/", () => Tell(bareClient));
 
-        Row($"memory of the server, {feeds} feeds read and {count} readers of streams", $"{here.Full:0} MB", "budget: 400 MB", here.Full / 400);
+        Row(
+            $"memory of the server, {feeds} feeds read and {count} readers of streams",
+            $"{here.Full:0} MB",
+            "budget: 400 MB",
+            here.Full / 400
+        );
         Row("the same during and after a publication", $"{here.After:0} MB", "budget: 400 MB", here.After / 400);
-        Row($"for each reader (before them: {here.Rest:0} MB)", $"{here.EachKilobytes:0.0} kB",
-            $"bare Kestrel with as many open responses: {bare.EachKilobytes:0.0} kB", here.EachKilobytes / bare.EachKilobytes);
-        Row($"from publishing until the last of {count} readers has it", $"{here.Last:0} ms (the first: {here.First:0} ms)",
-            $"bare Kestrel, to as many: {bare.Last:0} ms", here.Last / bare.Last);
+        Row(
+            $"for each reader (before them: {here.Rest:0} MB)",
+            $"{here.EachKilobytes:0.0} kB",
+            $"bare Kestrel with as many open responses: {bare.EachKilobytes:0.0} kB",
+            here.EachKilobytes / bare.EachKilobytes
+        );
+        Row(
+            $"from publishing until the last of {count} readers has it",
+            $"{here.Last:0} ms (the first: {here.First:0} ms)",
+            $"bare Kestrel, to as many: {bare.Last:0} ms",
+            here.Last / bare.Last
+        );
         return 0;
     }
 
@@ -58,7 +84,8 @@ internal static class Streams
                 open.Add(http.Response);
             }
 
-            await Task.Delay(Timeout.Infinite, http.RequestAborted).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(Timeout.Infinite, http.RequestAborted)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         });
         app.MapPost("/", http => SendOn(http, open));
         await app.RunAsync();
@@ -79,13 +106,20 @@ internal static class Streams
         await Task.WhenAll(all.Select(it => it.BodyWriter.WriteAsync(bytes).AsTask()));
     }
 
-    private static async Task<Measured> Measure(Uri address, string server, int count, Func<int, string> path, Func<Task<(string Mark, Func<Task> Go)>> prepare)
+    private static async Task<Measured> Measure(
+        Uri address,
+        string server,
+        int count,
+        Func<int, string> path,
+        Func<Task<(string Mark, Func<Task> Go)>> prepare
+    )
     {
         await Task.Delay(untilQuiet);
         var rest = Memory(server);
         var readers = new Reader[count];
-        await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = 64 },
-            async (it, _) => readers[it] = await Reader.Begin(address, it, path(it)));
+        await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (it, _) =>
+            readers[it] = await Reader.Begin(address, it, path(it))
+        );
         await Task.Delay(untilQuiet);
         var full = Memory(server);
         List<(double First, double Last)> took = [];
@@ -109,20 +143,28 @@ internal static class Streams
             reader.Dispose();
         }
 
-        return new(rest, full, after, (full - rest) * 1e3 / count, took.Select(it => it.First).Order().ElementAt(Times / 2),
-            took.Select(it => it.Last).Order().ElementAt(Times / 2));
+        return new(
+            rest,
+            full,
+            after,
+            (full - rest) * 1e3 / count,
+            took.Select(it => it.First).Order().ElementAt(Times / 2),
+            took.Select(it => it.Last).Order().ElementAt(Times / 2)
+        );
     }
 
     /// <summary>Requests the feed of each centre once, so that the gateway caches them all.</summary>
     private static async Task<int> ReadFeeds(HttpClient client)
     {
         var feeds = 0;
-        for (var next = "/v1/centres?limit=100"; next is not null;)
+        for (var next = "/v1/centres?limit=100"; next is not null; )
         {
             using var page = JsonDocument.Parse(await client.GetStringAsync(new Uri(next, UriKind.Relative)));
             foreach (var centre in page.RootElement.GetProperty("items").EnumerateArray())
             {
-                await client.GetStringAsync(new Uri($"/v1/feeds/centres/{centre.GetProperty("id").GetString()}", UriKind.Relative));
+                await client.GetStringAsync(
+                    new Uri($"/v1/feeds/centres/{centre.GetProperty("id").GetString()}", UriKind.Relative)
+                );
                 feeds++;
             }
 
@@ -135,14 +177,39 @@ internal static class Streams
     private static async Task<(string Mark, Func<Task> Go)> Publish(HttpClient client, string key)
     {
         var (id, tag) = await Post(
-            client, key, "/v1/updates", null,
-            new { owner = "kbt", texts = new[] { new { language = "nb", title = "Nytt til alle", body = "Tekst fra benken." } } });
+            client,
+            key,
+            "/v1/updates",
+            null,
+            new
+            {
+                owner = "kbt",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Nytt til alle",
+                        body = "Tekst fra benken.",
+                    },
+                },
+            }
+        );
         return (id, () => Post(client, key, $"/v1/updates/{id}/publish", tag, null));
     }
 
-    private static async Task<(string Id, string Tag)> Post(HttpClient client, string key, string path, string? ifMatch, object? body)
+    private static async Task<(string Id, string Tag)> Post(
+        HttpClient client,
+        string key,
+        string path,
+        string? ifMatch,
+        object? body
+    )
     {
-        using HttpRequestMessage request = new(HttpMethod.Post, path) { Content = body is null ? null : JsonContent.Create(body) };
+        using HttpRequestMessage request = new(HttpMethod.Post, path)
+        {
+            Content = body is null ? null : JsonContent.Create(body),
+        };
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", key);
         if (ifMatch is not null)
         {
@@ -160,27 +227,44 @@ internal static class Streams
     {
         var mark = Guid.NewGuid().ToString("N");
         return Task.FromResult<(string, Func<Task>)>((mark, async () =>
-        {
-            using StringContent body = new($"data: {mark}{new string('x', 500)}\n\n");
-            using var answer = await client.PostAsync(new Uri("/", UriKind.Relative), body);
-            answer.EnsureSuccessStatusCode();
-        }));
+            {
+                using StringContent body = new($"data: {mark}{new string('x', 500)}\n\n");
+                using var answer = await client.PostAsync(new Uri("/", UriKind.Relative), body);
+                answer.EnsureSuccessStatusCode();
+            }));
     }
 
     /// <summary>The resident memory of a process in megabytes.</summary>
     private static double Memory(string process) =>
-        double.Parse(File.ReadLines($"/proc/{process}/status").First(it => it.StartsWith("VmRSS:", StringComparison.Ordinal)).Split(
-            ' ', StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture) * 1024 / 1e6;
+        double.Parse(
+            File.ReadLines($"/proc/{process}/status")
+                .First(it => it.StartsWith("VmRSS:", StringComparison.Ordinal))
+                .Split(' ', StringSplitOptions.RemoveEmptyEntries)[1],
+            CultureInfo.InvariantCulture
+        )
+        * 1024
+        / 1e6;
 
     private static void Row(string what, string here, string beside, double ratio) =>
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"| {what} | {here} | {beside} | {ratio:0.00} |"));
+        Console.WriteLine(
+            string.Create(CultureInfo.InvariantCulture, $"| {what} | {here} | {beside} | {ratio:0.00} |")
+        );
 
-    private sealed record Measured(double Rest, double Full, double After, double EachKilobytes, double First, double Last);
+    private sealed record Measured(
+        double Rest,
+        double Full,
+        double After,
+        double EachKilobytes,
+        double First,
+        double Last
+    );
 
     /// <summary>Waits until all readers have received a text.</summary>
     private sealed class Awaited(string mark, int count)
     {
-        private readonly TaskCompletionSource<(double, double)> _took = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private readonly TaskCompletionSource<(double, double)> _took = new(
+            TaskCreationOptions.RunContinuationsAsynchronously
+        );
         private long _begun;
         private double _first;
         private int _have;
@@ -218,7 +302,11 @@ internal static class Streams
             Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
             socket.Bind(new IPEndPoint(new IPAddress([127, 1, (byte)(number >> 8), (byte)number]), 0));
             await socket.ConnectAsync(IPAddress.Loopback, address.Port);
-            await socket.SendAsync(Encoding.ASCII.GetBytes($"GET {path} HTTP/1.1\r\nHost: {address.Authority}\r\nAccept: text/event-stream\r\n\r\n"));
+            await socket.SendAsync(
+                Encoding.ASCII.GetBytes(
+                    $"GET {path} HTTP/1.1\r\nHost: {address.Authority}\r\nAccept: text/event-stream\r\n\r\n"
+                )
+            );
             Reader reader = new(socket);
             var read = await socket.ReceiveAsync(reader._buffer);
             if (!reader._buffer.AsSpan(0, read).StartsWith("HTTP/1.1 200"u8))

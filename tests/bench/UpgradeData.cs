@@ -32,8 +32,10 @@ internal static class UpgradeData
         await using var services = await OpenWithoutMigrating(folder, database);
         var store = services.GetRequiredService<IEventStore>();
         ZipfWords words = new();
-        var texts = Enumerable.Range(0, Math.Min(count, DifferentTexts))
-            .Select(number => UpdateTexts.Of(Content(words, number))).ToArray();
+        var texts = Enumerable
+            .Range(0, Math.Min(count, DifferentTexts))
+            .Select(number => UpdateTexts.Of(Content(words, number)))
+            .ToArray();
         foreach (var numbers in Enumerable.Range(0, count).Chunk(AtOnce))
         {
             Array.ForEach(await Task.WhenAll(numbers.Select(Append)), Store.Must);
@@ -55,7 +57,8 @@ internal static class UpgradeData
     public static async Task<int> RequestRebuild(string folder, string database)
     {
         await using var services = Store.Services(folder, database).BuildServiceProvider();
-        await services.GetRequiredService<IDatabase>()
+        await services
+            .GetRequiredService<IDatabase>()
             .Run($"INSERT INTO installation (name, value) VALUES ('{ReadModelRebuild.Due}', '1')");
         return 0;
     }
@@ -63,7 +66,8 @@ internal static class UpgradeData
     private static async Task<ServiceProvider> OpenWithoutMigrating(string folder, string database)
     {
         // A server without migrations takes all that the database has for newer ones of its own level.
-        var services = Store.Services(folder, database)
+        var services = Store
+            .Services(folder, database)
             .AddSingleton(it => ActivatorUtilities.CreateInstance<Migrations>(it, ImmutableArray<Script>.Empty))
             .BuildServiceProvider();
         await services.GetRequiredService<StorageStart>().Prepare(CancellationToken.None);
@@ -80,7 +84,8 @@ internal static class UpgradeData
     private static AppendRequest Publication(UpdateId id, UpdateDrafted drafted, DateTimeOffset at)
     {
         UpdatePublished published = new(at);
-        var entries = FeedChanges.Of(id, Update.None, Update.None.With(drafted).With(published), version: 2, at)
+        var entries = FeedChanges
+            .Of(id, Update.None, Update.None.With(drafted).With(published), version: 2, at)
             .Select(it => FeedChanges.Shared(it.Feed, it.Change, Caller.System, at) with { Rows = _ => [] });
         return new(
             Stream: $"update/u:{id}",
@@ -91,7 +96,11 @@ internal static class UpgradeData
             Message: null,
             Command: null,
             By: Caller.System,
-            At: at) { Shared = [.. entries] };
+            At: at
+        )
+        {
+            Shared = [.. entries],
+        };
     }
 
     private static NewEvent WithoutRows(UpdateEvent change) =>

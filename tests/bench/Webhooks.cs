@@ -25,9 +25,19 @@ internal static class Webhooks
         var count = int.Parse(webhooks, CultureInfo.InvariantCulture);
         await using var elsewhere = await Elsewhere.Start();
         using var silo = await RunningSilo.Start(folder, database, allowLoopback: true);
-        await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = 16 },
-            async (i, _) => Must((await silo.Grains.Webhook(Webhook(i)).Register(
-            new(Caller.System, $"bench:webhook:{i}", ""), new(null, elsewhere.Address(i), [], "https://example.org/v1/changes"), none))));
+        await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = 16 }, async (i, _) =>
+            Must(
+                (
+                    await silo
+                        .Grains.Webhook(Webhook(i))
+                        .Register(
+                            new(Caller.System, $"bench:webhook:{i}", ""),
+                            new(null, elsewhere.Address(i), [], "https://example.org/v1/changes"),
+                            none
+                        )
+                )
+            )
+        );
         await Told(silo, elsewhere, "warm", count, _ => true); // warm-up of the just-in-time compiler
         var sound = await Told(silo, elsewhere, "sound", count, _ => true);
         elsewhere.AreDead = true;
@@ -38,15 +48,30 @@ internal static class Webhooks
     }
 
     /// <summary>Makes changes, and waits until all expected deliveries have arrived.</summary>
-    private static async Task<(double Rate, double Last)> Told(RunningSilo silo, Elsewhere elsewhere, string round, int count, Func<int, bool> counts)
+    private static async Task<(double Rate, double Last)> Told(
+        RunningSilo silo,
+        Elsewhere elsewhere,
+        string round,
+        int count,
+        Func<int, bool> counts
+    )
     {
         elsewhere.Told.Clear();
         var wanted = Enumerable.Range(0, count).Where(counts).ToArray();
         var watch = Stopwatch.StartNew();
         for (var i = 0; i < Changes; i++)
         {
-            Must((await silo.Grains.Centre(new($"bench-{i}")).Put(
-                new(Caller.System, $"bench:{round}:{i}", ""), new(CentreKind.Local, $"{round} {i}", null, null, null, null, [], [], null), none)));
+            Must(
+                (
+                    await silo
+                        .Grains.Centre(new($"bench-{i}"))
+                        .Put(
+                            new(Caller.System, $"bench:{round}:{i}", ""),
+                            new(CentreKind.Local, $"{round} {i}", null, null, null, null, [], [], null),
+                            none
+                        )
+                )
+            );
         }
 
         while (wanted.Any(it => elsewhere.Told.GetValueOrDefault(it) < Changes))
@@ -57,12 +82,18 @@ internal static class Webhooks
         return (wanted.Length * Changes / watch.Elapsed.TotalSeconds, watch.Elapsed.TotalSeconds);
     }
 
-    private static void Row(string what, (double Rate, double Last) here, (double Rate, double Last) beside) => Console.WriteLine(string.Create(
-        CultureInfo.InvariantCulture,
-        $"| {what} | {here.Rate:0}/s, the last after {here.Last:0.0} s | all responding: {beside.Last:0.0} s | {here.Last / beside.Last:0.00} × the time |"));
+    private static void Row(string what, (double Rate, double Last) here, (double Rate, double Last) beside) =>
+        Console.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {what} | {here.Rate:0}/s, the last after {here.Last:0.0} s | all responding: {beside.Last:0.0} s | {here.Last / beside.Last:0.00} × the time |"
+            )
+        );
 
     private static WebhookId Webhook(int i) =>
-        new($"whk-{string.Concat(i.ToString("000000000000", CultureInfo.InvariantCulture).Select(digit => (char)('b' + digit - '0')))}");
+        new(
+            $"whk-{string.Concat(i.ToString("000000000000", CultureInfo.InvariantCulture).Select(digit => (char)('b' + digit - '0')))}"
+        );
 
     private static void Must<T>(Outcome<T> outcome)
     {
@@ -94,7 +125,11 @@ internal static class Webhooks
             return running = new(app, new Uri(app.Urls.First()).Port);
         }
 
-        public string Address(int i) => string.Create(CultureInfo.InvariantCulture, $"http://127.{1 + (i >> 16)}.{(i >> 8) & 255}.{i & 255}:{port}/{i}");
+        public string Address(int i) =>
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"http://127.{1 + (i >> 16)}.{(i >> 8) & 255}.{i & 255}:{port}/{i}"
+            );
 
         public async ValueTask DisposeAsync() => await app.DisposeAsync();
 

@@ -15,8 +15,14 @@ internal sealed class ZipfWords
         string[] forms = [.. Lexicon.Forms.Keys.Order(StringComparer.Ordinal)];
         string[] firsts = [.. Lexicon.Firsts.Order(StringComparer.Ordinal)];
         random.Shuffle(forms);
-        _words = [.. Lexicon.StopWords.Order(StringComparer.Ordinal), .. forms,
-            .. Enumerable.Range(0, Compounds).Select(_ => firsts[random.Next(firsts.Length)] + forms[random.Next(forms.Length)])];
+        _words =
+        [
+            .. Lexicon.StopWords.Order(StringComparer.Ordinal),
+            .. forms,
+            .. Enumerable
+                .Range(0, Compounds)
+                .Select(_ => firsts[random.Next(firsts.Length)] + forms[random.Next(forms.Length)]),
+        ];
         _sums = new double[_words.Length];
         var sum = 0.0;
         for (var i = 0; i < _words.Length; i++)
@@ -25,9 +31,15 @@ internal sealed class ZipfWords
         }
     }
 
-    public string Some(Random random, int count) => string.Join(' ', Enumerable.Range(0, count).Select(_ =>
-    {
-        var at = Array.BinarySearch(_sums, random.NextDouble() * _sums[^1]);
-        return _words[at < 0 ? Math.Min(~at, _words.Length - 1) : at];
-    }));
+    public string Some(Random random, int count) =>
+        string.Join(
+            ' ',
+            Enumerable
+                .Range(0, count)
+                .Select(_ =>
+                {
+                    var at = Array.BinarySearch(_sums, random.NextDouble() * _sums[^1]);
+                    return _words[at < 0 ? Math.Min(~at, _words.Length - 1) : at];
+                })
+        );
 }

@@ -15,7 +15,8 @@ public static class Ports
     private const int Lowest = 10_000;
     private const string GivenToConnections = "/proc/sys/net/ipv4/ip_local_port_range";
     private static readonly int _end = File.Exists(GivenToConnections)
-        ? int.Parse(File.ReadAllText(GivenToConnections).Split("\t")[0], CultureInfo.InvariantCulture) : 32_768;
+        ? int.Parse(File.ReadAllText(GivenToConnections).Split("\t")[0], CultureInfo.InvariantCulture)
+        : 32_768;
     private static int _tried = RandomNumberGenerator.GetInt32(_end - Lowest);
 
     /// <summary>One.</summary>

@@ -18,7 +18,8 @@ internal sealed class Soon
     private Soon(TimeSpan ahead) => _ahead = ahead;
 
     /// <summary>The instant, counted from its first use, and rounded up to a whole second.</summary>
-    public DateTimeOffset At => _at ??= DateTimeOffset.FromUnixTimeSeconds((TestClock.Now + _ahead).ToUnixTimeSeconds() + 1);
+    public DateTimeOffset At =>
+        _at ??= DateTimeOffset.FromUnixTimeSeconds((TestClock.Now + _ahead).ToUnixTimeSeconds() + 1);
 
     private bool HasCome => _at <= TestClock.Now;
 

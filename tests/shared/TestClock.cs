@@ -24,7 +24,8 @@ internal static class TestClock
 
     public static DateTimeOffset Now => Provider.GetUtcNow();
 
-    private static DateTimeOffset FirstInstant() => Environment.GetEnvironmentVariable("NETWORK_TEST_DAY") is { Length: > 0 } instant
-        ? DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal)
-        : OrdinaryDay;
+    private static DateTimeOffset FirstInstant() =>
+        Environment.GetEnvironmentVariable("NETWORK_TEST_DAY") is { Length: > 0 } instant
+            ? DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal)
+            : OrdinaryDay;
 }

@@ -23,8 +23,15 @@ namespace NetworkBackend.Web.Activities;
 /// <param name="More">The URL of the next page, if there is one.</param>
 /// <param name="IsLater">True for a page after the first.</param>
 public sealed record ShownActivities(
-    PageQuery Query, ImmutableArray<CentreView> Centres, DoorsFromPlace? Near, ImmutableArray<DateTime> Months,
-    DateOnly From, ImmutableArray<Occurrence> Activities, string? More, bool IsLater);
+    PageQuery Query,
+    ImmutableArray<CentreView> Centres,
+    DoorsFromPlace? Near,
+    ImmutableArray<DateTime> Months,
+    DateOnly From,
+    ImmutableArray<Occurrence> Activities,
+    string? More,
+    bool IsLater
+);
 
 /// <summary>The model of an activity's page.</summary>
 /// <param name="Next">Its next day, or its last one.</param>
@@ -33,7 +40,12 @@ public sealed record ShownActivities(
 /// <param name="Picture">Its picture.</param>
 /// <param name="Offering">The offering of which it is one date.</param>
 public sealed record ShownActivity(
-    Occurrence Next, ImmutableArray<Occurrence> Days, ImmutableArray<Door> Doors, ShownPicture? Picture, OfferingView? Offering);
+    Occurrence Next,
+    ImmutableArray<Occurrence> Days,
+    ImmutableArray<Door> Doors,
+    ShownPicture? Picture,
+    OfferingView? Offering
+);
 
 /// <summary>Renders the pages of activities.</summary>
 internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
@@ -43,18 +55,37 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
 
     public ImmutableArray<string> Roots => ["aktiviteter"];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
-    {
-        ["aktiviteter"] => List(at, query, cancellation),
-        ["aktiviteter", var activity] when SiteLinks.IdIn<ActivityId>(activity, "act") is { } id => One(at, id, cancellation),
-        _ => null,
-    };
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) =>
+        path switch
+        {
+            ["aktiviteter"] => List(at, query, cancellation),
+            ["aktiviteter", var activity] when SiteLinks.IdIn<ActivityId>(activity, "act") is { } id => One(
+                at,
+                id,
+                cancellation
+            ),
+            _ => null,
+        };
 
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
-        SitemapEntry.All<ActivityView>(
-            (last, most) => grains.ActivityQueries.List(
-                Caller.Public, new(null, null, null, null, null, null), last is null ? null : new(last.Dated, last.Id), most, cancellation),
-            it => new(at.Links.Of(it.Id, it.Profile.Title), it.Changed)).Prepend(new(at.Links.Activities));
+        SitemapEntry
+            .All<ActivityView>(
+                (last, most) =>
+                    grains.ActivityQueries.List(
+                        Caller.Public,
+                        new(null, null, null, null, null, null),
+                        last is null ? null : new(last.Dated, last.Id),
+                        most,
+                        cancellation
+                    ),
+                it => new(at.Links.Of(it.Id, it.Profile.Title), it.Changed)
+            )
+            .Prepend(new(at.Links.Activities));
 
     private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
@@ -65,9 +96,17 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         }
 
         var days = query.Month is { } month
-            ? new(DateOnly.FromDateTime(month), DateOnly.FromDateTime(month.AddMonths(1).AddDays(-1))) { WithRoughTimes = true }
+            ? new(DateOnly.FromDateTime(month), DateOnly.FromDateTime(month.AddMonths(1).AddDays(-1)))
+            {
+                WithRoughTimes = true,
+            }
             : AgendaSelection.Coming(at.Today);
-        var selection = days with { Part = AgendaPart.Activities, Centres = query.Centre is { } centre ? [centre] : [], Place = near?.Name };
+        var selection = days with
+        {
+            Part = AgendaPart.Activities,
+            Centres = query.Centre is { } centre ? [centre] : [],
+            Place = near?.Name,
+        };
         if (query is not { Network: null, Member: null })
         {
             // This continues the list on the page of a network or member, which has weekly offerings too.
@@ -80,14 +119,31 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
         }
 
         var isPast = query is { IsPast: true, Month: null };
-        var found = isPast ? await grains.AgendaQueries.Held(selection, query.After, PageSize, cancellation)
+        var found = isPast
+            ? await grains.AgendaQueries.Held(selection, query.After, PageSize, cancellation)
             : await grains.AgendaQueries.Read(selection, query.After, PageSize, cancellation);
         var place = query.Place is { } wanted ? $"sted={Uri.EscapeDataString(wanted)}&" : "";
-        var more = found.Next is { } next ? $"{at.Links.Activities}?{query.WithoutPosition}{place}etter={next.Write()}" : null;
+        var more = found.Next is { } next
+            ? $"{at.Links.Activities}?{query.WithoutPosition}{place}etter={next.Write()}"
+            : null;
         DateTime first = new(at.Today.Year, at.Today.Month, 1);
-        ImmutableArray<DateTime> months = [.. Enumerable.Range(0, MonthsAhead).Select(first.AddMonths).Append(query.Month ?? first).Distinct().Order()];
-        return await renderer.Render<ActivitiesPage>(at, new ShownActivities(
-            query, at.Centres, near, months, isPast ? DateOnly.MinValue : days.From, found.Items, more, query.After is not null));
+        ImmutableArray<DateTime> months =
+        [
+            .. Enumerable.Range(0, MonthsAhead).Select(first.AddMonths).Append(query.Month ?? first).Distinct().Order(),
+        ];
+        return await renderer.Render<ActivitiesPage>(
+            at,
+            new ShownActivities(
+                query,
+                at.Centres,
+                near,
+                months,
+                isPast ? DateOnly.MinValue : days.From,
+                found.Items,
+                more,
+                query.After is not null
+            )
+        );
     }
 
     private async Task<Outcome<SitePage>> One(SiteContext at, ActivityId id, CancellationToken cancellation)
@@ -100,11 +156,19 @@ internal sealed class ActivityPages(IGrainFactory grains, PageRenderer renderer)
 
         var next = days.Value.FirstOrDefault(it => it.Ends > at.Now) ?? days.Value[^1];
         var activity = next.Activity!;
-        var pictures = activity.Profile.Picture is { } picture ? await grains.PictureQueries.Find([picture], cancellation) : [];
-        var offering = activity.Profile.Offering is { } weekly ? (await grains.Offering(weekly).Get(Caller.Public, cancellation)).Value : null;
+        var pictures = activity.Profile.Picture is { } picture
+            ? await grains.PictureQueries.Find([picture], cancellation)
+            : [];
+        var offering = activity.Profile.Offering is { } weekly
+            ? (await grains.Offering(weekly).Get(Caller.Public, cancellation)).Value
+            : null;
         var doors = await grains.DoorQueries.Some(next.Centres, at.Now, cancellation);
-        var page = (await renderer.Render<ActivityPage>(at, new ShownActivity(next, days.Value, doors, pictures.FirstOrDefault(), offering)))
-            .RightUntilChange(doors.AsSpan());
+        var page = (
+            await renderer.Render<ActivityPage>(
+                at,
+                new ShownActivity(next, days.Value, doors, pictures.FirstOrDefault(), offering)
+            )
+        ).RightUntilChange(doors.AsSpan());
 
         // Never cached: a fast answer would show that somebody else has just opened the link.
         if (activity.IsUnlisted)

@@ -17,16 +17,19 @@ internal static class TakingPart
         public string Until => words["til", "til", "until"];
 
         /// <summary>Where somebody has to go, with the street if it is known; null if nothing is.</summary>
-        public string? WhereTo(OccurrencePlace place) => (place.Line ?? place.Town, place.IsOnline) switch
-        {
-            (null, true) => words.Online,
-            ({ } line, true) => $"{line}, {words.AlsoOnline}",
-            var (line, _) => line,
-        };
+        public string? WhereTo(OccurrencePlace place) =>
+            (place.Line ?? place.Town, place.IsOnline) switch
+            {
+                (null, true) => words.Online,
+                ({ } line, true) => $"{line}, {words.AlsoOnline}",
+                var (line, _) => line,
+            };
 
         /// <summary>When it is, with all its days; null if only a period is known.</summary>
         public string? TimesOf(ActivityView it, DateTimeOffset now) =>
-            it is { Starts: { } starts, Ends: { } ends } ? words.Meetings(it, now) ?? NorwegianDates.Span(starts, ends, words, now) : null;
+            it is { Starts: { } starts, Ends: { } ends }
+                ? words.Meetings(it, now) ?? NorwegianDates.Span(starts, ends, words, now)
+                : null;
 
         /// <summary>
         /// When a course meets that has days without it in between, e.g. "8 ganger, tirsdag 7. september kl. 18–20 til 26. oktober"; null for others.
@@ -34,7 +37,10 @@ internal static class TakingPart
         private string? Meetings(ActivityView it, DateTimeOffset now)
         {
             var days = it.CourseDays;
-            if (days.Zip(days.Skip(1)).All(pair => Nights(pair.First.Ends - ActivityView.Night, pair.Second.Starts) <= 1))
+            if (
+                days.Zip(days.Skip(1))
+                    .All(pair => Nights(pair.First.Ends - ActivityView.Night, pair.Second.Starts) <= 1)
+            )
             {
                 return null;
             }
@@ -49,19 +55,21 @@ internal static class TakingPart
 
         /// <summary>Says that it was moved, until it begins; null for others.</summary>
         public string? Moved(ActivityView it, DateTimeOffset now) =>
-            it is { MovedFrom: { } was, State: ActivityState.Confirmed or ActivityState.Open or ActivityState.Full } && it.Starts > now
-                ? $"{words["Flyttet fra", "Flytta frå", "Moved from"]} {NorwegianDates.DayAndTime(was, words, now)}." : null;
+            it is { MovedFrom: { } was, State: ActivityState.Confirmed or ActivityState.Open or ActivityState.Full }
+            && it.Starts > now
+                ? $"{words["Flyttet fra", "Flytta frå", "Moved from"]} {NorwegianDates.DayAndTime(was, words, now)}."
+                : null;
 
         /// <summary>How many seats are left, e.g. "4 plasser igjen"; null if there is no limit.</summary>
         public string? SeatsLeft(ActivityView it) =>
             it.Profile.SignUpUrl is not null || it.Pools.IsEmpty || it.Pools.Any(pool => pool.Capacity is null) ? null
-            : it.Pools.Sum(FreeIn) is var left && left == 1
-                ? words["1 plass igjen", "1 plass igjen", "1 seat left"]
+            : it.Pools.Sum(FreeIn) is var left && left == 1 ? words["1 plass igjen", "1 plass igjen", "1 seat left"]
             : $"{left} {words["plasser igjen", "plassar igjen", "seats left"]}";
     }
 
     /// <summary>The number of seats that anybody can have. Those held for people of the organisers are not among them.</summary>
-    public static int FreeIn(PoolView pool) => Math.Max(0, (pool.Capacity ?? 0) - pool.Taken - pool.Offered - pool.Held);
+    public static int FreeIn(PoolView pool) =>
+        Math.Max(0, (pool.Capacity ?? 0) - pool.Taken - pool.Offered - pool.Held);
 
     /// <summary>
     /// Where to go, e.g. "Sagatun Recovery, Hamar" if people know the town only. On the centre's own page its name and town would say nothing.
@@ -70,14 +78,17 @@ internal static class TakingPart
     {
         if (it.Profile.Location is { } location)
         {
-            return location.Centre is { } house && house != here ? at.InHouse(house, it.Profile.Place) : it.Profile.Place;
+            return location.Centre is { } house && house != here
+                ? at.InHouse(house, it.Profile.Place)
+                : it.Profile.Place;
         }
 
         var town = at.Centres.FirstOrDefault(centre => centre.Id == it.Owner)?.Profile.Place;
         var place = it.Profile.Place ?? town;
         return !string.Equals(place, town, StringComparison.OrdinalIgnoreCase) ? place
             : it.Owner == here ? null
-            : place is null || at.NameOf(it.Owner).Contains(place, StringComparison.OrdinalIgnoreCase) ? at.NameOf(it.Owner)
+            : place is null || at.NameOf(it.Owner).Contains(place, StringComparison.OrdinalIgnoreCase)
+                ? at.NameOf(it.Owner)
             : $"{at.NameOf(it.Owner)}, {place}";
     }
 

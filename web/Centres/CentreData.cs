@@ -14,42 +14,61 @@ internal static class CentreData
 
         // A day without hours would mean that it is closed, so those of which nobody knows are left out.
         var known = it.Doors.Days.Where(day => !day.IsUncertain).SelectMany(HoursOf).ToArray();
-        return JsonSerializer.Serialize(Known(
-            new()
-            {
-                ["@context"] = "https://schema.org",
-                ["@type"] = "LocalBusiness",
-                ["name"] = profile.Name,
-                ["description"] = profile.Summary,
-                ["url"] = $"{at.Host}{at.Links.Of(it.Centre.Id)}",
-                ["image"] = at.Host + (it.Picture is { } picture ? PictureUrls.Of(picture) : SiteFiles.AddressOf("share.jpg")),
-                ["telephone"] = door.Telephone ?? profile.Contact?.Telephone,
-                ["email"] = profile.Contact?.Email,
-                ["address"] = Known(new()
+        return JsonSerializer.Serialize(
+            Known(
+                new()
                 {
-                    ["@type"] = "PostalAddress", ["streetAddress"] = door.Address ?? profile.Contact?.Address, ["addressLocality"] = door.Town ?? profile.Place,
-                    ["addressCountry"] = "NO",
-                }),
-                ["openingHoursSpecification"] = known.Length == 0 ? null : known,
-            }));
+                    ["@context"] = "https://schema.org",
+                    ["@type"] = "LocalBusiness",
+                    ["name"] = profile.Name,
+                    ["description"] = profile.Summary,
+                    ["url"] = $"{at.Host}{at.Links.Of(it.Centre.Id)}",
+                    ["image"] =
+                        at.Host
+                        + (it.Picture is { } picture ? PictureUrls.Of(picture) : SiteFiles.AddressOf("share.jpg")),
+                    ["telephone"] = door.Telephone ?? profile.Contact?.Telephone,
+                    ["email"] = profile.Contact?.Email,
+                    ["address"] = Known(
+                        new()
+                        {
+                            ["@type"] = "PostalAddress",
+                            ["streetAddress"] = door.Address ?? profile.Contact?.Address,
+                            ["addressLocality"] = door.Town ?? profile.Place,
+                            ["addressCountry"] = "NO",
+                        }
+                    ),
+                    ["openingHoursSpecification"] = known.Length == 0 ? null : known,
+                }
+            )
+        );
     }
 
-    private static Dictionary<string, object?> Known(Dictionary<string, object?> all) => all.Where(it => it.Value is not null).ToDictionary();
+    private static Dictionary<string, object?> Known(Dictionary<string, object?> all) =>
+        all.Where(it => it.Value is not null).ToDictionary();
 
     /// <summary>The hours of one date, so that public holidays are right. A closed day opens and closes at midnight.</summary>
     private static IEnumerable<Dictionary<string, string>> HoursOf(NetworkBackend.OpenDoors.DoorDay day)
     {
         var date = day.Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        return day.Openings.IsEmpty ? [Hours(date, "00:00", "00:00")] : day.Openings.Select(it => Hours(date, Clock(it.Opens), Closes(it)));
+        return day.Openings.IsEmpty
+            ? [Hours(date, "00:00", "00:00")]
+            : day.Openings.Select(it => Hours(date, Clock(it.Opens), Closes(it)));
     }
 
     /// <summary>Search engines read 00:00 to 00:00 as closed, and 00:00 to 23:59 as open all day.</summary>
-    private static string Closes(NetworkBackend.OpenDoors.Opening opening) => Clock(opening.Closes) is var clock && clock == "00:00" ? "23:59" : clock;
+    private static string Closes(NetworkBackend.OpenDoors.Opening opening) =>
+        Clock(opening.Closes) is var clock && clock == "00:00" ? "23:59" : clock;
 
-    private static Dictionary<string, string> Hours(string date, string opens, string closes) => new()
-    {
-        ["@type"] = "OpeningHoursSpecification", ["validFrom"] = date, ["validThrough"] = date, ["opens"] = opens, ["closes"] = closes,
-    };
+    private static Dictionary<string, string> Hours(string date, string opens, string closes) =>
+        new()
+        {
+            ["@type"] = "OpeningHoursSpecification",
+            ["validFrom"] = date,
+            ["validThrough"] = date,
+            ["opens"] = opens,
+            ["closes"] = closes,
+        };
 
-    private static string Clock(DateTimeOffset at) => NorwegianDates.Local(at).ToString("HH:mm", CultureInfo.InvariantCulture);
+    private static string Clock(DateTimeOffset at) =>
+        NorwegianDates.Local(at).ToString("HH:mm", CultureInfo.InvariantCulture);
 }

@@ -21,7 +21,13 @@ namespace NetworkBackend.Web.Centres;
 /// <param name="Picture">Its picture.</param>
 /// <param name="Pages">Its own pages.</param>
 public sealed record ShownCentre(
-    CentreView Centre, CentreDoors Doors, ImmutableArray<FeedEntry> News, AgendaPage Soon, ShownPicture? Picture, ImmutableArray<PageSummary> Pages);
+    CentreView Centre,
+    CentreDoors Doors,
+    ImmutableArray<FeedEntry> News,
+    AgendaPage Soon,
+    ShownPicture? Picture,
+    ImmutableArray<PageSummary> Pages
+);
 
 /// <summary>The model of a closed centre's page.</summary>
 /// <param name="Centre">The centre.</param>
@@ -52,15 +58,24 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
 
     public ImmutableArray<string> Roots => ["sentre"];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
-    {
-        ["sentre"] => All(at, query, cancellation),
-        ["sentre", var centre] when OrganisationId.TryFrom(centre, out var id) => One(at, id, cancellation),
-        _ => null,
-    };
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) =>
+        path switch
+        {
+            ["sentre"] => All(at, query, cancellation),
+            ["sentre", var centre] when OrganisationId.TryFrom(centre, out var id) => One(at, id, cancellation),
+            _ => null,
+        };
 
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
-        at.Centres.Select(it => new SitemapEntry(at.Links.Of(it.Id))).Prepend(new(at.Links.Centres)).ToAsyncEnumerable();
+        at
+            .Centres.Select(it => new SitemapEntry(at.Links.Of(it.Id)))
+            .Prepend(new(at.Links.Centres))
+            .ToAsyncEnumerable();
 
     private async Task<Outcome<SitePage>> All(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
@@ -71,7 +86,9 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var doors = near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation);
-        return (await renderer.Render<CentresPage>(at, new ShownCentres(query.Place, near, doors))).RightUntilChange(doors.AsSpan());
+        return (await renderer.Render<CentresPage>(at, new ShownCentres(query.Place, near, doors))).RightUntilChange(
+            doors.AsSpan()
+        );
     }
 
     private async Task<Outcome<SitePage>> One(SiteContext at, OrganisationId id, CancellationToken cancellation)
@@ -85,26 +102,37 @@ internal sealed class CentrePages(IGrainFactory grains, PageRenderer renderer) :
         if (centre.Value.Closing is not null)
         {
             var open = DoorsOnPages.AnsweringNow(await grains.DoorQueries.Now(at.Now, cancellation));
-            return await renderer.Render<ClosedCentrePage>(at, new ClosedCentre(centre.Value, open, await News(id, cancellation)));
+            return await renderer.Render<ClosedCentrePage>(
+                at,
+                new ClosedCentre(centre.Value, open, await News(id, cancellation))
+            );
         }
 
         var asked = grains.DoorQueries.Of(id, at.Now, cancellation);
         AgendaSelection week = new(at.Today, at.Today.AddDays(DaysShown - 1))
         {
-            Centres = [id], IsFromNow = true, WithRoughTimes = true, LaterActivities = ActivitiesShown, WithAnyTime = true,
+            Centres = [id],
+            IsFromNow = true,
+            WithRoughTimes = true,
+            LaterActivities = ActivitiesShown,
+            WithAnyTime = true,
         };
         var soon = grains.AgendaQueries.Read(week, null, MostDates, cancellation);
         var pages = grains.PageQueries.OfCentre(id, MostPages, cancellation);
         var news = await News(id, cancellation);
-        var pictures = centre.Value.Profile.Picture is { } picture ? await grains.PictureQueries.Find([picture], cancellation) : [];
+        var pictures = centre.Value.Profile.Picture is { } picture
+            ? await grains.PictureQueries.Find([picture], cancellation)
+            : [];
         if (await asked is not { } doors)
         {
             // The centre is being opened right now: its grain is ahead of this page's version.
             return SiteRefusals.NoSuchPage;
         }
 
-        var page = await renderer.Render<CentrePage>(at, new ShownCentre(
-            centre.Value, doors, news, await soon, pictures.FirstOrDefault(), await pages));
+        var page = await renderer.Render<CentrePage>(
+            at,
+            new ShownCentre(centre.Value, doors, news, await soon, pictures.FirstOrDefault(), await pages)
+        );
         return page.RightUntilChange(doors.Door);
     }
 

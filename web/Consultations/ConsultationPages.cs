@@ -25,7 +25,12 @@ public sealed record ShownResponses(ImmutableArray<SignedConsultation> Consultat
 /// <param name="Submission">The submitted response, if there is one.</param>
 /// <param name="Text">The text of the submitted response, as sanitised HTML without its title.</param>
 /// <param name="Language">The language of the text.</param>
-public sealed record ShownResponse(ConsultationView Consultation, SubmissionView? Submission, string? Text, string Language)
+public sealed record ShownResponse(
+    ConsultationView Consultation,
+    SubmissionView? Submission,
+    string? Text,
+    string Language
+)
 {
     /// <summary>The section of the text that says it in short, as sanitised HTML; null if the centres wrote none.</summary>
     public string? InShort { get; init; }
@@ -40,41 +45,95 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
 
     public ImmutableArray<string> Roots => ["horingssvar"];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
-    {
-        ["horingssvar"] => List(at, query, cancellation),
-        ["horingssvar", var hearing] when SiteLinks.IdIn<ConsultationId>(hearing, "con") is { } id => One(at, id, cancellation),
-        _ => null,
-    };
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) =>
+        path switch
+        {
+            ["horingssvar"] => List(at, query, cancellation),
+            ["horingssvar", var hearing] when SiteLinks.IdIn<ConsultationId>(hearing, "con") is { } id => One(
+                at,
+                id,
+                cancellation
+            ),
+            _ => null,
+        };
 
     public bool CanBeLarge(string[] path) => path is ["horingssvar", _];
 
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
-        SitemapEntry.All<ConsultationView>(
-            (last, most) => grains.ConsultationQueries.List(Caller.Public, null, null, last is null ? null : new(last.Deadline, last.Id), most, cancellation),
-            it => new(at.Links.Of(it.Id, it.Profile.Title))).Prepend(new(at.Links.Responses));
+        SitemapEntry
+            .All<ConsultationView>(
+                (last, most) =>
+                    grains.ConsultationQueries.List(
+                        Caller.Public,
+                        null,
+                        null,
+                        last is null ? null : new(last.Deadline, last.Id),
+                        most,
+                        cancellation
+                    ),
+                it => new(at.Links.Of(it.Id, it.Profile.Title))
+            )
+            .Prepend(new(at.Links.Responses));
 
     private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
         var before = query.BeforeConsultation is { } place ? new ConsultationCursor(place.Deadline, place.Id) : null;
-        var found = await grains.ConsultationQueries.List(Caller.Public, null, null, before, PageSize + 1, cancellation);
+        var found = await grains.ConsultationQueries.List(
+            Caller.Public,
+            null,
+            null,
+            before,
+            PageSize + 1,
+            cancellation
+        );
         var shown = found[..Math.Min(PageSize, found.Length)];
-        var more = found.Length > PageSize ? $"{at.Links.Responses}?for={shown[^1].Deadline.UtcTicks}_{shown[^1].Id}" : null;
-        return await renderer.Render<ResponsesPage>(at, new ShownResponses(await Signed(grains, shown, cancellation), more, before is not null));
+        var more =
+            found.Length > PageSize ? $"{at.Links.Responses}?for={shown[^1].Deadline.UtcTicks}_{shown[^1].Id}" : null;
+        return await renderer.Render<ResponsesPage>(
+            at,
+            new ShownResponses(await Signed(grains, shown, cancellation), more, before is not null)
+        );
     }
 
     /// <summary>Returns the consultations with the latest deadlines that the centres have answered, or still can.</summary>
-    public static async Task<ImmutableArray<SignedConsultation>> Newest(IGrainFactory grains, int number, CancellationToken cancellation)
+    public static async Task<ImmutableArray<SignedConsultation>> Newest(
+        IGrainFactory grains,
+        int number,
+        CancellationToken cancellation
+    )
     {
         var found = await grains.ConsultationQueries.List(Caller.Public, null, null, null, PageSize, cancellation);
         return await Signed(
-            grains, [.. found.Where(it => it is { Response: ResponseState.Submitted } or { State: not ConsultationState.Closed }).Take(number)], cancellation);
+            grains,
+            [
+                .. found
+                    .Where(it => it is { Response: ResponseState.Submitted } or { State: not ConsultationState.Closed })
+                    .Take(number),
+            ],
+            cancellation
+        );
     }
 
     private static async Task<ImmutableArray<SignedConsultation>> Signed(
-        IGrainFactory grains, ImmutableArray<ConsultationView> consultations, CancellationToken cancellation) =>
-        [.. await Task.WhenAll(consultations.Select(async it => new SignedConsultation(
-            it, it.Response == ResponseState.Submitted ? (await grains.Consultation(it.Id).Submission(Caller.Public, cancellation)).Value : null)))];
+        IGrainFactory grains,
+        ImmutableArray<ConsultationView> consultations,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. await Task.WhenAll(
+                consultations.Select(async it => new SignedConsultation(
+                    it,
+                    it.Response == ResponseState.Submitted
+                        ? (await grains.Consultation(it.Id).Submission(Caller.Public, cancellation)).Value
+                        : null
+                ))
+            ),
+        ];
 
     private async Task<Outcome<SitePage>> One(SiteContext at, ConsultationId id, CancellationToken cancellation)
     {
@@ -85,22 +144,38 @@ internal sealed partial class ConsultationPages(IGrainFactory grains, PageRender
         }
 
         var submission = await grains.Consultation(id).Submission(Caller.Public, cancellation);
-        var text = submission.Succeeded ? await grains.Consultation(id).Export(Caller.Public, ResponseFormat.Markdown, cancellation) : null;
-        var announced = submission.Succeeded ? await grains.Update(submission.Value.Update).Get(Caller.Public, cancellation) : null;
-        var whole = text?.Value is { } file ? FirstTitle().Replace(Encoding.UTF8.GetString(file.Content.AsSpan()), "", 1) : null;
-        return await renderer.Render<ResponsePage>(at, new ShownResponse(
-            consultation.Value, submission.Value, whole is null ? null : HtmlSanitizer.OfMarkdown(whole),
-            announced?.Value?.Content.Texts.FirstOrDefault()?.Language ?? "nb")
-        {
-            InShort = whole is not null && Summary().Match(whole) is { Success: true } it ? HtmlSanitizer.OfMarkdown(it.Groups[1].Value) : null,
-        });
+        var text = submission.Succeeded
+            ? await grains.Consultation(id).Export(Caller.Public, ResponseFormat.Markdown, cancellation)
+            : null;
+        var announced = submission.Succeeded
+            ? await grains.Update(submission.Value.Update).Get(Caller.Public, cancellation)
+            : null;
+        var whole = text?.Value is { } file
+            ? FirstTitle().Replace(Encoding.UTF8.GetString(file.Content.AsSpan()), "", 1)
+            : null;
+        return await renderer.Render<ResponsePage>(
+            at,
+            new ShownResponse(
+                consultation.Value,
+                submission.Value,
+                whole is null ? null : HtmlSanitizer.OfMarkdown(whole),
+                announced?.Value?.Content.Texts.FirstOrDefault()?.Language ?? "nb"
+            )
+            {
+                InShort =
+                    whole is not null && Summary().Match(whole) is { Success: true } it
+                        ? HtmlSanitizer.OfMarkdown(it.Groups[1].Value)
+                        : null,
+            }
+        );
     }
 
     /// <summary>Matches the section that centres call "Kort sagt" or the like, up to the next heading.</summary>
     [GeneratedRegex(
         @"^(?<level>#{1,3}) (?:\d+\\?\. )?(?:Kort sagt|Kort fortalt|Sammendrag|Samandrag|Oppsummering|In short|Summary)"
-        + @"[ \r]*\n(.+?)(?=^(?:##?|\k<level>) |\z)",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.Singleline)]
+            + @"[ \r]*\n(.+?)(?=^(?:##?|\k<level>) |\z)",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.Singleline
+    )]
     private static partial Regex Summary();
 
     /// <summary>Matches the title at the top of the text, which the page shows already.</summary>

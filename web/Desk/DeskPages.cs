@@ -17,8 +17,15 @@ namespace NetworkBackend.Web.Desk;
 
 /// <summary>The desk, where organisations' staff work. Stateless for visitors, and thread-safe.</summary>
 internal sealed class DeskPages(
-    IEnumerable<IDeskSection> sections, IGrainFactory grains, PageRenderer renderer, SiteDirectory directory, SignInPages signIn, UnsavedForms unsaved,
-    PictureUploads pictures, PersonalDataGate gate) : ISingleton
+    IEnumerable<IDeskSection> sections,
+    IGrainFactory grains,
+    PageRenderer renderer,
+    SiteDirectory directory,
+    SignInPages signIn,
+    UnsavedForms unsaved,
+    PictureUploads pictures,
+    PersonalDataGate gate
+) : ISingleton
 {
     private readonly ConcurrentDictionary<string, Lazy<Task<DeskResponse>>> underWay = new();
 
@@ -33,8 +40,13 @@ internal sealed class DeskPages(
     /// <param name="request">Creates the request from the site's context and the desk's texts.</param>
     /// <param name="cancellation">Cancels the call.</param>
     public async Task<DeskResponse> Answer(
-        DeskPage page, DeskLanguage language, string host, DateTimeOffset now, Func<SiteContext, DeskWords, DeskRequest> request,
-        CancellationToken cancellation)
+        DeskPage page,
+        DeskLanguage language,
+        string host,
+        DateTimeOffset now,
+        Func<SiteContext, DeskWords, DeskRequest> request,
+        CancellationToken cancellation
+    )
     {
         SiteContext Bare(string tag) => new(SiteWords.In(tag), host, "/desk", now);
         var bare = request(Bare(language.OfRequest), DeskWords.In(language.OfRequest));
@@ -42,9 +54,17 @@ internal sealed class DeskPages(
         {
             var isOfStaff = page.Least != Role.None && bare.By is { Person: not null, Organisation: not null };
             var tag = isOfStaff ? await language.Resolve(bare.By, grains, cancellation) : language.OfRequest;
-            return await Admit(page, request(await directory.WithNames(Bare(tag), cancellation), DeskWords.In(tag)), cancellation);
+            return await Admit(
+                page,
+                request(await directory.WithNames(Bare(tag), cancellation), DeskWords.In(tag)),
+                cancellation
+            );
         }
-        catch (Exception e) when (page.InOutage is { } instead && e is StorageException or TimeoutException or OrleansException && bare.By.IsOperator)
+        catch (Exception e)
+            when (page.InOutage is { } instead
+                && e is StorageException or TimeoutException or OrleansException
+                && bare.By.IsOperator
+            )
         {
             return await instead(bare, cancellation);
         }
@@ -52,7 +72,9 @@ internal sealed class DeskPages(
 
     /// <summary>Many forms are sent to a path that has no page, so the language links of their responses lead to the start page.</summary>
     private string AddressOf(DeskPage page, DeskContext at) =>
-        All.Any(it => it.Method == "GET" && it.Pattern == page.Pattern) ? at.Address : $"{DeskLinks.Choice}/{at.Organisation}".TrimEnd('/');
+        All.Any(it => it.Method == "GET" && it.Pattern == page.Pattern)
+            ? at.Address
+            : $"{DeskLinks.Choice}/{at.Organisation}".TrimEnd('/');
 
     private async Task<DeskResponse> Admit(DeskPage page, DeskRequest it, CancellationToken cancellation)
     {
@@ -64,8 +86,13 @@ internal sealed class DeskPages(
             ForgetsForm = page.HasPersonalData,
         };
         it = it with { At = context };
-        var may = page.Least == Role.None || (it.At.Organisation is { } organisation
-            ? it.By.IsOperator || (it.By.Organisation == organisation && it.By.Role >= page.Least) : it.By.Role >= page.Least);
+        var may =
+            page.Least == Role.None
+            || (
+                it.At.Organisation is { } organisation
+                    ? it.By.IsOperator || (it.By.Organisation == organisation && it.By.Role >= page.Least)
+                    : it.By.Role >= page.Least
+            );
         if (may && (it.At.Organisation is { } named ? it.At.Site.Names.ContainsKey(named) : !page.IsOfAnOrganisation))
         {
             // Only staff have editors, and converting their texts is much work.
@@ -106,11 +133,24 @@ internal sealed class DeskPages(
         }
 
         // An expired session must not take precedence over an operator's valid one.
-        ImmutableArray<BrowserSession> ended = by.Role == Role.None && organisation is not null
-            ? [.. request.Sessions.Where(it => it.Organisation == organisation)] : [];
-        var next = !ended.IsEmpty && request.Sessions.Any(it => it.Organisation is null) ? request.Path : $"{DeskLinks.SignIn}?til={request.Path}";
-        return page.Method == "GET" ? DeskResponse.To(next) with { Ended = ended }
-            : await renderer.Desk<SessionExpiredPage>(request.At, request) with { Status = StatusCodes.Status401Unauthorized, Ended = ended };
+        ImmutableArray<BrowserSession> ended =
+            by.Role == Role.None && organisation is not null
+                ? [.. request.Sessions.Where(it => it.Organisation == organisation)]
+                : [];
+        var next =
+            !ended.IsEmpty && request.Sessions.Any(it => it.Organisation is null)
+                ? request.Path
+                : $"{DeskLinks.SignIn}?til={request.Path}";
+        return page.Method == "GET"
+            ? DeskResponse.To(next) with
+            {
+                Ended = ended,
+            }
+            : await renderer.Desk<SessionExpiredPage>(request.At, request) with
+            {
+                Status = StatusCodes.Status401Unauthorized,
+                Ended = ended,
+            };
     }
 
     /// <summary>Handles a form. A duplicate that arrives while the first is being processed, e.g. after a double click, gets the same response.</summary>
@@ -124,7 +164,8 @@ internal sealed class DeskPages(
         var form = request.Digest();
         try
         {
-            return !page.KnowsButtonIn(request.Form) ? await NotSaved(request.With(request.At.Words.UnknownButton), cancellation)
+            return !page.KnowsButtonIn(request.Form)
+                ? await NotSaved(request.With(request.At.Words.UnknownButton), cancellation)
                 : await underWay.GetOrAdd(form, _ => new(() => Submit(page, request, cancellation))).Value;
         }
         catch (FieldTooLongException e)
@@ -133,7 +174,10 @@ internal sealed class DeskPages(
         }
         catch (StorageException e) when (e.IsFull && request.By.Role != Role.None)
         {
-            return (await renderer.Desk<ServerFullPage>(request.At, request)) with { Status = StatusCodes.Status507InsufficientStorage };
+            return (await renderer.Desk<ServerFullPage>(request.At, request)) with
+            {
+                Status = StatusCodes.Status507InsufficientStorage,
+            };
         }
         finally
         {
@@ -150,13 +194,20 @@ internal sealed class DeskPages(
 
         // A form has its page at the same path or at the one above.
         var above = page.Pattern[..page.Pattern.LastIndexOf('/')];
-        var shown = All.Where(it => it.Method == "GET" && (it.Pattern == page.Pattern || it.Pattern == above)).MaxBy(it => it.Pattern.Length);
+        var shown = All.Where(it => it.Method == "GET" && (it.Pattern == page.Pattern || it.Pattern == above))
+            .MaxBy(it => it.Pattern.Length);
         if (page.Publishes is not null && request.Has(PersonalDataQuestion.Correct))
         {
-            return await unsaved.Reopen(request, shown!.Answer, cancellation) with { Status = StatusCodes.Status422UnprocessableEntity };
+            return await unsaved.Reopen(request, shown!.Answer, cancellation) with
+            {
+                Status = StatusCodes.Status422UnprocessableEntity,
+            };
         }
 
-        request = UnsavedForms.Receive(await pictures.Store(request, cancellation), isPage: shown?.Pattern == page.Pattern);
+        request = UnsavedForms.Receive(
+            await pictures.Store(request, cancellation),
+            isPage: shown?.Pattern == page.Pattern
+        );
         var texts = page.Publishes is null ? null : await page.Publishes(request, cancellation);
         var question = texts is null ? null : await gate.Ask(request, texts, cancellation);
         var response = question ?? await page.Answer(request, cancellation);

@@ -30,7 +30,10 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
 
     /// <summary>The entries to choose from.</summary>
     public static Task<ImmutableArray<FeedEntry>> ReadNewest(
-        IGrainFactory grains, SiteContext at, CancellationToken cancellation)
+        IGrainFactory grains,
+        SiteContext at,
+        CancellationToken cancellation
+    )
     {
         var ofCentres = RegionalCentres(at).Select(it => FeedId.OfCentre(it.Id));
         ImmutableArray<FeedId> feeds = [FeedId.All, FeedId.Joint, .. ofCentres];
@@ -43,7 +46,10 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
     public static FrontNews Choose(ImmutableArray<FeedEntry> newest, SiteContext at, IEnumerable<UpdateId> elsewhere)
     {
         HashSet<UpdateId> shown = [.. elsewhere];
-        var joint = newest.Where(it => IsNew(it) && it.Centres.Count(id => !at.IsMember(id)) > 1).Take(MostJoint).ToArray();
+        var joint = newest
+            .Where(it => IsNew(it) && it.Centres.Count(id => !at.IsMember(id)) > 1)
+            .Take(MostJoint)
+            .ToArray();
         shown.UnionWith(joint.Select(it => it.Update));
 
         List<RegionalNews> regional = [];
@@ -59,7 +65,10 @@ internal sealed record FrontNews(ImmutableArray<FeedEntry> Stories, ImmutableArr
         var others = rest.DistinctBy(it => it.Owner).Union(rest).Take(MostStories - joint.Length).ToArray();
         var candidates = joint.Length > 0 ? joint : others;
         var large = candidates.Where(it => it.Picture is not null && it.Published > candidates[0].Published - stillNew);
-        return new([.. large.Concat(candidates).Take(1).Union(joint.Concat(others).OrderByDescending(it => it.Published))], [.. regional]);
+        return new(
+            [.. large.Concat(candidates).Take(1).Union(joint.Concat(others).OrderByDescending(it => it.Published))],
+            [.. regional]
+        );
 
         bool IsNew(FeedEntry entry) => !shown.Contains(entry.Update);
     }

@@ -17,8 +17,12 @@ namespace NetworkBackend.Web.Front;
 /// <param name="Others">Smaller stories.</param>
 /// <param name="Consultations">What the centres answer together.</param>
 public sealed record ShownFront(
-    ImmutableArray<Door> Doors, ImmutableArray<Occurrence> Soon, FeedEntry? First, ImmutableArray<FeedEntry> Others,
-    ImmutableArray<SignedConsultation> Consultations)
+    ImmutableArray<Door> Doors,
+    ImmutableArray<Occurrence> Soon,
+    FeedEntry? First,
+    ImmutableArray<FeedEntry> Others,
+    ImmutableArray<SignedConsultation> Consultations
+)
 {
     /// <summary>The regional centres with their newest items.</summary>
     public ImmutableArray<RegionalNews> Regional { get; init; } = [];
@@ -33,11 +37,17 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
 
     public ImmutableArray<string> Roots => [];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
-    {
-        [""] => Front(at, cancellation),
-        _ => null,
-    };
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) =>
+        path switch
+        {
+            [""] => Front(at, cancellation),
+            _ => null,
+        };
 
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
         new[] { new SitemapEntry(at.Links.Front) }.ToAsyncEnumerable();
@@ -47,7 +57,11 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
         var doors = grains.DoorQueries.Now(at.Now, cancellation);
         AgendaSelection glimpse = new(at.Today, at.Today.AddDays(1))
         {
-            IsFromNow = true, WithoutCancelled = true, WithRoughTimes = true, LaterActivities = ActivitiesShown, MostOfADay = ShownOfADay,
+            IsFromNow = true,
+            WithoutCancelled = true,
+            WithRoughTimes = true,
+            LaterActivities = ActivitiesShown,
+            MostOfADay = ShownOfADay,
         };
         var soon = grains.AgendaQueries.Read(glimpse, null, ActivitiesShown + ShownOfADay, cancellation);
         var consultations = ConsultationPages.Newest(grains, ConsultationsShown, cancellation);
@@ -55,7 +69,13 @@ internal sealed class FrontPages(IGrainFactory grains, PageRenderer renderer) : 
         var signed = await consultations;
         var news = FrontNews.Choose(newest, at, signed.Select(it => it.Submission?.Update).OfType<UpdateId>());
         var toVisit = DoorsOnPages.Split(await doors).ToVisit;
-        ShownFront front = new(toVisit, (await soon).Items, news.Stories.FirstOrDefault(), [.. news.Stories.Skip(1)], signed)
+        ShownFront front = new(
+            toVisit,
+            (await soon).Items,
+            news.Stories.FirstOrDefault(),
+            [.. news.Stories.Skip(1)],
+            signed
+        )
         {
             Regional = news.Regional,
         };

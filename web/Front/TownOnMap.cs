@@ -20,7 +20,15 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
 
     /// <summary>People find their way by these, so a neighbour must not take their room.</summary>
     private static readonly FrozenSet<string> cities = FrozenSet.Create(
-        StringComparer.OrdinalIgnoreCase, "Oslo", "Bergen", "Trondheim", "Stavanger", "Kristiansand", "Bodø", "Tromsø");
+        StringComparer.OrdinalIgnoreCase,
+        "Oslo",
+        "Bergen",
+        "Trondheim",
+        "Stavanger",
+        "Kristiansand",
+        "Bodø",
+        "Tromsø"
+    );
 
     // csharpier-ignore
     private static readonly FrozenDictionary<string, (int X, int Y)> known = new Dictionary<string, (int, int)>(StringComparer.OrdinalIgnoreCase)
@@ -50,12 +58,22 @@ internal sealed record TownOnMap(string Name, int X, int Y, bool IsOpen, bool Ha
     public static ImmutableArray<TownOnMap> All(ImmutableArray<Door> doors)
     {
         List<TownOnMap> towns = [];
-        foreach (var town in doors.Where(it => it.Town is not null && known.ContainsKey(it.Town)).GroupBy(it => it.Town!, StringComparer.OrdinalIgnoreCase)
-            .Select(it => (Name: it.Key, At: known[it.Key], IsOpen: it.Any(door => door.CanWalkIn)))
-            .OrderByDescending(it => it.IsOpen).ThenByDescending(it => cities.Contains(it.Name)))
+        foreach (
+            var town in doors
+                .Where(it => it.Town is not null && known.ContainsKey(it.Town))
+                .GroupBy(it => it.Town!, StringComparer.OrdinalIgnoreCase)
+                .Select(it => (Name: it.Key, At: known[it.Key], IsOpen: it.Any(door => door.CanWalkIn)))
+                .OrderByDescending(it => it.IsOpen)
+                .ThenByDescending(it => cities.Contains(it.Name))
+        )
         {
             var hasRoom = !towns.Any(it => it.HasName && Math.Abs(it.Y - town.At.Y) < LineHeight);
-            if (!town.IsOpen && towns.Any(it => Math.Abs(it.X - town.At.X) + Math.Abs(it.Y - town.At.Y) < LineHeight * 1.5 || it.IsNameOver(town.At)))
+            if (
+                !town.IsOpen
+                && towns.Any(it =>
+                    Math.Abs(it.X - town.At.X) + Math.Abs(it.Y - town.At.Y) < LineHeight * 1.5 || it.IsNameOver(town.At)
+                )
+            )
             {
                 continue; // its point would cover the name or the light beside it
             }

@@ -15,7 +15,8 @@ internal static partial class CsvFile
     /// <summary>The file as UTF-8.</summary>
     /// <param name="header">The names of the columns.</param>
     /// <param name="rows">The rows: texts and whole numbers, one for each column.</param>
-    public static byte[] Of(IEnumerable<string> header, IEnumerable<IReadOnlyList<object>> rows) => Encoding.UTF8.GetBytes(Write(',', header, rows));
+    public static byte[] Of(IEnumerable<string> header, IEnumerable<IReadOnlyList<object>> rows) =>
+        Encoding.UTF8.GetBytes(Write(',', header, rows));
 
     /// <summary>The file for Excel with Norwegian settings, which expects semicolons as separators, and needs a byte order mark to recognise UTF-8.</summary>
     /// <param name="header">The names of the columns.</param>
@@ -35,11 +36,12 @@ internal static partial class CsvFile
         return file.ToString();
     }
 
-    private static string Cell(object value) => value switch
-    {
-        string text => $"\"{Harmless(text).Replace("\"", "\"\"", StringComparison.Ordinal)}\"",
-        _ => Convert.ToInt64(value, CultureInfo.InvariantCulture).ToString(CultureInfo.InvariantCulture),
-    };
+    private static string Cell(object value) =>
+        value switch
+        {
+            string text => $"\"{Harmless(text).Replace("\"", "\"\"", StringComparison.Ordinal)}\"",
+            _ => Convert.ToInt64(value, CultureInfo.InvariantCulture).ToString(CultureInfo.InvariantCulture),
+        };
 
     private static string Harmless(string text) => Beginning().Replace(text, "$0'");
 
@@ -47,7 +49,9 @@ internal static partial class CsvFile
     /// The start of a cell, or a position that a program could take for one, followed by the start of a formula. Includes full-width variants and ignores
     /// invisible characters. A telephone number with a country code is no formula.
     /// </summary>
-    [GeneratedRegex(@"(?!\A\+[0-9][0-9 ]{5,}\z)(?:\A|[""',;|\t\r\n\uFF02\uFF07\uFF0C\uFF1B])(?=[\s\p{Cc}\p{Cf}-[\t\r\n]]*[=+\-@\uFF1D\uFF0B\uFF0D\uFF20]|\A[\t\r\n])",
-        RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"(?!\A\+[0-9][0-9 ]{5,}\z)(?:\A|[""',;|\t\r\n\uFF02\uFF07\uFF0C\uFF1B])(?=[\s\p{Cc}\p{Cf}-[\t\r\n]]*[=+\-@\uFF1D\uFF0B\uFF0D\uFF20]|\A[\t\r\n])",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex Beginning();
 }

@@ -9,7 +9,13 @@ namespace NetworkBackend.Web.Layout;
 /// <param name="Ends">When it ends.</param>
 /// <param name="Url">The URL of its page.</param>
 /// <param name="Organisers">Who organises it.</param>
-internal sealed record EventData(string Name, DateTimeOffset Starts, DateTimeOffset Ends, string Url, IEnumerable<OrganisationId> Organisers)
+internal sealed record EventData(
+    string Name,
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    string Url,
+    IEnumerable<OrganisationId> Organisers
+)
 {
     private const string SomewhereInNorway = "Norge";
 
@@ -28,26 +34,46 @@ internal sealed record EventData(string Name, DateTimeOffset Starts, DateTimeOff
     public string? OnlineAt { get; init; }
 
     /// <summary>Returns the JSON-LD, with <c>&lt;</c> escaped.</summary>
-    public string Write(SiteContext at) => JsonSerializer.Serialize(new Dictionary<string, object?>
-    {
-        ["@context"] = "https://schema.org",
-        ["@type"] = "Event",
-        ["name"] = Name,
-        ["description"] = Description,
-        ["startDate"] = NorwegianDates.Machine(Starts),
-        ["endDate"] = NorwegianDates.Machine(Ends),
-        ["url"] = Url,
-        ["eventStatus"] = $"https://schema.org/{Status}",
-        ["eventAttendanceMode"] = $"https://schema.org/{(OnlineAt is null ? "Offline" : Place is null ? "Online" : "Mixed")}EventAttendanceMode",
-        ["location"] = (AtThePlace, Online) switch { ({ } room, { } link) => new[] { room, link }, var (room, link) => room ?? link },
-        ["organizer"] = Organisers.Select(it => new Dictionary<string, string>
-        {
-            ["@type"] = "Organization", ["name"] = at.NameOf(it), ["url"] = $"{at.Host}{at.PageOf(it)}",
-        }),
-    }.Where(it => it.Value is not null).ToDictionary());
+    public string Write(SiteContext at) =>
+        JsonSerializer.Serialize(
+            new Dictionary<string, object?>
+            {
+                ["@context"] = "https://schema.org",
+                ["@type"] = "Event",
+                ["name"] = Name,
+                ["description"] = Description,
+                ["startDate"] = NorwegianDates.Machine(Starts),
+                ["endDate"] = NorwegianDates.Machine(Ends),
+                ["url"] = Url,
+                ["eventStatus"] = $"https://schema.org/{Status}",
+                ["eventAttendanceMode"] =
+                    $"https://schema.org/{(OnlineAt is null ? "Offline" : Place is null ? "Online" : "Mixed")}EventAttendanceMode",
+                ["location"] = (AtThePlace, Online) switch
+                {
+                    ({ } room, { } link) => new[] { room, link },
+                    var (room, link) => room ?? link,
+                },
+                ["organizer"] = Organisers.Select(it => new Dictionary<string, string>
+                {
+                    ["@type"] = "Organization",
+                    ["name"] = at.NameOf(it),
+                    ["url"] = $"{at.Host}{at.PageOf(it)}",
+                }),
+            }
+                .Where(it => it.Value is not null)
+                .ToDictionary()
+        );
 
     private Dictionary<string, string>? AtThePlace =>
-        Place is null ? null : new() { ["@type"] = "Place", ["name"] = Place, ["address"] = Address ?? SomewhereInNorway };
+        Place is null
+            ? null
+            : new()
+            {
+                ["@type"] = "Place",
+                ["name"] = Place,
+                ["address"] = Address ?? SomewhereInNorway,
+            };
 
-    private Dictionary<string, string>? Online => OnlineAt is null ? null : new() { ["@type"] = "VirtualLocation", ["url"] = OnlineAt };
+    private Dictionary<string, string>? Online =>
+        OnlineAt is null ? null : new() { ["@type"] = "VirtualLocation", ["url"] = OnlineAt };
 }

@@ -10,14 +10,17 @@ internal static class FittingText
     private const int LongestCompound = 18;
 
     /// <summary>Returns the CSS class of a title: smaller letters if it has a word that would break, as Norwegian compounds do.</summary>
-    public static string? ClassOf(string title) => title.Split(' ', '-').Max(it => it.Length) switch
-    {
-        > LongestCompound => "longest",
-        > LongestWord => "long",
-        _ => null,
-    };
+    public static string? ClassOf(string title) =>
+        title.Split(' ', '-').Max(it => it.Length) switch
+        {
+            > LongestCompound => "longest",
+            > LongestWord => "long",
+            _ => null,
+        };
 
     /// <summary>Shortens a summary after a word, so that a long one does not push the others off the screen.</summary>
     public static string Short(string text, int letters = 160) =>
-        text.Length <= letters ? text : $"{text[..(text.LastIndexOf(' ', letters) is > 0 and var end ? end : letters)]} …";
+        text.Length <= letters
+            ? text
+            : $"{text[..(text.LastIndexOf(' ', letters) is > 0 and var end ? end : letters)]} …";
 }

@@ -21,22 +21,34 @@ public static class HelpNumbers
     private static readonly ImmutableArray<HelpNumber> english = In(SiteWords.English);
 
     /// <summary>The numbers, the most urgent first.</summary>
-    public static ImmutableArray<HelpNumber> In(string language) => language switch { "nn" => nynorsk, "en" => english, _ => bokmal };
+    public static ImmutableArray<HelpNumber> In(string language) =>
+        language switch
+        {
+            "nn" => nynorsk,
+            "en" => english,
+            _ => bokmal,
+        };
 
     private static ImmutableArray<HelpNumber> In(SiteWords words) =>
-    [
-        new("113", words[
-            "fare for liv",
-            "fare for liv",
-            "emergency"], words["Når det er fare for liv", "Når det er fare for liv", "When a life is in danger"]),
-        new("116 117", words[
-            "legevakt",
-            "legevakt",
-            "urgent care"], words["Legevakta der du er", "Legevakta der du er", "The out-of-hours doctor where you are"]),
-        new("116 123", words["snakk med noen", "snakk med nokon", "talk to someone"],
-            words[
-                "Mental Helse. Noen å snakke med, hele døgnet",
-                "Mental Helse. Nokon å snakke med, heile døgnet",
-                "Mental Helse. Someone to talk to, day and night"]),
-    ];
+        [
+            new(
+                "113",
+                words["fare for liv", "fare for liv", "emergency"],
+                words["Når det er fare for liv", "Når det er fare for liv", "When a life is in danger"]
+            ),
+            new(
+                "116 117",
+                words["legevakt", "legevakt", "urgent care"],
+                words["Legevakta der du er", "Legevakta der du er", "The out-of-hours doctor where you are"]
+            ),
+            new(
+                "116 123",
+                words["snakk med noen", "snakk med nokon", "talk to someone"],
+                words[
+                    "Mental Helse. Noen å snakke med, hele døgnet",
+                    "Mental Helse. Nokon å snakke med, heile døgnet",
+                    "Mental Helse. Someone to talk to, day and night"
+                ]
+            ),
+        ];
 }

@@ -20,7 +20,8 @@ internal interface ISiteSection : ISingleton
     bool CanBeLarge(string[] path) => false;
 
     /// <summary>The pages that search engines should know.</summary>
-    IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) => AsyncEnumerable.Empty<SitemapEntry>();
+    IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
+        AsyncEnumerable.Empty<SitemapEntry>();
 }
 
 /// <summary>A page in the sitemap.</summary>
@@ -33,9 +34,13 @@ internal sealed record SitemapEntry(string Address, DateTimeOffset? Changed = nu
     /// <summary>Entries for everything that a query returns in several parts.</summary>
     /// <param name="read">Returns at most so many after the last one.</param>
     /// <param name="entryOf">The entry of one.</param>
-    public static async IAsyncEnumerable<SitemapEntry> All<T>(Func<T?, int, Task<ImmutableArray<T>>> read, Func<T, SitemapEntry> entryOf) where T : class
+    public static async IAsyncEnumerable<SitemapEntry> All<T>(
+        Func<T?, int, Task<ImmutableArray<T>>> read,
+        Func<T, SitemapEntry> entryOf
+    )
+        where T : class
     {
-        for (T? last = null; ;)
+        for (T? last = null; ; )
         {
             var found = await read(last, Batch);
             foreach (var it in found)

@@ -14,10 +14,12 @@ internal static class LanguageLinks
     }
 
     /// <summary>A list item for each other language.</summary>
-    public static string InFooter(SiteWords words, Func<SiteWords, string> addressIn) => string.Concat(
-        from other in SiteWords.All
-        where other != words
-        select $"<li><a {Attributes(other, addressIn)}>{other.OwnName}</a></li>");
+    public static string InFooter(SiteWords words, Func<SiteWords, string> addressIn) =>
+        string.Concat(
+            from other in SiteWords.All
+            where other != words
+            select $"<li><a {Attributes(other, addressIn)}>{other.OwnName}</a></li>"
+        );
 
     private static string Attributes(SiteWords other, Func<SiteWords, string> addressIn) =>
         $"href=\"{WebUtility.HtmlEncode(addressIn(other))}\" lang=\"{other.Language}\" rel=\"alternate\"";

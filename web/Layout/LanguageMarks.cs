@@ -15,7 +15,9 @@ internal static class LanguageMarks
     public static MarkupString Html(string? sentence, string? language, params IEnumerable<string?> written)
     {
         var text = sentence ?? "";
-        var part = written.FirstOrDefault(it => !string.IsNullOrEmpty(it) && text.Contains(it, StringComparison.Ordinal));
+        var part = written.FirstOrDefault(it =>
+            !string.IsNullOrEmpty(it) && text.Contains(it, StringComparison.Ordinal)
+        );
         if (language is null || part is null)
         {
             return new(encoder.Encode(text));

@@ -21,7 +21,8 @@ public static class NorwegianDates
     public static DateTimeOffset Midnight(DateTime day) => new(day, oslo.GetUtcOffset(day));
 
     /// <summary>Formats a date, e.g. "4. mars"; with the year if it differs from that of <paramref name="now"/>.</summary>
-    public static string Day(DateTimeOffset at, InterfaceWords words, DateTimeOffset now) => Day(Local(at), Local(now).Year, words);
+    public static string Day(DateTimeOffset at, InterfaceWords words, DateTimeOffset now) =>
+        Day(Local(at), Local(now).Year, words);
 
     /// <summary>Formats a local date without a year, e.g. "4. mars".</summary>
     public static string DayAlone(DateTime local, InterfaceWords words) => Day(local, local.Year, words);
@@ -32,7 +33,13 @@ public static class NorwegianDates
 
     /// <summary>Returns the number of a month, by its Norwegian or English name in any case; 0 if it is none.</summary>
     public static int MonthOf(string name) =>
-        DateTime.TryParseExact($"{name} 2000", "MMMM yyyy", CultureInfo.InvariantCulture, DateTimeStyles.None, out var english)
+        DateTime.TryParseExact(
+            $"{name} 2000",
+            "MMMM yyyy",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var english
+        )
             ? english.Month
             : Array.IndexOf(months, name.ToLowerInvariant()) + 1;
 
@@ -44,12 +51,15 @@ public static class NorwegianDates
     public static string Deadline(DateTimeOffset at, SiteWords words, DateTimeOffset now)
     {
         var (day, hour) = WrittenDeadline.Of(Local(at));
-        return hour is null ? Day(day.ToDateTime(TimeOnly.MinValue), Local(now).Year, words) : DayAndTime(at, words, now);
+        return hour is null
+            ? Day(day.ToDateTime(TimeOnly.MinValue), Local(now).Year, words)
+            : DayAndTime(at, words, now);
     }
 
     /// <summary>Formats a time range, e.g. "torsdag 4. mars kl. 18–20.30".</summary>
     public static string Span(DateTimeOffset from, DateTimeOffset to, SiteWords words, DateTimeOffset now) =>
-        Local(from).Date == Local(to).Date ? $"{DayAndTime(from, words, now)}–{Clock(Local(to), words)}"
+        Local(from).Date == Local(to).Date
+            ? $"{DayAndTime(from, words, now)}–{Clock(Local(to), words)}"
             : $"{DayAndTime(from, words, now)} – {DayAndTime(to, words, now)}";
 
     /// <summary>Formats an ISO 8601 period: a year, a month, a day, or two days separated by a slash. Other text is returned unchanged.</summary>
@@ -63,7 +73,14 @@ public static class NorwegianDates
         }
 
         return Read(period) is { } day ? Day(day, null, words)
-            : DateTime.TryParseExact(period, "yyyy-MM", CultureInfo.InvariantCulture, DateTimeStyles.None, out var month) ? MonthAndYear(month, words)
+            : DateTime.TryParseExact(
+                period,
+                "yyyy-MM",
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.None,
+                out var month
+            )
+                ? MonthAndYear(month, words)
             : period;
     }
 
@@ -72,7 +89,8 @@ public static class NorwegianDates
         string.Create(CultureInfo.InvariantCulture, $"{Month(month, words)} {month.Year}");
 
     /// <summary>Formats an instant for machines: RFC 3339 in UTC, to the second.</summary>
-    public static string Machine(DateTimeOffset at) => at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+    public static string Machine(DateTimeOffset at) =>
+        at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>Formats a time of day, e.g. "18" or "18.30"; in English "18:00", as on the signs and timetables around the reader.</summary>
     public static string Clock(TimeOnly time, InterfaceWords words)
@@ -85,24 +103,27 @@ public static class NorwegianDates
     public static string Clock(DateTime local, InterfaceWords words) => Clock(TimeOnly.FromDateTime(local), words);
 
     /// <summary>Formats a day as people name it today: "i dag", "i morgen", "onsdag" within a week, else "4. januar".</summary>
-    public static string Soon(DateTime day, SiteWords words, DateTimeOffset now) => (day.Date - Local(now).Date).Days switch
-    {
-        0 => words["i dag", "i dag", "today"],
-        1 => words["i morgen", "i morgon", "tomorrow"],
-        > 1 and < 7 => Weekday(day, words),
-        _ => Day(day, Local(now).Year, words),
-    };
+    public static string Soon(DateTime day, SiteWords words, DateTimeOffset now) =>
+        (day.Date - Local(now).Date).Days switch
+        {
+            0 => words["i dag", "i dag", "today"],
+            1 => words["i morgen", "i morgon", "tomorrow"],
+            > 1 and < 7 => Weekday(day, words),
+            _ => Day(day, Local(now).Year, words),
+        };
 
     /// <summary>Formats a day as the heading of what happens then: "I dag, mandag" or "Onsdag 23. desember".</summary>
     public static string Heading(DateTime day, SiteWords words, DateTimeOffset now)
     {
-        var heading = (day.Date - Local(now).Date).Days is 0 or 1 ? $"{Soon(day, words, now)}, {Weekday(day, words)}"
+        var heading = (day.Date - Local(now).Date).Days is 0 or 1
+            ? $"{Soon(day, words, now)}, {Weekday(day, words)}"
             : $"{Weekday(day, words)} {Day(day, Local(now).Year, words)}";
         return Capital(heading);
     }
 
     /// <summary>Formats the date of today, e.g. "Mandag 21. desember".</summary>
-    public static string Today(SiteWords words, DateTimeOffset now) => Capital($"{Weekday(Local(now), words)} {Day(now, words, now)}");
+    public static string Today(SiteWords words, DateTimeOffset now) =>
+        Capital($"{Weekday(Local(now), words)} {Day(now, words, now)}");
 
     /// <summary>Formats one or more days, e.g. "24.–26. desember"; with a year that is not that of today.</summary>
     public static string Days(DateOnly first, DateOnly last, InterfaceWords words, DateOnly? today = null)
@@ -119,7 +140,8 @@ public static class NorwegianDates
         from == to ? Clock(Local(from), words) : $"{Clock(Local(from), words)}–{End(to, words)}";
 
     /// <summary>Formats the hours of something that returns, e.g. "18–24".</summary>
-    public static string Clocks(TimeOnly from, TimeOnly to, InterfaceWords words) => $"{Clock(from, words)}–{End(to, words)}";
+    public static string Clocks(TimeOnly from, TimeOnly to, InterfaceWords words) =>
+        $"{Clock(from, words)}–{End(to, words)}";
 
     /// <summary>Formats the time of day at which something ends. Midnight is "24" then.</summary>
     public static string End(DateTimeOffset at, InterfaceWords words) => End(TimeOnly.FromDateTime(Local(at)), words);
@@ -128,7 +150,10 @@ public static class NorwegianDates
     public static string Capital(string text) => text.Length == 0 ? "" : $"{char.ToUpperInvariant(text[0])}{text[1..]}";
 
     private static string Day(DateTime day, int? thisYear, InterfaceWords words) =>
-        string.Create(CultureInfo.InvariantCulture, $"{Ordinal(day, words)} {Month(day, words)}{(day.Year == thisYear ? "" : $" {day.Year}")}");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Ordinal(day, words)} {Month(day, words)}{(day.Year == thisYear ? "" : $" {day.Year}")}"
+        );
 
     private static string Month(DateTime day, InterfaceWords words) =>
         words.IsEnglish ? CultureInfo.InvariantCulture.DateTimeFormat.GetMonthName(day.Month) : months[day.Month - 1];
@@ -141,5 +166,7 @@ public static class NorwegianDates
     private static string Weekday(DateTime day, SiteWords words) => words.Of(day.DayOfWeek);
 
     private static DateTime? Read(string text) =>
-        DateTime.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
+        DateTime.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+            ? day
+            : null;
 }

@@ -23,12 +23,15 @@ public static partial class PageFrame
         """<symbol id="house" viewBox="0 0 24 24"><path d="M12 2 1.5 11H4v11h16V11h2.5z" fill="currentColor"/><path class="pane" d="M7 12h4v4H7zM13.5 12h4v10h-4z"/></symbol>""";
 
     /// <summary>The icons that pages refer to, e.g. <c>#phone</c>.</summary>
-    private const string Icons = $"""<svg class="unseen" width="0" height="0" aria-hidden="true">{House}{Phone}</svg>""";
+    private const string Icons =
+        $"""<svg class="unseen" width="0" height="0" aria-hidden="true">{House}{Phone}</svg>""";
 
     /// <summary>The help numbers in one line, to be tapped.</summary>
     public static string HelpBar(SiteWords words)
     {
-        StringBuilder html = new($"<aside class=\"help-bar\" aria-label=\"{words.HelpNow}\"><div class=\"wrap\"><b>{words.HelpNow}</b>\n");
+        StringBuilder html = new(
+            $"<aside class=\"help-bar\" aria-label=\"{words.HelpNow}\"><div class=\"wrap\"><b>{words.HelpNow}</b>\n"
+        );
         foreach (var it in HelpNumbers.In(words.Language))
         {
             html.Append(CultureInfo.InvariantCulture, $"<a href=\"{it.Link}\"><b>{it.Number}</b> {it.Briefly}</a>\n");
@@ -46,7 +49,13 @@ public static partial class PageFrame
         Top(words, name, SiteFiles.Mark, here, addressIn);
 
     /// <summary>The same with the network's own logo, as HTML.</summary>
-    internal static string Top(SiteWords words, string name, string logo, string here, Func<SiteWords, string> addressIn)
+    internal static string Top(
+        SiteWords words,
+        string name,
+        string logo,
+        string here,
+        Func<SiteWords, string> addressIn
+    )
     {
         var menu = Menu(words, here);
         return $"""
@@ -68,31 +77,40 @@ public static partial class PageFrame
     public static string Bottom(SiteWords words, Func<SiteWords, string> addressIn)
     {
         SiteLinks links = new(words.Prefix);
-        StringBuilder html = new($"<footer class=\"footer\"><div class=\"wrap\">\n<h2>{words.NeedHelpNow}</h2>\n<ul class=\"numbers\">\n");
+        StringBuilder html = new(
+            $"<footer class=\"footer\"><div class=\"wrap\">\n<h2>{words.NeedHelpNow}</h2>\n<ul class=\"numbers\">\n"
+        );
         foreach (var it in HelpNumbers.In(words.Language))
         {
-            html.Append(CultureInfo.InvariantCulture, $"<li><a href=\"{it.Link}\">{it.Number}</a><p class=\"small\">{it.Sentence}</p></li>\n");
+            html.Append(
+                CultureInfo.InvariantCulture,
+                $"<li><a href=\"{it.Link}\">{it.Number}</a><p class=\"small\">{it.Sentence}</p></li>\n"
+            );
         }
 
-        return html.Append(CultureInfo.InvariantCulture, $"""
-            </ul>
-            <ul>
-            <li><a href="{links.About}">{words.About}</a></li>
-            <li><a href="{links.Contact}">{words.Contact}</a></li>
-            <li><a href="{links.Networks}">{words.Networks}</a></li>
-            <li><a href="{links.Privacy}">{words.Privacy}</a></li>
-            <li><a href="{links.Accessibility}">{words.Accessibility}</a></li>
-            <li><a href="/feeds.html?lang={words.Language}">{words.GetTheNews}</a></li>
-            <li><a href="{links.Share}">{words.ShowOnYourSite}</a></li>
-            {LanguageLinks.InFooter(words, addressIn)}
-            <li><a href="{links.Easy}" lang="nb">Lettlest</a></li>
-            <li><a href="{links.Sami}" lang="se" hreflang="se">Davvisámegiella</a></li>
-            <li><a href="/desk{(words.IsEnglish ? "?sprak=en" : "")}" rel="nofollow">{words.ForStaff}</a></li>
-            <li><a href="/docs" hreflang="en">{words.ForDevelopers}</a></li>
-            </ul>
-            </div></footer>
+        return html.Append(
+                CultureInfo.InvariantCulture,
+                $"""
+                </ul>
+                <ul>
+                <li><a href="{links.About}">{words.About}</a></li>
+                <li><a href="{links.Contact}">{words.Contact}</a></li>
+                <li><a href="{links.Networks}">{words.Networks}</a></li>
+                <li><a href="{links.Privacy}">{words.Privacy}</a></li>
+                <li><a href="{links.Accessibility}">{words.Accessibility}</a></li>
+                <li><a href="/feeds.html?lang={words.Language}">{words.GetTheNews}</a></li>
+                <li><a href="{links.Share}">{words.ShowOnYourSite}</a></li>
+                {LanguageLinks.InFooter(words, addressIn)}
+                <li><a href="{links.Easy}" lang="nb">Lettlest</a></li>
+                <li><a href="{links.Sami}" lang="se" hreflang="se">Davvisámegiella</a></li>
+                <li><a href="/desk{(words.IsEnglish ? "?sprak=en" : "")}" rel="nofollow">{words.ForStaff}</a></li>
+                <li><a href="/docs" hreflang="en">{words.ForDevelopers}</a></li>
+                </ul>
+                </div></footer>
 
-            """).ToString();
+                """
+            )
+            .ToString();
     }
 
     [AllValues]
@@ -102,9 +120,12 @@ public static partial class PageFrame
     {
         SiteLinks links = new(words.Prefix);
         var current = IsAt(links.Activities, here) ? links.Offerings : here; // both are views of one list
-        var entries = MenuEntries().OrderBy(it => it.Place).Select(it => (Address: it.Address(links), Name: it.Name(words)));
+        var entries = MenuEntries()
+            .OrderBy(it => it.Place)
+            .Select(it => (Address: it.Address(links), Name: it.Name(words)));
         return $"<ul>{string.Concat(entries.Select(it => $"<li><a href=\"{it.Address}\"{(IsAt(it.Address, current) ? " aria-current=\"page\"" : "")}>{it.Name}</a></li>"))}</ul>";
     }
 
-    private static bool IsAt(string address, string here) => here == address || here.StartsWith($"{address}/", StringComparison.Ordinal);
+    private static bool IsAt(string address, string here) =>
+        here == address || here.StartsWith($"{address}/", StringComparison.Ordinal);
 }

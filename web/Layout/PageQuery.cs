@@ -83,68 +83,114 @@ public sealed record PageQuery
 
     /// <summary>Parses the query parameters.</summary>
     /// <param name="value">Returns the value of a parameter, or null.</param>
-    public static PageQuery From(Func<string, string?> value) => new()
-    {
-        Language = value("lang") is { } language && Languages.Known.Contains(language) ? Languages.Tag(language) : null,
-        Words = value("q")?.Trim() is { Length: > 0 } words ? words[..Math.Min(words.Length, 200)] : null,
-        Topic = value("tema") is { } topic && RecoveryTopic.Keys.Contains(topic) ? topic : null,
-        Centre = OrganisationId.TryFrom(value("senter"), out var centre) ? centre : null,
-        Network = NetworkId.TryFrom(value("nettverk"), out var network) ? network : null,
-        Member = OrganisationId.TryFrom(value("medlem"), out var member) ? member : null,
-        Place = value("sted")?.Trim() is { Length: > 0 and <= 200 } place ? place : null,
-        Month = DateTime.TryParseExact(value("maned"), "yyyy-MM", CultureInfo.InvariantCulture, DateTimeStyles.None, out var month)
-            && month.Year is > 1970 and < 2200 ? month : null,
-        Year = int.TryParse(value("ar"), NumberStyles.None, CultureInfo.InvariantCulture, out var year) && year is > 1970 and < 2200 ? year : null,
-        Tag = value("merke")?.Trim() is { Length: > 0 and <= 200 } tag ? tag : null,
-        Week = MondayOf(value("uke")),
-        Sought = SoughtWords.Read(value("hva")),
-        IsJoint = value("felles") == "ja",
-        IsPast = value("tidligere") == "ja",
-        Kind = Word<MaterialKind>(value("slag")),
-        ForWhom = Word<ForWhom>(value("hvem")),
-        BeforeUpdate = Position<UpdateId>(value("for")),
-        Before = long.TryParse(value("eldre"), NumberStyles.None, CultureInfo.InvariantCulture, out var before) ? before : null,
-        After = AgendaCursor.Read(value("etter")),
-        BeforeConsultation = Position<ConsultationId>(value("for")),
-        AfterFound = value("fra")?.Split('_') is [var tier, var number] && int.TryParse(tier, NumberStyles.None, CultureInfo.InvariantCulture, out var well)
-            && long.TryParse(number, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var found) ? new(well, found) : null,
-    };
+    public static PageQuery From(Func<string, string?> value) =>
+        new()
+        {
+            Language =
+                value("lang") is { } language && Languages.Known.Contains(language) ? Languages.Tag(language) : null,
+            Words = value("q")?.Trim() is { Length: > 0 } words ? words[..Math.Min(words.Length, 200)] : null,
+            Topic = value("tema") is { } topic && RecoveryTopic.Keys.Contains(topic) ? topic : null,
+            Centre = OrganisationId.TryFrom(value("senter"), out var centre) ? centre : null,
+            Network = NetworkId.TryFrom(value("nettverk"), out var network) ? network : null,
+            Member = OrganisationId.TryFrom(value("medlem"), out var member) ? member : null,
+            Place = value("sted")?.Trim() is { Length: > 0 and <= 200 } place ? place : null,
+            Month =
+                DateTime.TryParseExact(
+                    value("maned"),
+                    "yyyy-MM",
+                    CultureInfo.InvariantCulture,
+                    DateTimeStyles.None,
+                    out var month
+                ) && month.Year is > 1970 and < 2200
+                    ? month
+                    : null,
+            Year =
+                int.TryParse(value("ar"), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
+                && year is > 1970 and < 2200
+                    ? year
+                    : null,
+            Tag = value("merke")?.Trim() is { Length: > 0 and <= 200 } tag ? tag : null,
+            Week = MondayOf(value("uke")),
+            Sought = SoughtWords.Read(value("hva")),
+            IsJoint = value("felles") == "ja",
+            IsPast = value("tidligere") == "ja",
+            Kind = Word<MaterialKind>(value("slag")),
+            ForWhom = Word<ForWhom>(value("hvem")),
+            BeforeUpdate = Position<UpdateId>(value("for")),
+            Before = long.TryParse(value("eldre"), NumberStyles.None, CultureInfo.InvariantCulture, out var before)
+                ? before
+                : null,
+            After = AgendaCursor.Read(value("etter")),
+            BeforeConsultation = Position<ConsultationId>(value("for")),
+            AfterFound =
+                value("fra")?.Split('_') is [var tier, var number]
+                && int.TryParse(tier, NumberStyles.None, CultureInfo.InvariantCulture, out var well)
+                && long.TryParse(number, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var found)
+                    ? new(well, found)
+                    : null,
+        };
 
     /// <summary>The query string of the filters, without the cursor; empty, or with a trailing <c>&amp;</c>.</summary>
-    public string WithoutPosition => string.Concat(
-        Topic is { } topic ? $"tema={topic}&" : "", Centre is { } centre ? $"senter={centre}&" : "",
-        Network is { } network ? $"nettverk={network}&" : "",
-        Member is { } member ? $"medlem={member}&" : "", IsJoint ? "felles=ja&" : "", IsPast ? "tidligere=ja&" : "",
-        Month is { } month ? $"maned={month:yyyy-MM}&" : "", Kind is { } kind ? $"slag={NameOf(kind)}&" : "",
-        ForWhom is { } people ? $"hvem={NameOf(people)}&" : "", Year is { } year ? string.Create(CultureInfo.InvariantCulture, $"ar={year}&") : "",
-        Tag is { } tag ? $"merke={Uri.EscapeDataString(tag)}&" : "");
+    public string WithoutPosition =>
+        string.Concat(
+            Topic is { } topic ? $"tema={topic}&" : "",
+            Centre is { } centre ? $"senter={centre}&" : "",
+            Network is { } network ? $"nettverk={network}&" : "",
+            Member is { } member ? $"medlem={member}&" : "",
+            IsJoint ? "felles=ja&" : "",
+            IsPast ? "tidligere=ja&" : "",
+            Month is { } month ? $"maned={month:yyyy-MM}&" : "",
+            Kind is { } kind ? $"slag={NameOf(kind)}&" : "",
+            ForWhom is { } people ? $"hvem={NameOf(people)}&" : "",
+            Year is { } year ? string.Create(CultureInfo.InvariantCulture, $"ar={year}&") : "",
+            Tag is { } tag ? $"merke={Uri.EscapeDataString(tag)}&" : ""
+        );
 
     /// <summary>Writes a choice as in the query string.</summary>
-    public static string NameOf<T>(T choice) where T : struct, Enum => choice.ToString().ToLowerInvariant();
+    public static string NameOf<T>(T choice)
+        where T : struct, Enum => choice.ToString().ToLowerInvariant();
 
-    private static T? Word<T>(string? text) where T : struct, Enum =>
-        text?.All(char.IsAsciiLetter) == true && Enum.TryParse<T>(text, ignoreCase: true, out var choice) ? choice : null;
+    private static T? Word<T>(string? text)
+        where T : struct, Enum =>
+        text?.All(char.IsAsciiLetter) == true && Enum.TryParse<T>(text, ignoreCase: true, out var choice)
+            ? choice
+            : null;
 
     /// <summary>The query string of filters and search query, for the same page in another language.</summary>
-    public string Chosen => string.Concat(
-        WithoutPosition, Words is { } words ? $"q={Uri.EscapeDataString(words)}&" : "", Place is { } place ? $"sted={Uri.EscapeDataString(place)}&" : "",
-        Week is { } week ? $"uke={NameOf(week)}&" : "", Sought is { } sought ? $"hva={sought.Name}&" : "").TrimEnd('&');
+    public string Chosen =>
+        string.Concat(
+                WithoutPosition,
+                Words is { } words ? $"q={Uri.EscapeDataString(words)}&" : "",
+                Place is { } place ? $"sted={Uri.EscapeDataString(place)}&" : "",
+                Week is { } week ? $"uke={NameOf(week)}&" : "",
+                Sought is { } sought ? $"hva={sought.Name}&" : ""
+            )
+            .TrimEnd('&');
 
     /// <summary>Writes the week of a day as in the query string.</summary>
-    public static string NameOf(DateOnly week) => week.ToDateTime(default) is var day
-        ? string.Create(CultureInfo.InvariantCulture, $"{ISOWeek.GetYear(day)}-W{ISOWeek.GetWeekOfYear(day):00}") : "";
+    public static string NameOf(DateOnly week) =>
+        week.ToDateTime(default) is var day
+            ? string.Create(CultureInfo.InvariantCulture, $"{ISOWeek.GetYear(day)}-W{ISOWeek.GetWeekOfYear(day):00}")
+            : "";
 
     /// <summary>Parses a week such as <c>2027-W03</c>.</summary>
     private static DateOnly? MondayOf(string? text) =>
-        text?.Split("-W") is [{ Length: 4 } first, { Length: 2 } second] && int.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var year)
-            && int.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out var week)
-            && year is > 1970 and < 2200 && week >= 1 && week <= ISOWeek.GetWeeksInYear(year)
-            ? DateOnly.FromDateTime(ISOWeek.ToDateTime(year, week, DayOfWeek.Monday)) : null;
+        text?.Split("-W") is [{ Length: 4 } first, { Length: 2 } second]
+        && int.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var year)
+        && int.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out var week)
+        && year is > 1970 and < 2200
+        && week >= 1
+        && week <= ISOWeek.GetWeeksInYear(year)
+            ? DateOnly.FromDateTime(ISOWeek.ToDateTime(year, week, DayOfWeek.Monday))
+            : null;
 
     /// <summary>Parses a page cursor: a time in ticks, and an id.</summary>
-    internal static (DateTimeOffset At, TId Id)? Position<TId>(string? text) where TId : struct, IId<TId> =>
-        text?.Split('_') is [var at, var id] && TId.TryFrom(id, out var of) && long.TryParse(at, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks)
-            && ticks <= DateTime.MaxValue.Ticks
+    internal static (DateTimeOffset At, TId Id)? Position<TId>(string? text)
+        where TId : struct, IId<TId> =>
+        text?.Split('_') is [var at, var id]
+        && TId.TryFrom(id, out var of)
+        && long.TryParse(at, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks)
+        && ticks <= DateTime.MaxValue.Ticks
             ? (new(ticks, TimeSpan.Zero), of)
             : null;
 }

@@ -1,9 +1,9 @@
-using Microsoft.AspNetCore.Http;
 using System.Net;
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NetworkBackend.Web.Desk.Layout;
@@ -15,17 +15,26 @@ namespace NetworkBackend.Web.Layout;
 internal sealed class PageRenderer(ILoggerFactory logs) : IDisposable, ISingleton
 {
     /// <summary>The encoder keeps all Unicode letters; by default, the framework would encode å as a character reference.</summary>
-    private readonly ServiceProvider services = new ServiceCollection().AddSingleton(HtmlEncoder.Create(UnicodeRanges.All)).AddSingleton(logs)
+    private readonly ServiceProvider services = new ServiceCollection()
+        .AddSingleton(HtmlEncoder.Create(UnicodeRanges.All))
+        .AddSingleton(logs)
         .BuildServiceProvider();
 
     /// <summary>Renders a page of the public site.</summary>
-    public async Task<SitePage> Render<TPage>(SiteContext at, object? model = null) where TPage : IComponent => new(await Text<TPage>(at, model));
+    public async Task<SitePage> Render<TPage>(SiteContext at, object? model = null)
+        where TPage : IComponent => new(await Text<TPage>(at, model));
 
     /// <summary>Renders a page of the desk; with status 422 if it shows an error message.</summary>
-    public async Task<DeskResponse> Desk<TPage>(DeskContext at, object? model = null) where TPage : DeskComponent =>
-        new() { Page = await Text<TPage>(at, model), Status = at.Error is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity };
+    public async Task<DeskResponse> Desk<TPage>(DeskContext at, object? model = null)
+        where TPage : DeskComponent =>
+        new()
+        {
+            Page = await Text<TPage>(at, model),
+            Status = at.Error is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity,
+        };
 
-    private async Task<string> Text<TPage>(object at, object? model) where TPage : IComponent
+    private async Task<string> Text<TPage>(object at, object? model)
+        where TPage : IComponent
     {
         Dictionary<string, object?> parameters = new() { [nameof(PageOf<object>.At)] = at };
         if (model is not null)
@@ -34,8 +43,9 @@ internal sealed class PageRenderer(ILoggerFactory logs) : IDisposable, ISingleto
         }
 
         await using HtmlRenderer renderer = new(services, logs);
-        return await renderer.Dispatcher.InvokeAsync(
-            async () => (await renderer.RenderComponentAsync<TPage>(ParameterView.FromDictionary(parameters))).ToHtmlString());
+        return await renderer.Dispatcher.InvokeAsync(async () =>
+            (await renderer.RenderComponentAsync<TPage>(ParameterView.FromDictionary(parameters))).ToHtmlString()
+        );
     }
 
     public void Dispose() => services.Dispose();
@@ -61,5 +71,11 @@ public abstract class PageOf<TModel> : ComponentBase
 
     /// <summary>Renders a list of links, e.g. "Sagatun, KBT og VÅRRES".</summary>
     protected MarkupString Together(IEnumerable<(string Address, string Name)> links) =>
-        Html(Words.InARow([.. links.Select(it => $"<a href=\"{WebUtility.HtmlEncode(it.Address)}\">{WebUtility.HtmlEncode(it.Name)}</a>")]));
+        Html(
+            Words.InARow([
+                .. links.Select(it =>
+                    $"<a href=\"{WebUtility.HtmlEncode(it.Address)}\">{WebUtility.HtmlEncode(it.Name)}</a>"
+                ),
+            ])
+        );
 }

@@ -33,7 +33,8 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     public SiteOutage? Outage { get; init; }
 
     /// <summary>The names of all organisations.</summary>
-    public ImmutableDictionary<OrganisationId, string> Names { get; init; } = ImmutableDictionary<OrganisationId, string>.Empty;
+    public ImmutableDictionary<OrganisationId, string> Names { get; init; } =
+        ImmutableDictionary<OrganisationId, string>.Empty;
 
     /// <summary>All centres that are not closed, by id.</summary>
     public ImmutableArray<CentreView> Centres { get; init; } = [];
@@ -48,13 +49,16 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     public IEnumerable<(OrganisationId Id, string Name)> Partners { get; init; } = [];
 
     /// <summary>The telephone numbers of member organisations.</summary>
-    public ImmutableDictionary<OrganisationId, string?> MemberTelephones { get; init; } = ImmutableDictionary<OrganisationId, string?>.Empty;
+    public ImmutableDictionary<OrganisationId, string?> MemberTelephones { get; init; } =
+        ImmutableDictionary<OrganisationId, string?>.Empty;
 
     /// <summary>The logos of centres and members. Empty during an outage, when no picture can be served.</summary>
-    public ImmutableDictionary<OrganisationId, ShownPicture> Logos { get; init; } = ImmutableDictionary<OrganisationId, ShownPicture>.Empty;
+    public ImmutableDictionary<OrganisationId, ShownPicture> Logos { get; init; } =
+        ImmutableDictionary<OrganisationId, ShownPicture>.Empty;
 
     /// <summary>The same for networks.</summary>
-    public ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos { get; init; } = ImmutableDictionary<NetworkId, ShownPicture>.Empty;
+    public ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos { get; init; } =
+        ImmutableDictionary<NetworkId, ShownPicture>.Empty;
 
     /// <summary>The logo of the site: that of the national network.</summary>
     public ShownPicture? SiteLogo => NationalNetwork is { } network ? NetworkLogos.GetValueOrDefault(network.Id) : null;
@@ -63,13 +67,15 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     public ImmutableArray<NetworkView> Networks { get; init; } = [];
 
     /// <summary>The network that the site belongs to; null if there is none yet.</summary>
-    public NetworkView? NationalNetwork => Networks.FirstOrDefault(it => it is { Profile.Kind: NetworkKind.National, IsClosed: false });
+    public NetworkView? NationalNetwork =>
+        Networks.FirstOrDefault(it => it is { Profile.Kind: NetworkKind.National, IsClosed: false });
 
     /// <summary>Returns the name of an organisation; its id if it is unknown.</summary>
     public string NameOf(OrganisationId id) => Names.GetValueOrDefault(id, id.Value);
 
     /// <summary>True for an organisation that is not a centre.</summary>
-    public bool IsMember(OrganisationId id) => Names.ContainsKey(id) && Centres.Concat(ClosedCentres).All(it => it.Id != id);
+    public bool IsMember(OrganisationId id) =>
+        Names.ContainsKey(id) && Centres.Concat(ClosedCentres).All(it => it.Id != id);
 
     /// <summary>The path of a centre's or member's page.</summary>
     public string PageOf(OrganisationId id) => IsMember(id) ? Links.OfMember(id) : Links.Of(id);
@@ -84,13 +90,15 @@ public sealed record SiteContext(SiteWords Words, string Host, string Path, Date
     public string SiteName => NationalNetwork?.Profile.Name ?? Words.SiteName;
 
     /// <summary>Formats names for a line in a list: the first one, and the number of others.</summary>
-    public string Briefly(ImmutableArray<OrganisationId> all) => all.Length < 3 ? Together(all) : $"{NameOf(all[0])} {Words.AndOthers(all.Length - 1)}";
+    public string Briefly(ImmutableArray<OrganisationId> all) =>
+        all.Length < 3 ? Together(all) : $"{NameOf(all[0])} {Words.AndOthers(all.Length - 1)}";
 
     /// <summary>Formats a list of names, e.g. "Sagatun, KBT og VÅRRES".</summary>
     public string Together(IEnumerable<OrganisationId> all) => Words.InARow([.. all.Select(NameOf)]);
 
     /// <summary>The URL of the same page in a language.</summary>
-    public string AddressIn(SiteWords words) => $"{SiteLinks.In(words, Words.Prefix + Path)}{(Chosen.Length > 0 ? $"?{Chosen}" : "")}";
+    public string AddressIn(SiteWords words) =>
+        $"{SiteLinks.In(words, Words.Prefix + Path)}{(Chosen.Length > 0 ? $"?{Chosen}" : "")}";
 }
 
 /// <summary>The age of the data on a page that is shown while the database or the silos are away.</summary>

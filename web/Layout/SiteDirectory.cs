@@ -11,7 +11,16 @@ namespace NetworkBackend.Web.Layout;
 internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISingleton
 {
     private static readonly ImmutableArray<string> changes =
-        ["centre.created", "centre.changed", "hours.changed", "member.created", "member.changed", "network.created", "network.changed", "picture.removed"];
+    [
+        "centre.created",
+        "centre.changed",
+        "hours.changed",
+        "member.created",
+        "member.changed",
+        "network.created",
+        "network.changed",
+        "picture.removed",
+    ];
 
     private Names? known;
 
@@ -24,7 +33,14 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
         var names = await Current(at, cancellation);
         at = at with { FormerRegions = names.FormerRegions, Logos = names.Logos, NetworkLogos = names.NetworkLogos };
         at = at with { Partners = names.Partners, MemberTelephones = names.MemberTelephones };
-        return at with { IsSandbox = mode.IsSandbox, Centres = names.Centres, ClosedCentres = names.Closed, Networks = names.Networks, Names = names.All };
+        return at with
+        {
+            IsSandbox = mode.IsSandbox,
+            Centres = names.Centres,
+            ClosedCentres = names.Closed,
+            Networks = names.Networks,
+            Names = names.All,
+        };
     }
 
     private async Task<Names> Current(SiteContext at, CancellationToken cancellation)
@@ -51,34 +67,69 @@ internal sealed class SiteDirectory(IGrainFactory grains, SiteMode mode) : ISing
 
     private async Task<Names> Read((long, DateOnly) version, CancellationToken cancellation)
     {
-        var asked = AllPages.Read<CentreView>((last, limit) => grains.CentreQueries.ListShown(last?.Id.Value, limit, cancellation));
-        var members = AllPages.Read<MemberView>((last, limit) => grains.MemberQueries.List(null, last?.Id.Value, limit, cancellation));
-        var networks = AllPages.Read<NetworkView>((last, limit) => grains.NetworkQueries.List(last?.Id.Value, limit, cancellation));
+        var asked = AllPages.Read<CentreView>(
+            (last, limit) => grains.CentreQueries.ListShown(last?.Id.Value, limit, cancellation)
+        );
+        var members = AllPages.Read<MemberView>(
+            (last, limit) => grains.MemberQueries.List(null, last?.Id.Value, limit, cancellation)
+        );
+        var networks = AllPages.Read<NetworkView>(
+            (last, limit) => grains.NetworkQueries.List(last?.Id.Value, limit, cancellation)
+        );
         var centres = await asked;
-        var all = centres.Select(it => KeyValuePair.Create(it.Id, it.Profile.Name))
+        var all = centres
+            .Select(it => KeyValuePair.Create(it.Id, it.Profile.Name))
             .Concat((await members).Select(it => KeyValuePair.Create(it.Id, it.Profile.Name)));
-        var logos = centres.Select(it => (it.Id, it.Profile.Logo)).Concat((await members).Select(it => (it.Id, it.Profile.Logo)));
+        var logos = centres
+            .Select(it => (it.Id, it.Profile.Logo))
+            .Concat((await members).Select(it => (it.Id, it.Profile.Logo)));
         var networkLogos = (await networks).Select(it => (it.Id, it.Profile.Logo));
         var telephones = (await members).ToImmutableDictionary(it => it.Id, it => it.Profile.Telephone);
-        var partners = (await members).Select(it => (it.Id, it.Profile.Name)).OrderBy(it => it.Name, NorwegianOrder.Names);
-        return new(version, centres.RemoveAll(it => it.Closing is not null), centres.RemoveAll(it => it.Closing is null),
-            await networks, all.ToImmutableDictionary(), await grains.CentreQueries.ListFormerRegions(cancellation),
-            await Find(logos, cancellation), await Find(networkLogos, cancellation), telephones, [.. partners]);
+        var partners = (await members)
+            .Select(it => (it.Id, it.Profile.Name))
+            .OrderBy(it => it.Name, NorwegianOrder.Names);
+        return new(
+            version,
+            centres.RemoveAll(it => it.Closing is not null),
+            centres.RemoveAll(it => it.Closing is null),
+            await networks,
+            all.ToImmutableDictionary(),
+            await grains.CentreQueries.ListFormerRegions(cancellation),
+            await Find(logos, cancellation),
+            await Find(networkLogos, cancellation),
+            telephones,
+            [.. partners]
+        );
     }
 
     /// <summary>The logos that are not deleted.</summary>
     private async Task<ImmutableDictionary<TId, ShownPicture>> Find<TId>(
-        IEnumerable<(TId Id, PictureId? Logo)> owners, CancellationToken cancellation) where TId : notnull
+        IEnumerable<(TId Id, PictureId? Logo)> owners,
+        CancellationToken cancellation
+    )
+        where TId : notnull
     {
-        var pictures = await grains.PictureQueries.Find([.. owners.Select(it => it.Logo).OfType<PictureId>()], cancellation);
-        return owners.Join(pictures, it => it.Logo, it => it.Id, (owner, logo) => KeyValuePair.Create(owner.Id, logo)).ToImmutableDictionary();
+        var pictures = await grains.PictureQueries.Find(
+            [.. owners.Select(it => it.Logo).OfType<PictureId>()],
+            cancellation
+        );
+        return owners
+            .Join(pictures, it => it.Logo, it => it.Id, (owner, logo) => KeyValuePair.Create(owner.Id, logo))
+            .ToImmutableDictionary();
     }
 
     private sealed record Names(
-        (long Change, DateOnly Day) Version, ImmutableArray<CentreView> Centres, ImmutableArray<CentreView> Closed, ImmutableArray<NetworkView> Networks,
-        ImmutableDictionary<OrganisationId, string> All, ImmutableArray<string> FormerRegions, ImmutableDictionary<OrganisationId, ShownPicture> Logos,
-        ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos, ImmutableDictionary<OrganisationId, string?> MemberTelephones,
-        ImmutableArray<(OrganisationId Id, string Name)> Partners)
+        (long Change, DateOnly Day) Version,
+        ImmutableArray<CentreView> Centres,
+        ImmutableArray<CentreView> Closed,
+        ImmutableArray<NetworkView> Networks,
+        ImmutableDictionary<OrganisationId, string> All,
+        ImmutableArray<string> FormerRegions,
+        ImmutableDictionary<OrganisationId, ShownPicture> Logos,
+        ImmutableDictionary<NetworkId, ShownPicture> NetworkLogos,
+        ImmutableDictionary<OrganisationId, string?> MemberTelephones,
+        ImmutableArray<(OrganisationId Id, string Name)> Partners
+    )
     {
         public VersionCheck? Check { get; init; }
     }

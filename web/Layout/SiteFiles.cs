@@ -8,18 +8,26 @@ namespace NetworkBackend.Web.Layout;
 /// <summary>The static files and inline SVG icons of the site.</summary>
 public static partial class SiteFiles
 {
-    private static readonly (string Name, string MediaType)[] names = 
+    private static readonly (string Name, string MediaType)[] names =
     [
-        ("site.css", "text/css; charset=utf-8"), ("icon.svg", "image/svg+xml"), ("desk.css", "text/css; charset=utf-8"),
-        ("desk.js", "text/javascript; charset=utf-8"), ("embed.js", "text/javascript; charset=utf-8"),
-        ("street.svg", "image/svg+xml"), ("norway.svg", "image/svg+xml"), ("share.jpg", "image/jpeg"),
+        ("site.css", "text/css; charset=utf-8"),
+        ("icon.svg", "image/svg+xml"),
+        ("desk.css", "text/css; charset=utf-8"),
+        ("desk.js", "text/javascript; charset=utf-8"),
+        ("embed.js", "text/javascript; charset=utf-8"),
+        ("street.svg", "image/svg+xml"),
+        ("norway.svg", "image/svg+xml"),
+        ("share.jpg", "image/jpeg"),
     ];
 
     private static readonly FrozenDictionary<string, (byte[] Content, string MediaType)> files =
         names.ToFrozenDictionary(it => $"/site/{it.Name}", it => (Read(it.Name), it.MediaType), StringComparer.Ordinal);
 
-    private static readonly FrozenDictionary<string, string> addresses =
-        files.ToFrozenDictionary(it => it.Key, it => $"{it.Key}?v={Convert.ToHexStringLower(SHA256.HashData(it.Value.Content))[..12]}", StringComparer.Ordinal);
+    private static readonly FrozenDictionary<string, string> addresses = files.ToFrozenDictionary(
+        it => it.Key,
+        it => $"{it.Key}?v={Convert.ToHexStringLower(SHA256.HashData(it.Value.Content))[..12]}",
+        StringComparer.Ordinal
+    );
 
     /// <summary>The URL of the style sheet.</summary>
     public static string Style { get; } = AddressOf("site.css");
@@ -32,14 +40,20 @@ public static partial class SiteFiles
         """<svg viewBox="0 0 40 40" width="34" height="34" aria-hidden="true"><path d="M20 20V6M20 20l13.3-4.3M20 20l8.2 11.3M20 20l-8.2 11.3M20 20 6.7 15.7" stroke="#ffcb52" stroke-width="2"/><g fill="#fff"><circle cx="20" cy="6" r="3.6"/><circle cx="33.3" cy="15.7" r="3.6"/><circle cx="28.2" cy="31.3" r="3.6"/><circle cx="11.8" cy="31.3" r="3.6"/><circle cx="6.7" cy="15.7" r="3.6"/></g><circle cx="20" cy="20" r="5.5" fill="#ffcb52"/></svg>""";
 
     /// <summary>Returns the file at a path; null if there is none.</summary>
-    public static (byte[] Content, string MediaType)? Find(string path) => files.TryGetValue(path, out var file) ? file : null;
+    public static (byte[] Content, string MediaType)? Find(string path) =>
+        files.TryGetValue(path, out var file) ? file : null;
 
     /// <summary>Reads an embedded file. The desk's script is one file for browsers, without comments and indentation, and one for each job here.</summary>
     private static byte[] Read(string name)
     {
         var assembly = typeof(SiteFiles).Assembly;
-        IEnumerable<string> parts = name != "desk.js" ? [$"site/{name}"]
-            : assembly.GetManifestResourceNames().Where(it => it.StartsWith("site/desk/", StringComparison.Ordinal)).Order(StringComparer.Ordinal);
+        IEnumerable<string> parts =
+            name != "desk.js"
+                ? [$"site/{name}"]
+                : assembly
+                    .GetManifestResourceNames()
+                    .Where(it => it.StartsWith("site/desk/", StringComparison.Ordinal))
+                    .Order(StringComparer.Ordinal);
         using MemoryStream all = new();
         foreach (var part in parts)
         {
@@ -47,10 +61,15 @@ public static partial class SiteFiles
             content.CopyTo(all);
         }
 
-        return name != "desk.js" ? all.ToArray() : Encoding.UTF8.GetBytes(Unread().Replace(Encoding.UTF8.GetString(all.ToArray()), ""));
+        return name != "desk.js"
+            ? all.ToArray()
+            : Encoding.UTF8.GetBytes(Unread().Replace(Encoding.UTF8.GetString(all.ToArray()), ""));
     }
 
     /// <summary>Comments with lines of their own, types within a line, and indentation.</summary>
-    [GeneratedRegex(@"^[ \t]*(?:/\*(?:(?!\*/)[\s\S])*\*/|//.*)[ \t]*\n|^[ \t]+|/\*\* @type [^*]*\*/ ", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        @"^[ \t]*(?:/\*(?:(?!\*/)[\s\S])*\*/|//.*)[ \t]*\n|^[ \t]+|/\*\* @type [^*]*\*/ ",
+        RegexOptions.Multiline
+    )]
     private static partial Regex Unread();
 }

@@ -90,7 +90,19 @@ public sealed record SiteLinks(string Prefix)
     /// <summary>Keeps the reader's language in an address that staff typed, if it is that of a list or of one of its pages.</summary>
     public string Localised(string address)
     {
-        string[] lists = [News, Activities, Materials, Offerings, Centres, Networks, Responses, About, Contact, $"{Prefix}/sider"];
+        string[] lists =
+        [
+            News,
+            Activities,
+            Materials,
+            Offerings,
+            Centres,
+            Networks,
+            Responses,
+            About,
+            Contact,
+            $"{Prefix}/sider",
+        ];
         var path = $"{Prefix}{address.Split('?', '#')[0]}/";
         return lists.Any(it => path.StartsWith($"{it}/", StringComparison.Ordinal)) ? Prefix + address : address;
     }
@@ -102,7 +114,8 @@ public sealed record SiteLinks(string Prefix)
     public string FeedOf(FeedId feed) => $"/feeds/{feed}.rss{LanguageQuery}";
 
     /// <summary>Returns the id at the end of a path segment; null if there is none.</summary>
-    public static TId? IdIn<TId>(string part, string prefix) where TId : struct, IId<TId>
+    public static TId? IdIn<TId>(string part, string prefix)
+        where TId : struct, IId<TId>
     {
         var at = part.LastIndexOf($"{prefix}-", StringComparison.Ordinal);
         return at >= 0 && (at == 0 || part[at - 1] == '-') && TId.TryFrom(part[at..], out var id) ? id : null;
@@ -112,14 +125,26 @@ public sealed record SiteLinks(string Prefix)
     public static string Slug(string title)
     {
         StringBuilder slug = new(LongestTitle + 10);
-        foreach (var c in title.ToLowerInvariant().Replace("æ", "ae", StringComparison.Ordinal).Replace('ø', 'o').Replace('đ', 'd').Replace('ŋ', 'n')
-            .Replace('ŧ', 't').NormalizeLeniently(NormalizationForm.FormD))
+        foreach (
+            var c in title
+                .ToLowerInvariant()
+                .Replace("æ", "ae", StringComparison.Ordinal)
+                .Replace('ø', 'o')
+                .Replace('đ', 'd')
+                .Replace('ŋ', 'n')
+                .Replace('ŧ', 't')
+                .NormalizeLeniently(NormalizationForm.FormD)
+        )
         {
             if (char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c))
             {
                 slug.Append(c);
             }
-            else if (CharUnicodeInfo.GetUnicodeCategory(c) != UnicodeCategory.NonSpacingMark && slug.Length > 0 && slug[^1] != '-')
+            else if (
+                CharUnicodeInfo.GetUnicodeCategory(c) != UnicodeCategory.NonSpacingMark
+                && slug.Length > 0
+                && slug[^1] != '-'
+            )
             {
                 if (slug.Length >= LongestTitle)
                 {
@@ -134,5 +159,6 @@ public sealed record SiteLinks(string Prefix)
         return whole.Length <= LongestTitle + 20 ? whole : whole[..LongestTitle];
     }
 
-    private static string Named(string? title, string id) => title is null || Slug(title) is not { Length: > 0 } slug ? id : $"{slug}-{id}";
+    private static string Named(string? title, string id) =>
+        title is null || Slug(title) is not { Length: > 0 } slug ? id : $"{slug}-{id}";
 }

@@ -12,7 +12,11 @@ namespace NetworkBackend.Web.Materials;
 /// <param name="Query">What was chosen.</param>
 /// <param name="Items">The materials, newest first, with their pictures.</param>
 /// <param name="Older">The URL of the next page, if there is one.</param>
-public sealed record ShownMaterials(PageQuery Query, ImmutableArray<(UpdateSummary Update, ShownPicture? Picture)> Items, string? Older);
+public sealed record ShownMaterials(
+    PageQuery Query,
+    ImmutableArray<(UpdateSummary Update, ShownPicture? Picture)> Items,
+    string? Older
+);
 
 /// <summary>Renders the list of reports, booklets, guides and films, however old they are.</summary>
 internal sealed class MaterialPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
@@ -21,29 +25,62 @@ internal sealed class MaterialPages(IGrainFactory grains, PageRenderer renderer)
 
     public ImmutableArray<string> Roots => ["ressurser"];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) =>
-        path is ["ressurser"] ? List(at, query, cancellation) : null;
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) => path is ["ressurser"] ? List(at, query, cancellation) : null;
 
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
         new[] { new SitemapEntry(at.Links.Materials) }.ToAsyncEnumerable();
 
     private async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
-        UpdateFilter filter = new(null, query.Centre, query.Network, query.Topic, null, UpdateState.Published, null, null)
+        UpdateFilter filter = new(
+            null,
+            query.Centre,
+            query.Network,
+            query.Topic,
+            null,
+            UpdateState.Published,
+            null,
+            null
+        )
         {
-            IsMaterial = true, Material = query.Kind, ForWhom = query.ForWhom, Language = query.Language,
+            IsMaterial = true,
+            Material = query.Kind,
+            ForWhom = query.ForWhom,
+            Language = query.Language,
             Selection = new() { Members = query.Member is { } member ? [member] : [] },
         };
         UpdateCursor? before = query.BeforeUpdate is { } place ? new(place.Dated, place.Id) : null;
         var found = await grains.UpdateQueries.List(Caller.Public, filter, before, PageSize + 1, cancellation);
         var page = found[..Math.Min(PageSize, found.Length)];
-        var pictures = (await grains.PictureQueries.Find([.. page.Select(it => it.Update.Content.Picture).OfType<PictureId>()], cancellation))
-            .ToDictionary(it => it.Id);
-        var older = found.Length > PageSize && page[^1].Update is var last
-            ? string.Create(CultureInfo.InvariantCulture, $"{at.Links.Materials}?{query.WithoutPosition}{(query.Language is { } language ? $"lang={language}&" : "")}for={last.Published!.Value.UtcTicks}_{last.Id}")
-            : null;
-        return await renderer.Render<MaterialsPage>(at, new ShownMaterials(
-            query,
-            [.. page.Select(it => (it, it.Update.Content.Picture is { } picture ? pictures.GetValueOrDefault(picture) : null))], older));
+        var pictures = (
+            await grains.PictureQueries.Find(
+                [.. page.Select(it => it.Update.Content.Picture).OfType<PictureId>()],
+                cancellation
+            )
+        ).ToDictionary(it => it.Id);
+        var older =
+            found.Length > PageSize && page[^1].Update is var last
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{at.Links.Materials}?{query.WithoutPosition}{(query.Language is { } language ? $"lang={language}&" : "")}for={last.Published!.Value.UtcTicks}_{last.Id}"
+                )
+                : null;
+        return await renderer.Render<MaterialsPage>(
+            at,
+            new ShownMaterials(
+                query,
+                [
+                    .. page.Select(it =>
+                        (it, it.Update.Content.Picture is { } picture ? pictures.GetValueOrDefault(picture) : null)
+                    ),
+                ],
+                older
+            )
+        );
     }
 }

@@ -17,8 +17,12 @@ namespace NetworkBackend.Web.Networks;
 /// <param name="Responses">Its joint responses, newest first.</param>
 /// <param name="Report">What it has made; null while it is open.</param>
 public sealed record ShownNetwork(
-    NetworkView Network, ImmutableArray<Participant> Members, SharedItems Items, ImmutableArray<SubmittedResponse> Responses,
-    ShownReport? Report);
+    NetworkView Network,
+    ImmutableArray<Participant> Members,
+    SharedItems Items,
+    ImmutableArray<SubmittedResponse> Responses,
+    ShownReport? Report
+);
 
 /// <summary>The number of a closed network's public updates, and its activities that were not called off.</summary>
 public sealed record ShownReport(long Updates, ImmutableArray<ActivityView> Activities);
@@ -33,18 +37,31 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
 
     public ImmutableArray<string> Roots => ["nettverk", "organisasjoner"];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
-    {
-        ["nettverk"] => All(at),
-        ["nettverk", var network] when NetworkId.TryFrom(network, out var id) => One(at, id, cancellation),
-        ["organisasjoner", var member] when OrganisationId.TryFrom(member, out var id) => Member(at, id, cancellation),
-        _ => null,
-    };
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) =>
+        path switch
+        {
+            ["nettverk"] => All(at),
+            ["nettverk", var network] when NetworkId.TryFrom(network, out var id) => One(at, id, cancellation),
+            ["organisasjoner", var member] when OrganisationId.TryFrom(member, out var id) => Member(
+                at,
+                id,
+                cancellation
+            ),
+            _ => null,
+        };
 
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
-        at.Networks.Select(it => at.Links.Of(it.Id))
+        at
+            .Networks.Select(it => at.Links.Of(it.Id))
             .Concat(at.Partners.Where(it => !at.IsExample(it.Id)).Select(it => at.PageOf(it.Id)))
-            .Prepend(at.Links.Networks).Select(it => new SitemapEntry(it)).ToAsyncEnumerable();
+            .Prepend(at.Links.Networks)
+            .Select(it => new SitemapEntry(it))
+            .ToAsyncEnumerable();
 
     private async Task<Outcome<SitePage>> All(SiteContext at) => await renderer.Render<NetworksPage>(at, at.Networks);
 
@@ -58,32 +75,60 @@ internal sealed class NetworkPages(IGrainFactory grains, PageRenderer renderer) 
 
         var isClosed = network.Value.IsClosed;
         var participants = await AllPages.Read<Participant>(
-            (last, limit) => grains.NetworkQueries.Participants(id, last?.Organisation.Value, limit, cancellation));
-        var members = participants.Where(it => isClosed || TakesPart(it))
-            .OrderBy(it => it.Role != MembershipView.Coordinator).ThenBy(it => it.Name, NorwegianOrder.Names);
+            (last, limit) => grains.NetworkQueries.Participants(id, last?.Organisation.Value, limit, cancellation)
+        );
+        var members = participants
+            .Where(it => isClosed || TakesPart(it))
+            .OrderBy(it => it.Role != MembershipView.Coordinator)
+            .ThenBy(it => it.Name, NorwegianOrder.Names);
         var items = await SharedItems.Of(FeedId.OfNetwork(id), grains, at, cancellation);
-        var responses = await AllPages.Read<SubmittedResponse>((last, limit) => grains.ConsultationQueries.Submitted(
-            new() { Networks = [id] }, last is null ? null : new(last.Submitted, last.Consultation), limit, cancellation));
+        var responses = await AllPages.Read<SubmittedResponse>(
+            (last, limit) =>
+                grains.ConsultationQueries.Submitted(
+                    new() { Networks = [id] },
+                    last is null ? null : new(last.Submitted, last.Consultation),
+                    limit,
+                    cancellation
+                )
+        );
         var report = isClosed ? await Report(id, cancellation) : null;
-        return await renderer.Render<NetworkPage>(at, new ShownNetwork(network.Value, [.. members], items, responses, report));
+        return await renderer.Render<NetworkPage>(
+            at,
+            new ShownNetwork(network.Value, [.. members], items, responses, report)
+        );
 
         bool TakesPart(Participant member) =>
             member.Periods[^1].Until is null && at.ClosedCentres.All(it => it.Id != member.Organisation);
     }
 
     /// <summary>All listed activities of a network, latest first.</summary>
-    public static Task<ImmutableArray<ActivityView>> ActivitiesOf(IGrainFactory grains, NetworkId id, CancellationToken cancellation)
+    public static Task<ImmutableArray<ActivityView>> ActivitiesOf(
+        IGrainFactory grains,
+        NetworkId id,
+        CancellationToken cancellation
+    )
     {
         ActivityFilter filter = new(Centre: null, id, Kind: null, State: null, From: null, To: null);
-        return AllPages.Read<ActivityView>((last, limit) =>
-            grains.ActivityQueries.List(Caller.Public, filter, last is null ? null : new(last.Dated, last.Id), limit, cancellation));
+        return AllPages.Read<ActivityView>(
+            (last, limit) =>
+                grains.ActivityQueries.List(
+                    Caller.Public,
+                    filter,
+                    last is null ? null : new(last.Dated, last.Id),
+                    limit,
+                    cancellation
+                )
+        );
     }
 
     private async Task<ShownReport> Report(NetworkId id, CancellationToken cancellation)
     {
         var figures = await grains.NetworkQueries.Figures(id, cancellation);
         var activities = await ActivitiesOf(grains, id, cancellation);
-        return new(figures.Updates, activities.RemoveAll(it => it.State is ActivityState.Cancelled or ActivityState.Postponed));
+        return new(
+            figures.Updates,
+            activities.RemoveAll(it => it.State is ActivityState.Cancelled or ActivityState.Postponed)
+        );
     }
 
     private async Task<Outcome<SitePage>> Member(SiteContext at, OrganisationId id, CancellationToken cancellation)

@@ -14,7 +14,11 @@ namespace NetworkBackend.Web.Networks;
 /// <param name="News">Updates, without those that the page shows in another way.</param>
 /// <param name="Materials">Reports, guides and films.</param>
 public sealed record SharedItems(
-    FeedId Feed, ImmutableArray<Occurrence> Coming, ImmutableArray<FeedEntry> News, ImmutableArray<UpdateSummary> Materials)
+    FeedId Feed,
+    ImmutableArray<Occurrence> Coming,
+    ImmutableArray<FeedEntry> News,
+    ImmutableArray<UpdateSummary> Materials
+)
 {
     private const int Shown = 6;
 
@@ -24,10 +28,22 @@ public sealed record SharedItems(
     /// <summary>The same for the lists of the site.</summary>
     public string SiteQuery => Feed.Network is { } network ? $"nettverk={network}" : $"medlem={Feed.Member}";
 
-    internal static async Task<SharedItems> Of(FeedId feed, IGrainFactory grains, SiteContext at, CancellationToken cancellation)
+    internal static async Task<SharedItems> Of(
+        FeedId feed,
+        IGrainFactory grains,
+        SiteContext at,
+        CancellationToken cancellation
+    )
     {
-        Selection selection = feed.Network is { } network ? new() { Networks = [network] } : new() { Members = [feed.Member!.Value] };
-        var days = AgendaSelection.Coming(at.Today) with { Selection = selection, WithoutCancelled = true, IsFirstOfEach = true };
+        Selection selection = feed.Network is { } network
+            ? new() { Networks = [network] }
+            : new() { Members = [feed.Member!.Value] };
+        var days = AgendaSelection.Coming(at.Today) with
+        {
+            Selection = selection,
+            WithoutCancelled = true,
+            IsFirstOfEach = true,
+        };
         var coming = await grains.AgendaQueries.Read(days, null, Shown, cancellation);
 
         var filter = UpdateFilter.Published with { Selection = selection, IsMaterial = true };

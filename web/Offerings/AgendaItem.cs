@@ -25,7 +25,8 @@ public sealed record AgendaItem(string Title, string Text, string Address, strin
     }
 
     /// <summary>A link to what is on elsewhere, because an empty feed looks like an error.</summary>
-    public static AgendaItem Elsewhere(SiteContext at) => new(at.Words.WhatIsOnElsewhere, "", at.Links.Offerings, at.Links.Offerings);
+    public static AgendaItem Elsewhere(SiteContext at) =>
+        new(at.Words.WhatIsOnElsewhere, "", at.Links.Offerings, at.Links.Offerings);
 
     private static string StartAndEnd(Occurrence occurrence, SiteContext at)
     {
@@ -43,8 +44,8 @@ internal static class AgendaItemWords
 {
     extension(SiteWords words)
     {
-        public string WhatIsOnElsewhere => words[
-            "Se hva som skjer på sentrene", "Sjå kva som skjer på sentera", "See what’s on at the centres"];
+        public string WhatIsOnElsewhere =>
+            words["Se hva som skjer på sentrene", "Sjå kva som skjer på sentera", "See what’s on at the centres"];
 
         /// <summary>The title of the feed.</summary>
         public string WhatHappensNext => words["Hva skjer", "Kva skjer", "What’s on"];

@@ -33,16 +33,24 @@ public sealed record DayEntry(string Address, string Title, string Language)
         if (occurrence.Activity is not { } activity)
         {
             var offering = occurrence.Offering!;
-            var text = offering.Facts.Texts.FirstOrDefault(it => it.Language == at.TextLanguage) ?? offering.TextIn(at.Words);
+            var text = offering.Facts.Texts.FirstOrDefault(it => it.Language == at.TextLanguage)
+                ?? offering.TextIn(at.Words);
             var place = occurrence.Place.IsElsewhere ? AwayFromCentre(occurrence.Place) : offering.WhereIn(at, here);
-            return new(at.AddressOf(offering), text.Title, text.Language) { Where = place, Note = note, Say = say };
+            return new(at.AddressOf(offering), text.Title, text.Language)
+            {
+                Where = place,
+                Note = note,
+                Say = say,
+            };
         }
 
         var where = InOneLine(
             activity.Format == ActivityFormat.Digital ? at.Words.WhereYouAre : TakingPart.PlaceOf(activity, at, here),
             activity.Format == ActivityFormat.Hybrid ? at.Words.AlsoOnline : null,
             occurrence is { Precision: not TimePrecision.Rough, LastsDays: true }
-                ? $"{at.Words.Until} {NorwegianDates.Day(occurrence.LastMoment, at.Words, at.Now)}" : null);
+                ? $"{at.Words.Until} {NorwegianDates.Day(occurrence.LastMoment, at.Words, at.Now)}"
+                : null
+        );
         return new(at.Links.Of(activity.Id, activity.Profile.Title), activity.Profile.Title, activity.Profile.Language)
         {
             Period = occurrence.Precision == TimePrecision.Exact ? null : activity.Period ?? "",
@@ -53,8 +61,14 @@ public sealed record DayEntry(string Address, string Title, string Language)
     }
 
     /// <summary>With the name of its centre instead, people would go there.</summary>
-    private static string? AwayFromCentre(OccurrencePlace place) => InOneLine(
-        place.Venue, place.Address, place.Town is { } town && place.Address?.Contains(town, StringComparison.OrdinalIgnoreCase) == true ? null : place.Town);
+    private static string? AwayFromCentre(OccurrencePlace place) =>
+        InOneLine(
+            place.Venue,
+            place.Address,
+            place.Town is { } town && place.Address?.Contains(town, StringComparison.OrdinalIgnoreCase) == true
+                ? null
+                : place.Town
+        );
 
     private static string? InOneLine(params string?[] parts) =>
         string.Join(", ", parts.Where(it => !string.IsNullOrEmpty(it))) is { Length: > 0 } line ? line : null;

@@ -17,7 +17,13 @@ namespace NetworkBackend.Web.Offerings;
 /// <param name="Near">The place that somebody asked for; null without one, or for an unknown one.</param>
 /// <param name="Agenda">What is on, as far as it has room on this page.</param>
 /// <param name="Doors">Where people can go instead, if nothing is on; nearest or open ones first.</param>
-public sealed record ShownWeek(PageQuery Query, AgendaSelection Days, DoorsFromPlace? Near, AgendaPage Agenda, ImmutableArray<Door> Doors)
+public sealed record ShownWeek(
+    PageQuery Query,
+    AgendaSelection Days,
+    DoorsFromPlace? Near,
+    AgendaPage Agenda,
+    ImmutableArray<Door> Doors
+)
 {
     /// <summary>The houses that are open on its days without a programme.</summary>
     public ImmutableArray<OpenHouse> OpenHouses { get; init; } = [];
@@ -30,7 +36,12 @@ public sealed record ShownWeek(PageQuery Query, AgendaSelection Days, DoorsFromP
 /// <param name="WithSeats">Its dates for which people sign up.</param>
 /// <param name="Door">The door of its centre.</param>
 public sealed record ShownOffering(
-    OfferingView Offering, string? Language, ImmutableArray<Occurrence> Dates, ImmutableArray<Occurrence> WithSeats, Door? Door);
+    OfferingView Offering,
+    string? Language,
+    ImmutableArray<Occurrence> Dates,
+    ImmutableArray<Occurrence> WithSeats,
+    Door? Door
+);
 
 /// <summary>Renders what is on every week.</summary>
 internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer) : ISiteSection
@@ -45,17 +56,31 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
 
     public ImmutableArray<string> Roots => ["tilbud"];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
-    {
-        ["tilbud"] => Week(at, query, cancellation),
-        ["tilbud", var offering] when SiteLinks.IdIn<OfferingId>(offering, "off") is { } id => One(at, id, query, cancellation),
-        _ => null,
-    };
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) =>
+        path switch
+        {
+            ["tilbud"] => Week(at, query, cancellation),
+            ["tilbud", var offering] when SiteLinks.IdIn<OfferingId>(offering, "off") is { } id => One(
+                at,
+                id,
+                query,
+                cancellation
+            ),
+            _ => null,
+        };
 
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
-        SitemapEntry.All<OfferingView>(
-            (last, most) => grains.OfferingQueries.List(Caller.Public, null, last?.Id.Value, most, cancellation),
-            it => new(at.AddressOf(it), it.Changed)).Prepend(new(at.Links.Offerings));
+        SitemapEntry
+            .All<OfferingView>(
+                (last, most) => grains.OfferingQueries.List(Caller.Public, null, last?.Id.Value, most, cancellation),
+                it => new(at.AddressOf(it), it.Changed)
+            )
+            .Prepend(new(at.Links.Offerings));
 
     private async Task<Outcome<SitePage>> Week(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
@@ -68,25 +93,40 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         var from = query.Week ?? at.Today;
         AgendaSelection days = new(from, from.AddDays(DaysOfWeek - 1))
         {
-            Place = near?.Name, Centres = query.Centre is { } centre ? [centre] : [], Sought = query.Sought, IsFromNow = from == at.Today,
+            Place = near?.Name,
+            Centres = query.Centre is { } centre ? [centre] : [],
+            Sought = query.Sought,
+            IsFromNow = from == at.Today,
             WithAnyTime = query.After is null,
         };
         var agenda = await grains.AgendaQueries.Read(days, query.After, PageSize, cancellation);
-        var isAnythingOn = query.After is not null || agenda.Items.Any(
-            it => it is { IsRemote: false, State: OccurrenceState.On } && (it.Day <= from || !days.IsFromNow));
-        var doors = isAnythingOn ? [] : DoorsOnPages.Nearest(near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation), DoorsShown);
+        var isAnythingOn =
+            query.After is not null
+            || agenda.Items.Any(it =>
+                it is { IsRemote: false, State: OccurrenceState.On } && (it.Day <= from || !days.IsFromNow)
+            );
+        var doors = isAnythingOn
+            ? []
+            : DoorsOnPages.Nearest(near?.Doors ?? await grains.DoorQueries.Now(at.Now, cancellation), DoorsShown);
         ShownWeek week = new(query, days, near, agenda, doors);
         week = week with { OpenHouses = await OpenHouses(week, at.Now, cancellation) };
         return (await renderer.Render<WeekPage>(at, week)).RightUntilChange(doors.AsSpan());
     }
 
     private async Task<ImmutableArray<OpenHouse>> OpenHouses(
-        ShownWeek week, DateTimeOffset now, CancellationToken cancellation)
+        ShownWeek week,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
-        var onPage = Enumerable.Range(0, DaysOfWeek).Select(week.Days.From.AddDays)
+        var onPage = Enumerable
+            .Range(0, DaysOfWeek)
+            .Select(week.Days.From.AddDays)
             .Where(it => week.Agenda.Next is null || it <= week.Agenda.Items[^1].Day);
         ImmutableArray<DateOnly> empty =
-            [.. onPage.Except(week.Agenda.Items.Where(it => !it.IsRemote).Select(it => it.Day))];
+        [
+            .. onPage.Except(week.Agenda.Items.Where(it => !it.IsRemote).Select(it => it.Day)),
+        ];
         if (empty.IsEmpty)
         {
             return [];
@@ -102,7 +142,12 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
         return centres.IsEmpty ? [] : await grains.DoorQueries.OpenOn(empty, centres, DoorsShown, now, cancellation);
     }
 
-    private async Task<Outcome<SitePage>> One(SiteContext at, OfferingId id, PageQuery query, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> One(
+        SiteContext at,
+        OfferingId id,
+        PageQuery query,
+        CancellationToken cancellation
+    )
     {
         var offering = await grains.Offering(id).Get(Caller.Public, cancellation);
         if (!offering.Succeeded)
@@ -112,10 +157,25 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
 
         var coming = AgendaSelection.Coming(at.Today) with { Offering = id, Centres = [offering.Value.Owner] };
         var withSeats = grains.AgendaQueries.Read(
-            coming with { Part = AgendaPart.Activities, WithoutCancelled = true, IsFirstOfEach = true }, null, DatesShown, cancellation);
+            coming with
+            {
+                Part = AgendaPart.Activities,
+                WithoutCancelled = true,
+                IsFirstOfEach = true,
+            },
+            null,
+            DatesShown,
+            cancellation
+        );
         var dates = NextDates(coming with { Part = AgendaPart.Offerings }, cancellation);
         var doors = await grains.DoorQueries.Some([offering.Value.Owner], at.Now, cancellation);
-        ShownOffering shown = new(offering.Value, query.Language, await dates, (await withSeats).Items, doors.FirstOrDefault());
+        ShownOffering shown = new(
+            offering.Value,
+            query.Language,
+            await dates,
+            (await withSeats).Items,
+            doors.FirstOrDefault()
+        );
         return (await renderer.Render<OfferingPage>(at, shown)).RightUntilChange(doors.AsSpan());
     }
 
@@ -123,7 +183,20 @@ internal sealed class OfferingPages(IGrainFactory grains, PageRenderer renderer)
     private async Task<ImmutableArray<Occurrence>> NextDates(AgendaSelection selection, CancellationToken cancellation)
     {
         var page = await grains.AgendaQueries.Read(selection, null, DatesShown, cancellation);
-        return page.Next is null || page.Items.Any(it => !it.IsCancelled) ? page.Items
-            : page.Items.AddRange((await grains.AgendaQueries.Read(selection with { WithoutCancelled = true }, page.Next, 1, cancellation)).Items);
+        return page.Next is null || page.Items.Any(it => !it.IsCancelled)
+            ? page.Items
+            : page.Items.AddRange(
+                (
+                    await grains.AgendaQueries.Read(
+                        selection with
+                        {
+                            WithoutCancelled = true,
+                        },
+                        page.Next,
+                        1,
+                        cancellation
+                    )
+                ).Items
+            );
     }
 }

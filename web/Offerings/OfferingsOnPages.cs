@@ -20,8 +20,8 @@ internal static class OfferingsOnPages
 
     public static UpdateText? TextIn(this ImmutableArray<UpdateText> texts, SiteWords words) =>
         texts.FirstOrDefault(it => it.Language == words.Language)
-            ?? texts.FirstOrDefault(it => it.Language is "nb" or "nn")
-            ?? texts.FirstOrDefault();
+        ?? texts.FirstOrDefault(it => it.Language is "nb" or "nn")
+        ?? texts.FirstOrDefault();
 
     /// <summary>
     /// Where to go in one line: the centre and the town, or the house if it is in another town than the centre. On the centre's own page its name would say
@@ -41,8 +41,16 @@ internal static class OfferingsOnPages
             return at.InHouse(host, place.Venue);
         }
 
-        var isAtHome = town.Equals(at.Centres.FirstOrDefault(other => other.Id == it.Owner)?.Profile.Place, StringComparison.OrdinalIgnoreCase);
-        return it.Owner == here ? (isAtHome ? place.Venue : place.Venue is { } house ? $"{house}, {town}" : town)
+        var isAtHome = town.Equals(
+            at.Centres.FirstOrDefault(other => other.Id == it.Owner)?.Profile.Place,
+            StringComparison.OrdinalIgnoreCase
+        );
+        return it.Owner == here
+                ? (
+                    isAtHome ? place.Venue
+                    : place.Venue is { } house ? $"{house}, {town}"
+                    : town
+                )
             : !isAtHome && place.Venue is { } venue ? $"{venue}, {town}"
             : centre.Contains(town, StringComparison.OrdinalIgnoreCase) ? centre
             : $"{centre}, {town}";

@@ -17,7 +17,10 @@ internal static class DoorsOnPages
             until = until is null || door.ChangesAt < until ? door.ChangesAt : until;
         }
 
-        return page with { RightUntil = until };
+        return page with
+        {
+            RightUntil = until,
+        };
     }
 
     /// <summary>
@@ -29,9 +32,16 @@ internal static class DoorsOnPages
     /// <param name="near">The place that it seems to name; null for none.</param>
     /// <param name="cancellation">Cancels the call.</param>
     public static async Task<SitePage?> HelpInstead(
-        this IGrainFactory grains, SiteContext at, string? typed, DoorsFromPlace? near, CancellationToken cancellation) =>
-        MayAskForHelp(typed, near) && !(await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation)).IsEmpty
-            ? new(null, $"{at.Links.Search}?q={Uri.EscapeDataString(typed)}") : null;
+        this IGrainFactory grains,
+        SiteContext at,
+        string? typed,
+        DoorsFromPlace? near,
+        CancellationToken cancellation
+    ) =>
+        MayAskForHelp(typed, near)
+        && !(await grains.HelpWordQueries.Find(typed, at.Words.Language, cancellation)).IsEmpty
+            ? new(null, $"{at.Links.Search}?q={Uri.EscapeDataString(typed)}")
+            : null;
 
     /// <summary>True if a text is not just the name of a place.</summary>
     public static bool MayAskForHelp([NotNullWhen(true)] string? typed, DoorsFromPlace? near) =>
@@ -39,7 +49,10 @@ internal static class DoorsOnPages
 
     /// <summary>The first centre that is open and has a telephone; null if there is none.</summary>
     public static OtherTelephone? AnsweringNow(ImmutableArray<Door> doors) =>
-        doors.FirstOrDefault(it => it.State == DoorState.Open && it.Telephone is not null) is { Telephone: { } number } open ? new(open.Centre, number) : null;
+        doors.FirstOrDefault(it => it.State == DoorState.Open && it.Telephone is not null)
+            is { Telephone: { } number } open
+            ? new(open.Centre, number)
+            : null;
 
     /// <summary>The nearest doors that people can go to. If all of them are closed, the nearest open one takes the last place.</summary>
     /// <param name="doors">All doors, nearest first.</param>
@@ -48,7 +61,8 @@ internal static class DoorsOnPages
     {
         var all = Split(doors).ToVisit;
         var near = all[..Math.Min(most, all.Length)];
-        return near.Any(it => it.CanWalkIn) || all.FirstOrDefault(it => it.CanWalkIn) is not { } open ? near
+        return near.Any(it => it.CanWalkIn) || all.FirstOrDefault(it => it.CanWalkIn) is not { } open
+            ? near
             : near.SetItem(most - 1, open);
     }
 

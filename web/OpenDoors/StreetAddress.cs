@@ -9,7 +9,9 @@ internal static partial class StreetAddress
     public static string Within(string? town, string address)
     {
         var ending = PostTown().Match(address);
-        return ending.Success && ending.Groups["town"].Value.Equals(town, StringComparison.OrdinalIgnoreCase) ? address[..ending.Index] : address;
+        return ending.Success && ending.Groups["town"].Value.Equals(town, StringComparison.OrdinalIgnoreCase)
+            ? address[..ending.Index]
+            : address;
     }
 
     [GeneratedRegex(@", ?(\d{4} )?(?<town>[^,\d]+)$")]

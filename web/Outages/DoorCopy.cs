@@ -20,11 +20,15 @@ internal sealed record DoorCopy(SiteContext Directory, DoorForecast Forecast, lo
 {
     private const int DaysShown = 7;
 
-    private readonly FrozenDictionary<OrganisationId, CentreForecast> centres = Forecast.Centres.ToFrozenDictionary(it => it.Centre);
+    private readonly FrozenDictionary<OrganisationId, CentreForecast> centres = Forecast.Centres.ToFrozenDictionary(
+        it => it.Centre
+    );
 
     /// <summary>True if it need not be read again, given the database's last change.</summary>
     public bool IsCurrent(long change, DateTimeOffset now) =>
-        change == Change && now >= Forecast.Moments[0].From && now - Forecast.Moments[0].From < DoorForecast.RenewedAfter;
+        change == Change
+        && now >= Forecast.Moments[0].From
+        && now - Forecast.Moments[0].From < DoorForecast.RenewedAfter;
 
     /// <summary>True if it no longer says what is open.</summary>
     public bool IsOld(DateTimeOffset now) => now - Confirmed >= DoorForecast.TrustedFor || now >= Forecast.Until;
@@ -34,8 +38,10 @@ internal sealed record DoorCopy(SiteContext Directory, DoorForecast Forecast, lo
         IsOld(now) ? Forecast.InDoubt : Forecast.Moments.LastOrDefault(it => it.From <= now, Forecast.Moments[0]).Doors;
 
     /// <summary>The doors from a place; null if the text is none in Norway.</summary>
-    public DoorsFromPlace? Near(string place, DateTimeOffset now) => Whereabouts.Sought(place) is { } sought
-        ? sought.With(NearestDoors.From(sought.Place, Doors(now).Select(it => (it, PlaceOf(centres[it.Centre]))))) : null;
+    public DoorsFromPlace? Near(string place, DateTimeOffset now) =>
+        Whereabouts.Sought(place) is { } sought
+            ? sought.With(NearestDoors.From(sought.Place, Doors(now).Select(it => (it, PlaceOf(centres[it.Centre])))))
+            : null;
 
     /// <summary>A centre, also a closed one; null if it is unknown.</summary>
     public CentreView? Centre(OrganisationId id) =>
@@ -46,10 +52,16 @@ internal sealed record DoorCopy(SiteContext Directory, DoorForecast Forecast, lo
     {
         var centre = centres[id];
         return new(
-            Doors(at.Now).Single(it => it.Centre == id), [.. centre.Days.Where(it => it.Date >= at.Today).Take(DaysShown)],
-            centre.Exceptions.RemoveAll(it => it.Date < at.Today), FirstVisit: null, centre.Checked);
+            Doors(at.Now).Single(it => it.Centre == id),
+            [.. centre.Days.Where(it => it.Date >= at.Today).Take(DaysShown)],
+            centre.Exceptions.RemoveAll(it => it.Date < at.Today),
+            FirstVisit: null,
+            centre.Checked
+        );
     }
 
     private static Place? PlaceOf(CentreForecast centre) =>
-        centre is { Latitude: { } latitude, Longitude: { } longitude } ? new(Name: "", Area: "", latitude, longitude) : null;
+        centre is { Latitude: { } latitude, Longitude: { } longitude }
+            ? new(Name: "", Area: "", latitude, longitude)
+            : null;
 }

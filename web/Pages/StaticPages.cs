@@ -21,8 +21,14 @@ namespace NetworkBackend.Web.Pages;
 /// <param name="Owner">The centre that the page belongs to; null for one of the whole network.</param>
 /// <param name="Others">The network's pages of its own, on the page about it.</param>
 public sealed record ShownText(
-    string Title, string Language, string Body, ImmutableArray<CentreView> Centres, NetworkView? Network, OrganisationId? Owner,
-    ImmutableArray<PageSummary> Others)
+    string Title,
+    string Language,
+    string Body,
+    ImmutableArray<CentreView> Centres,
+    NetworkView? Network,
+    OrganisationId? Owner,
+    ImmutableArray<PageSummary> Others
+)
 {
     /// <summary>Its files.</summary>
     public ImmutableArray<AttachedFile> Files { get; init; } = [];
@@ -45,37 +51,67 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
 
     public ImmutableArray<string> Roots => ["sider", .. PageId.Fixed.Select(it => it.Value)];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
-    {
-        [var text] when PageId.TryFrom(text, out var id) && PageId.Fixed.Contains(id) => One(at, id, query.Language, cancellation),
-        ["sider", var text] when PageId.TryFrom(text, out var id) => One(at, id, query.Language, cancellation),
-        _ => null,
-    };
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) =>
+        path switch
+        {
+            [var text] when PageId.TryFrom(text, out var id) && PageId.Fixed.Contains(id) => One(
+                at,
+                id,
+                query.Language,
+                cancellation
+            ),
+            ["sider", var text] when PageId.TryFrom(text, out var id) => One(at, id, query.Language, cancellation),
+            _ => null,
+        };
 
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
-        SitemapEntry.All<PageView>((last, most) => grains.PageQueries.List(last?.Id.Value, most, cancellation), it => new(it.Id.Path, it.Changed))
-            .Concat(PageId.Fixed.Select(it => new SitemapEntry(it.Path)).ToAsyncEnumerable()).DistinctBy(it => it.Address);
+        SitemapEntry
+            .All<PageView>(
+                (last, most) => grains.PageQueries.List(last?.Id.Value, most, cancellation),
+                it => new(it.Id.Path, it.Changed)
+            )
+            .Concat(PageId.Fixed.Select(it => new SitemapEntry(it.Path)).ToAsyncEnumerable())
+            .DistinctBy(it => it.Address);
 
     /// <summary>Returns the default text of a fixed page; null for others.</summary>
-    internal static (string Title, string Text)? FixedText(PageId id, SiteWords words) => id.Value switch
-    {
-        About => (words.About, words.AboutText),
-        Contact => (words.Contact, words.ContactText),
-        Privacy => (words.Privacy, words.PrivacyText),
-        Accessibility => (words.Accessibility, words.AccessibilityText),
-        Easy => (EasyText.Title, EasyText.Text),
-        Sami => (SamiText.Title, SamiText.Text),
-        _ => null,
-    };
+    internal static (string Title, string Text)? FixedText(PageId id, SiteWords words) =>
+        id.Value switch
+        {
+            About => (words.About, words.AboutText),
+            Contact => (words.Contact, words.ContactText),
+            Privacy => (words.Privacy, words.PrivacyText),
+            Accessibility => (words.Accessibility, words.AccessibilityText),
+            Easy => (EasyText.Title, EasyText.Text),
+            Sami => (SamiText.Title, SamiText.Text),
+            _ => null,
+        };
 
     /// <summary>The language of a page that has only one; null for others.</summary>
-    internal static string? LanguageOf(PageId id) => id.Value switch { Sami => "se", Easy => "nb-x-lettlest", _ => null };
+    internal static string? LanguageOf(PageId id) =>
+        id.Value switch
+        {
+            Sami => "se",
+            Easy => "nb-x-lettlest",
+            _ => null,
+        };
 
-    private async Task<Outcome<SitePage>> One(SiteContext at, PageId id, string? language, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> One(
+        SiteContext at,
+        PageId id,
+        string? language,
+        CancellationToken cancellation
+    )
     {
         var words = at.Words;
         var written = await grains.Page(id).Get(cancellation);
-        var text = written.Value is { } page ? Languages.Choose(page.Texts, language ?? words.Language, it => it.Language) : null;
+        var text = written.Value is { } page
+            ? Languages.Choose(page.Texts, language ?? words.Language, it => it.Language)
+            : null;
         if ((text is null ? FixedText(id, words) : (text.Title, text.Body)) is not { } says)
         {
             return SiteRefusals.NoSuchPage;
@@ -83,11 +119,26 @@ internal sealed class StaticPages(IGrainFactory grains, PageRenderer renderer) :
 
         var centres = id.Value is Contact or Easy or Sami ? at.Centres : [];
         var network = id.Value == About ? at.NationalNetwork : null;
-        var others = id.Value == About ? (await grains.PageQueries.OfCentre(null, MostOthers, cancellation)).RemoveAll(it => PageId.Fixed.Contains(it.Id)) : [];
+        var others =
+            id.Value == About
+                ? (await grains.PageQueries.OfCentre(null, MostOthers, cancellation)).RemoveAll(it =>
+                    PageId.Fixed.Contains(it.Id)
+                )
+                : [];
         return await renderer.Render<StaticPage>(
-            at, new ShownText(says.Title, LanguageOf(id) ?? text?.Language ?? words.Language,
+            at,
+            new ShownText(
+                says.Title,
+                LanguageOf(id) ?? text?.Language ?? words.Language,
                 HtmlSanitizer.OfMarkdown(says.Text.Replace("](/", $"]({at.Host}/", StringComparison.Ordinal)),
-                [.. centres.OrderBy(it => it.Profile.Kind).ThenBy(it => it.Profile.Name, StringComparer.Ordinal)], network, written.Value?.Centre,
-                others) { Files = written.Value?.Files ?? [] });
+                [.. centres.OrderBy(it => it.Profile.Kind).ThenBy(it => it.Profile.Name, StringComparer.Ordinal)],
+                network,
+                written.Value?.Centre,
+                others
+            )
+            {
+                Files = written.Value?.Files ?? [],
+            }
+        );
     }
 }

@@ -24,7 +24,8 @@ public static class PictureUrls
     public static string Of(ShownPicture picture, int width = Usual, string? desk = null) =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"{(desk is null ? Public : $"{desk}/bilder")}/{picture.Id}-{picture.Widths.FirstOrDefault(it => it >= width, picture.Width)}.jpg");
+            $"{(desk is null ? Public : $"{desk}/bilder")}/{picture.Id}-{picture.Widths.FirstOrDefault(it => it >= width, picture.Width)}.jpg"
+        );
 
     /// <summary>Returns the HTML attribute <c>srcset</c> with the sizes up to a width, and at least one.</summary>
     public static string Sizes(ShownPicture picture, string? desk = null, int widest = int.MaxValue)

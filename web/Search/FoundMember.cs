@@ -13,10 +13,16 @@ public sealed record FoundMember(OrganisationId Id, SharedItems Items)
     private const int Most = 2;
 
     internal static async Task<ImmutableArray<FoundMember>> Named(
-        string words, IGrainFactory grains, SiteContext at, CancellationToken cancellation)
+        string words,
+        IGrainFactory grains,
+        SiteContext at,
+        CancellationToken cancellation
+    )
     {
         var beginning = $"{SiteLinks.Slug(words)}-";
-        var named = at.Partners.Where(it => $"{SiteLinks.Slug(it.Name)}-".StartsWith(beginning, StringComparison.Ordinal)).ToArray();
+        var named = at
+            .Partners.Where(it => $"{SiteLinks.Slug(it.Name)}-".StartsWith(beginning, StringComparison.Ordinal))
+            .ToArray();
         List<FoundMember> found = [];
         foreach (var (id, _) in named.Length <= Most ? named : [])
         {

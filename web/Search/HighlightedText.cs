@@ -15,8 +15,10 @@ internal static class HighlightedText
         var end = 0;
         foreach (var mark in of.Marks)
         {
-            html.Append(WebUtility.HtmlEncode(of.Text[end..mark.Start])).Append("<mark>").Append(
-                WebUtility.HtmlEncode(of.Text.Substring(mark.Start, mark.Length))).Append("</mark>");
+            html.Append(WebUtility.HtmlEncode(of.Text[end..mark.Start]))
+                .Append("<mark>")
+                .Append(WebUtility.HtmlEncode(of.Text.Substring(mark.Start, mark.Length)))
+                .Append("</mark>");
             end = mark.Start + mark.Length;
         }
 

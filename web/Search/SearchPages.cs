@@ -17,7 +17,12 @@ namespace NetworkBackend.Web.Search;
 /// <param name="Found">The results, best first.</param>
 /// <param name="More">The URL of the next page, if there is one.</param>
 /// <param name="Suggestions">Alternative queries that have results, if this one has none.</param>
-public sealed record ShownResults(string? Words, ImmutableArray<FoundThing> Found, string? More, ImmutableArray<string> Suggestions)
+public sealed record ShownResults(
+    string? Words,
+    ImmutableArray<FoundThing> Found,
+    string? More,
+    ImmutableArray<string> Suggestions
+)
 {
     /// <summary>What the help words among the search words lead to. It stands above the results.</summary>
     public ImmutableArray<FoundHelp> Help { get; init; } = [];
@@ -46,11 +51,17 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
 
     public ImmutableArray<string> Roots => ["sok"];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
-    {
-        ["sok"] => Find(at, query, cancellation),
-        _ => null,
-    };
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) =>
+        path switch
+        {
+            ["sok"] => Find(at, query, cancellation),
+            _ => null,
+        };
 
     private async Task<Outcome<SitePage>> Find(SiteContext at, PageQuery query, CancellationToken cancellation)
     {
@@ -72,12 +83,19 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         var all = (isLost || !help.IsEmpty) && near is null ? await ToVisit(at, cancellation) : [];
         var page = found[..Math.Min(PageSize, found.Length)];
         var shown = await WithoutActivitiesTwice(page, cancellation);
-        var more = found.Length <= PageSize ? null
-            : string.Create(CultureInfo.InvariantCulture,
-                $"{at.Links.Search}?q={UrlEncoder.Default.Encode(words)}&fra={page[^1].Place.Tier}_{page[^1].Place.Number}");
+        var more =
+            found.Length <= PageSize
+                ? null
+                : string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{at.Links.Search}?q={UrlEncoder.Default.Encode(words)}&fra={page[^1].Place.Tier}_{page[^1].Place.Number}"
+                );
         ShownResults results = new(words, shown, more, shown.IsEmpty ? await Suggestions(words, cancellation) : [])
         {
-            Help = isLost ? Numbers(at.Words.Language) : help, Doors = all, Near = near, IsLost = isLost,
+            Help = isLost ? Numbers(at.Words.Language) : help,
+            Doors = all,
+            Near = near,
+            IsLost = isLost,
             Members = members,
         };
         return (await renderer.Render<SearchPage>(at, results)).RightUntilChange([.. all, .. near?.Doors ?? []]);
@@ -90,26 +108,50 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         [.. HelpNumbers.In(language).Select(it => new FoundHelp(HelpKind.Telephone, it.Number, it.Sentence, ""))];
 
     /// <summary>Removes the announcements of activities that are among the results themselves.</summary>
-    private async Task<ImmutableArray<FoundThing>> WithoutActivitiesTwice(ImmutableArray<FoundThing> found, CancellationToken cancellation)
+    private async Task<ImmutableArray<FoundThing>> WithoutActivitiesTwice(
+        ImmutableArray<FoundThing> found,
+        CancellationToken cancellation
+    )
     {
-        var activities = found.Where(it => it.Kind == ThingKind.Activity).Select(it => new ActivityId(it.Id)).ToHashSet();
+        var activities = found
+            .Where(it => it.Kind == ThingKind.Activity)
+            .Select(it => new ActivityId(it.Id))
+            .ToHashSet();
         if (activities.Count == 0)
         {
             return found;
         }
 
         ImmutableArray<FoundThing> updates = found.RemoveAll(it => it.Kind != ThingKind.Update);
-        var announced = await grains.UpdateQueries.AnnouncedActivities([.. updates.Select(it => new UpdateId(it.Id))], cancellation);
-        return found.RemoveRange(updates.Where((_, number) => announced[number] is { } activity && activities.Contains(activity)));
+        var announced = await grains.UpdateQueries.AnnouncedActivities(
+            [.. updates.Select(it => new UpdateId(it.Id))],
+            cancellation
+        );
+        return found.RemoveRange(
+            updates.Where((_, number) => announced[number] is { } activity && activities.Contains(activity))
+        );
     }
 
     /// <summary>Suggests each word alone. A single word is shortened to a prefix, because misspellings are more frequent at the end of a word.</summary>
     private async Task<ImmutableArray<string>> Suggestions(string words, CancellationToken cancellation)
     {
-        string[] all = [.. words.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(it => it.Trim('"', '*', ',', '.')).Where(it => it.Length > 2)
-            .Distinct().Take(MostSuggestions)];
-        var tried = all.Length > 1 ? all
-            : [.. all.SelectMany(it => Enumerable.Range(1, it.Length / 2).Select(less => $"{it[..^less]}*")).Where(it => it.Length > 4)];
+        string[] all =
+        [
+            .. words
+                .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                .Select(it => it.Trim('"', '*', ',', '.'))
+                .Where(it => it.Length > 2)
+                .Distinct()
+                .Take(MostSuggestions),
+        ];
+        var tried =
+            all.Length > 1
+                ? all
+                :
+                [
+                    .. all.SelectMany(it => Enumerable.Range(1, it.Length / 2).Select(less => $"{it[..^less]}*"))
+                        .Where(it => it.Length > 4),
+                ];
         var suggestions = ImmutableArray.CreateBuilder<string>();
         foreach (var word in tried)
         {
@@ -126,6 +168,10 @@ internal sealed class SearchPages(IGrainFactory grains, PageRenderer renderer) :
         return suggestions.ToImmutable();
     }
 
-    private Task<ImmutableArray<FoundThing>> Find(string words, SearchCursor? after, int limit, CancellationToken cancellation) =>
-        grains.SearchQueries.FindAll(Caller.Public, new() { Words = words }, after, limit, cancellation);
+    private Task<ImmutableArray<FoundThing>> Find(
+        string words,
+        SearchCursor? after,
+        int limit,
+        CancellationToken cancellation
+    ) => grains.SearchQueries.FindAll(Caller.Public, new() { Words = words }, after, limit, cancellation);
 }

@@ -12,8 +12,13 @@ internal static class ListNotices
         var title = at.Words[
             "Ingenting her akkurat nå. Se mer fra sentrene",
             "Ingenting her akkurat no. Sjå meir frå sentera",
-            "Nothing here just now. See more from the centres"];
-        return new("placeholder", title, Text: "", at.Links.Front) { Authors = [at.SiteName], Changed = DateTimeOffset.UnixEpoch };
+            "Nothing here just now. See more from the centres"
+        ];
+        return new("placeholder", title, Text: "", at.Links.Front)
+        {
+            Authors = [at.SiteName],
+            Changed = DateTimeOffset.UnixEpoch,
+        };
     }
 
     /// <summary>Many websites show only titles, so the title names the successor.</summary>

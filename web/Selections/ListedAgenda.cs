@@ -13,7 +13,13 @@ namespace NetworkBackend.Web.Selections;
 internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCursor? Next)
 {
     public static async Task<ListedAgenda> Read(
-        IGrainFactory grains, AgendaSelection wanted, AgendaCursor? after, int limit, SiteContext at, CancellationToken cancellation)
+        IGrainFactory grains,
+        AgendaSelection wanted,
+        AgendaCursor? after,
+        int limit,
+        SiteContext at,
+        CancellationToken cancellation
+    )
     {
         wanted = wanted with { WithAnyTime = wanted.Selection.WithAnyTime };
         var agenda = await grains.AgendaQueries.Read(wanted, after, limit, cancellation);
@@ -21,10 +27,12 @@ internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCurs
         if (agenda.Next is null)
         {
             var lastId = after?.Starts == DateTimeOffset.MaxValue ? after.Id : "";
-            listed.AddRange(agenda.AnyTime
-                .Where(it => string.CompareOrdinal(it.Id.Value, lastId) > 0)
-                .OrderBy(it => it.Id.Value, StringComparer.Ordinal)
-                .Select(it => (ItemOf(it, at), new AgendaCursor(DateTimeOffset.MaxValue, it.Id.Value))));
+            listed.AddRange(
+                agenda
+                    .AnyTime.Where(it => string.CompareOrdinal(it.Id.Value, lastId) > 0)
+                    .OrderBy(it => it.Id.Value, StringComparer.Ordinal)
+                    .Select(it => (ItemOf(it, at), new AgendaCursor(DateTimeOffset.MaxValue, it.Id.Value)))
+            );
         }
 
         var next = listed.Count > limit ? listed[limit - 1].Cursor : agenda.Next;
@@ -36,10 +44,17 @@ internal sealed record ListedAgenda(ImmutableArray<ListedItem> Items, AgendaCurs
         var text = Languages.Choose(offering.Facts.Texts, at.TextLanguage ?? at.Words.Language, it => it.Language)!;
         string?[] facts =
         [
-            offering.WhereIn(at), at.Words.HowToCome(offering, at.Today),
-            at.Words.ForPeople(offering.ForWhom()), at.Words.Costs(offering.Facts.Price),
+            offering.WhereIn(at),
+            at.Words.HowToCome(offering, at.Today),
+            at.Words.ForPeople(offering.ForWhom()),
+            at.Words.Costs(offering.Facts.Price),
         ];
-        return new($"agenda/{offering.Id}", text.Title, string.Join(". ", facts.OfType<string>()), at.AddressOf(offering))
+        return new(
+            $"agenda/{offering.Id}",
+            text.Title,
+            string.Join(". ", facts.OfType<string>()),
+            at.AddressOf(offering)
+        )
         {
             Written = (text.Title, text.Language),
             WrittenInText = [offering.Facts.Place.Venue, offering.Facts.Price?.TrimEnd('.')],

@@ -49,31 +49,42 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
             RssKey = item.Key,
             Written = (entry.Title, entry.Language),
             WrittenInText =
-                [occurrence.Reason?.TrimEnd('.'), occurrence.Offering?.Facts.Place.Venue, occurrence.Price()?.TrimEnd('.')],
+            [
+                occurrence.Reason?.TrimEnd('.'),
+                occurrence.Offering?.Facts.Place.Venue,
+                occurrence.Price()?.TrimEnd('.'),
+            ],
             Authors = [.. occurrence.Centres.Union(occurrence.Members()).Select(at.NameOf)],
             Changed = occurrence.Modified,
         };
     }
 
-    public static ListedItem Of(SubmittedResponse response, SiteContext at) => new(
-        $"responses/{response.Consultation}",
-        response.Title,
-        at.Words.WhoWroteText(response.Kind, SignersOf(response, at), response.Issuer),
-        at.Links.Of(response.Consultation, response.Title))
-    {
-        Authors = [.. response.Centres.Select(at.NameOf)],
-        Published = response.Submitted,
-        Written = (response.Title, "nb"),
-        WrittenInText = [response.Issuer],
-        Changed = response.Changed,
-    };
+    public static ListedItem Of(SubmittedResponse response, SiteContext at) =>
+        new(
+            $"responses/{response.Consultation}",
+            response.Title,
+            at.Words.WhoWroteText(response.Kind, SignersOf(response, at), response.Issuer),
+            at.Links.Of(response.Consultation, response.Title)
+        )
+        {
+            Authors = [.. response.Centres.Select(at.NameOf)],
+            Published = response.Submitted,
+            Written = (response.Title, "nb"),
+            WrittenInText = [response.Issuer],
+            Changed = response.Changed,
+        };
 
     /// <summary>The title has the dates, because many websites show only titles.</summary>
     public static ListedItem Of(CurrentConsultation open, SiteContext at)
     {
         var (id, profile) = (open.Consultation.Id, open.Consultation.Profile);
         var dates = at.Words.DatesOf(open.Consultation, at);
-        return new($"consultations/{id}", $"{profile.Title} – {dates}", $"{profile.Issuer}. {dates}.", at.Links.Of(id, profile.Title))
+        return new(
+            $"consultations/{id}",
+            $"{profile.Title} – {dates}",
+            $"{profile.Issuer}. {dates}.",
+            at.Links.Of(id, profile.Title)
+        )
         {
             Published = open.Registered,
             Written = (profile.Title, "nb"),
@@ -87,7 +98,10 @@ public sealed record ListedItem(string Id, string Title, string Text, string Add
         var text = Languages.Choose(entry.Texts, at.TextLanguage);
         var title = text?.Title ?? "";
         var byline = $"{at.Briefly(entry.Centres)}, {NorwegianDates.Day(entry.Published, at.Words, at.Now)}";
-        return new($"updates/{entry.Update}", title, byline, at.Links.Of(entry.Update, title)) { Written = (title, text?.Language ?? "nb") };
+        return new($"updates/{entry.Update}", title, byline, at.Links.Of(entry.Update, title))
+        {
+            Written = (title, text?.Language ?? "nb"),
+        };
     }
 
     private static string SignersOf(SubmittedResponse response, SiteContext at)

@@ -26,7 +26,13 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     public const string TypedTagsParameter = "tags";
 
     public static ImmutableArray<PublicList> Lists { get; } =
-        [PublicList.Of(FeedId.All), PublicList.Of(FeedId.Joint), PublicList.Agenda, PublicList.Responses, PublicList.Consultations];
+    [
+        PublicList.Of(FeedId.All),
+        PublicList.Of(FeedId.Joint),
+        PublicList.Agenda,
+        PublicList.Responses,
+        PublicList.Consultations,
+    ];
 
     public Selection Selection => Reader.Selection;
 
@@ -34,7 +40,8 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     public string Query => string.Join('&', Reader.Parts.Prepend($"{ListParameter}={List.Name}"));
 
     /// <summary>The other places that the typed one may mean, with their counties.</summary>
-    public ImmutableArray<string> OtherPlaces => Selection.Place is { } place ? SelectedArea.Of(place)?.OnlyPlace?.Others ?? [] : [];
+    public ImmutableArray<string> OtherPlaces =>
+        Selection.Place is { } place ? SelectedArea.Of(place)?.OnlyPlace?.Others ?? [] : [];
 
     /// <summary>The places that count, if more were typed; otherwise null.</summary>
     public string? FewerPlaces
@@ -48,9 +55,15 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
     }
 
     /// <summary>Forms also send empty fields, and links from another list parameters that this one lacks. Both are left out.</summary>
-    public static ShareChoice Of(PublicList list, ILookup<string, string> query) => new(
-        list,
-        new(list.Rules, name => ValuesOf(query, name).Select(it => it.Trim()).Where(it => it.Length > 0 && list.Rules.Parameters.Contains(name))));
+    public static ShareChoice Of(PublicList list, ILookup<string, string> query) =>
+        new(
+            list,
+            new(list.Rules, name =>
+                ValuesOf(query, name)
+                    .Select(it => it.Trim())
+                    .Where(it => it.Length > 0 && list.Rules.Parameters.Contains(name))
+            )
+        );
 
     /// <summary>The choice for a list of the site, from the parameters that have a value.</summary>
     public static ShareChoice Of(PublicList list, params (string Name, string? Value)[] parameters) =>
@@ -72,18 +85,23 @@ public sealed record ShareChoice(PublicList List, SelectionReader Reader)
 
     /// <summary>The same with another value of a parameter, if the list takes it; with an empty one, without it.</summary>
     public ShareChoice With(string name, string value) =>
-        Of(List, SelectionReader.Split(string.Join('&', Without(name).Append($"{name}={Uri.EscapeDataString(value)}"))));
+        Of(
+            List,
+            SelectionReader.Split(string.Join('&', Without(name).Append($"{name}={Uri.EscapeDataString(value)}")))
+        );
 
     /// <summary>The same for readers of an interface: in English for those who read English, unless it names a language.</summary>
-    public ShareChoice In(SiteWords words) => words.IsEnglish && Selection.Language is null && Reader.Errors.Count == 0
-        ? Of(List, SelectionReader.Split(string.Join('&', Reader.Parts.Append("lang=en"))))
-        : this;
+    public ShareChoice In(SiteWords words) =>
+        words.IsEnglish && Selection.Language is null && Reader.Errors.Count == 0
+            ? Of(List, SelectionReader.Split(string.Join('&', Reader.Parts.Append("lang=en"))))
+            : this;
 
     /// <summary>The path of the feed in a format.</summary>
     public string Feed(string extension = "rss", params string[] more) => At($"/feeds/{List.Name}.{extension}", more);
 
     /// <summary>A path with the selection.</summary>
-    public string At(string path, params string[] more) => $"{path}?{string.Join('&', Reader.Parts.Concat(more))}".TrimEnd('?');
+    public string At(string path, params string[] more) =>
+        $"{path}?{string.Join('&', Reader.Parts.Concat(more))}".TrimEnd('?');
 
     /// <summary>The HTML for other sites. Its link names no tag and no word, because it ends up in a visitor's history.</summary>
     public string Snippet(SiteContext at)

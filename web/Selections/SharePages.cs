@@ -12,7 +12,12 @@ namespace NetworkBackend.Web.Selections;
 /// <param name="Typed">The fields as they were sent, also wrong ones.</param>
 /// <param name="Errors">What is wrong, in sentences.</param>
 /// <param name="Items">The first items of the list.</param>
-public sealed record ShownShare(ShareChoice Choice, ILookup<string, string> Typed, ImmutableArray<string> Errors, ImmutableArray<ListedItem> Items)
+public sealed record ShownShare(
+    ShareChoice Choice,
+    ILookup<string, string> Typed,
+    ImmutableArray<string> Errors,
+    ImmutableArray<ListedItem> Items
+)
 {
     /// <summary>True if offerings without times match, and are left out.</summary>
     public bool LacksAnyTime { get; init; }
@@ -28,12 +33,21 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
     /// <summary>True for the path of the page, in any language.</summary>
     public static bool IsAt(string path) => Site.Split(path).Path == $"/{Root}";
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) =>
-        path is [Root] ? Show(at, SelectionReader.Split(query.Whole ?? ""), cancellation) : null;
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) => path is [Root] ? Show(at, SelectionReader.Split(query.Whole ?? ""), cancellation) : null;
 
-    private async Task<Outcome<SitePage>> Show(SiteContext at, ILookup<string, string> typed, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> Show(
+        SiteContext at,
+        ILookup<string, string> typed,
+        CancellationToken cancellation
+    )
     {
-        var list = ShareChoice.Lists.FirstOrDefault(it => typed[ShareChoice.ListParameter].Contains(it.Name)) ?? ShareChoice.Lists[0];
+        var list = ShareChoice.Lists.FirstOrDefault(it => typed[ShareChoice.ListParameter].Contains(it.Name))
+            ?? ShareChoice.Lists[0];
         var choice = typed.Contains("lang") ? ShareChoice.Of(list, typed) : ShareChoice.Of(list, typed).In(at.Words);
         ImmutableArray<string> errors =
         [
@@ -60,7 +74,11 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
         return !(await grains.AgendaQueries.Read(wanted, after: null, limit: 1, cancellation)).AnyTime.IsEmpty;
     }
 
-    private async Task<IEnumerable<ListedItem>> Preview(ShareChoice choice, SiteContext page, CancellationToken cancellation)
+    private async Task<IEnumerable<ListedItem>> Preview(
+        ShareChoice choice,
+        SiteContext page,
+        CancellationToken cancellation
+    )
     {
         var selection = choice.Selection;
         var at = page with { Words = SiteWords.In(selection.Language ?? "nb"), TextLanguage = selection.Language };
@@ -78,11 +96,21 @@ internal sealed class SharePages(IGrainFactory grains, PageRenderer renderer) : 
 
         if (choice.List == PublicList.Consultations)
         {
-            var open = await grains.ConsultationQueries.Current(selection, after: null, ShareChoice.Shown, cancellation);
+            var open = await grains.ConsultationQueries.Current(
+                selection,
+                after: null,
+                ShareChoice.Shown,
+                cancellation
+            );
             return open.Select(it => ListedItem.Of(it, at));
         }
 
-        var responses = await grains.ConsultationQueries.Submitted(selection, before: null, ShareChoice.Shown, cancellation);
+        var responses = await grains.ConsultationQueries.Submitted(
+            selection,
+            before: null,
+            ShareChoice.Shown,
+            cancellation
+        );
         return responses.Select(it => ListedItem.Of(it, at));
     }
 }

@@ -4,9 +4,9 @@ namespace NetworkBackend.Web.Selections;
 internal static class TypedTags
 {
     /// <summary>Splits at commas, and between hashtags as in "#rus #unge". The tag "kurs #2" stays whole.</summary>
-    public static IEnumerable<string> Split(string line) => line.Split(',', StringSplitOptions.TrimEntries).SelectMany(SplitHashtags);
+    public static IEnumerable<string> Split(string line) =>
+        line.Split(',', StringSplitOptions.TrimEntries).SelectMany(SplitHashtags);
 
-    private static string[] SplitHashtags(string part) => part.StartsWith('#')
-        ? part.TrimStart('#').Split(" #", StringSplitOptions.TrimEntries)
-        : [part];
+    private static string[] SplitHashtags(string part) =>
+        part.StartsWith('#') ? part.TrimStart('#').Split(" #", StringSplitOptions.TrimEntries) : [part];
 }

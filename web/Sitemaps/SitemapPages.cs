@@ -25,21 +25,33 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
     /// <summary>None: files are mapped one by one.</summary>
     public ImmutableArray<string> Roots => [];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
-    {
-        ["robots.txt"] => Task.FromResult<Outcome<SitePage>>(Robots(at)),
-        ["sitemap.xml"] => Index(at, cancellation),
-        ["sitemap-sider.xml"] => Others(at, cancellation),
-        [var list] when NewsList().Match(list) is { Success: true } number =>
-            News(at, int.Parse(number.Groups[1].ValueSpan, CultureInfo.InvariantCulture), cancellation),
-        _ => null,
-    };
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) =>
+        path switch
+        {
+            ["robots.txt"] => Task.FromResult<Outcome<SitePage>>(Robots(at)),
+            ["sitemap.xml"] => Index(at, cancellation),
+            ["sitemap-sider.xml"] => Others(at, cancellation),
+            [var list] when NewsList().Match(list) is { Success: true } number => News(
+                at,
+                int.Parse(number.Groups[1].ValueSpan, CultureInfo.InvariantCulture),
+                cancellation
+            ),
+            _ => null,
+        };
 
-    public bool CanBeLarge(string[] path) => path is [var file] && file.StartsWith("sitemap-", StringComparison.Ordinal);
+    public bool CanBeLarge(string[] path) =>
+        path is [var file] && file.StartsWith("sitemap-", StringComparison.Ordinal);
 
     /// <summary>Returns <c>robots.txt</c>, which excludes search results and the API.</summary>
     private static SitePage Robots(SiteContext at) =>
-        new($"User-agent: *\nDisallow: /sok\nDisallow: /nn/sok\nDisallow: /en/sok\nDisallow: /v1/\n\nSitemap: {at.Host}/sitemap.xml\n")
+        new(
+            $"User-agent: *\nDisallow: /sok\nDisallow: /nn/sok\nDisallow: /en/sok\nDisallow: /v1/\n\nSitemap: {at.Host}/sitemap.xml\n"
+        )
         {
             MediaType = "text/plain; charset=utf-8",
         };
@@ -49,10 +61,14 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
         var newest = await grains.FeedQueries.Page(FeedId.All, long.MaxValue, 1, cancellation);
         var lists = newest.IsEmpty ? 0 : (newest[0].Place / PlacesInList) + 1;
         StringBuilder xml = new(
-            $"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<sitemapindex xmlns=\"{Namespace}\">\n<sitemap><loc>{at.Host}/sitemap-sider.xml</loc></sitemap>\n");
+            $"<?xml version=\"1.0\" encoding=\"utf-8\"?>\n<sitemapindex xmlns=\"{Namespace}\">\n<sitemap><loc>{at.Host}/sitemap-sider.xml</loc></sitemap>\n"
+        );
         for (var list = 1; list <= lists; list++)
         {
-            xml.Append(CultureInfo.InvariantCulture, $"<sitemap><loc>{at.Host}/sitemap-nyheter-{list}.xml</loc></sitemap>\n");
+            xml.Append(
+                CultureInfo.InvariantCulture,
+                $"<sitemap><loc>{at.Host}/sitemap-nyheter-{list}.xml</loc></sitemap>\n"
+            );
         }
 
         return new SitePage(xml.Append("</sitemapindex>\n").ToString()) { MediaType = MediaType };
@@ -63,11 +79,17 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
     {
         var first = (list - 1L) * PlacesInList;
         List<SitemapEntry> pages = [];
-        for (var before = first + PlacesInList; before > first;)
+        for (var before = first + PlacesInList; before > first; )
         {
             var entries = await grains.FeedQueries.Page(FeedId.All, before, Batch, cancellation);
-            pages.AddRange(entries.Where(it => it.Place >= first).Select(
-                it => new SitemapEntry(at.Links.Of(it.Update, Languages.Choose(it.Texts, at.Words.Language)!.Title), it.Revised ?? it.Published)));
+            pages.AddRange(
+                entries
+                    .Where(it => it.Place >= first)
+                    .Select(it => new SitemapEntry(
+                        at.Links.Of(it.Update, Languages.Choose(it.Texts, at.Words.Language)!.Title),
+                        it.Revised ?? it.Published
+                    ))
+            );
             before = entries.Length < Batch ? first : entries[^1].Place;
         }
 
@@ -75,8 +97,16 @@ internal sealed partial class SitemapPages(IGrainFactory grains, IServiceProvide
     }
 
     /// <summary>Returns the sitemap of all other pages.</summary>
-    private async Task<Outcome<SitePage>> Others(SiteContext at, CancellationToken cancellation) => Write(at, await services.GetServices<ISiteSection>()
-        .ToAsyncEnumerable().SelectMany(it => it.InSitemap(at, cancellation)).Take(Longest).ToListAsync(cancellation));
+    private async Task<Outcome<SitePage>> Others(SiteContext at, CancellationToken cancellation) =>
+        Write(
+            at,
+            await services
+                .GetServices<ISiteSection>()
+                .ToAsyncEnumerable()
+                .SelectMany(it => it.InSitemap(at, cancellation))
+                .Take(Longest)
+                .ToListAsync(cancellation)
+        );
 
     [GeneratedRegex(@"^sitemap-nyheter-([1-9][0-9]{0,6})\.xml$", RegexOptions.CultureInvariant)]
     private static partial Regex NewsList();

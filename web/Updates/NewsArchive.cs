@@ -24,8 +24,14 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
         };
         return ShareChoice.Of(
             PublicList.Of(query.IsJoint ? FeedId.Joint : FeedId.All),
-            ("network", query.Network?.Value), ("member", query.Member?.Value),
-            ("centre", query.Centre?.Value), ("topic", query.Topic), ("tag", query.Tag), ("from", Day(first)), ("to", Day(last)));
+            ("network", query.Network?.Value),
+            ("member", query.Member?.Value),
+            ("centre", query.Centre?.Value),
+            ("topic", query.Topic),
+            ("tag", query.Tag),
+            ("from", Day(first)),
+            ("to", Day(last))
+        );
     }
 
     public async Task<Outcome<SitePage>> List(SiteContext at, PageQuery query, CancellationToken cancellation)
@@ -40,20 +46,36 @@ internal sealed class NewsArchive(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var older = found.Next?.Arrival is { } next
-            ? string.Create(CultureInfo.InvariantCulture, $"{at.Links.News}?{query.WithoutPosition}for={next.Dated.UtcTicks}_{next.Id}")
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{at.Links.News}?{query.WithoutPosition}for={next.Dated.UtcTicks}_{next.Id}"
+            )
             : null;
         string?[] subjects =
         [
             query.Topic is { } topic ? RecoveryTopic.LabelOf(topic, words.Language) : null,
             query.Tag,
-            query.Month is { } month ? NorwegianDates.MonthAndYear(month, words) : query.Year?.ToString(CultureInfo.InvariantCulture),
+            query.Month is { } month
+                ? NorwegianDates.MonthAndYear(month, words)
+                : query.Year?.ToString(CultureInfo.InvariantCulture),
             query.Centre is { } centre ? at.NameOf(centre) : null,
             query.Member is { } member ? at.NameOf(member) : null,
             query.Network is { } network ? at.NameOf(network) : null,
         ];
         var title = $"{(query.IsJoint ? words.JointNews : words.News)}: {string.Join(", ", subjects.OfType<string>())}";
-        return await renderer.Render<NewsPage>(at, new NewsList(
-            choice.Feed(), choice, title, Lead: null, [new(words.AllNews, at.Links.News, IsHere: false)], found.Entries, older, before is not null));
+        return await renderer.Render<NewsPage>(
+            at,
+            new NewsList(
+                choice.Feed(),
+                choice,
+                title,
+                Lead: null,
+                [new(words.AllNews, at.Links.News, IsHere: false)],
+                found.Entries,
+                older,
+                before is not null
+            )
+        );
     }
 
     private static string? Day(DateTime? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);

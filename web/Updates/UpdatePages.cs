@@ -27,8 +27,15 @@ namespace NetworkBackend.Web.Updates;
 /// <param name="Older">The URL of the next page, if there is one.</param>
 /// <param name="IsLater">True for a page after the first.</param>
 public sealed record NewsList(
-    string Feed, ShareChoice Share, string Title, string? Lead, ImmutableArray<ListChoice> Choices, ImmutableArray<FeedEntry> Entries,
-    string? Older, bool IsLater);
+    string Feed,
+    ShareChoice Share,
+    string Title,
+    string? Lead,
+    ImmutableArray<ListChoice> Choices,
+    ImmutableArray<FeedEntry> Entries,
+    string? Older,
+    bool IsLater
+);
 
 /// <summary>A link to another list.</summary>
 /// <param name="Name">The label.</param>
@@ -44,7 +51,13 @@ public sealed record ListChoice(string Name, string Address, bool IsHere);
 /// <param name="Announced">The activity or consultation that it announces, if any.</param>
 /// <param name="Doors">Doors that a reader can go to: of the centres behind it first, as far as they are open.</param>
 public sealed record ShownUpdate(
-    SyndicatedEntry Entry, SyndicatedText Text, string Body, string? Via, Announced? Announced, ImmutableArray<Door> Doors)
+    SyndicatedEntry Entry,
+    SyndicatedText Text,
+    string Body,
+    string? Via,
+    Announced? Announced,
+    ImmutableArray<Door> Doors
+)
 {
     /// <summary>Earlier versions of its files.</summary>
     public ImmutableArray<AttachedFile> OlderFiles { get; init; } = [];
@@ -66,12 +79,23 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
 
     public ImmutableArray<string> Roots => ["nyheter"];
 
-    public Task<Outcome<SitePage>>? Page(string[] path, SiteContext at, PageQuery query, CancellationToken cancellation) => path switch
-    {
-        ["nyheter"] => List(at, query, cancellation),
-        ["nyheter", var item] when SiteLinks.IdIn<UpdateId>(item, "upd") is { } id => Item(at, id, query.Language, cancellation),
-        _ => null,
-    };
+    public Task<Outcome<SitePage>>? Page(
+        string[] path,
+        SiteContext at,
+        PageQuery query,
+        CancellationToken cancellation
+    ) =>
+        path switch
+        {
+            ["nyheter"] => List(at, query, cancellation),
+            ["nyheter", var item] when SiteLinks.IdIn<UpdateId>(item, "upd") is { } id => Item(
+                at,
+                id,
+                query.Language,
+                cancellation
+            ),
+            _ => null,
+        };
 
     /// <summary>The updates have sitemaps of their own, because there can be more of them than one may have.</summary>
     public IAsyncEnumerable<SitemapEntry> InSitemap(SiteContext at, CancellationToken cancellation) =>
@@ -89,7 +113,11 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         var words = at.Words;
         var (feed, title, lead) = query switch
         {
-            { Topic: { } topic } => (FeedId.OfTopic(topic), NorwegianDates.Capital(RecoveryTopic.LabelOf(topic, words.Language)), null),
+            { Topic: { } topic } => (
+                FeedId.OfTopic(topic),
+                NorwegianDates.Capital(RecoveryTopic.LabelOf(topic, words.Language)),
+                null
+            ),
             { Centre: { } centre } => (FeedId.OfCentre(centre), $"{words.News}: {at.NameOf(centre)}", (string?)null),
             { IsJoint: true } => (FeedId.Joint, words.JointNews, words.JointNewsLead),
             _ => (FeedId.All, words.News, null),
@@ -106,15 +134,34 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
         [
             new(words.AllNews, at.Links.News, feed == FeedId.All),
             new(words.JointNews, $"{at.Links.News}?felles=ja", feed == FeedId.Joint),
-            .. RecoveryTopic.All.Select(it =>
-                new ListChoice(NorwegianDates.Capital(it.Labels[words.Language]), $"{at.Links.News}?tema={it.Key}", feed == FeedId.OfTopic(it.Key))),
+            .. RecoveryTopic.All.Select(it => new ListChoice(
+                NorwegianDates.Capital(it.Labels[words.Language]),
+                $"{at.Links.News}?tema={it.Key}",
+                feed == FeedId.OfTopic(it.Key)
+            )),
         ];
         return await renderer.Render<NewsPage>(
-            at, new NewsList(at.Links.FeedOf(feed), NewsArchive.ChoiceOf(query), title, lead, choices, shown, older, query.Before is not null));
+            at,
+            new NewsList(
+                at.Links.FeedOf(feed),
+                NewsArchive.ChoiceOf(query),
+                title,
+                lead,
+                choices,
+                shown,
+                older,
+                query.Before is not null
+            )
+        );
     }
 
     /// <summary>Shows one update, in the requested language or else that of the interface, if it has such a text.</summary>
-    private async Task<Outcome<SitePage>> Item(SiteContext at, UpdateId id, string? language, CancellationToken cancellation)
+    private async Task<Outcome<SitePage>> Item(
+        SiteContext at,
+        UpdateId id,
+        string? language,
+        CancellationToken cancellation
+    )
     {
         if (await grains.SyndicationQueries.PublicUpdate(id, cancellation) is not { } update)
         {
@@ -126,9 +173,18 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
 
         // The words in an old link can be those of a title that was erased. Links on the page have those of today.
         at = at with { Path = at.Links.Of(id, text.Title)[at.Words.Prefix.Length..] };
-        var via = entry.Via is { } link && Uri.TryCreate(link, UriKind.Absolute, out var uri)
-            && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps) ? uri.IdnHost : null;
-        var doors = await grains.DoorQueries.ToVisit([.. entry.Centres.Select(it => it.Id)], DoorsShown, at.Now, cancellation);
+        var via =
+            entry.Via is { } link
+            && Uri.TryCreate(link, UriKind.Absolute, out var uri)
+            && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps)
+                ? uri.IdnHost
+                : null;
+        var doors = await grains.DoorQueries.ToVisit(
+            [.. entry.Centres.Select(it => it.Id)],
+            DoorsShown,
+            at.Now,
+            cancellation
+        );
         var announced = entry.Announces;
         if (announced is { Kind: JointTextKind.OpEd, Consultation: { } opEd })
         {
@@ -136,14 +192,20 @@ internal sealed class UpdatePages(IGrainFactory grains, PageRenderer renderer, N
             return new SitePage(null, at.Links.Of(opEd, null));
         }
 
-        var recommendations = update.IsMaterial ? await grains.Recommendations(id).Get(Caller.Public, cancellation) : null;
+        var recommendations = update.IsMaterial
+            ? await grains.Recommendations(id).Get(Caller.Public, cancellation)
+            : null;
         var page = await renderer.Render<UpdatePage>(
-            at, new ShownUpdate(entry, text, HtmlSanitizer.OfMarkdown(text.Body), via, announced, doors)
+            at,
+            new ShownUpdate(entry, text, HtmlSanitizer.OfMarkdown(text.Body), via, announced, doors)
             {
                 Networks = update.Networks,
-                OlderFiles = entry.Files.IsEmpty ? [] : await grains.FileQueries.Older([.. entry.Files.Select(it => it.Address)], cancellation),
+                OlderFiles = entry.Files.IsEmpty
+                    ? []
+                    : await grains.FileQueries.Older([.. entry.Files.Select(it => it.Address)], cancellation),
                 Recommendations = recommendations?.Value,
-            });
+            }
+        );
         return page.RightUntilChange(doors.AsSpan());
     }
 

@@ -4,250 +4,359 @@ namespace NetworkBackend.Api.Activities;
 
 internal static class ActivityApiRules
 {
-    public static ApiRule Announcement => new([ActivityOperations.ConfirmActivity, ActivityOperations.ChangeActivity], """
-        **The announcement** is the update that confirming publishes. Centres that become organisers later co-publish
-        it, and centres that leave are removed from it. Changes of time, place, format and organisers always appear in
-        the update, and so does a cancellation with its reason. A key without `updates.publish` is refused if it changes
-        anything else that the update shows, such as the activity's title, summary or tags. The update of a cancelled
-        activity stays in the feeds, with `Avlyst: ` (cancelled) before the title. `listed: false` withdraws the update,
-        and listing the activity again publishes a new one. An update that staff withdrew stays withdrawn, and a centre
-        that withdrew its consent is added again only if it joins the activity anew.
-        Topics, tags and networks that were added to the update stay. A
-        member's announcement is withdrawn when it loses its last network.
+    public static ApiRule Announcement =>
+        new(
+            [ActivityOperations.ConfirmActivity, ActivityOperations.ChangeActivity],
+            """
+            **The announcement** is the update that confirming publishes. Centres that become organisers later co-publish
+            it, and centres that leave are removed from it. Changes of time, place, format and organisers always appear in
+            the update, and so does a cancellation with its reason. A key without `updates.publish` is refused if it changes
+            anything else that the update shows, such as the activity's title, summary or tags. The update of a cancelled
+            activity stays in the feeds, with `Avlyst: ` (cancelled) before the title. `listed: false` withdraws the update,
+            and listing the activity again publishes a new one. An update that staff withdrew stays withdrawn, and a centre
+            that withdrew its consent is added again only if it joins the activity anew.
+            Topics, tags and networks that were added to the update stay. A
+            member's announcement is withdrawn when it loses its last network.
 
-        No announcement is published for an activity that is unlisted or over, or if the key's scopes lack
-        `updates.publish`. After `announce: false`, later changes do not publish one either. If you edit the
-        announcement's text, your text stays until a fact that the announcement states is changed in the activity. The
-        announcement lists the days of a course, and names those on which people should ring first.
-        """);
+            No announcement is published for an activity that is unlisted or over, or if the key's scopes lack
+            `updates.publish`. After `announce: false`, later changes do not publish one either. If you edit the
+            announcement's text, your text stays until a fact that the announcement states is changed in the activity. The
+            announcement lists the days of a course, and names those on which people should ring first.
+            """
+        );
 
-    public static ApiRule Cancelling => new([ActivityOperations.CancelRegistration], """
-        A registration can be cancelled until the activity starts, or while days of a course remain. The days that the
-        person attended are kept. A person who cancels and then registers again does not get their old position back.
-        """);
+    public static ApiRule Cancelling =>
+        new(
+            [ActivityOperations.CancelRegistration],
+            """
+            A registration can be cancelled until the activity starts, or while days of a course remain. The days that the
+            person attended are kept. A person who cancels and then registers again does not get their old position back.
+            """
+        );
 
-    public static ApiRule Certificates => new(
-        [ActivityOperations.CertifyHtml, ActivityOperations.CertifyMarkdown, ActivityOperations.CertifyDocx],
-        """
-        A certificate is in the language in which the person signed up on the site, or else in the activity's language
-        (Bokmål if that is Sámi). A participant gets a certificate only if their attendance was recorded. If the
-        activity sets `certificateAfter`, they must have attended at least that many days. Certificates are available
-        until the name is erased.
-        """);
+    public static ApiRule Certificates =>
+        new(
+            [ActivityOperations.CertifyHtml, ActivityOperations.CertifyMarkdown, ActivityOperations.CertifyDocx],
+            """
+            A certificate is in the language in which the person signed up on the site, or else in the activity's language
+            (Bokmål if that is Sámi). A participant gets a certificate only if their attendance was recorded. If the
+            activity sets `certificateAfter`, they must have attended at least that many days. Certificates are available
+            until the name is erased.
+            """
+        );
 
-    public static ApiRule Copy => new([ActivityOperations.RepeatActivity], """
-        Texts, programme, capacity and the seating `rules` are copied, but not participants, co-organisers or reserved
-        seats.
-        """);
+    public static ApiRule Copy =>
+        new(
+            [ActivityOperations.RepeatActivity],
+            """
+            Texts, programme, capacity and the seating `rules` are copied, but not participants, co-organisers or reserved
+            seats.
+            """
+        );
 
-    public static ApiRule Days => new([ActivityOperations.AttendActivity, ActivityOperations.TakeBackAttendance], """
-        `days` lists the days of the activity's programme. Without a programme, it lists every day from the start to the
-        end, in Norwegian time. `…/attend?day=2027-01-12` records one day. Without `day`, attendance is recorded for the
-        latest of these days that has begun. The hours before 05:00 count as the previous day. Before the activity
-        begins, attendance is recorded for the first day. Attendance figures count each person once, however many days
-        they came.
-        """);
+    public static ApiRule Days =>
+        new(
+            [ActivityOperations.AttendActivity, ActivityOperations.TakeBackAttendance],
+            """
+            `days` lists the days of the activity's programme. Without a programme, it lists every day from the start to the
+            end, in Norwegian time. `…/attend?day=2027-01-12` records one day. Without `day`, attendance is recorded for the
+            latest of these days that has begun. The hours before 05:00 count as the previous day. Before the activity
+            begins, attendance is recorded for the first day. Attendance figures count each person once, however many days
+            they came.
+            """
+        );
 
-    public static ApiRule EarlierTexts => new([ActivityOperations.RedactActivity, ActivityOperations.ChangeActivity], """
-        **Earlier texts.** To erase a text, first remove it from the activity with `PATCH`. Then `POST …/redactions`
-        `{ reason }` permanently erases its earlier descriptions, programmes and reasons for changes, the messages that
-        were sent to participants, and earlier versions of its announcement. `PATCH` with `eraseEarlier: true` does both
-        in one request, and works even after the activity was held.
-        """);
+    public static ApiRule EarlierTexts =>
+        new(
+            [ActivityOperations.RedactActivity, ActivityOperations.ChangeActivity],
+            """
+            **Earlier texts.** To erase a text, first remove it from the activity with `PATCH`. Then `POST …/redactions`
+            `{ reason }` permanently erases its earlier descriptions, programmes and reasons for changes, the messages that
+            were sent to participants, and earlier versions of its announcement. `PATCH` with `eraseEarlier: true` does both
+            in one request, and works even after the activity was held.
+            """
+        );
 
-    public static ApiRule Groups => new([ActivityOperations.CorrectRegistration], """
-        A group keeps its seats or its place on the waiting list. If too few seats are free for a larger group, nothing
-        is corrected (`409 registration.group_full`).
-        """);
+    public static ApiRule Groups =>
+        new(
+            [ActivityOperations.CorrectRegistration],
+            """
+            A group keeps its seats or its place on the waiting list. If too few seats are free for a larger group, nothing
+            is corrected (`409 registration.group_full`).
+            """
+        );
 
-    public static ApiRule Location => new(
-        [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
-        """
-        **Place and access.** A change keeps `location`, `access`, `price`, `signUpUrl` and `signUpUntil` if it omits
-        them. But if you change only `place`, to another street or town, the activity leaves its house. Without
-        `location`, an activity is in a house if its place has an organiser's street address, or in the owner's if it
-        has no place. A place that the server does not recognise gets no map.
+    public static ApiRule Location =>
+        new(
+            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
+            """
+            **Place and access.** A change keeps `location`, `access`, `price`, `signUpUrl` and `signUpUntil` if it omits
+            them. But if you change only `place`, to another street or town, the activity leaves its house. Without
+            `location`, an activity is in a house if its place has an organiser's street address, or in the owner's if it
+            has no place. A place that the server does not recognise gets no map.
 
-        Public sign-up closes at the first start. With `signUpUntil`, it closes at the end of that day, or when the last
-        day of the activity starts if that is earlier.
-        """);
+            Public sign-up closes at the first start. With `signUpUntil`, it closes at the end of that day, or when the last
+            day of the activity starts if that is earlier.
+            """
+        );
 
-    public static ApiRule Mode => new([ActivityOperations.ChooseMode], """
-        A participant who is waiting moves to the end of the other mode's waiting list. A participant who has a seat can
-        change only if the other mode has a free one.
-        """);
+    public static ApiRule Mode =>
+        new(
+            [ActivityOperations.ChooseMode],
+            """
+            A participant who is waiting moves to the end of the other mode's waiting list. A participant who has a seat can
+            change only if the other mode has a free one.
+            """
+        );
 
-    public static ApiRule Offers => new([ActivityOperations.Register, ActivityOperations.AcceptOffer], """
-        Vacant seats go to the first person on the waiting list whose party fits. The seats are `offered` for
-        `offerHours`, but never beyond the start of the activity, or of the next day of a course. The participant takes
-        them with `…/accept`; if the offer expires, the registration is cancelled. With `offerHours: 0`, seats are
-        assigned immediately. A party that is too large for the free seats is skipped at most `mostPasses` times; after
-        that, free seats are kept for it.
-        """);
+    public static ApiRule Offers =>
+        new(
+            [ActivityOperations.Register, ActivityOperations.AcceptOffer],
+            """
+            Vacant seats go to the first person on the waiting list whose party fits. The seats are `offered` for
+            `offerHours`, but never beyond the start of the activity, or of the next day of a course. The participant takes
+            them with `…/accept`; if the offer expires, the registration is cancelled. With `offerHours: 0`, seats are
+            assigned immediately. A party that is too large for the free seats is skipped at most `mostPasses` times; after
+            that, free seats are kept for it.
+            """
+        );
 
-    public static ApiRule Own => new([ActivityOperations.ListOwnRegistrations], """
-        The list has the caller's own registrations, but only those made with the same key, session or token, or with a
-        key that it replaced through `rotate`. So a key or sign-in link that an employer makes for a colleague shows
-        none of the colleague's earlier registrations.
-        """);
+    public static ApiRule Own =>
+        new(
+            [ActivityOperations.ListOwnRegistrations],
+            """
+            The list has the caller's own registrations, but only those made with the same key, session or token, or with a
+            key that it replaced through `rotate`. So a key or sign-in link that an employer makes for a colleague shows
+            none of the colleague's earlier registrations.
+            """
+        );
 
-    public static ApiRule Persons => new([ActivityOperations.Register], """
-        Editors can also register somebody by id (`person`) instead of by name. They then see the name only if the
-        person belongs to their organisation.
-        """);
+    public static ApiRule Persons =>
+        new(
+            [ActivityOperations.Register],
+            """
+            Editors can also register somebody by id (`person`) instead of by name. They then see the name only if the
+            person belongs to their organisation.
+            """
+        );
 
-    public static ApiRule Rejoining => new([ActivityOperations.AcceptActivity, ActivityOperations.LeaveActivity], """
-        Once the activity is confirmed, a centre that accepted and then left needs a new invitation to rejoin.
+    public static ApiRule Rejoining =>
+        new(
+            [ActivityOperations.AcceptActivity, ActivityOperations.LeaveActivity],
+            """
+            Once the activity is confirmed, a centre that accepted and then left needs a new invitation to rejoin.
 
-        Partners, and the centre whose house a confirmed activity names, answer with the same two requests. See
-        [Partners and hosts](/docs/manual/api/activities#partners-and-hosts).
-        """);
+            Partners, and the centre whose house a confirmed activity names, answer with the same two requests. See
+            [Partners and hosts](/docs/manual/api/activities#partners-and-hosts).
+            """
+        );
 
-    public static ApiRule RepeatedRows => new([ActivityOperations.RegisterSeveral, ActivityOperations.Register], """
-        A row for a person who is already registered returns `200`. Without an `externalId`, a row matches a
-        registration only if it has the same name, and the same e-mail address or telephone number.
+    public static ApiRule RepeatedRows =>
+        new(
+            [ActivityOperations.RegisterSeveral, ActivityOperations.Register],
+            """
+            A row for a person who is already registered returns `200`. Without an `externalId`, a row matches a
+            registration only if it has the same name, and the same e-mail address or telephone number.
 
-        | the row has | result |
-        |---|---|
-        | nothing new | no change, even if the telephone number or e-mail address is formatted differently |
-        | changed fields | only the fields that differ from your previous row are updated, so the participant's own changes are kept. An empty string removes a value that you sent before |
-        | another spelling of the name, with the same e-mail address or telephone number | the name is corrected |
-        | another name | `409 registration.other_name` with the existing `registration`, because overwriting it would show the new person's details to the holder of its private link. If the person has changed their surname, send `PATCH` `{ name }` to the registration. If the first name or the contact details differ too, the server assumes that your ids have shifted by a row. The server then corrects none of the following rows (`409 registration.ids_moved`) |
-        | a new id for the same name and contact | `409 registration.other_id`, because the id has probably changed by accident, as when a spreadsheet turns `001` into `1`. Send `namesake: true` if it really is a different person |
-        | a person who cancelled or was erased | they are not registered again, and the `state` is `cancelled`. `again: true` registers them anew; send it only once, or every later list will undo their cancellation |
-        """);
+            | the row has | result |
+            |---|---|
+            | nothing new | no change, even if the telephone number or e-mail address is formatted differently |
+            | changed fields | only the fields that differ from your previous row are updated, so the participant's own changes are kept. An empty string removes a value that you sent before |
+            | another spelling of the name, with the same e-mail address or telephone number | the name is corrected |
+            | another name | `409 registration.other_name` with the existing `registration`, because overwriting it would show the new person's details to the holder of its private link. If the person has changed their surname, send `PATCH` `{ name }` to the registration. If the first name or the contact details differ too, the server assumes that your ids have shifted by a row. The server then corrects none of the following rows (`409 registration.ids_moved`) |
+            | a new id for the same name and contact | `409 registration.other_id`, because the id has probably changed by accident, as when a spreadsheet turns `001` into `1`. Send `namesake: true` if it really is a different person |
+            | a person who cancelled or was erased | they are not registered again, and the `state` is `cancelled`. `again: true` registers them anew; send it only once, or every later list will undo their cancellation |
+            """
+        );
 
-    public static ApiRule Reshaping => new([ActivityOperations.ReshapeActivity], """
-        - All registrations are kept. Participants of a mode that no longer exists move to the other one.
-        - With fewer seats, the last who registered lose theirs, and go to the waiting list ahead of everybody who
-          registered later.
-        - If the date changes, all participants are asked whether they can still come. The programme and `sharesUntil`
-          move with the date.
-        - Affected participants confirm or change their mode of attendance with `…/choose`, or by accepting an offered
-          seat. Their deadline, `chooseUntil`, is `choiceDays` after the change, or the start of the activity if that is
-          earlier. Participants who do not answer keep their place. If you send `unanswered: release` with the change,
-          their registrations are cancelled at the deadline.
+    public static ApiRule Reshaping =>
+        new(
+            [ActivityOperations.ReshapeActivity],
+            """
+            - All registrations are kept. Participants of a mode that no longer exists move to the other one.
+            - With fewer seats, the last who registered lose theirs, and go to the waiting list ahead of everybody who
+              registered later.
+            - If the date changes, all participants are asked whether they can still come. The programme and `sharesUntil`
+              move with the date.
+            - Affected participants confirm or change their mode of attendance with `…/choose`, or by accepting an offered
+              seat. Their deadline, `chooseUntil`, is `choiceDays` after the change, or the start of the activity if that is
+              earlier. Participants who do not answer keep their place. If you send `unanswered: release` with the change,
+              their registrations are cancelled at the deadline.
 
-        If a course is under way, `starts` is the new start of its next day, and the later days move with it. `days`
-        moves or drops single days of the programme instead. That includes a past day, unless attendance or a head
-        count is recorded for it (`activity.day_was_held`). If the whole activity moves before it has begun,
-        `signUpUntil` moves by as many days, but never into the past.
+            If a course is under way, `starts` is the new start of its next day, and the later days move with it. `days`
+            moves or drops single days of the programme instead. That includes a past day, unless attendance or a head
+            count is recorded for it (`activity.day_was_held`). If the whole activity moves before it has begun,
+            `signUpUntil` moves by as many days, but never into the past.
 
-        If a restore has lost a change of time or place, the agenda says `ring-first`. To end that, send a time together
-        with `place` or a house in `location`, even if they are unchanged. A `digital` activity needs only the time.
+            If a restore has lost a change of time or place, the agenda says `ring-first`. To end that, send a time together
+            with `place` or a house in `location`, even if they are unchanged. A `digital` activity needs only the time.
 
-        To correct the `reason` for the latest change, send `POST …/shape` again with only the same `to` (the new format
-        or state) and the new `reason`. Nobody is notified.
+            To correct the `reason` for the latest change, send `POST …/shape` again with only the same `to` (the new format
+            or state) and the new `reason`. Nobody is notified.
 
-        If you change an activity's `format` or schedule after all its participants' names were erased, every active
-        registration is cancelled with the cause `erased`, because nobody can be notified.
+            If you change an activity's `format` or schedule after all its participants' names were erased, every active
+            registration is cancelled with the cause `erased`, because nobody can be notified.
 
-        `ends` without `starts` shortens or lengthens the last day of a course, and drops the days after it. E-mails,
-        participants' pages and feeds name a dropped day until it has passed. While days remain, participants can leave
-        and keep the days that they attended, organisers can add people, and vacant seats are offered to the waiting
-        list.
-        """);
+            `ends` without `starts` shortens or lengthens the last day of a course, and drops the days after it. E-mails,
+            participants' pages and feeds name a dropped day until it has passed. While days remain, participants can leave
+            and keep the days that they attended, organisers can add people, and vacant seats are offered to the waiting
+            list.
+            """
+        );
 
-    public static ApiRule Seats => new([ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity], """
-        `shares` reserve seats for people of a centre until `sharesUntil`. A registration that names the centre in
-        `shareOf` gets reserved seats first, then general ones. A `PATCH` can reduce the seats as long as nobody loses
-        one. Otherwise it returns `409 seats.fewer`, and you need
-        [`POST …/shape`](/docs/manual/api/activities#change-format-or-schedule).
-        """);
+    public static ApiRule Seats =>
+        new(
+            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
+            """
+            `shares` reserve seats for people of a centre until `sharesUntil`. A registration that names the centre in
+            `shareOf` gets reserved seats first, then general ones. A `PATCH` can reduce the seats as long as nobody loses
+            one. Otherwise it returns `409 seats.fewer`, and you need
+            [`POST …/shape`](/docs/manual/api/activities#change-format-or-schedule).
+            """
+        );
 
-    public static ApiRule StandardEvaluation => new([ActivityOperations.HoldActivity], """
-        Until the last day of a course has begun, this request only records `attended`, and the course runs on.
+    public static ApiRule StandardEvaluation =>
+        new(
+            [ActivityOperations.HoldActivity],
+            """
+            Until the last day of a course has begun, this request only records `attended`, and the course runs on.
 
-        `askParticipants: true` opens the standard evaluation, as the desk does: five standard questions for 14 days.
-        The evaluation opens only if at least three people attended, or five if the activity has a commissioner.
+            `askParticipants: true` opens the standard evaluation, as the desk does: five standard questions for 14 days.
+            The evaluation opens only if at least three people attended, or five if the activity has a commissioner.
 
-        Repeat the request to correct the head count in `attended`. If you also recorded individual attendance, the
-        higher of the two numbers is used.
-        """);
+            Repeat the request to correct the head count in `attended`. If you also recorded individual attendance, the
+            higher of the two numbers is used.
+            """
+        );
 
-    public static ApiRule Tags => new([ActivityOperations.ChangeActivity], """
-        **Tags.** `tags` are free keywords, as on updates. The activity's
-        [announcement](/docs/manual/api/activities#news-about-the-activity) gets the same tags. A `PATCH` that replaces
-        the whole description (`profile`) but omits `tags` keeps the stored tags.
-        """);
+    public static ApiRule Tags =>
+        new(
+            [ActivityOperations.ChangeActivity],
+            """
+            **Tags.** `tags` are free keywords, as on updates. The activity's
+            [announcement](/docs/manual/api/activities#news-about-the-activity) gets the same tags. A `PATCH` that replaces
+            the whole description (`profile`) but omits `tags` keeps the stored tags.
+            """
+        );
 
-    public static ApiRule Times => new([ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity], """
-        `starts` and `ends` take the same forms as [`publishAt`](/docs/manual/api/updates#schedule). If the exact time
-        is unknown, send `period` instead: a year, a month, a day, or a first and last day (`2027-05-03/2027-05-05`).
-        Registration can open only when the exact times are set.
-        """);
+    public static ApiRule Times =>
+        new(
+            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
+            """
+            `starts` and `ends` take the same forms as [`publishAt`](/docs/manual/api/updates#schedule). If the exact time
+            is unknown, send `period` instead: a year, a month, a day, or a first and last day (`2027-05-03/2027-05-05`).
+            Registration can open only when the exact times are set.
+            """
+        );
 
-    public static ApiRule WriteOnlyKeys => new(
-        [
-            ActivityOperations.Register, ActivityOperations.RegisterSeveral, ActivityOperations.CorrectRegistration,
-            ActivityOperations.CancelRegistration, ActivityOperations.EraseRegistration,
-        ],
-        """
-        **Keys that only write.** A key without `registrations.read` has access only to registrations that were made
-        with it, or with a key that it replaced through `rotate`. Responses contain only the details that this key sent.
-        It gets `404` if it tries to correct, cancel or erase any other registration. If it registers a person whom
-        others have already registered, it gets `201`, and creates a [repeated
-        sign-up](/docs/manual/privacy/access#repeated-sign-ups).
-        """);
+    public static ApiRule WriteOnlyKeys =>
+        new(
+            [
+                ActivityOperations.Register,
+                ActivityOperations.RegisterSeveral,
+                ActivityOperations.CorrectRegistration,
+                ActivityOperations.CancelRegistration,
+                ActivityOperations.EraseRegistration,
+            ],
+            """
+            **Keys that only write.** A key without `registrations.read` has access only to registrations that were made
+            with it, or with a key that it replaced through `rotate`. Responses contain only the details that this key sent.
+            It gets `404` if it tries to correct, cancel or erase any other registration. If it registers a person whom
+            others have already registered, it gets `201`, and creates a [repeated
+            sign-up](/docs/manual/privacy/access#repeated-sign-ups).
+            """
+        );
 
-    public static ApiRule Network => new([ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity], """
-        **Network.** `network` must be a network in which the owner may post. In a centre's activity, a co-organising
-        centre can also name a network that it coordinates.
-        """);
+    public static ApiRule Network =>
+        new(
+            [ActivityOperations.ProposeActivity, ActivityOperations.ChangeActivity],
+            """
+            **Network.** `network` must be a network in which the owner may post. In a centre's activity, a co-organising
+            centre can also name a network that it coordinates.
+            """
+        );
 
-    public static ApiRule Declining => new([ActivityOperations.LeaveActivity], """
-        | who says no | what happens |
-        |---|---|
-        | a partner | It leaves `partners`, and cannot be added again until it agrees (`409 activity.partner_declined`). |
-        | a commissioner | The public page, the report and public responses no longer name it. It keeps all its restrictions, and the sign-up form and participants' pages still name it. |
-        | the host, also by declining an invitation or by leaving as organiser | The activity says [*Ring first*](/docs/manual/api/activities#ring-first). |
+    public static ApiRule Declining =>
+        new(
+            [ActivityOperations.LeaveActivity],
+            """
+            | who says no | what happens |
+            |---|---|
+            | a partner | It leaves `partners`, and cannot be added again until it agrees (`409 activity.partner_declined`). |
+            | a commissioner | The public page, the report and public responses no longer name it. It keeps all its restrictions, and the sign-up form and participants' pages still name it. |
+            | the host, also by declining an invitation or by leaving as organiser | The activity says [*Ring first*](/docs/manual/api/activities#ring-first). |
 
-        After a no, the owner has the task `activity.reshaped`.
-        """);
+            After a no, the owner has the task `activity.reshaped`.
+            """
+        );
 
-    public static ApiRule HostTasks => new([ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity], """
-        **The host** is the centre whose house the activity names in `location`.
+    public static ApiRule HostTasks =>
+        new(
+            [ActivityOperations.ReshapeActivity, ActivityOperations.ChangeActivity],
+            """
+            **The host** is the centre whose house the activity names in `location`.
 
-        | change | the host's task |
-        |---|---|
-        | A day moves, is added or is dropped. | `agenda.named_host` again. A host that has said no is asked again only about a new time. |
-        | An organiser presses *It goes ahead anyway* on a closed day. The desk first asks whether the host has agreed. | `agenda.named_host` again. If the host says no, all days are marked *Ring first*. |
-        | The activity is cancelled, postponed, or leaves the house. | `agenda.house_not_needed`, which *OK* or `…/accept` clears. For a cancellation, it also ends with the last planned day. |
+            | change | the host's task |
+            |---|---|
+            | A day moves, is added or is dropped. | `agenda.named_host` again. A host that has said no is asked again only about a new time. |
+            | An organiser presses *It goes ahead anyway* on a closed day. The desk first asks whether the host has agreed. | `agenda.named_host` again. If the host says no, all days are marked *Ring first*. |
+            | The activity is cancelled, postponed, or leaves the house. | `agenda.house_not_needed`, which *OK* or `…/accept` clears. For a cancellation, it also ends with the last planned day. |
 
-        A host that co-organises gets the organisers' task instead.
-        """);
+            A host that co-organises gets the organisers' task instead.
+            """
+        );
 
-    public static ApiRule Partners => new([ActivityOperations.Register, ActivityOperations.ListRegistrations], """
-        A partner can list, read, correct, cancel and erase only the registrations that it made. It sees only the
-        details that it sent and that nobody else has changed since. Webhooks about offered seats go only to the
-        organisers, so partners must poll the registration's `state`.
-        """);
+    public static ApiRule Partners =>
+        new(
+            [ActivityOperations.Register, ActivityOperations.ListRegistrations],
+            """
+            A partner can list, read, correct, cancel and erase only the registrations that it made. It sees only the
+            details that it sent and that nobody else has changed since. Webhooks about offered seats go only to the
+            organisers, so partners must poll the registration's `state`.
+            """
+        );
 
-    public static ApiRule Lists => new([ActivityOperations.RegisterSeveral], """
-        The request takes up to 100 rows and returns the `status` of each in `items`, with the `registration`, or the
-        `code` and `detail` of an error. If you correct the list and send it again, use a new `Idempotency-Key`, or
-        none. Give the `privateLink` to people who have no e-mail address: only the first response contains it, but
-        staff can also show it at the desk.
-        """);
+    public static ApiRule Lists =>
+        new(
+            [ActivityOperations.RegisterSeveral],
+            """
+            The request takes up to 100 rows and returns the `status` of each in `items`, with the `registration`, or the
+            `code` and `detail` of an error. If you correct the list and send it again, use a new `Idempotency-Key`, or
+            none. Give the `privateLink` to people who have no e-mail address: only the first response contains it, but
+            staff can also show it at the desk.
+            """
+        );
 
-    public static ApiRule Retention => new([ActivityOperations.GetRegistration, ActivityOperations.ProposeActivity], """
-        **Retention.** The server erases the details of participants by itself:
+    public static ApiRule Retention =>
+        new(
+            [ActivityOperations.GetRegistration, ActivityOperations.ProposeActivity],
+            """
+            **Retention.** The server erases the details of participants by itself:
 
-        | erased | when |
-        |---|---|
-        | names | `retentionDays` after the activity ends, or when the person is erased. The counts are kept. After the first registration, `retentionDays` can only be lowered |
-        | notes and answers of a cancelled registration | at once; the other details seven days later |
-        """);
+            | erased | when |
+            |---|---|
+            | names | `retentionDays` after the activity ends, or when the person is erased. The counts are kept. After the first registration, `retentionDays` can only be lowered |
+            | notes and answers of a cancelled registration | at once; the other details seven days later |
+            """
+        );
 
-    public static ApiRule Courses => new([ActivityOperations.ProposeActivity, ActivityOperations.ReshapeActivity], """
-        **Courses.** The first day of a course begins at `starts`, and its last day ends at `ends`. All other hours come
-        from the sessions. If two of its days are more than three days apart, a `starts` or `ends` that is over a day
-        away from the nearest session does not lengthen any day. It only widens the period in which you can add
-        sessions.
-        """);
+    public static ApiRule Courses =>
+        new(
+            [ActivityOperations.ProposeActivity, ActivityOperations.ReshapeActivity],
+            """
+            **Courses.** The first day of a course begins at `starts`, and its last day ends at `ends`. All other hours come
+            from the sessions. If two of its days are more than three days apart, a `starts` or `ends` that is over a day
+            away from the nearest session does not lengthen any day. It only widens the period in which you can add
+            sessions.
+            """
+        );
 
-    public static ApiRule RingFirst => new([ActivityOperations.GetActivity], """
-        `ringFirst` lists the days that may not take place, each with `date`, `state` and `cause`. The field is left out
-        if there are none. Exports omit it, because it also depends on the host's opening hours and on the current time.
-        """);
+    public static ApiRule RingFirst =>
+        new(
+            [ActivityOperations.GetActivity],
+            """
+            `ringFirst` lists the days that may not take place, each with `date`, `state` and `cause`. The field is left out
+            if there are none. Exports omit it, because it also depends on the host's opening hours and on the current time.
+            """
+        );
 }

@@ -17,10 +17,14 @@ namespace NetworkBackend.Api.Activities;
 
 internal sealed class ActivityEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new(
-        "Activities", "Events that centres arrange together, with registrations, seats, waiting lists and changes of format or schedule.");
+    public static ApiChapter Chapter { get; } =
+        new(
+            "Activities",
+            "Events that centres arrange together, with registrations, seats, waiting lists and changes of format or schedule."
+        );
 
-    public static ExportedKind Exported { get; } = ExportedKind.Of<ActivityView>(8, ActivityView.Changes, WithoutCounts);
+    public static ExportedKind Exported { get; } =
+        ExportedKind.Of<ActivityView>(8, ActivityView.Changes, WithoutCounts);
 
     public static void Map(ApiRoutes routes)
     {
@@ -43,86 +47,163 @@ internal sealed class ActivityEndpoints : IEndpoints
         group.MapRedactions();
     }
 
-    private static Task<ApiResult<ActivityResponse>> Propose(Write<ActivityRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Plan(write, write.Body.ToActivity(), grains, cancellation);
+    private static Task<ApiResult<ActivityResponse>> Propose(
+        Write<ActivityRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Plan(write, write.Body.ToActivity(), grains, cancellation);
 
     private static async Task<ApiResult<ActivityResponse>> Repeat(
-        ActivityId id, Write<AgainRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        Write<AgainRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var plan = await grains.Activity(id).Again(write.Command.By, write.Body.ToAgain(), cancellation);
         return plan.Succeeded ? await Plan(write, plan.Value, grains, cancellation) : plan.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<ActivityResponse>> Plan<TBody>(
-        Write<TBody> write, NewActivity activity, IGrainFactory grains, CancellationToken cancellation)
+        Write<TBody> write,
+        NewActivity activity,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
         where TBody : class
     {
         var id = write.Made<ActivityId>("act");
         var outcome = await grains.Activity(id).Propose(write.Command, activity, cancellation);
-        return outcome.ToResult(ActivityResponse.From) with { Status = StatusCodes.Status201Created, Location = $"/v1/activities/{id}" };
+        return outcome.ToResult(ActivityResponse.From) with
+        {
+            Status = StatusCodes.Status201Created,
+            Location = $"/v1/activities/{id}",
+        };
     }
 
     private static async Task<ApiResult<ListResponse<ActivityResponse>>> List(
-        ActivityListFilter filter, Caller caller, SelectionContexts contexts, IGrainFactory grains, HttpContext http)
+        ActivityListFilter filter,
+        Caller caller,
+        SelectionContexts contexts,
+        IGrainFactory grains,
+        HttpContext http
+    )
     {
         if (await contexts.UnknownLocation(filter.Filter.Selection, http) is { } problem)
         {
             return problem;
         }
 
-        var found = await grains.ActivityQueries.List(caller.ForActivities(), filter.Filter, filter.Before, filter.Page.Fetch, http.RequestAborted);
+        var found = await grains.ActivityQueries.List(
+            caller.ForActivities(),
+            filter.Filter,
+            filter.Before,
+            filter.Page.Fetch,
+            http.RequestAborted
+        );
         var inDoubt = await grains.AgendaQueries.InDoubt(found, http.RequestAborted);
         return filter.Page.Of(found, ActivityListFilter.Key, it => ActivityResponse.From(it).With(inDoubt));
     }
 
-    private static async Task<ApiResult<ActivityResponse>> Get(ActivityId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        await Respond(await grains.Activity(id).Get(caller.ForActivities(), cancellation), grains, cancellation);
+    private static async Task<ApiResult<ActivityResponse>> Get(
+        ActivityId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => await Respond(await grains.Activity(id).Get(caller.ForActivities(), cancellation), grains, cancellation);
 
-    private static Task<ApiResult<ActivityResponse>> Change(ActivityId id, Write<ActivityPatch> write, IGrainFactory grains, CancellationToken cancellation) =>
+    private static Task<ApiResult<ActivityResponse>> Change(
+        ActivityId id,
+        Write<ActivityPatch> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         Shown(write, grains, (command, basedOn) =>
-            grains.Activity(id).Change(command, basedOn, write.Body.ToChange(), cancellation));
+            grains.Activity(id).Change(command, basedOn, write.Body.ToChange(), cancellation)
+        );
 
     private static Task<ApiResult<ActivityResponse>> Accept(
-        ActivityId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, grains, (command, _) => grains.Activity(id).Accept(command, centre, cancellation));
+        ActivityId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Shown(write, grains, (command, _) => grains.Activity(id).Accept(command, centre, cancellation));
 
     private static Task<ApiResult<ActivityResponse>> Leave(
-        ActivityId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, grains, (command, _) => grains.Activity(id).Leave(command, centre, cancellation));
+        ActivityId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Shown(write, grains, (command, _) => grains.Activity(id).Leave(command, centre, cancellation));
 
-    private static Task<ApiResult<ActivityResponse>> Confirm(ActivityId id, Write<Confirmation> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, grains, (command, basedOn) => write.Body.Announce
-            ? grains.Activity(id).Confirm(command, basedOn, cancellation)
-            : grains.Activity(id).ConfirmQuietly(command, basedOn, cancellation));
+    private static Task<ApiResult<ActivityResponse>> Confirm(
+        ActivityId id,
+        Write<Confirmation> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        Shown(write, grains, (command, basedOn) =>
+            write.Body.Announce
+                ? grains.Activity(id).Confirm(command, basedOn, cancellation)
+                : grains.Activity(id).ConfirmQuietly(command, basedOn, cancellation)
+        );
 
-    private static Task<ApiResult<ActivityResponse>> Open(ActivityId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, grains, (command, basedOn) => grains.Activity(id).Open(command, basedOn, cancellation));
+    private static Task<ApiResult<ActivityResponse>> Open(
+        ActivityId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Shown(write, grains, (command, basedOn) => grains.Activity(id).Open(command, basedOn, cancellation));
 
-    private static Task<ApiResult<ActivityResponse>> Hold(ActivityId id, Write<HoldRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, grains, (command, basedOn) => write.Body switch
-        {
-            { AskParticipants: true } => grains.Activity(id).HoldAndAsk(command, basedOn, write.Body.Attended?.ToCount(), cancellation),
-            { Attended: { } counted } => grains.Activity(id).HoldCounted(command, basedOn, counted.ToCount(), cancellation),
-            _ => grains.Activity(id).Hold(command, basedOn, cancellation),
-        });
+    private static Task<ApiResult<ActivityResponse>> Hold(
+        ActivityId id,
+        Write<HoldRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Shown(write, grains, (command, basedOn) => write.Body switch
+            {
+                { AskParticipants: true } => grains
+                    .Activity(id)
+                    .HoldAndAsk(command, basedOn, write.Body.Attended?.ToCount(), cancellation),
+                { Attended: { } counted } => grains
+                    .Activity(id)
+                    .HoldCounted(command, basedOn, counted.ToCount(), cancellation),
+                _ => grains.Activity(id).Hold(command, basedOn, cancellation),
+            });
 
-    private static Task<ApiResult<ActivityResponse>> Report(ActivityId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(write, grains, (command, basedOn) => grains.Activity(id).Report(command, basedOn, cancellation));
+    private static Task<ApiResult<ActivityResponse>> Report(
+        ActivityId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Shown(write, grains, (command, basedOn) => grains.Activity(id).Report(command, basedOn, cancellation));
 
     private static async Task<ApiResult<ShapeResponse>> Reshape(
-        ActivityId id, DryRun dryRun, Write<ShapeRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        DryRun dryRun,
+        Write<ShapeRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var command = write.Command with { Expected = null };
-        var outcome = await grains.Activity(id).Reshape(
-            command, write.Command.Expected, write.Body.ToChange(), dryRun.IsDry, cancellation);
-        var shown = await outcome.Then(
-            async it => ShapeResponse.From(it, await ActivityResponse.Of(it.Activity, grains, cancellation)));
+        var outcome = await grains
+            .Activity(id)
+            .Reshape(command, write.Command.Expected, write.Body.ToChange(), dryRun.IsDry, cancellation);
+        var shown = await outcome.Then(async it =>
+            ShapeResponse.From(it, await ActivityResponse.Of(it.Activity, grains, cancellation))
+        );
         return shown.ToResult(it => it);
     }
 
     /// <summary>The ETag of an activity covers its revision, which registrations do not change.</summary>
     private static async Task<ApiResult<ActivityResponse>> Shown<TBody>(
-        Write<TBody> write, IGrainFactory grains, Func<Command, long?, Task<Outcome<ActivityView>>> ask)
+        Write<TBody> write,
+        IGrainFactory grains,
+        Func<Command, long?, Task<Outcome<ActivityView>>> ask
+    )
         where TBody : class
     {
         var outcome = await ask(write.Command with { Expected = null }, write.Command.Expected);
@@ -130,7 +211,10 @@ internal sealed class ActivityEndpoints : IEndpoints
     }
 
     internal static async Task<ApiResult<ActivityResponse>> Respond(
-        Outcome<ActivityView> outcome, IGrainFactory grains, CancellationToken cancellation)
+        Outcome<ActivityView> outcome,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var shown = await outcome.Then(it => ActivityResponse.Of(it, grains, cancellation));
         return shown.ToResult(it => it);

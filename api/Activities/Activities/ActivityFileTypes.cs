@@ -23,6 +23,11 @@ internal static class ActivityFileTypes
             ActivityFileFormat.Html => (DocumentTypes.Html, "html"),
             _ => (DocumentTypes.Docx, "docx"),
         };
-        return new([.. outcome.Value.Content], mediaType, $"{name}.{ending}", EntityTag.Of(outcome.Value.Content.AsSpan()));
+        return new(
+            [.. outcome.Value.Content],
+            mediaType,
+            $"{name}.{ending}",
+            EntityTag.Of(outcome.Value.Content.AsSpan())
+        );
     }
 }

@@ -22,25 +22,51 @@ internal enum ActivityOrder
 }
 
 /// <summary>The filter and page of a list of activities.</summary>
-internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, ActivityCursor? Before) : IBound, IEndpointParameterMetadataProvider
+internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, ActivityCursor? Before)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     private static readonly string[] states = [.. EnumNames.All(typeof(ActivityState))];
 
-    private static readonly SelectionRules rules = new("centre", "member", "network", "region", "topic", "tag", "kind", "from", "to", "lang")
+    private static readonly SelectionRules rules = new(
+        "centre",
+        "member",
+        "network",
+        "region",
+        "topic",
+        "tag",
+        "kind",
+        "from",
+        "to",
+        "lang"
+    )
     {
         Kinds = SelectionRules.NamesOf<ActivityKind>(),
     };
 
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<ActivityListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
         var filter = new ActivityFilter(
-            Centre: null, Network: null, Kind: null, query.Word<ActivityState>("state"), From: null, To: null, query.Text("series", 64))
+            Centre: null,
+            Network: null,
+            Kind: null,
+            query.Word<ActivityState>("state"),
+            From: null,
+            To: null,
+            query.Text("series", 64)
+        )
         {
             Selection = query.Selection(rules),
-            States = [.. query.Words("states", states).Select(it => EnumNames.TryRead(it, out ActivityState state) ? state : default)],
+            States =
+            [
+                .. query
+                    .Words("states", states)
+                    .Select(it => EnumNames.TryRead(it, out ActivityState state) ? state : default),
+            ],
             Offering = query.Id<OfferingId>("offering"),
             IsSoonestFirst = query.Word<ActivityOrder>("order") == ActivityOrder.Soonest,
         };
@@ -59,31 +85,42 @@ internal sealed record ActivityListFilter(ActivityFilter Filter, Page Page, Acti
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.TakesSelection(
-            rules, "start",
-            ("centre", "Staff who name only their own centre also see what it plans or is invited to."), ("lang", "An activity has only one text."));
+            rules,
+            "start",
+            ("centre", "Staff who name only their own centre also see what it plans or is invited to."),
+            ("lang", "An activity has only one text.")
+        );
         builder.Takes("series", "Only activities of this series.", most: 64);
         builder.Takes("offering", "Only activities that are dates of this offering.", typeof(OfferingId));
         builder.Takes("state", "Only activities in this state.", typeof(ActivityState));
         builder.TakesWords("states", "Only activities in one of these states, separated by commas.", states);
         builder.Takes(
-            "order", "latest sorts by start, the latest first (default). soonest starts with the next one, from now or from `from`.",
-            typeof(ActivityOrder));
+            "order",
+            "latest sorts by start, the latest first (default). soonest starts with the next one, from now or from `from`.",
+            typeof(ActivityOrder)
+        );
         builder.TakesPage();
     }
 
-    private static ActivityCursor? Place(string? key) => TimeKey.Read<ActivityId>(key) is { } place ? new(place.Time, place.Id) : null;
+    private static ActivityCursor? Place(string? key) =>
+        TimeKey.Read<ActivityId>(key) is { } place ? new(place.Time, place.Id) : null;
 }
 
 /// <summary>The filter and page of a list of registrations.</summary>
-internal sealed record RegistrationListFilter(RegistrationState? State, Page Page, RegistrationId? After) : IBound, IEndpointParameterMetadataProvider
+internal sealed record RegistrationListFilter(RegistrationState? State, Page Page, RegistrationId? After)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<RegistrationListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
         var (state, page) = (query.Word<RegistrationState>("state"), query.Page());
-        return new(new RegistrationListFilter(state, page, RegistrationId.TryFrom(page.After, out var after) ? after : null));
+        return new(
+            new RegistrationListFilter(state, page, RegistrationId.TryFrom(page.After, out var after) ? after : null)
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)

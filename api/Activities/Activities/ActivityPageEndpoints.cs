@@ -10,7 +10,10 @@ namespace NetworkBackend.Api.Activities;
 internal sealed class ActivityPageEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes) =>
-        routes.Files.MapMethods("/activities/{id}.html", Endpoints.Read, Get).Is(ActivityOperations.GetActivityPage).AnswersFile(DocumentTypes.Html)
+        routes
+            .Files.MapMethods("/activities/{id}.html", Endpoints.Read, Get)
+            .Is(ActivityOperations.GetActivityPage)
+            .AnswersFile(DocumentTypes.Html)
             .Under(ActivityEndpoints.Chapter);
 
     /// <summary>The path of an activity's page. It has no title, so that it stays the same.</summary>

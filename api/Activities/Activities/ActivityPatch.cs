@@ -18,7 +18,11 @@ internal sealed partial record ActivityPatch : IMergePatch
     public ActivityKind? Kind { get; init; }
 
     [StringLength(ActivityProfileLimits.Title, MinimumLength = 1)]
-    public string? Title { get; init => field = value is null ? null : TidyText.Title(value); }
+    public string? Title
+    {
+        get;
+        init => field = value is null ? null : TidyText.Title(value);
+    }
 
     /// <summary>The language of the title and summary.</summary>
     [OneOf("nb", "nn", "se", "en")]
@@ -124,22 +128,42 @@ internal sealed partial record ActivityPatch : IMergePatch
     /// <summary>True if <c>place</c> is the same place in a new spelling, so that participants are not told of it.</summary>
     public bool? PlaceCorrection { get; init; }
 
-    public ActivityChange ToChange() => new(
-        Profile?.ToProfile(), Starts is null && Ends is null && Period is null ? null : Times.Of(Starts, Ends, Period),
-        Programme is { } sessions ? [.. sessions.Select(it => it.ToSession())] : null, Organisers, Pools?.ToPlan(), null)
-    {
-        InviteMembers = InviteMembers ?? [],
-        Meeting = MeetingUrl, IsUnlisted = !Listed, CertificateAfter = CertificateAfter, Welcome = Welcome,
-        Fields = new(
-            Kind, Language, Network, Funding, Topics, Partners is { } all ? [.. all.Select(it => it.ToPartner())] : null,
-            Picture is null ? null : new(Picture), Offering, Questions, ChangedTexts(), Location?.ToLocation(), Access),
-        SignUpUntil = DayAttribute.Read(SignUpUntil),
-        RemovesSignUpUntil = SignUpUntil is "",
-        IsPlaceCorrection = PlaceCorrection is true,
-        ErasesEarlier = EraseEarlier is true,
-        RuleFields = Rules?.ToFields(),
-        KeptShares = Pools?.KeptShares() ?? [],
-    };
+    public ActivityChange ToChange() =>
+        new(
+            Profile?.ToProfile(),
+            Starts is null && Ends is null && Period is null ? null : Times.Of(Starts, Ends, Period),
+            Programme is { } sessions ? [.. sessions.Select(it => it.ToSession())] : null,
+            Organisers,
+            Pools?.ToPlan(),
+            null
+        )
+        {
+            InviteMembers = InviteMembers ?? [],
+            Meeting = MeetingUrl,
+            IsUnlisted = !Listed,
+            CertificateAfter = CertificateAfter,
+            Welcome = Welcome,
+            Fields = new(
+                Kind,
+                Language,
+                Network,
+                Funding,
+                Topics,
+                Partners is { } all ? [.. all.Select(it => it.ToPartner())] : null,
+                Picture is null ? null : new(Picture),
+                Offering,
+                Questions,
+                ChangedTexts(),
+                Location?.ToLocation(),
+                Access
+            ),
+            SignUpUntil = DayAttribute.Read(SignUpUntil),
+            RemovesSignUpUntil = SignUpUntil is "",
+            IsPlaceCorrection = PlaceCorrection is true,
+            ErasesEarlier = EraseEarlier is true,
+            RuleFields = Rules?.ToFields(),
+            KeptShares = Pools?.KeptShares() ?? [],
+        };
 }
 
 /// <summary>The new seats for one mode of attendance.</summary>
@@ -169,11 +193,17 @@ internal sealed record PoolsChange
 
     /// <summary>The modes that were sent without shares.</summary>
     public ImmutableArray<AttendanceMode> KeptShares() =>
-    [
-        .. Physical is { Shares: null } ? new[] { AttendanceMode.Physical } : [], .. Digital is { Shares: null } ? new[] { AttendanceMode.Digital } : [],
-    ];
+        [
+            .. Physical is { Shares: null } ? new[] { AttendanceMode.Physical } : [],
+            .. Digital is { Shares: null } ? new[] { AttendanceMode.Digital } : [],
+        ];
 
-    public SeatPlan ToPlan() => new(Physical?.ToPlan(), Digital?.ToPlan(), SharesUntil is null ? null : TimeInNorwayAttribute.MomentOf(SharesUntil));
+    public SeatPlan ToPlan() =>
+        new(
+            Physical?.ToPlan(),
+            Digital?.ToPlan(),
+            SharesUntil is null ? null : TimeInNorwayAttribute.MomentOf(SharesUntil)
+        );
 }
 
 /// <summary>Changes to the rules for giving seats. Omitted ones stay the same.</summary>

@@ -48,7 +48,11 @@ internal sealed record SessionRequest
     public required string Ends { get; init; }
 
     [StringLength(ShownSessionLimits.Title, MinimumLength = 1)]
-    public required string Title { get; init => field = TidyText.Title(value); }
+    public required string Title
+    {
+        get;
+        init => field = TidyText.Title(value);
+    }
 
     /// <summary>The name of the track, for parallel sessions.</summary>
     [StringLength(ShownSessionLimits.Track, MinimumLength = 1)]
@@ -61,7 +65,14 @@ internal sealed record SessionRequest
     public ImmutableArray<SpeakerRecord> Speakers { get; init; } = [];
 
     public ProgrammeSession ToSession() =>
-        new(TimeInNorwayAttribute.MomentOf(Starts), TimeInNorwayAttribute.MomentOf(Ends), Title, Track, Room, [.. Speakers.Select(it => it.ToSpeaker())]);
+        new(
+            TimeInNorwayAttribute.MomentOf(Starts),
+            TimeInNorwayAttribute.MomentOf(Ends),
+            Title,
+            Track,
+            Room,
+            [.. Speakers.Select(it => it.ToSpeaker())]
+        );
 }
 
 /// <summary>A share of seats reserved for a centre's people.</summary>
@@ -102,7 +113,12 @@ internal sealed record PoolsRequest
     [TimeInNorway]
     public string? SharesUntil { get; init; }
 
-    public SeatPlan ToPlan() => new(Physical?.ToPlan(), Digital?.ToPlan(), SharesUntil is null ? null : TimeInNorwayAttribute.MomentOf(SharesUntil));
+    public SeatPlan ToPlan() =>
+        new(
+            Physical?.ToPlan(),
+            Digital?.ToPlan(),
+            SharesUntil is null ? null : TimeInNorwayAttribute.MomentOf(SharesUntil)
+        );
 }
 
 /// <summary>The rules for giving seats.</summary>
@@ -130,10 +146,15 @@ internal sealed record SeatRulesRecord
 
     public SeatRules ToRules() => new(LargestParty, OfferHours, MostPasses, ChoiceDays, RetentionDays);
 
-    public static SeatRulesRecord From(SeatRules it) => new()
-    {
-        LargestParty = it.LargestParty, OfferHours = it.OfferHours, MostPasses = it.MostPasses, ChoiceDays = it.ChoiceDays, RetentionDays = it.RetentionDays,
-    };
+    public static SeatRulesRecord From(SeatRules it) =>
+        new()
+        {
+            LargestParty = it.LargestParty,
+            OfferHours = it.OfferHours,
+            MostPasses = it.MostPasses,
+            ChoiceDays = it.ChoiceDays,
+            RetentionDays = it.RetentionDays,
+        };
 }
 
 /// <summary>The description of an activity.</summary>
@@ -143,7 +164,11 @@ internal partial record ProfileRecord
     public required ActivityKind Kind { get; init; }
 
     [StringLength(ActivityProfileLimits.Title, MinimumLength = 1)]
-    public required string Title { get; init => field = TidyText.Title(value); }
+    public required string Title
+    {
+        get;
+        init => field = TidyText.Title(value);
+    }
 
     /// <summary>The language of the title and summary.</summary>
     [OneOf("nb", "nn", "se", "en")]
@@ -191,23 +216,27 @@ internal partial record ProfileRecord
     /// <summary>How people come. Only <c>walk-in</c> tells them to just come. In a change, omit it to keep it.</summary>
     public OfferingAccess? Access { get; init; }
 
-    public ActivityProfile ToProfile() => AddTextsTo(new(
-        Kind: Kind,
-        Title: Title,
-        Language: Language,
-        Summary: Summary,
-        Series: Series,
-        Network: Network,
-        Place: Place,
-        Url: Url,
-        Funding: Funding,
-        Topics: Topics,
-        Partners: [.. Partners.Select(it => it.ToPartner())],
-        Picture: Picture is null ? null : new(Picture),
-        Offering: Offering,
-        Questions: Questions,
-        Location: Location?.ToLocation(),
-        Access: Access));
+    public ActivityProfile ToProfile() =>
+        AddTextsTo(
+            new(
+                Kind: Kind,
+                Title: Title,
+                Language: Language,
+                Summary: Summary,
+                Series: Series,
+                Network: Network,
+                Place: Place,
+                Url: Url,
+                Funding: Funding,
+                Topics: Topics,
+                Partners: [.. Partners.Select(it => it.ToPartner())],
+                Picture: Picture is null ? null : new(Picture),
+                Offering: Offering,
+                Questions: Questions,
+                Location: Location?.ToLocation(),
+                Access: Access
+            )
+        );
 }
 
 /// <summary>A new activity. Give its start and end, or a period if they are not known yet.</summary>
@@ -263,14 +292,25 @@ internal sealed record ActivityRequest : ProfileRecord
     /// <summary>The last day for signing up. Without it, sign-up closes at the first start.</summary>
     public DateOnly? SignUpUntil { get; init; }
 
-    public NewActivity ToActivity() => new(
-        Owner, ToProfile(), Format, Times.Of(Starts, Ends, Period), [.. Programme.Select(it => it.ToSession())], Organisers,
-        Pools.ToPlan(),
-        Rules?.ToRules() ?? SeatRules.Usual)
-    {
-        InviteMembers = InviteMembers,
-        Meeting = MeetingUrl, IsUnlisted = !Listed, CertificateAfter = CertificateAfter, Welcome = Welcome, SignUpUntil = SignUpUntil,
-    };
+    public NewActivity ToActivity() =>
+        new(
+            Owner,
+            ToProfile(),
+            Format,
+            Times.Of(Starts, Ends, Period),
+            [.. Programme.Select(it => it.ToSession())],
+            Organisers,
+            Pools.ToPlan(),
+            Rules?.ToRules() ?? SeatRules.Usual
+        )
+        {
+            InviteMembers = InviteMembers,
+            Meeting = MeetingUrl,
+            IsUnlisted = !Listed,
+            CertificateAfter = CertificateAfter,
+            Welcome = Welcome,
+            SignUpUntil = SignUpUntil,
+        };
 }
 
 /// <summary>When and where the same activity takes place again.</summary>
@@ -362,12 +402,13 @@ internal sealed record ShapeRequest
     [MaxLength(200)]
     public ImmutableArray<DayMoveRecord> Days { get; init; } = [];
 
-    public ShapeChange ToChange() => new(To, Physical?.ToPlan(), Digital?.ToPlan(), Times.Moment(Starts), Times.Moment(Ends), Unanswered, Reason)
-    {
-        Place = Place,
-        Location = Location?.ToLocation(),
-        Days = [.. Days.Select(it => new DayMove(it.Day, Times.Moment(it.Starts)))],
-    };
+    public ShapeChange ToChange() =>
+        new(To, Physical?.ToPlan(), Digital?.ToPlan(), Times.Moment(Starts), Times.Moment(Ends), Unanswered, Reason)
+        {
+            Place = Place,
+            Location = Location?.ToLocation(),
+            Days = [.. Days.Select(it => new DayMove(it.Day, Times.Moment(it.Starts)))],
+        };
 }
 
 /// <summary>Moves or drops one day of a course.</summary>
@@ -384,7 +425,8 @@ internal sealed record DayMoveRecord
 /// <summary>Converts the times in requests.</summary>
 internal static class Times
 {
-    public static ActivityTime Of(string? starts, string? ends, string? period) => new(Moment(starts), Moment(ends), period);
+    public static ActivityTime Of(string? starts, string? ends, string? period) =>
+        new(Moment(starts), Moment(ends), period);
 
     public static Moment? Moment(string? time) => time is null ? null : TimeInNorwayAttribute.MomentOf(time);
 }

@@ -19,9 +19,16 @@ namespace NetworkBackend.Api.Activities;
 
 /// <summary>A session of the programme.</summary>
 internal sealed record SessionResponse(
-    DateTimeOffset Starts, DateTimeOffset Ends, string Title, string? Track, string? Room, ImmutableArray<SpeakerRecord> Speakers)
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    string Title,
+    string? Track,
+    string? Room,
+    ImmutableArray<SpeakerRecord> Speakers
+)
 {
-    public static SessionResponse From(ShownSession it) => new(it.Starts, it.Ends, it.Title, it.Track, it.Room, [.. it.Speakers.Select(SpeakerRecord.From)]);
+    public static SessionResponse From(ShownSession it) =>
+        new(it.Starts, it.Ends, it.Title, it.Track, it.Room, [.. it.Speakers.Select(SpeakerRecord.From)]);
 }
 
 /// <summary>The seats for one mode of attendance.</summary>
@@ -31,17 +38,26 @@ internal sealed record SessionResponse(
 /// <param name="Waiting">The number of seats requested on the waiting list.</param>
 /// <param name="Attended">The number of people who attended: the head count, or the taken seats with recorded attendance if there are more.</param>
 /// <param name="Shares">The seats reserved for centres, until they are released.</param>
-internal sealed record PoolResponse(int? Capacity, int Taken, int Offered, int Waiting, int Attended, ImmutableArray<ShareRecord> Shares)
+internal sealed record PoolResponse(
+    int? Capacity,
+    int Taken,
+    int Offered,
+    int Waiting,
+    int Attended,
+    ImmutableArray<ShareRecord> Shares
+)
 {
-    public static PoolResponse? From(ImmutableArray<PoolView> pools, AttendanceMode mode) => pools.FirstOrDefault(it => it.Mode == mode) is { } it
-        ? new(it.Capacity, it.Taken, it.Offered, it.Waiting, it.Attended, [.. it.Shares.Select(ShareRecord.From)])
-        : null;
+    public static PoolResponse? From(ImmutableArray<PoolView> pools, AttendanceMode mode) =>
+        pools.FirstOrDefault(it => it.Mode == mode) is { } it
+            ? new(it.Capacity, it.Taken, it.Offered, it.Waiting, it.Attended, [.. it.Shares.Select(ShareRecord.From)])
+            : null;
 }
 
 /// <summary>The seats for each mode that the activity's format has.</summary>
 internal sealed record PoolsResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PoolResponse? Physical,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PoolResponse? Digital);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PoolResponse? Digital
+);
 
 /// <summary>An activity.</summary>
 /// <param name="Id">The activity's id.</param>
@@ -121,58 +137,69 @@ internal sealed partial record ActivityResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? MovedFrom,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] LocationRecord? Location,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] OfferingAccess? Access,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateOnly? SignUpUntil) : ITagged
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateOnly? SignUpUntil
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
     /// <summary>The ETag includes the number of seats, because registrations change the response but not the revision.</summary>
-    public static ActivityResponse From(ActivityView it) => new ActivityResponse(
-        Id: it.Id,
-        State: it.State,
-        Owner: it.Owner,
-        Kind: it.Profile.Kind,
-        Title: it.Profile.Title,
-        Language: it.Profile.Language,
-        Summary: it.Profile.Summary,
-        Series: it.Profile.Series,
-        Network: it.Profile.Network,
-        Format: it.Format,
-        Starts: it.Starts,
-        Ends: it.Ends,
-        Period: it.Period,
-        Place: it.Profile.Place,
-        Url: it.Profile.Url,
-        Funding: it.Profile.Funding,
-        Topics: it.Profile.Topics,
-        Partners: [.. (it.IsFull ? it.Profile.Partners : it.ShownPartners()).Select(PartnerRecord.From)],
-        Programme: [.. it.Programme.Select(SessionResponse.From)],
-        Organisers: [.. it.Organisers.ExceptBy(it.Members.Select(one => one.Id), one => one.Id).Select(ConsentResponse.From)],
-        Pools: new(PoolResponse.From(it.Pools, AttendanceMode.Physical), PoolResponse.From(it.Pools, AttendanceMode.Digital)),
-        Rules: SeatRulesRecord.From(it.Rules),
-        Reason: it.Reason,
-        Sequence: it.Sequence,
-        Changed: it.Changed,
-        Page: ActivityPageEndpoints.AddressOf(it.Id),
-        Picture: it.Profile.Picture is { Value.Length: > 0 } picture ? picture : null,
-        Offering: it.Profile.Offering,
-        Questions: it.Profile.Questions ?? [],
-        MeetingUrl: it.Meeting,
-        Listed: it.IsUnlisted ? false : null,
-        Days: it.Days.IsDefaultOrEmpty ? null : it.Days,
-        CertificateAfter: it.CertificateAfter,
-        Welcome: it.Welcome,
-        MovedFrom: it.MovedFrom,
-        Location: LocationRecord.From(it.Profile.Location),
-        Access: it.Profile.Access,
-        SignUpUntil: it.SignUpUntil)
-    {
-        Members = ConsentResponse.OfMembers(it.Members),
-        OwnerKind = ConsentResponse.KindOfOwner(it.Members),
-        RemovedFrom = NetworkRemovalResponse.From(it.Removals),
-        Tag = EntityTag.Of(it.Revision,
-            $"{string.Join('.', it.Pools.Select(pool => string.Create(CultureInfo.InvariantCulture, $"{pool.Taken}.{pool.Offered}.{pool.Waiting}.{pool.Attended}")))}{(it.IsFull ? "-full" : "")}"),
-    }.WithTextsOf(it.Profile);
+    public static ActivityResponse From(ActivityView it) =>
+        new ActivityResponse(
+            Id: it.Id,
+            State: it.State,
+            Owner: it.Owner,
+            Kind: it.Profile.Kind,
+            Title: it.Profile.Title,
+            Language: it.Profile.Language,
+            Summary: it.Profile.Summary,
+            Series: it.Profile.Series,
+            Network: it.Profile.Network,
+            Format: it.Format,
+            Starts: it.Starts,
+            Ends: it.Ends,
+            Period: it.Period,
+            Place: it.Profile.Place,
+            Url: it.Profile.Url,
+            Funding: it.Profile.Funding,
+            Topics: it.Profile.Topics,
+            Partners: [.. (it.IsFull ? it.Profile.Partners : it.ShownPartners()).Select(PartnerRecord.From)],
+            Programme: [.. it.Programme.Select(SessionResponse.From)],
+            Organisers:
+            [
+                .. it.Organisers.ExceptBy(it.Members.Select(one => one.Id), one => one.Id).Select(ConsentResponse.From),
+            ],
+            Pools: new(
+                PoolResponse.From(it.Pools, AttendanceMode.Physical),
+                PoolResponse.From(it.Pools, AttendanceMode.Digital)
+            ),
+            Rules: SeatRulesRecord.From(it.Rules),
+            Reason: it.Reason,
+            Sequence: it.Sequence,
+            Changed: it.Changed,
+            Page: ActivityPageEndpoints.AddressOf(it.Id),
+            Picture: it.Profile.Picture is { Value.Length: > 0 } picture ? picture : null,
+            Offering: it.Profile.Offering,
+            Questions: it.Profile.Questions ?? [],
+            MeetingUrl: it.Meeting,
+            Listed: it.IsUnlisted ? false : null,
+            Days: it.Days.IsDefaultOrEmpty ? null : it.Days,
+            CertificateAfter: it.CertificateAfter,
+            Welcome: it.Welcome,
+            MovedFrom: it.MovedFrom,
+            Location: LocationRecord.From(it.Profile.Location),
+            Access: it.Profile.Access,
+            SignUpUntil: it.SignUpUntil
+        )
+        {
+            Members = ConsentResponse.OfMembers(it.Members),
+            OwnerKind = ConsentResponse.KindOfOwner(it.Members),
+            RemovedFrom = NetworkRemovalResponse.From(it.Removals),
+            Tag = EntityTag.Of(
+                it.Revision,
+                $"{string.Join('.', it.Pools.Select(pool => string.Create(CultureInfo.InvariantCulture, $"{pool.Taken}.{pool.Offered}.{pool.Waiting}.{pool.Attended}")))}{(it.IsFull ? "-full" : "")}"
+            ),
+        }.WithTextsOf(it.Profile);
 
     /// <summary>The member organisations that own it or were invited. The public sees only those that organise it.</summary>
     public ImmutableArray<ConsentResponse> Members { get; private init; }
@@ -189,8 +216,10 @@ internal sealed partial record ActivityResponse(
 
     /// <summary>The activity with what the agenda says about its days.</summary>
     public static async Task<ActivityResponse> Of(
-        ActivityView view, IGrainFactory grains, CancellationToken cancellation) =>
-        From(view).With(await grains.AgendaQueries.InDoubt([view], cancellation));
+        ActivityView view,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => From(view).With(await grains.AgendaQueries.InDoubt([view], cancellation));
 
     /// <summary>Adds its own among these days, also to the ETag: a closed house does not change the revision.</summary>
     public ActivityResponse With(ImmutableArray<Occurrence> inDoubt)
@@ -200,7 +229,11 @@ internal sealed partial record ActivityResponse(
             return this;
         }
 
-        return this with { RingFirst = days, Tag = Tag.With(JsonSerializer.SerializeToUtf8Bytes(days)) };
+        return this with
+        {
+            RingFirst = days,
+            Tag = Tag.With(JsonSerializer.SerializeToUtf8Bytes(days)),
+        };
     }
 }
 
@@ -213,20 +246,33 @@ internal sealed partial record ActivityResponse(
 /// <param name="Changed">The number of registrations that change or have to choose.</param>
 /// <param name="Consequences">The affected registrations: the first 1,000, in the order of arrival.</param>
 internal sealed record ShapeResponse(
-    bool DryRun, ActivityResponse Activity, int Kept, int Asked, DateTimeOffset? ChooseUntil, int Changed,
-    ImmutableArray<ConsequenceResponse> Consequences) : ITagged
+    bool DryRun,
+    ActivityResponse Activity,
+    int Kept,
+    int Asked,
+    DateTimeOffset? ChooseUntil,
+    int Changed,
+    ImmutableArray<ConsequenceResponse> Consequences
+) : ITagged
 {
     private const int MostShown = 1000;
 
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static ShapeResponse From(ShapeOutcome it, ActivityResponse activity) => new(
-        it.IsDryRun, activity, it.Kept, it.Asked, it.ChooseUntil, it.Consequences.Length,
-        [.. it.Consequences.Take(MostShown).Select(ConsequenceResponse.From)])
-    {
-        Tag = activity.Tag,
-    };
+    public static ShapeResponse From(ShapeOutcome it, ActivityResponse activity) =>
+        new(
+            it.IsDryRun,
+            activity,
+            it.Kept,
+            it.Asked,
+            it.ChooseUntil,
+            it.Consequences.Length,
+            [.. it.Consequences.Take(MostShown).Select(ConsequenceResponse.From)]
+        )
+        {
+            Tag = activity.Tag,
+        };
 }
 
 /// <summary>The effect of a format or schedule change on a registration.</summary>
@@ -237,7 +283,13 @@ internal sealed record ShapeResponse(
 /// <param name="Mode">The new mode of attendance.</param>
 /// <param name="HasToChoose">True if the registrant has to choose.</param>
 internal sealed record ConsequenceResponse(
-    RegistrationId Registration, RegistrationState Was, AttendanceMode WasIn, RegistrationState State, AttendanceMode Mode, bool HasToChoose)
+    RegistrationId Registration,
+    RegistrationState Was,
+    AttendanceMode WasIn,
+    RegistrationState State,
+    AttendanceMode Mode,
+    bool HasToChoose
+)
 {
     public static ConsequenceResponse From(ShapeConsequence it) =>
         new(it.Id, it.Was, it.WasIn, it.State, it.Mode, it.HasToChoose);

@@ -22,8 +22,17 @@ internal sealed record AttendanceDay(DateOnly? Day, Problem? Problem) : IBound, 
 
     /// <summary>An idempotency key covers the path and the body, so that the day needs a command of its own.</summary>
     public Command Of(Command command) =>
-        Day is { } day ? command with { Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{day:yyyy-MM-dd}") } : command;
+        Day is { } day
+            ? command with
+            {
+                Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{day:yyyy-MM-dd}"),
+            }
+            : command;
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Takes("day", "The day of an activity over several, for example 2027-01-11. Omit it for the day that it is.", typeof(DateOnly));
+        builder.Takes(
+            "day",
+            "The day of an activity over several, for example 2027-01-11. Omit it for the day that it is.",
+            typeof(DateOnly)
+        );
 }

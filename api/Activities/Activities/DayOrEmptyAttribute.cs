@@ -7,7 +7,9 @@ namespace NetworkBackend.Api.Activities;
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class DayOrEmptyAttribute : RegularExpressionAttribute
 {
-    public DayOrEmptyAttribute() : base(@"^(\d{4}-\d{2}-\d{2})?$") => ErrorMessage = "must be a date, e.g. 2026-05-17, or empty";
+    public DayOrEmptyAttribute()
+        : base(@"^(\d{4}-\d{2}-\d{2})?$") => ErrorMessage = "must be a date, e.g. 2026-05-17, or empty";
 
-    public override bool IsValid(object? value) => value is null or "" || DayAttribute.Read(value as string) is not null;
+    public override bool IsValid(object? value) =>
+        value is null or "" || DayAttribute.Read(value as string) is not null;
 }

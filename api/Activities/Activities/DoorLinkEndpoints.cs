@@ -18,8 +18,10 @@ internal sealed record DoorLinkResponse(string Link, DateTimeOffset? Until) : IS
 internal static class DoorLinkEndpoints
 {
     private static readonly Problem namesOutOfScope = new(
-        403, "registration.names_out_of_scope",
-        "The link shows the names of the participants, and the key's scopes do not. Use a key that also has the scope `registrations.read`.");
+        403,
+        "registration.names_out_of_scope",
+        "The link shows the names of the participants, and the key's scopes do not. Use a key that also has the scope `registrations.read`."
+    );
 
     public static void MapDoorLink(this RouteGroupBuilder group)
     {
@@ -29,18 +31,32 @@ internal static class DoorLinkEndpoints
 
     /// <summary>The link shows names, so that a key with scopes needs the permission to read them, too.</summary>
     private static async Task<ApiResult<DoorLinkResponse>> Make(
-        ActivityId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (!ActivityOperations.ListRegistrations.IsWithin(write.Command.By))
         {
             return namesOutOfScope;
         }
 
-        return (await grains.Activity(id).MakeDoorLink(write.Command, cancellation)).ToResult(it => new DoorLinkResponse($"/dor/{id}/{it.Code}", it.Until))
-                with { Status = StatusCodes.Status201Created };
+        return (await grains.Activity(id).MakeDoorLink(write.Command, cancellation)).ToResult(
+            it => new DoorLinkResponse($"/dor/{id}/{it.Code}", it.Until)
+        ) with
+        {
+            Status = StatusCodes.Status201Created,
+        };
     }
 
     private static async Task<ApiResult<NoContent>> Withdraw(
-        ActivityId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        await grains.Activity(id).WithdrawDoorLink(write.Command, cancellation) is { } refusal ? refusal.ToProblem() : NoContent.It;
+        ActivityId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        await grains.Activity(id).WithdrawDoorLink(write.Command, cancellation) is { } refusal
+            ? refusal.ToProblem()
+            : NoContent.It;
 }

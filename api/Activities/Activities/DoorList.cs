@@ -23,10 +23,15 @@ internal static class DoorList
     ];
 
     public static async Task<FileResult> Give(
-        ActivityId id, CsvReader reader, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        CsvReader reader,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         List<RegistrationView> all = [];
-        for (RegistrationId? last = null; ;)
+        for (RegistrationId? last = null; ; )
         {
             var outcome = await grains.Activity(id).Registrations(caller, null, last, AtOnce, cancellation);
             if (!outcome.Succeeded)
@@ -43,19 +48,41 @@ internal static class DoorList
             last = outcome.Value[^1].Id;
         }
 
-        var days = (await grains.Activity(id).Get(caller, cancellation)).Value is { Days: { IsDefault: false } several } ? several : [];
-        var content = reader.IsExcel ? AttendanceSheet.Of(all, days)
+        var days = (await grains.Activity(id).Get(caller, cancellation)).Value is { Days: { IsDefault: false } several }
+            ? several
+            : [];
+        var content = reader.IsExcel
+            ? AttendanceSheet.Of(all, days)
             : CsvFile.Of(columns, AttendanceSheet.Coming(all).Select(RegistrationResponse.From).Select(Row));
-        return new FileResult(content, CsvFile.MediaType, $"{id}.csv", EntityTag.Of(content)) { IsSensitive = true, IsDownload = reader.IsExcel };
+        return new FileResult(content, CsvFile.MediaType, $"{id}.csv", EntityTag.Of(content))
+        {
+            IsSensitive = true,
+            IsDownload = reader.IsExcel,
+        };
     }
 
     private static object[] Row(RegistrationResponse it) =>
-    [
-        it.Name ?? "", it.Party, EnumNames.Of(it.State), EnumNames.Of(it.Mode), it.Organisation?.Value ?? "", it.Phone ?? "", it.Email ?? "",
-        Notes(it), it.ExternalId ?? "", it.Id.Value,
-        it.Food ?? "", it.Overnight switch { true => "yes", false => "no", null => "" }, it.Transport ?? "",
-        string.Join(' ', (it.Days ?? []).Select(day => day.ToString("O", CultureInfo.InvariantCulture))),
-    ];
+        [
+            it.Name ?? "",
+            it.Party,
+            EnumNames.Of(it.State),
+            EnumNames.Of(it.Mode),
+            it.Organisation?.Value ?? "",
+            it.Phone ?? "",
+            it.Email ?? "",
+            Notes(it),
+            it.ExternalId ?? "",
+            it.Id.Value,
+            it.Food ?? "",
+            it.Overnight switch
+            {
+                true => "yes",
+                false => "no",
+                null => "",
+            },
+            it.Transport ?? "",
+            string.Join(' ', (it.Days ?? []).Select(day => day.ToString("O", CultureInfo.InvariantCulture))),
+        ];
 
     /// <summary>A likely duplicate has its note in a row of its own.</summary>
     private static string Notes(RegistrationResponse person)

@@ -17,10 +17,15 @@ internal sealed record RedactActivityRequest
 
 internal static class RedactionEndpoints
 {
-    public static void MapRedactions(this RouteGroupBuilder group) => group.MapPost("/{id}/redactions", Redact).Is(ActivityOperations.RedactActivity);
+    public static void MapRedactions(this RouteGroupBuilder group) =>
+        group.MapPost("/{id}/redactions", Redact).Is(ActivityOperations.RedactActivity);
 
     private static async Task<ApiResult<ActivityResponse>> Redact(
-        ActivityId id, Write<RedactActivityRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        Write<RedactActivityRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var outcome = await grains.Activity(id).Redact(write.Command, write.Body.Reason, cancellation);
         return await ActivityEndpoints.Respond(outcome, grains, cancellation);

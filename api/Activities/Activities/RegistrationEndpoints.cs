@@ -20,24 +20,41 @@ internal static class RegistrationEndpoints
         group.MapPost("/{id}/registrations", Register).Is(ActivityOperations.Register);
         group.MapMethods("/{id}/registrations", Endpoints.Read, List).Is(ActivityOperations.ListRegistrations);
         group.MapPost("/{id}/registrations/list", RegisterAll).Is(ActivityOperations.RegisterSeveral);
-        group.MapMethods("/{id}/registrations.csv", Endpoints.Read, DoorList.Give).Is(ActivityOperations.GetDoorList).AnswersFile(CsvFile.MediaType);
-        group.MapMethods("/{id}/registrations/organisations", Endpoints.Read, Origins).Is(ActivityOperations.CountRegistrations);
+        group
+            .MapMethods("/{id}/registrations.csv", Endpoints.Read, DoorList.Give)
+            .Is(ActivityOperations.GetDoorList)
+            .AnswersFile(CsvFile.MediaType);
+        group
+            .MapMethods("/{id}/registrations/organisations", Endpoints.Read, Origins)
+            .Is(ActivityOperations.CountRegistrations);
         group.MapPatch("/{id}/registrations/{registration}", Correct).Is(ActivityOperations.CorrectRegistration);
         group.MapDelete("/{id}/registrations/{registration}", Erase).Is(ActivityOperations.EraseRegistration);
-        group.MapPost("/{id}/registrations/{registration}/private-link", ReplaceLink).Is(ActivityOperations.ReplacePrivateLink);
+        group
+            .MapPost("/{id}/registrations/{registration}/private-link", ReplaceLink)
+            .Is(ActivityOperations.ReplacePrivateLink);
         group.MapMethods("/{id}/registrations/own", Endpoints.Read, Own).Is(ActivityOperations.ListOwnRegistrations);
-        group.MapMethods("/{id}/registrations/{registration}", Endpoints.Read, Get).Is(ActivityOperations.GetRegistration);
-        group.MapMethods("/{id}/registrations/{registration}/notices", Endpoints.Read, Notices).Is(ActivityOperations.ListRegistrationNotices);
+        group
+            .MapMethods("/{id}/registrations/{registration}", Endpoints.Read, Get)
+            .Is(ActivityOperations.GetRegistration);
+        group
+            .MapMethods("/{id}/registrations/{registration}/notices", Endpoints.Read, Notices)
+            .Is(ActivityOperations.ListRegistrationNotices);
         group.MapPost("/{id}/registrations/{registration}/cancel", Cancel).Is(ActivityOperations.CancelRegistration);
         group.MapPost("/{id}/registrations/{registration}/accept", Accept).Is(ActivityOperations.AcceptOffer);
         group.MapPost("/{id}/registrations/{registration}/choose", Choose).Is(ActivityOperations.ChooseMode);
         group.MapPost("/{id}/registrations/{registration}/attend", Attend).Is(ActivityOperations.AttendActivity);
-        group.MapDelete("/{id}/registrations/{registration}/attend", TakeBackAttendance).Is(ActivityOperations.TakeBackAttendance);
+        group
+            .MapDelete("/{id}/registrations/{registration}/attend", TakeBackAttendance)
+            .Is(ActivityOperations.TakeBackAttendance);
         group.MapMethods("/{id}/waitlist/journal", Endpoints.Read, Journal).Is(ActivityOperations.ListWaitlistJournal);
     }
 
     private static async Task<ApiResult<RegistrationResponse>> Register(
-        ActivityId id, Write<RegistrationRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        Write<RegistrationRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (write.Body.Fault() is { } problem)
         {
@@ -53,20 +70,33 @@ internal static class RegistrationEndpoints
         return outcome.ToResult(it => RegistrationResponse.From(it, id)) with
         {
             Status = outcome.Succeeded ? RegistrationResponse.StatusOf(outcome.Value) : null,
-            Location = outcome.Value is { WasThere: false } ? $"/v1/activities/{id}/registrations/{outcome.Value.Id}" : null,
+            Location = outcome.Value is { WasThere: false }
+                ? $"/v1/activities/{id}/registrations/{outcome.Value.Id}"
+                : null,
         };
     }
 
     private static Task<Outcome<RegistrationView>> RegisterOne(
-        ActivityId id, Command command, NewRegistration who, IGrainFactory grains, CancellationToken cancellation) =>
-        who.Details is null ? grains.Activity(id).Register(command, who, cancellation) : grains.Activity(id).Enter(command, who, cancellation);
+        ActivityId id,
+        Command command,
+        NewRegistration who,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        who.Details is null
+            ? grains.Activity(id).Register(command, who, cancellation)
+            : grains.Activity(id).Enter(command, who, cancellation);
 
     /// <summary>
     /// Registers the rows in order, because seats are given in the order of arrival. Each row is a command of its own, so a repeated request changes nothing
     /// for those already registered.
     /// </summary>
     private static async Task<ApiResult<RegistrationListResponse>> RegisterAll(
-        ActivityId id, Write<RegistrationListRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        Write<RegistrationListRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         // One refusal for the whole request, instead of one for each row.
         var begun = await grains.Activity(id).BeginList(write.Command with { Expected = null }, cancellation);
@@ -79,7 +109,11 @@ internal static class RegistrationEndpoints
         var results = ImmutableArray.CreateBuilder<RegistrationResult>();
         foreach (var (i, sent) in write.Body.Registrations.Index())
         {
-            var command = write.Command with { Id = string.Create(CultureInfo.InvariantCulture, $"{write.Command.Id}:{i}"), Expected = null };
+            var command = write.Command with
+            {
+                Id = string.Create(CultureInfo.InvariantCulture, $"{write.Command.Id}:{i}"),
+                Expected = null,
+            };
             var (row, externalId, problem) = RegistrationRequest.Read(sent);
             if (row is null)
             {
@@ -87,7 +121,17 @@ internal static class RegistrationEndpoints
                 continue;
             }
 
-            var outcome = await RegisterOne(id, command, row.ToRegistration() with { IsListed = true, IdsMoved = idsMoved }, grains, cancellation);
+            var outcome = await RegisterOne(
+                id,
+                command,
+                row.ToRegistration() with
+                {
+                    IsListed = true,
+                    IdsMoved = idsMoved,
+                },
+                grains,
+                cancellation
+            );
             results.Add(RegistrationResult.Of(externalId, outcome, id));
             idsMoved |= outcome.Value is { HasOtherId: true };
 
@@ -99,41 +143,92 @@ internal static class RegistrationEndpoints
     }
 
     private static async Task<ApiResult<RegistrationResponse>> Correct(
-        ActivityId id, RegistrationId registration, Write<RegistrationPatch> write, IGrainFactory grains, CancellationToken cancellation) =>
-        write.Body.Email is { Length: > 0 } email && PersonRequest.IsImpossible(email)
-            ? PersonRequest.ImpossibleEmail
-            : write.Body.ToDetails() is var sent && SpreadsheetCells.Fault(sent) is { } problem ? problem
-            : (await grains.Activity(id).CorrectParty(write.Command, registration, sent, write.Body.Party, cancellation))
-                .ToResult(it => RegistrationResponse.From(it, id));
+        ActivityId id,
+        RegistrationId registration,
+        Write<RegistrationPatch> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        write.Body.Email is { Length: > 0 } email && PersonRequest.IsImpossible(email) ? PersonRequest.ImpossibleEmail
+        : write.Body.ToDetails() is var sent && SpreadsheetCells.Fault(sent) is { } problem ? problem
+        : (
+            await grains.Activity(id).CorrectParty(write.Command, registration, sent, write.Body.Party, cancellation)
+        ).ToResult(it => RegistrationResponse.From(it, id));
 
     private static async Task<ApiResult<RegistrationResponse>> ReplaceLink(
-        ActivityId id, RegistrationId registration, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(id).ReplacePrivateLink(write.Command, registration, cancellation)).ToResult(it => RegistrationResponse.From(it, id));
+        ActivityId id,
+        RegistrationId registration,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Activity(id).ReplacePrivateLink(write.Command, registration, cancellation)).ToResult(it =>
+            RegistrationResponse.From(it, id)
+        );
 
     private static async Task<ApiResult<NoContent>> Erase(
-        ActivityId id, RegistrationId registration, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(id).EraseEntry(write.Command, registration, cancellation)).ToResult(_ => NoContent.It);
+        ActivityId id,
+        RegistrationId registration,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Activity(id).EraseEntry(write.Command, registration, cancellation)).ToResult(_ => NoContent.It);
 
-    private static async Task<ApiResult<OriginsResponse>> Origins(ActivityId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(id).Origins(caller, cancellation)).ToResult(all => new OriginsResponse([.. all.Select(OriginResponse.From)]));
+    private static async Task<ApiResult<OriginsResponse>> Origins(
+        ActivityId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Activity(id).Origins(caller, cancellation)).ToResult(all => new OriginsResponse([
+            .. all.Select(OriginResponse.From),
+        ]));
 
     private static async Task<ApiResult<ListResponse<RegistrationResponse>>> List(
-        ActivityId id, RegistrationListFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        RegistrationListFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await grains.Activity(id).VisibleRegistrations(caller, filter.State, filter.After, filter.Page.Fetch, cancellation);
-        return outcome.Succeeded ? filter.Page.Of(outcome.Value, it => it.Id.Value, RegistrationResponse.From) : outcome.Refusal.ToProblem();
+        var outcome = await grains
+            .Activity(id)
+            .VisibleRegistrations(caller, filter.State, filter.After, filter.Page.Fetch, cancellation);
+        return outcome.Succeeded
+            ? filter.Page.Of(outcome.Value, it => it.Id.Value, RegistrationResponse.From)
+            : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<OwnRegistrationsResponse>> Own(ActivityId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
+    private static async Task<ApiResult<OwnRegistrationsResponse>> Own(
+        ActivityId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         (await grains.Activity(id).OwnRegistrations(caller, cancellation)).ToResult(
-            all => new OwnRegistrationsResponse([.. all.Select(RegistrationResponse.From)]));
+            all => new OwnRegistrationsResponse([.. all.Select(RegistrationResponse.From)])
+        );
 
     private static async Task<ApiResult<RegistrationResponse>> Get(
-        ActivityId id, RegistrationId registration, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(id).Registration(caller, registration, cancellation)).ToResult(RegistrationResponse.From);
+        ActivityId id,
+        RegistrationId registration,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Activity(id).Registration(caller, registration, cancellation)).ToResult(
+            RegistrationResponse.From
+        );
 
     private static async Task<ApiResult<ListResponse<RegistrationNoticeResponse>>> Notices(
-        ActivityId id, RegistrationId registration, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        RegistrationId registration,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (!long.TryParse(page.After ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var after))
         {
@@ -141,35 +236,83 @@ internal static class RegistrationEndpoints
         }
 
         var outcome = await grains.Activity(id).Notices(caller, registration, after, page.Fetch, cancellation);
-        return outcome.Succeeded ? page.Of(outcome.Value, it => it.Seq.ToString(CultureInfo.InvariantCulture), RegistrationNoticeResponse.From)
+        return outcome.Succeeded
+            ? page.Of(
+                outcome.Value,
+                it => it.Seq.ToString(CultureInfo.InvariantCulture),
+                RegistrationNoticeResponse.From
+            )
             : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<RegistrationResponse>> Cancel(
-        ActivityId id, RegistrationId registration, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(id).Cancel(write.Command, registration, cancellation)).ToResult(RegistrationResponse.From);
+        ActivityId id,
+        RegistrationId registration,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Activity(id).Cancel(write.Command, registration, cancellation)).ToResult(
+            RegistrationResponse.From
+        );
 
     private static async Task<ApiResult<RegistrationResponse>> Accept(
-        ActivityId id, RegistrationId registration, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(id).AcceptOffer(write.Command, registration, cancellation)).ToResult(RegistrationResponse.From);
+        ActivityId id,
+        RegistrationId registration,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Activity(id).AcceptOffer(write.Command, registration, cancellation)).ToResult(
+            RegistrationResponse.From
+        );
 
     private static async Task<ApiResult<RegistrationResponse>> Choose(
-        ActivityId id, RegistrationId registration, Write<ChoiceRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(id).Choose(write.Command, registration, write.Body.Mode, cancellation))
-            .ToResult(RegistrationResponse.From);
+        ActivityId id,
+        RegistrationId registration,
+        Write<ChoiceRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Activity(id).Choose(write.Command, registration, write.Body.Mode, cancellation)).ToResult(
+            RegistrationResponse.From
+        );
 
     private static async Task<ApiResult<RegistrationResponse>> Attend(
-        ActivityId id, RegistrationId registration, AttendanceDay on, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (on.Day is { } day ? await grains.Activity(id).AttendOn(on.Of(write.Command), registration, day, cancellation)
-            : await grains.Activity(id).Attend(write.Command, registration, cancellation)).ToResult(RegistrationResponse.From);
+        ActivityId id,
+        RegistrationId registration,
+        AttendanceDay on,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            on.Day is { } day
+                ? await grains.Activity(id).AttendOn(on.Of(write.Command), registration, day, cancellation)
+                : await grains.Activity(id).Attend(write.Command, registration, cancellation)
+        ).ToResult(RegistrationResponse.From);
 
     private static async Task<ApiResult<RegistrationResponse>> TakeBackAttendance(
-        ActivityId id, RegistrationId registration, AttendanceDay on, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (on.Day is { } day ? await grains.Activity(id).TakeBackAttendanceOn(on.Of(write.Command), registration, day, cancellation)
-            : await grains.Activity(id).TakeBackAttendance(write.Command, registration, cancellation)).ToResult(RegistrationResponse.From);
+        ActivityId id,
+        RegistrationId registration,
+        AttendanceDay on,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            on.Day is { } day
+                ? await grains.Activity(id).TakeBackAttendanceOn(on.Of(write.Command), registration, day, cancellation)
+                : await grains.Activity(id).TakeBackAttendance(write.Command, registration, cancellation)
+        ).ToResult(RegistrationResponse.From);
 
     private static async Task<ApiResult<ListResponse<SeatEntryResponse>>> Journal(
-        ActivityId id, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var (after, isWrong) = After(page.After);
         if (isWrong)
@@ -179,15 +322,24 @@ internal static class RegistrationEndpoints
 
         var outcome = await grains.Activity(id).WaitlistJournal(caller, after, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.Of(outcome.Value, it => string.Create(CultureInfo.InvariantCulture, $"{it.Version} {it.Index}"), SeatEntryResponse.From)
+            ? page.Of(
+                outcome.Value,
+                it => string.Create(CultureInfo.InvariantCulture, $"{it.Version} {it.Index}"),
+                SeatEntryResponse.From
+            )
             : outcome.Refusal.ToProblem();
     }
 
-    private static (SeatCursor? After, bool IsWrong) After(string? key) => key?.Split(' ') switch
-    {
-        null => (null, false),
-        [var version, var index] when long.TryParse(version, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            && int.TryParse(index, NumberStyles.None, CultureInfo.InvariantCulture, out var place) => (new(number, place), false),
-        _ => (null, true),
-    };
+    private static (SeatCursor? After, bool IsWrong) After(string? key) =>
+        key?.Split(' ') switch
+        {
+            null => (null, false),
+            [var version, var index]
+                when long.TryParse(version, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                    && int.TryParse(index, NumberStyles.None, CultureInfo.InvariantCulture, out var place) => (
+                new(number, place),
+                false
+            ),
+            _ => (null, true),
+        };
 }

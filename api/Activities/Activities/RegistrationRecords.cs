@@ -19,8 +19,12 @@ namespace NetworkBackend.Api.Activities;
 /// <summary>A new registration. People register themselves; organisers can also register a person with an account here, or anybody else by name.</summary>
 internal sealed record RegistrationRequest
 {
-    public static Problem PersonOrName { get; } = new(
-        422, "registration.person_or_name", "Send `person` for somebody who is registered here, or `name` for anybody else, but not both.");
+    public static Problem PersonOrName { get; } =
+        new(
+            422,
+            "registration.person_or_name",
+            "Send `person` for somebody who is registered here, or `name` for anybody else, but not both."
+        );
 
     public static Problem NoName => Explanations.Problem("registration.no_name");
 
@@ -49,7 +53,11 @@ internal sealed record RegistrationRequest
 
     /// <summary>The participant's e-mail address. Empty for none. Forms such as <c>Kari &lt;kari@senteret.example&gt;</c> are accepted too.</summary>
     [StringLength(RegistrantDetailsLimits.Email)]
-    public string? Email { get; init => field = Cleaned(value); }
+    public string? Email
+    {
+        get;
+        init => field = Cleaned(value);
+    }
 
     /// <summary>The participant's telephone number. Empty for none.</summary>
     [StringLength(RegistrantDetailsLimits.Phone)]
@@ -96,16 +104,25 @@ internal sealed record RegistrationRequest
     /// <summary>The validation error; null if the request is valid.</summary>
     public Problem? Fault() =>
         string.IsNullOrEmpty(Name)
-            ? (Name ?? Email ?? Phone ?? Note ?? Food ?? Transport ?? ExternalId) is null && Overnight is null ? null : NoName
-        : Person is not null ? PersonOrName
-        : Email is { Length: > 0 } && PersonRequest.IsImpossible(Email) ? PersonRequest.ImpossibleEmail
-        : SpreadsheetCells.Fault(ToRegistration().Details!);
+            ? (Name ?? Email ?? Phone ?? Note ?? Food ?? Transport ?? ExternalId) is null && Overnight is null
+                ? null
+                : NoName
+            : Person is not null
+                ? PersonOrName
+                : Email is { Length: > 0 } && PersonRequest.IsImpossible(Email)
+                    ? PersonRequest.ImpossibleEmail
+                    : SpreadsheetCells.Fault(ToRegistration().Details!);
 
     /// <summary>One registration of a list, or its error. The list itself is not validated beyond its length.</summary>
     public static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) Read(JsonElement sent)
     {
         var read = ReadRow(sent);
-        return read.Problem is { } problem && IsEmptyRow(sent) ? read with { Problem = problem with { Detail = EmptyRow, Errors = null } } : read;
+        return read.Problem is { } problem && IsEmptyRow(sent)
+            ? read with
+            {
+                Problem = problem with { Detail = EmptyRow, Errors = null },
+            }
+            : read;
     }
 
     private const string EmptyRow = "This row is empty. Leave it out.";
@@ -114,15 +131,23 @@ internal sealed record RegistrationRequest
     private static readonly string[] cells = ["name", "email", "phone", "note", "food", "transport", "externalId"];
 
     /// <summary>True if a spreadsheet has nothing in the row. The other fields can be the same in all rows.</summary>
-    private static bool IsEmptyRow(JsonElement sent) => sent.ValueKind == JsonValueKind.Object && cells.Any(it => sent.TryGetProperty(it, out _))
-        && cells.All(it => !sent.TryGetProperty(it, out var cell) || cell.ValueKind == JsonValueKind.Null
-            || (cell.ValueKind == JsonValueKind.String && string.IsNullOrWhiteSpace(cell.GetString())));
+    private static bool IsEmptyRow(JsonElement sent) =>
+        sent.ValueKind == JsonValueKind.Object
+        && cells.Any(it => sent.TryGetProperty(it, out _))
+        && cells.All(it =>
+            !sent.TryGetProperty(it, out var cell)
+            || cell.ValueKind == JsonValueKind.Null
+            || (cell.ValueKind == JsonValueKind.String && string.IsNullOrWhiteSpace(cell.GetString()))
+        );
 
     private static (RegistrationRequest? Row, string? ExternalId, Problem? Problem) ReadRow(JsonElement sent)
     {
         if (BodyValidator.Of(sent, typeof(RegistrationRequest)) is { } wrong)
         {
-            var isKnown = sent.ValueKind == JsonValueKind.Object && wrong.Errors is { Count: < BodyValidator.Most } all && !all.ContainsKey("$.externalId");
+            var isKnown =
+                sent.ValueKind == JsonValueKind.Object
+                && wrong.Errors is { Count: < BodyValidator.Most } all
+                && !all.ContainsKey("$.externalId");
             return (null, isKnown && sent.TryGetProperty("externalId", out var id) ? id.GetString() : null, wrong);
         }
 
@@ -130,11 +155,15 @@ internal sealed record RegistrationRequest
         return row.Fault() is { } fault ? (null, row.ExternalId, fault) : (row, row.ExternalId, null);
     }
 
-    public NewRegistration ToRegistration() => new(Mode, Party, ShareOf, Organisation, Person)
-    {
-        Details = Name is null ? null : new(Name, Email, Phone, Note, ExternalId) { Answers = new(Food, Overnight, Transport) },
-        Again = Again, IsNamesake = Namesake,
-    };
+    public NewRegistration ToRegistration() =>
+        new(Mode, Party, ShareOf, Organisation, Person)
+        {
+            Details = Name is null
+                ? null
+                : new(Name, Email, Phone, Note, ExternalId) { Answers = new(Food, Overnight, Transport) },
+            Again = Again,
+            IsNamesake = Namesake,
+        };
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
     public override string ToString() => nameof(RegistrationRequest);
@@ -155,7 +184,11 @@ internal sealed record RegistrationPatch : IMergePatch
     public string? Name { get; init; }
 
     [StringLength(RegistrantDetailsLimits.Email)]
-    public string? Email { get; init => field = RegistrationRequest.Cleaned(value); }
+    public string? Email
+    {
+        get;
+        init => field = RegistrationRequest.Cleaned(value);
+    }
 
     [StringLength(RegistrantDetailsLimits.Phone)]
     public string? Phone { get; init; }
@@ -175,7 +208,8 @@ internal sealed record RegistrationPatch : IMergePatch
     [Range(1, 100)]
     public int? Party { get; init; }
 
-    public RegistrantDetails ToDetails() => new(Name, Email, Phone, Note, null) { Answers = new(Food, Overnight, Transport) };
+    public RegistrantDetails ToDetails() =>
+        new(Name, Email, Phone, Note, null) { Answers = new(Food, Overnight, Transport) };
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
     public override string ToString() => nameof(RegistrationPatch);
@@ -222,7 +256,13 @@ internal sealed record ChoiceRequest
 /// <param name="Days">The days on which the participant was there, of an activity over several.</param>
 /// <param name="ActivityState">The state of the activity. A registration keeps its own <c>state</c> when that is cancelled or postponed.</param>
 internal sealed record RegistrationResponse(
-    RegistrationId Id, RegistrationState State, AttendanceMode Mode, int Party, OrganisationId? ShareOf, int? Place, DateTimeOffset? OfferExpires,
+    RegistrationId Id,
+    RegistrationState State,
+    AttendanceMode Mode,
+    int Party,
+    OrganisationId? ShareOf,
+    int? Place,
+    DateTimeOffset? OfferExpires,
     DateTimeOffset? ChooseUntil,
     SeatCause Cause,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PersonId? Person,
@@ -237,10 +277,12 @@ internal sealed record RegistrationResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? ExternalId,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? MeetingUrl,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? DetailsUntil,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<SignedUpAgainResponse>? SignedUpAgain,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        ImmutableArray<SignedUpAgainResponse>? SignedUpAgain,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? PrivateLink,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DateOnly>? Days,
-    ActivityState ActivityState) : ITagged, ISensitive
+    ActivityState ActivityState
+) : ITagged, ISensitive
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -248,53 +290,75 @@ internal sealed record RegistrationResponse(
     public static RegistrationResponse From(RegistrationView it) => From(it, null);
 
     /// <summary>201 if the request registered the participant, and 200 if they were registered before.</summary>
-    public static int StatusOf(RegistrationView it) => it.WasThere ? StatusCodes.Status200OK : StatusCodes.Status201Created;
+    public static int StatusOf(RegistrationView it) =>
+        it.WasThere ? StatusCodes.Status200OK : StatusCodes.Status201Created;
 
     /// <param name="it">The registration.</param>
     /// <param name="activity">The activity, in responses that can have a new private link.</param>
-    public static RegistrationResponse From(RegistrationView it, ActivityId? activity) => new(
-        Id: it.Id,
-        State: it.State,
-        Mode: it.Mode,
-        Party: it.Party,
-        ShareOf: it.ShareOf,
-        Place: it.Place,
-        OfferExpires: it.OfferExpires,
-        ChooseUntil: it.ChooseUntil,
-        Cause: it.Cause,
-        Person: it.Person,
-        Organisation: it.Organisation,
-        Name: it.Details?.Name,
-        Email: it.Details?.Email,
-        Phone: it.Details?.Phone,
-        Note: it.Details?.Note,
-        Food: it.Details?.Answers?.Food,
-        Overnight: it.Details?.Answers?.Overnight,
-        Transport: it.Details?.Answers?.Transport,
-        ExternalId: it.Details?.ExternalId,
-        MeetingUrl: it.Meeting,
-        DetailsUntil: it.DetailsUntil,
-        SignedUpAgain: it.Repeats.IsDefaultOrEmpty ? null : [.. it.Repeats.Select(SignedUpAgainResponse.From)],
-        PrivateLink: activity is { } id && it.PrivateCode is { } code ? $"/pamelding/{id}/{code}" : null,
-        Days: it.Days.IsDefaultOrEmpty ? null : it.Days,
-        ActivityState: it.ActivityState)
-    {
-        Tag = EntityTag.Of(it.Version, it.Details is { } details ? $"full.{DigestOf(details, it.Repeats)}" : it.Person is null ? null : "full"),
-    };
+    public static RegistrationResponse From(RegistrationView it, ActivityId? activity) =>
+        new(
+            Id: it.Id,
+            State: it.State,
+            Mode: it.Mode,
+            Party: it.Party,
+            ShareOf: it.ShareOf,
+            Place: it.Place,
+            OfferExpires: it.OfferExpires,
+            ChooseUntil: it.ChooseUntil,
+            Cause: it.Cause,
+            Person: it.Person,
+            Organisation: it.Organisation,
+            Name: it.Details?.Name,
+            Email: it.Details?.Email,
+            Phone: it.Details?.Phone,
+            Note: it.Details?.Note,
+            Food: it.Details?.Answers?.Food,
+            Overnight: it.Details?.Answers?.Overnight,
+            Transport: it.Details?.Answers?.Transport,
+            ExternalId: it.Details?.ExternalId,
+            MeetingUrl: it.Meeting,
+            DetailsUntil: it.DetailsUntil,
+            SignedUpAgain: it.Repeats.IsDefaultOrEmpty ? null : [.. it.Repeats.Select(SignedUpAgainResponse.From)],
+            PrivateLink: activity is { } id && it.PrivateCode is { } code ? $"/pamelding/{id}/{code}" : null,
+            Days: it.Days.IsDefaultOrEmpty ? null : it.Days,
+            ActivityState: it.ActivityState
+        )
+        {
+            Tag = EntityTag.Of(
+                it.Version,
+                it.Details is { } details ? $"full.{DigestOf(details, it.Repeats)}"
+                    : it.Person is null ? null
+                    : "full"
+            ),
+        };
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
     public override string ToString() => $"RegistrationResponse {{ Id = {Id} }}";
 
     /// <summary>The ETag includes a digest of the personal data, because corrections do not change the activity's version.</summary>
-    private static string DigestOf(RegistrantDetails it, ImmutableArray<RepeatedSignUp> repeats) => Convert.ToHexStringLower(SHA256.HashData(
-        JsonSerializer.SerializeToUtf8Bytes((string?[])[
-            it.Name, it.Email, it.Phone, it.Note, it.ExternalId, .. Answers(it.Answers),
-            .. repeats.IsDefault ? [] : repeats.SelectMany(Repeat)])))[..12];
+    private static string DigestOf(RegistrantDetails it, ImmutableArray<RepeatedSignUp> repeats) =>
+        Convert.ToHexStringLower(
+            SHA256.HashData(
+                JsonSerializer.SerializeToUtf8Bytes(
+                    (string?[])
+                        [
+                            it.Name,
+                            it.Email,
+                            it.Phone,
+                            it.Note,
+                            it.ExternalId,
+                            .. Answers(it.Answers),
+                            .. repeats.IsDefault ? [] : repeats.SelectMany(Repeat),
+                        ]
+                )
+            )
+        )[..12];
 
     private static IEnumerable<string?> Repeat(RepeatedSignUp it) =>
         [it.Note, .. Answers(it.Answers), .. it.LeftOver is { } who ? new[] { who.Name, who.Email, who.Phone } : []];
 
-    private static IEnumerable<string?> Answers(SignUpAnswers? it) => [it?.Food, it?.Overnight?.ToString(), it?.Transport];
+    private static IEnumerable<string?> Answers(SignUpAnswers? it) =>
+        [it?.Food, it?.Overnight?.ToString(), it?.Transport];
 }
 
 /// <summary>What somebody sent who signed up again.</summary>
@@ -307,11 +371,27 @@ internal sealed record RegistrationResponse(
 /// <param name="LeftOver">Only for repeats from before release 0.6.0 that outlasted the first registration: who was named.</param>
 /// <param name="Registration">Its id, if it has seats of its own or waits. Null for a repeat in an organiser's list, which has neither.</param>
 internal sealed record SignedUpAgainResponse(
-    int Party, string? Note, bool Cancelled, string? Food, bool? Overnight, string? Transport, LeftOverResponse? LeftOver, RegistrationId? Registration)
+    int Party,
+    string? Note,
+    bool Cancelled,
+    string? Food,
+    bool? Overnight,
+    string? Transport,
+    LeftOverResponse? LeftOver,
+    RegistrationId? Registration
+)
 {
-    public static SignedUpAgainResponse From(RepeatedSignUp it) => new(
-        it.Party, it.Note, it.IsCancelled, it.Answers?.Food, it.Answers?.Overnight, it.Answers?.Transport,
-        it.LeftOver is { } who ? new(who.Name, who.Email, who.Phone) : null, it.Registration);
+    public static SignedUpAgainResponse From(RepeatedSignUp it) =>
+        new(
+            it.Party,
+            it.Note,
+            it.IsCancelled,
+            it.Answers?.Food,
+            it.Answers?.Overnight,
+            it.Answers?.Transport,
+            it.LeftOver is { } who ? new(who.Name, who.Email, who.Phone) : null,
+            it.Registration
+        );
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
     public override string ToString() => nameof(SignedUpAgainResponse);
@@ -338,14 +418,41 @@ internal sealed record RegistrationListResponse(ImmutableArray<RegistrationResul
 /// <param name="Registration">The registration. If it was refused, the one that stands in the way; null if there is none.</param>
 /// <param name="Code">The problem code of the refusal; null if it succeeded.</param>
 /// <param name="Detail">A description of the refusal; null if it succeeded.</param>
-internal sealed record RegistrationResult(int Status, string? ExternalId, RegistrationResponse? Registration, string? Code, string? Detail)
+internal sealed record RegistrationResult(
+    int Status,
+    string? ExternalId,
+    RegistrationResponse? Registration,
+    string? Code,
+    string? Detail
+)
 {
     public static RegistrationResult Of(string? externalId, Outcome<RegistrationView> outcome, ActivityId activity) =>
-        outcome.Succeeded ? new(RegistrationResponse.StatusOf(outcome.Value), externalId, RegistrationResponse.From(outcome.Value, activity), null, null)
-            : Of(externalId, outcome.Refusal.ToProblem()) with { Registration = outcome.Value is { } there ? RegistrationResponse.From(there) : null };
+        outcome.Succeeded
+            ? new(
+                RegistrationResponse.StatusOf(outcome.Value),
+                externalId,
+                RegistrationResponse.From(outcome.Value, activity),
+                null,
+                null
+            )
+            : Of(externalId, outcome.Refusal.ToProblem()) with
+            {
+                Registration = outcome.Value is { } there ? RegistrationResponse.From(there) : null,
+            };
 
-    public static RegistrationResult Of(string? externalId, Problem problem) => new(problem.Status, externalId, null, problem.Code, problem.Errors is { } errors
-        ? string.Join(' ', errors.Select(it => $"`{it.Key.TrimStart('$', '.')}` {string.Join(", ", it.Value)}.")) : problem.Detail);
+    public static RegistrationResult Of(string? externalId, Problem problem) =>
+        new(
+            problem.Status,
+            externalId,
+            null,
+            problem.Code,
+            problem.Errors is { } errors
+                ? string.Join(
+                    ' ',
+                    errors.Select(it => $"`{it.Key.TrimStart('$', '.')}` {string.Join(", ", it.Value)}.")
+                )
+                : problem.Detail
+        );
 
     /// <summary>Omits personal data, so that it never ends up in logs.</summary>
     public override string ToString() => $"RegistrationResult {{ Status = {Status} }}";
@@ -376,10 +483,15 @@ internal sealed record OwnRegistrationsResponse(ImmutableArray<RegistrationRespo
 /// <param name="Party">The number of people.</param>
 /// <param name="Cause">The cause of the change.</param>
 internal sealed record SeatEntryResponse(
-    DateTimeOffset At, RegistrationId Registration, RegistrationState State, AttendanceMode Mode, int Party, SeatCause Cause)
+    DateTimeOffset At,
+    RegistrationId Registration,
+    RegistrationState State,
+    AttendanceMode Mode,
+    int Party,
+    SeatCause Cause
+)
 {
-    public static SeatEntryResponse From(SeatEntry it) =>
-        new(it.At, it.Id, it.State, it.Mode, it.Party, it.Cause);
+    public static SeatEntryResponse From(SeatEntry it) => new(it.At, it.Id, it.State, it.Mode, it.Party, it.Cause);
 }
 
 /// <summary>A notification to a registrant.</summary>

@@ -7,18 +7,26 @@ namespace NetworkBackend.Api.Activities;
 /// <summary>Finds details of participants that a spreadsheet program has damaged. They must not replace good ones.</summary>
 internal static partial class SpreadsheetCells
 {
-    public static Problem RoundedNumber { get; } = new(
-        422, "registration.rounded_number",
-        "`phone` or `externalId` has a number as spreadsheets shorten it, such as 9,61E+07, and its last digits are lost. Format the column as text first.");
+    public static Problem RoundedNumber { get; } =
+        new(
+            422,
+            "registration.rounded_number",
+            "`phone` or `externalId` has a number as spreadsheets shorten it, such as 9,61E+07, and its last digits are lost. Format the column as text first."
+        );
 
-    public static Problem DamagedCell { get; } = new(
-        422, "registration.damaged_cell",
-        "A field has a spreadsheet's error instead of a value, such as #N/A, or `phone` has decimals. Correct the cell, and format its column as text.");
+    public static Problem DamagedCell { get; } =
+        new(
+            422,
+            "registration.damaged_cell",
+            "A field has a spreadsheet's error instead of a value, such as #N/A, or `phone` has decimals. Correct the cell, and format its column as text."
+        );
 
     /// <summary>The error; null if the details are whole.</summary>
     public static Problem? Fault(RegistrantDetails it) =>
         Has(Rounded(), it.Phone, it.ExternalId) ? RoundedNumber
-        : Has(Decimals(), it.Phone) || Has(ErrorValue(), it.Name, it.Phone, it.Note, it.Answers?.Food, it.Answers?.Transport, it.ExternalId) ? DamagedCell
+        : Has(Decimals(), it.Phone)
+        || Has(ErrorValue(), it.Name, it.Phone, it.Note, it.Answers?.Food, it.Answers?.Transport, it.ExternalId)
+            ? DamagedCell
         : null;
 
     private static bool Has(Regex damage, params string?[] cells) => cells.OfType<string>().Any(damage.IsMatch);

@@ -12,35 +12,64 @@ internal static class AgendaDays
 {
     private const int UsualDays = 7;
 
-    private static readonly DateTimeOffset earliest = NorwegianDates.Midnight(AgendaSelection.Earliest.ToDateTime(default));
-    private static readonly DateTimeOffset latest = NorwegianDates.Midnight(AgendaSelection.Latest.AddDays(1).ToDateTime(default));
+    private static readonly DateTimeOffset earliest = NorwegianDates.Midnight(
+        AgendaSelection.Earliest.ToDateTime(default)
+    );
+    private static readonly DateTimeOffset latest = NorwegianDates.Midnight(
+        AgendaSelection.Latest.AddDays(1).ToDateTime(default)
+    );
 
     /// <summary>The selection with its days; by default a week from today. Null if they are more than so many, or none.</summary>
     public static AgendaSelection? Days(this QueryReader query, HttpContext http, int mostDays)
     {
         var selection = query.Selection(SelectionRules.Dates);
-        var today = DateOnly.FromDateTime(NorwegianDates.Local(http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow()));
-        if (selection.From < earliest || selection.From >= latest || selection.To > latest || selection.To < selection.From)
+        var today = DateOnly.FromDateTime(
+            NorwegianDates.Local(http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow())
+        );
+        if (
+            selection.From < earliest
+            || selection.From >= latest
+            || selection.To > latest
+            || selection.To < selection.From
+        )
         {
             return null;
         }
 
         var days = AgendaSelection.Of(selection, today);
         var until = selection.To is null ? days.From.AddDays(UsualDays - 1) : days.Until;
-        return until < days.From || until.DayNumber - days.From.DayNumber >= mostDays ? null : days with { Until = until };
+        return until < days.From || until.DayNumber - days.From.DayNumber >= mostDays
+            ? null
+            : days with
+            {
+                Until = until,
+            };
     }
 
     /// <summary>Documents the selection of the agenda, with the defaults and limits of its period.</summary>
-    public static void TakesAgenda(this EndpointBuilder builder, string from, string to, SelectionRules? rules = null) => builder.TakesSelection(
-        rules ?? SelectionRules.Dates, "when items take place",
-        ("network", "Only activities have a network."), ("place", "What is online is near every town."), ("from", from), ("to", to));
+    public static void TakesAgenda(
+        this EndpointBuilder builder,
+        string from,
+        string to,
+        SelectionRules? rules = null
+    ) =>
+        builder.TakesSelection(
+            rules ?? SelectionRules.Dates,
+            "when items take place",
+            ("network", "Only activities have a network."),
+            ("place", "What is online is near every town."),
+            ("from", from),
+            ("to", to)
+        );
 
     extension(Page page)
     {
         public AgendaCursor? AfterOccurrence => AgendaCursor.Read(page.After);
 
         /// <summary>What is wrong with the request, also a cursor that is no position in the agenda.</summary>
-        public Problem? AgendaProblem => page.Problem ?? (page.After is not null && page.AfterOccurrence is null ? GatewayProblems.CursorInvalid : null);
+        public Problem? AgendaProblem =>
+            page.Problem
+            ?? (page.After is not null && page.AfterOccurrence is null ? GatewayProblems.CursorInvalid : null);
 
         public string? NextOf(AgendaPage agenda) => agenda.Next is { } next ? page.Next(next.Write()) : null;
     }

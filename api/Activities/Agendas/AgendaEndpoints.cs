@@ -21,7 +21,11 @@ internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page) : IBo
     private const int UsualItems = 100;
     private const int MostItems = 500;
 
-    private static readonly Problem noSuchDays = new(422, "agenda.days", "`to` must be `from` or later, at most a year later, and before the year 9998.");
+    private static readonly Problem noSuchDays = new(
+        422,
+        "agenda.days",
+        "`to` must be `from` or later, at most a year later, and before the year 9998."
+    );
 
     public Problem? Problem => Page.AgendaProblem ?? (Selection is null ? noSuchDays : null);
 
@@ -41,33 +45,66 @@ internal sealed record AgendaFilter(AgendaSelection? Selection, Page Page) : IBo
 internal sealed class AgendaEndpoints : IEndpoints
 {
     private static readonly Problem noSuchPlace = new(
-        404, "agenda.no_such_place", "No municipality, town or postcode in Norway has this name. Check the spelling. Without `place`, everything is listed.");
+        404,
+        "agenda.no_such_place",
+        "No municipality, town or postcode in Norway has this name. Check the spelling. Without `place`, everything is listed."
+    );
 
-    private static readonly Problem noSuchCentre = new(404, "agenda.no_such_centre", "One of these centres does not exist. `/v1/centres` has the ids of all.");
+    private static readonly Problem noSuchCentre = new(
+        404,
+        "agenda.no_such_centre",
+        "One of these centres does not exist. `/v1/centres` has the ids of all."
+    );
 
-    public static ApiChapter Chapter { get; } = new(
-        "Agenda", "What is on, day by day: dates of offerings and activities, and whether people can count on each.");
+    public static ApiChapter Chapter { get; } =
+        new(
+            "Agenda",
+            "What is on, day by day: dates of offerings and activities, and whether people can count on each."
+        );
 
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/agenda").Under(Chapter).MapMethods("", Endpoints.Read, List).Is(AgendaOperations.ListAgenda);
+        routes
+            .V1.MapGroup("/agenda")
+            .Under(Chapter)
+            .MapMethods("", Endpoints.Read, List)
+            .Is(AgendaOperations.ListAgenda);
 
     private static async Task<ApiResult<AgendaResponse>> List(
-        AgendaFilter filter, HttpContext http, IGrainFactory grains, SelectionContexts contexts, CancellationToken cancellation)
+        AgendaFilter filter,
+        HttpContext http,
+        IGrainFactory grains,
+        SelectionContexts contexts,
+        CancellationToken cancellation
+    )
     {
         var days = filter.Selection!;
         var at = await contexts.Of(days.Selection, http);
-        if (SelectionContexts.Unknown(days.Selection, at, name => name switch { "centre" => noSuchCentre, "place" => noSuchPlace, _ => null }) is { } problem)
+        if (SelectionContexts.Unknown(days.Selection, at, name => name switch
+                {
+                    "centre" => noSuchCentre,
+                    "place" => noSuchPlace,
+                    _ => null,
+                }) is { } problem)
         {
             return problem;
         }
 
-        var agenda = await grains.AgendaQueries.Read(days, filter.Page.AfterOccurrence, filter.Page.Limit, cancellation);
+        var agenda = await grains.AgendaQueries.Read(
+            days,
+            filter.Page.AfterOccurrence,
+            filter.Page.Limit,
+            cancellation
+        );
         return AgendaResponse.Of(agenda, filter.Page.NextOf(agenda), at);
     }
 }
 
 internal static class AgendaOperations
 {
-    public static Operation ListAgenda { get; } = Operation.Read(
-        "listAgenda", "Lists what is on from one day to another, and whether it takes place.") with { Cost = RequestCosts.Page, MayBeMissing = true };
+    public static Operation ListAgenda { get; } =
+        Operation.Read("listAgenda", "Lists what is on from one day to another, and whether it takes place.") with
+        {
+            Cost = RequestCosts.Page,
+            MayBeMissing = true,
+        };
 }

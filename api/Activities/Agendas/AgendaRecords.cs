@@ -36,19 +36,49 @@ internal sealed record OccurrencePlaceRecord(string? Town, string? Venue, string
 /// <param name="Price">What it costs, as staff wrote it; null if they wrote nothing.</param>
 /// <param name="ForWhom">Whom it is for; empty for everybody.</param>
 internal sealed record OccurrenceResponse(
-    string Id, string Title, string Language, DateTimeOffset Starts, DateTimeOffset Ends, bool WholeDays, OccurrenceState State, OccurrenceCause? Cause,
-    string? Reason, WayToJoin Join, ImmutableArray<OrganisationId> Centres,
-    ImmutableArray<OrganisationId> Members, OccurrencePlaceRecord Place, string Page, OfferingId? Offering,
-    ActivityId? Activity, string? Price, ImmutableArray<ForWhom> ForWhom)
+    string Id,
+    string Title,
+    string Language,
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    bool WholeDays,
+    OccurrenceState State,
+    OccurrenceCause? Cause,
+    string? Reason,
+    WayToJoin Join,
+    ImmutableArray<OrganisationId> Centres,
+    ImmutableArray<OrganisationId> Members,
+    OccurrencePlaceRecord Place,
+    string Page,
+    OfferingId? Offering,
+    ActivityId? Activity,
+    string? Price,
+    ImmutableArray<ForWhom> ForWhom
+)
 {
     public static OccurrenceResponse Of(Occurrence it, SiteContext at)
     {
         var entry = DayEntry.Of(it, at);
         return new(
-            it.Id, entry.Title, entry.Language, it.Starts, it.Ends, it.Precision != TimePrecision.Exact, it.State, it.Cause, it.Reason ?? entry.Note,
-            it.Way, it.Centres.RemoveRange(it.Members()), it.Members(),
-            new(it.Place.Town, it.Place.Venue, it.Place.Address, it.Place.IsOnline), at.Host + entry.Address, it.Offering?.Id,
-            it.Activity?.Id, it.Price(), it.ForWhom());
+            it.Id,
+            entry.Title,
+            entry.Language,
+            it.Starts,
+            it.Ends,
+            it.Precision != TimePrecision.Exact,
+            it.State,
+            it.Cause,
+            it.Reason ?? entry.Note,
+            it.Way,
+            it.Centres.RemoveRange(it.Members()),
+            it.Members(),
+            new(it.Place.Town, it.Place.Venue, it.Place.Address, it.Place.IsOnline),
+            at.Host + entry.Address,
+            it.Offering?.Id,
+            it.Activity?.Id,
+            it.Price(),
+            it.ForWhom()
+        );
     }
 }
 
@@ -58,9 +88,20 @@ internal sealed record OccurrenceResponse(
 /// <param name="Others">Other places that may be meant, to ask which.</param>
 /// <param name="Items">The occurrences that touch the days, earliest first.</param>
 /// <param name="Next">The URL of the next page; null on the last.</param>
-internal sealed record AgendaResponse(string? Place, bool Guessed, ImmutableArray<string> Others, ImmutableArray<OccurrenceResponse> Items, string? Next)
-    : IPaged
+internal sealed record AgendaResponse(
+    string? Place,
+    bool Guessed,
+    ImmutableArray<string> Others,
+    ImmutableArray<OccurrenceResponse> Items,
+    string? Next
+) : IPaged
 {
-    public static AgendaResponse Of(AgendaPage agenda, string? next, SiteContext at) => new(
-        agenda.Place?.Name, agenda.Place?.IsGuess ?? false, agenda.Place?.Others ?? [], [.. agenda.Items.Select(it => OccurrenceResponse.Of(it, at))], next);
+    public static AgendaResponse Of(AgendaPage agenda, string? next, SiteContext at) =>
+        new(
+            agenda.Place?.Name,
+            agenda.Place?.IsGuess ?? false,
+            agenda.Place?.Others ?? [],
+            [.. agenda.Items.Select(it => OccurrenceResponse.Of(it, at))],
+            next
+        );
 }

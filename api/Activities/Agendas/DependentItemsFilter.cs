@@ -11,7 +11,8 @@ namespace NetworkBackend.Api.Agendas;
 /// <param name="services">Gives the grain factory, which itself depends on all filters.</param>
 internal sealed class DependentItemsFilter(IServiceProvider services) : IOutgoingGrainCallFilter
 {
-    public Task Invoke(IOutgoingGrainCallContext context) => HasDependents(context) ? InvokeAndWait(context) : context.Invoke();
+    public Task Invoke(IOutgoingGrainCallContext context) =>
+        HasDependents(context) ? InvokeAndWait(context) : context.Invoke();
 
     /// <summary>In a process with a silo, the calls between grains come here too.</summary>
     private static bool HasDependents(IOutgoingGrainCallContext context) =>

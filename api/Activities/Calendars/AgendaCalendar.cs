@@ -17,7 +17,9 @@ using NetworkBackend.Web.Selections;
 namespace NetworkBackend.Api.Calendars;
 
 /// <summary>The selection of a calendar.</summary>
-internal sealed record AgendaCalendarFilter(Selection Selection, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record AgendaCalendarFilter(Selection Selection, Problem? Problem)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<AgendaCalendarFilter?> BindAsync(HttpContext http)
     {
@@ -26,7 +28,10 @@ internal sealed record AgendaCalendarFilter(Selection Selection, Problem? Proble
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesAgenda(from: "Default: today.", to: "Default: 13 weeks ahead for offerings, and no end for activities.");
+        builder.TakesAgenda(
+            from: "Default: today.",
+            to: "Default: 13 weeks ahead for offerings, and no end for activities."
+        );
 }
 
 /// <summary>
@@ -39,10 +44,17 @@ internal static class AgendaCalendar
     private const int MostEntries = 20_000;
 
     private static readonly Problem tooLarge = new(
-        422, "agenda.too_large", "A calendar has at most 20,000 entries. Choose a place or some centres, or a shorter period with `from` and `to`.");
+        422,
+        "agenda.too_large",
+        "A calendar has at most 20,000 entries. Choose a place or some centres, or a shorter period with `from` and `to`."
+    );
 
     public static async Task<IResult> Get(
-        AgendaCalendarFilter filter, SelectionContexts contexts, IGrainFactory grains, HttpContext http)
+        AgendaCalendarFilter filter,
+        SelectionContexts contexts,
+        IGrainFactory grains,
+        HttpContext http
+    )
     {
         var at = await contexts.Of(filter.Selection, http);
         if (SelectionContexts.UnknownToFeed(filter.Selection, at) is { } problem)
@@ -50,7 +62,12 @@ internal static class AgendaCalendar
             return problem;
         }
 
-        var found = await Occurrences(AgendaSelection.Of(filter.Selection, at.Today), at.Today, grains, http.RequestAborted);
+        var found = await Occurrences(
+            AgendaSelection.Of(filter.Selection, at.Today),
+            at.Today,
+            grains,
+            http.RequestAborted
+        );
         var title = at.TitleOf(at.Words.WhatHappensNext, filter.Selection);
         CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh)
         {
@@ -58,11 +75,18 @@ internal static class AgendaCalendar
         };
         return found.Length > MostEntries
             ? tooLarge
-            : PreparedResponse.Of(CalendarFile.Of(head, found.Select(it => EntryOf(it, at))), CalendarEndpoints.MediaType);
+            : PreparedResponse.Of(
+                CalendarFile.Of(head, found.Select(it => EntryOf(it, at))),
+                CalendarEndpoints.MediaType
+            );
     }
 
     private static async Task<ImmutableArray<Occurrence>> Occurrences(
-        AgendaSelection days, DateOnly today, IGrainFactory grains, CancellationToken cancellation)
+        AgendaSelection days,
+        DateOnly today,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (days.Selection.To is not null)
         {
@@ -71,7 +95,16 @@ internal static class AgendaCalendar
 
         var horizon = (days.From > today ? days.From : today).AddDays(DaysAhead);
         var near = await CalendarEndpoints.Read(grains, days with { Until = horizon }, MostEntries, cancellation);
-        var later = await CalendarEndpoints.Read(grains, days with { From = horizon, Part = AgendaPart.Activities }, MostEntries, cancellation);
+        var later = await CalendarEndpoints.Read(
+            grains,
+            days with
+            {
+                From = horizon,
+                Part = AgendaPart.Activities,
+            },
+            MostEntries,
+            cancellation
+        );
         return [.. near.UnionBy(later, it => it.Id)];
     }
 
@@ -82,8 +115,12 @@ internal static class AgendaCalendar
         var url = at.Host + day.Address;
         string?[] lines =
         [
-            at.Together(occurrence.Centres.Union(occurrence.Members())), day.Note, day.Say,
-            at.Words.ForPeople(occurrence.ForWhom()), at.Words.Costs(occurrence.Price()), url,
+            at.Together(occurrence.Centres.Union(occurrence.Members())),
+            day.Note,
+            day.Say,
+            at.Words.ForPeople(occurrence.ForWhom()),
+            at.Words.Costs(occurrence.Price()),
+            url,
         ];
         CalendarEntry entry = new(
             Uid: $"{occurrence.Id}@agenda.network-backend",
@@ -98,7 +135,8 @@ internal static class AgendaCalendar
             Description: string.Join('\n', lines.OfType<string>()),
             Place: place is { IsElsewhere: false, Address: { } address } ? $"{day.Where}, {address}" : day.Where,
             Url: url,
-            Kind: null)
+            Kind: null
+        )
         {
             IsWholeDays = occurrence.Precision == TimePrecision.Days,
         };

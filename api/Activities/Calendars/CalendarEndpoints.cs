@@ -19,7 +19,8 @@ namespace NetworkBackend.Api.Calendars;
 /// <summary>Maps the endpoints of calendars. They are public, and return the same with and without an API key.</summary>
 internal sealed class CalendarEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Calendars", "Activities as iCalendar files, to which calendar apps can subscribe (RFC 5545).");
+    public static ApiChapter Chapter { get; } =
+        new("Calendars", "Activities as iCalendar files, to which calendar apps can subscribe (RFC 5545).");
 
     public const string MediaType = "text/calendar; charset=utf-8";
     private const int PageSize = 500;
@@ -30,64 +31,140 @@ internal sealed class CalendarEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").Under(Chapter);
-        group.MapMethods("/all.ics", Endpoints.Read, All).Is(CalendarOperations.GetCalendar).AnswersFile(MediaType).Cached();
-        group.MapMethods("/agenda.ics", Endpoints.Read, AgendaCalendar.Get).Is(SelectionOperations.GetAgendaCalendar).AnswersFile(MediaType);
-        group.MapMethods("/centres/{id}.ics", Endpoints.Read, OfCentre).Is(CalendarOperations.GetCalendarOfCentre).AnswersFile(MediaType).Cached();
-        group.MapMethods("/networks/{id}.ics", Endpoints.Read, OfNetwork).Is(CalendarOperations.GetCalendarOfNetwork).AnswersFile(MediaType).Cached();
-        group.MapMethods("/activities/{id}.ics", Endpoints.Read, OfActivity).Is(CalendarOperations.GetCalendarOfActivity).AnswersFile(MediaType);
-        group.MapMethods("/appointments/{id}.ics", Endpoints.Read, Appointment).Is(CalendarOperations.GetAppointment).AnswersFile(MediaType);
+        group
+            .MapMethods("/all.ics", Endpoints.Read, All)
+            .Is(CalendarOperations.GetCalendar)
+            .AnswersFile(MediaType)
+            .Cached();
+        group
+            .MapMethods("/agenda.ics", Endpoints.Read, AgendaCalendar.Get)
+            .Is(SelectionOperations.GetAgendaCalendar)
+            .AnswersFile(MediaType);
+        group
+            .MapMethods("/centres/{id}.ics", Endpoints.Read, OfCentre)
+            .Is(CalendarOperations.GetCalendarOfCentre)
+            .AnswersFile(MediaType)
+            .Cached();
+        group
+            .MapMethods("/networks/{id}.ics", Endpoints.Read, OfNetwork)
+            .Is(CalendarOperations.GetCalendarOfNetwork)
+            .AnswersFile(MediaType)
+            .Cached();
+        group
+            .MapMethods("/activities/{id}.ics", Endpoints.Read, OfActivity)
+            .Is(CalendarOperations.GetCalendarOfActivity)
+            .AnswersFile(MediaType);
+        group
+            .MapMethods("/appointments/{id}.ics", Endpoints.Read, Appointment)
+            .Is(CalendarOperations.GetAppointment)
+            .AnswersFile(MediaType);
     }
 
-    private static async Task<FileResult> All(CalendarLanguage language, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation) =>
+    private static async Task<FileResult> All(
+        CalendarLanguage language,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    ) =>
         File(language, language.Words.Activities, "all", await Read(grains, SinceLastYear(clock), cancellation), clock);
 
     private static async Task<FileResult> OfCentre(
-        OrganisationId id, CalendarLanguage language, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+        OrganisationId id,
+        CalendarLanguage language,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var centre = await grains.Centre(id).Get(cancellation);
         return centre.Succeeded
-            ? File(language, $"{language.Words.Activities}: {centre.Value.Profile.Name}", id.Value,
-                await Read(grains, SinceLastYear(clock) with { Centres = [id] }, cancellation), clock)
+            ? File(
+                language,
+                $"{language.Words.Activities}: {centre.Value.Profile.Name}",
+                id.Value,
+                await Read(grains, SinceLastYear(clock) with { Centres = [id] }, cancellation),
+                clock
+            )
             : centre.Refusal.ToProblem();
     }
 
     private static async Task<FileResult> OfNetwork(
-        NetworkId id, CalendarLanguage language, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+        NetworkId id,
+        CalendarLanguage language,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var network = await grains.Network(id).Get(cancellation);
         return network.Succeeded
-            ? File(language, $"{language.Words.Activities}: {network.Value.Profile.Name}", id.Value,
-                await Read(grains, SinceLastYear(clock) with { Selection = new() { Networks = [id] } }, cancellation), clock)
+            ? File(
+                language,
+                $"{language.Words.Activities}: {network.Value.Profile.Name}",
+                id.Value,
+                await Read(grains, SinceLastYear(clock) with { Selection = new() { Networks = [id] } }, cancellation),
+                clock
+            )
             : network.Refusal.ToProblem();
     }
 
     private static async Task<FileResult> OfActivity(
-        ActivityId id, CalendarLanguage language, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+        ActivityId id,
+        CalendarLanguage language,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var activity = await grains.AgendaQueries.OfActivity(id, cancellation);
-        return activity.Succeeded ? File(language, activity.Value[0].Activity!.Profile.Title, id.Value, activity.Value, clock) : activity.Refusal.ToProblem();
+        return activity.Succeeded
+            ? File(language, activity.Value[0].Activity!.Profile.Title, id.Value, activity.Value, clock)
+            : activity.Refusal.ToProblem();
     }
 
     /// <summary>The file behind "Legg til i kalenderen". Families share calendars, so nothing in it says what the activity is.</summary>
     private static async Task<FileResult> Appointment(
-        ActivityId id, CalendarLanguage language, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+        ActivityId id,
+        CalendarLanguage language,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var name = language.Words["Avtale", "Avtale", "Appointment"];
         var activity = await grains.AgendaQueries.OfActivity(id, cancellation);
         return activity.Succeeded
-            ? File(language, name, "avtale", activity.Value, clock,
-                (it, _) => Entry(it, null) with { Title = name, Language = language.Words.Language, Description = null, Kind = null })
+            ? File(language, name, "avtale", activity.Value, clock, (it, _) =>
+                Entry(it, null) with
+                {
+                    Title = name,
+                    Language = language.Words.Language,
+                    Description = null,
+                    Kind = null,
+                }
+            )
             : activity.Refusal.ToProblem();
     }
 
     private static AgendaSelection SinceLastYear(TimeProvider clock) =>
-        new(DateOnly.FromDateTime((clock.GetUtcNow() - back).UtcDateTime), AgendaSelection.Latest) { Part = AgendaPart.Activities };
+        new(DateOnly.FromDateTime((clock.GetUtcNow() - back).UtcDateTime), AgendaSelection.Latest)
+        {
+            Part = AgendaPart.Activities,
+        };
 
-    private static Task<ImmutableArray<Occurrence>> Read(IGrainFactory grains, AgendaSelection selection, CancellationToken cancellation) =>
-        Read(grains, selection, int.MaxValue, cancellation);
+    private static Task<ImmutableArray<Occurrence>> Read(
+        IGrainFactory grains,
+        AgendaSelection selection,
+        CancellationToken cancellation
+    ) => Read(grains, selection, int.MaxValue, cancellation);
 
     /// <summary>Reads occurrences page by page, so that single messages stay small. It stops when it has more than so many.</summary>
-    public static async Task<ImmutableArray<Occurrence>> Read(IGrainFactory grains, AgendaSelection selection, int most, CancellationToken cancellation)
+    public static async Task<ImmutableArray<Occurrence>> Read(
+        IGrainFactory grains,
+        AgendaSelection selection,
+        int most,
+        CancellationToken cancellation
+    )
     {
         var found = ImmutableArray.CreateBuilder<Occurrence>();
         AgendaCursor? after = null;
@@ -96,20 +173,25 @@ internal sealed class CalendarEndpoints : IEndpoints
             var page = await grains.AgendaQueries.Read(selection, after, PageSize, cancellation);
             found.AddRange(page.Items);
             after = page.Next;
-        }
-        while (after is not null && found.Count <= most);
+        } while (after is not null && found.Count <= most);
         return found.ToImmutable();
     }
 
     /// <summary>Nobody keeps a month free, so an activity of which not even the days are known is left out.</summary>
     private static FileResult File(
-        CalendarLanguage language, string name, string fileName, ImmutableArray<Occurrence> days, TimeProvider clock,
-        Func<ActivityView, string, CalendarEntry>? entry = null)
+        CalendarLanguage language,
+        string name,
+        string fileName,
+        ImmutableArray<Occurrence> days,
+        TimeProvider clock,
+        Func<ActivityView, string, CalendarEntry>? entry = null
+    )
     {
         var content = CalendarFile.Of(
             new(name, language.Source, language.Words.Language, Refresh) { Restored = language.Restored },
             days.Where(it => it.Precision != TimePrecision.Rough && !IsLongCancelled(it.Activity!, clock))
-                .Select(it => On(it, (entry ?? Entry)(it.Activity!, language.Site), language.Words)));
+                .Select(it => On(it, (entry ?? Entry)(it.Activity!, language.Site), language.Words))
+        );
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
     }
 
@@ -118,39 +200,54 @@ internal sealed class CalendarEndpoints : IEndpoints
     {
         var entry = whole with
         {
-            Uid = day.Id == day.Activity!.Id.Value ? whole.Uid : string.Create(CultureInfo.InvariantCulture, $"{day.Day:yyyyMMdd}-{whole.Uid}"),
+            Uid =
+                day.Id == day.Activity!.Id.Value
+                    ? whole.Uid
+                    : string.Create(CultureInfo.InvariantCulture, $"{day.Day:yyyyMMdd}-{whole.Uid}"),
             Starts = day.Starts,
             Ends = day.Ends,
             Modified = day.Modified,
             Place = words.WhereTo(day.Place),
             IsWholeDays = day.Precision == TimePrecision.Days,
         };
-        return day.Cause == OccurrenceCause.Postponed ? entry with { Status = CalendarStatus.Postponed } : entry.In(day.State, words);
+        return day.Cause == OccurrenceCause.Postponed
+            ? entry with
+            {
+                Status = CalendarStatus.Postponed,
+            }
+            : entry.In(day.State, words);
     }
 
     private static bool IsLongCancelled(ActivityView it, TimeProvider clock) =>
-        it.State is ActivityState.Cancelled or ActivityState.Postponed && it.Changed < clock.GetUtcNow() - keptWhenCancelled;
+        it.State is ActivityState.Cancelled or ActivityState.Postponed
+        && it.Changed < clock.GetUtcNow() - keptWhenCancelled;
 
     /// <param name="it">The activity.</param>
     /// <param name="site">The public scheme and host; null to leave out the page and the picture.</param>
-    private static CalendarEntry Entry(ActivityView it, string? site) => new(
-        Uid: $"{it.Id}@activities.network-backend",
-        Sequence: it.Sequence,
-        Status: CalendarStatus.Confirmed,
-        Starts: it.Dated,
-        Ends: it.Dated,
-        Created: it.Created,
-        Modified: it.Changed,
-        Title: it.Profile.Title,
-        Language: it.Profile.Language,
-        Description: site is null || OwnPage(it) is not { } own ? it.Profile.Summary : it.Profile.Summary is { } summary ? $"{summary}\n\n{own}" : own,
-        Place: null,
-        Url: site is null ? null : $"{site}{Activities.ActivityPageEndpoints.AddressOf(it.Id)}",
-        Kind: it.Profile.Kind.ToString().ToUpperInvariant(),
-        Picture: site is not null && it.Profile.Picture is { } picture ? $"{site}{PictureUrls.Of(picture)}" : null);
+    private static CalendarEntry Entry(ActivityView it, string? site) =>
+        new(
+            Uid: $"{it.Id}@activities.network-backend",
+            Sequence: it.Sequence,
+            Status: CalendarStatus.Confirmed,
+            Starts: it.Dated,
+            Ends: it.Dated,
+            Created: it.Created,
+            Modified: it.Changed,
+            Title: it.Profile.Title,
+            Language: it.Profile.Language,
+            Description: site is null || OwnPage(it) is not { } own ? it.Profile.Summary
+                : it.Profile.Summary is { } summary ? $"{summary}\n\n{own}"
+                : own,
+            Place: null,
+            Url: site is null ? null : $"{site}{Activities.ActivityPageEndpoints.AddressOf(it.Id)}",
+            Kind: it.Profile.Kind.ToString().ToUpperInvariant(),
+            Picture: site is not null && it.Profile.Picture is { } picture ? $"{site}{PictureUrls.Of(picture)}" : null
+        );
 
     /// <summary>The organisers' own page, such as a meeting online; null if they have none.</summary>
     private static string? OwnPage(ActivityView it) =>
-        Uri.TryCreate(it.Profile.Url, UriKind.Absolute, out var own) && (own.Scheme == Uri.UriSchemeHttp || own.Scheme == Uri.UriSchemeHttps)
-            ? it.Profile.Url : null;
+        Uri.TryCreate(it.Profile.Url, UriKind.Absolute, out var own)
+        && (own.Scheme == Uri.UriSchemeHttp || own.Scheme == Uri.UriSchemeHttps)
+            ? it.Profile.Url
+            : null;
 }

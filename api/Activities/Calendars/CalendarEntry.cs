@@ -49,7 +49,8 @@ internal sealed record CalendarEntry(
     string? Kind,
     string? Picture = null,
     string? Rule = null,
-    DateTimeOffset? InsteadOf = null)
+    DateTimeOffset? InsteadOf = null
+)
 {
     private static readonly DateTimeOffset firstChange = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
@@ -63,7 +64,8 @@ internal sealed record CalendarEntry(
     /// A sequence number that grows with each change that the dates follow from. An offering's version also grows when somebody notes how many came, and
     /// calendars would tell participants each time that their group has changed.
     /// </summary>
-    public static int SequenceAt(DateTimeOffset modified) => (int)Math.Clamp((modified - firstChange).TotalSeconds, 0, int.MaxValue);
+    public static int SequenceAt(DateTimeOffset modified) =>
+        (int)Math.Clamp((modified - firstChange).TotalSeconds, 0, int.MaxValue);
 
     /// <summary>A restore counts as a change of every entry, because calendars may have a later version that is lost.</summary>
     public CalendarEntry AfterRestore(DateTimeOffset restored)
@@ -76,12 +78,17 @@ internal sealed record CalendarEntry(
     }
 
     /// <summary>The same entry with the state that the agenda gives it. Few calendars show that an entry is tentative, so the title says it too.</summary>
-    public CalendarEntry In(OccurrenceState state, SiteWords words) => state switch
-    {
-        OccurrenceState.Cancelled => this with { Status = CalendarStatus.Cancelled },
-        OccurrenceState.RingFirst => this with { Status = CalendarStatus.Tentative, Title = $"{Title}. {words.RingBefore}" },
-        _ => this with { Status = CalendarStatus.Confirmed },
-    };
+    public CalendarEntry In(OccurrenceState state, SiteWords words) =>
+        state switch
+        {
+            OccurrenceState.Cancelled => this with { Status = CalendarStatus.Cancelled },
+            OccurrenceState.RingFirst => this with
+            {
+                Status = CalendarStatus.Tentative,
+                Title = $"{Title}. {words.RingBefore}",
+            },
+            _ => this with { Status = CalendarStatus.Confirmed },
+        };
 }
 
 /// <summary>The status of a calendar entry.</summary>

@@ -18,7 +18,11 @@ internal static class CalendarFile
         OsloTimes.Define(lines);
         foreach (var entry in entries)
         {
-            Add(head.Restored is { } restored ? entry.AfterRestore(restored) : entry, lines, SiteWords.In(head.Language));
+            Add(
+                head.Restored is { } restored ? entry.AfterRestore(restored) : entry,
+                lines,
+                SiteWords.In(head.Language)
+            );
         }
 
         lines.Add("END", "VCALENDAR");
@@ -99,21 +103,23 @@ internal static class CalendarFile
     /// evening in people's calendars, and if it were left out, some clients would keep showing it as confirmed. With a new date, the same UID with a higher
     /// SEQUENCE is treated as a move by all clients.
     /// </summary>
-    private static string StatusOf(CalendarStatus status) => status switch
-    {
-        CalendarStatus.Tentative => "TENTATIVE",
-        CalendarStatus.Confirmed => "CONFIRMED",
-        CalendarStatus.Postponed or CalendarStatus.Cancelled => "CANCELLED",
-        _ => throw new ArgumentOutOfRangeException(nameof(status), status, null),
-    };
+    private static string StatusOf(CalendarStatus status) =>
+        status switch
+        {
+            CalendarStatus.Tentative => "TENTATIVE",
+            CalendarStatus.Confirmed => "CONFIRMED",
+            CalendarStatus.Postponed or CalendarStatus.Cancelled => "CANCELLED",
+            _ => throw new ArgumentOutOfRangeException(nameof(status), status, null),
+        };
 
     /// <summary>Some clients show cancelled events like others, so the title contains the status too.</summary>
-    private static string TitleOf(CalendarEntry entry, SiteWords words) => entry.Status switch
-    {
-        CalendarStatus.Postponed => $"{words["UTSATT", "UTSETT", "POSTPONED"]}: {entry.Title}",
-        CalendarStatus.Cancelled => $"{words["AVLYST", "AVLYST", "CANCELLED"]}: {entry.Title}",
-        _ => entry.Title,
-    };
+    private static string TitleOf(CalendarEntry entry, SiteWords words) =>
+        entry.Status switch
+        {
+            CalendarStatus.Postponed => $"{words["UTSATT", "UTSETT", "POSTPONED"]}: {entry.Title}",
+            CalendarStatus.Cancelled => $"{words["AVLYST", "AVLYST", "CANCELLED"]}: {entry.Title}",
+            _ => entry.Title,
+        };
 
     /// <summary>The duration in a single unit, because section 3.3.6 does not allow hours and seconds without minutes.</summary>
     private static string DurationOf(TimeSpan time)
@@ -128,6 +134,8 @@ internal static class CalendarFile
     /// <summary>A URL in ASCII. Unlike texts, URLs are not escaped (section 3.3.13), so they must not contain line breaks.</summary>
     private static string AddressOf(string address) =>
         new Uri(address, UriKind.Absolute) is { Scheme: "https" or "http" } uri
-            ? new UriBuilder(uri) { Host = uri.IdnHost }.Uri.AbsoluteUri
+            ? new UriBuilder(uri) { Host = uri.IdnHost }
+                .Uri
+                .AbsoluteUri
             : throw new UriFormatException($"A calendar has whole addresses of the web, not {address}");
 }

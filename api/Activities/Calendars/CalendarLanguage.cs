@@ -13,7 +13,9 @@ namespace NetworkBackend.Api.Calendars;
 /// <param name="Site">The public scheme and host.</param>
 /// <param name="Source">The calendar's URL, from which it is refreshed in the same language.</param>
 /// <param name="Problem">What is wrong with the query, if anything.</param>
-internal sealed record CalendarLanguage(SiteWords Words, string Site, string Source, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record CalendarLanguage(SiteWords Words, string Site, string Source, Problem? Problem)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     private static readonly string[] languages = [.. SiteWords.All.Select(it => it.Language)];
 
@@ -26,9 +28,16 @@ internal sealed record CalendarLanguage(SiteWords Words, string Site, string Sou
         var language = query.OneOf("lang", languages);
         var site = $"{http.Request.Scheme}://{http.Request.Host}";
         var source = $"{site}{http.Request.Path}{(language is null ? "" : $"?lang={language}")}";
-        return new(SiteWords.In(language ?? "nb"), site, source, query.Problem) { Restored = await RestoreTime.Of(http) };
+        return new(SiteWords.In(language ?? "nb"), site, source, query.Problem)
+        {
+            Restored = await RestoreTime.Of(http),
+        };
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesWord("lang", "The language of the calendar's own words, such as its name. Default: nb.", languages);
+        builder.TakesWord(
+            "lang",
+            "The language of the calendar's own words, such as its name. Default: nb.",
+            languages
+        );
 }

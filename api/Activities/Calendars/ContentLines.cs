@@ -16,7 +16,8 @@ internal sealed class ContentLines
     public void Add(string name, string value) => Fold($"{name}:{value}");
 
     /// <summary>Adds a text, escaped, with its language.</summary>
-    public void AddText(string name, string text, string language = "") => Add(IsTag(language) ? $"{name};LANGUAGE={language}" : name, Escaped(text));
+    public void AddText(string name, string text, string language = "") =>
+        Add(IsTag(language) ? $"{name};LANGUAGE={language}" : name, Escaped(text));
 
     public void AddTextIfAny(string name, string? text, string language = "")
     {
@@ -29,7 +30,8 @@ internal sealed class ContentLines
     public byte[] ToArray() => written.WrittenSpan.ToArray();
 
     /// <summary>True if the tag is valid in a parameter without quotation marks. An invalid one is omitted, to keep the line readable.</summary>
-    private static bool IsTag(string language) => language.Length > 0 && language.All(it => char.IsAsciiLetterOrDigit(it) || it == '-');
+    private static bool IsTag(string language) =>
+        language.Length > 0 && language.All(it => char.IsAsciiLetterOrDigit(it) || it == '-');
 
     /// <summary>
     /// Escapes a text (section 3.3.11). The only control character allowed is the tab. Unicode's line separators are removed, because some clients take them
@@ -38,7 +40,11 @@ internal sealed class ContentLines
     private static string Escaped(string text)
     {
         StringBuilder escaped = new(text.Length);
-        foreach (var rune in text.ReplaceLineEndings("\n").EnumerateRunes().Where(it => !Rune.IsControl(it) || it.Value is '\t' or '\n'))
+        foreach (
+            var rune in text.ReplaceLineEndings("\n")
+                .EnumerateRunes()
+                .Where(it => !Rune.IsControl(it) || it.Value is '\t' or '\n')
+        )
         {
             _ = rune.Value switch
             {
@@ -85,7 +91,9 @@ internal sealed class ContentLines
         }
 
         var length = StringInfo.GetNextTextElementLength(window);
-        return Encoding.UTF8.GetByteCount(window[..length]) < MostOctets ? length : char.IsSurrogatePair(line, at) ? 2 : 1;
+        return Encoding.UTF8.GetByteCount(window[..length]) < MostOctets ? length
+            : char.IsSurrogatePair(line, at) ? 2
+            : 1;
     }
 
     private void Write(ReadOnlySpan<char> text) => Encoding.UTF8.GetBytes(text, written);

@@ -56,7 +56,8 @@ internal static class OsloTimes
         new(";VALUE=DATE", it => TimeZoneInfo.ConvertTime(it, zone).ToString("yyyyMMdd", CultureInfo.InvariantCulture));
 
     /// <summary>UTC, in whole seconds as the format requires.</summary>
-    public static string Utc(DateTimeOffset instant) => instant.UtcDateTime.ToString("yyyyMMdd'T'HHmmss'Z'", CultureInfo.InvariantCulture);
+    public static string Utc(DateTimeOffset instant) =>
+        instant.UtcDateTime.ToString("yyyyMMdd'T'HHmmss'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>
     /// True if the local time means this instant to all clients, whether they use their own time zone data or the definition in the file. False for the hour
@@ -66,13 +67,17 @@ internal static class OsloTimes
     internal static bool IsPlain(DateTimeOffset instant, TimeZoneInfo zone)
     {
         var utc = instant.UtcDateTime;
-        return utc.Year is >= FirstYear and <= LastYear && zone.GetUtcOffset(instant) == DefinedOffset(utc) && !zone.IsAmbiguousTime(instant);
+        return utc.Year is >= FirstYear and <= LastYear
+            && zone.GetUtcOffset(instant) == DefinedOffset(utc)
+            && !zone.IsAmbiguousTime(instant);
     }
 
-    private static string Local(DateTimeOffset instant) => TimeZoneInfo.ConvertTime(instant, zone).ToString("yyyyMMdd'T'HHmmss", CultureInfo.InvariantCulture);
+    private static string Local(DateTimeOffset instant) =>
+        TimeZoneInfo.ConvertTime(instant, zone).ToString("yyyyMMdd'T'HHmmss", CultureInfo.InvariantCulture);
 
     /// <summary>The offset according to the definition in the file.</summary>
-    private static TimeSpan DefinedOffset(DateTime utc) => TimeSpan.FromHours(ChangeOf(utc.Year, 3) <= utc && utc < ChangeOf(utc.Year, 10) ? 2 : 1);
+    private static TimeSpan DefinedOffset(DateTime utc) =>
+        TimeSpan.FromHours(ChangeOf(utc.Year, 3) <= utc && utc < ChangeOf(utc.Year, 10) ? 2 : 1);
 
     private static DateTime ChangeOf(int year, int month)
     {

@@ -12,24 +12,39 @@ using NetworkBackend.Selections;
 namespace NetworkBackend.Api.Evaluations;
 
 /// <summary>The filter and page of a comparison.</summary>
-internal sealed record ComparisonListFilter(ComparisonFilter Filter, Page Page, ActivityCursor? Before) : IBound, IEndpointParameterMetadataProvider
+internal sealed record ComparisonListFilter(ComparisonFilter Filter, Page Page, ActivityCursor? Before)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
-    private static readonly ImmutableArray<string> scales = [
-        .. CommonQuestions.All.Where(it => it.Kind == QuestionKind.Scale).Select(it => it.Key)];
+    private static readonly ImmutableArray<string> scales =
+    [
+        .. CommonQuestions.All.Where(it => it.Kind == QuestionKind.Scale).Select(it => it.Key),
+    ];
 
     private static readonly SelectionRules rules = new("centre", "network", "topic", "tag", "kind", "from", "to")
     {
         Kinds = SelectionRules.NamesOf<ActivityKind>(),
     };
 
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<ComparisonListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        var filter = new ComparisonFilter(query.OneOf("question", scales) ?? scales[0], query.Selection(rules), query.Text("series", 64));
+        var filter = new ComparisonFilter(
+            query.OneOf("question", scales) ?? scales[0],
+            query.Selection(rules),
+            query.Text("series", 64)
+        );
         var page = query.Page();
-        return new(new ComparisonListFilter(filter, page, TimeKey.Read<ActivityId>(page.After) is { } place ? new(place.Time, place.Id) : null));
+        return new(
+            new ComparisonListFilter(
+                filter,
+                page,
+                TimeKey.Read<ActivityId>(page.After) is { } place ? new(place.Time, place.Id) : null
+            )
+        );
     }
 
     /// <summary>An activity's sort key, for cursors.</summary>

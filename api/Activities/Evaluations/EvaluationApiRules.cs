@@ -4,23 +4,35 @@ namespace NetworkBackend.Api.Evaluations;
 
 internal static class EvaluationApiRules
 {
-    public static ApiRule Redaction => new([EvaluationOperations.RedactEvaluation], """
-        When the evaluation is closed, this permanently erases the free-text answer that you quote in `text`. Without
-        `text`, it erases all free-text answers, including hidden ones. The counts are kept.
+    public static ApiRule Redaction =>
+        new(
+            [EvaluationOperations.RedactEvaluation],
+            """
+            When the evaluation is closed, this permanently erases the free-text answer that you quote in `text`. Without
+            `text`, it erases all free-text answers, including hidden ones. The counts are kept.
 
-        To take out a name and keep the rest, add `words`, such as `["Kari Nordmann", "Karis"]`. Each of these whole
-        words or phrases becomes `[…]` wherever the answer has it, in upper or lower case. An answer cannot be edited in
-        any other way. If it lacks one of the `words`, nothing changes (`422 evaluation.no_such_words`).
-        """);
+            To take out a name and keep the rest, add `words`, such as `["Kari Nordmann", "Karis"]`. Each of these whole
+            words or phrases becomes `[…]` wherever the answer has it, in upper or lower case. An answer cannot be edited in
+            any other way. If it lacks one of the `words`, nothing changes (`422 evaluation.no_such_words`).
+            """
+        );
 
-    public static ApiRule Results => new([EvaluationOperations.GetEvaluationResults], """
-        To protect anonymity, a question's results are hidden if it has fewer than `hiddenBelow` answers. All results
-        are hidden if fewer people than that answered the evaluation. With a
-        [`commissioner`](/docs/manual/api/activities#plan), `hiddenBelow` is at least 5. Nobody sees results while the
-        evaluation is open, because comparing them before and after a person answers would reveal that answer.
-        """);
+    public static ApiRule Results =>
+        new(
+            [EvaluationOperations.GetEvaluationResults],
+            """
+            To protect anonymity, a question's results are hidden if it has fewer than `hiddenBelow` answers. All results
+            are hidden if fewer people than that answered the evaluation. With a
+            [`commissioner`](/docs/manual/api/activities#plan), `hiddenBelow` is at least 5. Nobody sees results while the
+            evaluation is open, because comparing them before and after a person answers would reveal that answer.
+            """
+        );
 
-    public static ApiRule Changing => new([EvaluationOperations.PutEvaluation], """
-        After the first answer, only the closing time, `until`, can change.
-        """);
+    public static ApiRule Changing =>
+        new(
+            [EvaluationOperations.PutEvaluation],
+            """
+            After the first answer, only the closing time, `until`, can change.
+            """
+        );
 }

@@ -12,10 +12,16 @@ namespace NetworkBackend.Api.Evaluations;
 
 internal sealed class EvaluationEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new(
-        "Evaluations", "Anonymous evaluations by participants. Results are hidden below a minimum number of answers, and comparable across years and centres.");
+    public static ApiChapter Chapter { get; } =
+        new(
+            "Evaluations",
+            "Anonymous evaluations by participants. Results are hidden below a minimum number of answers, and comparable across years and centres."
+        );
 
-    private static readonly ListResponse<CommonQuestionResponse> bank = new([.. CommonQuestions.All.Select(CommonQuestionResponse.From)], null);
+    private static readonly ListResponse<CommonQuestionResponse> bank = new(
+        [.. CommonQuestions.All.Select(CommonQuestionResponse.From)],
+        null
+    );
 
     public static void Map(ApiRoutes routes)
     {
@@ -26,44 +32,98 @@ internal sealed class EvaluationEndpoints : IEndpoints
         group.MapPost("/{id}/evaluation/answers", AnswerIt).Is(EvaluationOperations.AnswerEvaluation);
         group.MapPost("/{id}/evaluation/close", Close).Is(EvaluationOperations.CloseEvaluation);
         group.MapPost("/{id}/evaluation/redactions", Redact).Is(EvaluationOperations.RedactEvaluation);
-        group.MapMethods("/{id}/evaluation/results", Endpoints.Read, Results).Is(EvaluationOperations.GetEvaluationResults);
+        group
+            .MapMethods("/{id}/evaluation/results", Endpoints.Read, Results)
+            .Is(EvaluationOperations.GetEvaluationResults);
         var all = routes.V1.MapGroup("/evaluations").Under(Chapter);
-        all.MapMethods("/questions", Endpoints.Read, ApiResult<ListResponse<CommonQuestionResponse>> () => bank).Is(EvaluationOperations.ListCommonQuestions);
+        all.MapMethods("/questions", Endpoints.Read, ApiResult<ListResponse<CommonQuestionResponse>> () => bank)
+            .Is(EvaluationOperations.ListCommonQuestions);
         all.MapMethods("/results", Endpoints.Read, Compare).Is(EvaluationOperations.CompareEvaluations);
     }
 
-    private static async Task<ApiResult<EvaluationResponse>> Get(ActivityId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Evaluation(id).Get(caller.ForActivities(), cancellation)).ToResult(EvaluationResponse.From);
+    private static async Task<ApiResult<EvaluationResponse>> Get(
+        ActivityId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Evaluation(id).Get(caller.ForActivities(), cancellation)).ToResult(EvaluationResponse.From);
 
     private static async Task<ApiResult<EvaluationResponse>> Put(
-        ActivityId id, Write<EvaluationRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        Write<EvaluationRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (write.Command.Expected is not { } basedOn)
         {
             return GatewayProblems.PreconditionOrCreate;
         }
 
-        var outcome = await grains.Evaluation(id).Plan(
-            write.Command with { Expected = null }, (int)Math.Min(basedOn, int.MaxValue), write.Body.ToPlan(), cancellation);
+        var outcome = await grains
+            .Evaluation(id)
+            .Plan(
+                write.Command with
+                {
+                    Expected = null,
+                },
+                (int)Math.Min(basedOn, int.MaxValue),
+                write.Body.ToPlan(),
+                cancellation
+            );
         var answer = outcome.ToResult(EvaluationResponse.From);
-        return write.Creates ? answer with { Status = StatusCodes.Status201Created, Location = $"/v1/activities/{id}/evaluation" } : answer;
+        return write.Creates
+            ? answer with
+            {
+                Status = StatusCodes.Status201Created,
+                Location = $"/v1/activities/{id}/evaluation",
+            }
+            : answer;
     }
 
     private static async Task<ApiResult<CodesResponse>> MakeCodes(
-        ActivityId id, Write<CodesRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Evaluation(id).MakeCodes(write.Command, write.Body.Count, cancellation))
-            .ToResult(it => new CodesResponse(it)) with { Status = StatusCodes.Status201Created };
+        ActivityId id,
+        Write<CodesRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Evaluation(id).MakeCodes(write.Command, write.Body.Count, cancellation)).ToResult(
+            it => new CodesResponse(it)
+        ) with
+        {
+            Status = StatusCodes.Status201Created,
+        };
 
     private static async Task<ApiResult<EvaluationResponse>> AnswerIt(
-        ActivityId id, Write<AnswersRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Evaluation(id).Answer(write.Command, write.Body.Code, [.. write.Body.Answers.Select(it => it.ToResult())], cancellation))
-            .ToResult(EvaluationResponse.From);
+        ActivityId id,
+        Write<AnswersRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains
+                .Evaluation(id)
+                .Answer(
+                    write.Command,
+                    write.Body.Code,
+                    [.. write.Body.Answers.Select(it => it.ToResult())],
+                    cancellation
+                )
+        ).ToResult(EvaluationResponse.From);
 
-    private static async Task<ApiResult<EvaluationResponse>> Close(ActivityId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Evaluation(id).Close(write.Command, cancellation)).ToResult(EvaluationResponse.From);
+    private static async Task<ApiResult<EvaluationResponse>> Close(
+        ActivityId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Evaluation(id).Close(write.Command, cancellation)).ToResult(EvaluationResponse.From);
 
     private static async Task<ApiResult<ResultsResponse>> Redact(
-        ActivityId id, Write<RedactEvaluationRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        ActivityId id,
+        Write<RedactEvaluationRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var (evaluation, command, body) = (grains.Evaluation(id), write.Command with { Expected = null }, write.Body);
         var outcome = body.Words is { } words
@@ -72,11 +132,21 @@ internal sealed class EvaluationEndpoints : IEndpoints
         return outcome.ToResult(ResultsResponse.From);
     }
 
-    private static async Task<ApiResult<ResultsResponse>> Results(ActivityId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Evaluation(id).Results(caller.ForActivities(), cancellation)).ToResult(ResultsResponse.From);
+    private static async Task<ApiResult<ResultsResponse>> Results(
+        ActivityId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Evaluation(id).Results(caller.ForActivities(), cancellation)).ToResult(ResultsResponse.From);
 
     private static async Task<ApiResult<ListResponse<ComparedResponse>>> Compare(
-        ComparisonListFilter filter, IGrainFactory grains, CancellationToken cancellation) =>
-        filter.Page.Of(await grains.EvaluationQueries.Compare(filter.Filter, filter.Before, filter.Page.Fetch, cancellation), ComparisonListFilter.Key,
-            ComparedResponse.From);
+        ComparisonListFilter filter,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        filter.Page.Of(
+            await grains.EvaluationQueries.Compare(filter.Filter, filter.Before, filter.Page.Fetch, cancellation),
+            ComparisonListFilter.Key,
+            ComparedResponse.From
+        );
 }

@@ -47,7 +47,8 @@ internal sealed record EvaluationRequest
     [Range(3, 100)]
     public int HiddenBelow { get; init; } = 5;
 
-    public EvaluationPlan ToPlan() => new([.. Questions.Select(it => it.ToQuestion())], TimeInNorwayAttribute.MomentOf(Until), HiddenBelow);
+    public EvaluationPlan ToPlan() =>
+        new([.. Questions.Select(it => it.ToQuestion())], TimeInNorwayAttribute.MomentOf(Until), HiddenBelow);
 }
 
 /// <summary>Free-text answers are erased permanently. The counts stay.</summary>
@@ -108,7 +109,13 @@ internal sealed record AnswersRequest
 /// <param name="Text">The question.</param>
 /// <param name="Options">The options of a choice.</param>
 /// <param name="Common">True for a common question, whose results can be compared between activities.</param>
-internal sealed record AskedResponse(string Key, QuestionKind Kind, string Text, ImmutableArray<string> Options, bool Common)
+internal sealed record AskedResponse(
+    string Key,
+    QuestionKind Kind,
+    string Text,
+    ImmutableArray<string> Options,
+    bool Common
+)
 {
     public static AskedResponse From(EvaluationQuestion it) => new(it.Key, it.Kind, it.Text, it.Options, it.IsCommon);
 }
@@ -117,11 +124,21 @@ internal sealed record AskedResponse(string Key, QuestionKind Kind, string Text,
 /// <param name="Key">The key, used to include the question in an evaluation.</param>
 /// <param name="Kind">The type of answer.</param>
 /// <param name="Texts">The question in each language.</param>
-internal sealed record CommonQuestionResponse(string Key, QuestionKind Kind, ImmutableSortedDictionary<string, string> Texts)
+internal sealed record CommonQuestionResponse(
+    string Key,
+    QuestionKind Kind,
+    ImmutableSortedDictionary<string, string> Texts
+)
 {
-    public static CommonQuestionResponse From(CommonQuestion it) => new(
-        it.Key, it.Kind,
-        ImmutableSortedDictionary.CreateRange(StringComparer.Ordinal, [new("nb", it.Nb), new("nn", it.Nn), new KeyValuePair<string, string>("en", it.En)]));
+    public static CommonQuestionResponse From(CommonQuestion it) =>
+        new(
+            it.Key,
+            it.Kind,
+            ImmutableSortedDictionary.CreateRange(
+                StringComparer.Ordinal,
+                [new("nb", it.Nb), new("nn", it.Nn), new KeyValuePair<string, string>("en", it.En)]
+            )
+        );
 }
 
 /// <summary>The evaluation of an activity.</summary>
@@ -133,16 +150,33 @@ internal sealed record CommonQuestionResponse(string Key, QuestionKind Kind, Imm
 /// <param name="Closed">True after the evaluation has ended.</param>
 /// <param name="Answered">The number of participants who answered. Returned to organisers only.</param>
 internal sealed record EvaluationResponse(
-    ActivityId Activity, ImmutableArray<AskedResponse> Questions, DateTimeOffset Until, int HiddenBelow, bool Open, bool Closed,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Answered) : ITagged
+    ActivityId Activity,
+    ImmutableArray<AskedResponse> Questions,
+    DateTimeOffset Until,
+    int HiddenBelow,
+    bool Open,
+    bool Closed,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Answered
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
     public static EvaluationResponse From(EvaluationView it) =>
-        new(it.Activity, [.. it.Questions.Select(AskedResponse.From)], it.Until, it.HiddenBelow, it.IsOpen, it.IsClosed, it.Answered)
+        new(
+            it.Activity,
+            [.. it.Questions.Select(AskedResponse.From)],
+            it.Until,
+            it.HiddenBelow,
+            it.IsOpen,
+            it.IsClosed,
+            it.Answered
+        )
         {
-            Tag = EntityTag.Of(it.Version, $"{(it.IsOpen ? "open" : "shut")}{(it.Answered is { } answered ? $"-{answered}" : "")}"),
+            Tag = EntityTag.Of(
+                it.Version,
+                $"{(it.IsOpen ? "open" : "shut")}{(it.Answered is { } answered ? $"-{answered}" : "")}"
+            ),
         };
 }
 
@@ -157,7 +191,13 @@ internal sealed record CodesResponse(ImmutableArray<string> Codes) : ISensitive;
 /// <param name="Mean">The mean, for a scale.</param>
 /// <param name="Texts">The free-text answers, in random order. Returned to organisers only.</param>
 internal sealed record QuestionResultResponse(
-    AskedResponse Question, bool Hidden, int? Answered, ImmutableArray<int> Counts, double? Mean, ImmutableArray<string> Texts)
+    AskedResponse Question,
+    bool Hidden,
+    int? Answered,
+    ImmutableArray<int> Counts,
+    double? Mean,
+    ImmutableArray<string> Texts
+)
 {
     public static QuestionResultResponse From(QuestionResult it) =>
         new(AskedResponse.From(it.Question), it.IsHidden, it.Answered, it.Counts, it.Mean, it.Texts);
@@ -169,14 +209,25 @@ internal sealed record QuestionResultResponse(
 /// <param name="Hidden">True if the evaluation has too few answers.</param>
 /// <param name="Answered">The number of participants who answered; null if hidden.</param>
 /// <param name="Questions">The results of each question.</param>
-internal sealed record ResultsResponse(ActivityId Activity, int HiddenBelow, bool Hidden, int? Answered, ImmutableArray<QuestionResultResponse> Questions)
-    : ITagged
+internal sealed record ResultsResponse(
+    ActivityId Activity,
+    int HiddenBelow,
+    bool Hidden,
+    int? Answered,
+    ImmutableArray<QuestionResultResponse> Questions
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
     public static ResultsResponse From(EvaluationResults it) =>
-        new(it.Activity, it.HiddenBelow, it.Answered is null, it.Answered, [.. it.Questions.Select(QuestionResultResponse.From)])
+        new(
+            it.Activity,
+            it.HiddenBelow,
+            it.Answered is null,
+            it.Answered,
+            [.. it.Questions.Select(QuestionResultResponse.From)]
+        )
         {
             Tag = EntityTag.Of(it.Version, it.IsFull ? "full" : null),
         };
@@ -194,9 +245,17 @@ internal sealed record ResultsResponse(ActivityId Activity, int HiddenBelow, boo
 /// <param name="Counts">How often each number was given, starting with 1.</param>
 /// <param name="Mean">The mean.</param>
 internal sealed record ComparedResponse(
-    ActivityId Activity, string Title, ActivityKind Kind, string? Series, NetworkId? Network, ImmutableArray<OrganisationId> Organisers,
-    DateTimeOffset Starts, int Answered,
-    ImmutableArray<int> Counts, double Mean)
+    ActivityId Activity,
+    string Title,
+    ActivityKind Kind,
+    string? Series,
+    NetworkId? Network,
+    ImmutableArray<OrganisationId> Organisers,
+    DateTimeOffset Starts,
+    int Answered,
+    ImmutableArray<int> Counts,
+    double Mean
+)
 {
     public static ComparedResponse From(ComparedResult it) =>
         new(
@@ -209,5 +268,6 @@ internal sealed record ComparedResponse(
             Starts: it.Dated,
             Answered: it.Answered,
             Counts: it.Counts,
-            Mean: it.Mean);
+            Mean: it.Mean
+        );
 }

@@ -10,9 +10,14 @@ using NetworkBackend.Selections;
 namespace NetworkBackend.Api.Evidence;
 
 /// <summary>The filter for attendance figures.</summary>
-internal sealed record AttendanceParameters(AttendanceFilter Filter, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record AttendanceParameters(AttendanceFilter Filter, Problem? Problem)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
-    private static readonly SelectionRules rules = new("centre", "kind", "from", "to") { Kinds = SelectionRules.NamesOf<ActivityKind>() };
+    private static readonly SelectionRules rules = new("centre", "kind", "from", "to")
+    {
+        Kinds = SelectionRules.NamesOf<ActivityKind>(),
+    };
 
     public static ValueTask<AttendanceParameters?> BindAsync(HttpContext http)
     {

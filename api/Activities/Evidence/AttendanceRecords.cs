@@ -8,7 +8,8 @@ namespace NetworkBackend.Api.Evidence;
 /// <param name="Items">The figures by centre, year and kind.</param>
 internal sealed record AttendanceResponse(ImmutableArray<AttendanceRecord> Items)
 {
-    public static AttendanceResponse From(ImmutableArray<AttendanceCount> counts) => new([.. counts.Select(AttendanceRecord.From)]);
+    public static AttendanceResponse From(ImmutableArray<AttendanceCount> counts) =>
+        new([.. counts.Select(AttendanceRecord.From)]);
 }
 
 /// <summary>The activities of one kind that a centre organised in one year, alone or jointly.</summary>
@@ -23,18 +24,29 @@ internal sealed record AttendanceResponse(ImmutableArray<AttendanceRecord> Items
 /// <param name="AttendedPhysical">The number of people who attended in person: by head count or recorded attendance.</param>
 /// <param name="AttendedDigital">The number of people who attended online.</param>
 internal sealed record AttendanceRecord(
-    OrganisationId Centre, string Name, int Year, ActivityKind Kind, long Activities, long Joint, long TakenPhysical, long TakenDigital, long AttendedPhysical,
-    long AttendedDigital)
+    OrganisationId Centre,
+    string Name,
+    int Year,
+    ActivityKind Kind,
+    long Activities,
+    long Joint,
+    long TakenPhysical,
+    long TakenDigital,
+    long AttendedPhysical,
+    long AttendedDigital
+)
 {
-    public static AttendanceRecord From(AttendanceCount it) => new(
-        Centre: it.Centre,
-        Name: it.Name,
-        Year: it.Year,
-        Kind: it.Kind,
-        Activities: it.Activities,
-        Joint: it.Joint,
-        TakenPhysical: it.Taken.Physical,
-        TakenDigital: it.Taken.Digital,
-        AttendedPhysical: it.Attended.Physical,
-        AttendedDigital: it.Attended.Digital);
+    public static AttendanceRecord From(AttendanceCount it) =>
+        new(
+            Centre: it.Centre,
+            Name: it.Name,
+            Year: it.Year,
+            Kind: it.Kind,
+            Activities: it.Activities,
+            Joint: it.Joint,
+            TakenPhysical: it.Taken.Physical,
+            TakenDigital: it.Taken.Digital,
+            AttendedPhysical: it.Attended.Physical,
+            AttendedDigital: it.Attended.Digital
+        );
 }

@@ -20,5 +20,9 @@ internal sealed record CsvReader(bool IsExcel, Problem? Problem) : IBound, IEndp
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesWord("for", "excel returns a file for Excel with Norwegian settings: semicolons, a byte order mark and Norwegian headings.", programs);
+        builder.TakesWord(
+            "for",
+            "excel returns a file for Excel with Norwegian settings: semicolons, a byte order mark and Norwegian headings.",
+            programs
+        );
 }

@@ -13,29 +13,64 @@ namespace NetworkBackend.Api.Evidence;
 /// <summary>Maps the endpoints of statistics. They contain only totals, and are the same for all callers.</summary>
 internal sealed class EvidenceEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Evidence", "Public attendance statistics for reports and grant applications, without personal data.");
+    public static ApiChapter Chapter { get; } =
+        new("Evidence", "Public attendance statistics for reports and grant applications, without personal data.");
 
     private static readonly ImmutableArray<string> columns =
-        ["centre", "name", "year", "kind", "activities", "joint", "takenPhysical", "takenDigital", "attendedPhysical", "attendedDigital"];
+    [
+        "centre",
+        "name",
+        "year",
+        "kind",
+        "activities",
+        "joint",
+        "takenPhysical",
+        "takenDigital",
+        "attendedPhysical",
+        "attendedDigital",
+    ];
 
     /// <summary>The column names in Norwegian.</summary>
     private static readonly ImmutableArray<string> headings =
-        ["Senter", "Navn", "År", "Type", "Aktiviteter", "Felles med andre", "Påmeldt fysisk", "Påmeldt digitalt", "Møtt fysisk", "Møtt digitalt"];
+    [
+        "Senter",
+        "Navn",
+        "År",
+        "Type",
+        "Aktiviteter",
+        "Felles med andre",
+        "Påmeldt fysisk",
+        "Påmeldt digitalt",
+        "Møtt fysisk",
+        "Møtt digitalt",
+    ];
 
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/evidence").Under(Chapter);
         group.MapMethods("/attendance", Endpoints.Read, Attendance).Is(EvidenceOperations.GetAttendance);
-        group.MapMethods("/attendance.csv", Endpoints.Read, AttendanceFile).Is(EvidenceOperations.GetAttendanceFile).AnswersFile(CsvFile.MediaType);
+        group
+            .MapMethods("/attendance.csv", Endpoints.Read, AttendanceFile)
+            .Is(EvidenceOperations.GetAttendanceFile)
+            .AnswersFile(CsvFile.MediaType);
     }
 
-    private static async Task<ApiResult<AttendanceResponse>> Attendance(AttendanceParameters of, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<AttendanceResponse>> Attendance(
+        AttendanceParameters of,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var counts = AttendanceResponse.From(await grains.ActivityQueries.Attendance(of.Filter, cancellation));
         return await NoSuchCentre(counts, of, grains, cancellation) is { } problem ? problem : counts;
     }
 
-    private static async Task<FileResult> AttendanceFile(AttendanceParameters of, CsvReader reader, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<FileResult> AttendanceFile(
+        AttendanceParameters of,
+        CsvReader reader,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var counts = AttendanceResponse.From(await grains.ActivityQueries.Attendance(of.Filter, cancellation));
         if (await NoSuchCentre(counts, of, grains, cancellation) is { } problem)
@@ -46,18 +81,43 @@ internal sealed class EvidenceEndpoints : IEndpoints
         var content = reader.IsExcel
             ? CsvFile.ForExcel(headings, counts.Items.Select(it => Row(it, SiteWords.Bokmal.Of(it.Kind))))
             : CsvFile.Of(columns, counts.Items.Select(it => Row(it, EnumNames.Of(it.Kind))));
-        return new(content, CsvFile.MediaType, reader.IsExcel ? "deltakelse.csv" : "attendance.csv", EntityTag.Of(content)) { IsDownload = reader.IsExcel };
+        return new(
+            content,
+            CsvFile.MediaType,
+            reader.IsExcel ? "deltakelse.csv" : "attendance.csv",
+            EntityTag.Of(content)
+        )
+        {
+            IsDownload = reader.IsExcel,
+        };
     }
 
     /// <summary>Refuses member organisations, which do not organise activities. An empty result would look as if nobody had attended.</summary>
     private static async Task<Problem?> NoSuchCentre(
-        AttendanceResponse counts, AttendanceParameters of, IGrainFactory grains, CancellationToken cancellation) =>
-        await grains.CentreQueries.Missing(of.Filter.Selection.Centres.RemoveRange(counts.Items.Select(it => it.Centre)), cancellation) is [var unknown, ..]
+        AttendanceResponse counts,
+        AttendanceParameters of,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        await grains.CentreQueries.Missing(
+            of.Filter.Selection.Centres.RemoveRange(counts.Items.Select(it => it.Centre)),
+            cancellation
+        )
+            is [var unknown, ..]
             ? (await grains.Centre(unknown).Get(cancellation)).Refusal?.ToProblem()
             : null;
 
     private static object[] Row(AttendanceRecord it, string kind) =>
-    [
-        it.Centre.Value, it.Name, it.Year, kind, it.Activities, it.Joint, it.TakenPhysical, it.TakenDigital, it.AttendedPhysical, it.AttendedDigital,
-    ];
+        [
+            it.Centre.Value,
+            it.Name,
+            it.Year,
+            kind,
+            it.Activities,
+            it.Joint,
+            it.TakenPhysical,
+            it.TakenDigital,
+            it.AttendedPhysical,
+            it.AttendedDigital,
+        ];
 }

@@ -23,11 +23,23 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
     public static void Map(ApiRoutes routes)
     {
         var group = routes.Files.MapGroup("/calendars").Under(CalendarEndpoints.Chapter);
-        group.MapMethods("/offerings/{id}.ics", Endpoints.Read, Of).Is(OfferingOperations.GetCalendarOfOffering).AnswersFile(MediaType);
-        group.MapMethods("/centres/{id}/offerings.ics", Endpoints.Read, OfCentre).Is(OfferingOperations.GetCalendarOfOfferings).AnswersFile(MediaType).Cached();
+        group
+            .MapMethods("/offerings/{id}.ics", Endpoints.Read, Of)
+            .Is(OfferingOperations.GetCalendarOfOffering)
+            .AnswersFile(MediaType);
+        group
+            .MapMethods("/centres/{id}/offerings.ics", Endpoints.Read, OfCentre)
+            .Is(OfferingOperations.GetCalendarOfOfferings)
+            .AnswersFile(MediaType)
+            .Cached();
     }
 
-    private static async Task<FileResult> Of(OfferingId id, CalendarLanguage language, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<FileResult> Of(
+        OfferingId id,
+        CalendarLanguage language,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var calendar = await grains.AgendaQueries.Calendar(id, cancellation);
         if (calendar.Succeeded)
@@ -40,16 +52,26 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         return mayHaveSubscribers ? File(language, "avtale", []) : calendar.Refusal.ToProblem();
     }
 
-    private static async Task<FileResult> OfCentre(OrganisationId id, CalendarLanguage language, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<FileResult> OfCentre(
+        OrganisationId id,
+        CalendarLanguage language,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var centre = await grains.Centre(id).Get(cancellation);
-        return centre.Succeeded ? File(language, "avtaler", await grains.AgendaQueries.Calendar(id, cancellation)) : centre.Refusal.ToProblem();
+        return centre.Succeeded
+            ? File(language, "avtaler", await grains.AgendaQueries.Calendar(id, cancellation))
+            : centre.Refusal.ToProblem();
     }
 
     private static FileResult File(CalendarLanguage language, string fileName, IEnumerable<OfferingCalendar> offerings)
     {
         var words = language.Words;
-        CalendarHead head = new(words["Avtaler", "Avtalar", "Appointments"], language.Source, words.Language, refresh) { Restored = language.Restored };
+        CalendarHead head = new(words["Avtaler", "Avtalar", "Appointments"], language.Source, words.Language, refresh)
+        {
+            Restored = language.Restored,
+        };
         var content = CalendarFile.Of(head, offerings.SelectMany(it => Entries(it, words)));
         return new(content, MediaType, $"{fileName}.ics", EntityTag.Of(content));
     }
@@ -60,20 +82,41 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
         foreach (var series in it.Series)
         {
             var part = series.Number.ToString(CultureInfo.InvariantCulture);
-            yield return Entry(it, words, part, series.Starts, series.Ends, it.State) with { Rule = RuleOf(series), Without = series.Without };
+            yield return Entry(it, words, part, series.Starts, series.Ends, it.State) with
+            {
+                Rule = RuleOf(series),
+                Without = series.Without,
+            };
             foreach (var date in series.Differing)
             {
-                yield return Entry(it, words, part, date.Starts, date.Ends, date.State) with { InsteadOf = date.Starts };
+                yield return Entry(it, words, part, date.Starts, date.Ends, date.State) with
+                {
+                    InsteadOf = date.Starts,
+                };
             }
         }
 
         foreach (var date in it.Others)
         {
-            yield return Entry(it, words, date.Starts.UtcDateTime.ToString("yyyyMMddHHmm", CultureInfo.InvariantCulture), date.Starts, date.Ends, date.State);
+            yield return Entry(
+                it,
+                words,
+                date.Starts.UtcDateTime.ToString("yyyyMMddHHmm", CultureInfo.InvariantCulture),
+                date.Starts,
+                date.Ends,
+                date.State
+            );
         }
     }
 
-    private static CalendarEntry Entry(OfferingCalendar it, SiteWords words, string part, DateTimeOffset starts, DateTimeOffset ends, OccurrenceState state)
+    private static CalendarEntry Entry(
+        OfferingCalendar it,
+        SiteWords words,
+        string part,
+        DateTimeOffset starts,
+        DateTimeOffset ends,
+        OccurrenceState state
+    )
     {
         var (offering, place) = (it.Offering, it.Offering.Facts.Place);
         return new CalendarEntry(
@@ -89,22 +132,29 @@ internal sealed class OfferingCalendarEndpoints : IEndpoints
             Description: null,
             Place: string.Join(", ", new[] { place.Venue, place.Address, place.Town }.OfType<string>()),
             Url: null,
-            Kind: null).In(state, words);
+            Kind: null
+        ).In(state, words);
     }
 
-    private static string TitleOf(OfferingKind kind, SiteWords words) => kind switch
-    {
-        OfferingKind.SelfHelpGroup or OfferingKind.OpenGroup => words["Gruppe", "Gruppe", "Group"],
-        OfferingKind.DropIn => words["Åpent hus", "Ope hus", "Open house"],
-        OfferingKind.Course => words["Kurs", "Kurs", "Course"],
-        _ => words["Avtale", "Avtale", "Appointment"],
-    };
+    private static string TitleOf(OfferingKind kind, SiteWords words) =>
+        kind switch
+        {
+            OfferingKind.SelfHelpGroup or OfferingKind.OpenGroup => words["Gruppe", "Gruppe", "Group"],
+            OfferingKind.DropIn => words["Åpent hus", "Ope hus", "Open house"],
+            OfferingKind.Course => words["Kurs", "Kurs", "Course"],
+            _ => words["Avtale", "Avtale", "Appointment"],
+        };
 
     /// <summary>The rule of RFC 5545, section 3.3.10.</summary>
     private static string RuleOf(OfferingSeries series)
     {
         var time = series.Time;
-        var week = time.OfMonth switch { null => "", WeekOfMonth.Last => "-1", { } number => $"{(int)number + 1}" };
+        var week = time.OfMonth switch
+        {
+            null => "",
+            WeekOfMonth.Last => "-1",
+            { } number => $"{(int)number + 1}",
+        };
         var days = string.Join(',', time.Days.Select(it => $"{week}{it.ToString()[..2].ToUpperInvariant()}"));
         var every = time.Every == 1 ? "" : $";INTERVAL={time.Every}";
         var until = series.Until is { } last ? $";UNTIL={OsloTimes.Utc(last)}" : "";

@@ -16,12 +16,18 @@ namespace NetworkBackend.Api.Offerings;
 /// <summary>The days and the place of a list of dates.</summary>
 /// <param name="Selection">What is asked for; null if the request has a problem.</param>
 /// <param name="Page">The page.</param>
-internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     private const int MostDays = 62;
     private const int MostDates = 2000;
 
-    private static readonly Problem tooLong = new(422, "offerings.days", "`to` must be `from` or later, at most two months later, and before the year 9998.");
+    private static readonly Problem tooLong = new(
+        422,
+        "offerings.days",
+        "`to` must be `from` or later, at most two months later, and before the year 9998."
+    );
 
     public Problem? Problem => Page.AgendaProblem ?? (Selection is null ? tooLong : null);
 
@@ -29,8 +35,12 @@ internal sealed record OfferingDatesFilter(AgendaSelection? Selection, Page Page
     {
         var query = new QueryReader(http);
         var days = query.Days(http, MostDays);
-        return new(new OfferingDatesFilter(
-            days is null ? null : days with { Part = AgendaPart.Offerings }, query.Page(usual: MostDates, largest: MostDates)));
+        return new(
+            new OfferingDatesFilter(
+                days is null ? null : days with { Part = AgendaPart.Offerings },
+                query.Page(usual: MostDates, largest: MostDates)
+            )
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
@@ -58,7 +68,15 @@ internal enum OfferingDateState
 /// <param name="Id">Its id in the agenda.</param>
 /// <param name="Cause">Why it is cancelled or in doubt; null if it is on.</param>
 internal sealed record OfferingDateResponse(
-    OfferingId Offering, string Title, DateTimeOffset Starts, DateTimeOffset Ends, OfferingDateState State, string? Reason, string Id, OccurrenceCause? Cause)
+    OfferingId Offering,
+    string Title,
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    OfferingDateState State,
+    string? Reason,
+    string Id,
+    OccurrenceCause? Cause
+)
 {
     public static OfferingDateResponse Of(Occurrence it, string? language)
     {
@@ -69,7 +87,16 @@ internal sealed record OfferingDateResponse(
             _ => OfferingDateState.RingFirst,
         };
         var title = Languages.Choose(it.Offering!.Facts.Texts, language, text => text.Language)?.Title ?? "";
-        return new(it.Offering.Id, title, it.Starts, it.Ends, state, it.Reason ?? SiteWords.In(language ?? "nb").Why(it), it.Id, it.Cause);
+        return new(
+            it.Offering.Id,
+            title,
+            it.Starts,
+            it.Ends,
+            state,
+            it.Reason ?? SiteWords.In(language ?? "nb").Why(it),
+            it.Id,
+            it.Cause
+        );
     }
 }
 
@@ -80,10 +107,19 @@ internal sealed record OfferingDateResponse(
 /// <param name="Guessed">True if no place has the name that was asked for, but this one nearly has it: tell people.</param>
 /// <param name="Next">The URL of the next page; null on the last.</param>
 internal sealed record OfferingDatesResponse(
-    string? Place, ImmutableArray<string> Others, ImmutableArray<OfferingDateResponse> Items, bool Guessed, string? Next)
-    : IPaged
+    string? Place,
+    ImmutableArray<string> Others,
+    ImmutableArray<OfferingDateResponse> Items,
+    bool Guessed,
+    string? Next
+) : IPaged
 {
-    public static OfferingDatesResponse Of(AgendaPage agenda, string? next, string? language) => new(
-        agenda.Place?.Name, agenda.Place?.Others ?? [], [.. agenda.Items.Select(it => OfferingDateResponse.Of(it, language))],
-        agenda.Place?.IsGuess ?? false, next);
+    public static OfferingDatesResponse Of(AgendaPage agenda, string? next, string? language) =>
+        new(
+            agenda.Place?.Name,
+            agenda.Place?.Others ?? [],
+            [.. agenda.Items.Select(it => OfferingDateResponse.Of(it, language))],
+            agenda.Place?.IsGuess ?? false,
+            next
+        );
 }

@@ -19,11 +19,16 @@ namespace NetworkBackend.Api.Offerings;
 internal sealed class OfferingEndpoints : IEndpoints
 {
     private static readonly Problem noSuchPlace = new(
-        404, "offerings.no_such_place", "No municipality, town or postcode in Norway has this name. Check the spelling. Without `place`, everything is listed.");
+        404,
+        "offerings.no_such_place",
+        "No municipality, town or postcode in Norway has this name. Check the spelling. Without `place`, everything is listed."
+    );
 
-    public static ApiChapter Chapter { get; } = new("Offerings", "What centres have every week: self-help groups, drop-ins, open groups, peers and courses.");
+    public static ApiChapter Chapter { get; } =
+        new("Offerings", "What centres have every week: self-help groups, drop-ins, open groups, peers and courses.");
 
-    public static ExportedKind Exported { get; } = ExportedKind.Of<OfferingView>(9, OfferingView.Changes, OfferingResponse.Of);
+    public static ExportedKind Exported { get; } =
+        ExportedKind.Of<OfferingView>(9, OfferingView.Changes, OfferingResponse.Of);
 
     public static void Map(ApiRoutes routes)
     {
@@ -45,32 +50,61 @@ internal sealed class OfferingEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<ListResponse<OfferingResponse>>> List(
-        OfferingListFilter filter, Caller caller, SelectionContexts contexts, IGrainFactory grains, HttpContext http)
+        OfferingListFilter filter,
+        Caller caller,
+        SelectionContexts contexts,
+        IGrainFactory grains,
+        HttpContext http
+    )
     {
         if (await contexts.UnknownLocation(filter.Selection, http) is { } problem)
         {
             return problem;
         }
 
-        var found = await grains.OfferingQueries.Select(caller.ForOfferings(), filter.Selection, filter.Page.After, filter.Page.Fetch, http.RequestAborted);
+        var found = await grains.OfferingQueries.Select(
+            caller.ForOfferings(),
+            filter.Selection,
+            filter.Page.After,
+            filter.Page.Fetch,
+            http.RequestAborted
+        );
         return filter.Page.Of(found, it => it.Id.Value, it => OfferingResponse.Of(filter.InLanguage(it)));
     }
 
     private static async Task<ApiResult<OfferingDatesResponse>> Dates(
-        OfferingDatesFilter filter, SelectionContexts contexts, IGrainFactory grains, HttpContext http)
+        OfferingDatesFilter filter,
+        SelectionContexts contexts,
+        IGrainFactory grains,
+        HttpContext http
+    )
     {
         var selection = filter.Selection!.Selection;
-        if (SelectionContexts.Unknown(selection, await contexts.Of(selection, http), name => name == "place" ? noSuchPlace : null) is { } problem)
+        if (
+            SelectionContexts.Unknown(selection, await contexts.Of(selection, http), name =>
+                name == "place" ? noSuchPlace : null
+            ) is
+            { } problem
+        )
         {
             return problem;
         }
 
-        var agenda = await grains.AgendaQueries.Read(filter.Selection, filter.Page.AfterOccurrence, filter.Page.Limit, http.RequestAborted);
+        var agenda = await grains.AgendaQueries.Read(
+            filter.Selection,
+            filter.Page.AfterOccurrence,
+            filter.Page.Limit,
+            http.RequestAborted
+        );
         return OfferingDatesResponse.Of(agenda, filter.Page.NextOf(agenda), selection.Language);
     }
 
     private static async Task<ApiResult<OfferingResponse>> Create(
-        RefuseDuplicate refuseDuplicate, Write<OfferingRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        RefuseDuplicate refuseDuplicate,
+        Write<OfferingRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var (id, body) = (write.Made<OfferingId>("off"), write.Body);
         if (body is { Audience: Audience.Public, ShownIn: null, Networks.IsEmpty: false })
@@ -80,83 +114,159 @@ internal sealed class OfferingEndpoints : IEndpoints
             body = body with { ShownIn = [.. body.Networks.Intersect(permitted)] };
         }
 
-        var created = await Written(body, () => refuseDuplicate.IsOn
-            ? grains.OfferingImport(body.Owner).Add(write.Command, new(id, body.ToFacts()), body.Publish, cancellation)
-            : grains.Offering(id).Create(write.Command, body.Owner, body.ToFacts(), body.Publish, cancellation));
+        var created = await Written(body, () =>
+            refuseDuplicate.IsOn
+                ? grains
+                    .OfferingImport(body.Owner)
+                    .Add(write.Command, new(id, body.ToFacts()), body.Publish, cancellation)
+                : grains.Offering(id).Create(write.Command, body.Owner, body.ToFacts(), body.Publish, cancellation)
+        );
         return created with { Location = $"/v1/offerings/{id}" };
     }
 
-    private static async Task<ApiResult<OfferingResponse>> Get(OfferingId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Offering(id).Get(caller.ForOfferings(), cancellation)).ToResult(OfferingResponse.Of);
+    private static async Task<ApiResult<OfferingResponse>> Get(
+        OfferingId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Offering(id).Get(caller.ForOfferings(), cancellation)).ToResult(OfferingResponse.Of);
 
     private static async Task<ApiResult<OfferingResponse>> Change(
-        OfferingId id, Write<OfferingChange> write, IGrainFactory grains, CancellationToken cancellation)
+        OfferingId id,
+        Write<OfferingChange> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var (offering, body, command) = (grains.Offering(id), write.Body, write.Command);
-        var stored = body is { Id: null, Owner: null, State: null } ? null : (await offering.Get(command.By, cancellation)).Value;
+        var stored = body is { Id: null, Owner: null, State: null }
+            ? null
+            : (await offering.Get(command.By, cancellation)).Value;
 
         // The state of an older version is no attempt to change it: that request fails on its precondition.
-        if (stored is not null && (command.Expected ?? stored.Version) == stored.Version && body.Fixed(stored) is var (field, error))
+        if (
+            stored is not null
+            && (command.Expected ?? stored.Version) == stored.Version
+            && body.Fixed(stored) is var (field, error)
+        )
         {
             return GatewayProblems.Shape.With([new(field, [error])]);
         }
 
-        return await Written(body, () => body.Exceptions is null
-            ? offering.ChangeSeries(command, body.ToFacts(), cancellation) : offering.Change(command, body.ToFacts(), cancellation));
+        return await Written(body, () =>
+            body.Exceptions is null
+                ? offering.ChangeSeries(command, body.ToFacts(), cancellation)
+                : offering.Change(command, body.ToFacts(), cancellation)
+        );
     }
 
-    private static Task<ApiResult<OfferingResponse>> Patch(OfferingId id, Write<OfferingPatch> write, IGrainFactory grains, CancellationToken cancellation) =>
+    private static Task<ApiResult<OfferingResponse>> Patch(
+        OfferingId id,
+        Write<OfferingPatch> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         MergePatches.Apply(
-            write.Command, () => grains.Offering(id).Get(write.Command.By, cancellation), OfferingResponse.Of,
+            write.Command,
+            () => grains.Offering(id).Get(write.Command.By, cancellation),
+            OfferingResponse.Of,
             (Command command, OfferingChange current) =>
             {
                 var body = write.Body.ApplyTo(current) with { Checked = write.Body.Checked };
                 return Written(body, () => grains.Offering(id).Correct(command, body.ToFacts(), cancellation));
-            });
+            }
+        );
 
     private static async Task<ApiResult<OfferingResponse>> Redact(
-        OfferingId id, Write<RedactOfferingRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Offering(id).Redact(write.Command, write.Body.Reason, cancellation)).ToResult(OfferingResponse.Of);
+        OfferingId id,
+        Write<RedactOfferingRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Offering(id).Redact(write.Command, write.Body.Reason, cancellation)).ToResult(
+            OfferingResponse.Of
+        );
 
-    private static Task<ApiResult<OfferingResponse>> Publish(OfferingId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Move(id, OfferingState.Published, write, grains, cancellation);
+    private static Task<ApiResult<OfferingResponse>> Publish(
+        OfferingId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Move(id, OfferingState.Published, write, grains, cancellation);
 
-    private static Task<ApiResult<OfferingResponse>> Pause(OfferingId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Move(id, OfferingState.Paused, write, grains, cancellation);
+    private static Task<ApiResult<OfferingResponse>> Pause(
+        OfferingId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Move(id, OfferingState.Paused, write, grains, cancellation);
 
-    private static Task<ApiResult<OfferingResponse>> End(OfferingId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Move(id, OfferingState.Ended, write, grains, cancellation);
+    private static Task<ApiResult<OfferingResponse>> End(
+        OfferingId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Move(id, OfferingState.Ended, write, grains, cancellation);
 
     private static async Task<ApiResult<OfferingResponse>> Check(
-        OfferingId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Offering(id).Check(write.Command, cancellation)).ToResult(OfferingResponse.Of);
+        OfferingId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Offering(id).Check(write.Command, cancellation)).ToResult(OfferingResponse.Of);
 
     private static async Task<ApiResult<HostAnswerResponse>> AnswerAsHost(
-        OfferingId id, OrganisationId centre, Write<HostAnswer> write, IGrainFactory grains, CancellationToken cancellation)
+        OfferingId id,
+        OrganisationId centre,
+        Write<HostAnswer> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var answer = await grains.Offering(id).AnswerAsHost(write.Command, centre, write.Body.Agrees, cancellation);
         return answer.ToResult(agrees => new HostAnswerResponse(agrees));
     }
 
     private static async Task<ApiResult<OfferingResponse>> PutDate(
-        OfferingId id, string date, Write<OfferingDateChange> write, IGrainFactory grains, CancellationToken cancellation) =>
+        OfferingId id,
+        string date,
+        Write<OfferingDateChange> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         DayAttribute.Read(date) is not { } day ? noSuchDay
-            : write.Body.Came is not { } people
-                ? (await grains.Offering(id).ChangeDate(write.Command, write.Body.On(day), cancellation)).ToResult(OfferingResponse.Of)
-            : write.Body.IsCount ? (await grains.Offering(id).Count(write.Command, day, people, cancellation)).ToResult(OfferingResponse.Of)
-            : countAlone;
+        : write.Body.Came is not { } people
+            ? (await grains.Offering(id).ChangeDate(write.Command, write.Body.On(day), cancellation)).ToResult(
+                OfferingResponse.Of
+            )
+        : write.Body.IsCount
+            ? (await grains.Offering(id).Count(write.Command, day, people, cancellation)).ToResult(OfferingResponse.Of)
+        : countAlone;
 
     private static async Task<ApiResult<OfferingResponse>> DeleteDate(
-        OfferingId id, string date, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        DayAttribute.Read(date) is not { } day ? noSuchDay
+        OfferingId id,
+        string date,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        DayAttribute.Read(date) is not { } day
+            ? noSuchDay
             : (await grains.Offering(id).RestoreDate(write.Command, day, cancellation)).ToResult(OfferingResponse.Of);
 
     private static async Task<ApiResult<OfferingResponse>> Move(
-        OfferingId id, OfferingState to, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Offering(id).Move(write.Command, to, cancellation)).ToResult(OfferingResponse.Of);
+        OfferingId id,
+        OfferingState to,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Offering(id).Move(write.Command, to, cancellation)).ToResult(OfferingResponse.Of);
 
     /// <summary>Writes an offering. A problem with its times names the field.</summary>
-    private static async Task<ApiResult<OfferingResponse>> Written(OfferingFields body, Func<Task<Outcome<OfferingView>>> write)
+    private static async Task<ApiResult<OfferingResponse>> Written(
+        OfferingFields body,
+        Func<Task<Outcome<OfferingView>>> write
+    )
     {
         if (WeeklyErrors.OfDays(body.Days()) is { } problem)
         {
@@ -169,7 +279,14 @@ internal sealed class OfferingEndpoints : IEndpoints
     }
 
     private static readonly Problem countAlone = new(
-        422, "offerings.count_alone", "Send `came` alone: it changes neither the times of the day nor their reason.");
+        422,
+        "offerings.count_alone",
+        "Send `came` alone: it changes neither the times of the day nor their reason."
+    );
 
-    private static readonly Problem noSuchDay = new(422, "offerings.no_such_day", "The date in the path is no day of the calendar. Write it as 2027-01-11.");
+    private static readonly Problem noSuchDay = new(
+        422,
+        "offerings.no_such_day",
+        "The date in the path is no day of the calendar. Write it as 2027-01-11."
+    );
 }

@@ -13,7 +13,16 @@ namespace NetworkBackend.Api.Offerings;
 /// <summary>The selection and page of a list of offerings.</summary>
 internal sealed record OfferingListFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
 {
-    private static readonly SelectionRules rules = new("centre", "network", "region", "topic", "tag", "kind", "lang", "forWhom")
+    private static readonly SelectionRules rules = new(
+        "centre",
+        "network",
+        "region",
+        "topic",
+        "tag",
+        "kind",
+        "lang",
+        "forWhom"
+    )
     {
         Kinds = SelectionRules.NamesOf<OfferingKind>(),
     };
@@ -28,11 +37,22 @@ internal sealed record OfferingListFilter(Selection Selection, Page Page) : IBou
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesSelection(rules, dated: "", ("centre", "Staff also see their own centre's drafts."), ("lang", "That text comes first."));
+        builder.TakesSelection(
+            rules,
+            dated: "",
+            ("centre", "Staff also see their own centre's drafts."),
+            ("lang", "That text comes first.")
+        );
         builder.TakesPage();
     }
 
     /// <summary>An offering with the requested text first.</summary>
     public OfferingView InLanguage(OfferingView offering) =>
-        offering with { Facts = offering.Facts with { Texts = Languages.BestFirst(offering.Facts.Texts, Selection.Language, it => it.Language) } };
+        offering with
+        {
+            Facts = offering.Facts with
+            {
+                Texts = Languages.BestFirst(offering.Facts.Texts, Selection.Language, it => it.Language),
+            },
+        };
 }

@@ -88,10 +88,24 @@ internal abstract partial record OfferingFields : WeeklyRequest
 
     public override IEnumerable<(string Field, string? Day)> Days() => base.Days().Append(("$.checked", Checked));
 
-    public OfferingFacts ToFacts() => AddTextsTo(new OfferingFacts(
-        Kind, [.. Texts.Select(it => it.ToText())], Topics, ForWhom, Languages, Price, Week(), Access,
-        AddTextsTo(new OfferingPlace(Town, Venue, Address, Facilities, Location?.ToLocation())), FirstTime, DayAttribute.Read(Checked),
-        Audience == Audience.Members ? Networks : null, ShownIn: ShownIn));
+    public OfferingFacts ToFacts() =>
+        AddTextsTo(
+            new OfferingFacts(
+                Kind,
+                [.. Texts.Select(it => it.ToText())],
+                Topics,
+                ForWhom,
+                Languages,
+                Price,
+                Week(),
+                Access,
+                AddTextsTo(new OfferingPlace(Town, Venue, Address, Facilities, Location?.ToLocation())),
+                FirstTime,
+                DayAttribute.Read(Checked),
+                Audience == Audience.Members ? Networks : null,
+                ShownIn: ShownIn
+            )
+        );
 }
 
 /// <summary>What a centre says about an offering. It takes all fields of a response, so that you can send one back.</summary>
@@ -122,8 +136,10 @@ internal sealed record OfferingChange : OfferingFields
     /// <summary>The field that asks for a change which this request cannot make, and what to do instead; null for none.</summary>
     public (string Field, string Error)? Fixed(OfferingView stored) =>
         Id is { } id && id != stored.Id ? ("$.id", "must be the id in the URL")
-        : Owner is { } owner && owner != stored.Owner ? ("$.owner", "cannot be changed: create a new offering for the other centre")
-        : State is { } state && state != stored.State ? ("$.state", "cannot be changed here: use publish, pause or end, or leave it out")
+        : Owner is { } owner && owner != stored.Owner
+            ? ("$.owner", "cannot be changed: create a new offering for the other centre")
+        : State is { } state && state != stored.State
+            ? ("$.state", "cannot be changed here: use publish, pause or end, or leave it out")
         : null;
 }
 
@@ -182,7 +198,14 @@ internal sealed record OfferingDateChange
     public bool IsCount => Came is not null && Times.IsEmpty && Reason is null && !DespiteClosing;
 
     public WeeklyException On(DateOnly day) =>
-        new(day, null, [.. Times.Select(it => it.ToTime())], AsUsual: DespiteClosing && Times.IsEmpty, Reason, DespiteClosing);
+        new(
+            day,
+            null,
+            [.. Times.Select(it => it.ToTime())],
+            AsUsual: DespiteClosing && Times.IsEmpty,
+            Reason,
+            DespiteClosing
+        );
 }
 
 /// <summary>How many people came in a year that is over.</summary>
@@ -199,11 +222,33 @@ internal sealed record OfferingCountRecord([property: StringLength(10)] string D
 /// <summary>A group, drop-in or course of a centre.</summary>
 [TextsOf<OfferingFacts>, TextsOf<OfferingPlace>]
 internal sealed partial record OfferingResponse(
-    OfferingId Id, OfferingState State, OrganisationId Owner, OfferingKind Kind, ImmutableArray<TextRecord> Texts, ImmutableArray<string> Topics,
-    ImmutableArray<ForWhom> ForWhom, ImmutableArray<string> Languages, string? Price, ImmutableArray<WeeklyTimeRecord> Times, string? From, string? Until,
-    OnHolidays Holidays, ImmutableArray<WeeklyExceptionRecord> Exceptions, OfferingAccess Access, string? Town, string? Venue, string? Address,
-    ImmutableArray<Facility> Facilities, string? FirstTime, Audience Audience, ImmutableArray<NetworkId> Networks, string? Checked, DateTimeOffset Changed,
-    ImmutableArray<OfferingYearRecord> Years, ImmutableArray<OfferingCountRecord> Came) : ITagged
+    OfferingId Id,
+    OfferingState State,
+    OrganisationId Owner,
+    OfferingKind Kind,
+    ImmutableArray<TextRecord> Texts,
+    ImmutableArray<string> Topics,
+    ImmutableArray<ForWhom> ForWhom,
+    ImmutableArray<string> Languages,
+    string? Price,
+    ImmutableArray<WeeklyTimeRecord> Times,
+    string? From,
+    string? Until,
+    OnHolidays Holidays,
+    ImmutableArray<WeeklyExceptionRecord> Exceptions,
+    OfferingAccess Access,
+    string? Town,
+    string? Venue,
+    string? Address,
+    ImmutableArray<Facility> Facilities,
+    string? FirstTime,
+    Audience Audience,
+    ImmutableArray<NetworkId> Networks,
+    string? Checked,
+    DateTimeOffset Changed,
+    ImmutableArray<OfferingYearRecord> Years,
+    ImmutableArray<OfferingCountRecord> Came
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -219,16 +264,46 @@ internal sealed partial record OfferingResponse(
     {
         var (it, week) = (view.Facts, view.Facts.Times);
         return new OfferingResponse(
-            view.Id, view.State, view.Owner, it.Kind,
-            [.. it.Texts.Select(text => new TextRecord { Language = text.Language, Title = text.Title, Body = text.Body })],
-            it.Topics, it.ForWhom, it.Languages, it.Price, [.. week.Times.Select(WeeklyTimeRecord.From)],
-            DayAttribute.WriteOrNull(week.From), DayAttribute.WriteOrNull(week.Until),
-            week.OnHolidays ? OnHolidays.Open : OnHolidays.Closed, [.. week.Exceptions.Select(WeeklyExceptionRecord.From)],
-            it.Access, it.Place.Town, it.Place.Venue, it.Place.Address, it.Place.Facilities, it.FirstTime,
-            it.MembersOf is null ? Audience.Public : Audience.Members, it.MembersOf ?? [], DayAttribute.WriteOrNull(it.Checked), view.Changed,
+            view.Id,
+            view.State,
+            view.Owner,
+            it.Kind,
+            [
+                .. it.Texts.Select(text => new TextRecord
+                {
+                    Language = text.Language,
+                    Title = text.Title,
+                    Body = text.Body,
+                }),
+            ],
+            it.Topics,
+            it.ForWhom,
+            it.Languages,
+            it.Price,
+            [.. week.Times.Select(WeeklyTimeRecord.From)],
+            DayAttribute.WriteOrNull(week.From),
+            DayAttribute.WriteOrNull(week.Until),
+            week.OnHolidays ? OnHolidays.Open : OnHolidays.Closed,
+            [.. week.Exceptions.Select(WeeklyExceptionRecord.From)],
+            it.Access,
+            it.Place.Town,
+            it.Place.Venue,
+            it.Place.Address,
+            it.Place.Facilities,
+            it.FirstTime,
+            it.MembersOf is null ? Audience.Public : Audience.Members,
+            it.MembersOf ?? [],
+            DayAttribute.WriteOrNull(it.Checked),
+            view.Changed,
             [.. view.Years.Select(year => new OfferingYearRecord(year.Year, year.People, year.Days))],
-            [.. view.Counts.Select(count => new OfferingCountRecord(DayAttribute.Write(count.Day), count.People))])
-        { Tag = EntityTag.Of(view.Version), ShownIn = it.ShownIn ?? [], Location = LocationRecord.From(it.Place.Location) }
-        .WithTextsOf(it).WithTextsOf(it.Place);
+            [.. view.Counts.Select(count => new OfferingCountRecord(DayAttribute.Write(count.Day), count.People))]
+        )
+        {
+            Tag = EntityTag.Of(view.Version),
+            ShownIn = it.ShownIn ?? [],
+            Location = LocationRecord.From(it.Place.Location),
+        }
+            .WithTextsOf(it)
+            .WithTextsOf(it.Place);
     }
 }

@@ -16,6 +16,10 @@ internal sealed record RefuseDuplicate(bool IsOn, Problem? Problem) : IBound, IE
         return new(new RefuseDuplicate(isOn, query.Problem));
     }
 
-    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) => builder.Takes(
-        "refuseDuplicate", "true refuses the request if the centre has an offering with this title, town and schedule.", typeof(YesOrNo));
+    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
+        builder.Takes(
+            "refuseDuplicate",
+            "true refuses the request if the centre has an offering with this title, town and schedule.",
+            typeof(YesOrNo)
+        );
 }

@@ -45,7 +45,11 @@ internal sealed record MinutesRequest
 {
     /// <summary>The title, one line.</summary>
     [StringLength(PartTextLimits.Title, MinimumLength = 1)]
-    public required string Title { get; init => field = TidyText.Title(value); }
+    public required string Title
+    {
+        get;
+        init => field = TidyText.Title(value);
+    }
 
     /// <summary>The text, in Markdown. Up to 200,000 bytes as UTF-8.</summary>
     [StringLength(PartTextLimits.Text)]
@@ -107,12 +111,20 @@ internal sealed record SourceResponse(ActivityId Activity, PartId Part, int Vers
 /// <param name="Version">The version, from 1.</param>
 /// <param name="Hash">SHA-256 of the question, an empty line and the summary.</param>
 /// <param name="At">The time of the last edit.</param>
-internal sealed record QuestionResponse(int Number, string Question, string Summary, int Version, string Hash, DateTimeOffset At) : ITagged
+internal sealed record QuestionResponse(
+    int Number,
+    string Question,
+    string Summary,
+    int Version,
+    string Hash,
+    DateTimeOffset At
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag => EntityTag.Of(Version);
 
-    public static QuestionResponse From(PartView it) => new(it.Part.Id.Question!.Value, it.Part.Title, it.Text, it.Part.Version, it.Part.Hash, it.Part.At);
+    public static QuestionResponse From(PartView it) =>
+        new(it.Part.Id.Question!.Value, it.Part.Title, it.Text, it.Part.Version, it.Part.Hash, it.Part.At);
 }
 
 /// <summary>A table's answer to a question.</summary>
@@ -123,37 +135,77 @@ internal sealed record QuestionResponse(int Number, string Question, string Summ
 /// <param name="Version">The version, from 1.</param>
 /// <param name="Hash">SHA-256 of the name, an empty line and the notes.</param>
 /// <param name="At">The time of the last edit.</param>
-internal sealed record TableResponse(int Question, int Table, string Name, string Notes, int Version, string Hash, DateTimeOffset At) : ITagged
+internal sealed record TableResponse(
+    int Question,
+    int Table,
+    string Name,
+    string Notes,
+    int Version,
+    string Hash,
+    DateTimeOffset At
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag => EntityTag.Of(Version);
 
     public static TableResponse From(PartView it) =>
-        new(it.Part.Id.Question!.Value, it.Part.Id.Table!.Value, it.Part.Title, it.Text, it.Part.Version, it.Part.Hash, it.Part.At);
+        new(
+            it.Part.Id.Question!.Value,
+            it.Part.Id.Table!.Value,
+            it.Part.Title,
+            it.Text,
+            it.Part.Version,
+            it.Part.Hash,
+            it.Part.At
+        );
 }
 
 /// <summary>A table's answer without its notes.</summary>
-internal sealed record TableSummaryResponse(int Table, string Name, int Version, string Hash, int Bytes, DateTimeOffset At)
+internal sealed record TableSummaryResponse(
+    int Table,
+    string Name,
+    int Version,
+    string Hash,
+    int Bytes,
+    DateTimeOffset At
+)
 {
-    public static TableSummaryResponse From(PartSummary it) => new(it.Id.Table!.Value, it.Title, it.Version, it.Hash, it.Bytes, it.At);
+    public static TableSummaryResponse From(PartSummary it) =>
+        new(it.Id.Table!.Value, it.Title, it.Version, it.Hash, it.Bytes, it.At);
 }
 
 /// <summary>A question with its tables, without their texts.</summary>
 internal sealed record QuestionSummaryResponse(
-    int Number, string Question, int Version, string Hash, int Bytes, DateTimeOffset At, ImmutableArray<TableSummaryResponse> Tables);
+    int Number,
+    string Question,
+    int Version,
+    string Hash,
+    int Bytes,
+    DateTimeOffset At,
+    ImmutableArray<TableSummaryResponse> Tables
+);
 
 /// <summary>The group work of an activity.</summary>
 /// <param name="Items">The questions, sorted by number.</param>
 internal sealed record GroupWorkResponse(ImmutableArray<QuestionSummaryResponse> Items)
 {
-    public static GroupWorkResponse From(ImmutableArray<PartSummary> parts) => new(
-    [
-        .. from question in parts
-           where question.Id.Table is null
-           let tables = parts.Where(it => it.Id.Table is not null && it.Id.Question == question.Id.Question).Select(TableSummaryResponse.From)
-           select new QuestionSummaryResponse(
-               question.Id.Question!.Value, question.Title, question.Version, question.Hash, question.Bytes, question.At, [.. tables]),
-    ]);
+    public static GroupWorkResponse From(ImmutableArray<PartSummary> parts) =>
+        new([
+            .. from question in parts
+            where question.Id.Table is null
+            let tables = parts
+                .Where(it => it.Id.Table is not null && it.Id.Question == question.Id.Question)
+                .Select(TableSummaryResponse.From)
+            select new QuestionSummaryResponse(
+                question.Id.Question!.Value,
+                question.Title,
+                question.Version,
+                question.Hash,
+                question.Bytes,
+                question.At,
+                [.. tables]
+            ),
+        ]);
 }
 
 /// <summary>The minutes of an activity, and the number of participants who agree to them.</summary>
@@ -166,14 +218,34 @@ internal sealed record GroupWorkResponse(ImmutableArray<QuestionSummaryResponse>
 /// <param name="Earlier">The number of participants who agreed to an earlier version only.</param>
 /// <param name="YouAgreed">Whether the caller agrees to this version. Omitted for callers who did not take part.</param>
 internal sealed record MinutesResponse(
-    string Title, string Text, int Version, string Hash, DateTimeOffset At, int Agreed, int Earlier,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? YouAgreed) : ITagged
+    string Title,
+    string Text,
+    int Version,
+    string Hash,
+    DateTimeOffset At,
+    int Agreed,
+    int Earlier,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] bool? YouAgreed
+) : ITagged
 {
     [JsonIgnore]
-    public EntityTag Tag => EntityTag.Of(Version, $"{Agreed}-{Earlier}-{(YouAgreed switch { null => "other", true => "agreed", _ => "asked" })}");
+    public EntityTag Tag =>
+        EntityTag.Of(
+            Version,
+            $"{Agreed}-{Earlier}-{(YouAgreed switch { null => "other", true => "agreed", _ => "asked" })}"
+        );
 
     public static MinutesResponse From(MinutesView it) =>
-        new(it.Minutes.Part.Title, it.Minutes.Text, it.Minutes.Part.Version, it.Minutes.Part.Hash, it.Minutes.Part.At, it.Agreed, it.Earlier, it.YouAgreed);
+        new(
+            it.Minutes.Part.Title,
+            it.Minutes.Text,
+            it.Minutes.Part.Version,
+            it.Minutes.Part.Hash,
+            it.Minutes.Part.At,
+            it.Agreed,
+            it.Earlier,
+            it.YouAgreed
+        );
 }
 
 /// <summary>A text in a given version.</summary>
@@ -185,17 +257,33 @@ internal sealed record MinutesResponse(
 /// <param name="At">The time of the edit.</param>
 internal sealed record PartResponse(PartId Part, string Title, string Text, int Version, string Hash, DateTimeOffset At)
 {
-    public static PartResponse From(PartView it) => new(it.Part.Id, it.Part.Title, it.Text, it.Part.Version, it.Part.Hash, it.Part.At);
+    public static PartResponse From(PartView it) =>
+        new(it.Part.Id, it.Part.Title, it.Text, it.Part.Version, it.Part.Hash, it.Part.At);
 }
 
 /// <summary>A version of a text, with its author. <c>redacted</c> is present if it was erased.</summary>
 internal sealed record PartVersionResponse(
-    int Number, string Hash, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PartErasureResponse? Redacted)
+    int Number,
+    string Hash,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PartErasureResponse? Redacted
+)
 {
     public static PartVersionResponse From(PartVersion it) =>
-        new(it.Number, it.Hash, it.At, it.Person, it.Organisation, it.Redacted is { } redacted ? new(redacted.At, redacted.Reason) : null);
+        new(
+            it.Number,
+            it.Hash,
+            it.At,
+            it.Person,
+            it.Organisation,
+            it.Redacted is { } redacted ? new(redacted.At, redacted.Reason) : null
+        );
 }
 
 /// <summary>When and why a version was erased.</summary>
-internal sealed record PartErasureResponse(DateTimeOffset At, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason);
+internal sealed record PartErasureResponse(
+    DateTimeOffset At,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason
+);

@@ -18,31 +18,67 @@ internal static class HealthEndpoints
     public static void MapHealth(this IEndpointRouteBuilder routes, bool connects)
     {
         var group = routes.MapGroup("/health").WithMetadata(new Unlimited()).Under(Chapter);
-        Describe(group.MapMethods("/live", Endpoints.Read, () => Status("live")), "getLive", "Checks that the process is running.");
+        Describe(
+            group.MapMethods("/live", Endpoints.Read, () => Status("live")),
+            "getLive",
+            "Checks that the process is running."
+        );
 
-        var ready = connects ? group.MapMethods("/ready", Endpoints.Read, ReadyToPass) : group.MapMethods("/ready", Endpoints.Read, ReadyToServe);
-        ready.Add(it => it.TakesWord(
-            Allow, "For load balancers: a process with its own silo also stays ready without the database, if it can show the doors.", [Degraded]));
-        Describe(ready, "getReady", "Checks that the instance can serve requests. Returns 503 if not, or if it is shutting down.");
+        var ready = connects
+            ? group.MapMethods("/ready", Endpoints.Read, ReadyToPass)
+            : group.MapMethods("/ready", Endpoints.Read, ReadyToServe);
+        ready.Add(it =>
+            it.TakesWord(
+                Allow,
+                "For load balancers: a process with its own silo also stays ready without the database, if it can show the doors.",
+                [Degraded]
+            )
+        );
+        Describe(
+            ready,
+            "getReady",
+            "Checks that the instance can serve requests. Returns 503 if not, or if it is shutting down."
+        );
     }
 
     /// <summary>
     /// A gateway is ready when a silo responds, even without a database, or when it has a copy of the doors. Otherwise all gateways would be taken out of
     /// service at once, although they can say where to go.
     /// </summary>
-    private static Task<IResult> ReadyToPass(IGrainFactory grains, Readiness readiness, DoorCopyKeeper doors, OutageProbe probe, HttpContext http) =>
-        Ready(readiness, http, grains.Installation.Present, doors.Copy is null ? null : probe);
+    private static Task<IResult> ReadyToPass(
+        IGrainFactory grains,
+        Readiness readiness,
+        DoorCopyKeeper doors,
+        OutageProbe probe,
+        HttpContext http
+    ) => Ready(readiness, http, grains.Installation.Present, doors.Copy is null ? null : probe);
 
     /// <summary>With a silo, a failed check is how monitoring learns that the database is away. So only those who ask for it are told "degraded".</summary>
-    private static Task<IResult> ReadyToServe(IGrainFactory grains, Readiness readiness, DoorCopyKeeper doors, OutageProbe probe, HttpContext http) =>
-        Ready(readiness, http, grains.Installation.Epoch, doors.Copy is null || http.Request.Query[Allow] != Degraded ? null : probe);
+    private static Task<IResult> ReadyToServe(
+        IGrainFactory grains,
+        Readiness readiness,
+        DoorCopyKeeper doors,
+        OutageProbe probe,
+        HttpContext http
+    ) =>
+        Ready(
+            readiness,
+            http,
+            grains.Installation.Epoch,
+            doors.Copy is null || http.Request.Query[Allow] != Degraded ? null : probe
+        );
 
     /// <summary>Ready means that a grain responds, and that the process is not about to stop.</summary>
     /// <param name="readiness">The state of the process.</param>
     /// <param name="http">The request.</param>
     /// <param name="ask">Calls the grain.</param>
     /// <param name="probe">Says whether the site shows its copy of the doors; null if that does not count as ready.</param>
-    private static async Task<IResult> Ready(Readiness readiness, HttpContext http, Func<CancellationToken, Task> ask, OutageProbe? probe)
+    private static async Task<IResult> Ready(
+        Readiness readiness,
+        HttpContext http,
+        Func<CancellationToken, Task> ask,
+        OutageProbe? probe
+    )
     {
         if (readiness.IsLeaving || readiness.IsBeingFilled)
         {
@@ -59,17 +95,23 @@ internal static class HealthEndpoints
             await readiness.Ask(ask).WaitAsync(http.RequestAborted);
             return Status("ready");
         }
-        catch (Exception failure) when (ExceptionMiddleware.Of(failure).Status == StatusCodes.Status503ServiceUnavailable)
+        catch (Exception failure)
+            when (ExceptionMiddleware.Of(failure).Status == StatusCodes.Status503ServiceUnavailable)
         {
             return probe is null ? GatewayProblems.Unavailable : Status(Degraded);
         }
     }
 
     private static void Describe(RouteHandlerBuilder endpoint, string name, string summary) =>
-        endpoint.WithName(name).WithSummary(summary).WithMetadata(
-            new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(HealthResponse), ["application/json"]));
+        endpoint
+            .WithName(name)
+            .WithSummary(summary)
+            .WithMetadata(
+                new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(HealthResponse), ["application/json"])
+            );
 
-    private static IResult Status(string status) => Results.Json(new HealthResponse(status), contentType: "application/json");
+    private static IResult Status(string status) =>
+        Results.Json(new HealthResponse(status), contentType: "application/json");
 }
 
 /// <summary>The state of an instance.</summary>

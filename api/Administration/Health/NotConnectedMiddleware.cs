@@ -6,6 +6,7 @@ namespace NetworkBackend.Api.Health;
 internal sealed class NotConnectedMiddleware(RequestDelegate next, IHostApplicationLifetime lifetime)
 {
     public Task InvokeAsync(HttpContext http) =>
-        lifetime.ApplicationStarted.IsCancellationRequested || http.Request.Path == "/health/live" ? next(http)
+        lifetime.ApplicationStarted.IsCancellationRequested || http.Request.Path == "/health/live"
+            ? next(http)
             : GatewayProblems.Unavailable.ExecuteAsync(http);
 }

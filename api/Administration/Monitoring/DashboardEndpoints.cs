@@ -13,15 +13,20 @@ namespace NetworkBackend.Api.Monitoring;
 internal static class DashboardEndpoints
 {
     /// <summary>Its script sets styles, and its style sheet contains pictures. The browser loads nothing from other hosts, and sends nothing there.</summary>
-    private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; "
+    private const string Policy =
+        "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; "
         + "connect-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
 
     /// <summary>Hides the menu entries whose routes do not exist here.</summary>
-    private const string ShorterMenu = "<style>li:has(> a:is([href='#/grainDetails'], [href='#/reminders'], [href='#/trace'])) {display: none}</style>";
+    private const string ShorterMenu =
+        "<style>li:has(> a:is([href='#/grainDetails'], [href='#/reminders'], [href='#/trace'])) {display: none}</style>";
 
     public static void MapDashboard(this IEndpointRouteBuilder routes)
     {
-        var group = routes.MapGroup(DashboardMode.Folder).ExcludeFromDescription().WithMetadata(new WithDeskSession(), new ForPeople());
+        var group = routes
+            .MapGroup(DashboardMode.Folder)
+            .ExcludeFromDescription()
+            .WithMetadata(new WithDeskSession(), new ForPeople());
         var page = Page();
         group.MapGet($"/{DashboardMode.Page}", http => ShowPage(http, page));
         var handlers = DashboardRoutes.All(routes.ServiceProvider);
@@ -42,7 +47,9 @@ internal static class DashboardEndpoints
         }
 
         // The operators' page says what to do if a silo lacks the option.
-        var status = await http.RequestServices.GetRequiredService<IGrainFactory>().StatusQueries.Read(http.Caller(), http.RequestAborted);
+        var status = await http
+            .RequestServices.GetRequiredService<IGrainFactory>()
+            .StatusQueries.Read(http.Caller(), http.RequestAborted);
         if (status is not { Succeeded: true, Value.HasDashboard: true })
         {
             SeeOther(http, DeskLinks.Operation);
@@ -58,24 +65,31 @@ internal static class DashboardEndpoints
     {
         SecurityHeaders.WriteForDesk(http, isPrivateLink: false);
         return !IsOperator(http) ? GatewayProblems.AuthRequired.ExecuteAsync(http)
-            : isOfOneSilo && !IsSiloAddress(http.Request.RouteValues.Values.SingleOrDefault() as string) ? GatewayProblems.RouteNotFound.ExecuteAsync(http)
+            : isOfOneSilo && !IsSiloAddress(http.Request.RouteValues.Values.SingleOrDefault() as string)
+                ? GatewayProblems.RouteNotFound.ExecuteAsync(http)
             : handler(http);
     }
 
     /// <summary>As at the desk, a key that is limited to scopes is no session.</summary>
-    private static bool IsOperator(HttpContext http) => http.Caller() is { IsOperator: true, Scopes.IsDefaultOrEmpty: true };
+    private static bool IsOperator(HttpContext http) =>
+        http.Caller() is { IsOperator: true, Scopes.IsDefaultOrEmpty: true };
 
     /// <summary>The package throws at anything else.</summary>
     private static bool IsSiloAddress(string? text) =>
-        text?.Split('@') is [var endpoint, var generation] && endpoint.LastIndexOf(':') is > 0 and var colon
-        && IPAddress.TryParse(endpoint[..colon], out _) && ushort.TryParse(endpoint[(colon + 1)..], out _) && int.TryParse(generation, out _);
+        text?.Split('@') is [var endpoint, var generation]
+        && endpoint.LastIndexOf(':') is > 0 and var colon
+        && IPAddress.TryParse(endpoint[..colon], out _)
+        && ushort.TryParse(endpoint[(colon + 1)..], out _)
+        && int.TryParse(generation, out _);
 
     private static void SeeOther(HttpContext http, string address) =>
         (http.Response.StatusCode, http.Response.Headers.Location) = (StatusCodes.Status303SeeOther, address);
 
     private static string Page()
     {
-        using StreamReader reader = new(typeof(DashboardOptions).Assembly.GetManifestResourceStream("Orleans.Dashboard.wwwroot.index.html")!);
+        using StreamReader reader = new(
+            typeof(DashboardOptions).Assembly.GetManifestResourceStream("Orleans.Dashboard.wwwroot.index.html")!
+        );
         return reader.ReadToEnd().Replace("</head>", $"{ShorterMenu}</head>", StringComparison.Ordinal);
     }
 }

@@ -12,14 +12,29 @@ internal sealed class DashboardRoutes(IServiceProvider services) : IEndpointRout
     /// </summary>
     public static ImmutableArray<string> Allowed { get; } =
     [
-        "/favicon.ico", "/index.min.js", "/index.css", "/fonts/{**path}", "/img/{**path}", "/version",
-        "/DashboardCounters", "/ClusterStats", "/TopGrainMethods", "/GrainStats/{*grainName}", "/LifecycleStages",
+        "/favicon.ico",
+        "/index.min.js",
+        "/index.css",
+        "/fonts/{**path}",
+        "/img/{**path}",
+        "/version",
+        "/DashboardCounters",
+        "/ClusterStats",
+        "/TopGrainMethods",
+        "/GrainStats/{*grainName}",
+        "/LifecycleStages",
         .. OfOneSilo,
     ];
 
     /// <summary>The routes whose parameter is the address of a silo.</summary>
     public static ImmutableArray<string> OfOneSilo =>
-        ["/HistoricalStats/{*path}", "/SiloProperties/{*address}", "/SiloMetadata/{*address}", "/SiloStats/{*address}", "/SiloCounters/{*address}"];
+        [
+            "/HistoricalStats/{*path}",
+            "/SiloProperties/{*address}",
+            "/SiloMetadata/{*address}",
+            "/SiloStats/{*address}",
+            "/SiloCounters/{*address}",
+        ];
 
     public IServiceProvider ServiceProvider => services;
 
@@ -30,7 +45,9 @@ internal sealed class DashboardRoutes(IServiceProvider services) : IEndpointRout
     {
         DashboardRoutes routes = new(services);
         routes.MapOrleansDashboard();
-        return routes.DataSources.SelectMany(it => it.Endpoints).Cast<RouteEndpoint>()
+        return routes
+            .DataSources.SelectMany(it => it.Endpoints)
+            .Cast<RouteEndpoint>()
             .ToImmutableDictionary(it => it.RoutePattern.RawText!, it => it.RequestDelegate!, StringComparer.Ordinal);
     }
 

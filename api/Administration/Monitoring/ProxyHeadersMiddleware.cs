@@ -10,14 +10,19 @@ namespace NetworkBackend.Api.Monitoring;
 /// applying the headers removes the signs that the request was forwarded.
 /// </summary>
 internal sealed partial class ProxyHeadersMiddleware(
-    RequestDelegate next, Uri publicAddress, IOptions<ForwardedHeadersOptions> options, ProxyFaults faults,
-    ILoggerFactory logs)
+    RequestDelegate next,
+    Uri publicAddress,
+    IOptions<ForwardedHeadersOptions> options,
+    ProxyFaults faults,
+    ILoggerFactory logs
+)
 {
     /// <summary>Loopback, private (RFC 1918, RFC 4193), and the range that many clusters give to pods (RFC 6598).</summary>
     private static readonly System.Net.IPNetwork[] privateNetworks =
     [
         .. "127.0.0.0/8 ::1/128 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 fc00::/7 100.64.0.0/10"
-            .Split(' ').Select(it => System.Net.IPNetwork.Parse(it)),
+            .Split(' ')
+            .Select(it => System.Net.IPNetwork.Parse(it)),
     ];
 
     private readonly ForwardedHeadersMiddleware _forwardedHeaders = new(next, logs, options);
@@ -99,15 +104,24 @@ internal sealed partial class ProxyHeadersMiddleware(
         }
     }
 
-    [LoggerMessage(LogLevel.Warning, "The reverse proxy passes an IP address or an internal name as the host, so private "
-        + "links and feeds do not lead to {PublicAddress}. Let it pass the visitor's header Host")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The reverse proxy passes an IP address or an internal name as the host, so private "
+            + "links and feeds do not lead to {PublicAddress}. Let it pass the visitor's header Host"
+    )]
     private partial void WrongHost(Uri publicAddress);
 
-    [LoggerMessage(LogLevel.Warning, "The reverse proxy does not pass the scheme of {PublicAddress}, so private links "
-        + "and feeds get another. Correct its header X-Forwarded-Proto, or --public-address")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The reverse proxy does not pass the scheme of {PublicAddress}, so private links "
+            + "and feeds get another. Correct its header X-Forwarded-Proto, or --public-address"
+    )]
     private partial void WrongScheme(Uri publicAddress);
 
-    [LoggerMessage(LogLevel.Warning, "The reverse proxy at {Peer} is not trusted, so private links and feeds do not get "
-        + "the scheme of {PublicAddress}. If the proxy is yours, add it to --trusted-proxies")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The reverse proxy at {Peer} is not trusted, so private links and feeds do not get "
+            + "the scheme of {PublicAddress}. If the proxy is yours, add it to --trusted-proxies"
+    )]
     private partial void Untrusted(IPAddress peer, Uri publicAddress);
 }

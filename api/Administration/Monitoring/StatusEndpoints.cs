@@ -12,7 +12,11 @@ internal sealed class StatusEndpoints : IEndpoints
     public static void Map(ApiRoutes routes) =>
         routes.V1.MapGroup("/status").Under(Chapter).MapMethods("", Endpoints.Read, Get).Is(StatusOperations.GetStatus);
 
-    private static async Task<ApiResult<StatusResponse>> Get(Caller caller, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<StatusResponse>> Get(
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var outcome = await grains.StatusQueries.Read(caller, cancellation);
         return outcome.Succeeded ? StatusResponse.From(outcome.Value) : outcome.Refusal.ToProblem();

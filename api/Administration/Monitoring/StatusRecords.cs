@@ -10,7 +10,13 @@ namespace NetworkBackend.Api.Monitoring;
 /// <param name="Version">The release that it runs; null for releases before 0.5.0.</param>
 /// <param name="Started">When its process started; null for releases before 0.5.0.</param>
 /// <param name="Grains">The number of grains in its memory; null unless it is active.</param>
-internal sealed record SiloResponse(string Address, SiloState State, string? Version, DateTimeOffset? Started, int? Grains);
+internal sealed record SiloResponse(
+    string Address,
+    SiloState State,
+    string? Version,
+    DateTimeOffset? Started,
+    int? Grains
+);
 
 /// <summary>The grains of one type in the memory of all active silos.</summary>
 /// <param name="Type">The grain type. Types may change with each release.</param>
@@ -23,7 +29,13 @@ internal sealed record GrainCountResponse(string Type, int Activations);
 /// <param name="Version">The version of the database system.</param>
 /// <param name="Bytes">Its size on disk.</param>
 /// <param name="Milliseconds">How long a small query took.</param>
-internal sealed record DatabaseResponse(DatabaseEngine Engine, bool Available, string? Version, long? Bytes, double? Milliseconds);
+internal sealed record DatabaseResponse(
+    DatabaseEngine Engine,
+    bool Available,
+    string? Version,
+    long? Bytes,
+    double? Milliseconds
+);
 
 /// <summary>Messages between grains that are recorded, but not delivered yet. Each usually waits for a few milliseconds.</summary>
 /// <param name="Messages">Their number.</param>
@@ -42,7 +54,11 @@ internal sealed record MailStatusResponse(MailState State, DateTimeOffset? Since
 /// <param name="State">Whether there is a recent one.</param>
 /// <param name="ShortfallBytes">The room that their disk lacked for the coming ones, at the last backup.</param>
 internal sealed record BackupResponse(
-    DateTimeOffset? Last, DateTimeOffset? LastTrialRestore, BackupState State, long ShortfallBytes);
+    DateTimeOffset? Last,
+    DateTimeOffset? LastTrialRestore,
+    BackupState State,
+    long ShortfallBytes
+);
 
 /// <summary>The disk, as one silo sees it. A server with a full disk stays ready, because it can still be read.</summary>
 /// <param name="State">Whether there is room to write. It is also low while the backups lack room.</param>
@@ -71,8 +87,16 @@ internal sealed record ErasureBacklogResponse(long Waiting, DateTimeOffset? Olde
 /// <param name="Disk">The disk.</param>
 /// <param name="Clock">The clock; null if the database is not available.</param>
 internal sealed record StatusResponse(
-    ImmutableArray<SiloResponse> Silos, ImmutableArray<GrainCountResponse> Grains, DatabaseResponse Database, OutboxResponse? Outbox, MailStatusResponse Mail,
-    BackupResponse? Backup, ErasureBacklogResponse? Erasures, DiskResponse Disk, ClockResponse? Clock) : ISensitive
+    ImmutableArray<SiloResponse> Silos,
+    ImmutableArray<GrainCountResponse> Grains,
+    DatabaseResponse Database,
+    OutboxResponse? Outbox,
+    MailStatusResponse Mail,
+    BackupResponse? Backup,
+    ErasureBacklogResponse? Erasures,
+    DiskResponse Disk,
+    ClockResponse? Clock
+) : ISensitive
 {
     public static StatusResponse From(InstallationStatus status)
     {
@@ -84,16 +108,28 @@ internal sealed record StatusResponse(
         }
 
         return new(
-            Silos: [.. status.Silos.Select(it => new SiloResponse(it.Address, it.State, it.Version, it.Started, it.Grains))],
+            Silos:
+            [
+                .. status.Silos.Select(it => new SiloResponse(it.Address, it.State, it.Version, it.Started, it.Grains)),
+            ],
             Grains: [.. status.Grains.Select(it => new GrainCountResponse(it.Type, it.Activations))],
             Database: new(
-                status.Engine, facts is not null, facts?.Version, facts?.Bytes, facts is null ? null : Math.Round(facts.RoundTrip.TotalMilliseconds, 1)),
+                status.Engine,
+                facts is not null,
+                facts?.Version,
+                facts?.Bytes,
+                facts is null ? null : Math.Round(facts.RoundTrip.TotalMilliseconds, 1)
+            ),
             Outbox: facts is null ? null : new(facts.Outbox.Messages, facts.Outbox.Oldest),
             Mail: new(status.Mail, status.MailTrouble?.Since, status.MailTrouble?.Reason),
-            Backup: facts is null ? null
+            Backup: facts is null
+                ? null
                 : new(facts.LastBackup, facts.LastTrialRestore, facts.Backups, facts.BackupShortfall),
-            Erasures: facts?.Erasures is { } erasures ? new(erasures.Waiting, erasures.Oldest, erasures.IsOverdue) : null,
+            Erasures: facts?.Erasures is { } erasures
+                ? new(erasures.Waiting, erasures.Oldest, erasures.IsOverdue)
+                : null,
             Disk: new(disk, status.Disk.Free),
-            Clock: status.Clock is { } clock ? new(clock.IsDoubted, clock.LastTrusted) : null);
+            Clock: status.Clock is { } clock ? new(clock.IsDoubted, clock.LastTrusted) : null
+        );
     }
 }

@@ -4,112 +4,159 @@ namespace NetworkBackend.Api.Consultations;
 
 internal static class ConsultationApiRules
 {
-    public static ApiRule Backdating => new([ConsultationOperations.PutVerdict, ConsultationOperations.SubmitResponse], """
-        Operators can import past consultations: `at` backdates a centre's verdict (such as its signature) or the
-        submission.
-        """);
+    public static ApiRule Backdating =>
+        new(
+            [ConsultationOperations.PutVerdict, ConsultationOperations.SubmitResponse],
+            """
+            Operators can import past consultations: `at` backdates a centre's verdict (such as its signature) or the
+            submission.
+            """
+        );
 
-    public static ApiRule Conflicts => new([ConsultationOperations.PutSection], """
-        In a `412`, `difference` compares the texts passage by passage: `yours` is the text that you sent, `theirs` is
-        the current text, and `before` is the version on which both are based. If you then overwrite the current text
-        instead of merging it, add `"replaces": true`: a [task](/docs/manual/api/organisations#tasks) then tells the
-        other organisation that its text was replaced.
-        """);
+    public static ApiRule Conflicts =>
+        new(
+            [ConsultationOperations.PutSection],
+            """
+            In a `412`, `difference` compares the texts passage by passage: `yours` is the text that you sent, `theirs` is
+            the current text, and `before` is the version on which both are based. If you then overwrite the current text
+            instead of merging it, add `"replaces": true`: a [task](/docs/manual/api/organisations#tasks) then tells the
+            other organisation that its text was replaced.
+            """
+        );
 
-    public static ApiRule Coordinators => new(
-        [
-            ConsultationOperations.ChangeConsultation, ConsultationOperations.OpenConsultation,
-            ConsultationOperations.BeginResponse,
-        ],
-        """
-        Until a response has been started, every centre that coordinates the national network can change and open the
-        consultation. Such a centre becomes the owner if it starts the response.
-        """);
+    public static ApiRule Coordinators =>
+        new(
+            [
+                ConsultationOperations.ChangeConsultation,
+                ConsultationOperations.OpenConsultation,
+                ConsultationOperations.BeginResponse,
+            ],
+            """
+            Until a response has been started, every centre that coordinates the national network can change and open the
+            consultation. Such a centre becomes the owner if it starts the response.
+            """
+        );
 
-    public static ApiRule EarlierValues => new([ConsultationOperations.ChangeSubmission], """
-        `eraseEarlier: true` erases the earlier values of the submission's `channel`, `receipt`, `reference` and
-        outcome.
-        """);
+    public static ApiRule EarlierValues =>
+        new(
+            [ConsultationOperations.ChangeSubmission],
+            """
+            `eraseEarlier: true` erases the earlier values of the submission's `channel`, `receipt`, `reference` and
+            outcome.
+            """
+        );
 
-    public static ApiRule Exports => new(
-        [ConsultationOperations.ExportMarkdown, ConsultationOperations.ExportHtml, ConsultationOperations.ExportDocx],
-        """
-        Participants can export the response at any time, and the public after its submission. Hidden verdicts and
-        lapsed signatures are left out. If the response is submitted only on behalf of its signers
-        (`submit-for-signers`), it names no other centres.
-        """);
+    public static ApiRule Exports =>
+        new(
+            [
+                ConsultationOperations.ExportMarkdown,
+                ConsultationOperations.ExportHtml,
+                ConsultationOperations.ExportDocx,
+            ],
+            """
+            Participants can export the response at any time, and the public after its submission. Hidden verdicts and
+            lapsed signatures are left out. If the response is submitted only on behalf of its signers
+            (`submit-for-signers`), it names no other centres.
+            """
+        );
 
-    public static ApiRule Findings => new([ConsultationOperations.ConfirmFinding], """
-        A section's contributors or the lead confirm the findings in that section. Each centre confirms those in its own
-        statement, which is the `text` that explains its dissent or exceptions. Once signing has ended, the lead can
-        also confirm findings in statements. A confirmation is valid as long as the flagged text is unchanged. For a
-        finding about health, the whole sentence must be unchanged.
-        """);
+    public static ApiRule Findings =>
+        new(
+            [ConsultationOperations.ConfirmFinding],
+            """
+            A section's contributors or the lead confirm the findings in that section. Each centre confirms those in its own
+            statement, which is the `text` that explains its dissent or exceptions. Once signing has ended, the lead can
+            also confirm findings in statements. A confirmation is valid as long as the flagged text is unchanged. For a
+            finding about health, the whole sentence must be unchanged.
+            """
+        );
 
-    public static ApiRule NormalForm => new([ConsultationOperations.PutSection, ConsultationOperations.GetSection], """
-        The server normalises texts: it converts them to Unicode NFC, turns line endings into line feeds, and removes
-        white space at the ends of lines, except Markdown's two spaces for a line break.
-        `hash` is the SHA-256 of the title, two line feeds and the text, in UTF-8.
-        """);
+    public static ApiRule NormalForm =>
+        new(
+            [ConsultationOperations.PutSection, ConsultationOperations.GetSection],
+            """
+            The server normalises texts: it converts them to Unicode NFC, turns line endings into line feeds, and removes
+            white space at the ends of lines, except Markdown's two spaces for a line break.
+            `hash` is the SHA-256 of the title, two line feeds and the text, in UTF-8.
+            """
+        );
 
-    public static ApiRule Order => new([ConsultationOperations.MoveSection, ConsultationOperations.DeleteSection], """
-        `POST …/sections/{n}/move` (`before` another one, or to the end) changes the order, and `DELETE` removes a
-        section. Neither changes the section numbers in URLs. Removed sections are listed in `deletedSections`. To
-        restore one, move it or write it again.
-        """);
+    public static ApiRule Order =>
+        new(
+            [ConsultationOperations.MoveSection, ConsultationOperations.DeleteSection],
+            """
+            `POST …/sections/{n}/move` (`before` another one, or to the end) changes the order, and `DELETE` removes a
+            section. Neither changes the section numbers in URLs. Removed sections are listed in `deletedSections`. To
+            restore one, move it or write it again.
+            """
+        );
 
-    public static ApiRule Redaction => new([ConsultationOperations.RedactResponse], """
-        `part` selects the text:
+    public static ApiRule Redaction =>
+        new(
+            [ConsultationOperations.RedactResponse],
+            """
+            `part` selects the text:
 
-        | `part` | erases | also send |
-        |---|---|---|
-        | `section` | a version of a section; without `version` all earlier ones, with their decided amendments. The last version takes all of the section's amendments along | `number`, `version` |
-        | `comment` `amendment` | one comment or amendment; erasing an undecided amendment also rejects it | `number` |
-        | `verdict` | the statements with which a centre explained its verdicts | `centre` |
-        | `reason` | the reasons for reopening and abandoning the response | |
-        | `file` | the submitted file, and the contact details in it | |
-        | `title` | the headline of a submitted op-ed, also in its announcement, and the submitted file. Every output then says "Uten tittel" (untitled) | |
+            | `part` | erases | also send |
+            |---|---|---|
+            | `section` | a version of a section; without `version` all earlier ones, with their decided amendments. The last version takes all of the section's amendments along | `number`, `version` |
+            | `comment` `amendment` | one comment or amendment; erasing an undecided amendment also rejects it | `number` |
+            | `verdict` | the statements with which a centre explained its verdicts | `centre` |
+            | `reason` | the reasons for reopening and abandoning the response | |
+            | `file` | the submitted file, and the contact details in it | |
+            | `title` | the headline of a submitted op-ed, also in its announcement, and the submitted file. Every output then says "Uten tittel" (untitled) | |
 
-        While the response is in progress, you can erase only earlier versions of a section or statement, so write a new
-        version first. You can also erase the statement of a verdict that has lapsed. A dissent then stays without its
-        words, and a signature with a reservation is removed.
+            While the response is in progress, you can erase only earlier versions of a section or statement, so write a new
+            version first. You can also erase the statement of a verdict that has lapsed. A dissent then stays without its
+            words, and a signature with a reservation is removed.
 
-        Once the response is submitted or abandoned, you can erase current texts too. That also erases
-        the submitted file: `…/submission/file` returns `410 submission.file_redacted`, and the exports contain the
-        remaining texts.
-        """);
+            Once the response is submitted or abandoned, you can erase current texts too. That also erases
+            the submitted file: `…/submission/file` returns `410 submission.file_redacted`, and the exports contain the
+            remaining texts.
+            """
+        );
 
-    public static ApiRule Review => new([ConsultationOperations.FreezeResponse, ConsultationOperations.BeginSigning], """
-        With `?requireReview=true`, `POST …/response/freeze` and `…/response/signing` return
-        `409 response.findings_open` while a section has an unconfirmed finding. The desk always works this way, because
-        a correction after signing needs new signatures.
-        """);
+    public static ApiRule Review =>
+        new(
+            [ConsultationOperations.FreezeResponse, ConsultationOperations.BeginSigning],
+            """
+            With `?requireReview=true`, `POST …/response/freeze` and `…/response/signing` return
+            `409 response.findings_open` while a section has an unconfirmed finding. The desk always works this way, because
+            a correction after signing needs new signatures.
+            """
+        );
 
-    public static ApiRule Sending => new(
-        [ConsultationOperations.SubmitResponse, ConsultationOperations.ChangeSubmission],
-        """
-        If you still have to send the file to the issuer, submit with `unsent: true`. The response is public at once, and
-        the lead has a task to send it, which you complete with `PATCH …/submission` `{ sent: true }`.
+    public static ApiRule Sending =>
+        new(
+            [ConsultationOperations.SubmitResponse, ConsultationOperations.ChangeSubmission],
+            """
+            If you still have to send the file to the issuer, submit with `unsent: true`. The response is public at once, and
+            the lead has a task to send it, which you complete with `PATCH …/submission` `{ sent: true }`.
 
-        **A file that was finished at the desk** is not public, and has no submission yet. The response keeps its
-        `state`, has the file's hash in `fixedFile`, and gives the parties that file as `…/response/export.docx`.
+            **A file that was finished at the desk** is not public, and has no submission yet. The response keeps its
+            `state`, has the file's hash in `fixedFile`, and gives the parties that file as `…/response/export.docx`.
 
-        - `{ sent: true }` submits that file, also after the deadline. Send `If-Match: *`. The letter keeps its date, and
-          the submission and its announcement get the time of this request.
-        - Until then, work on the response, a change of its parties, and a new `title`, `issuer` or `reference` return
-          `409 response.file_fixed`. An oral hearing can still be moved, and its file keeps the time that it has.
-        - Reopening, abandoning and any redaction delete the file with its contact person.
-        """);
+            - `{ sent: true }` submits that file, also after the deadline. Send `If-Match: *`. The letter keeps its date, and
+              the submission and its announcement get the time of this request.
+            - Until then, work on the response, a change of its parties, and a new `title`, `issuer` or `reference` return
+              `409 response.file_fixed`. An oral hearing can still be moved, and its file keeps the time that it has.
+            - Reopening, abandoning and any redaction delete the file with its contact person.
+            """
+        );
 
-    public static ApiRule Verdicts => new([ConsultationOperations.PutVerdict], """
-        - If the response is reopened and a section changes, signatures that cover that section lapse (no longer count):
-          `lapsedSections` lists the changed sections, and `…/verdicts/{centre}/difference` shows the changes. The
-          signature is valid again when the centre signs the new text, or the section is changed back to the signed
-          text.
-        - If the consultation gets another `title` or `issuer`, or its `reference` is replaced or removed, every verdict
-          lapses on all sections, and must be given again. Filling in an empty `reference` asks nobody again. Send
-          `title` and `issuer` with the verdict to be sure that they are what the leader read.
-        - `sign-except` with `text` and without `except` signs the whole text, with a reservation that is exported.
-        - With `hidesVerdicts`, other centres' verdicts are hidden until all have given a verdict or signing has ended.
-        """);
+    public static ApiRule Verdicts =>
+        new(
+            [ConsultationOperations.PutVerdict],
+            """
+            - If the response is reopened and a section changes, signatures that cover that section lapse (no longer count):
+              `lapsedSections` lists the changed sections, and `…/verdicts/{centre}/difference` shows the changes. The
+              signature is valid again when the centre signs the new text, or the section is changed back to the signed
+              text.
+            - If the consultation gets another `title` or `issuer`, or its `reference` is replaced or removed, every verdict
+              lapses on all sections, and must be given again. Filling in an empty `reference` asks nobody again. Send
+              `title` and `issuer` with the verdict to be sure that they are what the leader read.
+            - `sign-except` with `text` and without `except` signs the whole text, with a reservation that is exported.
+            - With `hidesVerdicts`, other centres' verdicts are hidden until all have given a verdict or signing has ended.
+            """
+        );
 }

@@ -18,7 +18,9 @@ using NetworkBackend.Web.Selections;
 namespace NetworkBackend.Api.Consultations;
 
 /// <summary>The selection of the calendar of open consultations.</summary>
-internal sealed record ConsultationCalendarFilter(Selection Selection, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record ConsultationCalendarFilter(Selection Selection, Problem? Problem)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<ConsultationCalendarFilter?> BindAsync(HttpContext http)
     {
@@ -33,12 +35,20 @@ internal sealed record ConsultationCalendarFilter(Selection Selection, Problem? 
 /// <summary>The deadlines of open consultations, and the times of oral hearings, as a calendar.</summary>
 internal sealed class ConsultationCalendar : IEndpoints
 {
-    public static void Map(ApiRoutes routes) => routes.Files.MapGroup("/calendars").Under(CalendarEndpoints.Chapter)
-        .MapMethods("/consultations.ics", Endpoints.Read, Get)
-        .Is(SelectionOperations.GetConsultationCalendar).AnswersFile(CalendarEndpoints.MediaType);
+    public static void Map(ApiRoutes routes) =>
+        routes
+            .Files.MapGroup("/calendars")
+            .Under(CalendarEndpoints.Chapter)
+            .MapMethods("/consultations.ics", Endpoints.Read, Get)
+            .Is(SelectionOperations.GetConsultationCalendar)
+            .AnswersFile(CalendarEndpoints.MediaType);
 
     private static async Task<IResult> Get(
-        ConsultationCalendarFilter filter, SelectionContexts contexts, IGrainFactory grains, HttpContext http)
+        ConsultationCalendarFilter filter,
+        SelectionContexts contexts,
+        IGrainFactory grains,
+        HttpContext http
+    )
     {
         var at = await contexts.Of(filter.Selection, http);
         if (SelectionContexts.UnknownToFeed(filter.Selection, at) is { } problem)
@@ -46,13 +56,21 @@ internal sealed class ConsultationCalendar : IEndpoints
             return problem;
         }
 
-        var open = await grains.ConsultationQueries.Current(filter.Selection, after: null, int.MaxValue, http.RequestAborted);
+        var open = await grains.ConsultationQueries.Current(
+            filter.Selection,
+            after: null,
+            int.MaxValue,
+            http.RequestAborted
+        );
         var title = at.TitleOf(at.Words.OpenConsultations, filter.Selection);
         CalendarHead head = new(title, http.Request.GetEncodedUrl(), at.Words.Language, CalendarEndpoints.Refresh)
         {
             Restored = await RestoreTime.Of(http),
         };
-        return PreparedResponse.Of(CalendarFile.Of(head, open.SelectMany(it => EntriesOf(it, at))), CalendarEndpoints.MediaType);
+        return PreparedResponse.Of(
+            CalendarFile.Of(head, open.SelectMany(it => EntriesOf(it, at))),
+            CalendarEndpoints.MediaType
+        );
     }
 
     private static IEnumerable<CalendarEntry> EntriesOf(CurrentConsultation open, SiteContext at)
@@ -67,7 +85,11 @@ internal sealed class ConsultationCalendar : IEndpoints
             var midnight = NorwegianDates.Midnight(day.ToDateTime(TimeOnly.MinValue));
             var clock = hour is { } due ? $" {at.Words.AtClock} {NorwegianDates.Clock(due, at.Words)}" : "";
             var entry = Entry("deadline", at.Words.DeadlineOf(profile.Kind) + clock, midnight.AddHours(12));
-            yield return entry with { Ends = midnight.AddHours(36), IsWholeDays = true };
+            yield return entry with
+            {
+                Ends = midnight.AddHours(36),
+                IsWholeDays = true,
+            };
         }
 
         if (profile.HeldAt is { } heldAt)
@@ -75,19 +97,21 @@ internal sealed class ConsultationCalendar : IEndpoints
             yield return Entry("hearing", at.Words.Of(profile.Kind), heldAt);
         }
 
-        CalendarEntry Entry(string part, string label, DateTimeOffset time) => new(
-            Uid: $"{consultation.Id}-{part}@consultations.network-backend",
-            Sequence: consultation.Revision,
-            Status: profile.IsCancelled ? CalendarStatus.Cancelled : CalendarStatus.Confirmed,
-            Starts: time,
-            Ends: time,
-            Created: open.Registered,
-            Modified: open.Changed,
-            Title: $"{label}: {profile.Title}",
-            Language: "nb",
-            Description: $"{item.Text}\n{at.Host}{item.Address}",
-            Place: null,
-            Url: at.Host + item.Address,
-            Kind: null);
+        CalendarEntry Entry(string part, string label, DateTimeOffset time) =>
+            new(
+                Uid: $"{consultation.Id}-{part}@consultations.network-backend",
+                Sequence: consultation.Revision,
+                Status: profile.IsCancelled ? CalendarStatus.Cancelled : CalendarStatus.Confirmed,
+                Starts: time,
+                Ends: time,
+                Created: open.Registered,
+                Modified: open.Changed,
+                Title: $"{label}: {profile.Title}",
+                Language: "nb",
+                Description: $"{item.Text}\n{at.Host}{item.Address}",
+                Place: null,
+                Url: at.Host + item.Address,
+                Kind: null
+            );
     }
 }

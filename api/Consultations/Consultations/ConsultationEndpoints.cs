@@ -13,9 +13,11 @@ namespace NetworkBackend.Api.Consultations;
 
 internal sealed class ConsultationEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Consultations", "Public consultations, and the joint responses that centres write, sign and submit.");
+    public static ApiChapter Chapter { get; } =
+        new("Consultations", "Public consultations, and the joint responses that centres write, sign and submit.");
 
-    public static ExportedKind Exported { get; } = ExportedKind.Of<ConsultationView>(7, ConsultationView.Changes, ConsultationResponse.From);
+    public static ExportedKind Exported { get; } =
+        ExportedKind.Of<ConsultationView>(7, ConsultationView.Changes, ConsultationResponse.From);
 
     public static void Map(ApiRoutes routes)
     {
@@ -27,15 +29,31 @@ internal sealed class ConsultationEndpoints : IEndpoints
         group.MapPost("/{id}/open", Open).Is(ConsultationOperations.OpenConsultation);
         group.MapPost("/{id}/close", Close).Is(ConsultationOperations.CloseConsultation);
         group.MapPost("/{id}/centres/{centre}/decline", Decline).Is(ConsultationOperations.DeclineConsultation);
-        group.MapPost("/{id}/centres/{centre}/reconsider", Reconsider).Is(ConsultationOperations.ReconsiderConsultation);
+        group
+            .MapPost("/{id}/centres/{centre}/reconsider", Reconsider)
+            .Is(ConsultationOperations.ReconsiderConsultation);
         group.MapPost("/{id}/response", Begin).Is(ConsultationOperations.BeginResponse);
         group.MapMethods("/{id}/response", Endpoints.Read, Response).Is(ConsultationOperations.GetResponse);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}", Endpoints.Read, Section).Is(ConsultationOperations.GetSection);
+        group
+            .MapMethods("/{id}/response/sections/{number:int:min(1)}", Endpoints.Read, Section)
+            .Is(ConsultationOperations.GetSection);
         group.MapPut("/{id}/response/sections/{number:int:min(1)}", WriteSection).Is(ConsultationOperations.PutSection);
-        group.MapDelete("/{id}/response/sections/{number:int:min(1)}", DeleteSection).Is(ConsultationOperations.DeleteSection);
-        group.MapPost("/{id}/response/sections/{number:int:min(1)}/move", MoveSection).Is(ConsultationOperations.MoveSection);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", Endpoints.Read, Versions).Is(ConsultationOperations.ListSectionVersions);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}", Endpoints.Read, Version).Is(ConsultationOperations.GetSectionVersion);
+        group
+            .MapDelete("/{id}/response/sections/{number:int:min(1)}", DeleteSection)
+            .Is(ConsultationOperations.DeleteSection);
+        group
+            .MapPost("/{id}/response/sections/{number:int:min(1)}/move", MoveSection)
+            .Is(ConsultationOperations.MoveSection);
+        group
+            .MapMethods("/{id}/response/sections/{number:int:min(1)}/versions", Endpoints.Read, Versions)
+            .Is(ConsultationOperations.ListSectionVersions);
+        group
+            .MapMethods(
+                "/{id}/response/sections/{number:int:min(1)}/versions/{version:int:min(1)}",
+                Endpoints.Read,
+                Version
+            )
+            .Is(ConsultationOperations.GetSectionVersion);
         group.MapPost("/{id}/response/freeze", Freeze).Is(ConsultationOperations.FreezeResponse);
         group.MapPost("/{id}/response/signing", Sign).Is(ConsultationOperations.BeginSigning);
         group.MapPost("/{id}/response/signing/end", EndSigning).Is(ConsultationOperations.EndSigning);
@@ -46,91 +64,203 @@ internal sealed class ConsultationEndpoints : IEndpoints
         group.MapDiscussion();
     }
 
-    private static async Task<ApiResult<ConsultationResponse>> Discover(Write<ConsultationRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<ConsultationResponse>> Discover(
+        Write<ConsultationRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var id = write.Made<ConsultationId>("con");
         var outcome = await grains.Consultation(id).Discover(write.Command, write.Body.ToConsultation(), cancellation);
-        return outcome.ToResult(ConsultationResponse.From) with { Status = StatusCodes.Status201Created, Location = $"/v1/consultations/{id}" };
+        return outcome.ToResult(ConsultationResponse.From) with
+        {
+            Status = StatusCodes.Status201Created,
+            Location = $"/v1/consultations/{id}",
+        };
     }
 
     private static async Task<ApiResult<ListResponse<ConsultationResponse>>> List(
-        ConsultationListFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
+        ConsultationListFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         filter.Page.Of(
             filter is { Url: null, Reference: null }
                 ? await grains.ConsultationQueries.Select(
-                    caller.ForResponses(), filter.State, filter.Selection, filter.Before, filter.Page.Fetch, cancellation)
+                    caller.ForResponses(),
+                    filter.State,
+                    filter.Selection,
+                    filter.Before,
+                    filter.Page.Fetch,
+                    cancellation
+                )
                 : filter.Of(await grains.ConsultationQueries.Same(filter.Url, filter.Reference, cancellation)),
-            ConsultationListFilter.Key, ConsultationResponse.From);
+            ConsultationListFilter.Key,
+            ConsultationResponse.From
+        );
 
-    private static async Task<ApiResult<ConsultationResponse>> Get(ConsultationId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Get(caller.ForResponses(), cancellation)).ToResult(ConsultationResponse.From);
+    private static async Task<ApiResult<ConsultationResponse>> Get(
+        ConsultationId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Consultation(id).Get(caller.ForResponses(), cancellation)).ToResult(ConsultationResponse.From);
 
     private static async Task<ApiResult<ConsultationResponse>> Change(
-        ConsultationId id, Write<ConsultationPatch> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Change(write.Command with { Expected = null }, write.Command.Expected, write.Body.ToChange(), cancellation))
-            .ToResult(ConsultationResponse.From);
+        ConsultationId id,
+        Write<ConsultationPatch> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains
+                .Consultation(id)
+                .Change(
+                    write.Command with
+                    {
+                        Expected = null,
+                    },
+                    write.Command.Expected,
+                    write.Body.ToChange(),
+                    cancellation
+                )
+        ).ToResult(ConsultationResponse.From);
 
     private static async Task<ApiResult<ConsultationResponse>> Open(
-        ConsultationId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Open(write.Command, cancellation)).ToResult(ConsultationResponse.From);
+        ConsultationId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Consultation(id).Open(write.Command, cancellation)).ToResult(ConsultationResponse.From);
 
     private static async Task<ApiResult<ConsultationResponse>> Close(
-        ConsultationId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Close(write.Command, cancellation)).ToResult(ConsultationResponse.From);
+        ConsultationId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Consultation(id).Close(write.Command, cancellation)).ToResult(ConsultationResponse.From);
 
     private static async Task<ApiResult<ConsultationResponse>> Decline(
-        ConsultationId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Decline(write.Command, centre, cancellation)).ToResult(ConsultationResponse.From);
+        ConsultationId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).Decline(write.Command, centre, cancellation)).ToResult(
+            ConsultationResponse.From
+        );
 
     private static async Task<ApiResult<ConsultationResponse>> Reconsider(
-        ConsultationId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Reconsider(write.Command, centre, cancellation)).ToResult(ConsultationResponse.From);
+        ConsultationId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).Reconsider(write.Command, centre, cancellation)).ToResult(
+            ConsultationResponse.From
+        );
 
     private static async Task<ApiResult<JointResponseResponse>> Begin(
-        ConsultationId id, Write<ResponseRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).BeginResponse(write.Command, write.Body.ToResponse(), cancellation))
-            .ToResult(JointResponseResponse.For(write.Command.By)) with
+        ConsultationId id,
+        Write<ResponseRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).BeginResponse(write.Command, write.Body.ToResponse(), cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        ) with
         {
-            Status = StatusCodes.Status201Created, Location = $"/v1/consultations/{id}/response",
+            Status = StatusCodes.Status201Created,
+            Location = $"/v1/consultations/{id}/response",
         };
 
     private static async Task<ApiResult<JointResponseResponse>> Response(
-        ConsultationId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Response(caller, cancellation)).ToResult(JointResponseResponse.For(caller));
+        ConsultationId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Consultation(id).Response(caller, cancellation)).ToResult(JointResponseResponse.For(caller));
 
     private static async Task<ApiResult<SectionResponse>> Section(
-        ConsultationId id, int number, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Section(caller, number, cancellation)).ToResult(SectionResponse.From);
+        ConsultationId id,
+        int number,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Consultation(id).Section(caller, number, cancellation)).ToResult(SectionResponse.From);
 
     /// <summary>The ETag of a section is its own version, independent of the rest of the response.</summary>
     private static async Task<ApiResult<SectionResponse>> WriteSection(
-        ConsultationId id, int number, Write<SectionRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        ConsultationId id,
+        int number,
+        Write<SectionRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (write.Command.Expected is not { } basedOn)
         {
             return GatewayProblems.PreconditionOrCreate; // If-Match: * could overwrite text that the caller has not read
         }
 
-        var outcome = await grains.Consultation(id).WriteSection(
-            write.Command with { Expected = null }, number, (int)Math.Min(basedOn, int.MaxValue), write.Body.ToText(), cancellation);
+        var outcome = await grains
+            .Consultation(id)
+            .WriteSection(
+                write.Command with
+                {
+                    Expected = null,
+                },
+                number,
+                (int)Math.Min(basedOn, int.MaxValue),
+                write.Body.ToText(),
+                cancellation
+            );
         var answer = outcome.ToResult(SectionResponse.From);
         return write.Creates
-            ? answer with { Status = StatusCodes.Status201Created,
-            Location = string.Create(CultureInfo.InvariantCulture, $"/v1/consultations/{id}/response/sections/{number}") } : answer;
+            ? answer with
+            {
+                Status = StatusCodes.Status201Created,
+                Location = string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"/v1/consultations/{id}/response/sections/{number}"
+                ),
+            }
+            : answer;
     }
 
     private static async Task<ApiResult<JointResponseResponse>> MoveSection(
-        ConsultationId id, int number, Write<MoveRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).MoveSection(write.Command, number, write.Body.Before, cancellation))
-            .ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        int number,
+        Write<MoveRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).MoveSection(write.Command, number, write.Body.Before, cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        );
 
     private static async Task<ApiResult<JointResponseResponse>> DeleteSection(
-        ConsultationId id, int number, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).DeleteSection(write.Command, number, cancellation))
-            .ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        int number,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).DeleteSection(write.Command, number, cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        );
 
     private static async Task<ApiResult<ListResponse<SectionVersionResponse>>> Versions(
-        ConsultationId id, int number, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        ConsultationId id,
+        int number,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (page.AfterNumber is not { } after)
         {
@@ -139,46 +269,102 @@ internal sealed class ConsultationEndpoints : IEndpoints
 
         var outcome = await grains.Consultation(id).SectionVersions(caller, number, after, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.Of(outcome.Value, version => version.Number.ToString(CultureInfo.InvariantCulture), SectionVersionResponse.From)
+            ? page.Of(
+                outcome.Value,
+                version => version.Number.ToString(CultureInfo.InvariantCulture),
+                SectionVersionResponse.From
+            )
             : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<SectionResponse>> Version(
-        ConsultationId id, int number, int version, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
+        ConsultationId id,
+        int number,
+        int version,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         (await grains.Consultation(id).SectionAt(caller, number, version, cancellation)).ToResult(SectionResponse.From);
 
     private static async Task<ApiResult<JointResponseResponse>> Freeze(
-        ConsultationId id, RequireReview review, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (review.IsOn ? await grains.Consultation(id).Advance(write.Command, new(LockingStep.Freeze, Confirmed: []), cancellation)
-            : await grains.Consultation(id).Freeze(write.Command, cancellation)).ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        RequireReview review,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            review.IsOn
+                ? await grains
+                    .Consultation(id)
+                    .Advance(write.Command, new(LockingStep.Freeze, Confirmed: []), cancellation)
+                : await grains.Consultation(id).Freeze(write.Command, cancellation)
+        ).ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<JointResponseResponse>> Sign(
-        ConsultationId id, RequireReview review, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (review.IsOn ? await grains.Consultation(id).Advance(write.Command, new(LockingStep.BeginSigning, Confirmed: []), cancellation)
-            : await grains.Consultation(id).BeginSigning(write.Command, cancellation))
-            .ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        RequireReview review,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            review.IsOn
+                ? await grains
+                    .Consultation(id)
+                    .Advance(write.Command, new(LockingStep.BeginSigning, Confirmed: []), cancellation)
+                : await grains.Consultation(id).BeginSigning(write.Command, cancellation)
+        ).ToResult(JointResponseResponse.For(write.Command.By));
 
     private static async Task<ApiResult<JointResponseResponse>> EndSigning(
-        ConsultationId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).EndSigning(write.Command, cancellation)).ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).EndSigning(write.Command, cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        );
 
     private static async Task<ApiResult<JointResponseResponse>> Reopen(
-        ConsultationId id, Write<ReasonRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Reopen(write.Command, write.Body.Reason, cancellation))
-            .ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        Write<ReasonRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).Reopen(write.Command, write.Body.Reason, cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        );
 
     private static async Task<ApiResult<JointResponseResponse>> Abandon(
-        ConsultationId id, Write<ReasonRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Abandon(write.Command, write.Body.Reason, cancellation))
-            .ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        Write<ReasonRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).Abandon(write.Command, write.Body.Reason, cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        );
 
     private static async Task<ApiResult<JointResponseResponse>> Judge(
-        ConsultationId id, OrganisationId centre, Write<VerdictRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Judge(write.Command, centre, write.Body.ToVerdict(), cancellation))
-            .ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        OrganisationId centre,
+        Write<VerdictRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).Judge(write.Command, centre, write.Body.ToVerdict(), cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        );
 
     private static async Task<ApiResult<JointResponseResponse>> Redact(
-        ConsultationId id, Write<ResponseRedactRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Redact(write.Command, write.Body.ToRedaction(), cancellation))
-            .ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        Write<ResponseRedactRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).Redact(write.Command, write.Body.ToRedaction(), cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        );
 }

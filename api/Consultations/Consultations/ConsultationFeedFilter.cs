@@ -10,11 +10,15 @@ using NetworkBackend.Selections;
 namespace NetworkBackend.Api.Consultations;
 
 /// <summary>The selection and page of the feed of open consultations.</summary>
-internal sealed record ConsultationFeedFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record ConsultationFeedFilter(Selection Selection, Page Page)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
-    public ConsultationCursor? After => TimeKey.Read<ConsultationId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
+    public ConsultationCursor? After =>
+        TimeKey.Read<ConsultationId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
 
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<ConsultationFeedFilter?> BindAsync(HttpContext http)
     {

@@ -11,24 +11,37 @@ using NetworkBackend.Selections;
 namespace NetworkBackend.Api.Consultations;
 
 /// <summary>The filter and page of a list of consultations.</summary>
-internal sealed record ConsultationListFilter(ConsultationState? State, Selection Selection, Page Page, ConsultationCursor? Before)
-    : IBound, IEndpointParameterMetadataProvider
+internal sealed record ConsultationListFilter(
+    ConsultationState? State,
+    Selection Selection,
+    Page Page,
+    ConsultationCursor? Before
+) : IBound, IEndpointParameterMetadataProvider
 {
     private const int LongestUrl = 2000;
     private const int LongestReference = 100;
 
-    private static readonly SelectionRules rules = new("centre", "network", "topic", "kind", "from", "to") { Kinds = SelectionRules.Responses.Kinds };
+    private static readonly SelectionRules rules = new("centre", "network", "topic", "kind", "from", "to")
+    {
+        Kinds = SelectionRules.Responses.Kinds,
+    };
 
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<ConsultationListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
         var (state, selection, url, reference) = (
-            query.Word<ConsultationState>("state"), query.Selection(rules), query.Text("url", LongestUrl),
-            query.Text("reference", LongestReference));
+            query.Word<ConsultationState>("state"),
+            query.Selection(rules),
+            query.Text("url", LongestUrl),
+            query.Text("reference", LongestReference)
+        );
         var page = query.Page();
-        return new(new ConsultationListFilter(state, selection, page, Place(page.After)) { Url = url, Reference = reference });
+        return new(
+            new ConsultationListFilter(state, selection, page, Place(page.After)) { Url = url, Reference = reference }
+        );
     }
 
     /// <summary>Only consultations with this page among their documents.</summary>
@@ -39,14 +52,19 @@ internal sealed record ConsultationListFilter(ConsultationState? State, Selectio
 
     /// <summary>The page of consultations that were found by <see cref="Url"/> or <see cref="Reference"/>: a few, sorted like the list.</summary>
     public ImmutableArray<ConsultationView> Of(ImmutableArray<ConsultationView> found) =>
-    [
-        .. found.Where(it => (State is null || it.State == State) && Selection.Covers(it.Deadline)
-            && (Selection.Centres.IsEmpty || Selection.Centres.Contains(it.Owner))
-            && (Selection.Kinds.IsEmpty || Selection.Kinds.Contains(SelectionRules.NameOf(it.Profile.Kind)))
-            && (Selection.Networks.IsEmpty || Selection.Networks.Any(network => network == it.Profile.Network))
-            && (Selection.Topics.IsEmpty || Selection.Topics.Any(it.Profile.Topics.Contains))
-            && (Before is null || (it.Deadline, it.Id.Value).CompareTo((Before.Deadline, Before.Id.Value)) < 0)).Take(Page.Fetch),
-    ];
+        [
+            .. found
+                .Where(it =>
+                    (State is null || it.State == State)
+                    && Selection.Covers(it.Deadline)
+                    && (Selection.Centres.IsEmpty || Selection.Centres.Contains(it.Owner))
+                    && (Selection.Kinds.IsEmpty || Selection.Kinds.Contains(SelectionRules.NameOf(it.Profile.Kind)))
+                    && (Selection.Networks.IsEmpty || Selection.Networks.Any(network => network == it.Profile.Network))
+                    && (Selection.Topics.IsEmpty || Selection.Topics.Any(it.Profile.Topics.Contains))
+                    && (Before is null || (it.Deadline, it.Id.Value).CompareTo((Before.Deadline, Before.Id.Value)) < 0)
+                )
+                .Take(Page.Fetch),
+        ];
 
     /// <summary>A consultation's sort key, for cursors.</summary>
     public static string Key(ConsultationView of) => TimeKey.Write(of.Deadline, of.Id.Value);
@@ -55,15 +73,29 @@ internal sealed record ConsultationListFilter(ConsultationState? State, Selectio
     {
         builder.Takes("state", "Only consultations in this state.", typeof(ConsultationState));
         builder.TakesSelection(
-            rules, "deadline",
+            rules,
+            "deadline",
             ("kind", "Without it, op-eds are left out. Until one is submitted, only its parties get it."),
-            ("centre", "A consultation is of the centre that registered it. Staff who name only their own also see those that it responds to."));
-        builder.Takes("url", "Only current consultations with this page, also by another copy of its URL. Look here before you register one.", typeof(string),
-            most: LongestUrl);
-        builder.Takes("reference", "Only current consultations with this reference of the issuer. With `url`, one of the two is enough.", typeof(string),
-            most: LongestReference);
+            (
+                "centre",
+                "A consultation is of the centre that registered it. Staff who name only their own also see those that it responds to."
+            )
+        );
+        builder.Takes(
+            "url",
+            "Only current consultations with this page, also by another copy of its URL. Look here before you register one.",
+            typeof(string),
+            most: LongestUrl
+        );
+        builder.Takes(
+            "reference",
+            "Only current consultations with this reference of the issuer. With `url`, one of the two is enough.",
+            typeof(string),
+            most: LongestReference
+        );
         builder.TakesPage();
     }
 
-    private static ConsultationCursor? Place(string? key) => TimeKey.Read<ConsultationId>(key) is { } place ? new(place.Time, place.Id) : null;
+    private static ConsultationCursor? Place(string? key) =>
+        TimeKey.Read<ConsultationId>(key) is { } place ? new(place.Time, place.Id) : null;
 }

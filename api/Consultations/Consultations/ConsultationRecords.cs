@@ -16,7 +16,11 @@ namespace NetworkBackend.Api.Consultations;
 internal sealed record DocumentRecord
 {
     [StringLength(ConsultationDocumentLimits.Title, MinimumLength = 1)]
-    public required string Title { get; init => field = TidyText.Title(value); }
+    public required string Title
+    {
+        get;
+        init => field = TidyText.Title(value);
+    }
 
     /// <summary>An absolute http or https URL.</summary>
     [StringLength(ConsultationDocumentLimits.Url, MinimumLength = 1)]
@@ -24,7 +28,8 @@ internal sealed record DocumentRecord
 
     public ConsultationDocument ToDocument() => new(Title, Url);
 
-    public static DocumentRecord From(ConsultationDocument document) => new() { Title = document.Title, Url = document.Url };
+    public static DocumentRecord From(ConsultationDocument document) =>
+        new() { Title = document.Title, Url = document.Url };
 }
 
 /// <summary>The schedule of a joint response, in days before the deadline. Each step ends at the deadline's local time in Norway.</summary>
@@ -48,11 +53,14 @@ internal sealed record PlanRuleRecord
 
     public PlanRule ToRule() => new(DraftFreezeDays, CommentStopDays, SignOffStopDays, ReminderDays);
 
-    public static PlanRuleRecord From(PlanRule rule) => new()
-    {
-        DraftFreezeDays = rule.DraftFreezeDays, CommentStopDays = rule.CommentStopDays, SignOffStopDays = rule.SignOffStopDays,
-        ReminderDays = rule.ReminderDays,
-    };
+    public static PlanRuleRecord From(PlanRule rule) =>
+        new()
+        {
+            DraftFreezeDays = rule.DraftFreezeDays,
+            CommentStopDays = rule.CommentStopDays,
+            SignOffStopDays = rule.SignOffStopDays,
+            ReminderDays = rule.ReminderDays,
+        };
 }
 
 /// <summary>A consultation to register.</summary>
@@ -63,7 +71,11 @@ internal sealed partial record ConsultationRequest
     public required OrganisationId Owner { get; init; }
 
     [StringLength(ConsultationProfileLimits.Title, MinimumLength = 1)]
-    public required string Title { get; init => field = TidyText.Title(value); }
+    public required string Title
+    {
+        get;
+        init => field = TidyText.Title(value);
+    }
 
     /// <summary>The body that issued the consultation, for example a ministry. For an op-ed, its newspaper.</summary>
     [StringLength(ConsultationProfileLimits.Issuer, MinimumLength = 1)]
@@ -107,13 +119,24 @@ internal sealed partial record ConsultationRequest
 
     public NewConsultation ToConsultation()
     {
-        ConsultationProfile profile = new(Title, Issuer, Reference, [.. Documents.Select(it => it.ToDocument())], Questions)
+        ConsultationProfile profile = new(
+            Title,
+            Issuer,
+            Reference,
+            [.. Documents.Select(it => it.ToDocument())],
+            Questions
+        )
         {
             Kind = Kind,
             Network = Network,
             Topics = Topics,
         };
-        return new(Owner, AddTextsTo(profile), TimeInNorwayAttribute.MomentOf(Deadline), Plan?.ToRule() ?? PlanRule.Usual)
+        return new(
+            Owner,
+            AddTextsTo(profile),
+            TimeInNorwayAttribute.MomentOf(Deadline),
+            Plan?.ToRule() ?? PlanRule.Usual
+        )
         {
             HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.MomentOf(HeldAt),
             NotesDue = NotesDue is null ? null : TimeInNorwayAttribute.MomentOf(NotesDue),
@@ -126,7 +149,11 @@ internal sealed partial record ConsultationRequest
 internal sealed partial record ConsultationPatch : IMergePatch
 {
     [StringLength(ConsultationProfileLimits.Title, MinimumLength = 1)]
-    public string? Title { get; init => field = value is null ? null : TidyText.Title(value); }
+    public string? Title
+    {
+        get;
+        init => field = value is null ? null : TidyText.Title(value);
+    }
 
     [StringLength(ConsultationProfileLimits.Issuer, MinimumLength = 1)]
     public string? Issuer { get; init; }
@@ -164,22 +191,33 @@ internal sealed partial record ConsultationPatch : IMergePatch
     [MaxLength(5), Distinct, Each(1, 64)]
     public ImmutableArray<string>? Topics { get; init; }
 
-    public ConsultationChange ToChange() => new(
-        Title: null, Issuer: null, Reference: null, Deadline is null ? null : TimeInNorwayAttribute.MomentOf(Deadline),
-        Documents is { } documents ? [.. documents.Select(it => it.ToDocument())] : null,
-        Questions: null, Plan?.ToRule())
-    {
-        Texts = ChangedTexts(),
-        HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.MomentOf(HeldAt),
-        NotesDue = NotesDue is null ? null : TimeInNorwayAttribute.MomentOf(NotesDue),
-        Network = string.IsNullOrEmpty(Network) ? null : new(Network),
-        RemovesNetwork = Network is "",
-        Topics = Topics,
-    };
+    public ConsultationChange ToChange() =>
+        new(
+            Title: null,
+            Issuer: null,
+            Reference: null,
+            Deadline is null ? null : TimeInNorwayAttribute.MomentOf(Deadline),
+            Documents is { } documents ? [.. documents.Select(it => it.ToDocument())] : null,
+            Questions: null,
+            Plan?.ToRule()
+        )
+        {
+            Texts = ChangedTexts(),
+            HeldAt = HeldAt is null ? null : TimeInNorwayAttribute.MomentOf(HeldAt),
+            NotesDue = NotesDue is null ? null : TimeInNorwayAttribute.MomentOf(NotesDue),
+            Network = string.IsNullOrEmpty(Network) ? null : new(Network),
+            RemovesNetwork = Network is "",
+            Topics = Topics,
+        };
 }
 
 /// <summary>The times of the steps of a joint response, and the rule from which they are calculated.</summary>
-internal sealed record PlanResponse(DateTimeOffset DraftFreeze, DateTimeOffset CommentStop, DateTimeOffset SignOffStop, PlanRuleRecord Rule);
+internal sealed record PlanResponse(
+    DateTimeOffset DraftFreeze,
+    DateTimeOffset CommentStop,
+    DateTimeOffset SignOffStop,
+    PlanRuleRecord Rule
+);
 
 /// <summary>The progress of the sign-off.</summary>
 /// <param name="Signed">The number of valid signatures; null while verdicts are hidden.</param>
@@ -207,7 +245,8 @@ internal sealed partial record ConsultationResponse(
     PlanResponse Plan,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ResponseState? Response,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ForecastResponse? Forecast,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<OrganisationId>? Declined) : ITagged
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<OrganisationId>? Declined
+) : ITagged
 {
     /// <summary>What the parties write.</summary>
     public JointTextKind Kind { get; init; }
@@ -235,30 +274,38 @@ internal sealed partial record ConsultationResponse(
     public EntityTag Tag { get; private init; }
 
     /// <summary>The ETag differs for participants, who see more. It includes the number of days left, which changes without a new version.</summary>
-    public static ConsultationResponse From(ConsultationView it) => new ConsultationResponse(
-        Id: it.Id,
-        State: it.State,
-        Owner: it.Owner,
-        Title: it.Profile.Title,
-        Issuer: it.Profile.Issuer,
-        Reference: it.Profile.Reference,
-        Deadline: it.Deadline,
-        Documents: [.. it.Profile.Documents.Select(DocumentRecord.From)],
-        Questions: it.Profile.Questions,
-        Plan: new(it.Plan.DraftFreeze, it.Plan.CommentStop, it.Plan.SignOffStop, PlanRuleRecord.From(it.Rule)),
-        Response: it.Response,
-        Forecast: it.Forecast is { } ahead ? new(ahead.Signatures, ahead.Needed, ahead.Answered, ahead.Centres, ahead.DaysLeft) : null,
-        Declined: it.Declined.IsEmpty ? null : it.Declined)
-    {
-        Kind = it.Profile.Kind,
-        HeldAt = it.Profile.HeldAt,
-        NotesDue = it.Profile.NotesDue,
-        Cancelled = it.Profile.IsCancelled ? true : null,
-        Network = it.Profile.Network,
-        Topics = it.Profile.Topics,
-        Tag = EntityTag.Of(it.Revision,
-            it.Forecast is { } forecast ? string.Create(CultureInfo.InvariantCulture, $"full-{it.Version}-{forecast.DaysLeft}")
-            : it.Response is not null ? "submitted"
-            : it.Declined.IsEmpty ? null : $"declined-{string.Join('-', it.Declined)}"),
-    }.WithTextsOf(it.Profile);
+    public static ConsultationResponse From(ConsultationView it) =>
+        new ConsultationResponse(
+            Id: it.Id,
+            State: it.State,
+            Owner: it.Owner,
+            Title: it.Profile.Title,
+            Issuer: it.Profile.Issuer,
+            Reference: it.Profile.Reference,
+            Deadline: it.Deadline,
+            Documents: [.. it.Profile.Documents.Select(DocumentRecord.From)],
+            Questions: it.Profile.Questions,
+            Plan: new(it.Plan.DraftFreeze, it.Plan.CommentStop, it.Plan.SignOffStop, PlanRuleRecord.From(it.Rule)),
+            Response: it.Response,
+            Forecast: it.Forecast is { } ahead
+                ? new(ahead.Signatures, ahead.Needed, ahead.Answered, ahead.Centres, ahead.DaysLeft)
+                : null,
+            Declined: it.Declined.IsEmpty ? null : it.Declined
+        )
+        {
+            Kind = it.Profile.Kind,
+            HeldAt = it.Profile.HeldAt,
+            NotesDue = it.Profile.NotesDue,
+            Cancelled = it.Profile.IsCancelled ? true : null,
+            Network = it.Profile.Network,
+            Topics = it.Profile.Topics,
+            Tag = EntityTag.Of(
+                it.Revision,
+                it.Forecast is { } forecast
+                        ? string.Create(CultureInfo.InvariantCulture, $"full-{it.Version}-{forecast.DaysLeft}")
+                    : it.Response is not null ? "submitted"
+                    : it.Declined.IsEmpty ? null
+                    : $"declined-{string.Join('-', it.Declined)}"
+            ),
+        }.WithTextsOf(it.Profile);
 }

@@ -15,7 +15,9 @@ using NetworkBackend.Outcomes;
 namespace NetworkBackend.Api.Consultations;
 
 /// <summary>The filter and page of a list of amendments.</summary>
-internal sealed record AmendmentListFilter(AmendmentState? State, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record AmendmentListFilter(AmendmentState? State, Page Page)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
 
@@ -33,7 +35,9 @@ internal sealed record AmendmentListFilter(AmendmentState? State, Page Page) : I
 }
 
 /// <summary>The versions of a section to compare.</summary>
-internal sealed record DifferenceFilter(int? From, int? To, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record DifferenceFilter(int? From, int? To, Problem? Problem)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<DifferenceFilter?> BindAsync(HttpContext http)
     {
@@ -53,36 +57,87 @@ internal static class DiscussionEndpoints
 {
     public static void MapDiscussion(this RouteGroupBuilder group)
     {
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/diff", Endpoints.Read, Difference).Is(ConsultationOperations.GetSectionDifference);
-        group.MapMethods("/{id}/response/verdicts/{centre}/difference", Endpoints.Read, SinceVerdict).Is(ConsultationOperations.GetDifferenceSinceVerdict);
-        group.MapPost("/{id}/response/sections/{number:int:min(1)}/amendments", Propose).Is(ConsultationOperations.ProposeAmendment);
-        group.MapMethods("/{id}/response/amendments", Endpoints.Read, Amendments).Is(ConsultationOperations.ListAmendments);
-        group.MapMethods("/{id}/response/amendments/{number:int:min(1)}", Endpoints.Read, Amendment).Is(ConsultationOperations.GetAmendment);
-        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/accept", Accept).Is(ConsultationOperations.AcceptAmendment);
-        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/renew", Renew).Is(ConsultationOperations.RenewAmendment);
-        group.MapPost("/{id}/response/amendments/{number:int:min(1)}/reject", Reject).Is(ConsultationOperations.RejectAmendment);
-        group.MapPost("/{id}/response/sections/{number:int:min(1)}/comments", Comment).Is(ConsultationOperations.WriteComment);
-        group.MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", Endpoints.Read, Comments).Is(ConsultationOperations.ListComments);
-        group.MapPost("/{id}/response/comments/{number:int:min(1)}/resolve", Resolve).Is(ConsultationOperations.ResolveThread);
+        group
+            .MapMethods("/{id}/response/sections/{number:int:min(1)}/diff", Endpoints.Read, Difference)
+            .Is(ConsultationOperations.GetSectionDifference);
+        group
+            .MapMethods("/{id}/response/verdicts/{centre}/difference", Endpoints.Read, SinceVerdict)
+            .Is(ConsultationOperations.GetDifferenceSinceVerdict);
+        group
+            .MapPost("/{id}/response/sections/{number:int:min(1)}/amendments", Propose)
+            .Is(ConsultationOperations.ProposeAmendment);
+        group
+            .MapMethods("/{id}/response/amendments", Endpoints.Read, Amendments)
+            .Is(ConsultationOperations.ListAmendments);
+        group
+            .MapMethods("/{id}/response/amendments/{number:int:min(1)}", Endpoints.Read, Amendment)
+            .Is(ConsultationOperations.GetAmendment);
+        group
+            .MapPost("/{id}/response/amendments/{number:int:min(1)}/accept", Accept)
+            .Is(ConsultationOperations.AcceptAmendment);
+        group
+            .MapPost("/{id}/response/amendments/{number:int:min(1)}/renew", Renew)
+            .Is(ConsultationOperations.RenewAmendment);
+        group
+            .MapPost("/{id}/response/amendments/{number:int:min(1)}/reject", Reject)
+            .Is(ConsultationOperations.RejectAmendment);
+        group
+            .MapPost("/{id}/response/sections/{number:int:min(1)}/comments", Comment)
+            .Is(ConsultationOperations.WriteComment);
+        group
+            .MapMethods("/{id}/response/sections/{number:int:min(1)}/comments", Endpoints.Read, Comments)
+            .Is(ConsultationOperations.ListComments);
+        group
+            .MapPost("/{id}/response/comments/{number:int:min(1)}/resolve", Resolve)
+            .Is(ConsultationOperations.ResolveThread);
     }
 
     private static async Task<ApiResult<DifferenceResponse>> Difference(
-        ConsultationId id, int number, DifferenceFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).SectionDifference(caller, number, filter.From, filter.To, cancellation))
-            .ToResult(it => new DifferenceResponse(it.From, it.To, [.. it.Runs.Select(RunResponse.From)]));
+        ConsultationId id,
+        int number,
+        DifferenceFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains.Consultation(id).SectionDifference(caller, number, filter.From, filter.To, cancellation)
+        ).ToResult(it => new DifferenceResponse(it.From, it.To, [.. it.Runs.Select(RunResponse.From)]));
 
     private static async Task<ApiResult<SinceVerdictResponse>> SinceVerdict(
-        ConsultationId id, OrganisationId centre, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).DifferenceSinceVerdict(caller, centre, cancellation))
-            .ToResult(sections => new SinceVerdictResponse([.. sections.Select(SectionDifferenceResponse.From)]));
+        ConsultationId id,
+        OrganisationId centre,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).DifferenceSinceVerdict(caller, centre, cancellation)).ToResult(
+            sections => new SinceVerdictResponse([.. sections.Select(SectionDifferenceResponse.From)])
+        );
 
     private static async Task<ApiResult<AmendmentShownResponse>> Propose(
-        ConsultationId id, int number, Write<AmendmentRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Created(id, await grains.Consultation(id).Propose(write.Command, number, write.Body.ToAmendment(), cancellation));
+        ConsultationId id,
+        int number,
+        Write<AmendmentRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        Created(
+            id,
+            await grains.Consultation(id).Propose(write.Command, number, write.Body.ToAmendment(), cancellation)
+        );
 
     private static async Task<ApiResult<AmendmentShownResponse>> Renew(
-        ConsultationId id, int number, Write<RenewAmendmentRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Created(id, await grains.Consultation(id).RenewAmendment(write.Command, number, write.Body.BasedOn, cancellation));
+        ConsultationId id,
+        int number,
+        Write<RenewAmendmentRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        Created(
+            id,
+            await grains.Consultation(id).RenewAmendment(write.Command, number, write.Body.BasedOn, cancellation)
+        );
 
     private static ApiResult<AmendmentShownResponse> Created(ConsultationId id, Outcome<AmendmentShown> proposed)
     {
@@ -91,43 +146,86 @@ internal static class DiscussionEndpoints
         {
             Status = StatusCodes.Status201Created,
             Location = answer.Value is { Amendment.Id: var made }
-                ? string.Create(CultureInfo.InvariantCulture, $"/v1/consultations/{id}/response/amendments/{made}") : null,
+                ? string.Create(CultureInfo.InvariantCulture, $"/v1/consultations/{id}/response/amendments/{made}")
+                : null,
         };
     }
 
     private static async Task<ApiResult<ListResponse<AmendmentResponse>>> Amendments(
-        ConsultationId id, AmendmentListFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        ConsultationId id,
+        AmendmentListFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (filter.Page.AfterNumber is not { } after)
         {
             return GatewayProblems.CursorInvalid;
         }
 
-        var outcome = await grains.Consultation(id).Amendments(caller, filter.State, after, filter.Page.Fetch, cancellation);
+        var outcome = await grains
+            .Consultation(id)
+            .Amendments(caller, filter.State, after, filter.Page.Fetch, cancellation);
         return outcome.Succeeded
             ? filter.Page.Of(outcome.Value, it => it.Id.ToString(CultureInfo.InvariantCulture), AmendmentResponse.Of)
             : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<AmendmentShownResponse>> Amendment(
-        ConsultationId id, int number, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Amendment(caller, number, cancellation)).ToResult(AmendmentShownResponse.From);
+        ConsultationId id,
+        int number,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Consultation(id).Amendment(caller, number, cancellation)).ToResult(AmendmentShownResponse.From);
 
     private static async Task<ApiResult<AmendmentShownResponse>> Accept(
-        ConsultationId id, int number, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).AcceptAmendment(write.Command, number, cancellation)).ToResult(AmendmentShownResponse.From);
+        ConsultationId id,
+        int number,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).AcceptAmendment(write.Command, number, cancellation)).ToResult(
+            AmendmentShownResponse.From
+        );
 
     private static async Task<ApiResult<AmendmentShownResponse>> Reject(
-        ConsultationId id, int number, Write<ReasonRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).RejectAmendment(write.Command, number, write.Body.Reason, cancellation)).ToResult(AmendmentShownResponse.From);
+        ConsultationId id,
+        int number,
+        Write<ReasonRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains.Consultation(id).RejectAmendment(write.Command, number, write.Body.Reason, cancellation)
+        ).ToResult(AmendmentShownResponse.From);
 
     private static async Task<ApiResult<CommentResponse>> Comment(
-        ConsultationId id, int number, Write<CommentRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Comment(write.Command, number, write.Body.Thread, write.Body.Text, cancellation)).ToResult(CommentResponse.From)
-            with { Status = StatusCodes.Status201Created };
+        ConsultationId id,
+        int number,
+        Write<CommentRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains
+                .Consultation(id)
+                .Comment(write.Command, number, write.Body.Thread, write.Body.Text, cancellation)
+        ).ToResult(CommentResponse.From) with
+        {
+            Status = StatusCodes.Status201Created,
+        };
 
     private static async Task<ApiResult<ListResponse<CommentResponse>>> Comments(
-        ConsultationId id, int number, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        ConsultationId id,
+        int number,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (page.AfterNumber is not { } after)
         {
@@ -135,11 +233,19 @@ internal static class DiscussionEndpoints
         }
 
         var outcome = await grains.Consultation(id).Comments(caller, number, after, page.Fetch, cancellation);
-        return outcome.Succeeded ? page.Of(outcome.Value, it => it.Id.ToString(CultureInfo.InvariantCulture), CommentResponse.From)
+        return outcome.Succeeded
+            ? page.Of(outcome.Value, it => it.Id.ToString(CultureInfo.InvariantCulture), CommentResponse.From)
             : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<CommentResponse>> Resolve(
-        ConsultationId id, int number, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).ResolveThread(write.Command, number, cancellation)).ToResult(CommentResponse.From);
+        ConsultationId id,
+        int number,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).ResolveThread(write.Command, number, cancellation)).ToResult(
+            CommentResponse.From
+        );
 }

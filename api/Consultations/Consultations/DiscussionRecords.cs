@@ -65,7 +65,8 @@ internal sealed record DifferenceResponse(int From, int To, ImmutableArray<RunRe
 /// <summary>The differences in a section since it was signed. The first line is its title.</summary>
 internal sealed record SectionDifferenceResponse(int Number, ImmutableArray<RunResponse> Runs)
 {
-    public static SectionDifferenceResponse From(SectionDifference it) => new(it.Number, [.. it.Runs.Select(RunResponse.From)]);
+    public static SectionDifferenceResponse From(SectionDifference it) =>
+        new(it.Number, [.. it.Runs.Select(RunResponse.From)]);
 }
 
 /// <summary>The differences since a centre's signature, by section; empty if the signature is still valid.</summary>
@@ -80,49 +81,67 @@ internal sealed record CollisionResponse(string Wanted, string Now, int From, in
 
 /// <summary>An amendment.</summary>
 internal sealed record AmendmentResponse(
-    int Id, int Section, AmendmentState State, int BasedOn, int From, int To, string Replacement, DateTimeOffset At, PersonId? Person,
+    int Id,
+    int Section,
+    AmendmentState State,
+    int BasedOn,
+    int From,
+    int To,
+    string Replacement,
+    DateTimeOffset At,
+    PersonId? Person,
     OrganisationId? Organisation,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason
+)
 {
     /// <summary>The amendment that it proposes again.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Renews { get; init; }
 
-    public static AmendmentResponse Of(AmendmentView it) => new(
-        Id: it.Id,
-        Section: it.Section,
-        State: it.State,
-        BasedOn: it.Amendment.BasedOn,
-        From: it.Amendment.From,
-        To: it.Amendment.To,
-        Replacement: it.Amendment.Text,
-        At: it.At,
-        Person: it.Person,
-        Organisation: it.Organisation,
-        Reason: it.Reason)
-    {
-        Renews = it.Renews,
-    };
+    public static AmendmentResponse Of(AmendmentView it) =>
+        new(
+            Id: it.Id,
+            Section: it.Section,
+            State: it.State,
+            BasedOn: it.Amendment.BasedOn,
+            From: it.Amendment.From,
+            To: it.Amendment.To,
+            Replacement: it.Amendment.Text,
+            At: it.At,
+            Person: it.Person,
+            Organisation: it.Organisation,
+            Reason: it.Reason
+        )
+        {
+            Renews = it.Renews,
+        };
 }
 
 /// <summary>An amendment with its effect on the text.</summary>
 /// <param name="Amendment">The amendment.</param>
 /// <param name="Runs">The changes to the version that it is based on, word by word.</param>
 /// <param name="Collision">For an open amendment: the conflicting edit in the current version; null if it can be accepted.</param>
-internal sealed record AmendmentShownResponse(AmendmentResponse Amendment, ImmutableArray<RunResponse> Runs, CollisionResponse? Collision)
+internal sealed record AmendmentShownResponse(
+    AmendmentResponse Amendment,
+    ImmutableArray<RunResponse> Runs,
+    CollisionResponse? Collision
+)
 {
     /// <summary>For an open amendment that does not collide: the section's text if it is accepted now.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Result { get; private init; }
 
-    public static AmendmentShownResponse From(AmendmentShown it) => new(
-        AmendmentResponse.Of(it.Amendment), [.. it.Runs.Select(RunResponse.From)],
-        it.Collision is { } at ? new(at.Wanted, at.Now, at.From, at.To) : null)
-    {
-        Result = it.IfAccepted.IsEmpty
-            ? null
-            : string.Concat(it.IfAccepted.Where(run => run.Kind != RunKind.Removed).Select(run => run.Text)),
-    };
+    public static AmendmentShownResponse From(AmendmentShown it) =>
+        new(
+            AmendmentResponse.Of(it.Amendment),
+            [.. it.Runs.Select(RunResponse.From)],
+            it.Collision is { } at ? new(at.Wanted, at.Now, at.From, at.To) : null
+        )
+        {
+            Result = it.IfAccepted.IsEmpty
+                ? null
+                : string.Concat(it.IfAccepted.Where(run => run.Kind != RunKind.Removed).Select(run => run.Text)),
+        };
 }
 
 /// <summary>A comment on a section.</summary>
@@ -134,7 +153,15 @@ internal sealed record AmendmentShownResponse(AmendmentResponse Amendment, Immut
 /// <param name="Organisation">The author's organisation.</param>
 /// <param name="Resolved">When the thread was resolved. Set on its first comment only.</param>
 internal sealed record CommentResponse(
-    int Id, int? Thread, string Text, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, DateTimeOffset? Resolved)
+    int Id,
+    int? Thread,
+    string Text,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    DateTimeOffset? Resolved
+)
 {
-    public static CommentResponse From(CommentView it) => new(it.Id, it.Thread, it.Text, it.At, it.Person, it.Organisation, it.Resolved);
+    public static CommentResponse From(CommentView it) =>
+        new(it.Id, it.Thread, it.Text, it.At, it.Person, it.Organisation, it.Resolved);
 }

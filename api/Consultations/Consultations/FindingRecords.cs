@@ -34,11 +34,26 @@ internal sealed record FoundPlace(FoundIn In, int From, int To, string Excerpt, 
 /// <param name="Centre">The centre whose verdict contains it; null for a section.</param>
 /// <param name="Place">The position; null if the current version of the check no longer finds it.</param>
 /// <param name="Confirmed">True if a person has confirmed that it may be published.</param>
-internal sealed record FindingResponse(FindingId Id, FindingKind Kind, int? Section, OrganisationId? Centre, FoundPlace? Place, bool Confirmed)
+internal sealed record FindingResponse(
+    FindingId Id,
+    FindingKind Kind,
+    int? Section,
+    OrganisationId? Centre,
+    FoundPlace? Place,
+    bool Confirmed
+)
 {
-    public static FindingResponse From(FindingView it) => new(
-        it.Id, it.Kind, it.Section, it.Centre,
-        it.Part is { } part ? new(part.IsTitle ? FoundIn.Title : FoundIn.Text, part.From, part.To, part.Excerpt, part.Reason) : null, it.IsConfirmed);
+    public static FindingResponse From(FindingView it) =>
+        new(
+            it.Id,
+            it.Kind,
+            it.Section,
+            it.Centre,
+            it.Part is { } part
+                ? new(part.IsTitle ? FoundIn.Title : FoundIn.Text, part.From, part.To, part.Excerpt, part.Reason)
+                : null,
+            it.IsConfirmed
+        );
 }
 
 /// <summary>The filter and page of a list of findings.</summary>
@@ -49,12 +64,21 @@ internal sealed record FindingListFilter(bool? Confirmed, Page Page) : IBound, I
     public static ValueTask<FindingListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new FindingListFilter(query.Word<YesOrNo>("confirmed") is { } word ? word == YesOrNo.True : null, query.Page()));
+        return new(
+            new FindingListFilter(
+                query.Word<YesOrNo>("confirmed") is { } word ? word == YesOrNo.True : null,
+                query.Page()
+            )
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("confirmed", "true for findings that a person has confirmed, false for the others.", typeof(YesOrNo));
+        builder.Takes(
+            "confirmed",
+            "true for findings that a person has confirmed, false for the others.",
+            typeof(YesOrNo)
+        );
         builder.TakesPage();
     }
 }

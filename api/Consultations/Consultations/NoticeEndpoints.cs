@@ -26,8 +26,16 @@ namespace NetworkBackend.Api.Consultations;
 /// <param name="Update">The update imported from the source; null for events of the source itself.</param>
 /// <param name="Webhook">The webhook; otherwise null.</param>
 internal sealed record NoticeResponse(
-    long Seq, string Type, ConsultationId? Consultation, ActivityId? Activity, DateTimeOffset At, ImmutableArray<int> Sections,
-    SourceId? Source, UpdateId? Update, WebhookId? Webhook)
+    long Seq,
+    string Type,
+    ConsultationId? Consultation,
+    ActivityId? Activity,
+    DateTimeOffset At,
+    ImmutableArray<int> Sections,
+    SourceId? Source,
+    UpdateId? Update,
+    WebhookId? Webhook
+)
 {
     public static NoticeResponse From(CentreNotice it) =>
         new(
@@ -39,17 +47,26 @@ internal sealed record NoticeResponse(
             Sections: it.Sections,
             Source: it.Source,
             Update: it.Update,
-            Webhook: it.Webhook);
+            Webhook: it.Webhook
+        );
 }
 
 internal sealed class NoticeEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/centres").Under(ConsultationEndpoints.Chapter).MapMethods("/{id}/notices", Endpoints.Read, List)
+        routes
+            .V1.MapGroup("/centres")
+            .Under(ConsultationEndpoints.Chapter)
+            .MapMethods("/{id}/notices", Endpoints.Read, List)
             .Is(ConsultationOperations.ListNotices);
 
     private static async Task<ApiResult<ListResponse<NoticeResponse>>> List(
-        OrganisationId id, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId id,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var (after, isWrong) = After(page.After);
         if (isWrong)
@@ -63,10 +80,15 @@ internal sealed class NoticeEndpoints : IEndpoints
 
     private static string Key(CentreNotice it) => string.Create(CultureInfo.InvariantCulture, $"{it.Seq} {it.Type}");
 
-    private static (NoticeCursor? After, bool IsWrong) After(string? key) => key?.Split(' ') switch
-    {
-        null => (null, false),
-        [var seq, var type] when long.TryParse(seq, NumberStyles.None, CultureInfo.InvariantCulture, out var number) => (new(number, type), false),
-        _ => (null, true),
-    };
+    private static (NoticeCursor? After, bool IsWrong) After(string? key) =>
+        key?.Split(' ') switch
+        {
+            null => (null, false),
+            [var seq, var type]
+                when long.TryParse(seq, NumberStyles.None, CultureInfo.InvariantCulture, out var number) => (
+                new(number, type),
+                false
+            ),
+            _ => (null, true),
+        };
 }

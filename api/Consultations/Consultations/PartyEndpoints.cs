@@ -37,20 +37,44 @@ internal sealed class PartyEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<JointResponseResponse>> Add(
-        ConsultationId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).AddParty(write.Command, centre, cancellation)).ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).AddParty(write.Command, centre, cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        );
 
     private static async Task<ApiResult<NoContent>> Leave(
-        ConsultationId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        await grains.Consultation(id).Leave(write.Command, centre, cancellation) is { } refusal ? refusal.ToProblem() : NoContent.It;
+        ConsultationId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        await grains.Consultation(id).Leave(write.Command, centre, cancellation) is { } refusal
+            ? refusal.ToProblem()
+            : NoContent.It;
 
     private static async Task<ApiResult<JointResponseResponse>> HandOver(
-        ConsultationId id, Write<LeadRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).HandOver(write.Command, write.Body.Lead, cancellation))
-            .ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        Write<LeadRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).HandOver(write.Command, write.Body.Lead, cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        );
 
     private static async Task<ApiResult<JointResponseResponse>> ChooseSpeakers(
-        ConsultationId id, Write<SpeakersRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).ChooseSpeakers(write.Command, write.Body.Speakers, cancellation))
-            .ToResult(JointResponseResponse.For(write.Command.By));
+        ConsultationId id,
+        Write<SpeakersRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).ChooseSpeakers(write.Command, write.Body.Speakers, cancellation)).ToResult(
+            JointResponseResponse.For(write.Command.By)
+        );
 }

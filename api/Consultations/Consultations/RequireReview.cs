@@ -16,6 +16,10 @@ internal sealed record RequireReview(bool IsOn, Problem? Problem) : IBound, IEnd
         return new(new RequireReview(isOn, query.Problem));
     }
 
-    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) => builder.Takes(
-        "requireReview", "true refuses the request while a section has an unconfirmed finding.", typeof(YesOrNo));
+    public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
+        builder.Takes(
+            "requireReview",
+            "true refuses the request while a section has an unconfirmed finding.",
+            typeof(YesOrNo)
+        );
 }

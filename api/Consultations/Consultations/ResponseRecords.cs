@@ -29,7 +29,13 @@ internal sealed record QuorumRecord
 
     public Quorum ToQuorum() => new(AtLeast, MustSign, IfMissed);
 
-    public static QuorumRecord From(Quorum quorum) => new() { AtLeast = quorum.AtLeast, MustSign = quorum.MustSign, IfMissed = quorum.IfMissed };
+    public static QuorumRecord From(Quorum quorum) =>
+        new()
+        {
+            AtLeast = quorum.AtLeast,
+            MustSign = quorum.MustSign,
+            IfMissed = quorum.IfMissed,
+        };
 }
 
 /// <summary>A new section, or its new version.</summary>
@@ -37,7 +43,11 @@ internal sealed record SectionRequest
 {
     /// <summary>The title, as plain text.</summary>
     [StringLength(SectionTextLimits.Title, MinimumLength = 1)]
-    public required string Title { get; init => field = TidyText.Title(value); }
+    public required string Title
+    {
+        get;
+        init => field = TidyText.Title(value);
+    }
 
     /// <summary>
     /// The text in Markdown, up to 200,000 bytes as UTF-8. It is normalised to Unicode NFC and line feeds, without trailing white space. Omit it to copy the
@@ -97,14 +107,22 @@ internal sealed record ResponseRequest
     [MaxLength(5), Distinct, Each(1, 64)]
     public ImmutableArray<string>? Topics { get; init; }
 
-    public NewResponse ToResponse() => new(Lead, Centres, Language, Quorum.ToQuorum(), HidesVerdicts, [.. Sections.Select(it => it.ToText())])
-    {
-        Change = Network is null && Topics is null ? null : ConsultationChange.None with { Network = Network, Topics = Topics },
-        LeadFinishes = LeadFinishes,
-        OpensConsultation = LeadFinishes,
-        Asks = LeadFinishes,
-        WaitsForReview = LeadFinishes,
-    };
+    public NewResponse ToResponse() =>
+        new(Lead, Centres, Language, Quorum.ToQuorum(), HidesVerdicts, [.. Sections.Select(it => it.ToText())])
+        {
+            Change =
+                Network is null && Topics is null
+                    ? null
+                    : ConsultationChange.None with
+                    {
+                        Network = Network,
+                        Topics = Topics,
+                    },
+            LeadFinishes = LeadFinishes,
+            OpensConsultation = LeadFinishes,
+            Asks = LeadFinishes,
+            WaitsForReview = LeadFinishes,
+        };
 }
 
 /// <summary>A reason.</summary>
@@ -184,42 +202,77 @@ internal sealed record VerdictRequest
     [StringLength(ConsultationProfileLimits.Issuer)]
     public string? Issuer { get; init; }
 
-    public GivenVerdict ToVerdict() => new(Verdict, Except, Text, [.. Read.Select(it => new ReadSection(it.Section, it.Hash))], At)
-    {
-        Title = Title,
-        Issuer = Issuer,
-    };
+    public GivenVerdict ToVerdict() =>
+        new(Verdict, Except, Text, [.. Read.Select(it => new ReadSection(it.Section, it.Hash))], At)
+        {
+            Title = Title,
+            Issuer = Issuer,
+        };
 }
 
 /// <summary>A section without its text.</summary>
 internal sealed record SectionSummaryResponse(
-    int Number, string Title, ImmutableArray<OrganisationId> Contributors, int Version, string Hash, int Bytes,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] SourceResponse? Source)
+    int Number,
+    string Title,
+    ImmutableArray<OrganisationId> Contributors,
+    int Version,
+    string Hash,
+    int Bytes,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] SourceResponse? Source
+)
 {
     public static SectionSummaryResponse From(SectionSummary it) =>
-        new(it.Number, it.Title, it.Contributors, it.Version, it.Hash, it.Bytes, it.Source is { } source ? SourceResponse.From(source) : null);
+        new(
+            it.Number,
+            it.Title,
+            it.Contributors,
+            it.Version,
+            it.Hash,
+            it.Bytes,
+            it.Source is { } source ? SourceResponse.From(source) : null
+        );
 }
 
 /// <summary>A section.</summary>
 internal sealed record SectionResponse(
-    int Number, string Title, string Text, ImmutableArray<OrganisationId> Contributors, int Version, string Hash,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] SourceResponse? Source) : ITagged
+    int Number,
+    string Title,
+    string Text,
+    ImmutableArray<OrganisationId> Contributors,
+    int Version,
+    string Hash,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] SourceResponse? Source
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
     public static SectionResponse From(SectionView it) =>
-        new(it.Section.Number, it.Section.Title, it.Text, it.Section.Contributors, it.Section.Version, it.Section.Hash,
-            it.Section.Source is { } source ? SourceResponse.From(source) : null)
+        new(
+            it.Section.Number,
+            it.Section.Title,
+            it.Text,
+            it.Section.Contributors,
+            it.Section.Version,
+            it.Section.Hash,
+            it.Section.Source is { } source ? SourceResponse.From(source) : null
+        )
         {
             Tag = EntityTag.Of(it.Section.Version, it.PartyChanges == 0 ? null : $"parties-{it.PartyChanges}"),
         };
 }
 
 /// <summary>A version of a section, without its text.</summary>
-internal sealed record SectionVersionResponse(int Number, string Hash, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation)
+internal sealed record SectionVersionResponse(
+    int Number,
+    string Hash,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation
+)
 {
-    public static SectionVersionResponse From(SectionVersion it) => new(it.Number, it.Hash, it.At, it.Person, it.Organisation);
+    public static SectionVersionResponse From(SectionVersion it) =>
+        new(it.Number, it.Hash, it.At, it.Person, it.Organisation);
 }
 
 /// <summary>The verdict of one participant.</summary>
@@ -231,10 +284,25 @@ internal sealed record SectionVersionResponse(int Number, string Hash, DateTimeO
 /// <param name="Text">The reasons, in Markdown.</param>
 /// <param name="LapsedSections">The signed sections that have changed since. While there are any, the signature does not count.</param>
 internal sealed record VerdictResponse(
-    OrganisationId Centre, bool Answered, Verdict? Verdict, DateTimeOffset? At, ImmutableArray<int> Except, string? Text, ImmutableArray<int> LapsedSections)
+    OrganisationId Centre,
+    bool Answered,
+    Verdict? Verdict,
+    DateTimeOffset? At,
+    ImmutableArray<int> Except,
+    string? Text,
+    ImmutableArray<int> LapsedSections
+)
 {
     public static VerdictResponse From(VerdictView it) =>
-        new(it.Centre, it.HasAnswered, it.Verdict == default ? null : it.Verdict, it.At, it.Except, it.Text, it.LapsedSections);
+        new(
+            it.Centre,
+            it.HasAnswered,
+            it.Verdict == default ? null : it.Verdict,
+            it.At,
+            it.Except,
+            it.Text,
+            it.LapsedSections
+        );
 }
 
 /// <summary>A joint response. Visible to participants only.</summary>
@@ -266,7 +334,8 @@ internal sealed record JointResponseResponse(
     bool ForSignersOnly,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason,
     ImmutableArray<SectionSummaryResponse> DeletedSections,
-    bool SignOffOver) : ITagged
+    bool SignOffOver
+) : ITagged
 {
     /// <summary>What the parties write.</summary>
     public JointTextKind Kind { get; init; }
@@ -300,30 +369,32 @@ internal sealed record JointResponseResponse(
 
     public static Func<ResponseView, JointResponseResponse> For(Caller caller) => view => From(view, caller);
 
-    private static JointResponseResponse From(ResponseView it, Caller caller) => new(
-        Consultation: it.Consultation,
-        State: it.State,
-        Lead: it.Lead,
-        Centres: it.Centres,
-        Language: it.Language,
-        Quorum: QuorumRecord.From(it.Quorum),
-        HidesVerdicts: it.HidesVerdicts,
-        Sections: [.. it.Sections.Select(SectionSummaryResponse.From)],
-        Verdicts: [.. it.Verdicts.Select(VerdictResponse.From)],
-        OpenFindings: it.OpenFindings,
-        ForSignersOnly: it.ForSignersOnly,
-        Reason: it.Reason,
-        DeletedSections: [.. it.Deleted.Select(SectionSummaryResponse.From)],
-        SignOffOver: it.IsSignOffOver)
-    {
-        Kind = it.Kind,
-        LeadFinishes = it.LeadFinishes,
-        FixedFile = it.FixedFile,
-        Characters = it.Characters,
-        Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
-        AllowedOperations = ResponseOperations.Allowed(it, caller),
-        Tag = TagOf(it),
-    };
+    private static JointResponseResponse From(ResponseView it, Caller caller) =>
+        new(
+            Consultation: it.Consultation,
+            State: it.State,
+            Lead: it.Lead,
+            Centres: it.Centres,
+            Language: it.Language,
+            Quorum: QuorumRecord.From(it.Quorum),
+            HidesVerdicts: it.HidesVerdicts,
+            Sections: [.. it.Sections.Select(SectionSummaryResponse.From)],
+            Verdicts: [.. it.Verdicts.Select(VerdictResponse.From)],
+            OpenFindings: it.OpenFindings,
+            ForSignersOnly: it.ForSignersOnly,
+            Reason: it.Reason,
+            DeletedSections: [.. it.Deleted.Select(SectionSummaryResponse.From)],
+            SignOffOver: it.IsSignOffOver
+        )
+        {
+            Kind = it.Kind,
+            LeadFinishes = it.LeadFinishes,
+            FixedFile = it.FixedFile,
+            Characters = it.Characters,
+            Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
+            AllowedOperations = ResponseOperations.Allowed(it, caller),
+            Tag = TagOf(it),
+        };
 
     /// <summary>The time for comments ends without an event, and that changes the allowed operations.</summary>
     private static EntityTag TagOf(ResponseView view)

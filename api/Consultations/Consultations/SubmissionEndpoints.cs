@@ -16,78 +16,163 @@ internal sealed class SubmissionEndpoints : IEndpoints
         var group = routes.V1.MapGroup("/consultations").Under(ConsultationEndpoints.Chapter);
         group.MapMethods("/{id}/response/findings", Endpoints.Read, Findings).Is(ConsultationOperations.ListFindings);
         group.MapPost("/{id}/response/findings/{finding}/confirm", Confirm).Is(ConsultationOperations.ConfirmFinding);
-        group.MapMethods("/{id}/response/export.md", Endpoints.Read, new Export(ResponseFormat.Markdown).Give)
+        group
+            .MapMethods("/{id}/response/export.md", Endpoints.Read, new Export(ResponseFormat.Markdown).Give)
             .Is(ConsultationOperations.ExportMarkdown)
             .AnswersFile(DocumentTypes.Markdown);
-        group.MapMethods("/{id}/response/export.html", Endpoints.Read, new Export(ResponseFormat.Html).Give).Is(ConsultationOperations.ExportHtml)
+        group
+            .MapMethods("/{id}/response/export.html", Endpoints.Read, new Export(ResponseFormat.Html).Give)
+            .Is(ConsultationOperations.ExportHtml)
             .AnswersFile(DocumentTypes.Html);
-        group.MapMethods("/{id}/response/export.docx", Endpoints.Read, new Export(ResponseFormat.Docx).Give).Is(ConsultationOperations.ExportDocx)
+        group
+            .MapMethods("/{id}/response/export.docx", Endpoints.Read, new Export(ResponseFormat.Docx).Give)
+            .Is(ConsultationOperations.ExportDocx)
             .AnswersFile(DocumentTypes.Docx);
         group.MapPost("/{id}/response/submit", Submit).Is(ConsultationOperations.SubmitResponse);
         group.MapMethods("/{id}/submission", Endpoints.Read, Submission).Is(ConsultationOperations.GetSubmission);
         group.MapPatch("/{id}/submission", Change).Is(ConsultationOperations.ChangeSubmission);
-        group.MapMethods("/{id}/submission/file", Endpoints.Read, SubmittedFile).Is(ConsultationOperations.GetSubmittedFile).AnswersFile(
-            DocumentTypes.Docx, DocumentTypes.Html, DocumentTypes.Markdown);
+        group
+            .MapMethods("/{id}/submission/file", Endpoints.Read, SubmittedFile)
+            .Is(ConsultationOperations.GetSubmittedFile)
+            .AnswersFile(DocumentTypes.Docx, DocumentTypes.Html, DocumentTypes.Markdown);
         group.MapPut("/{id}/submission/outcome", RecordOutcome).Is(ConsultationOperations.RecordOutcome);
-        routes.V1.MapGroup("/submissions").Under(ConsultationEndpoints.Chapter).MapMethods("/{sha256}", Endpoints.Read, OfFile)
+        routes
+            .V1.MapGroup("/submissions")
+            .Under(ConsultationEndpoints.Chapter)
+            .MapMethods("/{sha256}", Endpoints.Read, OfFile)
             .Is(ConsultationOperations.FindSubmission);
     }
 
     private static async Task<ApiResult<ListResponse<FindingResponse>>> Findings(
-        ConsultationId id, FindingListFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        ConsultationId id,
+        FindingListFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (filter.Page.AfterNumber is not { } after)
         {
             return GatewayProblems.CursorInvalid;
         }
 
-        var outcome = await grains.Consultation(id).Findings(caller, filter.Confirmed, after, filter.Page.Fetch, cancellation);
+        var outcome = await grains
+            .Consultation(id)
+            .Findings(caller, filter.Confirmed, after, filter.Page.Fetch, cancellation);
         return outcome.Succeeded
-            ? filter.Page.Of(outcome.Value, it => it.Number.ToString(CultureInfo.InvariantCulture), FindingResponse.From)
+            ? filter.Page.Of(
+                outcome.Value,
+                it => it.Number.ToString(CultureInfo.InvariantCulture),
+                FindingResponse.From
+            )
             : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<FindingResponse>> Confirm(
-        ConsultationId id, FindingId finding, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).ConfirmFinding(write.Command, finding, cancellation)).ToResult(FindingResponse.From);
+        ConsultationId id,
+        FindingId finding,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).ConfirmFinding(write.Command, finding, cancellation)).ToResult(
+            FindingResponse.From
+        );
 
     private static async Task<ApiResult<SubmissionResponse>> Submit(
-        ConsultationId id, Write<SubmissionRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Submit(write.Command, write.Body.ToSubmission(), cancellation)).ToResult(SubmissionResponse.From) with
+        ConsultationId id,
+        Write<SubmissionRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).Submit(write.Command, write.Body.ToSubmission(), cancellation)).ToResult(
+            SubmissionResponse.From
+        ) with
         {
-            Status = StatusCodes.Status201Created, Location = $"/v1/consultations/{id}/submission",
+            Status = StatusCodes.Status201Created,
+            Location = $"/v1/consultations/{id}/submission",
         };
 
     private static async Task<ApiResult<SubmissionResponse>> Submission(
-        ConsultationId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).Submission(caller.ForResponses(), cancellation)).ToResult(SubmissionResponse.From);
+        ConsultationId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Consultation(id).Submission(caller.ForResponses(), cancellation)).ToResult(
+            SubmissionResponse.From
+        );
 
-    private static async Task<FileResult> SubmittedFile(ConsultationId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).SubmittedFile(caller.ForResponses(), cancellation)).ToResult(id);
+    private static async Task<FileResult> SubmittedFile(
+        ConsultationId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Consultation(id).SubmittedFile(caller.ForResponses(), cancellation)).ToResult(id);
 
     private static async Task<ApiResult<SubmissionResponse>> Change(
-        ConsultationId id, Write<SubmissionPatch> write, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation) =>
-        (await grains.Consultation(id).ChangeSubmission(
-            write.Command with { Expected = null }, write.Command.Expected, write.Body.ToChange(clock.GetUtcNow()), cancellation))
-            .ToResult(SubmissionResponse.From, "full");
+        ConsultationId id,
+        Write<SubmissionPatch> write,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains
+                .Consultation(id)
+                .ChangeSubmission(
+                    write.Command with
+                    {
+                        Expected = null,
+                    },
+                    write.Command.Expected,
+                    write.Body.ToChange(clock.GetUtcNow()),
+                    cancellation
+                )
+        ).ToResult(SubmissionResponse.From, "full");
 
     private static async Task<ApiResult<SubmissionResponse>> RecordOutcome(
-        ConsultationId id, Write<OutcomeRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Consultation(id).RecordOutcome(
-            write.Command with { Expected = null }, write.Command.Expected, [.. write.Body.Points.Select(it => it.ToPoint())], cancellation))
-            .ToResult(SubmissionResponse.From, "full");
+        ConsultationId id,
+        Write<OutcomeRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains
+                .Consultation(id)
+                .RecordOutcome(
+                    write.Command with
+                    {
+                        Expected = null,
+                    },
+                    write.Command.Expected,
+                    [.. write.Body.Points.Select(it => it.ToPoint())],
+                    cancellation
+                )
+        ).ToResult(SubmissionResponse.From, "full");
 
-    private static async Task<ApiResult<SubmissionResponse>> OfFile(FileHash sha256, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<SubmissionResponse>> OfFile(
+        FileHash sha256,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var found = await grains.ConsultationQueries.OfFile(sha256, cancellation);
         return found.Succeeded
-            ? (await grains.Consultation(found.Value).Submission(caller.ForResponses(), cancellation)).ToResult(SubmissionResponse.From)
+            ? (await grains.Consultation(found.Value).Submission(caller.ForResponses(), cancellation)).ToResult(
+                SubmissionResponse.From
+            )
             : found.Refusal.ToProblem();
     }
 
     private sealed record Export(ResponseFormat Format)
     {
-        public async Task<FileResult> Give(ConsultationId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-            (await grains.Consultation(id).Export(caller.ForResponses(), Format, cancellation)).ToResult(id);
+        public async Task<FileResult> Give(
+            ConsultationId id,
+            Caller caller,
+            IGrainFactory grains,
+            CancellationToken cancellation
+        ) => (await grains.Consultation(id).Export(caller.ForResponses(), Format, cancellation)).ToResult(id);
     }
 }

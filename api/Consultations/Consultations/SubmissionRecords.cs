@@ -87,7 +87,11 @@ internal sealed record SubmissionPatch : IMergePatch
     public bool? Sent { get; init; }
 
     public SubmissionChange ToChange(DateTimeOffset now) =>
-        new(Channel, Receipt, Reference, PublishedUrl) { ErasesEarlier = EraseEarlier is true, SentAt = Sent is true ? now : null };
+        new(Channel, Receipt, Reference, PublishedUrl)
+        {
+            ErasesEarlier = EraseEarlier is true,
+            SentAt = Sent is true ? now : null,
+        };
 }
 
 /// <summary>A request made in the response, and its outcome.</summary>
@@ -105,7 +109,13 @@ internal sealed record OutcomePointRecord
 
     public OutcomePoint ToPoint() => new(Asked, Outcome, Note);
 
-    public static OutcomePointRecord From(OutcomePoint it) => new() { Asked = it.Asked, Outcome = it.Outcome, Note = it.Note };
+    public static OutcomePointRecord From(OutcomePoint it) =>
+        new()
+        {
+            Asked = it.Asked,
+            Outcome = it.Outcome,
+            Note = it.Note,
+        };
 }
 
 /// <summary>The outcome of all requests in a response. Replaces the previous outcome.</summary>
@@ -116,7 +126,13 @@ internal sealed record OutcomeRequest
 }
 
 /// <summary>An organisation named in a submitted response, with its verdict.</summary>
-internal sealed record SignatoryResponse(OrganisationId Centre, string Name, Verdict Verdict, DateTimeOffset At, ImmutableArray<int> Except)
+internal sealed record SignatoryResponse(
+    OrganisationId Centre,
+    string Name,
+    Verdict Verdict,
+    DateTimeOffset At,
+    ImmutableArray<int> Except
+)
 {
     /// <summary>True for a dissent or abstention that was not repeated after a correction.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -127,7 +143,11 @@ internal sealed record SignatoryResponse(OrganisationId Centre, string Name, Ver
     public string? Text { get; init; }
 
     public static SignatoryResponse From(Signatory it) =>
-        new(it.Centre, it.Name, it.Verdict, it.At, it.Except) { ForEarlierDraft = it.IsForEarlierDraft, Text = it.Statement };
+        new(it.Centre, it.Name, it.Verdict, it.At, it.Except)
+        {
+            ForEarlierDraft = it.IsForEarlierDraft,
+            Text = it.Statement,
+        };
 }
 
 /// <summary>A section as it was signed.</summary>
@@ -166,7 +186,8 @@ internal sealed record SubmissionResponse(
     ImmutableArray<SignedSectionResponse> Sections,
     ImmutableArray<SignatoryResponse> Signatories,
     UpdateId Update,
-    ImmutableArray<OutcomePointRecord> Outcome) : ITagged
+    ImmutableArray<OutcomePointRecord> Outcome
+) : ITagged
 {
     /// <summary>Those who stand behind it: they signed, with or without exceptions.</summary>
     public ImmutableArray<OrganisationId> Supporters { get; init; }
@@ -191,28 +212,30 @@ internal sealed record SubmissionResponse(
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static SubmissionResponse From(SubmissionView it) => new(
-        Consultation: it.Consultation,
-        Format: it.Format,
-        Sha256: it.Hash,
-        Bytes: it.Bytes,
-        At: it.At,
-        Channel: it.Channel,
-        Receipt: it.Receipt,
-        Reference: it.Reference,
-        PublishedUrl: it.PublishedUrl,
-        Sections: [.. it.Sections.Select(SignedSectionResponse.From)],
-        Signatories: [.. it.Signatories.Select(SignatoryResponse.From)],
-        Update: it.Update,
-        Outcome: [.. it.Outcome.Select(OutcomePointRecord.From)])
-    {
-        Supporters = Giving(it, Verdict.Sign, Verdict.SignExcept),
-        Dissenters = Giving(it, Verdict.Dissent),
-        Abstainers = Giving(it, Verdict.Abstain, Verdict.NoComment),
-        LeadFinishes = it.LeadFinishes,
-        Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
-        Tag = EntityTag.Of(it.Revision, it.IsFull ? "full" : null),
-    };
+    public static SubmissionResponse From(SubmissionView it) =>
+        new(
+            Consultation: it.Consultation,
+            Format: it.Format,
+            Sha256: it.Hash,
+            Bytes: it.Bytes,
+            At: it.At,
+            Channel: it.Channel,
+            Receipt: it.Receipt,
+            Reference: it.Reference,
+            PublishedUrl: it.PublishedUrl,
+            Sections: [.. it.Sections.Select(SignedSectionResponse.From)],
+            Signatories: [.. it.Signatories.Select(SignatoryResponse.From)],
+            Update: it.Update,
+            Outcome: [.. it.Outcome.Select(OutcomePointRecord.From)]
+        )
+        {
+            Supporters = Giving(it, Verdict.Sign, Verdict.SignExcept),
+            Dissenters = Giving(it, Verdict.Dissent),
+            Abstainers = Giving(it, Verdict.Abstain, Verdict.NoComment),
+            LeadFinishes = it.LeadFinishes,
+            Speakers = it.Speakers.IsEmpty ? null : it.Speakers,
+            Tag = EntityTag.Of(it.Revision, it.IsFull ? "full" : null),
+        };
 
     private static ImmutableArray<OrganisationId> Giving(SubmissionView submission, params Verdict[] verdicts) =>
         [.. submission.Signatories.Where(it => verdicts.Contains(it.Verdict)).Select(it => it.Centre)];

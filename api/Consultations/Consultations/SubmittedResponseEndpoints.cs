@@ -21,7 +21,8 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBou
 {
     public ResponseCursor? Before => TimeKey.Read<ConsultationId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
 
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<ResponseListFilter?> BindAsync(HttpContext http)
     {
@@ -32,14 +33,26 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBou
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.TakesSelection(
-            SelectionRules.Responses, "submission", ("centre", "A response is of those that signed it."), ("q", "It searches the consultation."),
-            ("member", "A response is of those that signed it."), ("kind", "Without it, op-eds are left out."));
+            SelectionRules.Responses,
+            "submission",
+            ("centre", "A response is of those that signed it."),
+            ("q", "It searches the consultation."),
+            ("member", "A response is of those that signed it."),
+            ("kind", "Without it, op-eds are left out.")
+        );
         builder.TakesPage();
     }
 
-    public async Task<ListResponse<T>> Read<T>(IGrainFactory grains, Func<SubmittedResponse, T> view, CancellationToken cancellation) => Page.Of(
-        await grains.ConsultationQueries.Submitted(Selection, Before, Page.Fetch, cancellation),
-        it => TimeKey.Write(it.Submitted, it.Consultation.Value), view);
+    public async Task<ListResponse<T>> Read<T>(
+        IGrainFactory grains,
+        Func<SubmittedResponse, T> view,
+        CancellationToken cancellation
+    ) =>
+        Page.Of(
+            await grains.ConsultationQueries.Submitted(Selection, Before, Page.Fetch, cancellation),
+            it => TimeKey.Write(it.Submitted, it.Consultation.Value),
+            view
+        );
 }
 
 /// <summary>A joint response that was submitted.</summary>
@@ -52,8 +65,15 @@ internal sealed record ResponseListFilter(Selection Selection, Page Page) : IBou
 /// <param name="Url">The path of the submission.</param>
 /// <param name="Page">The URL of its page on the site.</param>
 internal sealed record SubmissionSummaryResponse(
-    ConsultationId Consultation, string Title, string Issuer, string Summary, DateTimeOffset Submitted, ImmutableArray<OrganisationId> Centres,
-    string Url, string Page)
+    ConsultationId Consultation,
+    string Title,
+    string Issuer,
+    string Summary,
+    DateTimeOffset Submitted,
+    ImmutableArray<OrganisationId> Centres,
+    string Url,
+    string Page
+)
 {
     /// <summary>What the parties wrote.</summary>
     public JointTextKind Kind { get; init; }
@@ -68,8 +88,15 @@ internal sealed record SubmissionSummaryResponse(
     {
         var item = ListedItem.Of(response, at);
         return new(
-            response.Consultation, response.Title, response.Issuer, item.Text, response.Submitted, response.Centres,
-            Url: $"/v1/consultations/{response.Consultation}/submission", Page: at.Host + item.Address)
+            response.Consultation,
+            response.Title,
+            response.Issuer,
+            item.Text,
+            response.Submitted,
+            response.Centres,
+            Url: $"/v1/consultations/{response.Consultation}/submission",
+            Page: at.Host + item.Address
+        )
         {
             Kind = response.Kind,
             Network = response.Network,
@@ -80,11 +107,19 @@ internal sealed record SubmissionSummaryResponse(
 
 internal sealed class SubmittedResponseEndpoints : IEndpoints
 {
-    public static void Map(ApiRoutes routes) => routes.V1.MapGroup("/responses").Under(ConsultationEndpoints.Chapter)
-        .MapMethods("", Endpoints.Read, List).Is(SelectionOperations.ListResponses);
+    public static void Map(ApiRoutes routes) =>
+        routes
+            .V1.MapGroup("/responses")
+            .Under(ConsultationEndpoints.Chapter)
+            .MapMethods("", Endpoints.Read, List)
+            .Is(SelectionOperations.ListResponses);
 
     private static async Task<ApiResult<ListResponse<SubmissionSummaryResponse>>> List(
-        ResponseListFilter filter, SelectionContexts contexts, IGrainFactory grains, HttpContext http)
+        ResponseListFilter filter,
+        SelectionContexts contexts,
+        IGrainFactory grains,
+        HttpContext http
+    )
     {
         var at = await contexts.Of(filter.Selection, http);
         return SelectionContexts.UnknownToFeed(filter.Selection, at) is { } problem

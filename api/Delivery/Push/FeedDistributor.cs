@@ -7,8 +7,12 @@ namespace NetworkBackend.Api.Push;
 /// Renders the feed documents with subscribers, and passes them to the hub's grains for distribution. Only one gateway at a time does this. While a document is
 /// being distributed, it is rendered again only if its feed has changed.
 /// </summary>
-internal sealed partial class FeedDistributor(Topics topics, IGrainFactory grains, IHostApplicationLifetime lifetime, ILogger<FeedDistributor> log)
-    : BackgroundService
+internal sealed partial class FeedDistributor(
+    Topics topics,
+    IGrainFactory grains,
+    IHostApplicationLifetime lifetime,
+    ILogger<FeedDistributor> log
+) : BackgroundService
 {
     private static readonly TimeSpan pause = TimeSpan.FromSeconds(1);
     private readonly string _name = Guid.NewGuid().ToString("n");
@@ -38,18 +42,21 @@ internal sealed partial class FeedDistributor(Topics topics, IGrainFactory grain
     /// <summary>Never throws, because the next pass tries again.</summary>
     private async Task Poll(CancellationToken cancellation)
     {
-        await Try(async () =>
-        {
-            foreach (var due in await grains.Hub.Due(_name, cancellation))
+        await Try(
+            async () =>
             {
-                if (due.IsChanged || !_distributing.ContainsKey(due.Address))
+                foreach (var due in await grains.Hub.Due(_name, cancellation))
                 {
-                    await Try(() => Distribute(due, cancellation), cancellation);
+                    if (due.IsChanged || !_distributing.ContainsKey(due.Address))
+                    {
+                        await Try(() => Distribute(due, cancellation), cancellation);
+                    }
                 }
-            }
 
-            _isLost = false;
-        }, cancellation);
+                _isLost = false;
+            },
+            cancellation
+        );
     }
 
     /// <summary>A document that cannot be rendered does not delay the others.</summary>
@@ -103,6 +110,9 @@ internal sealed partial class FeedDistributor(Topics topics, IGrainFactory grain
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Not all subscribers of a feed could be notified; it is tried again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Not all subscribers of a feed could be notified; it is tried again"
+    )]
     private partial void PollFailed(Exception error);
 }

@@ -4,18 +4,26 @@ namespace NetworkBackend.Api.Push;
 
 internal static class HubApiRules
 {
-    public static ApiRule Deliveries => new([HubOperations.AskHub], """
-        A delivery of a filtered news feed also includes up to 100 older entries that have changed. Past dates are
-        removed from an agenda feed within 15 minutes.
+    public static ApiRule Deliveries =>
+        new(
+            [HubOperations.AskHub],
+            """
+            A delivery of a filtered news feed also includes up to 100 older entries that have changed. Past dates are
+            removed from an agenda feed within 15 minutes.
 
-        Failed deliveries are retried with growing intervals until the lease ends, always with the current document. A
-        subscriber can end the subscription by responding with `410`. If the feed ceases to exist, the subscriber gets
-        `hub.mode=denied`.
-        """);
+            Failed deliveries are retried with growing intervals until the lease ends, always with the current document. A
+            subscriber can end the subscription by responding with `410`. If the feed ceases to exist, the subscriber gets
+            `hub.mode=denied`.
+            """
+        );
 
-    public static ApiRule Subscribing => new([HubOperations.AskHub], """
-        `hub.callback` must be a public http or https URL on port 80, 443, or 1024 and above, without redirects.
-        `hub.lease_seconds` can be from 5 minutes to 30 days, and is 10 days by default. `hub.secret` must have less
-        than 200 bytes.
-        """);
+    public static ApiRule Subscribing =>
+        new(
+            [HubOperations.AskHub],
+            """
+            `hub.callback` must be a public http or https URL on port 80, 443, or 1024 and above, without redirects.
+            `hub.lease_seconds` can be from 5 minutes to 30 days, and is 10 days by default. `hub.secret` must have less
+            than 200 bytes.
+            """
+        );
 }

@@ -16,8 +16,11 @@ namespace NetworkBackend.Api.Push;
 /// <summary>Maps the endpoints of the hub for our feeds, and the callbacks for hubs of other sites (W3C WebSub, https://www.w3.org/TR/websub/).</summary>
 internal sealed class HubEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new(
-        "WebSub", "The hub for subscriptions to feeds, and the callback for subscriptions of this server at other hubs (W3C WebSub).");
+    public static ApiChapter Chapter { get; } =
+        new(
+            "WebSub",
+            "The hub for subscriptions to feeds, and the callback for subscriptions of this server at other hubs (W3C WebSub)."
+        );
 
     public const string Path = "/websub";
 
@@ -29,38 +32,79 @@ internal sealed class HubEndpoints : IEndpoints
 
     private static readonly TimeSpan unspokenLease = TimeSpan.FromDays(1);
 
-    private static Problem NotAsked { get; } = new(404, "hub.not_asked", "This server did not request a subscription for this URL and topic.");
+    private static Problem NotAsked { get; } =
+        new(404, "hub.not_asked", "This server did not request a subscription for this URL and topic.");
 
-    private static Problem Unwanted { get; } = new(410, "hub.unwanted", "This server has no subscription to this topic. Stop the delivery.");
+    private static Problem Unwanted { get; } =
+        new(410, "hub.unwanted", "This server has no subscription to this topic. Stop the delivery.");
 
-    private static Problem TooMany { get; } = new(
-        429, "hub.too_many",
-        "A server can have at most 5,000 subscriptions. "
-        + "Remove one, or subscribe to a broader feed: `/feeds/all.atom` has everything, and `?centre=` filters it.") { RetryAfterSeconds = 3600 };
+    private static Problem TooMany { get; } =
+        new(
+            429,
+            "hub.too_many",
+            "A server can have at most 5,000 subscriptions. "
+                + "Remove one, or subscribe to a broader feed: `/feeds/all.atom` has everything, and `?centre=` filters it."
+        )
+        {
+            RetryAfterSeconds = 3600,
+        };
 
     /// <summary>Hubs may add parameters of their own to the requests that this server asked for, so unknown ones are accepted there.</summary>
     public static void Map(ApiRoutes routes)
     {
-        routes.Files.MapPost(Path, Ask).Is(HubOperations.AskHub).Under(Chapter)
-            .WithMetadata(new DescribedBody(HubForm.MediaType, typeof(HubRequest)), new ProducesResponseTypeMetadata(StatusCodes.Status202Accepted));
+        routes
+            .Files.MapPost(Path, Ask)
+            .Is(HubOperations.AskHub)
+            .Under(Chapter)
+            .WithMetadata(
+                new DescribedBody(HubForm.MediaType, typeof(HubRequest)),
+                new ProducesResponseTypeMetadata(StatusCodes.Status202Accepted)
+            );
         var callbacks = routes.Callbacks.MapGroup($"{Path}/callbacks").Under(Chapter);
-        callbacks.MapMethods("/{source}/{token}", Endpoints.Read, Answer).Is(HubOperations.AnswerHub).AnswersFile("text/plain; charset=utf-8").WithMetadata(
-            new QueryParameter("hub.mode", "What was asked for, or denied.", typeof(string), ["subscribe", "unsubscribe", "denied"]),
-            new QueryParameter("hub.topic", "The feed that it is about.", typeof(string)),
-            new QueryParameter("hub.challenge", "What is answered where it was we who asked.", typeof(string)),
-            new QueryParameter("hub.lease_seconds", "For how long the hub will tell.", typeof(string)));
-        callbacks.MapPost("/{source}/{token}", Hear).Is(HubOperations.HearHub)
-            .WithMetadata(new DescribedBody("*/*", typeof(Stream)), new ProducesResponseTypeMetadata(StatusCodes.Status204NoContent));
+        callbacks
+            .MapMethods("/{source}/{token}", Endpoints.Read, Answer)
+            .Is(HubOperations.AnswerHub)
+            .AnswersFile("text/plain; charset=utf-8")
+            .WithMetadata(
+                new QueryParameter(
+                    "hub.mode",
+                    "What was asked for, or denied.",
+                    typeof(string),
+                    ["subscribe", "unsubscribe", "denied"]
+                ),
+                new QueryParameter("hub.topic", "The feed that it is about.", typeof(string)),
+                new QueryParameter("hub.challenge", "What is answered where it was we who asked.", typeof(string)),
+                new QueryParameter("hub.lease_seconds", "For how long the hub will tell.", typeof(string))
+            );
+        callbacks
+            .MapPost("/{source}/{token}", Hear)
+            .Is(HubOperations.HearHub)
+            .WithMetadata(
+                new DescribedBody("*/*", typeof(Stream)),
+                new ProducesResponseTypeMetadata(StatusCodes.Status204NoContent)
+            );
     }
 
     /// <summary>Confirms a subscription that this installation requested, by returning the challenge.</summary>
     private static async Task<IResult> Answer(string source, string token, HttpContext http, IGrainFactory grains)
     {
         var query = http.Request.Query;
-        var (mode, topic, challenge) = (query["hub.mode"].ToString(), query["hub.topic"].ToString(), query["hub.challenge"].ToString());
-        var lease = long.TryParse(query["hub.lease_seconds"], NumberStyles.None, CultureInfo.InvariantCulture, out var seconds)
-            ? TimeSpan.FromSeconds(Math.Min(seconds, LongestLease)) : unspokenLease;
-        return SourceId.TryFrom(source, out var id) && await grains.Source(id).AnswerHub(new(token, mode, topic, lease), http.RequestAborted)
+        var (mode, topic, challenge) = (
+            query["hub.mode"].ToString(),
+            query["hub.topic"].ToString(),
+            query["hub.challenge"].ToString()
+        );
+        var lease = long.TryParse(
+            query["hub.lease_seconds"],
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var seconds
+        )
+            ? TimeSpan.FromSeconds(Math.Min(seconds, LongestLease))
+            : unspokenLease;
+        return
+            SourceId.TryFrom(source, out var id)
+            && await grains.Source(id).AnswerHub(new(token, mode, topic, lease), http.RequestAborted)
             ? Results.Text(challenge, "text/plain", Encoding.UTF8)
             : NotAsked;
     }
@@ -95,9 +139,18 @@ internal sealed class HubEndpoints : IEndpoints
             return problem;
         }
 
-        var heard = await grains.Source(id).Hear(
-            new(token, http.Request.Headers["X-Hub-Signature"], http.Request.ContentType, ImmutableCollectionsMarshal.AsImmutableArray(bytes),
-                coding is "" or "identity" ? null : coding), http.RequestAborted);
+        var heard = await grains
+            .Source(id)
+            .Hear(
+                new(
+                    token,
+                    http.Request.Headers["X-Hub-Signature"],
+                    http.Request.ContentType,
+                    ImmutableCollectionsMarshal.AsImmutableArray(bytes),
+                    coding is "" or "identity" ? null : coding
+                ),
+                http.RequestAborted
+            );
         return heard == Heard.Unasked ? Unwanted : Results.NoContent();
     }
 
@@ -105,13 +158,20 @@ internal sealed class HubEndpoints : IEndpoints
     private static async Task<IResult> Ask(HubForm form, Topics topics, IGrainFactory grains, HttpContext http)
     {
         // A topic with another host name than the request's is not a document of this installation.
-        if (!form.Topic.StartsWith($"{FeedAddresses.Of(http.Request).Site}/", StringComparison.Ordinal) || await topics.Find(form.Topic) is not { } topic)
+        if (
+            !form.Topic.StartsWith($"{FeedAddresses.Of(http.Request).Site}/", StringComparison.Ordinal)
+            || await topics.Find(form.Topic) is not { } topic
+        )
         {
             return Topics.NotHere;
         }
 
-        return await grains.Topic(topic.Address).Ask(
-            new(topic.Address, topic.Feed, form.Callback, form.Subscribes, form.Lease, form.Secret), http.RequestAborted)
+        return await grains
+            .Topic(topic.Address)
+            .Ask(
+                new(topic.Address, topic.Feed, form.Callback, form.Subscribes, form.Lease, form.Secret),
+                http.RequestAborted
+            )
             ? Results.StatusCode(StatusCodes.Status202Accepted)
             : TooMany;
     }

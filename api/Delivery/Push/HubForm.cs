@@ -21,21 +21,33 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
 
     public Problem? Problem { get; private init; }
 
-    private static Problem NotAForm { get; } = new(415, "hub.media_type", "Send the subscription as a form: `application/x-www-form-urlencoded`.");
+    private static Problem NotAForm { get; } =
+        new(415, "hub.media_type", "Send the subscription as a form: `application/x-www-form-urlencoded`.");
 
-    private static Problem NoMode { get; } = new(
-        422, "hub.mode_unknown", "`hub.mode` must be `subscribe` or `unsubscribe`, and sent once. This hub needs no notifications about its own feeds.");
+    private static Problem NoMode { get; } =
+        new(
+            422,
+            "hub.mode_unknown",
+            "`hub.mode` must be `subscribe` or `unsubscribe`, and sent once. This hub needs no notifications about its own feeds."
+        );
 
-    private static Problem NoCallback { get; } = new(
-        422, "hub.callback_refused",
-        "`hub.callback` must be a public http or https URL on port 80, 443 or from 1024, with at most 2000 characters. "
-        + "It must not have a user name or a fragment.");
+    private static Problem NoCallback { get; } =
+        new(
+            422,
+            "hub.callback_refused",
+            "`hub.callback` must be a public http or https URL on port 80, 443 or from 1024, with at most 2000 characters. "
+                + "It must not have a user name or a fragment."
+        );
 
-    private static Problem NoLease { get; } = new(
-        422, "hub.lease_invalid",
-        "`hub.lease_seconds` must be a whole number from 1. The server limits it to between five minutes and 30 days, and sends the result to the callback.");
+    private static Problem NoLease { get; } =
+        new(
+            422,
+            "hub.lease_invalid",
+            "`hub.lease_seconds` must be a whole number from 1. The server limits it to between five minutes and 30 days, and sends the result to the callback."
+        );
 
-    private static Problem NoSecret { get; } = new(422, "hub.secret_too_long", "`hub.secret` must have fewer than 200 bytes.");
+    private static Problem NoSecret { get; } =
+        new(422, "hub.secret_too_long", "`hub.secret` must have fewer than 200 bytes.");
 
     public static async ValueTask<HubForm?> BindAsync(HttpContext http)
     {
@@ -54,10 +66,18 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
         return mode is not ("subscribe" or "unsubscribe") ? Refused(NoMode)
             : topic is null || topic.Length > LongestAddress ? Refused(Topics.NotHere)
             : callback is null || !IsAddress(callback) ? Refused(NoCallback)
-            : mode == "subscribe" && lease is not null && (!long.TryParse(lease, NumberStyles.None, CultureInfo.InvariantCulture, out seconds) || seconds == 0)
+            : mode == "subscribe"
+            && lease is not null
+            && (!long.TryParse(lease, NumberStyles.None, CultureInfo.InvariantCulture, out seconds) || seconds == 0)
                 ? Refused(NoLease)
             : secret is not null && Encoding.UTF8.GetByteCount(secret) >= SecretEnds ? Refused(NoSecret)
-            : new(topic, callback, mode == "subscribe", lease is null ? null : TimeSpan.FromSeconds(Math.Min(seconds, int.MaxValue)), secret);
+            : new(
+                topic,
+                callback,
+                mode == "subscribe",
+                lease is null ? null : TimeSpan.FromSeconds(Math.Min(seconds, int.MaxValue)),
+                secret
+            );
     }
 
     private static HubForm Refused(Problem problem) => new("", "", false, null, null) { Problem = problem };
@@ -67,11 +87,19 @@ internal sealed record HubForm(string Topic, string Callback, bool Subscribes, T
         form.TryGetValue(name, out var values) && values is [{ Length: > 0 } one] ? one : null;
 
     private static bool IsAddress(string text) =>
-        text.Length <= LongestAddress && !text.Any(it => it <= ' ' || it > '~')
+        text.Length <= LongestAddress
+        && !text.Any(it => it <= ' ' || it > '~')
         && Uri.TryCreate(text, UriKind.Absolute, out var address)
-            && address is { Scheme: "http" or "https", Host.Length: > 0, UserInfo.Length: 0, Fragment.Length: 0, Port: 80 or 443 or >= 1024 };
+        && address
+            is {
+                Scheme: "http" or "https",
+                Host.Length: > 0,
+                UserInfo.Length: 0,
+                Fragment.Length: 0,
+                Port: 80 or 443 or >= 1024
+            };
 
     private static bool IsForm(HttpRequest request) =>
         Microsoft.Net.Http.Headers.MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
-            && type.MediaType.Equals(MediaType, StringComparison.OrdinalIgnoreCase);
+        && type.MediaType.Equals(MediaType, StringComparison.OrdinalIgnoreCase);
 }

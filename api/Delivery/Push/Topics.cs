@@ -18,7 +18,8 @@ namespace NetworkBackend.Api.Push;
 internal sealed record Topic(string Address, FeedRequest Request)
 {
     /// <summary>The feed whose version grows when the document may have changed.</summary>
-    public FeedId Feed => Request is { List.Feed: { } feed, Selection.IsByLocation: false } ? feed : SubscriptionRequest.AnyChange;
+    public FeedId Feed =>
+        Request is { List.Feed: { } feed, Selection.IsByLocation: false } ? feed : SubscriptionRequest.AnyChange;
 }
 
 /// <summary>Recognises the URLs of public feed documents, and renders them.</summary>
@@ -27,14 +28,20 @@ internal sealed class Topics(FeedFiles files, SelectionContexts contexts) : ISin
     private const string Prefix = "/feeds/";
 
     /// <summary>The problem for a URL that is no public feed document of this installation.</summary>
-    public static Problem NotHere { get; } = new(
-        404, "hub.topic_unknown",
-        "`hub.topic` must be the URL of a public Atom, RSS or JSON feed of this installation, without a cursor. Open it to see what is wrong.");
+    public static Problem NotHere { get; } =
+        new(
+            404,
+            "hub.topic_unknown",
+            "`hub.topic` must be the URL of a public Atom, RSS or JSON feed of this installation, without a cursor. Open it to see what is wrong."
+        );
 
     /// <summary>The document at a URL; null if it does not exist or does not support subscriptions.</summary>
     public async Task<Topic?> Find(string address)
     {
-        if (Read(address) is not { Request: var request } topic || !await files.MayRead(request, Caller.Public, CancellationToken.None))
+        if (
+            Read(address) is not { Request: var request } topic
+            || !await files.MayRead(request, Caller.Public, CancellationToken.None)
+        )
         {
             return null;
         }
@@ -56,15 +63,20 @@ internal sealed class Topics(FeedFiles files, SelectionContexts contexts) : ISin
     }
 
     /// <summary>The URL of the hub for a document.</summary>
-    public static string HubOf(string address) => $"{new Uri(address).GetLeftPart(UriPartial.Authority)}{HubEndpoints.Path}";
+    public static string HubOf(string address) =>
+        $"{new Uri(address).GetLeftPart(UriPartial.Authority)}{HubEndpoints.Path}";
 
     /// <summary>Parses the URL. Feeds of members are excluded, because they need a credential.</summary>
     private static Topic? Read(string address)
     {
-        if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri is not { Scheme: "http" or "https", Fragment: "" }
+        if (
+            !Uri.TryCreate(address, UriKind.Absolute, out var uri)
+            || uri is not { Scheme: "http" or "https", Fragment: "" }
             || !uri.AbsolutePath.StartsWith(Prefix, StringComparison.Ordinal)
-            || FeedFormat.Subscribable.FirstOrDefault(it => $".{it.Extension}" == Path.GetExtension(uri.AbsolutePath)) is not { } format
-            || SelectedList.Read(address).List is not { } selected)
+            || FeedFormat.Subscribable.FirstOrDefault(it => $".{it.Extension}" == Path.GetExtension(uri.AbsolutePath))
+                is not { } format
+            || SelectedList.Read(address).List is not { } selected
+        )
         {
             return null;
         }

@@ -9,29 +9,45 @@ internal static class WaitingApiRules
     /// <summary>The types of tasks that no request with a program's key completes.</summary>
     public static IReadOnlyList<string> ClearedByPeople { get; } =
     [
-        WaitingTypes.Untold, WaitingTypes.Findings, WaitingTypes.HearingCancelled, WaitingTypes.HearingMoved,
-        WaitingTypes.Joined, WaitingTypes.Parties, WaitingTypes.Resumed, WaitingTypes.Sent, WaitingTypes.GivenUp, .. RestoreTaskTypes.All,
+        WaitingTypes.Untold,
+        WaitingTypes.Findings,
+        WaitingTypes.HearingCancelled,
+        WaitingTypes.HearingMoved,
+        WaitingTypes.Joined,
+        WaitingTypes.Parties,
+        WaitingTypes.Resumed,
+        WaitingTypes.Sent,
+        WaitingTypes.GivenUp,
+        .. RestoreTaskTypes.All,
     ];
 
-    public static ApiRule ForPeople => new([WaitingOperations.ListWaiting], $"""
-        **Only a person can clear** these tasks, so send staff to the desk for them:
-        {string.Join(", ", ClearedByPeople.Select(it => $"`{it}`"))}.
-        Findings can also be confirmed with a personal key.
+    public static ApiRule ForPeople =>
+        new(
+            [WaitingOperations.ListWaiting],
+            $"""
+            **Only a person can clear** these tasks, so send staff to the desk for them:
+            {string.Join(", ", ClearedByPeople.Select(it => $"`{it}`"))}.
+            Findings can also be confirmed with a personal key.
 
-        Four more types need a person at the desk in some cases:
+            Four more types need a person at the desk in some cases:
 
-        | type | needs a person |
-        |---|---|
-        | `activity.duplicate` | to keep both registrations. Cancelling one of them clears the task |
-        | `agenda.ring_first` | to say that an activity goes ahead although its house is closed |
-        | `network.removed` | if the item is an offering or a joint text |
-        | `response.text_replaced` | to keep the other organisation's text. Writing the section again clears the task |
-        """);
+            | type | needs a person |
+            |---|---|
+            | `activity.duplicate` | to keep both registrations. Cancelling one of them clears the task |
+            | `agenda.ring_first` | to say that an activity goes ahead although its house is closed |
+            | `network.removed` | if the item is an offering or a joint text |
+            | `response.text_replaced` | to keep the other organisation's text. Writing the section again clears the task |
+            """
+        );
 
-    public static ApiRule Clearing => new([WaitingOperations.ListWaiting], """
-        [Types](/docs/manual/reference/types#tasks) says what each task asks for. `response.signature` returns if a
-        signed section changes. To clear `activity.reshaped`, accept the invitation to co-organise again. The `deadline`
-        of `activity.call` is the end of the offer. `offering.unchecked` appears 90 days after the last confirmation,
-        and `hours.season` before Christmas, Easter and July.
-        """);
+    public static ApiRule Clearing =>
+        new(
+            [WaitingOperations.ListWaiting],
+            """
+            [Types](/docs/manual/reference/types#tasks) says what each task asks for. `response.signature` returns if a
+            signed section changes. To clear `activity.reshaped`, accept the invitation to co-organise again. The `deadline`
+            of `activity.call` is the end of the offer. `offering.unchecked` appears 90 days after the last confirmation,
+            and `hours.season` before Christmas, Easter and July.
+            """
+        );
 }

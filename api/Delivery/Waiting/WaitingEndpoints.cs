@@ -29,15 +29,35 @@ namespace NetworkBackend.Api.Waiting;
 /// <param name="Offering">The offering; null for the others.</param>
 /// <param name="Network">The network; null for the others.</param>
 internal sealed record WaitingResponse(
-    string Type, string Title, DateTimeOffset? Deadline, ConsultationId? Consultation, ActivityId? Activity, SourceId? Source, UpdateId? Update,
-    OrganisationId? AskedBy, OfferingId? Offering, NetworkId? Network)
+    string Type,
+    string Title,
+    DateTimeOffset? Deadline,
+    ConsultationId? Consultation,
+    ActivityId? Activity,
+    SourceId? Source,
+    UpdateId? Update,
+    OrganisationId? AskedBy,
+    OfferingId? Offering,
+    NetworkId? Network
+)
 {
     /// <summary>Which network has removed an offering or a joint text, and why. Other tasks lack the field.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public NetworkRemovalResponse? RemovedFrom { get; private init; }
 
     public static WaitingResponse From(WaitingTask it) =>
-        new(it.Type, it.Title, it.Deadline, it.Consultation, it.Activity, it.Source, it.Update, it.AskedBy, it.Offering, it.Network)
+        new(
+            it.Type,
+            it.Title,
+            it.Deadline,
+            it.Consultation,
+            it.Activity,
+            it.Source,
+            it.Update,
+            it.AskedBy,
+            it.Offering,
+            it.Network
+        )
         {
             RemovedFrom = it.Removal is { } removal ? new(removal.Network, removal.Reason) : null,
         };
@@ -46,12 +66,23 @@ internal sealed record WaitingResponse(
 internal sealed class WaitingEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/centres").Under(CentreEndpoints.Chapter).MapMethods("/{id}/waiting", Endpoints.Read, List).Is(WaitingOperations.ListWaiting);
+        routes
+            .V1.MapGroup("/centres")
+            .Under(CentreEndpoints.Chapter)
+            .MapMethods("/{id}/waiting", Endpoints.Read, List)
+            .Is(WaitingOperations.ListWaiting);
 
     private static async Task<ApiResult<ListResponse<WaitingResponse>>> List(
-        OrganisationId id, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId id,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var outcome = await grains.WaitingQueries.List(caller, id, page.After, page.Fetch, cancellation);
-        return outcome.Succeeded ? page.Of(outcome.Value, it => it.Place, WaitingResponse.From) : outcome.Refusal.ToProblem();
+        return outcome.Succeeded
+            ? page.Of(outcome.Value, it => it.Place, WaitingResponse.From)
+            : outcome.Refusal.ToProblem();
     }
 }

@@ -13,10 +13,16 @@ namespace NetworkBackend.Api.Webhooks;
 /// <param name="Datacontenttype">The media type of <c>data</c>.</param>
 /// <param name="Data">The webhook.</param>
 internal sealed record ResyncEvent(
-    [property: OneOf("1.0")] string Specversion, string Id, string Source,
+    [property: OneOf("1.0")] string Specversion,
+    string Id,
+    string Source,
     [property: OneOf("no.recoveryknutepunkt.webhook.resync.v1")] string Type,
-    string Subject, DateTimeOffset Time, DateTimeOffset Timestamp,
-    [property: OneOf("application/json")] string Datacontenttype, ResyncData Data);
+    string Subject,
+    DateTimeOffset Time,
+    DateTimeOffset Timestamp,
+    [property: OneOf("application/json")] string Datacontenttype,
+    ResyncData Data
+);
 
 /// <summary>The webhook whose receiver has to copy everything again.</summary>
 /// <param name="Seq">Always 0. Later changes can have numbers that you have seen before.</param>
@@ -28,5 +34,12 @@ internal sealed record ResyncEvent(
 /// <param name="Deleted">Always false.</param>
 /// <param name="Url">The path of the webhook.</param>
 internal sealed record ResyncData(
-    long Seq, [property: OneOf("webhook.resync")] string Type, string Resource, string Id, long Revision, DateTimeOffset At,
-    bool Deleted, string Url);
+    long Seq,
+    [property: OneOf("webhook.resync")] string Type,
+    string Resource,
+    string Id,
+    long Revision,
+    DateTimeOffset At,
+    bool Deleted,
+    string Url
+);

@@ -4,56 +4,80 @@ namespace NetworkBackend.Api.Webhooks;
 
 internal static class WebhookApiRules
 {
-    public static ApiRule Errors => new([WebhookOperations.ListDeliveries], """
-        `error` is `inside` if your URL leads to a private IP address, and `offline` if the sending server runs with
-        `--offline`.
-        """);
+    public static ApiRule Errors =>
+        new(
+            [WebhookOperations.ListDeliveries],
+            """
+            `error` is `inside` if your URL leads to a private IP address, and `offline` if the sending server runs with
+            `--offline`.
+            """
+        );
 
-    public static ApiRule Pauses => new([WebhookOperations.ListDeliveries], """
-        **Pauses.** If your server does not respond, or returns 429, 502, 503 or 504, all deliveries of the webhook
-        pause for 5 seconds. Further failures lengthen the pause up to about 5 minutes, or to your `Retry-After` if that
-        is longer. `pausedUntil` shows when it ends. After the pause, a single delivery is tried. When that delivery or
-        a `POST …/test` succeeds, all pending deliveries are sent at once.
+    public static ApiRule Pauses =>
+        new(
+            [WebhookOperations.ListDeliveries],
+            """
+            **Pauses.** If your server does not respond, or returns 429, 502, 503 or 504, all deliveries of the webhook
+            pause for 5 seconds. Further failures lengthen the pause up to about 5 minutes, or to your `Retry-After` if that
+            is longer. `pausedUntil` shows when it ends. After the pause, a single delivery is tried. When that delivery or
+            a `POST …/test` succeeds, all pending deliveries are sent at once.
 
-        A change with `deleted: true` is an exception to the order: it is delivered ahead of earlier events that wait
-        for a retry. Once it is delivered, the pending earlier events of that resource are dropped with the error
-        `overtaken`. They are not dropped if the deletion is an `update.redacted`. Changes that only waited for a pause
-        to end arrive in order, deletions included.
-        """);
+            A change with `deleted: true` is an exception to the order: it is delivered ahead of earlier events that wait
+            for a retry. Once it is delivered, the pending earlier events of that resource are dropped with the error
+            `overtaken`. They are not dropped if the deletion is an `update.redacted`. Changes that only waited for a pause
+            to end arrive in order, deletions included.
+            """
+        );
 
-    public static ApiRule Rotation => new([WebhookOperations.RotateWebhookSecret], """
-        Rotating again while the old secret is valid needs `overlapHours: 0` and revokes both earlier secrets.
-        """);
+    public static ApiRule Rotation =>
+        new(
+            [WebhookOperations.RotateWebhookSecret],
+            """
+            Rotating again while the old secret is valid needs `overlapHours: 0` and revokes both earlier secrets.
+            """
+        );
 
-    public static ApiRule Selections => new([WebhookOperations.RegisterWebhook, WebhookOperations.ChangeWebhook], """
-        | an item of the `selection` | you get | if you set `types`, it must include |
-        |---|---|---|
-        | starts to match | the change that made it match, such as `update.centres_changed` | that type, or the type for new items: `update.published`, `offering.published`, `activity.confirmed`, `consultation.submitted` |
-        | changes | the change | that type |
-        | stops matching | the change, with `deleted: true` | that type, or `update.withdrawn`, `offering.ended`, `activity.changed`, `consultation.changed` |
-        | is withdrawn or redacted, even if it no longer matches | the change | that type |
+    public static ApiRule Selections =>
+        new(
+            [WebhookOperations.RegisterWebhook, WebhookOperations.ChangeWebhook],
+            """
+            | an item of the `selection` | you get | if you set `types`, it must include |
+            |---|---|---|
+            | starts to match | the change that made it match, such as `update.centres_changed` | that type, or the type for new items: `update.published`, `offering.published`, `activity.confirmed`, `consultation.submitted` |
+            | changes | the change | that type |
+            | stops matching | the change, with `deleted: true` | that type, or `update.withdrawn`, `offering.ended`, `activity.changed`, `consultation.changed` |
+            | is withdrawn or redacted, even if it no longer matches | the change | that type |
 
-        The server compares an item with the selection at the time when the delivery is queued. A replay therefore goes
-        by whether the item matches now, not whether it matched when it changed. Ignore deletions of items that you
-        never received. The server sends extra deletions on purpose, so that a webhook cannot be used to test whether an
-        update once contained a name:
+            The server compares an item with the selection at the time when the delivery is queued. A replay therefore goes
+            by whether the item matches now, not whether it matched when it changed. Ignore deletions of items that you
+            never received. The server sends extra deletions on purpose, so that a webhook cannot be used to test whether an
+            update once contained a name:
 
-        - With `q`, you get a deletion for each corrected or withdrawn update that matches the other parameters but
-          lacks the words.
-        - With a `tag` other than the [suggested ones](/docs/manual/partners/selections#tags), you get a deletion for
-          each update that lost any tag outside the suggested ones, or was withdrawn while it had one.
-        """);
+            - With `q`, you get a deletion for each corrected or withdrawn update that matches the other parameters but
+              lacks the words.
+            - With a `tag` other than the [suggested ones](/docs/manual/partners/selections#tags), you get a deletion for
+              each update that lost any tag outside the suggested ones, or was withdrawn while it had one.
+            """
+        );
 
-    public static ApiRule Registering => new([WebhookOperations.RegisterWebhook], """
-        Operators omit `organisation` to register a webhook that belongs to the operators.
+    public static ApiRule Registering =>
+        new(
+            [WebhookOperations.RegisterWebhook],
+            """
+            Operators omit `organisation` to register a webhook that belongs to the operators.
 
-        The URL must be public, http or https, on port 80, 443, or 1024 and above. Redirects are not followed.
+            The URL must be public, http or https, on port 80, 443, or 1024 and above. Redirects are not followed.
 
-        The same request with the same `Idempotency-Key` returns the secret again, as long as that secret is valid.
-        """);
+            The same request with the same `Idempotency-Key` returns the secret again, as long as that secret is valid.
+            """
+        );
 
-    public static ApiRule Enabling => new([WebhookOperations.ChangeWebhook], """
-        A webhook that you enable again gets new changes, and deliveries that were pending, which are kept for 30 days.
-        Use a replay for changes that happened while it was disabled.
-        """);
+    public static ApiRule Enabling =>
+        new(
+            [WebhookOperations.ChangeWebhook],
+            """
+            A webhook that you enable again gets new changes, and deliveries that were pending, which are kept for 30 days.
+            Use a replay for changes that happened while it was disabled.
+            """
+        );
 }

@@ -14,8 +14,11 @@ namespace NetworkBackend.Api.Webhooks;
 
 internal sealed class WebhookEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new(
-        "Webhooks", "Requests to an organisation's server when something changes (Standard Webhooks 1.0.0, CloudEvents 1.0.2).");
+    public static ApiChapter Chapter { get; } =
+        new(
+            "Webhooks",
+            "Requests to an organisation's server when something changes (Standard Webhooks 1.0.0, CloudEvents 1.0.2)."
+        );
 
     public static void Map(ApiRoutes routes)
     {
@@ -33,14 +36,31 @@ internal sealed class WebhookEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<ListResponse<WebhookResponse>>> List(
-        WebhookListFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        WebhookListFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await grains.WebhookQueries.List(caller, filter.Organisation ?? caller.Organisation, filter.Page.After, filter.Page.Fetch, cancellation);
-        return outcome.Succeeded ? filter.Page.Of(outcome.Value, it => it.Id.Value, WebhookResponse.From) : outcome.Refusal.ToProblem();
+        var outcome = await grains.WebhookQueries.List(
+            caller,
+            filter.Organisation ?? caller.Organisation,
+            filter.Page.After,
+            filter.Page.Fetch,
+            cancellation
+        );
+        return outcome.Succeeded
+            ? filter.Page.Of(outcome.Value, it => it.Id.Value, WebhookResponse.From)
+            : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<WebhookResponse>> Register(
-        Write<WebhookRequest> write, HttpRequest request, SelectionContexts contexts, IGrainFactory grains, CancellationToken cancellation)
+        Write<WebhookRequest> write,
+        HttpRequest request,
+        SelectionContexts contexts,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (await Unknown(write.Body.Selection, contexts, grains, request.HttpContext) is { } problem)
         {
@@ -49,54 +69,120 @@ internal sealed class WebhookEndpoints : IEndpoints
 
         var id = write.Made<WebhookId>("whk");
         WebhookDraft draft = new(
-            write.Body.Organisation ?? write.Command.By.Organisation, write.Body.Url, [.. write.Body.Types.Select(it => it.Name)],
-            $"{request.Scheme}://{request.Host}/v1/changes", write.Body.Selection);
-        return Shown(await grains.Webhook(id).Register(write.Command, draft, cancellation)) with { Location = $"/v1/webhooks/{id}" };
+            write.Body.Organisation ?? write.Command.By.Organisation,
+            write.Body.Url,
+            [.. write.Body.Types.Select(it => it.Name)],
+            $"{request.Scheme}://{request.Host}/v1/changes",
+            write.Body.Selection
+        );
+        return Shown(await grains.Webhook(id).Register(write.Command, draft, cancellation)) with
+        {
+            Location = $"/v1/webhooks/{id}",
+        };
     }
 
-    private static async Task<ApiResult<WebhookResponse>> Get(WebhookId webhook, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Webhook(webhook).Get(caller, cancellation)).ToResult(WebhookResponse.From);
+    private static async Task<ApiResult<WebhookResponse>> Get(
+        WebhookId webhook,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Webhook(webhook).Get(caller, cancellation)).ToResult(WebhookResponse.From);
 
     private static async Task<ApiResult<WebhookResponse>> Change(
-        WebhookId webhook, Write<WebhookPatch> write, SelectionContexts contexts, IGrainFactory grains, HttpContext http) =>
+        WebhookId webhook,
+        Write<WebhookPatch> write,
+        SelectionContexts contexts,
+        IGrainFactory grains,
+        HttpContext http
+    ) =>
         await Unknown(write.Body.Selection, contexts, grains, http) is { } problem
             ? problem
-            : (await grains.Webhook(webhook).Change(write.Command, write.Body.ToChange(), http.RequestAborted)).ToResult(WebhookResponse.From);
+            : (
+                await grains.Webhook(webhook).Change(write.Command, write.Body.ToChange(), http.RequestAborted)
+            ).ToResult(WebhookResponse.From);
 
-    private static async Task<ApiResult<NoContent>> Remove(WebhookId webhook, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Webhook(webhook).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
+    private static async Task<ApiResult<NoContent>> Remove(
+        WebhookId webhook,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Webhook(webhook).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
 
     private static async Task<ApiResult<WebhookResponse>> Rotate(
-        WebhookId webhook, Write<SecretRotation> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Shown(await grains.Webhook(webhook).Rotate(write.Command, TimeSpan.FromHours(write.Body.OverlapHours ?? Keys.KeyRotation.UsualHours), cancellation));
+        WebhookId webhook,
+        Write<SecretRotation> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        Shown(
+            await grains
+                .Webhook(webhook)
+                .Rotate(
+                    write.Command,
+                    TimeSpan.FromHours(write.Body.OverlapHours ?? Keys.KeyRotation.UsualHours),
+                    cancellation
+                )
+        );
 
     /// <summary>
     /// Releases the request slot while waiting for the webhook's server, so that the call does not count towards the limit of concurrent requests.
     /// </summary>
     private static async Task<ApiResult<DeliveryResponse>> Test(
-        WebhookId webhook, Write<Nothing> write, HttpContext http, IGrainFactory grains, CancellationToken cancellation)
+        WebhookId webhook,
+        Write<Nothing> write,
+        HttpContext http,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         http.Features.Get<RequestSlot>()?.Leave();
         return (await grains.Webhook(webhook).Test(write.Command.By, cancellation)).ToResult(DeliveryResponse.From);
     }
 
     private static async Task<ApiResult<ListResponse<DeliveryResponse>>> Deliveries(
-        WebhookId webhook, DeliveryListFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        WebhookId webhook,
+        DeliveryListFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await grains.Webhook(webhook).Deliveries(caller, filter.State, filter.After, filter.Page.Fetch, cancellation);
-        return outcome.Succeeded ? filter.Page.Of(outcome.Value, DeliveryListFilter.Key, DeliveryResponse.From) : outcome.Refusal.ToProblem();
+        var outcome = await grains
+            .Webhook(webhook)
+            .Deliveries(caller, filter.State, filter.After, filter.Page.Fetch, cancellation);
+        return outcome.Succeeded
+            ? filter.Page.Of(outcome.Value, DeliveryListFilter.Key, DeliveryResponse.From)
+            : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<DeliveryResponse>> Replay(
-        WebhookId webhook, string delivery, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Webhook(webhook).Replay(write.Command.By, delivery, cancellation)).ToResult(DeliveryResponse.From);
+        WebhookId webhook,
+        string delivery,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Webhook(webhook).Replay(write.Command.By, delivery, cancellation)).ToResult(
+            DeliveryResponse.From
+        );
 
     private static async Task<ApiResult<WebhookResponse>> ReplaySince(
-        WebhookId webhook, Write<ReplayRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Webhook(webhook).ReplaySince(write.Command.By, write.Body.Since, cancellation)).ToResult(WebhookResponse.From);
+        WebhookId webhook,
+        Write<ReplayRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Webhook(webhook).ReplaySince(write.Command.By, write.Body.Since, cancellation)).ToResult(
+            WebhookResponse.From
+        );
 
     /// <summary>Refuses a selection that its feed would refuse for a misspelt name. The webhook would otherwise stay silent.</summary>
-    private static async Task<Problem?> Unknown(string? address, SelectionContexts contexts, IGrainFactory grains, HttpContext http)
+    private static async Task<Problem?> Unknown(
+        string? address,
+        SelectionContexts contexts,
+        IGrainFactory grains,
+        HttpContext http
+    )
     {
         if (address is null || SelectedList.Read(address).List is not var (list, selection))
         {
@@ -105,7 +191,10 @@ internal sealed class WebhookEndpoints : IEndpoints
 
         var invalid = Explanations.Problem("webhook.selection_invalid");
         return list.Feed is { } feed && !await grains.FeedQueries.MayRead(Caller.Public, feed, http.RequestAborted)
-            ? invalid with { Detail = $"There is no feed `{feed}`. `/feeds.opml` lists all." }
+            ? invalid with
+            {
+                Detail = $"There is no feed `{feed}`. `/feeds.opml` lists all.",
+            }
             : SelectionContexts.Unknown(selection, await contexts.Of(selection, http), _ => invalid);
     }
 
@@ -113,7 +202,10 @@ internal sealed class WebhookEndpoints : IEndpoints
     private static ApiResult<WebhookResponse> Shown(Outcome<WebhookView> outcome) =>
         outcome is { Replayed: true, Value.Secret: null } ? SecretGone : outcome.ToResult(WebhookResponse.From);
 
-    private static Problem SecretGone { get; } = new(
-        410, "webhook.secret_gone",
-        "The secret from this request is no longer valid, because it was rotated. Create a new one with `…/rotate` and another `Idempotency-Key`.");
+    private static Problem SecretGone { get; } =
+        new(
+            410,
+            "webhook.secret_gone",
+            "The secret from this request is no longer valid, because it was rotated. Create a new one with `…/rotate` and another `Idempotency-Key`."
+        );
 }

@@ -56,7 +56,8 @@ internal sealed record WebhookPatch : IMergePatch
     /// <summary>True to stop deliveries, false to resume them.</summary>
     public bool? Disabled { get; init; }
 
-    public WebhookChange ToChange() => new(Url, Types is { } types ? [.. types.Select(it => it.Name)] : null, Disabled, Selection);
+    public WebhookChange ToChange() =>
+        new(Url, Types is { } types ? [.. types.Select(it => it.Name)] : null, Disabled, Selection);
 }
 
 /// <summary>Options for the rotation of a webhook's secret.</summary>
@@ -93,28 +94,31 @@ internal sealed record WebhookResponse(
     DateTimeOffset? BothUntil,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<WebhookId>? SameUrl,
     DateTimeOffset? PausedUntil,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Selection) : ITagged, ISensitive
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Selection
+) : ITagged, ISensitive
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
-    public static WebhookResponse From(WebhookView it) => new(
-        Id: it.Id,
-        Organisation: it.Organisation,
-        Url: it.Address,
-        Types: [.. it.Types.Select(type => new ChangeType(type))],
-        State: it.State,
-        Reason: it.Reason,
-        Registered: it.Registered,
-        Secret: it.Secret,
-        BothUntil: it.BothUntil,
-        SameUrl: it.SameAddress.IsDefaultOrEmpty ? null : it.SameAddress,
-        PausedUntil: it.PausedUntil,
-        Selection: it.Selection)
-    {
-        // A pause begins and ends without a new version.
-        Tag = EntityTag.Of(it.Version, it.PausedUntil is { } until ? $"paused{until.ToUnixTimeSeconds()}" : null),
-    };
+    public static WebhookResponse From(WebhookView it) =>
+        new(
+            Id: it.Id,
+            Organisation: it.Organisation,
+            Url: it.Address,
+            Types: [.. it.Types.Select(type => new ChangeType(type))],
+            State: it.State,
+            Reason: it.Reason,
+            Registered: it.Registered,
+            Secret: it.Secret,
+            BothUntil: it.BothUntil,
+            SameUrl: it.SameAddress.IsDefaultOrEmpty ? null : it.SameAddress,
+            PausedUntil: it.PausedUntil,
+            Selection: it.Selection
+        )
+        {
+            // A pause begins and ends without a new version.
+            Tag = EntityTag.Of(it.Version, it.PausedUntil is { } until ? $"paused{until.ToUnixTimeSeconds()}" : null),
+        };
 
     public override string ToString() => $"WebhookResponse {{ Id = {Id} }}";
 }
@@ -125,28 +129,43 @@ internal sealed record WebhookResponse(
 /// that). <c>next</c> is when it is sent next, after a pause of the webhook and earlier deliveries of the same resource.
 /// </summary>
 internal sealed record DeliveryResponse(
-    string Id, long Seq, string Type, string Resource, string ResourceId, DeliveryState State, DateTimeOffset Created, int Attempts, DateTimeOffset? Attempted,
-    DateTimeOffset? Next, int? Status,
-    string? Error, long? TookMilliseconds)
+    string Id,
+    long Seq,
+    string Type,
+    string Resource,
+    string ResourceId,
+    DeliveryState State,
+    DateTimeOffset Created,
+    int Attempts,
+    DateTimeOffset? Attempted,
+    DateTimeOffset? Next,
+    int? Status,
+    string? Error,
+    long? TookMilliseconds
+)
 {
-    public static DeliveryResponse From(DeliveryView it) => new(
-        Id: it.Id,
-        Seq: it.Seq,
-        Type: it.Type,
-        Resource: it.Resource,
-        ResourceId: it.ResourceId,
-        State: it.State,
-        Created: it.Created,
-        Attempts: it.Attempts,
-        Attempted: it.Attempted,
-        Next: it.Next,
-        Status: it.Status,
-        Error: it.Error,
-        TookMilliseconds: (long?)it.Took?.TotalMilliseconds);
+    public static DeliveryResponse From(DeliveryView it) =>
+        new(
+            Id: it.Id,
+            Seq: it.Seq,
+            Type: it.Type,
+            Resource: it.Resource,
+            ResourceId: it.ResourceId,
+            State: it.State,
+            Created: it.Created,
+            Attempts: it.Attempts,
+            Attempted: it.Attempted,
+            Next: it.Next,
+            Status: it.Status,
+            Error: it.Error,
+            TookMilliseconds: (long?)it.Took?.TotalMilliseconds
+        );
 }
 
 /// <summary>The filter and page of a list of webhooks.</summary>
-internal sealed record WebhookListFilter(OrganisationId? Organisation, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record WebhookListFilter(OrganisationId? Organisation, Page Page)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
 
@@ -158,15 +177,22 @@ internal sealed record WebhookListFilter(OrganisationId? Organisation, Page Page
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("organisation", "The organisation that owns the webhooks. Default: your own organisation, or all for operators.", typeof(OrganisationId));
+        builder.Takes(
+            "organisation",
+            "The organisation that owns the webhooks. Default: your own organisation, or all for operators.",
+            typeof(OrganisationId)
+        );
         builder.TakesPage();
     }
 }
 
 /// <summary>The filter and page of a list of deliveries.</summary>
-internal sealed record DeliveryListFilter(DeliveryState? State, Page Page, DeliveryPlace? After) : IBound, IEndpointParameterMetadataProvider
+internal sealed record DeliveryListFilter(DeliveryState? State, Page Page, DeliveryPlace? After)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<DeliveryListFilter?> BindAsync(HttpContext http)
     {
@@ -182,11 +208,13 @@ internal sealed record DeliveryListFilter(DeliveryState? State, Page Page, Deliv
         builder.TakesPage();
     }
 
-    public static string Key(DeliveryView it) => string.Create(CultureInfo.InvariantCulture, $"{it.Created.UtcTicks} {it.Id}");
+    public static string Key(DeliveryView it) =>
+        string.Create(CultureInfo.InvariantCulture, $"{it.Created.UtcTicks} {it.Id}");
 
     private static DeliveryPlace? Place(string? key) =>
-        key?.Split(' ') is [var ticks, var id] && long.TryParse(ticks, NumberStyles.None, CultureInfo.InvariantCulture, out var at)
-            && at <= DateTimeOffset.MaxValue.UtcTicks
+        key?.Split(' ') is [var ticks, var id]
+        && long.TryParse(ticks, NumberStyles.None, CultureInfo.InvariantCulture, out var at)
+        && at <= DateTimeOffset.MaxValue.UtcTicks
             ? new(new(at, TimeSpan.Zero), id)
             : null;
 }

@@ -31,11 +31,16 @@ internal sealed class CanonicalUrlMiddleware(RequestDelegate next)
 
     /// <summary>The path of a page without its trailing slash; null for API clients, which get a 404.</summary>
     private static string? PageWithoutSlash(HttpRequest request) =>
-        (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method)) && !request.Path.StartsWithSegments("/v1", StringComparison.OrdinalIgnoreCase)
-        && request.Path.Value!.TrimEnd('/') is { Length: > 0 } path && IsPlain(path) ? path : null;
+        (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
+        && !request.Path.StartsWithSegments("/v1", StringComparison.OrdinalIgnoreCase)
+        && request.Path.Value!.TrimEnd('/') is { Length: > 0 } path
+        && IsPlain(path)
+            ? path
+            : null;
 
     internal static bool IsPlain(string? path) =>
-        path is null or "" or "/" || (path[^1] != '/' && !path.Contains("//", StringComparison.Ordinal) && path.AsSpan().IndexOfAny(Strange) < 0);
+        path is null or "" or "/"
+        || (path[^1] != '/' && !path.Contains("//", StringComparison.Ordinal) && path.AsSpan().IndexOfAny(Strange) < 0);
 
     private static readonly System.Buffers.SearchValues<char> Strange = System.Buffers.SearchValues.Create("%\\\0");
 }
@@ -49,7 +54,8 @@ internal sealed class PathCaseMiddleware(RequestDelegate next)
 {
     public Task InvokeAsync(HttpContext http) =>
         http.GetEndpoint() is RouteEndpoint endpoint && !IsAsWritten(endpoint.RoutePattern, http.Request.Path.Value!)
-            ? GatewayProblems.RouteNotFound.ExecuteAsync(http) : next(http);
+            ? GatewayProblems.RouteNotFound.ExecuteAsync(http)
+            : next(http);
 
     internal static bool IsAsWritten(RoutePattern pattern, string path)
     {
@@ -59,7 +65,9 @@ internal sealed class PathCaseMiddleware(RequestDelegate next)
         }
 
         var given = path.Split('/', StringSplitOptions.RemoveEmptyEntries);
-        return pattern.PathSegments.Zip(given).All(it => it.First.Parts is not [RoutePatternLiteralPart { Content: var word }] || word == it.Second);
+        return pattern
+            .PathSegments.Zip(given)
+            .All(it => it.First.Parts is not [RoutePatternLiteralPart { Content: var word }] || word == it.Second);
     }
 }
 
@@ -67,8 +75,11 @@ internal sealed class PathCaseMiddleware(RequestDelegate next)
 internal sealed class ContentNegotiationMiddleware(RequestDelegate next)
 {
     public Task InvokeAsync(HttpContext http) =>
-        http.Request.Headers.Accept.Count == 0 || http.GetEndpoint()?.Metadata.GetMetadata<Operation>() is null || TakesJson(http.Request) || IsFile(http)
-            || TakesOnlyPossibleBody(http)
+        http.Request.Headers.Accept.Count == 0
+        || http.GetEndpoint()?.Metadata.GetMetadata<Operation>() is null
+        || TakesJson(http.Request)
+        || IsFile(http)
+        || TakesOnlyPossibleBody(http)
             ? next(http)
             : GatewayProblems.NotAcceptable.ExecuteAsync(http);
 
@@ -82,7 +93,15 @@ internal sealed class ContentNegotiationMiddleware(RequestDelegate next)
 
         // The most specific media range decides (RFC 9110, 12.5.1). An invalid header is ignored.
         return !MediaTypeHeaderValue.TryParseList(accept, out var ranges)
-            || ranges.Where(Matches).OrderByDescending(range => range.MatchesAllTypes ? 0 : range.MatchesAllSubTypes ? 1 : 2).FirstOrDefault() is { } best
+            || ranges
+                .Where(Matches)
+                .OrderByDescending(range =>
+                    range.MatchesAllTypes ? 0
+                    : range.MatchesAllSubTypes ? 1
+                    : 2
+                )
+                .FirstOrDefault()
+                is { } best
                 && best.Quality != 0;
     }
 
@@ -91,14 +110,22 @@ internal sealed class ContentNegotiationMiddleware(RequestDelegate next)
     /// (<c>text/xml</c>), so <c>Accept</c> is ignored, as RFC 9110 (12.5.1) allows.
     /// </summary>
     private static bool IsFile(HttpContext http) =>
-        http.GetEndpoint()!.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>().Any(it => it.Type == typeof(Stream));
+        http.GetEndpoint()!
+            .Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>()
+            .Any(it => it.Type == typeof(Stream));
 
     /// <summary>Where success has no body, generated clients accept only the media type of errors.</summary>
     private static bool TakesOnlyPossibleBody(HttpContext http) =>
-        !http.GetEndpoint()!.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>().Any(it => it.ContentTypes.Contains("application/json"))
-        && http.Request.GetTypedHeaders().Accept.Any(it => it.MediaType.Equals("application/problem+json", StringComparison.OrdinalIgnoreCase));
+        !http.GetEndpoint()!
+            .Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>()
+            .Any(it => it.ContentTypes.Contains("application/json"))
+        && http.Request.GetTypedHeaders()
+            .Accept.Any(it => it.MediaType.Equals("application/problem+json", StringComparison.OrdinalIgnoreCase));
 
     private static bool Matches(MediaTypeHeaderValue range) =>
-        range.MatchesAllTypes || (range.Type.Equals("application", StringComparison.OrdinalIgnoreCase)
-            && (range.MatchesAllSubTypes || range.SubType.Equals("json", StringComparison.OrdinalIgnoreCase)));
+        range.MatchesAllTypes
+        || (
+            range.Type.Equals("application", StringComparison.OrdinalIgnoreCase)
+            && (range.MatchesAllSubTypes || range.SubType.Equals("json", StringComparison.OrdinalIgnoreCase))
+        );
 }

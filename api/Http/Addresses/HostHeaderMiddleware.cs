@@ -14,7 +14,8 @@ internal sealed class HostHeaderMiddleware(RequestDelegate next)
         {
             // HTTP/1.0 has no Host header. The server then uses its own name (RFC 9110, 7.2).
             request.Host = new HostString(
-                $"{(http.Connection.LocalIpAddress is { } address ? new System.Net.IPEndPoint(address, http.Connection.LocalPort) : "localhost")}");
+                $"{(http.Connection.LocalIpAddress is { } address ? new System.Net.IPEndPoint(address, http.Connection.LocalPort) : "localhost")}"
+            );
         }
 
         // Nearly all requests have the same host, which has been checked before.

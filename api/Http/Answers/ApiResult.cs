@@ -24,7 +24,8 @@ internal interface ISensitive;
 
 /// <summary>The result of an endpoint, a representation or a problem, with the headers that all responses need.</summary>
 /// <typeparam name="T">The response record.</typeparam>
-internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataProvider where T : class
+internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataProvider
+    where T : class
 {
     public T? Value { get; init; }
 
@@ -58,10 +59,13 @@ internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataPro
             http.Response.Headers["Idempotency-Replayed"] = "true";
         }
 
-        return Problem is not null ? Problem.ExecuteAsync(http) : isRead ? Show(http, Value!) : Confirm(http, Value!);
+        return Problem is not null ? Problem.ExecuteAsync(http)
+            : isRead ? Show(http, Value!)
+            : Confirm(http, Value!);
     }
 
-    public PreparedResponse? Prepare() => Problem is null && Value is not (ISensitive or ITagged) ? Serialise(Value!, tag: null) : null;
+    public PreparedResponse? Prepare() =>
+        Problem is null && Value is not (ISensitive or ITagged) ? Serialise(Value!, tag: null) : null;
 
     private static async Task Show(HttpContext http, T value)
     {
@@ -106,9 +110,11 @@ internal sealed record ApiResult<T> : IResult, IPreparable, IEndpointMetadataPro
     }
 
     public static void PopulateMetadata(MethodInfo method, EndpointBuilder builder) =>
-        builder.Metadata.Add(typeof(T) == typeof(NoContent)
-            ? new ProducesResponseTypeMetadata(StatusCodes.Status204NoContent)
-            : new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(T), ["application/json"]));
+        builder.Metadata.Add(
+            typeof(T) == typeof(NoContent)
+                ? new ProducesResponseTypeMetadata(StatusCodes.Status204NoContent)
+                : new ProducesResponseTypeMetadata(StatusCodes.Status200OK, typeof(T), ["application/json"])
+        );
 }
 
 internal static class ApiResults
@@ -117,8 +123,13 @@ internal static class ApiResults
     /// <param name="outcome">The outcome.</param>
     /// <param name="view">Converts the grain's view to the response record.</param>
     /// <param name="variant">The variant of the representation that the caller may see, for the <c>ETag</c> of a 412.</param>
-    public static ApiResult<TResponse> ToResult<TView, TResponse>(this Outcome<TView> outcome, Func<TView, TResponse> view, string? variant = null)
-        where TResponse : class => new()
+    public static ApiResult<TResponse> ToResult<TView, TResponse>(
+        this Outcome<TView> outcome,
+        Func<TView, TResponse> view,
+        string? variant = null
+    )
+        where TResponse : class =>
+        new()
         {
             Value = outcome.Succeeded ? view(outcome.Value) : null,
             Problem = outcome.Refusal?.ToProblem(variant),

@@ -27,7 +27,8 @@ internal static class ContentCodings
                 var part = line.AsSpan()[range].Trim();
                 var semicolon = part.IndexOf(';');
                 var name = semicolon < 0 ? part : part[..semicolon].TrimEnd();
-                var coding = name.Equals("br", StringComparison.OrdinalIgnoreCase) ? ContentCoding.Brotli
+                var coding =
+                    name.Equals("br", StringComparison.OrdinalIgnoreCase) ? ContentCoding.Brotli
                     : name.Equals("gzip", StringComparison.OrdinalIgnoreCase) ? ContentCoding.Gzip
                     : ContentCoding.Identity;
                 if (coding > best && (semicolon < 0 || !IsZero(part[(semicolon + 1)..])))
@@ -40,17 +41,21 @@ internal static class ContentCodings
         return best;
     }
 
-    public static string? Name(ContentCoding coding) => coding switch
-    {
-        ContentCoding.Gzip => "gzip",
-        ContentCoding.Brotli => "br",
-        _ => null,
-    };
+    public static string? Name(ContentCoding coding) =>
+        coding switch
+        {
+            ContentCoding.Gzip => "gzip",
+            ContentCoding.Brotli => "br",
+            _ => null,
+        };
 
     public static byte[] Pack(byte[] body, ContentCoding coding, CompressionLevel level)
     {
         using var packed = new MemoryStream(body.Length / 3);
-        using (Stream packer = coding == ContentCoding.Brotli ? new BrotliStream(packed, level) : new GZipStream(packed, level))
+        using (
+            Stream packer =
+                coding == ContentCoding.Brotli ? new BrotliStream(packed, level) : new GZipStream(packed, level)
+        )
         {
             packer.Write(body);
         }
@@ -61,6 +66,7 @@ internal static class ContentCodings
     private static bool IsZero(ReadOnlySpan<char> parameter)
     {
         var text = parameter.Trim();
-        return text.StartsWith("q=", StringComparison.OrdinalIgnoreCase) && text[2..].Trim().TrimEnd('0').TrimEnd('.') is "" or "0";
+        return text.StartsWith("q=", StringComparison.OrdinalIgnoreCase)
+            && text[2..].Trim().TrimEnd('0').TrimEnd('.') is "" or "0";
     }
 }

@@ -12,7 +12,9 @@ namespace NetworkBackend.Api.Http.Answers;
 /// <param name="Name">The suggested file name.</param>
 /// <param name="Tag">The <c>ETag</c> of the bytes.</param>
 /// <param name="Problem">The problem, if there is no file.</param>
-internal sealed record FileResult(byte[] Content, string MediaType, string Name, EntityTag Tag, Problem? Problem = null) : IResult, IPreparable
+internal sealed record FileResult(byte[] Content, string MediaType, string Name, EntityTag Tag, Problem? Problem = null)
+    : IResult,
+        IPreparable
 {
     /// <summary>True for personal data, which no cache may store.</summary>
     public bool IsSensitive { get; init; }
@@ -32,12 +34,21 @@ internal sealed record FileResult(byte[] Content, string MediaType, string Name,
         SecurityHeaders.WriteForDocument(http);
         http.Response.Headers.ContentDisposition = Disposition();
         return new Representation(Content, MediaType, Tag).Serve(
-            http, IsSensitive ? "no-store" : http.HasCredential() ? "private, no-cache" : "public, no-cache");
+            http,
+            IsSensitive ? "no-store"
+                : http.HasCredential() ? "private, no-cache"
+                : "public, no-cache"
+        );
     }
 
-    public PreparedResponse? Prepare() => Problem is not null || IsSensitive
-        ? null
-        : new(new Representation(Content, MediaType, Tag)) { WritePolicy = SecurityHeaders.WriteForDocument, Disposition = Disposition() };
+    public PreparedResponse? Prepare() =>
+        Problem is not null || IsSensitive
+            ? null
+            : new(new Representation(Content, MediaType, Tag))
+            {
+                WritePolicy = SecurityHeaders.WriteForDocument,
+                Disposition = Disposition(),
+            };
 
     private string Disposition()
     {

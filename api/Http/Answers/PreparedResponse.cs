@@ -61,12 +61,15 @@ internal sealed record PreparedResponse(Representation Representation) : IResult
             http.Response.Headers.ContentDisposition = Disposition;
         }
 
-        return Representation.Serve(http, (isPrivate, IsArchive) switch
-        {
-            (false, false) => "public, no-cache",
-            (false, true) => "public, max-age=300",
-            (true, false) => "private, no-cache",
-            (true, true) => "private, max-age=300",
-        });
+        return Representation.Serve(
+            http,
+            (isPrivate, IsArchive) switch
+            {
+                (false, false) => "public, no-cache",
+                (false, true) => "public, max-age=300",
+                (true, false) => "private, no-cache",
+                (true, true) => "private, max-age=300",
+            }
+        );
     }
 }

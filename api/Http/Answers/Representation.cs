@@ -7,7 +7,12 @@ namespace NetworkBackend.Api.Http.Answers;
 
 /// <summary>Cached bytes of a response. Each content coding is compressed once, at its first request, and has its own <c>ETag</c>.</summary>
 /// <remarks>Thread-safe: concurrent compressions give the same bytes.</remarks>
-internal sealed class Representation(byte[] body, string contentType, EntityTag tag, CompressionLevel level = CompressionLevel.Fastest)
+internal sealed class Representation(
+    byte[] body,
+    string contentType,
+    EntityTag tag,
+    CompressionLevel level = CompressionLevel.Fastest
+)
 {
     public static readonly StringValues Vary = "Authorization, Acting-For, Accept-Encoding";
     private readonly Variant plain = new(body, null, tag);
@@ -34,8 +39,13 @@ internal sealed class Representation(byte[] body, string contentType, EntityTag 
         headers.CacheControl = cacheControl;
         headers.Vary = Vary;
         headers.LastModified = LastModified?.Header ?? default;
-        var had = request.IfNoneMatch is { Count: > 0 } have ? variant.Is(have) ? variant.Tag : tag.Named(have) : IsAsOf(request.IfModifiedSince) ? variant.Tag
-            : default;
+        var had = request.IfNoneMatch is { Count: > 0 } have
+            ? variant.Is(have)
+                ? variant.Tag
+                : tag.Named(have)
+            : IsAsOf(request.IfModifiedSince)
+                ? variant.Tag
+                : default;
         headers.ETag = had.Count > 0 ? had : variant.Tag; // a 304 names the client's version, which may have another coding
         if (had.Count > 0)
         {
@@ -59,14 +69,18 @@ internal sealed class Representation(byte[] body, string contentType, EntityTag 
     /// </summary>
     private bool IsAsOf(StringValues ifModifiedSince) => LastModified?.Matches(ifModifiedSince) == true;
 
-    private Variant Choose(ContentCoding coding) => body.Length < ContentCodings.Smallest ? plain : coding switch
-    {
-        ContentCoding.Brotli => brotli ??= Pack(coding),
-        ContentCoding.Gzip => gzip ??= Pack(coding),
-        _ => plain,
-    };
+    private Variant Choose(ContentCoding coding) =>
+        body.Length < ContentCodings.Smallest
+            ? plain
+            : coding switch
+            {
+                ContentCoding.Brotli => brotli ??= Pack(coding),
+                ContentCoding.Gzip => gzip ??= Pack(coding),
+                _ => plain,
+            };
 
-    private Variant Pack(ContentCoding coding) => new(ContentCodings.Pack(body, coding, level), ContentCodings.Name(coding), tag);
+    private Variant Pack(ContentCoding coding) =>
+        new(ContentCodings.Pack(body, coding, level), ContentCodings.Name(coding), tag);
 
     private sealed class Variant(byte[] body, string? coding, EntityTag tag)
     {

@@ -19,7 +19,8 @@ internal static class StreamReconnects
     /// <summary>True for a temporary error of a request from <c>EventSource</c>, which accepts only event streams.</summary>
     public static bool IsNeeded(HttpRequest request, int status) =>
         status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable
-        && HttpMethods.IsGet(request.Method) && request.Headers.Accept is [MediaTypeNames.Text.EventStream];
+        && HttpMethods.IsGet(request.Method)
+        && request.Headers.Accept is [MediaTypeNames.Text.EventStream];
 
     /// <summary>Sends an empty stream with a reconnection delay.</summary>
     /// <param name="http">The request.</param>
@@ -31,6 +32,9 @@ internal static class StreamReconnects
         response.ContentType = MediaTypeNames.Text.EventStream;
         response.Headers.CacheControl = "no-store";
         response.Headers["X-Accel-Buffering"] = "no";
-        return response.WriteAsync(string.Create(CultureInfo.InvariantCulture, $"retry: {(afterSeconds * 1000) + Milliseconds()}\n\n"), http.RequestAborted);
+        return response.WriteAsync(
+            string.Create(CultureInfo.InvariantCulture, $"retry: {(afterSeconds * 1000) + Milliseconds()}\n\n"),
+            http.RequestAborted
+        );
     }
 }

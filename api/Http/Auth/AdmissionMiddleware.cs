@@ -7,7 +7,12 @@ namespace NetworkBackend.Api.Http.Auth;
 /// <summary>
 /// Admits requests: checks capacity, credential, rate limit and permission. What a role allows for a certain resource is decided by its grain.
 /// </summary>
-internal sealed class AdmissionMiddleware(RequestDelegate next, Credentials credentials, RateLimits limits, RequestLimiter limiter)
+internal sealed class AdmissionMiddleware(
+    RequestDelegate next,
+    Credentials credentials,
+    RateLimits limits,
+    RequestLimiter limiter
+)
 {
     public Task InvokeAsync(HttpContext http) =>
         http.GetEndpoint()?.Metadata.GetMetadata<Unlimited>() is not null ? next(http) : Admit(http);
@@ -17,7 +22,8 @@ internal sealed class AdmissionMiddleware(RequestDelegate next, Credentials cred
         var slot = limiter.For(http);
         try
         {
-            var problem = LimitAnonymous(http) ?? LimitFailures(http)
+            var problem = LimitAnonymous(http)
+                ?? LimitFailures(http)
                 ?? (await slot.Take() ? await Authenticate(http) ?? CheckPermission(http) : GatewayProblems.Overloaded);
             await (problem?.ExecuteAsync(http) ?? next(http));
         }
@@ -28,7 +34,8 @@ internal sealed class AdmissionMiddleware(RequestDelegate next, Credentials cred
     }
 
     /// <summary>Applies the rate limit by IP address to requests without a credential, before they take up capacity.</summary>
-    private Problem? LimitAnonymous(HttpContext http) => http.Request.Headers.Authorization.Count == 0 ? Spend(http) : null;
+    private Problem? LimitAnonymous(HttpContext http) =>
+        http.Request.Headers.Authorization.Count == 0 ? Spend(http) : null;
 
     /// <summary>
     /// After too many failed authentications from an IP address, unknown credentials are rejected without a lookup, so that guesses activate no grains and
@@ -36,7 +43,9 @@ internal sealed class AdmissionMiddleware(RequestDelegate next, Credentials cred
     /// limit.
     /// </summary>
     private Problem? LimitFailures(HttpContext http) =>
-        http.Request.Headers.Authorization is { Count: > 0 } presented && limits.IsSpent(http, RateLimitKind.Rejection) && !credentials.WasValid(presented)
+        http.Request.Headers.Authorization is { Count: > 0 } presented
+        && limits.IsSpent(http, RateLimitKind.Rejection)
+        && !credentials.WasValid(presented)
             ? CountFailure(http)
             : null;
 
@@ -71,17 +80,20 @@ internal sealed class AdmissionMiddleware(RequestDelegate next, Credentials cred
 
     private Problem? Spend(HttpContext http)
     {
-        var seconds = RateLimits.IsRead(http.Request) ? limits.Take(http, RateLimitKind.Read, http.Caller(), RequestCosts.Of(http))
+        var seconds = RateLimits.IsRead(http.Request)
+            ? limits.Take(http, RateLimitKind.Read, http.Caller(), RequestCosts.Of(http))
             : limits.Take(http, RateLimitKind.Write, http.Caller());
         return seconds > 0 ? GatewayProblems.TooMany(seconds) : null;
     }
 
-    private static Problem? CheckPermission(HttpContext http) => http.GetEndpoint()?.Metadata.GetMetadata<Operation>() switch
-    {
-        { Permission: not null, NeedsNoKey: false } or { NeedsKey: true } when !http.HasCredential() => GatewayProblems.AuthRequired,
-        { } operation when !operation.IsWithin(http.Caller()) => GatewayProblems.OutOfScope,
-        _ => null,
-    };
+    private static Problem? CheckPermission(HttpContext http) =>
+        http.GetEndpoint()?.Metadata.GetMetadata<Operation>() switch
+        {
+            { Permission: not null, NeedsNoKey: false } or { NeedsKey: true } when !http.HasCredential() =>
+                GatewayProblems.AuthRequired,
+            { } operation when !operation.IsWithin(http.Caller()) => GatewayProblems.OutOfScope,
+            _ => null,
+        };
 }
 
 /// <summary>Exempts an endpoint from all limits, for health checks.</summary>

@@ -10,7 +10,8 @@ internal sealed class CallerOfRequest
 
 internal static class CallerAccess
 {
-    public static Caller Caller(this HttpContext http) => http.RequestServices.GetRequiredService<CallerOfRequest>().Caller;
+    public static Caller Caller(this HttpContext http) =>
+        http.RequestServices.GetRequiredService<CallerOfRequest>().Caller;
 
     /// <summary>True if the request has a valid credential.</summary>
     public static bool HasCredential(this HttpContext http) => http.Caller() != Callers.Caller.Public;

@@ -20,7 +20,10 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
     private readonly TokenCallers bearers = new(grains, operations);
 
     /// <summary>Returns the caller, or the problem with the credential.</summary>
-    public async ValueTask<(Caller? Caller, Problem? Problem)> Authenticate(IHeaderDictionary headers, CancellationToken cancellation)
+    public async ValueTask<(Caller? Caller, Problem? Problem)> Authenticate(
+        IHeaderDictionary headers,
+        CancellationToken cancellation
+    )
     {
         var text = TokenIn(headers.Authorization);
         if (!TryReadActingFor(headers[ActingFor], out var actingFor))
@@ -28,7 +31,9 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
             return (null, TokenCallers.NotActingFor);
         }
 
-        var (caller, problem) = TokenReader.IsToken(text) ? await Token(text, actingFor, cancellation) : await Key(text, actingFor, cancellation);
+        var (caller, problem) = TokenReader.IsToken(text)
+            ? await Token(text, actingFor, cancellation)
+            : await Key(text, actingFor, cancellation);
         known.Remember(text, problem is not { Status: StatusCodes.Status401Unauthorized });
         return (caller, problem);
     }
@@ -36,13 +41,21 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
     /// <summary>True if the same credential was valid at its last lookup here. It may be invalid by now.</summary>
     public bool WasValid(StringValues field) => known.Contains(TokenIn(field));
 
-    private async ValueTask<(Caller? Caller, Problem? Problem)> Token(string text, OrganisationId? actingFor, CancellationToken cancellation)
+    private async ValueTask<(Caller? Caller, Problem? Problem)> Token(
+        string text,
+        OrganisationId? actingFor,
+        CancellationToken cancellation
+    )
     {
         var (presented, problem) = await tokens.Read(text, cancellation);
         return presented is null ? (null, problem) : await bearers.Acting(presented, actingFor, cancellation);
     }
 
-    private async ValueTask<(Caller? Caller, Problem? Problem)> Key(string text, OrganisationId? actingFor, CancellationToken cancellation)
+    private async ValueTask<(Caller? Caller, Problem? Problem)> Key(
+        string text,
+        OrganisationId? actingFor,
+        CancellationToken cancellation
+    )
     {
         if (KeyId.In(text) is not { } key)
         {
@@ -65,6 +78,8 @@ internal sealed class Credentials(IGrainFactory grains, TokenReader tokens, ApiO
     private static string TokenIn(StringValues field)
     {
         var text = field.Count == 1 ? field[0]! : "";
-        return text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) && text.Length <= Longest ? text[Scheme.Length..].Trim() : "";
+        return text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) && text.Length <= Longest
+            ? text[Scheme.Length..].Trim()
+            : "";
     }
 }

@@ -8,7 +8,12 @@ namespace NetworkBackend.Api.Http.Auth;
 /// <param name="Summary">One line for the documentation.</param>
 /// <param name="Permission">The permission that a key with scopes needs; null for public reads.</param>
 /// <param name="Status">The status of a successful response.</param>
-internal sealed record Operation(string Name, string Summary, string? Permission = null, int Status = StatusCodes.Status200OK)
+internal sealed record Operation(
+    string Name,
+    string Summary,
+    string? Permission = null,
+    int Status = StatusCodes.Status200OK
+)
 {
     /// <summary>The required roles.</summary>
     public Access Access { get; init; } = Access.Everybody;
@@ -62,23 +67,36 @@ internal sealed record Operation(string Name, string Summary, string? Permission
     public Deprecation? Deprecated { get; init; }
 
     /// <summary>A read; public unless it is <see cref="For"/> certain roles.</summary>
-    public static Operation Read(string name, string summary, string? permission = null) => new(name, summary, permission);
+    public static Operation Read(string name, string summary, string? permission = null) =>
+        new(name, summary, permission);
 
     /// <summary>A write; only for operators unless it is <see cref="For"/> other roles.</summary>
-    public static Operation Write(string name, string summary, string permission, int status = StatusCodes.Status200OK) =>
-        new(name, summary, permission, status) { Access = Access.Operators };
+    public static Operation Write(
+        string name,
+        string summary,
+        string permission,
+        int status = StatusCodes.Status200OK
+    ) => new(name, summary, permission, status) { Access = Access.Operators };
 
     /// <summary>A write that needs the version on which it is based, as <c>If-Match</c>.</summary>
-    public static Operation Change(string name, string summary, string permission, int status = StatusCodes.Status200OK) =>
-        Write(name, summary, permission, status) with { Precondition = PreconditionRule.Match };
+    public static Operation Change(
+        string name,
+        string summary,
+        string permission,
+        int status = StatusCodes.Status200OK
+    ) => Write(name, summary, permission, status) with { Precondition = PreconditionRule.Match };
 
     /// <summary>A write that creates a resource, or replaces the version in <c>If-Match</c>.</summary>
     public static Operation Put(string name, string summary, string permission) =>
-        Write(name, summary, permission) with { Precondition = PreconditionRule.MatchOrCreate };
+        Write(name, summary, permission) with
+        {
+            Precondition = PreconditionRule.MatchOrCreate,
+        };
 
     /// <summary>The same operation for these roles.</summary>
     public Operation For(Access access) => this with { Access = access };
 
     /// <summary>True if the caller's scopes allow it. What the role allows is decided by the grain.</summary>
-    public bool IsWithin(Caller caller) => Permission is null || caller.Scopes.IsDefaultOrEmpty || caller.Scopes.Contains(Permission);
+    public bool IsWithin(Caller caller) =>
+        Permission is null || caller.Scopes.IsDefaultOrEmpty || caller.Scopes.Contains(Permission);
 }

@@ -26,20 +26,25 @@ internal class OneOfAttribute(params string[] words) : ValidationAttribute
 {
     public IReadOnlyList<string> Words => words;
 
-    public override bool IsValid(object? value) => value is null || (value is string text && words.Contains(text, StringComparer.Ordinal));
+    public override bool IsValid(object? value) =>
+        value is null || (value is string text && words.Contains(text, StringComparer.Ordinal));
 
     public override string FormatErrorMessage(string name) => $"must be one of {string.Join(", ", words)}";
 }
 
 /// <summary>A time with its offset, or local Norwegian time without one.</summary>
 [AttributeUsage(AttributeTargets.Property)]
-internal sealed class TimeInNorwayAttribute() : RegularExpressionAttribute(@"^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2}(\.\d{1,7})?)?(Z|[+-]\d{2}:\d{2})?$")
+internal sealed class TimeInNorwayAttribute()
+    : RegularExpressionAttribute(@"^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2}(\.\d{1,7})?)?(Z|[+-]\d{2}:\d{2})?$")
 {
-    public static Moment MomentOf(string text) => Moment.TryParse(text, out var moment) ? moment : throw new FormatException("is no time");
+    public static Moment MomentOf(string text) =>
+        Moment.TryParse(text, out var moment) ? moment : throw new FormatException("is no time");
 
-    public override bool IsValid(object? value) => base.IsValid(value) && value is string text && Moment.TryParse(text, out _);
+    public override bool IsValid(object? value) =>
+        base.IsValid(value) && value is string text && Moment.TryParse(text, out _);
 
-    public override string FormatErrorMessage(string name) => "must be a time, e.g. 2026-05-17T12:00:00+02:00, or 2026-05-17T12:00 in Norwegian time";
+    public override string FormatErrorMessage(string name) =>
+        "must be a time, e.g. 2026-05-17T12:00:00+02:00, or 2026-05-17T12:00 in Norwegian time";
 }
 
 /// <summary>A request record for a merge patch (RFC 7396). Missing fields stay unchanged, and null is not allowed.</summary>

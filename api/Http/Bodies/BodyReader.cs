@@ -35,7 +35,11 @@ internal static class BodyReader
     /// <param name="wrong">The problem for another media type.</param>
     /// <param name="largest">The maximum size in bytes.</param>
     public static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadBytes(
-        HttpRequest request, Func<HttpRequest, bool> isRight, Problem wrong, int largest = Largest)
+        HttpRequest request,
+        Func<HttpRequest, bool> isRight,
+        Problem wrong,
+        int largest = Largest
+    )
     {
         if (Refused(request, isRight, wrong, largest) is { } problem)
         {
@@ -43,7 +47,9 @@ internal static class BodyReader
         }
 
         var place = request.HttpContext.Features.Get<RequestSlot>();
-        using var share = request.HttpContext.RequestServices.GetRequiredService<BodyMemoryLimiter>().For(request.HttpContext);
+        using var share = request
+            .HttpContext.RequestServices.GetRequiredService<BodyMemoryLimiter>()
+            .For(request.HttpContext);
         var (bytes, refused) = await ReadInTime(request.HttpContext, share, largest);
         if (refused is not null)
         {
@@ -71,10 +77,19 @@ internal static class BodyReader
     private static bool IsJson(HttpRequest request) =>
         MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
         && (!type.Charset.HasValue || type.Charset.Equals("utf-8", StringComparison.OrdinalIgnoreCase))
-        && (type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase)
-            || (HttpMethods.IsPatch(request.Method) && type.MediaType.Equals("application/merge-patch+json", StringComparison.OrdinalIgnoreCase)));
+        && (
+            type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase)
+            || (
+                HttpMethods.IsPatch(request.Method)
+                && type.MediaType.Equals("application/merge-patch+json", StringComparison.OrdinalIgnoreCase)
+            )
+        );
 
-    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadInTime(HttpContext http, BodyMemoryShare share, int largest)
+    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadInTime(
+        HttpContext http,
+        BodyMemoryShare share,
+        int largest
+    )
     {
         using var timeout = share.Timeout();
         try
@@ -90,13 +105,20 @@ internal static class BodyReader
     }
 
     /// <summary>Reads the whole body. Only received bytes count towards the memory limit, not the announced length.</summary>
-    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadAll(HttpContext http, BodyMemoryShare share, int largest, CancellationToken timeout)
+    private static async ValueTask<(byte[] Bytes, Problem? Problem)> ReadAll(
+        HttpContext http,
+        BodyMemoryShare share,
+        int largest,
+        CancellationToken timeout
+    )
     {
         var reader = http.Request.BodyReader;
         while (true)
         {
             var read = await BodyPipe.Read(http, timeout);
-            var problem = read.Buffer.Length > largest ? GatewayProblems.TooLargeFor(largest) : share.Grow(read.Buffer.Length) ? null
+            var problem =
+                read.Buffer.Length > largest ? GatewayProblems.TooLargeFor(largest)
+                : share.Grow(read.Buffer.Length) ? null
                 : GatewayProblems.Overloaded;
             if (problem is not null || read.IsCompleted)
             {
@@ -110,17 +132,21 @@ internal static class BodyReader
     }
 
     /// <summary>Windows programs begin a file with a byte order mark, which nobody sees. RFC 8259, section 8.1, allows to ignore it.</summary>
-    private static byte[] WithoutMark(byte[] bytes) => bytes.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? bytes[Encoding.UTF8.Preamble.Length..] : bytes;
+    private static byte[] WithoutMark(byte[] bytes) =>
+        bytes.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? bytes[Encoding.UTF8.Preamble.Length..] : bytes;
 
     private static ReadBody Parse(byte[] bytes)
     {
         try
         {
-            return Utf8.IsValid(bytes) ? new ReadBody(JsonElement.Parse(bytes, new JsonDocumentOptions { MaxDepth = Json.Depth }), null) : NotUtf8(bytes);
+            return Utf8.IsValid(bytes)
+                ? new ReadBody(JsonElement.Parse(bytes, new JsonDocumentOptions { MaxDepth = Json.Depth }), null)
+                : NotUtf8(bytes);
         }
         catch (JsonException failure)
         {
-            return failure is { LineNumber: { } line, BytePositionInLine: { } before } ? GatewayProblems.MalformedAt(line + 1, before + 1)
+            return failure is { LineNumber: { } line, BytePositionInLine: { } before }
+                ? GatewayProblems.MalformedAt(line + 1, before + 1)
                 : GatewayProblems.Malformed;
         }
     }

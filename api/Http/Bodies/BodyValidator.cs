@@ -33,7 +33,9 @@ internal sealed class BodyValidator
         var shape = new BodyValidator();
         shape.storedTexts.UnionWith(TextsIn(stored, "$"));
         shape.Value(body, Json.Options.GetTypeInfo(type), "$", type.IsAssignableTo(typeof(IMergePatch)));
-        return shape.errors.Count == 0 ? null : (shape.nullInPatch ? GatewayProblems.NullInPatch : GatewayProblems.Shape).With(shape.errors);
+        return shape.errors.Count == 0
+            ? null
+            : (shape.nullInPatch ? GatewayProblems.NullInPatch : GatewayProblems.Shape).With(shape.errors);
     }
 
     private void Value(JsonElement value, JsonTypeInfo type, string path, bool isPatch = false)
@@ -89,7 +91,9 @@ internal sealed class BodyValidator
                 continue;
             }
 
-            var property = type.Properties.FirstOrDefault(property => property.Name == name && property.Set is not null);
+            var property = type.Properties.FirstOrDefault(property =>
+                property.Name == name && property.Set is not null
+            );
             var inner = $"{path}.{(name.Length <= 40 ? name : name[..40] + "…")}";
             if (property is null)
             {
@@ -125,8 +129,13 @@ internal sealed class BodyValidator
         }
 
         // First, so that a list that is too long is not validated item by item.
-        if (Attributes(property).OfType<MaxLengthAttribute>().Select(it => AnnotationRules.Error(value, property.PropertyType, it))
-            .FirstOrDefault() is { } tooLong)
+        if (
+            Attributes(property)
+                .OfType<MaxLengthAttribute>()
+                .Select(it => AnnotationRules.Error(value, property.PropertyType, it))
+                .FirstOrDefault() is
+            { } tooLong
+        )
         {
             Add(path, tooLong);
             return;
@@ -167,18 +176,23 @@ internal sealed class BodyValidator
     }
 
     private bool IsStored(JsonElement value, string path) =>
-        storedTexts.Count > 0 && value.ValueKind == JsonValueKind.String && storedTexts.Contains((path, value.GetString()!));
+        storedTexts.Count > 0
+        && value.ValueKind == JsonValueKind.String
+        && storedTexts.Contains((path, value.GetString()!));
 
-    private static IEnumerable<(string Path, string Text)> TextsIn(JsonElement json, string path) => json.ValueKind switch
-    {
-        JsonValueKind.Object => json.EnumerateObject().SelectMany(it => TextsIn(it.Value, $"{path}.{it.Name}")),
-        JsonValueKind.Array => json.EnumerateArray().SelectMany((item, index) => TextsIn(item, $"{path}[{index}]")),
-        JsonValueKind.String => [(path, json.GetString()!)],
-        _ => [],
-    };
+    private static IEnumerable<(string Path, string Text)> TextsIn(JsonElement json, string path) =>
+        json.ValueKind switch
+        {
+            JsonValueKind.Object => json.EnumerateObject().SelectMany(it => TextsIn(it.Value, $"{path}.{it.Name}")),
+            JsonValueKind.Array => json.EnumerateArray().SelectMany((item, index) => TextsIn(item, $"{path}[{index}]")),
+            JsonValueKind.String => [(path, json.GetString()!)],
+            _ => [],
+        };
 
-    private static object[] Attributes(JsonPropertyInfo property) => property.AttributeProvider is { } provider
-        ? AttributesOf.GetOrAdd(provider, static it => it.GetCustomAttributes(inherit: true)) : [];
+    private static object[] Attributes(JsonPropertyInfo property) =>
+        property.AttributeProvider is { } provider
+            ? AttributesOf.GetOrAdd(provider, static it => it.GetCustomAttributes(inherit: true))
+            : [];
 
     private void Add(string path, string error)
     {

@@ -93,9 +93,7 @@ internal sealed class StreamedBody : Stream
     public async ValueTask<Problem?> Received() =>
         http.Features.Get<RequestSlot>() is { } place && !await place.Return() ? GatewayProblems.Overloaded : null;
 
-    public override void Flush()
-    {
-    }
+    public override void Flush() { }
 
     public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
 

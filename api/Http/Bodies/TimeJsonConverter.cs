@@ -10,10 +10,16 @@ namespace NetworkBackend.Api.Http.Bodies;
 /// </summary>
 internal sealed class TimeJsonConverter : JsonConverter<DateTimeOffset>
 {
-    public override DateTimeOffset Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => reader.GetDateTimeOffset();
+    public override DateTimeOffset Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        reader.GetDateTimeOffset();
 
     public override void Write(Utf8JsonWriter writer, DateTimeOffset value, JsonSerializerOptions options) =>
-        writer.WriteStringValue(value.ToString(
-            value.Ticks % TimeSpan.TicksPerSecond < TimeSpan.TicksPerMicrosecond ? "yyyy-MM-dd'T'HH:mm:sszzz" : "yyyy-MM-dd'T'HH:mm:ss.ffffffzzz",
-            CultureInfo.InvariantCulture));
+        writer.WriteStringValue(
+            value.ToString(
+                value.Ticks % TimeSpan.TicksPerSecond < TimeSpan.TicksPerMicrosecond
+                    ? "yyyy-MM-dd'T'HH:mm:sszzz"
+                    : "yyyy-MM-dd'T'HH:mm:ss.ffffffzzz",
+                CultureInfo.InvariantCulture
+            )
+        );
 }

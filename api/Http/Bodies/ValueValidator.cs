@@ -28,7 +28,9 @@ internal static class ValueValidator
 
             if (wanted.IsEnum)
             {
-                return EnumNames.All(wanted).Contains(text, StringComparer.Ordinal) ? null : $"must be one of {string.Join(", ", EnumNames.All(wanted))}";
+                return EnumNames.All(wanted).Contains(text, StringComparer.Ordinal)
+                    ? null
+                    : $"must be one of {string.Join(", ", EnumNames.All(wanted))}";
             }
 
             if (wanted == typeof(DateTimeOffset) && !HasOffset(text))
@@ -69,13 +71,14 @@ internal static class ValueValidator
         }
     }
 
-    private static bool IsUnicode(JsonElement value) => value.ValueKind switch
-    {
-        JsonValueKind.Object => value.EnumerateObject().All(it => TryName(it, out _) && IsUnicode(it.Value)),
-        JsonValueKind.Array => value.EnumerateArray().All(IsUnicode),
-        JsonValueKind.String => TryText(value, out _),
-        _ => true,
-    };
+    private static bool IsUnicode(JsonElement value) =>
+        value.ValueKind switch
+        {
+            JsonValueKind.Object => value.EnumerateObject().All(it => TryName(it, out _) && IsUnicode(it.Value)),
+            JsonValueKind.Array => value.EnumerateArray().All(IsUnicode),
+            JsonValueKind.String => TryText(value, out _),
+            _ => true,
+        };
 
     private static bool TryText(JsonElement value, [NotNullWhen(true)] out string? text)
     {
@@ -102,7 +105,8 @@ internal static class ValueValidator
         : type == typeof(DateOnly) ? "must be a date, e.g. 2026-05-17"
         : type == typeof(DateTimeOffset) ? "must be a time with its offset, e.g. 2026-05-17T12:00:00Z"
         : type.IsEnum ? $"must be one of {string.Join(", ", EnumNames.All(type))}"
-        : type.GetCustomAttribute<VocabularyAttribute>() is { } vocabulary ? $"must be one of {string.Join(", ", vocabulary.Words)}"
+        : type.GetCustomAttribute<VocabularyAttribute>() is { } vocabulary
+            ? $"must be one of {string.Join(", ", vocabulary.Words)}"
         : IdFormats.Of(type) is { } form ? $"must be an id: {form.Description}"
         : "has the wrong format";
 }

@@ -11,9 +11,11 @@ internal static class SecurityHeaders
     private static readonly StringValues NoSniff = "nosniff";
     private static readonly StringValues NoReferrer = "no-referrer";
     private static readonly StringValues Nothing = "default-src 'none'; frame-ancestors 'none'";
-    private static readonly StringValues Styles = "default-src 'none'; style-src 'unsafe-inline'; sandbox; frame-ancestors 'none'";
+    private static readonly StringValues Styles =
+        "default-src 'none'; style-src 'unsafe-inline'; sandbox; frame-ancestors 'none'";
     private static readonly StringValues Anyone = "*";
-    private static readonly StringValues OwnStyle = "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+    private static readonly StringValues OwnStyle =
+        "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
     private static readonly StringValues Site =
         "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
     private static readonly StringValues Desk =
@@ -77,7 +79,9 @@ internal static class SecurityHeaders
 
     /// <summary>True for a CORS preflight request. Reads are allowed; for writes the response lacks the permission.</summary>
     public static bool IsPreflight(HttpRequest request) =>
-        HttpMethods.IsOptions(request.Method) && request.Headers.Origin.Count > 0 && request.Headers.AccessControlRequestMethod.Count > 0;
+        HttpMethods.IsOptions(request.Method)
+        && request.Headers.Origin.Count > 0
+        && request.Headers.AccessControlRequestMethod.Count > 0;
 
     public static Task AnswerPreflight(HttpContext http)
     {
@@ -88,7 +92,8 @@ internal static class SecurityHeaders
         {
             http.Response.Headers.AccessControlAllowOrigin = Anyone;
             http.Response.Headers.AccessControlAllowMethods = "GET, HEAD";
-            http.Response.Headers.AccessControlAllowHeaders = "Authorization, Acting-For, If-None-Match, If-Position, Last-Event-ID, Traceparent";
+            http.Response.Headers.AccessControlAllowHeaders =
+                "Authorization, Acting-For, If-None-Match, If-Position, Last-Event-ID, Traceparent";
             http.Response.Headers.AccessControlMaxAge = "7200";
         }
 

@@ -14,8 +14,11 @@ internal readonly record struct EntityTag(string Value)
 {
     /// <summary>The tag of a version, and optionally a variant.</summary>
     public static EntityTag Of(long version, string? variant = null) =>
-        new(variant is null ? string.Create(CultureInfo.InvariantCulture, $"\"{version}\"")
-            : string.Create(CultureInfo.InvariantCulture, $"\"{version}-{variant}\""));
+        new(
+            variant is null
+                ? string.Create(CultureInfo.InvariantCulture, $"\"{version}\"")
+                : string.Create(CultureInfo.InvariantCulture, $"\"{version}-{variant}\"")
+        );
 
     /// <summary>The tag of bytes without a version.</summary>
     public static EntityTag Of(ReadOnlySpan<byte> body)
@@ -63,7 +66,9 @@ internal readonly record struct EntityTag(string Value)
     /// only the highest can be current.
     /// </summary>
     public static long? VersionAmong(StringValues ifMatch) =>
-        EntityTagHeaderValue.TryParseStrictList(ifMatch, out var tags) && tags.Count > 0 && !tags.Contains(EntityTagHeaderValue.Any)
+        EntityTagHeaderValue.TryParseStrictList(ifMatch, out var tags)
+        && tags.Count > 0
+        && !tags.Contains(EntityTagHeaderValue.Any)
             ? tags.Max(it => VersionIn(it.ToString()) ?? -1)
             : null;
 
@@ -83,6 +88,8 @@ internal readonly record struct EntityTag(string Value)
         var inner = tag[1..^1];
         var dash = inner.IndexOf('-');
         var digits = dash < 0 ? inner : inner[..dash];
-        return long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0 ? version : -1;
+        return long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var version) && version > 0
+            ? version
+            : -1;
     }
 }

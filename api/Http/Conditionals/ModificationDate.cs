@@ -35,5 +35,8 @@ internal sealed class ModificationDate
 
     /// <summary>True only for this very date. A later one can be of another clock, or from before a restore.</summary>
     public bool Matches(StringValues ifModifiedSince) =>
-        isSettled && ifModifiedSince.Count == 1 && HeaderUtilities.TryParseDate(ifModifiedSince[0], out var since) && since == second;
+        isSettled
+        && ifModifiedSince.Count == 1
+        && HeaderUtilities.TryParseDate(ifModifiedSince[0], out var since)
+        && since == second;
 }

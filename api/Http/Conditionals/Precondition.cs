@@ -27,12 +27,16 @@ internal readonly record struct Precondition(long? Expected, bool MustExist, Pro
         var noneMatch = request.Headers.IfNoneMatch;
         return (match.Count, noneMatch.Count) switch
         {
-            (0, 0) => new(null, false, rule switch
-            {
-                PreconditionRule.Match => GatewayProblems.PreconditionRequired,
-                PreconditionRule.MatchOrCreate => GatewayProblems.PreconditionOrCreate,
-                _ => null,
-            }),
+            (0, 0) => new(
+                null,
+                false,
+                rule switch
+                {
+                    PreconditionRule.Match => GatewayProblems.PreconditionRequired,
+                    PreconditionRule.MatchOrCreate => GatewayProblems.PreconditionOrCreate,
+                    _ => null,
+                }
+            ),
             (0, 1) when rule == PreconditionRule.MatchOrCreate && noneMatch[0]?.Trim() == "*" => new(0, false, null),
             (1, 0) when match[0]?.Trim() == "*" => new(null, true, null),
             (> 0, 0) when EntityTag.VersionAmong(match) is { } version => new(version, false, null),

@@ -4,7 +4,8 @@ namespace NetworkBackend.Api.Http.Conditionals;
 /// <param name="grains">Asks a silo.</param>
 /// <param name="clock">The clock.</param>
 /// <param name="ownSilo">The silo of this process, which no restore leaves running; null in a gateway without one.</param>
-internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILocalSiloDetails? ownSilo = null) : ISingleton
+internal sealed class RestoreTime(IGrainFactory grains, TimeProvider clock, ILocalSiloDetails? ownSilo = null)
+    : ISingleton
 {
     /// <summary>No restore is as quick as this.</summary>
     private static readonly TimeSpan holds = TimeSpan.FromSeconds(1);

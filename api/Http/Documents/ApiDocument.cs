@@ -13,7 +13,10 @@ internal static class ApiDocument
 
     /// <param name="services">The container.</param>
     /// <param name="webhooks">Describes the requests that this server sends.</param>
-    public static void Add(IServiceCollection services, Func<OpenApiDocument, OpenApiDocumentTransformerContext, CancellationToken, Task> webhooks)
+    public static void Add(
+        IServiceCollection services,
+        Func<OpenApiDocument, OpenApiDocumentTransformerContext, CancellationToken, Task> webhooks
+    )
     {
         services.AddSingleton<Examples>();
         services.AddOpenApi("v1", options =>
@@ -28,22 +31,40 @@ internal static class ApiDocument
         });
     }
 
-    private static async Task Document(OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken cancellation)
+    private static async Task Document(
+        OpenApiDocument document,
+        OpenApiDocumentTransformerContext context,
+        CancellationToken cancellation
+    )
     {
         var texts = context.ApplicationServices.GetRequiredService<ReferenceTexts>();
-        document.Info = new() { Title = "Recovery network", Version = "1", Description = texts.Description };
-        document.Servers = [new() { Url = "/", Description = "This installation" }];
-        document.Tags = texts.Groups.SelectMany(it => it.Tags).Union(texts.Tags.Keys)
-            .Select(it => new OpenApiTag { Name = it, Description = texts.Tags[it] }).ToHashSet();
-        document.AddExtension(TagGroup.Extension, new JsonNodeExtension(JsonSerializer.SerializeToNode(texts.Groups, JsonSerializerOptions.Web)!));
-
-        document.AddComponent(Scheme, new OpenApiSecurityScheme
+        document.Info = new()
         {
-            Type = SecuritySchemeType.Http,
-            Scheme = "bearer",
-            BearerFormat = "rbs_{id}_{secret}",
-            Description = "An API key, or an access token from an issuer that this installation trusts.",
-        });
+            Title = "Recovery network",
+            Version = "1",
+            Description = texts.Description,
+        };
+        document.Servers = [new() { Url = "/", Description = "This installation" }];
+        document.Tags = texts
+            .Groups.SelectMany(it => it.Tags)
+            .Union(texts.Tags.Keys)
+            .Select(it => new OpenApiTag { Name = it, Description = texts.Tags[it] })
+            .ToHashSet();
+        document.AddExtension(
+            TagGroup.Extension,
+            new JsonNodeExtension(JsonSerializer.SerializeToNode(texts.Groups, JsonSerializerOptions.Web)!)
+        );
+
+        document.AddComponent(
+            Scheme,
+            new OpenApiSecurityScheme
+            {
+                Type = SecuritySchemeType.Http,
+                Scheme = "bearer",
+                BearerFormat = "rbs_{id}_{secret}",
+                Description = "An API key, or an access token from an issuer that this installation trusts.",
+            }
+        );
         var problem = await context.GetOrCreateSchemaAsync(typeof(ProblemBody), null, cancellation);
         document.AddComponent("Problem", problem);
         foreach (var (member, type) in new[] { ("since", typeof(SinceBody)), ("difference", typeof(DifferenceBody)) })
@@ -62,11 +83,13 @@ internal static class ApiDocument
     /// <summary>The schemas of requests have only what can be written, so that generated clients offer nothing else.</summary>
     private static void DescribeRoundTrips(OpenApiDocument document)
     {
-        foreach (var write in from path in document.Paths.Values
-                              where path.Operations?.ContainsKey(HttpMethod.Get) == true
-                              from operation in path.Operations!
-                              where operation.Key == HttpMethod.Put || operation.Key == HttpMethod.Patch
-                              select operation.Value)
+        foreach (
+            var write in from path in document.Paths.Values
+            where path.Operations?.ContainsKey(HttpMethod.Get) == true
+            from operation in path.Operations!
+            where operation.Key == HttpMethod.Put || operation.Key == HttpMethod.Patch
+            select operation.Value
+        )
         {
             write.Description += " It also takes what `GET` returned, and ignores the read-only fields.";
         }
@@ -75,15 +98,20 @@ internal static class ApiDocument
     /// <summary>A JSON Feed is no string. It gets no type, so that generated clients still return every format as a stream.</summary>
     private static void DescribeJsonFeeds(OpenApiDocument document)
     {
-        var feeds = from path in document.Paths.Values
-                    from operation in path.Operations ?? []
-                    from response in operation.Value.Responses ?? []
-                    from content in response.Value.Content ?? new Dictionary<string, OpenApiMediaType>()
-                    where content.Key.StartsWith("application/feed+json", StringComparison.Ordinal)
-                    select content.Value;
+        var feeds =
+            from path in document.Paths.Values
+            from operation in path.Operations ?? []
+            from response in operation.Value.Responses ?? []
+            from content in response.Value.Content ?? new Dictionary<string, OpenApiMediaType>()
+            where content.Key.StartsWith("application/feed+json", StringComparison.Ordinal)
+            select content.Value;
         foreach (var feed in feeds)
         {
-            feed.Schema = new OpenApiSchema { Format = "binary", Description = "A JSON object as in https://jsonfeed.org/version/1.1." };
+            feed.Schema = new OpenApiSchema
+            {
+                Format = "binary",
+                Description = "A JSON object as in https://jsonfeed.org/version/1.1.",
+            };
         }
     }
 
@@ -91,12 +119,16 @@ internal static class ApiDocument
     private static void InlineFiles(OpenApiDocument document)
     {
         Dictionary<string, OpenApiMediaType> none = [];
-        foreach (var body in from path in document.Paths.Values
-                             from operation in path.Operations ?? []
-                             from content in (operation.Value.Responses?.Values.Select(it => it.Content) ?? []).Append(operation.Value.RequestBody?.Content)
-                             from type in content ?? none
-                             where type.Value.Schema is OpenApiSchemaReference { Reference.Id: nameof(IFormFile) }
-                             select type.Value)
+        foreach (
+            var body in from path in document.Paths.Values
+            from operation in path.Operations ?? []
+            from content in (operation.Value.Responses?.Values.Select(it => it.Content) ?? []).Append(
+                operation.Value.RequestBody?.Content
+            )
+            from type in content ?? none
+            where type.Value.Schema is OpenApiSchemaReference { Reference.Id: nameof(IFormFile) }
+            select type.Value
+        )
         {
             body.Schema = new OpenApiSchema { Type = JsonSchemaType.String, Format = "binary" };
         }

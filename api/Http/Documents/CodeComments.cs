@@ -19,18 +19,22 @@ internal static partial class CodeComments
     public static string? Of(Type type) => all.Value.GetValueOrDefault($"T:{NameOf(type)}");
 
     /// <summary>The comment of a property; null if it has none.</summary>
-    public static string? Of(MemberInfo property) => all.Value.GetValueOrDefault($"P:{NameOf(property.DeclaringType!)}.{property.Name}");
+    public static string? Of(MemberInfo property) =>
+        all.Value.GetValueOrDefault($"P:{NameOf(property.DeclaringType!)}.{property.Name}");
 
     private static string? NameOf(Type type) => type.FullName?.Replace('+', '.');
 
     private static FrozenDictionary<string, string> Read()
     {
         var file = Path.Combine(AppContext.BaseDirectory, $"{typeof(CodeComments).Assembly.GetName().Name}.xml");
-        return !File.Exists(file) ? FrozenDictionary<string, string>.Empty
-            : (from member in XDocument.Load(file).Descendants("member")
-               let name = member.Attribute("name")!.Value
-               where name[0] is 'T' or 'P' && member.Element("summary") is not null
-               select KeyValuePair.Create(name, Blanks().Replace(Text(member.Element("summary")!), " ").Trim())).ToFrozenDictionary();
+        return !File.Exists(file)
+            ? FrozenDictionary<string, string>.Empty
+            : (
+                from member in XDocument.Load(file).Descendants("member")
+                let name = member.Attribute("name")!.Value
+                where name[0] is 'T' or 'P' && member.Element("summary") is not null
+                select KeyValuePair.Create(name, Blanks().Replace(Text(member.Element("summary")!), " ").Trim())
+            ).ToFrozenDictionary();
     }
 
     /// <summary>The text, with backticks around code.</summary>
@@ -39,21 +43,24 @@ internal static partial class CodeComments
         StringBuilder text = new();
         foreach (var node in comment.Nodes())
         {
-            text.Append(node switch
-            {
-                XText it => it.Value,
-                XElement { Name.LocalName: "c" } it => $"`{it.Value}`",
-                XElement { Name.LocalName: "see" or "paramref" } it => $"`{FieldOf(it.FirstAttribute!.Value)}`",
-                XElement it => Text(it),
-                _ => "",
-            });
+            text.Append(
+                node switch
+                {
+                    XText it => it.Value,
+                    XElement { Name.LocalName: "c" } it => $"`{it.Value}`",
+                    XElement { Name.LocalName: "see" or "paramref" } it => $"`{FieldOf(it.FirstAttribute!.Value)}`",
+                    XElement it => Text(it),
+                    _ => "",
+                }
+            );
         }
 
         return text.ToString();
     }
 
     /// <summary>The field's name in JSON.</summary>
-    private static string FieldOf(string member) => JsonNamingPolicy.CamelCase.ConvertName(member.Split('(')[0].Split('.')[^1]);
+    private static string FieldOf(string member) =>
+        JsonNamingPolicy.CamelCase.ConvertName(member.Split('(')[0].Split('.')[^1]);
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Blanks();

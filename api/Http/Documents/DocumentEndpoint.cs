@@ -11,7 +11,11 @@ namespace NetworkBackend.Api.Http.Documents;
 internal sealed class DocumentEndpoint([FromKeyedServices("v1")] IOpenApiDocumentProvider provider) : ISingleton
 {
     /// <summary>Without indentation, which would double the size.</summary>
-    private static readonly JsonSerializerOptions compact = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, MaxDepth = 256 };
+    private static readonly JsonSerializerOptions compact = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        MaxDepth = 256,
+    };
 
     private readonly SharedResult<Representation> generated = new();
 
@@ -33,6 +37,11 @@ internal sealed class DocumentEndpoint([FromKeyedServices("v1")] IOpenApiDocumen
         var document = await provider.GetOpenApiDocumentAsync();
         var indented = await document.SerializeAsync(OpenApiSpecVersion.OpenApi3_1, OpenApiConstants.Json);
         var body = JsonSerializer.SerializeToUtf8Bytes(JsonSerializer.Deserialize<JsonElement>(indented), compact);
-        return new(body, "application/json; charset=utf-8", EntityTag.Of(body), System.IO.Compression.CompressionLevel.Optimal);
+        return new(
+            body,
+            "application/json; charset=utf-8",
+            EntityTag.Of(body),
+            System.IO.Compression.CompressionLevel.Optimal
+        );
     }
 }

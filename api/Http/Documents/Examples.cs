@@ -23,8 +23,7 @@ internal interface IExamples
 /// </summary>
 internal sealed class Examples(IEnumerable<IExamples> concepts)
 {
-    private const string Problem =
-        """
+    private const string Problem = """
         {
           "type": "/problems/body.invalid",
           "title": "The request is malformed",
@@ -39,7 +38,9 @@ internal sealed class Examples(IEnumerable<IExamples> concepts)
 
     private readonly IExamples[] _concepts = [.. concepts];
 
-    private readonly Dictionary<Type, string> _schemas = concepts.SelectMany(it => it.Schemas).Append(KeyValuePair.Create(typeof(ProblemBody), Problem))
+    private readonly Dictionary<Type, string> _schemas = concepts
+        .SelectMany(it => it.Schemas)
+        .Append(KeyValuePair.Create(typeof(ProblemBody), Problem))
         .ToDictionary();
 
     private readonly JsonElement _recorded = Read();
@@ -48,16 +49,21 @@ internal sealed class Examples(IEnumerable<IExamples> concepts)
     public JsonNode? OfRequest(string operation) => Recorded("requests", operation);
 
     /// <summary>An example of a response. A list has one element.</summary>
-    public JsonNode? Of(Type response) => _schemas.TryGetValue(response, out var example) ? JsonNode.Parse(example)
+    public JsonNode? Of(Type response) =>
+        _schemas.TryGetValue(response, out var example) ? JsonNode.Parse(example)
         : response.IsGenericType && response.GetGenericTypeDefinition() == typeof(ListResponse<>)
-            ? Of(response.GetGenericArguments()[0]) is { } element ? new JsonObject { ["items"] = new JsonArray(element), ["next"] = null } : null
+            ? Of(response.GetGenericArguments()[0]) is { } element
+                    ? new JsonObject { ["items"] = new JsonArray(element), ["next"] = null }
+                : null
         : Recorded("responses", response.Name);
 
     /// <summary>One request with its own response; null if none is recorded.</summary>
-    public RecordedCall? CallOf(string operation) => Recorded("calls", operation)?.Deserialize<RecordedCall>(JsonSerializerOptions.Web);
+    public RecordedCall? CallOf(string operation) =>
+        Recorded("calls", operation)?.Deserialize<RecordedCall>(JsonSerializerOptions.Web);
 
     /// <summary>An example of an event stream.</summary>
-    public string? StreamOf(Operation operation) => _concepts.Select(it => it.Stream(operation, this)).FirstOrDefault(it => it is not null);
+    public string? StreamOf(Operation operation) =>
+        _concepts.Select(it => it.Stream(operation, this)).FirstOrDefault(it => it is not null);
 
     private JsonNode? Recorded(string part, string name) =>
         _recorded.GetProperty(part).TryGetProperty(name, out var example) ? JsonNode.Parse(example.GetRawText()) : null;

@@ -9,25 +9,42 @@ internal static class Fields
     private static readonly OpenApiSchema Text = new() { Type = JsonSchemaType.String };
     private static readonly OpenApiSchema Number = new() { Type = JsonSchemaType.Integer };
 
-    public static IReadOnlyDictionary<string, OpenApiHeader> All { get; } = new Dictionary<string, OpenApiHeader>(StringComparer.Ordinal)
-    {
-        ["Deprecation"] = Of("The date from which the operation is deprecated (RFC 9745).", Text),
-        ["ETag"] = Of("The version of this representation. Send it as If-None-Match to read, or as If-Match to change. A 412 has the current version.", Text),
-        ["Idempotency-Replayed"] = Of(
-            "Present if this is the stored response to an earlier identical request.",
-            new() { Type = JsonSchemaType.String, Enum = [JsonValue.Create("true")] }),
-        ["Link"] = Of(
-            "The next page, with rel=\"next\"; absent on the last page. For feeds also their own URL, with rel=\"self\", and the hub, with rel=\"hub\". "
-            + "For an earlier version of a file the newest one, with rel=\"latest-version\".", Text),
-        ["Location"] = Of("The URL of the created resource, or the target of the redirect.", Text),
-        ["RateLimit"] = Of("The remaining quota, and the seconds until it resets (draft-ietf-httpapi-ratelimit-headers).", Text),
-        ["RateLimit-Policy"] = Of("The rate limit that applies to the request.", Text),
-        ["Retry-After"] = Of("The number of seconds to wait before a retry.", Number),
-        ["Sunset"] = Of("The earliest date on which the operation is removed (RFC 8594).", Text),
-        ["WWW-Authenticate"] = Of("How to authenticate.", Text),
-        ["X-Position"] = Of("The position of the change in the event log, for If-Position. Absent if nothing was recorded.", Number),
-        ["X-Trace-Id"] = Of("The id of the request. Quote it when you ask for support.", new() { Type = JsonSchemaType.String, Pattern = "^[0-9a-f]{32}$" }),
-    };
+    public static IReadOnlyDictionary<string, OpenApiHeader> All { get; } =
+        new Dictionary<string, OpenApiHeader>(StringComparer.Ordinal)
+        {
+            ["Deprecation"] = Of("The date from which the operation is deprecated (RFC 9745).", Text),
+            ["ETag"] = Of(
+                "The version of this representation. Send it as If-None-Match to read, or as If-Match to change. A 412 has the current version.",
+                Text
+            ),
+            ["Idempotency-Replayed"] = Of(
+                "Present if this is the stored response to an earlier identical request.",
+                new() { Type = JsonSchemaType.String, Enum = [JsonValue.Create("true")] }
+            ),
+            ["Link"] = Of(
+                "The next page, with rel=\"next\"; absent on the last page. For feeds also their own URL, with rel=\"self\", and the hub, with rel=\"hub\". "
+                    + "For an earlier version of a file the newest one, with rel=\"latest-version\".",
+                Text
+            ),
+            ["Location"] = Of("The URL of the created resource, or the target of the redirect.", Text),
+            ["RateLimit"] = Of(
+                "The remaining quota, and the seconds until it resets (draft-ietf-httpapi-ratelimit-headers).",
+                Text
+            ),
+            ["RateLimit-Policy"] = Of("The rate limit that applies to the request.", Text),
+            ["Retry-After"] = Of("The number of seconds to wait before a retry.", Number),
+            ["Sunset"] = Of("The earliest date on which the operation is removed (RFC 8594).", Text),
+            ["WWW-Authenticate"] = Of("How to authenticate.", Text),
+            ["X-Position"] = Of(
+                "The position of the change in the event log, for If-Position. Absent if nothing was recorded.",
+                Number
+            ),
+            ["X-Trace-Id"] = Of(
+                "The id of the request. Quote it when you ask for support.",
+                new() { Type = JsonSchemaType.String, Pattern = "^[0-9a-f]{32}$" }
+            ),
+        };
 
-    private static OpenApiHeader Of(string description, OpenApiSchema schema) => new() { Description = description, Schema = schema };
+    private static OpenApiHeader Of(string description, OpenApiSchema schema) =>
+        new() { Description = description, Schema = schema };
 }

@@ -18,7 +18,11 @@ internal static class OperationRules
     /// <summary>The limit for all request headers together, in bytes.</summary>
     private const int LongestField = 32 * 1024;
 
-    public static async Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellation)
+    public static async Task Describe(
+        OpenApiOperation operation,
+        OpenApiOperationTransformerContext context,
+        CancellationToken cancellation
+    )
     {
         var metadata = context.Description.ActionDescriptor.EndpointMetadata;
         if (metadata.OfType<Operation>().SingleOrDefault() is not { } described)
@@ -32,11 +36,16 @@ internal static class OperationRules
         operation.OperationId = described.Name;
         operation.Deprecated = described.Deprecated is not null;
         var texts = context.ApplicationServices.GetRequiredService<ReferenceTexts>();
-        var access = string.Join(' ', new[] { DescriptionOf(described), RequestCosts.Sentence(described) }.OfType<string>());
+        var access = string.Join(
+            ' ',
+            new[] { DescriptionOf(described), RequestCosts.Sentence(described) }.OfType<string>()
+        );
         var rules = texts.Rules.Where(rule => rule.Operations.Any(it => it.Name == described.Name));
         operation.Description = string.Join("\n\n", rules.Select(it => it.Text).Prepend(access));
-        operation.Security = (described.Permission is null && !described.NeedsKey) || described.NeedsNoKey ? [new(), Secured(context.Document)]
-            : [Secured(context.Document)];
+        operation.Security =
+            (described.Permission is null && !described.NeedsKey) || described.NeedsNoKey
+                ? [new(), Secured(context.Document)]
+                : [Secured(context.Document)];
         foreach (var body in metadata.OfType<DescribedBody>())
         {
             operation.RequestBody = new OpenApiRequestBody
@@ -44,24 +53,43 @@ internal static class OperationRules
                 Required = true,
                 Content = new Dictionary<string, OpenApiMediaType>
                 {
-                    [body.MediaType] = new() { Schema = await context.GetOrCreateSchemaAsync(body.Type, null, cancellation) },
+                    [body.MediaType] = new()
+                    {
+                        Schema = await context.GetOrCreateSchemaAsync(body.Type, null, cancellation),
+                    },
                 },
             };
         }
 
         operation.Parameters ??= [];
         DescribeIds(operation.Parameters, metadata.OfType<MethodInfo>().Single(), texts);
-        foreach (var parameter in metadata.OfType<QueryParameter>().Select(Query).Concat(
-            metadata.OfType<FieldParameter>().Select(it => Header(it.Name, it.Description)))
-            .Concat(HttpMethods.IsGet(method) ? OfReads(described) : described.IsProtocol ? [] : OfWrites(described)).Append(ActingFor))
+        foreach (
+            var parameter in metadata
+                .OfType<QueryParameter>()
+                .Select(Query)
+                .Concat(metadata.OfType<FieldParameter>().Select(it => Header(it.Name, it.Description)))
+                .Concat(
+                    HttpMethods.IsGet(method) ? OfReads(described)
+                    : described.IsProtocol ? []
+                    : OfWrites(described)
+                )
+                .Append(ActingFor)
+        )
         {
             operation.Parameters.Add(parameter);
         }
 
-        foreach (var parameter in operation.Parameters.OfType<OpenApiParameter>().Where(
-            it => it is { In: ParameterLocation.Path or ParameterLocation.Query, Schema.Enum: null or { Count: 0 } }))
+        foreach (
+            var parameter in operation
+                .Parameters.OfType<OpenApiParameter>()
+                .Where(it =>
+                    it is { In: ParameterLocation.Path or ParameterLocation.Query, Schema.Enum: null or { Count: 0 } }
+                )
+        )
         {
-            parameter.Example ??= texts.ParameterExamples.TryGetValue(parameter.Name!, out var text) ? JsonNode.Parse(text) : null;
+            parameter.Example ??= texts.ParameterExamples.TryGetValue(parameter.Name!, out var text)
+                ? JsonNode.Parse(text)
+                : null;
         }
 
         foreach (var content in operation.RequestBody?.Content?.Values ?? [])
@@ -81,14 +109,14 @@ internal static class OperationRules
             { Own: Role.Operator, Oneself: false } => "Only for operators.",
             { NotOperators: true } => "Only for the person concerned.",
             { Own: Role.Operator } => "For operators and the person concerned.",
-            var access =>
-                $"For the role `{access.Own.ToString().ToLowerInvariant()}` and above in "
+            var access => $"For the role `{access.Own.ToString().ToLowerInvariant()}` and above in "
                 + $"{access.Whose}{(access.Oneself ? ", and for the person concerned" : "")}.",
         };
         return described switch
         {
             { Permission: { } permission } => $"{who} Permission: `{permission}`.",
-            { PermissionForMore: { } permission } => $"{who} A key with scopes needs `{permission}` to see more than the public.",
+            { PermissionForMore: { } permission } =>
+                $"{who} A key with scopes needs `{permission}` to see more than the public.",
             _ => who,
         };
     }
@@ -98,9 +126,16 @@ internal static class OperationRules
 
     private static void DescribeIds(IList<IOpenApiParameter> parameters, MethodInfo handler, ReferenceTexts texts)
     {
-        foreach (var parameter in parameters.OfType<OpenApiParameter>().Where(parameter => parameter.In == ParameterLocation.Path))
+        foreach (
+            var parameter in parameters
+                .OfType<OpenApiParameter>()
+                .Where(parameter => parameter.In == ParameterLocation.Path)
+        )
         {
-            if (handler.GetParameters().SingleOrDefault(it => it.Name == parameter.Name)?.ParameterType is { } type && IdFormats.Of(type) is { } form)
+            if (
+                handler.GetParameters().SingleOrDefault(it => it.Name == parameter.Name)?.ParameterType is { } type
+                && IdFormats.Of(type) is { } form
+            )
             {
                 parameter.Schema = Schema(type);
                 parameter.Description = $"{form.Description}.";
@@ -121,58 +156,121 @@ internal static class OperationRules
 
     private static OpenApiParameter Query(QueryParameter parameter)
     {
-        var one = parameter.Words is null ? Schema(parameter.Type, parameter.Most, parameter.Least) : Schema(parameter.Words);
-        var schema = parameter.IsList ? new OpenApiSchema { Type = JsonSchemaType.Array, Items = one, UniqueItems = true, MaxItems = parameter.Words?.Count }
+        var one = parameter.Words is null
+            ? Schema(parameter.Type, parameter.Most, parameter.Least)
+            : Schema(parameter.Words);
+        var schema = parameter.IsList
+            ? new OpenApiSchema
+            {
+                Type = JsonSchemaType.Array,
+                Items = one,
+                UniqueItems = true,
+                MaxItems = parameter.Words?.Count,
+            }
             : one;
-        return new() { Name = parameter.Name, In = ParameterLocation.Query, Example = ExampleOf(parameter), Description = parameter.Description,
-            Schema = schema, Explode = !parameter.IsList, Required = parameter.IsNeeded };
+        return new()
+        {
+            Name = parameter.Name,
+            In = ParameterLocation.Query,
+            Example = ExampleOf(parameter),
+            Description = parameter.Description,
+            Schema = schema,
+            Explode = !parameter.IsList,
+            Required = parameter.IsNeeded,
+        };
     }
 
     /// <summary>An example of a parameter's type.</summary>
     private static JsonNode? ExampleOf(QueryParameter parameter) =>
-        IdFormats.Of(parameter.Type) is { } form ? form.Example : parameter.Type == typeof(YesOrNo) ? JsonValue.Create(true) : parameter.Type == typeof(int)
-            && parameter.Name != "limit" ? JsonValue.Create(1) : parameter.Type == typeof(DateOnly) ? JsonValue.Create("2027-01-11") : null;
+        IdFormats.Of(parameter.Type) is { } form ? form.Example
+        : parameter.Type == typeof(YesOrNo) ? JsonValue.Create(true)
+        : parameter.Type == typeof(int) && parameter.Name != "limit" ? JsonValue.Create(1)
+        : parameter.Type == typeof(DateOnly) ? JsonValue.Create("2027-01-11")
+        : null;
 
     private static OpenApiParameter ActingFor =>
-        Header("Acting-For", "The organisation for which the person acts. Required for tokens of people with several organisations.",
-            new() { Type = JsonSchemaType.String, Pattern = IdFormats.Of(typeof(OrganisationId))!.Pattern });
+        Header(
+            "Acting-For",
+            "The organisation for which the person acts. Required for tokens of people with several organisations.",
+            new() { Type = JsonSchemaType.String, Pattern = IdFormats.Of(typeof(OrganisationId))!.Pattern }
+        );
 
     private static IEnumerable<OpenApiParameter> OfReads(Operation described) =>
-    [
-        .. described.IsProtocol ? Array.Empty<OpenApiParameter>() : [Header("If-None-Match", "The ETag of your copy. Returns 304 if it is still current.")],
-        .. described.HasRanges ? [Header("Range", "The part to return, such as `bytes=1048576-` to continue a download.")] : Array.Empty<OpenApiParameter>(),
-        Header("If-Position", "The X-Position of an earlier write that the response must include.",
-            new() { Type = JsonSchemaType.Integer, Minimum = "0", Maximum = $"{long.MaxValue}" }),
-    ];
+        [
+            .. described.IsProtocol
+                ? Array.Empty<OpenApiParameter>()
+                : [Header("If-None-Match", "The ETag of your copy. Returns 304 if it is still current.")],
+            .. described.HasRanges
+                ? [Header("Range", "The part to return, such as `bytes=1048576-` to continue a download.")]
+                : Array.Empty<OpenApiParameter>(),
+            Header(
+                "If-Position",
+                "The X-Position of an earlier write that the response must include.",
+                new()
+                {
+                    Type = JsonSchemaType.Integer,
+                    Minimum = "0",
+                    Maximum = $"{long.MaxValue}",
+                }
+            ),
+        ];
 
     private static IEnumerable<OpenApiParameter> OfWrites(Operation described)
     {
-        yield return Header("Idempotency-Key",
+        yield return Header(
+            "Idempotency-Key",
             "1 to 255 visible ASCII characters. The same request with the same key returns the first response again. "
-            + "Keys never expire, so use new ones to repeat an import.", new() { Type = JsonSchemaType.String, MinLength = 1, MaxLength = 255 });
+                + "Keys never expire, so use new ones to repeat an import.",
+            new()
+            {
+                Type = JsonSchemaType.String,
+                MinLength = 1,
+                MaxLength = 255,
+            }
+        );
         var match = described.Precondition switch
         {
             PreconditionRule.Match => Header("If-Match", "The ETag of the version that you change."),
-            PreconditionRule.MatchOrCreate => Header("If-Match", "The ETag of the version that you change. Required unless you send If-None-Match."),
+            PreconditionRule.MatchOrCreate => Header(
+                "If-Match",
+                "The ETag of the version that you change. Required unless you send If-None-Match."
+            ),
             _ => Header("If-Match", "Optional. If the ETag is not current, the request fails and changes nothing."),
         };
         match.Required = described.Precondition == PreconditionRule.Match;
         yield return match;
         if (described.Precondition == PreconditionRule.MatchOrCreate)
         {
-            yield return Header("If-None-Match", "Send * to create the resource.", new() { Type = JsonSchemaType.String, Enum = [JsonValue.Create("*")] });
+            yield return Header(
+                "If-None-Match",
+                "Send * to create the resource.",
+                new() { Type = JsonSchemaType.String, Enum = [JsonValue.Create("*")] }
+            );
         }
     }
 
     private static OpenApiParameter Header(string name, string description, OpenApiSchema? schema = null) =>
-        new() { Name = name, In = ParameterLocation.Header, Description = description, Schema = schema ?? Schema(typeof(string), LongestField) };
+        new()
+        {
+            Name = name,
+            In = ParameterLocation.Header,
+            Description = description,
+            Schema = schema ?? Schema(typeof(string), LongestField),
+        };
 
-    private static OpenApiSchema Schema(IEnumerable<string> words) => new() { Type = JsonSchemaType.String, Enum = [.. words.Select(word => (JsonNode)word)] };
+    private static OpenApiSchema Schema(IEnumerable<string> words) =>
+        new() { Type = JsonSchemaType.String, Enum = [.. words.Select(word => (JsonNode)word)] };
 
     private static OpenApiSchema Schema(Type type, int? most = null, int least = 1) =>
         type == typeof(YesOrNo) ? new() { Type = JsonSchemaType.Boolean }
         : type.IsEnum ? Schema(EnumNames.All(type))
-        : type == typeof(int) ? new() { Type = JsonSchemaType.Integer, Minimum = $"{least}", Maximum = $"{most ?? int.MaxValue}" }
+        : type == typeof(int)
+            ? new()
+            {
+                Type = JsonSchemaType.Integer,
+                Minimum = $"{least}",
+                Maximum = $"{most ?? int.MaxValue}",
+            }
         : type == typeof(DateTimeOffset) ? new() { Type = JsonSchemaType.String, Format = "date-time" }
         : type == typeof(DateOrTime) ? new() { Type = JsonSchemaType.String, Pattern = DateOrTime.Pattern }
         : type == typeof(DateOnly) ? new() { Type = JsonSchemaType.String, Format = "date" }

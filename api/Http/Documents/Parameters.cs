@@ -12,8 +12,15 @@ namespace NetworkBackend.Api.Http.Documents;
 /// <param name="Most">The maximum length of a text, or the maximum of a number.</param>
 /// <param name="Least">The minimum of a number.</param>
 internal sealed record QueryParameter(
-    string Name, string Description, Type Type, IReadOnlyList<string>? Words = null, bool IsList = false, bool IsNeeded = false, int? Most = null,
-    int Least = 1);
+    string Name,
+    string Description,
+    Type Type,
+    IReadOnlyList<string>? Words = null,
+    bool IsList = false,
+    bool IsNeeded = false,
+    int? Most = null,
+    int Least = 1
+);
 
 /// <summary>Documents a request header that only some operations read.</summary>
 /// <param name="Name">Its name.</param>
@@ -32,26 +39,58 @@ internal static class Parameters
         endpoint.Metadata.Add(new FieldParameter(name, description));
 
     /// <summary>Documents an optional query parameter.</summary>
-    public static void Takes(this EndpointBuilder endpoint, string name, string description, Type? type = null, int? most = null, int least = 1) =>
-        endpoint.Metadata.Add(new QueryParameter(name, description, type ?? typeof(string), Most: most, Least: least));
+    public static void Takes(
+        this EndpointBuilder endpoint,
+        string name,
+        string description,
+        Type? type = null,
+        int? most = null,
+        int least = 1
+    ) => endpoint.Metadata.Add(new QueryParameter(name, description, type ?? typeof(string), Most: most, Least: least));
 
     /// <summary>Documents a required query parameter.</summary>
-    public static void Needs(this EndpointBuilder endpoint, string name, string description, Type? type = null, int? most = null) =>
-        endpoint.Metadata.Add(new QueryParameter(name, description, type ?? typeof(string), IsNeeded: true, Most: most));
+    public static void Needs(
+        this EndpointBuilder endpoint,
+        string name,
+        string description,
+        Type? type = null,
+        int? most = null
+    ) =>
+        endpoint.Metadata.Add(
+            new QueryParameter(name, description, type ?? typeof(string), IsNeeded: true, Most: most)
+        );
 
     /// <summary>Documents a query parameter with a fixed set of values.</summary>
-    public static void TakesWord(this EndpointBuilder endpoint, string name, string description, IReadOnlyList<string> words) =>
-        endpoint.Metadata.Add(new QueryParameter(name, description, typeof(string), words));
+    public static void TakesWord(
+        this EndpointBuilder endpoint,
+        string name,
+        string description,
+        IReadOnlyList<string> words
+    ) => endpoint.Metadata.Add(new QueryParameter(name, description, typeof(string), words));
 
     /// <summary>Documents a query parameter that is a comma-separated list of fixed values.</summary>
-    public static void TakesWords(this EndpointBuilder endpoint, string name, string description, IReadOnlyList<string> words) =>
-        endpoint.Metadata.Add(new QueryParameter(name, description, typeof(string), words, IsList: true));
+    public static void TakesWords(
+        this EndpointBuilder endpoint,
+        string name,
+        string description,
+        IReadOnlyList<string> words
+    ) => endpoint.Metadata.Add(new QueryParameter(name, description, typeof(string), words, IsList: true));
 
     /// <summary>Documents the parameters of pagination.</summary>
     public static void TakesPage(this EndpointBuilder endpoint, int usual = Page.Usual, int largest = Page.Largest)
     {
         endpoint.Takes(
-            "limit", FormattableString.Invariant($"The maximum number of items on the page, from 1 to {largest}. Default: {usual}."), typeof(int), largest);
-        endpoint.Takes("cursor", "The position from which to continue. Copy it from `next` in the previous response.", most: Cursor.Longest);
+            "limit",
+            FormattableString.Invariant(
+                $"The maximum number of items on the page, from 1 to {largest}. Default: {usual}."
+            ),
+            typeof(int),
+            largest
+        );
+        endpoint.Takes(
+            "cursor",
+            "The position from which to continue. Copy it from `next` in the previous response.",
+            most: Cursor.Longest
+        );
     }
 }

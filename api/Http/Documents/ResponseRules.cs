@@ -20,7 +20,9 @@ internal static class ResponseRules
 
     public static void AddComponents(OpenApiDocument document, IServiceProvider services)
     {
-        var unused = services.GetRequiredService<ApiOperations>().All.Any(it => it.Deprecated is not null) ? [] : Deprecation.Fields;
+        var unused = services.GetRequiredService<ApiOperations>().All.Any(it => it.Deprecated is not null)
+            ? []
+            : Deprecation.Fields;
         foreach (var (name, field) in Fields.All.Where(it => !unused.Contains(it.Key)))
         {
             document.AddComponent(name, field);
@@ -49,11 +51,18 @@ internal static class ResponseRules
         operation.Responses["405"] = Refusal(document, 405, [GatewayProblems.MethodNotAllowed.Code], []);
         foreach (var status in new[] { 400, 503 })
         {
-            operation.Responses[$"{status}"] = new OpenApiResponseReference(shared.First(it => it.Key.Status == status).Value, document);
+            operation.Responses[$"{status}"] = new OpenApiResponseReference(
+                shared.First(it => it.Key.Status == status).Value,
+                document
+            );
         }
     }
 
-    public static void Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, Operation described)
+    public static void Describe(
+        OpenApiOperation operation,
+        OpenApiOperationTransformerContext context,
+        Operation described
+    )
     {
         var method = context.Description.HttpMethod!;
         var content = operation.Responses?.Values.FirstOrDefault(response => response.Content?.Count > 0)?.Content;
@@ -64,8 +73,15 @@ internal static class ResponseRules
         }
 
         string[] common = described.Deprecated is null ? [] : [.. Deprecation.Fields];
-        string[] fields = [.. FieldsOf(context.Description.ActionDescriptor.EndpointMetadata.OfType<IProducesResponseTypeMetadata>(), method, described),
-            .. common];
+        string[] fields =
+        [
+            .. FieldsOf(
+                context.Description.ActionDescriptor.EndpointMetadata.OfType<IProducesResponseTypeMetadata>(),
+                method,
+                described
+            ),
+            .. common,
+        ];
         operation.Responses = [];
         foreach (var (status, description) in Successes(method, described))
         {
@@ -77,12 +93,17 @@ internal static class ResponseRules
             };
         }
 
-        var refusals = OperationErrors.Of(described, method, context.Description.RelativePath!.Contains('{', StringComparison.Ordinal));
+        var refusals = OperationErrors.Of(
+            described,
+            method,
+            context.Description.RelativePath!.Contains('{', StringComparison.Ordinal)
+        );
         foreach (var codes in ByStatus(refusals).OrderBy(it => it.Key))
         {
-            operation.Responses[$"{codes.Key}"] = described.Deprecated is null && shared.TryGetValue((codes.Key, string.Join(' ', codes)), out var name)
-                ? new OpenApiResponseReference(name, context.Document)
-                : Refusal(context.Document, codes.Key, codes, common);
+            operation.Responses[$"{codes.Key}"] =
+                described.Deprecated is null && shared.TryGetValue((codes.Key, string.Join(' ', codes)), out var name)
+                    ? new OpenApiResponseReference(name, context.Document)
+                    : Refusal(context.Document, codes.Key, codes, common);
         }
     }
 
@@ -90,8 +111,16 @@ internal static class ResponseRules
     private static Dictionary<(int Status, string Codes), string> Shared()
     {
         Dictionary<(int Status, string Codes), string> found = [];
-        Operation @public = new("", ""), @protected = new("", "", "any");
-        foreach (var (kind, described, method) in new[] { ("", @public, "GET"), ("Protected", @protected, "GET"), ("Write", @protected, "POST") })
+        Operation @public = new("", ""),
+            @protected = new("", "", "any");
+        foreach (
+            var (kind, described, method) in new[]
+            {
+                ("", @public, "GET"),
+                ("Protected", @protected, "GET"),
+                ("Write", @protected, "POST"),
+            }
+        )
         {
             foreach (var codes in ByStatus(OperationErrors.Common(described, method)))
             {
@@ -106,30 +135,41 @@ internal static class ResponseRules
     private static IEnumerable<IGrouping<int, string>> ByStatus(IEnumerable<string> codes) =>
         codes.Where(Explanations.All.Errors.ContainsKey).GroupBy(it => Explanations.All.Errors[it].Status);
 
-    private static OpenApiResponse Refusal(OpenApiDocument? document, int status, IEnumerable<string> codes, string[] fields) => new()
-    {
-        Description = ProblemTitles.Of(status),
-        Headers = Headers(document, [.. FieldsOfProblem(status), .. fields]),
-        Content = new Dictionary<string, OpenApiMediaType>
+    private static OpenApiResponse Refusal(
+        OpenApiDocument? document,
+        int status,
+        IEnumerable<string> codes,
+        string[] fields
+    ) =>
+        new()
         {
-            ["application/problem+json"] = new()
+            Description = ProblemTitles.Of(status),
+            Headers = Headers(document, [.. FieldsOfProblem(status), .. fields]),
+            Content = new Dictionary<string, OpenApiMediaType>
             {
-                Schema = new OpenApiSchemaReference("Problem", document),
-                Examples = codes.ToDictionary(code => code, code => (IOpenApiExample)new OpenApiExampleReference(code, document), StringComparer.Ordinal),
+                ["application/problem+json"] = new()
+                {
+                    Schema = new OpenApiSchemaReference("Problem", document),
+                    Examples = codes.ToDictionary(
+                        code => code,
+                        code => (IOpenApiExample)new OpenApiExampleReference(code, document),
+                        StringComparer.Ordinal
+                    ),
+                },
             },
-        },
-    };
+        };
 
-    private static JsonObject Example(string code, Explanation known) => new()
-    {
-        ["type"] = $"/problems/{code}",
-        ["title"] = ProblemTitles.Of(known.Status),
-        ["status"] = known.Status,
-        ["detail"] = known.Text,
-        ["instance"] = "/v1/updates",
-        ["code"] = code,
-        ["traceId"] = "4bf92f3577b34da6a3ce929d0e0e4736",
-    };
+    private static JsonObject Example(string code, Explanation known) =>
+        new()
+        {
+            ["type"] = $"/problems/{code}",
+            ["title"] = ProblemTitles.Of(known.Status),
+            ["status"] = known.Status,
+            ["detail"] = known.Text,
+            ["instance"] = "/v1/updates",
+            ["code"] = code,
+            ["traceId"] = "4bf92f3577b34da6a3ce929d0e0e4736",
+        };
 
     private static IEnumerable<(int Status, string Description)> Successes(string method, Operation described)
     {
@@ -154,7 +194,8 @@ internal static class ResponseRules
         {
             yield return (
                 202,
-                "Done; pending lists the feeds that are not updated yet. Only earlier releases return this: feeds now change together with their updates.");
+                "Done; pending lists the feeds that are not updated yet. Only earlier releases return this: feeds now change together with their updates."
+            );
         }
 
         if (described.MayBeElsewhere)
@@ -173,27 +214,42 @@ internal static class ResponseRules
         }
     }
 
-    private static string[] FieldsOf(IEnumerable<IProducesResponseTypeMetadata> produced, string method, Operation described)
+    private static string[] FieldsOf(
+        IEnumerable<IProducesResponseTypeMetadata> produced,
+        string method,
+        Operation described
+    )
     {
         var isRead = HttpMethods.IsGet(method);
         var type = produced.Select(it => it.Type).FirstOrDefault(it => it is not null);
         return
         [
             .. Always,
-            .. (isRead && !described.IsProtocol) || type?.IsAssignableTo(typeof(ITagged)) == true ? ["ETag"] : Array.Empty<string>(),
-            .. described.IsSubscribable || described.HasRanges || (isRead && type?.IsAssignableTo(typeof(IPaged)) == true) ? ["Link"] : Array.Empty<string>(),
+            .. (isRead && !described.IsProtocol) || type?.IsAssignableTo(typeof(ITagged)) == true
+                ? ["ETag"]
+                : Array.Empty<string>(),
+            .. described.IsSubscribable
+            || described.HasRanges
+            || (isRead && type?.IsAssignableTo(typeof(IPaged)) == true)
+                ? ["Link"]
+                : Array.Empty<string>(),
             .. isRead || described.IsProtocol ? Array.Empty<string>() : ["X-Position", "Idempotency-Replayed"],
         ];
     }
 
-    private static string[] FieldsOfProblem(int status) => status switch
-    {
-        401 => [.. Always, "WWW-Authenticate"],
-        409 or 429 or 503 => [.. Always, "Retry-After"],
-        412 => [.. Always, "ETag"],
-        _ => Always,
-    };
+    private static string[] FieldsOfProblem(int status) =>
+        status switch
+        {
+            401 => [.. Always, "WWW-Authenticate"],
+            409 or 429 or 503 => [.. Always, "Retry-After"],
+            412 => [.. Always, "ETag"],
+            _ => Always,
+        };
 
     private static Dictionary<string, IOpenApiHeader> Headers(OpenApiDocument? document, IEnumerable<string> names) =>
-        names.ToDictionary(name => name, name => (IOpenApiHeader)new OpenApiHeaderReference(name, document), StringComparer.Ordinal);
+        names.ToDictionary(
+            name => name,
+            name => (IOpenApiHeader)new OpenApiHeaderReference(name, document),
+            StringComparer.Ordinal
+        );
 }

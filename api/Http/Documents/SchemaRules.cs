@@ -28,9 +28,14 @@ internal static class SchemaRules
     /// </summary>
     public static string? NameOf(JsonTypeInfo type) =>
         type.Type != typeof(Stream) && IdFormats.Of(Nullable.GetUnderlyingType(type.Type) ?? type.Type) is null
-            ? OpenApiOptions.CreateDefaultSchemaReferenceId(type) : null;
+            ? OpenApiOptions.CreateDefaultSchemaReferenceId(type)
+            : null;
 
-    public static async Task Refine(OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken cancellation)
+    public static async Task Refine(
+        OpenApiSchema schema,
+        OpenApiSchemaTransformerContext context,
+        CancellationToken cancellation
+    )
     {
         var type = Nullable.GetUnderlyingType(context.JsonTypeInfo.Type) ?? context.JsonTypeInfo.Type;
         if (ElementOf(type) is not { } element)
@@ -41,7 +46,9 @@ internal static class SchemaRules
         else if (schema.Type?.HasFlag(JsonSchemaType.Array) == true)
         {
             // For the elements of a nullable list, the framework calls this again with the type of the list.
-            schema.Items = element.GetCustomAttribute<VocabularyAttribute>() is { } words ? Named(element.Name, words) : schema.Items ?? new OpenApiSchema();
+            schema.Items = element.GetCustomAttribute<VocabularyAttribute>() is { } words
+                ? Named(element.Name, words)
+                : schema.Items ?? new OpenApiSchema();
             Name(schema.Items as OpenApiSchema ?? new(), element);
             if (schema.Items is OpenApiSchema { Properties.Count: > 0 } items)
             {
@@ -52,23 +59,29 @@ internal static class SchemaRules
         if (context.JsonPropertyInfo is { } property)
         {
             RefineProperty(schema, property);
-            if (property.AttributeProvider?.GetCustomAttributes(typeof(ItemsLikeAttribute), true) is [ItemsLikeAttribute items])
+            if (
+                property.AttributeProvider?.GetCustomAttributes(typeof(ItemsLikeAttribute), true)
+                is [ItemsLikeAttribute items]
+            )
             {
                 schema.Items = await context.GetOrCreateSchemaAsync(items.Type, null, cancellation);
             }
         }
     }
 
-    private static OpenApiSchema Named(string name, VocabularyAttribute of) => new()
-    {
-        Type = JsonSchemaType.String,
-        Description = of.Description,
-        Enum = [.. of.Words.Select(word => (JsonNode)word)],
-        Metadata = new Dictionary<string, object> { [NameInTheDocument] = name },
-    };
+    private static OpenApiSchema Named(string name, VocabularyAttribute of) =>
+        new()
+        {
+            Type = JsonSchemaType.String,
+            Description = of.Description,
+            Enum = [.. of.Words.Select(word => (JsonNode)word)],
+            Metadata = new Dictionary<string, object> { [NameInTheDocument] = name },
+        };
 
     private static Type? ElementOf(Type type) =>
-        type.IsGenericType && type.GetGenericTypeDefinition() == typeof(ImmutableArray<>) ? type.GetGenericArguments()[0] : null;
+        type.IsGenericType && type.GetGenericTypeDefinition() == typeof(ImmutableArray<>)
+            ? type.GetGenericArguments()[0]
+            : null;
 
     private static void Name(OpenApiSchema schema, Type type, bool mayBeNull = false)
     {
@@ -83,7 +96,14 @@ internal static class SchemaRules
             if (schema.Enum is { } words)
             {
                 // Null is a type of its own here, not a value.
-                schema.Enum = [.. words.Where(it => it?.GetValueKind() == JsonValueKind.String ? EnumNames.IsShown(it.GetValue<string>()) : nothing != 0)];
+                schema.Enum =
+                [
+                    .. words.Where(it =>
+                        it?.GetValueKind() == JsonValueKind.String
+                            ? EnumNames.IsShown(it.GetValue<string>())
+                            : nothing != 0
+                    ),
+                ];
             }
         }
         else if (type == typeof(DateTimeOffset))
@@ -167,8 +187,8 @@ internal static class SchemaRules
     }
 
     private static bool IsLeftOut(JsonPropertyInfo property) =>
-        property.AttributeProvider?.GetCustomAttributes(typeof(JsonIgnoreAttribute), true) is [
-            JsonIgnoreAttribute { Condition: JsonIgnoreCondition.WhenWritingNull }];
+        property.AttributeProvider?.GetCustomAttributes(typeof(JsonIgnoreAttribute), true)
+            is [JsonIgnoreAttribute { Condition: JsonIgnoreCondition.WhenWritingNull }];
 
     private static void Annotate(OpenApiSchema schema, object attribute)
     {

@@ -9,9 +9,10 @@ namespace NetworkBackend.Api.Http.Idempotency;
 internal static class CommandIds
 {
     /// <summary>A hash of credential, method, path and idempotency key, so that no client gets the response of another; a random id without a key.</summary>
-    public static string Of(Caller caller, string method, string path, string? key, string? permission = null) => key is null
-        ? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32))
-        : Digest($"{ScopeOf(caller, permission)?.Value ?? "public"}\n{method}\n{path}\n{key}");
+    public static string Of(Caller caller, string method, string path, string? key, string? permission = null) =>
+        key is null
+            ? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32))
+            : Digest($"{ScopeOf(caller, permission)?.Value ?? "public"}\n{method}\n{path}\n{key}");
 
     /// <summary>A hash of method, path and canonical body. It detects a key that is reused for another request.</summary>
     public static string Fingerprint(string method, string path, ReadOnlySpan<byte> canonicalBody)
@@ -37,15 +38,17 @@ internal static class CommandIds
     }
 
     /// <summary>The API key whose idempotency keys count. A rotation keeps it, so that a program's repeats stay repeats.</summary>
-    private static KeyId? ScopeOf(Caller caller, string? permission) => permission switch
-    {
-        // A repeat returns a secret, which the holder of the other key must not get.
-        "keys.write" or "keys.rotate" => caller.Key,
+    private static KeyId? ScopeOf(Caller caller, string? permission) =>
+        permission switch
+        {
+            // A repeat returns a secret, which the holder of the other key must not get.
+            "keys.write" or "keys.rotate" => caller.Key,
 
-        // A leader can rotate a person's key, and must not learn from a repeat what that person takes part in.
-        "registrations.write" when caller.Person is not null => caller.Key,
-        _ => caller.FirstKey ?? caller.Key,
-    };
+            // A leader can rotate a person's key, and must not learn from a repeat what that person takes part in.
+            "registrations.write" when caller.Person is not null => caller.Key,
+            _ => caller.FirstKey ?? caller.Key,
+        };
 
-    private static string Digest(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+    private static string Digest(string text) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }

@@ -18,7 +18,10 @@ internal static class IdempotencyKey
         }
 
         var text = field.Count == 1 ? field[0]?.Trim() : null;
-        key = text is null ? null : text.StartsWith('"') ? Unquoted(text) : text;
+        key =
+            text is null ? null
+            : text.StartsWith('"') ? Unquoted(text)
+            : text;
         return key is { Length: >= 1 and <= Longest } && key.All(c => c is > ' ' and < '\x7f');
     }
 

@@ -30,16 +30,26 @@ internal sealed record ClientTimeouts
     }
 
     /// <summary>Flushes what was written; false if the client did not read it in time and the connection was aborted.</summary>
-    public async Task<bool> Flush(HttpContext http, CancellationToken over) => await Taken(http, http.Response.BodyWriter.FlushAsync(over).AsTask(), over);
+    public async Task<bool> Flush(HttpContext http, CancellationToken over) =>
+        await Taken(http, http.Response.BodyWriter.FlushAsync(over).AsTask(), over);
 
-    private static ClientTimeouts Of(HttpContext http) => http.RequestServices.GetRequiredService<GatewayOptions>().Timeouts;
+    private static ClientTimeouts Of(HttpContext http) =>
+        http.RequestServices.GetRequiredService<GatewayOptions>().Timeouts;
 
     private async Task SendPieces(HttpContext http, ReadOnlyMemory<byte> bytes)
     {
         // When the client disconnects, the write ends immediately.
-        for (var rest = bytes; rest.Length > 0 && !http.RequestAborted.IsCancellationRequested; rest = rest[Math.Min(Piece, rest.Length)..])
+        for (
+            var rest = bytes;
+            rest.Length > 0 && !http.RequestAborted.IsCancellationRequested;
+            rest = rest[Math.Min(Piece, rest.Length)..]
+        )
         {
-            await Taken(http, http.Response.BodyWriter.WriteAsync(rest[..Math.Min(Piece, rest.Length)]).AsTask(), CancellationToken.None);
+            await Taken(
+                http,
+                http.Response.BodyWriter.WriteAsync(rest[..Math.Min(Piece, rest.Length)]).AsTask(),
+                CancellationToken.None
+            );
         }
     }
 

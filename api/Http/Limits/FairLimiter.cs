@@ -102,7 +102,8 @@ internal class FairLimiter(int atOnce, int mostClients = int.MaxValue) : IDispos
         private bool isFirstOfAll;
 
         public async Task<bool> Wait(CancellationToken aborted) =>
-            (isFirstOfOwn = await own.Turns.WaitAsync(limiter.Longest, aborted)) && (isFirstOfAll = await limiter.all.WaitAsync(limiter.Longest, aborted));
+            (isFirstOfOwn = await own.Turns.WaitAsync(limiter.Longest, aborted))
+            && (isFirstOfAll = await limiter.all.WaitAsync(limiter.Longest, aborted));
 
         public void Dispose()
         {

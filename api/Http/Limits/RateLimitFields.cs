@@ -6,7 +6,10 @@ namespace NetworkBackend.Api.Http.Limits;
 /// <summary>The headers of draft-ietf-httpapi-ratelimit-headers: the policy, the remaining tokens and the time until reset.</summary>
 internal sealed class RateLimitFields(string name, int perMinute)
 {
-    private readonly StringValues policy = string.Create(CultureInfo.InvariantCulture, $"\"{name}\";q={perMinute};w=60");
+    private readonly StringValues policy = string.Create(
+        CultureInfo.InvariantCulture,
+        $"\"{name}\";q={perMinute};w=60"
+    );
 
     // The remaining tokens are rounded down to a thousandth of the limit, so that busy pages can reuse the text.
     private readonly int step = Math.Max(1, perMinute / 1000);
@@ -40,5 +43,6 @@ internal sealed class RateLimitFields(string name, int perMinute)
         return last;
     }
 
-    private string Text(int left, int seconds) => string.Create(CultureInfo.InvariantCulture, $"\"{name}\";r={left};t={seconds}");
+    private string Text(int left, int seconds) =>
+        string.Create(CultureInfo.InvariantCulture, $"\"{name}\";r={left};t={seconds}");
 }

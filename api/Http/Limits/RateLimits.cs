@@ -31,23 +31,25 @@ internal sealed class RateLimits : IDisposable, ISingleton
 {
     private readonly TokenBuckets?[] buckets;
 
-    public RateLimits(GatewayOptions options, TimeProvider clock) => buckets =
-    [
-        TokenBuckets.Of("read", options.ReadsPerMinute, clock),
-        TokenBuckets.Of("write", options.WritesPerMinute, clock),
-        TokenBuckets.Of("rejection", options.RejectionsPerMinute, clock),
-        TokenBuckets.Of("signup", options.SignUpsPerMinute, clock),
-    ];
+    public RateLimits(GatewayOptions options, TimeProvider clock) =>
+        buckets = [
+            TokenBuckets.Of("read", options.ReadsPerMinute, clock),
+            TokenBuckets.Of("write", options.WritesPerMinute, clock),
+            TokenBuckets.Of("rejection", options.RejectionsPerMinute, clock),
+            TokenBuckets.Of("signup", options.SignUpsPerMinute, clock),
+        ];
 
     /// <summary>Takes the cost of a request and writes the headers; returns 0, or the seconds to wait.</summary>
     public int Take(HttpContext http, RateLimitKind allowance, Caller? caller = null, int price = 1) =>
         buckets[(int)allowance]?.Take(http, Of(http, caller), price) ?? 0;
 
     /// <summary>The same when the headers have been sent already.</summary>
-    public int Take(ClientKey client, RateLimitKind allowance, int price) => buckets[(int)allowance]?.Take(client, price, out _) ?? 0;
+    public int Take(ClientKey client, RateLimitKind allowance, int price) =>
+        buckets[(int)allowance]?.Take(client, price, out _) ?? 0;
 
     /// <summary>True when an address has no tokens left. Takes none.</summary>
-    public bool IsSpent(HttpContext http, RateLimitKind allowance) => buckets[(int)allowance]?.IsSpent(Of(http, null)) == true;
+    public bool IsSpent(HttpContext http, RateLimitKind allowance) =>
+        buckets[(int)allowance]?.IsSpent(Of(http, null)) == true;
 
     public void Dispose()
     {
@@ -59,7 +61,9 @@ internal sealed class RateLimits : IDisposable, ISingleton
 
     /// <summary>True for methods that change nothing.</summary>
     internal static bool IsRead(HttpRequest request) =>
-        HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method) || HttpMethods.IsOptions(request.Method);
+        HttpMethods.IsGet(request.Method)
+        || HttpMethods.IsHead(request.Method)
+        || HttpMethods.IsOptions(request.Method);
 
     internal static ClientKey Of(HttpContext http, Caller? caller) =>
         caller?.Key is { } key ? new(key.Value, 0, 0) : Of(http.Connection.RemoteIpAddress);
@@ -79,7 +83,8 @@ internal sealed class RateLimits : IDisposable, ISingleton
         }
 
         var high = BitConverter.ToUInt64(bytes);
-        return address is { AddressFamily: AddressFamily.InterNetworkV6, IsIPv4MappedToIPv6: true } ? new(null, 0xFFFF, BitConverter.ToUInt32(bytes[12..]))
+        return address is { AddressFamily: AddressFamily.InterNetworkV6, IsIPv4MappedToIPv6: true }
+            ? new(null, 0xFFFF, BitConverter.ToUInt32(bytes[12..]))
             : new(null, high, 0);
     }
 }

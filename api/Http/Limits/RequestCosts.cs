@@ -13,7 +13,8 @@ internal static class RequestCosts
 
     /// <summary>The text for the OpenAPI document; null for operations that cost one token.</summary>
     public static string? Sentence(Operation operation) =>
-        operation.HasNewestInMemory ? $"Costs 1 token of the rate limit for reads, or {operation.Cost} for older pages and filtered requests."
+        operation.HasNewestInMemory
+            ? $"Costs 1 token of the rate limit for reads, or {operation.Cost} for older pages and filtered requests."
         : operation.Cost > 1 ? $"Costs {operation.Cost} tokens of the rate limit for reads."
         : null;
 

@@ -88,7 +88,14 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
     private static int ToRead(int capacity) => Math.Max(1, capacity - Math.Max(1, capacity / 4));
 
     private static ConcurrencyLimiter Capacity(int number, int waiting) =>
-        new(new() { PermitLimit = number, QueueLimit = waiting, QueueProcessingOrder = QueueProcessingOrder.OldestFirst });
+        new(
+            new()
+            {
+                PermitLimit = number,
+                QueueLimit = waiting,
+                QueueProcessingOrder = QueueProcessingOrder.OldestFirst,
+            }
+        );
 
     private bool TryAdd(ClientKey client, bool reads)
     {
@@ -157,7 +164,10 @@ internal sealed class RequestLimiter : IDisposable, ISingleton
         private RateLimitLease? second;
 
         /// <summary>How many counters it uses: a read uses two.</summary>
-        public int Has => first is null ? 0 : second is null ? 1 : 2;
+        public int Has =>
+            first is null ? 0
+            : second is null ? 1
+            : 2;
 
         /// <summary>Waits for the capacity; false if there was none.</summary>
         public bool Hold(RateLimitLease lease)
@@ -187,7 +197,8 @@ internal sealed class RequestSlot(RequestLimiter limiter, ClientKey client, bool
     private RequestLimiter.RequestUsage? usage;
 
     /// <summary>Takes the slot; false if there is no capacity.</summary>
-    public async ValueTask<bool> Take() => limiter.IsUnlimited || (usage = await limiter.Enter(client, reads, aborted)) is not null;
+    public async ValueTask<bool> Take() =>
+        limiter.IsUnlimited || (usage = await limiter.Enter(client, reads, aborted)) is not null;
 
     /// <summary>Takes the slot again after it was released.</summary>
     public ValueTask<bool> Return() => usage is null ? Take() : new(true);

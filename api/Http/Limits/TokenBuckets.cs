@@ -20,7 +20,14 @@ internal sealed class TokenBuckets : IDisposable
         var perTick = Math.Max(1, perMinute / 600);
         var period = TimeSpan.FromMinutes(1) * perTick / perMinute;
         fields = new(name, perMinute);
-        options = new() { TokenLimit = perMinute, TokensPerPeriod = perTick, ReplenishmentPeriod = period, QueueLimit = 0, AutoReplenishment = false };
+        options = new()
+        {
+            TokenLimit = perMinute,
+            TokensPerPeriod = perTick,
+            ReplenishmentPeriod = period,
+            QueueLimit = 0,
+            AutoReplenishment = false,
+        };
         make = _ => new(options);
         tending = clock.CreateTimer(_ => Tend(), null, period, period);
     }
@@ -29,7 +36,8 @@ internal sealed class TokenBuckets : IDisposable
     internal int Count => buckets.Count;
 
     /// <summary>The buckets of one limit; null for no limit.</summary>
-    public static TokenBuckets? Of(string name, int perMinute, TimeProvider clock) => perMinute > 0 ? new(name, perMinute, clock) : null;
+    public static TokenBuckets? Of(string name, int perMinute, TimeProvider clock) =>
+        perMinute > 0 ? new(name, perMinute, clock) : null;
 
     /// <summary>Takes the cost of a request and returns the remaining tokens; 0, or the seconds to wait.</summary>
     public int Take(HttpContext http, ClientKey client, int price = 1)

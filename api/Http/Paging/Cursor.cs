@@ -46,7 +46,9 @@ internal static class Cursor
         Sum(list, key, sum);
 
         // The checksum is not a secret: a forged cursor only leads to another position. Databases cannot read a NUL.
-        return sum.SequenceEqual(bytes.AsSpan(1, SumLength)) && Utf8.IsValid(key) && !key.Contains((byte)0) ? Encoding.UTF8.GetString(key) : null;
+        return sum.SequenceEqual(bytes.AsSpan(1, SumLength)) && Utf8.IsValid(key) && !key.Contains((byte)0)
+            ? Encoding.UTF8.GetString(key)
+            : null;
     }
 
     private static void Sum(string list, ReadOnlySpan<byte> key, Span<byte> sum)

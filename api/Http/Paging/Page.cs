@@ -26,7 +26,9 @@ internal sealed record ListResponse<T>(ImmutableArray<T> Items, string? Next) : 
 /// <param name="Limit">The maximum number of elements.</param>
 /// <param name="After">The key of the last element of the previous page.</param>
 /// <param name="Problem">The problem with the request.</param>
-internal sealed record Page(string Path, string Filter, int Limit, string? After, Problem? Problem = null) : IBound, IEndpointParameterMetadataProvider
+internal sealed record Page(string Path, string Filter, int Limit, string? After, Problem? Problem = null)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     public const int Usual = 20;
     public const int Largest = 100;
@@ -38,19 +40,25 @@ internal sealed record Page(string Path, string Filter, int Limit, string? After
     public int Fetch => Limit + 1;
 
     /// <summary>The filter and the limit in canonical order, including the question mark; empty for none.</summary>
-    public string Query => (Filter, Limit) switch
-    {
-        ("", Usual) => "",
-        (_, Usual) => $"?{Filter}",
-        ("", _) => string.Create(CultureInfo.InvariantCulture, $"?limit={Limit}"),
-        _ => string.Create(CultureInfo.InvariantCulture, $"?{Filter}&limit={Limit}"),
-    };
+    public string Query =>
+        (Filter, Limit) switch
+        {
+            ("", Usual) => "",
+            (_, Usual) => $"?{Filter}",
+            ("", _) => string.Create(CultureInfo.InvariantCulture, $"?limit={Limit}"),
+            _ => string.Create(CultureInfo.InvariantCulture, $"?{Filter}&limit={Limit}"),
+        };
 
     /// <summary>The same key in lists whose keys are numbers from 1: 0 on the first page, null if it is not a number.</summary>
-    public int? AfterNumber => int.TryParse(After ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    public int? AfterNumber =>
+        int.TryParse(After ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Creates the page from the fetched elements.</summary>
-    public ListResponse<TResponse> Of<TView, TResponse>(ImmutableArray<TView> fetched, Func<TView, string> key, Func<TView, TResponse> view) =>
+    public ListResponse<TResponse> Of<TView, TResponse>(
+        ImmutableArray<TView> fetched,
+        Func<TView, string> key,
+        Func<TView, TResponse> view
+    ) =>
         fetched.Length <= Limit
             ? new([.. fetched.Select(view)], null)
             : new([.. fetched.Take(Limit).Select(view)], Next(key(fetched[Limit - 1])));

@@ -16,23 +16,27 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     private readonly List<string> filter = [];
 
     public QueryReader(HttpContext http)
-        : this(http.Request.Path.Value!, http.Request.Query)
-    {
-    }
+        : this(http.Request.Path.Value!, http.Request.Query) { }
 
     /// <summary>The problem with all errors; null if there are none.</summary>
     public Problem? Problem => errors.Count == 0 ? null : GatewayProblems.Query.With(errors);
 
     /// <summary>A text that filters the list.</summary>
     public string? Text(string name, int longest = Longest, int shortest = 1) =>
-        Filter(name, text => text.Length < shortest || text.Length > longest ? $"must have {shortest} to {longest} characters" : null);
+        Filter(name, text =>
+            text.Length < shortest || text.Length > longest ? $"must have {shortest} to {longest} characters" : null
+        );
 
     /// <summary>A value of an enum.</summary>
-    public T? Word<T>(string name) where T : struct, Enum
+    public T? Word<T>(string name)
+        where T : struct, Enum
     {
         T value = default;
-        var text = Filter(
-            name, text => Bodies.EnumNames.TryRead(text, out value) ? null : $"must be one of {string.Join(", ", Bodies.EnumNames.All(typeof(T)))}");
+        var text = Filter(name, text =>
+            Bodies.EnumNames.TryRead(text, out value)
+                ? null
+                : $"must be one of {string.Join(", ", Bodies.EnumNames.All(typeof(T)))}"
+        );
         return text is null ? null : value;
     }
 
@@ -44,15 +48,25 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     public ImmutableArray<string> Words(string name, IReadOnlyCollection<string> words)
     {
         ImmutableArray<string> given = [];
-        Filter(name, text => (given = [.. text.Split(',')]).All(words.Contains) && given.Distinct().Count() == given.Length ? null
-            : $"must be a list of these values, separated by commas and without repetition: {string.Join(", ", words)}");
+        Filter(name, text =>
+            (given = [.. text.Split(',')]).All(words.Contains) && given.Distinct().Count() == given.Length
+                ? null
+                : $"must be a list of these values, separated by commas and without repetition: {string.Join(", ", words)}"
+        );
         return given;
     }
 
-    public TId? Id<TId>(string name) where TId : struct, IId<TId>
+    public TId? Id<TId>(string name)
+        where TId : struct, IId<TId>
     {
         TId id = default;
-        return Filter(name, text => TId.TryFrom(text, out id) ? null : $"must be an id: {IdFormats.Of(typeof(TId))!.Description}") is null ? null : id;
+        return
+            Filter(name, text =>
+                TId.TryFrom(text, out id) ? null : $"must be an id: {IdFormats.Of(typeof(TId))!.Description}"
+            )
+                is null
+            ? null
+            : id;
     }
 
     /// <summary>The values of a parameter, for a parser with rules of its own.</summary>
@@ -72,16 +86,22 @@ internal sealed class QueryReader(string path, IQueryCollection query)
     public int? Number(string name, int least = 1)
     {
         var number = 0;
-        var text = Filter(name, text => int.TryParse(
-            text, NumberStyles.None, CultureInfo.InvariantCulture, out number) && number >= least ? null : $"must be a whole number from {least}");
+        var text = Filter(name, text =>
+            int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number) && number >= least
+                ? null
+                : $"must be a whole number from {least}"
+        );
         return text is null ? null : number;
     }
 
     public DateOnly? Day(string name)
     {
         DateOnly day = default;
-        var text = Filter(name, text => DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out day) ? null
-            : "must be a date, e.g. 2026-05-17");
+        var text = Filter(name, text =>
+            DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out day)
+                ? null
+                : "must be a date, e.g. 2026-05-17"
+        );
         return text is null ? null : day;
     }
 
@@ -95,7 +115,16 @@ internal sealed class QueryReader(string path, IQueryCollection query)
         var filters = string.Join('&', filter.Order(StringComparer.Ordinal));
         var cursor = One(parameter);
         var after = cursor is null ? null : Cursor.Read(Paging.Page.List(path, filters), cursor);
-        return new(path, filters, limit, after, Problem ?? (cursor is not null && after is null ? GatewayProblems.CursorInvalid : null)) { UsualLimit = usual };
+        return new(
+            path,
+            filters,
+            limit,
+            after,
+            Problem ?? (cursor is not null && after is null ? GatewayProblems.CursorInvalid : null)
+        )
+        {
+            UsualLimit = usual,
+        };
     }
 
     private int Limit(int usual, int largest)
@@ -106,7 +135,11 @@ internal sealed class QueryReader(string path, IQueryCollection query)
             return usual;
         }
 
-        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var limit) && limit >= 1 && limit <= largest)
+        if (
+            int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var limit)
+            && limit >= 1
+            && limit <= largest
+        )
         {
             return limit;
         }

@@ -6,12 +6,16 @@ namespace NetworkBackend.Api.Http.Paging;
 /// <summary>The cursor key of lists in order of time: a time and an id.</summary>
 internal static class TimeKey
 {
-    public static string Write(DateTimeOffset time, string id) => string.Create(CultureInfo.InvariantCulture, $"{time.UtcTicks} {id}");
+    public static string Write(DateTimeOffset time, string id) =>
+        string.Create(CultureInfo.InvariantCulture, $"{time.UtcTicks} {id}");
 
     /// <summary>Null if the key is invalid.</summary>
-    public static (DateTimeOffset Time, TId Id)? Read<TId>(string? key) where TId : struct, IId<TId> =>
-        key?.Split(' ') is [var ticks, var text] && TId.TryFrom(text, out var id)
-            && long.TryParse(ticks, NumberStyles.None, CultureInfo.InvariantCulture, out var utc) && utc <= DateTimeOffset.MaxValue.UtcTicks
+    public static (DateTimeOffset Time, TId Id)? Read<TId>(string? key)
+        where TId : struct, IId<TId> =>
+        key?.Split(' ') is [var ticks, var text]
+        && TId.TryFrom(text, out var id)
+        && long.TryParse(ticks, NumberStyles.None, CultureInfo.InvariantCulture, out var utc)
+        && utc <= DateTimeOffset.MaxValue.UtcTicks
             ? (new DateTimeOffset(utc, TimeSpan.Zero), id)
             : null;
 }

@@ -14,12 +14,21 @@ internal sealed class ReadYourWritesMiddleware(RequestDelegate next, IGrainFacto
     public const string Condition = "If-Position";
 
     public Task InvokeAsync(HttpContext http) =>
-        http.Request.Headers.ContainsKey(Condition) && (HttpMethods.IsGet(http.Request.Method) || HttpMethods.IsHead(http.Request.Method)) ? Wait(http)
+        http.Request.Headers.ContainsKey(Condition)
+        && (HttpMethods.IsGet(http.Request.Method) || HttpMethods.IsHead(http.Request.Method))
+            ? Wait(http)
             : next(http);
 
     private async Task Wait(HttpContext http)
     {
-        if (!long.TryParse(http.Request.Headers[Condition], NumberStyles.None, CultureInfo.InvariantCulture, out var position))
+        if (
+            !long.TryParse(
+                http.Request.Headers[Condition],
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var position
+            )
+        )
         {
             await GatewayProblems.PositionInvalid.ExecuteAsync(http);
         }

@@ -59,13 +59,20 @@ internal sealed class BindingErrorFilter : IEndpointFilter
 
         var known = http.GetEndpoint()!.Metadata.OfType<QueryParameter>().Select(it => it.Name).ToArray();
         var error = ImmutableArray.Create(
-            known.Length == 0 ? "is unknown; this operation has no parameters" : $"is unknown; the parameters are {string.Join(", ", known)}");
-        var errors = http.Request.Query.Keys.Except(known, StringComparer.Ordinal).Take(Most).Select(
-            name => KeyValuePair.Create(name.Length <= 40 ? name : name[..40] + "…", error));
+            known.Length == 0
+                ? "is unknown; this operation has no parameters"
+                : $"is unknown; the parameters are {string.Join(", ", known)}"
+        );
+        var errors = http
+            .Request.Query.Keys.Except(known, StringComparer.Ordinal)
+            .Take(Most)
+            .Select(name => KeyValuePair.Create(name.Length <= 40 ? name : name[..40] + "…", error));
         return errors.Any() ? GatewayProblems.Query.With(errors.DistinctBy(it => it.Key)) : null;
     }
 
     /// <summary>True for pages that people open from links, which others may have extended with parameters.</summary>
     private static bool IsPageForPeople(HttpRequest request) =>
-        request.Path.Value is { } path && path.EndsWith(".html", StringComparison.Ordinal) && !path.StartsWith("/v1/", StringComparison.Ordinal);
+        request.Path.Value is { } path
+        && path.EndsWith(".html", StringComparison.Ordinal)
+        && !path.StartsWith("/v1/", StringComparison.Ordinal);
 }

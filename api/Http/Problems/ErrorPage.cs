@@ -18,14 +18,34 @@ internal static class ErrorPage
     private sealed record Text(string Title, string Advice);
 
     private sealed record Words(
-        string Language, Text Missing, Text Gone, Text Wrong, Text Closed, Text Large, Text Busy, Text Full, Text Failed, string Front, string Centres,
-        string Call, string Search, string Onward, string Help);
+        string Language,
+        Text Missing,
+        Text Gone,
+        Text Wrong,
+        Text Closed,
+        Text Large,
+        Text Busy,
+        Text Full,
+        Text Failed,
+        string Front,
+        string Centres,
+        string Call,
+        string Search,
+        string Onward,
+        string Help
+    );
 
     private static readonly Words bokmal = new(
         Language: "nb",
-        Missing: new("Siden finnes ikke", "Adressen kan være skrevet feil, eller siden kan være flyttet eller fjernet."),
+        Missing: new(
+            "Siden finnes ikke",
+            "Adressen kan være skrevet feil, eller siden kan være flyttet eller fjernet."
+        ),
         Gone: new("Siden er fjernet", "Det som sto her, er trukket tilbake eller fjernet."),
-        Wrong: new("Adressen stemmer ikke", "Noe i adressen er skrevet slik at vi ikke forstår den. Prøv uten det som står etter spørsmålstegnet."),
+        Wrong: new(
+            "Adressen stemmer ikke",
+            "Noe i adressen er skrevet slik at vi ikke forstår den. Prøv uten det som står etter spørsmålstegnet."
+        ),
         Closed: new("Du har ikke tilgang", "Denne siden er bare for dem som har tilgang."),
         Large: new("Filen er for stor", "Et bilde kan ha 15 MB. Gå tilbake, og velg et mindre."),
         Busy: new("Prøv igjen om litt", "Vi kan ikke vise siden akkurat nå."),
@@ -36,13 +56,17 @@ internal static class ErrorPage
         Call: "Finner du ikke fram? Ring et senter.",
         Search: "Søk",
         Onward: "Til forsiden",
-        Help: "Si dette hvis du ber om hjelp:");
+        Help: "Si dette hvis du ber om hjelp:"
+    );
 
     private static readonly Words nynorsk = new(
         Language: "nn",
         Missing: new("Sida finst ikkje", "Adressa kan vere skriven feil, eller sida kan vere flytta eller fjerna."),
         Gone: new("Sida er fjerna", "Det som stod her, er trekt tilbake eller fjerna."),
-        Wrong: new("Adressa stemmer ikkje", "Noko i adressa er skrive slik at vi ikkje forstår ho. Prøv utan det som står etter spørjeteiknet."),
+        Wrong: new(
+            "Adressa stemmer ikkje",
+            "Noko i adressa er skrive slik at vi ikkje forstår ho. Prøv utan det som står etter spørjeteiknet."
+        ),
         Closed: new("Du har ikkje tilgang", "Denne sida er berre for dei som har tilgang."),
         Large: new("Fila er for stor", "Eit bilde kan ha 15 MB. Gå tilbake, og vel eit mindre."),
         Busy: new("Prøv igjen om litt", "Vi kan ikkje vise sida akkurat no."),
@@ -53,13 +77,17 @@ internal static class ErrorPage
         Call: "Finn du ikkje fram? Ring eit senter.",
         Search: "Søk",
         Onward: "Til framsida",
-        Help: "Sei dette om du ber om hjelp:");
+        Help: "Sei dette om du ber om hjelp:"
+    );
 
     private static readonly Words english = new(
         Language: "en",
         Missing: new("Page not found", "The address may be misspelt, or the page may have been moved or removed."),
         Gone: new("This page has been removed", "What was here has been withdrawn or removed."),
-        Wrong: new("Something is wrong with the address", "We cannot read part of it. Try without what follows the question mark."),
+        Wrong: new(
+            "Something is wrong with the address",
+            "We cannot read part of it. Try without what follows the question mark."
+        ),
         Closed: new("You do not have access", "This page is only for those who have access."),
         Large: new("The file is too large", "A picture can have 15 MB. Go back, and choose a smaller one."),
         Busy: new("Try again in a moment", "We cannot show the page right now."),
@@ -70,12 +98,15 @@ internal static class ErrorPage
         Call: "Cannot find your way? Ring a centre.",
         Search: "Search",
         Onward: "To the front page",
-        Help: "Quote this when you ask for help:");
+        Help: "Quote this when you ask for help:"
+    );
 
     /// <summary>True for a browser that opens a page: it prefers HTML to JSON. A client that accepts anything gets JSON.</summary>
     public static bool IsWantedBy(HttpRequest request)
     {
-        var isPageRequest = HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method)
+        var isPageRequest =
+            HttpMethods.IsGet(request.Method)
+            || HttpMethods.IsHead(request.Method)
             || request.HttpContext.GetEndpoint()?.Metadata.GetMetadata<ForPeople>() is not null;
         if (!isPageRequest || !MediaTypeHeaderValue.TryParseList(request.Headers.Accept, out var ranges))
         {
@@ -86,8 +117,12 @@ internal static class ErrorPage
         foreach (var range in ranges)
         {
             var quality = range.Quality ?? 1;
-            page = range.MediaType.Equals("text/html", StringComparison.OrdinalIgnoreCase) ? Math.Max(page, quality) : page;
-            document = range.MediaType.EndsWith("json", StringComparison.OrdinalIgnoreCase) ? Math.Max(document, quality) : document;
+            page = range.MediaType.Equals("text/html", StringComparison.OrdinalIgnoreCase)
+                ? Math.Max(page, quality)
+                : page;
+            document = range.MediaType.EndsWith("json", StringComparison.OrdinalIgnoreCase)
+                ? Math.Max(document, quality)
+                : document;
         }
 
         return page > document;
@@ -104,21 +139,37 @@ internal static class ErrorPage
         SecurityHeaders.WriteForSite(http);
         response.ContentType = MediaType;
         response.ContentLength = body.Length;
-        return HttpMethods.IsHead(http.Request.Method) ? Task.CompletedTask : response.Body.WriteAsync(body, http.RequestAborted).AsTask();
+        return HttpMethods.IsHead(http.Request.Method)
+            ? Task.CompletedTask
+            : response.Body.WriteAsync(body, http.RequestAborted).AsTask();
     }
 
     /// <summary>The language in the URL, otherwise the browser's: Bokmål without a preference, English for languages that the site does not have.</summary>
     internal static string LanguageOf(HttpRequest request)
     {
         var ofPath = SiteWords.OfPrefix(request.Path.Value ?? "/")?.Language;
-        if ((ofPath ?? Known(request.Query["lang"].FirstOrDefault()) ?? Known(request.Query["sprak"].FirstOrDefault())) is { } requested)
+        if (
+            (
+                ofPath
+                ?? Known(request.Query["lang"].FirstOrDefault())
+                ?? Known(request.Query["sprak"].FirstOrDefault())
+            ) is
+            { } requested
+        )
         {
             return requested;
         }
 
-        return !StringWithQualityHeaderValue.TryParseList(request.Headers.AcceptLanguage, out var ranges) || ranges.Count == 0 ? bokmal.Language
-            : ranges.Where(it => it.Quality != 0).OrderByDescending(it => it.Quality ?? 1).Select(it => Known(it.Value.Value))
-                .FirstOrDefault(it => it is not null) ?? english.Language;
+        return
+            !StringWithQualityHeaderValue.TryParseList(request.Headers.AcceptLanguage, out var ranges)
+            || ranges.Count == 0
+            ? bokmal.Language
+            : ranges
+                .Where(it => it.Quality != 0)
+                .OrderByDescending(it => it.Quality ?? 1)
+                .Select(it => Known(it.Value.Value))
+                .FirstOrDefault(it => it is not null)
+                ?? english.Language;
     }
 
     private static byte[] Of(Problem problem, Words words, string traceId)
@@ -137,53 +188,64 @@ internal static class ErrorPage
         var site = SiteWords.In(words.Language);
 
         // Only a fault of ours needs a number that finds it again. Somebody who followed an old link needs a way on.
-        var help = problem.Status < 500 ? ""
-            : $"<p class=\"small\">{words.Help} {problem.Status} <a href=\"/problems/{WebUtility.HtmlEncode(problem.Code)}\">{WebUtility.HtmlEncode(problem.Code)}</a> {traceId}</p>\n";
-        return Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"""
-            <!doctype html>
-            <html lang="{site.Language}">
-            <head>
-            <meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <meta name="robots" content="noindex">
-            <meta name="problem" content="{WebUtility.HtmlEncode(problem.Code)} {traceId}">
-            <title>{title}</title>
-            <link rel="icon" href="/site/icon.svg" type="image/svg+xml">
-            <link rel="stylesheet" href="{SiteFiles.Style}">
-            </head>
-            <body>
-            {PageFrame.Top(site, site.SiteName, "", FrontIn)}<main id="innhold" lang="{words.Language}">
-            <div class="night street"><div class="wrap">
-            <h1>{title}</h1>
-            <p class="lead">{advice}</p>
-            <form class="find" role="search" aria-label="{words.Search}" action="{new SiteLinks(site.Prefix).Search}"><label for="sok">{words.Search}</label><div><input type="search" id="sok" name="q" maxlength="200"><button>{words.Search}</button></div></form>
-            </div></div>
-            <div class="band"><div class="wrap text">
-            <p><a class="more" href="{words.Centres}">{words.Call}</a></p>
-            <p><a class="more" href="{words.Front}">{words.Onward}</a></p>
-            {help}</div></div>
-            </main>
-            {PageFrame.Bottom(site, FrontIn)}</body>
-            </html>
+        var help =
+            problem.Status < 500
+                ? ""
+                : $"<p class=\"small\">{words.Help} {problem.Status} <a href=\"/problems/{WebUtility.HtmlEncode(problem.Code)}\">{WebUtility.HtmlEncode(problem.Code)}</a> {traceId}</p>\n";
+        return Encoding.UTF8.GetBytes(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"""
+                <!doctype html>
+                <html lang="{site.Language}">
+                <head>
+                <meta charset="utf-8">
+                <meta name="viewport" content="width=device-width, initial-scale=1">
+                <meta name="robots" content="noindex">
+                <meta name="problem" content="{WebUtility.HtmlEncode(problem.Code)} {traceId}">
+                <title>{title}</title>
+                <link rel="icon" href="/site/icon.svg" type="image/svg+xml">
+                <link rel="stylesheet" href="{SiteFiles.Style}">
+                </head>
+                <body>
+                {PageFrame.Top(site, site.SiteName, "", FrontIn)}<main id="innhold" lang="{words.Language}">
+                <div class="night street"><div class="wrap">
+                <h1>{title}</h1>
+                <p class="lead">{advice}</p>
+                <form class="find" role="search" aria-label="{words.Search}" action="{new SiteLinks(
+                    site.Prefix
+                ).Search}"><label for="sok">{words.Search}</label><div><input type="search" id="sok" name="q" maxlength="200"><button>{words.Search}</button></div></form>
+                </div></div>
+                <div class="band"><div class="wrap text">
+                <p><a class="more" href="{words.Centres}">{words.Call}</a></p>
+                <p><a class="more" href="{words.Front}">{words.Onward}</a></p>
+                {help}</div></div>
+                </main>
+                {PageFrame.Bottom(site, FrontIn)}</body>
+                </html>
 
-            """));
+                """
+            )
+        );
     }
 
     private static string FrontIn(SiteWords words) => new SiteLinks(words.Prefix).Front;
 
-    private static Words In(HttpRequest request) => LanguageOf(request) switch
-    {
-        "nn" => nynorsk,
-        "en" => english,
-        _ => bokmal,
-    };
+    private static Words In(HttpRequest request) =>
+        LanguageOf(request) switch
+        {
+            "nn" => nynorsk,
+            "en" => english,
+            _ => bokmal,
+        };
 
     /// <summary>The nearest available language. Readers of Sámi, Danish and Swedish get Bokmål.</summary>
-    private static string? Known(string? tag) => tag?.Split('-')[0].ToLowerInvariant() switch
-    {
-        "nn" => "nn",
-        "nb" or "no" or "se" or "da" or "sv" or "lettlest" => "nb",
-        "en" => "en",
-        _ => null,
-    };
+    private static string? Known(string? tag) =>
+        tag?.Split('-')[0].ToLowerInvariant() switch
+        {
+            "nn" => "nn",
+            "nb" or "no" or "se" or "da" or "sv" or "lettlest" => "nb",
+            "en" => "en",
+            _ => null,
+        };
 }

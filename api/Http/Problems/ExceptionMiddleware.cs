@@ -29,13 +29,14 @@ internal sealed partial class ExceptionMiddleware(RequestDelegate next, ILogger<
     }
 
     /// <summary>The problem for an exception: an outage that will pass, an unreadable request, or a bug.</summary>
-    internal static Problem Of(Exception failure) => failure switch
-    {
-        StorageException storage => new(503, storage.Code, storage.Message) { RetryAfterSeconds = 2 },
-        TimeoutException or OrleansException or OperationCanceledException => GatewayProblems.Unavailable,
-        BadHttpRequestException request => GatewayProblems.OfStatus(request.StatusCode),
-        _ => GatewayProblems.Unexpected,
-    };
+    internal static Problem Of(Exception failure) =>
+        failure switch
+        {
+            StorageException storage => new(503, storage.Code, storage.Message) { RetryAfterSeconds = 2 },
+            TimeoutException or OrleansException or OperationCanceledException => GatewayProblems.Unavailable,
+            BadHttpRequestException request => GatewayProblems.OfStatus(request.StatusCode),
+            _ => GatewayProblems.Unexpected,
+        };
 
     private Task Answer(HttpContext http, Problem problem, Exception failure)
     {

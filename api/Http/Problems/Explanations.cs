@@ -14,7 +14,10 @@ internal sealed record Explanation(int Status, string Text);
 /// </summary>
 /// <param name="Errors">The explanations by code.</param>
 /// <param name="Operations">The codes by operation, without those that all operations of its kind share.</param>
-internal sealed record Explanations(IReadOnlyDictionary<string, Explanation> Errors, IReadOnlyDictionary<string, ImmutableArray<string>> Operations)
+internal sealed record Explanations(
+    IReadOnlyDictionary<string, Explanation> Errors,
+    IReadOnlyDictionary<string, ImmutableArray<string>> Operations
+)
 {
     public static Explanations All { get; } = Read();
 

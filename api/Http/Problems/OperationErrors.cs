@@ -20,33 +20,52 @@ internal static class OperationErrors
 
     private static readonly string[] ofWrites =
     [
-        "body.invalid", "body.malformed", "idempotency.key_invalid", "precondition.invalid", "body.too_slow", "idempotency.in_progress", "precondition.failed",
-        "body.too_large", "body.content_encoding", "body.media_type", "idempotency.mismatch",
+        "body.invalid",
+        "body.malformed",
+        "idempotency.key_invalid",
+        "precondition.invalid",
+        "body.too_slow",
+        "idempotency.in_progress",
+        "precondition.failed",
+        "body.too_large",
+        "body.content_encoding",
+        "body.media_type",
+        "idempotency.mismatch",
     ];
 
     /// <summary>All error codes of an operation, its own first.</summary>
     /// <param name="operation">The operation.</param>
     /// <param name="method">Its HTTP method.</param>
     /// <param name="hasIds">True if its path has ids.</param>
-    public static IEnumerable<string> Of(Operation operation, string method, bool hasIds) => new IEnumerable<string>[]
-    {
-        Explanations.All.Operations.GetValueOrDefault(operation.Name, []),
-        hasIds ? [HttpMethods.IsPut(method) ? "id.invalid" : "id.malformed"] : [],
-        BasedOn(operation.Precondition),
-        HttpMethods.IsPatch(method) ? ["patch.null"] : [], Common(operation, method),
-    }.SelectMany(it => it).Distinct(StringComparer.Ordinal);
+    public static IEnumerable<string> Of(Operation operation, string method, bool hasIds) =>
+        new IEnumerable<string>[]
+        {
+            Explanations.All.Operations.GetValueOrDefault(operation.Name, []),
+            hasIds ? [HttpMethods.IsPut(method) ? "id.invalid" : "id.malformed"] : [],
+            BasedOn(operation.Precondition),
+            HttpMethods.IsPatch(method) ? ["patch.null"] : [],
+            Common(operation, method),
+        }
+            .SelectMany(it => it)
+            .Distinct(StringComparer.Ordinal);
 
     /// <summary>The codes that all operations of the same kind share.</summary>
     public static IEnumerable<string> Common(Operation operation, string method) =>
-    [
-        .. ofEvery, .. operation is { Permission: not null, NeedsNoKey: false } ? ofProtected : operation.NeedsKey ? ["auth.required"] : [],
-        .. HttpMethods.IsGet(method) ? ofReads : operation.IsProtocol ? [] : ofWrites,
-    ];
+        [
+            .. ofEvery,
+            .. operation is { Permission: not null, NeedsNoKey: false } ? ofProtected
+            : operation.NeedsKey ? ["auth.required"]
+            : [],
+            .. HttpMethods.IsGet(method) ? ofReads
+            : operation.IsProtocol ? []
+            : ofWrites,
+        ];
 
-    private static string[] BasedOn(PreconditionRule rule) => rule switch
-    {
-        PreconditionRule.Match => ["precondition.required"],
-        PreconditionRule.MatchOrCreate => ["precondition.required", "precondition.exists"],
-        _ => [],
-    };
+    private static string[] BasedOn(PreconditionRule rule) =>
+        rule switch
+        {
+            PreconditionRule.Match => ["precondition.required"],
+            PreconditionRule.MatchOrCreate => ["precondition.required", "precondition.exists"],
+            _ => [],
+        };
 }

@@ -41,7 +41,10 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
 
     /// <summary>The same problem with errors by JSON path.</summary>
     public Problem With(IEnumerable<KeyValuePair<string, ImmutableArray<string>>> errors) =>
-        this with { Errors = errors.ToImmutableSortedDictionary(StringComparer.Ordinal) };
+        this with
+        {
+            Errors = errors.ToImmutableSortedDictionary(StringComparer.Ordinal),
+        };
 
     public Task ExecuteAsync(HttpContext http)
     {
@@ -75,7 +78,8 @@ internal sealed record Problem(int Status, string Code, string Detail) : IResult
             Permission: permission,
             Errors: Errors,
             Since: Since,
-            Difference: Difference);
+            Difference: Difference
+        );
         return response.WriteAsJsonAsync(body, Json.Options, "application/problem+json", http.RequestAborted);
     }
 }
@@ -101,9 +105,11 @@ internal sealed record ProblemBody(
     string Code,
     string TraceId,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Permission,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableSortedDictionary<string, ImmutableArray<string>>? Errors,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        ImmutableSortedDictionary<string, ImmutableArray<string>>? Errors,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<SinceBody>? Since,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DifferenceBody>? Difference);
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DifferenceBody>? Difference
+);
 
 /// <summary>A change since the version that a request was based on.</summary>
 /// <param name="Type">The type of the change.</param>
@@ -111,9 +117,16 @@ internal sealed record ProblemBody(
 /// <param name="Person">The person who made it; null if the key belongs to no person.</param>
 /// <param name="Organisation">The organisation of the key; null for an operator.</param>
 /// <param name="Changed">The changed fields, followed by a dot and the language or centre if one of several has changed.</param>
-internal sealed record SinceBody(string Type, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, ImmutableArray<string> Changed)
+internal sealed record SinceBody(
+    string Type,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    ImmutableArray<string> Changed
+)
 {
-    public static SinceBody From(ChangeSince change) => new(change.Type, change.At, change.Person, change.Organisation, change.Changed);
+    public static SinceBody From(ChangeSince change) =>
+        new(change.Type, change.At, change.Person, change.Organisation, change.Changed);
 }
 
 /// <summary>A part of a text after concurrent edits. All parts in order give each of the three texts.</summary>

@@ -10,13 +10,19 @@ internal static class ProblemPages
 {
     public static void MapProblemPages(this IEndpointRouteBuilder routes)
     {
-        routes.MapMethods("/problems", ["GET", "HEAD"], (HttpContext http) => Page(http, "Errors", List())).ExcludeFromDescription();
+        routes
+            .MapMethods("/problems", ["GET", "HEAD"], (HttpContext http) => Page(http, "Errors", List()))
+            .ExcludeFromDescription();
         routes.MapMethods("/problems/{code}", ["GET", "HEAD"], Show).ExcludeFromDescription();
     }
 
     private static IResult Show(string code, HttpContext http) =>
         Explanations.All.Errors.TryGetValue(code, out var known)
-            ? Page(http, code, $"<p>{known.Status} {WebUtility.HtmlEncode(ProblemTitles.Of(known.Status))}</p><p>{Layout.Marked(known.Text)}</p>")
+            ? Page(
+                http,
+                code,
+                $"<p>{known.Status} {WebUtility.HtmlEncode(ProblemTitles.Of(known.Status))}</p><p>{Layout.Marked(known.Text)}</p>"
+            )
             : GatewayProblems.RouteNotFound;
 
     private static string List()
@@ -24,7 +30,13 @@ internal static class ProblemPages
         var list = new StringBuilder("<dl>");
         foreach (var (code, known) in Explanations.All.Errors.OrderBy(it => it.Key, StringComparer.Ordinal))
         {
-            list.Append("<dt><a href=\"/problems/").Append(code).Append("\">").Append(code).Append("</a> ").Append(known.Status).Append("</dt>");
+            list.Append("<dt><a href=\"/problems/")
+                .Append(code)
+                .Append("\">")
+                .Append(code)
+                .Append("</a> ")
+                .Append(known.Status)
+                .Append("</dt>");
             list.Append("<dd>").Append(Layout.Marked(known.Text)).Append("</dd>");
         }
 
@@ -34,6 +46,9 @@ internal static class ProblemPages
     private static IResult Page(HttpContext http, string title, string body)
     {
         SecurityHeaders.WriteForPage(http);
-        return Results.Content(Layout.Page(title, $"<h1>{title}</h1>{body}", http.Request.Path.Value!, [Layout.MainLinks]), "text/html; charset=utf-8");
+        return Results.Content(
+            Layout.Page(title, $"<h1>{title}</h1>{body}", http.Request.Path.Value!, [Layout.MainLinks]),
+            "text/html; charset=utf-8"
+        );
     }
 }

@@ -7,7 +7,8 @@ internal static class TraceIds
 {
     public const string Header = "X-Trace-Id";
 
-    public static string Of(HttpContext http) => http.Response.Headers.TryGetValue(Header, out var given) ? given.ToString() : Begin(http);
+    public static string Of(HttpContext http) =>
+        http.Response.Headers.TryGetValue(Header, out var given) ? given.ToString() : Begin(http);
 
     /// <summary>Chooses the trace id and adds it to the response.</summary>
     public static string Begin(HttpContext http)
@@ -21,5 +22,7 @@ internal static class TraceIds
 
     /// <summary>The trace id in a <c>traceparent</c> header; null if it has none.</summary>
     internal static string? FromParent(string parent) =>
-        ActivityContext.TryParse(parent, null, out var context) && context.TraceId != default ? context.TraceId.ToHexString() : null;
+        ActivityContext.TryParse(parent, null, out var context) && context.TraceId != default
+            ? context.TraceId.ToHexString()
+            : null;
 }

@@ -20,7 +20,12 @@ internal static class Puts
     /// <param name="put">Creates or changes the resource.</param>
     /// <param name="view">Creates the response record.</param>
     public static async Task<ApiResult<TResponse>> Put<TBody, TView, TResponse>(
-        this Write<TBody> write, string address, Func<Task<Outcome<TView>>> get, Func<Task<Outcome<TView>>> put, Func<TView, TResponse> view)
+        this Write<TBody> write,
+        string address,
+        Func<Task<Outcome<TView>>> get,
+        Func<Task<Outcome<TView>>> put,
+        Func<TView, TResponse> view
+    )
         where TBody : class, IIdentified
         where TResponse : class
     {

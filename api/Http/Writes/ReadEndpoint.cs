@@ -11,13 +11,15 @@ namespace NetworkBackend.Api.Http.Writes;
 internal sealed record ReadEndpoint(RouteEndpoint Endpoint, Type Response)
 {
     /// <summary>Null if nothing can be read at that path.</summary>
-    public static ReadEndpoint? Beside(RouteEndpoint write, EndpointDataSource all) => (
-        from endpoint in all.Endpoints.OfType<RouteEndpoint>()
-        where endpoint.RoutePattern.RawText == write.RoutePattern.RawText
-        where endpoint.Metadata.GetRequiredMetadata<HttpMethodMetadata>().HttpMethods.Contains(HttpMethods.Get)
-        from produced in endpoint.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>()
-        where produced.ContentTypes.Contains("application/json")
-        select new ReadEndpoint(endpoint, produced.Type!)).FirstOrDefault();
+    public static ReadEndpoint? Beside(RouteEndpoint write, EndpointDataSource all) =>
+        (
+            from endpoint in all.Endpoints.OfType<RouteEndpoint>()
+            where endpoint.RoutePattern.RawText == write.RoutePattern.RawText
+            where endpoint.Metadata.GetRequiredMetadata<HttpMethodMetadata>().HttpMethods.Contains(HttpMethods.Get)
+            from produced in endpoint.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>()
+            where produced.ContentTypes.Contains("application/json")
+            select new ReadEndpoint(endpoint, produced.Type!)
+        ).FirstOrDefault();
 
     /// <summary>What the caller of a write would read now; null if they would get an error.</summary>
     public async Task<(JsonElement Body, long? Version)?> Read(HttpContext write)
@@ -33,7 +35,12 @@ internal sealed record ReadEndpoint(RouteEndpoint Endpoint, Type Response)
         {
             RequestServices = write.RequestServices,
             RequestAborted = write.RequestAborted,
-            Request = { Method = HttpMethods.Get, Path = write.Request.Path, RouteValues = write.Request.RouteValues },
+            Request =
+            {
+                Method = HttpMethods.Get,
+                Path = write.Request.Path,
+                RouteValues = write.Request.RouteValues,
+            },
             Response = { Body = body },
         };
         read.SetEndpoint(Endpoint);

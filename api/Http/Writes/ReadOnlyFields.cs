@@ -55,7 +55,9 @@ internal sealed class ReadOnlyFields
         {
             case JsonValueKind.Object:
                 writer.WriteStartObject();
-                foreach (var field in value.EnumerateObject().Where(it => !Contains(it) && !alsoWithout.Contains(it.Name)))
+                foreach (
+                    var field in value.EnumerateObject().Where(it => !Contains(it) && !alsoWithout.Contains(it.Name))
+                )
                 {
                     WriteField(field, writer);
                 }

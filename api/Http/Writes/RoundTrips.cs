@@ -14,7 +14,9 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
 
     /// <summary>A field of a body that was sent back, also a read-only one; undefined if there is none.</summary>
     public static JsonElement SentBack(HttpContext http, string name) =>
-        http.Items[typeof(RoundTrips)] is JsonElement body && body.TryGetProperty(name, out var field) ? field : default;
+        http.Items[typeof(RoundTrips)] is JsonElement body && body.TryGetProperty(name, out var field)
+            ? field
+            : default;
 
     /// <summary>A body without what only a response has. The result still has to be validated.</summary>
     /// <param name="http">The request.</param>
@@ -24,7 +26,10 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
     public async Task<ReadBody> Writable(HttpContext http, JsonElement body, Type request, long? expected)
     {
         var isPatch = HttpMethods.IsPatch(http.Request.Method);
-        var applies = (isPatch || HttpMethods.IsPut(http.Request.Method)) && body.ValueKind == JsonValueKind.Object && IsUnicode(body);
+        var applies =
+            (isPatch || HttpMethods.IsPut(http.Request.Method))
+            && body.ValueKind == JsonValueKind.Object
+            && IsUnicode(body);
         if (!applies || _pairs.GetOrAdd((RouteEndpoint)http.GetEndpoint()!, Pair, request) is not var (get, fields))
         {
             return new(body, null);
@@ -43,7 +48,14 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
             return OnlyReadOnly(body);
         }
 
-        string[] refused = [.. writable.EnumerateObject().DistinctBy(it => it.Name).Where(it => IsRefused(it, request)).Select(it => it.Name)];
+        string[] refused =
+        [
+            .. writable
+                .EnumerateObject()
+                .DistinctBy(it => it.Name)
+                .Where(it => IsRefused(it, request))
+                .Select(it => it.Name),
+        ];
         var hasState = body.EnumerateObject().Any(it => it.NameEquals(State) && fields.Contains(it));
         if ((refused.Length == 0 && !hasState) || await get.Read(http) is not var (current, version))
         {
@@ -54,12 +66,17 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
         var isStale = expected < version;
         if (hasState && !isStale && !IsSame(State, body, current))
         {
-            return GatewayProblems.Shape.With([new($"$.{State}", ["cannot be changed here: leave it out, and see /docs for the operation that does"])]);
+            return GatewayProblems.Shape.With([
+                new($"$.{State}", ["cannot be changed here: leave it out, and see /docs for the operation that does"]),
+            ]);
         }
 
         // Nulls, and values in the form of a response, are dropped if they are unchanged.
         var stored = fields.RemoveFrom(current);
-        return new(fields.RemoveFrom(writable, [.. refused.Where(it => isStale || IsSame(it, writable, stored))]), null);
+        return new(
+            fields.RemoveFrom(writable, [.. refused.Where(it => isStale || IsSame(it, writable, stored))]),
+            null
+        );
     }
 
     /// <summary>
@@ -69,8 +86,12 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
     public async Task<Problem?> Validate(HttpContext http, JsonElement body, Type request)
     {
         var problem = BodyValidator.Of(body, request);
-        return problem is not null && _pairs.GetValueOrDefault((RouteEndpoint)http.GetEndpoint()!) is var (get, _) && await get.Read(http) is var (stored, _)
-            ? BodyValidator.Of(body, request, stored) : problem;
+        return
+            problem is not null
+            && _pairs.GetValueOrDefault((RouteEndpoint)http.GetEndpoint()!) is var (get, _)
+            && await get.Read(http) is var (stored, _)
+            ? BodyValidator.Of(body, request, stored)
+            : problem;
     }
 
     private (ReadEndpoint, ReadOnlyFields)? Pair(RouteEndpoint write, Type request) =>
@@ -83,11 +104,21 @@ internal sealed class RoundTrips(EndpointDataSource endpoints) : ISingleton
 
     private static bool IsSame(string name, JsonElement sent, JsonElement stored) =>
         stored.TryGetProperty(name, out var value)
-        && sent.EnumerateObject().Where(it => it.NameEquals(name)).All(it => CanonicalJson.Of(it.Value).SequenceEqual(CanonicalJson.Of(value)));
+        && sent.EnumerateObject()
+            .Where(it => it.NameEquals(name))
+            .All(it => CanonicalJson.Of(it.Value).SequenceEqual(CanonicalJson.Of(value)));
 
-    private static Problem OnlyReadOnly(JsonElement body) => GatewayProblems.Shape.With(
-        body.EnumerateObject().DistinctBy(it => it.Name).Select(
-            it => KeyValuePair.Create($"$.{it.Name}", ImmutableArray.Create("is read-only, and the patch has no other field"))));
+    private static Problem OnlyReadOnly(JsonElement body) =>
+        GatewayProblems.Shape.With(
+            body.EnumerateObject()
+                .DistinctBy(it => it.Name)
+                .Select(it =>
+                    KeyValuePair.Create(
+                        $"$.{it.Name}",
+                        ImmutableArray.Create("is read-only, and the patch has no other field")
+                    )
+                )
+        );
 
     /// <summary>False for a lone surrogate in a name or a text. JSON allows it, but it cannot be copied.</summary>
     private static bool IsUnicode(JsonElement body)

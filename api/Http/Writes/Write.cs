@@ -19,14 +19,16 @@ internal sealed record Nothing : IOptionalBody;
 
 /// <summary>A request that changes something: its body, and the command for the grain.</summary>
 /// <typeparam name="TBody">The request record.</typeparam>
-internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider where TBody : class
+internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider
+    where TBody : class
 {
     private readonly TBody? body;
     private readonly Command? command;
 
     private Write(Problem problem) => Problem = problem;
 
-    private Write(TBody body, Command command, bool mustExist) => (this.body, this.command, MustExist) = (body, command, mustExist);
+    private Write(TBody body, Command command, bool mustExist) =>
+        (this.body, this.command, MustExist) = (body, command, mustExist);
 
     public Problem? Problem { get; }
 
@@ -42,8 +44,11 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider 
     public bool MustExist { get; }
 
     /// <summary>The id of the resource that this request creates. A repeated request gets the same id.</summary>
-    public TId Made<TId>(string prefix) where TId : struct, IId<TId> =>
-        TId.TryFrom(CommandIds.Made(prefix, Command.Id), out var id) ? id : throw new InvalidOperationException("made an id of the wrong shape");
+    public TId Made<TId>(string prefix)
+        where TId : struct, IId<TId> =>
+        TId.TryFrom(CommandIds.Made(prefix, Command.Id), out var id)
+            ? id
+            : throw new InvalidOperationException("made an id of the wrong shape");
 
     public static async ValueTask<Write<TBody>?> BindAsync(HttpContext http)
     {
@@ -66,7 +71,11 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider 
         var caller = http.Caller();
         var path = request.Path.Value!;
         var id = CommandIds.Of(caller, request.Method, path, key, operation?.Permission);
-        var fingerprint = CommandIds.Fingerprint(request.Method, path, read.IsAbsent ? [] : CanonicalJson.Of(read.Element));
+        var fingerprint = CommandIds.Fingerprint(
+            request.Method,
+            path,
+            read.IsAbsent ? [] : CanonicalJson.Of(read.Element)
+        );
         return new(Deserialise(valid), new(caller, id, fingerprint, precondition.Expected), precondition.MustExist);
     }
 
@@ -94,10 +103,14 @@ internal sealed class Write<TBody> : IBound, IEndpointParameterMetadataProvider 
 
         var roundTrips = http.RequestServices.GetRequiredService<RoundTrips>();
         var writable = await roundTrips.Writable(http, read.Element, typeof(TBody), expected);
-        return writable with { Problem = writable.Problem ?? await roundTrips.Validate(http, writable.Element, typeof(TBody)) };
+        return writable with
+        {
+            Problem = writable.Problem ?? await roundTrips.Validate(http, writable.Element, typeof(TBody)),
+        };
     }
 
-    private static TBody Deserialise(ReadBody read) => (read.IsAbsent ? Empty : read.Element).Deserialize<TBody>(Json.Options)!;
+    private static TBody Deserialise(ReadBody read) =>
+        (read.IsAbsent ? Empty : read.Element).Deserialize<TBody>(Json.Options)!;
 
     private static bool IsOptional => typeof(TBody).IsAssignableTo(typeof(IOptionalBody));
 

@@ -48,8 +48,13 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
         }
 
         var (from, to) = (0L, file.Length);
-        if (request.Range.Count == 1 && (request.IfRange.Count == 0 || request.IfRange == tag.Value)
-            && RangeHeaderValue.TryParse(request.Range.ToString(), out var range) && range.Unit == "bytes" && range.Ranges.Count == 1)
+        if (
+            request.Range.Count == 1
+            && (request.IfRange.Count == 0 || request.IfRange == tag.Value)
+            && RangeHeaderValue.TryParse(request.Range.ToString(), out var range)
+            && range.Unit == "bytes"
+            && range.Ranges.Count == 1
+        )
         {
             (from, to) = Limits(range.Ranges.First());
             if (from >= to)
@@ -60,11 +65,18 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
             }
 
             response.StatusCode = StatusCodes.Status206PartialContent;
-            response.Headers.ContentRange = string.Create(CultureInfo.InvariantCulture, $"bytes {from}-{to - 1}/{file.Length}");
+            response.Headers.ContentRange = string.Create(
+                CultureInfo.InvariantCulture,
+                $"bytes {from}-{to - 1}/{file.Length}"
+            );
         }
 
         ContentDispositionHeaderValue disposition = new("attachment");
-        disposition.SetHttpFileName(served.IsOld ? string.Create(CultureInfo.InvariantCulture, $"gammel versjon {file.Number} - {file.Name}") : file.Name);
+        disposition.SetHttpFileName(
+            served.IsOld
+                ? string.Create(CultureInfo.InvariantCulture, $"gammel versjon {file.Number} - {file.Name}")
+                : file.Name
+        );
         response.Headers.ContentDisposition = disposition.ToString();
         response.ContentType = file.MediaType;
         response.ContentLength = to - from;
@@ -75,12 +87,13 @@ internal sealed class FileDownload(ServedFile served, IGrainFactory grains)
     }
 
     /// <summary>The first byte, and the one after the last.</summary>
-    private (long From, long To) Limits(RangeItemHeaderValue range) => range switch
-    {
-        { From: null, To: { } last } => (Math.Max(0, file.Length - last), file.Length),
-        { From: { } first, To: { } last } => (first, Math.Min(file.Length - 1, last) + 1),
-        _ => (range.From ?? 0, file.Length),
-    };
+    private (long From, long To) Limits(RangeItemHeaderValue range) =>
+        range switch
+        {
+            { From: null, To: { } last } => (Math.Max(0, file.Length - last), file.Length),
+            { From: { } first, To: { } last } => (first, Math.Min(file.Length - 1, last) + 1),
+            _ => (range.From ?? 0, file.Length),
+        };
 
     private async Task Send(HttpContext http, long from, long to)
     {

@@ -11,7 +11,8 @@ namespace NetworkBackend.Api.Files;
 
 internal sealed class FileEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Files", "Reports, booklets and guides that centres attach to updates and pages.");
+    public static ApiChapter Chapter { get; } =
+        new("Files", "Reports, booklets and guides that centres attach to updates and pages.");
 
     public static void Map(ApiRoutes routes)
     {
@@ -19,11 +20,19 @@ internal sealed class FileEndpoints : IEndpoints
         group.MapPost("", Upload).Is(FileOperations.UploadFile);
         group.MapMethods("/{id}", Endpoints.Read, Get).Is(FileOperations.GetFile);
         group.MapDelete("/{id}", Delete).Is(FileOperations.DeleteFile);
-        routes.Files.MapMethods("/filer/{id}/{name}", Endpoints.Read, Download).Is(FileOperations.DownloadFile)
-            .AnswersFile([.. FileKind.All.Select(it => it.MediaType).Distinct()]).Under(Chapter);
+        routes
+            .Files.MapMethods("/filer/{id}/{name}", Endpoints.Read, Download)
+            .Is(FileOperations.DownloadFile)
+            .AnswersFile([.. FileKind.All.Select(it => it.MediaType).Distinct()])
+            .Under(Chapter);
     }
 
-    private static async Task<ApiResult<StoredFileResponse>> Upload(FileUpload upload, IGrainFactory grains, FileIntake intake, CancellationToken cancellation)
+    private static async Task<ApiResult<StoredFileResponse>> Upload(
+        FileUpload upload,
+        IGrainFactory grains,
+        FileIntake intake,
+        CancellationToken cancellation
+    )
     {
         var id = await upload.Id(grains, cancellation);
         var stored = await grains.File(id).Store(upload.Command!, upload.Draft!, cancellation);
@@ -35,18 +44,32 @@ internal sealed class FileEndpoints : IEndpoints
         return isNew ? result with { Location = $"/v1/files/{id}" } : result with { Status = StatusCodes.Status200OK };
     }
 
-    private static async Task<ApiResult<StoredFileResponse>> Get(FileId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.File(id).See(ForFiles(caller), cancellation)).ToResult(StoredFileResponse.From);
+    private static async Task<ApiResult<StoredFileResponse>> Get(
+        FileId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.File(id).See(ForFiles(caller), cancellation)).ToResult(StoredFileResponse.From);
 
-    private static async Task<ApiResult<NoContent>> Delete(FileId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.File(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
+    private static async Task<ApiResult<NoContent>> Delete(
+        FileId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.File(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
 
     /// <param name="id">Any version.</param>
     /// <param name="name">For people and browsers; printed links have an old one.</param>
     /// <param name="wanted">The number of an earlier version.</param>
     /// <param name="grains">Find the file.</param>
     /// <param name="http">The request.</param>
-    private static async Task Download(FileId id, string name, FileVersion wanted, IGrainFactory grains, HttpContext http)
+    private static async Task Download(
+        FileId id,
+        string name,
+        FileVersion wanted,
+        IGrainFactory grains,
+        HttpContext http
+    )
     {
         if (await grains.FileQueries.Serve(ForFiles(http.Caller()), id, wanted.Number, http.RequestAborted) is { } file)
         {
@@ -59,5 +82,6 @@ internal sealed class FileEndpoints : IEndpoints
     }
 
     /// <summary>A key without a scope for files or updates sees what the public sees.</summary>
-    private static Caller ForFiles(Caller caller) => FileOperations.DeleteFile.IsWithin(caller) || caller.MayReadUpdates() ? caller : Caller.Public;
+    private static Caller ForFiles(Caller caller) =>
+        FileOperations.DeleteFile.IsWithin(caller) || caller.MayReadUpdates() ? caller : Caller.Public;
 }

@@ -17,7 +17,15 @@ namespace NetworkBackend.Api.Files;
 /// <param name="Url">The path of the newest version. It stays the same when a new version replaces this one.</param>
 /// <param name="VersionUrl">The path of exactly this version.</param>
 internal sealed record AttachedFileResponse(
-    FileId Id, int Version, string Name, string MediaType, long Bytes, string Sha256, string Url, string VersionUrl)
+    FileId Id,
+    int Version,
+    string Name,
+    string MediaType,
+    long Bytes,
+    string Sha256,
+    string Url,
+    string VersionUrl
+)
 {
     public static AttachedFileResponse From(AttachedFile it) =>
         new(it.Id, it.Number, it.Name, it.MediaType, it.Length, it.Hash, FileUrls.Of(it), FileUrls.OfVersion(it));
@@ -25,8 +33,17 @@ internal sealed record AttachedFileResponse(
 
 /// <summary>A file with its owner. <c>textRead</c> is how much of its text the search and the check for personal data know.</summary>
 internal sealed record StoredFileResponse(
-    OrganisationId Owner, FileId Id, int Version, string Name, string MediaType, long Bytes, string Sha256, string Url, string VersionUrl, FileReading TextRead)
-    : ITagged
+    OrganisationId Owner,
+    FileId Id,
+    int Version,
+    string Name,
+    string MediaType,
+    long Bytes,
+    string Sha256,
+    string Url,
+    string VersionUrl,
+    FileReading TextRead
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -34,7 +51,18 @@ internal sealed record StoredFileResponse(
     public static StoredFileResponse From(FileView view)
     {
         var it = AttachedFileResponse.From(view.File);
-        return new(view.Owner, it.Id, it.Version, it.Name, it.MediaType, it.Bytes, it.Sha256, it.Url, it.VersionUrl, view.Reading)
+        return new(
+            view.Owner,
+            it.Id,
+            it.Version,
+            it.Name,
+            it.MediaType,
+            it.Bytes,
+            it.Sha256,
+            it.Url,
+            it.VersionUrl,
+            view.Reading
+        )
         {
             Tag = EntityTag.Of(view.Version),
         };

@@ -16,23 +16,36 @@ using NetworkBackend.Members;
 namespace NetworkBackend.Api.Files;
 
 /// <summary>An uploaded file. The request body is the file, and the query has its name.</summary>
-internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? Problem)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     /// <summary>That of any file is first, because generated clients send the first one.</summary>
-    private static readonly string[] mediaTypes = ["application/octet-stream", .. FileKind.All.Select(it => it.MediaType).Distinct()];
+    private static readonly string[] mediaTypes =
+    [
+        "application/octet-stream",
+        .. FileKind.All.Select(it => it.MediaType).Distinct(),
+    ];
 
     private string? ExternalId { get; init; }
 
     /// <summary>The id of the new version. A repeated request gets the same id.</summary>
-    public async Task<FileId> Id(IGrainFactory grains, CancellationToken cancellation) => new(ExternalId is null
-        ? CommandIds.Made("fil", Command!.Id)
-        : await grains.ExternalIds.Derive("fil", Draft!.Owner, ExternalId, cancellation));
+    public async Task<FileId> Id(IGrainFactory grains, CancellationToken cancellation) =>
+        new(
+            ExternalId is null
+                ? CommandIds.Made("fil", Command!.Id)
+                : await grains.ExternalIds.Derive("fil", Draft!.Owner, ExternalId, cancellation)
+        );
 
     public static async ValueTask<FileUpload?> BindAsync(HttpContext http)
     {
         var request = http.Request;
         QueryReader query = new(http);
-        var (owner, replaces, name) = (query.Id<OrganisationId>("owner"), query.Id<FileId>("replaces"), query.Text("name", FileIntake.LongestName));
+        var (owner, replaces, name) = (
+            query.Id<OrganisationId>("owner"),
+            query.Id<FileId>("replaces"),
+            query.Text("name", FileIntake.LongestName)
+        );
         var externalId = query.Text("externalId", PictureUpload.LongestExternalId);
         if (!IdempotencyKey.TryRead(request.Headers[IdempotencyKey.Header], out var key))
         {
@@ -40,9 +53,16 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         }
 
         var coding = request.Headers.ContentEncoding;
-        if ((query.Problem ?? Missing(owner, name) ?? (coding.Count > 0 && coding is not ["identity"] ? GatewayProblems.ContentEncoding : null)
-            ?? (request.ContentLength > FileIntake.Largest ? FileProblems.TooLarge : null)
-            ?? (http.Caller().MayEditFor(owner!.Value) ? null : Explanations.Problem("file.not_editor"))) is { } wrong)
+        if (
+            (
+                query.Problem
+                ?? Missing(owner, name)
+                ?? (coding.Count > 0 && coding is not ["identity"] ? GatewayProblems.ContentEncoding : null)
+                ?? (request.ContentLength > FileIntake.Largest ? FileProblems.TooLarge : null)
+                ?? (http.Caller().MayEditFor(owner!.Value) ? null : Explanations.Problem("file.not_editor"))
+            ) is
+            { } wrong
+        )
         {
             return Refused(wrong);
         }
@@ -53,7 +73,10 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         {
             var intake = http.RequestServices.GetRequiredService<FileIntake>();
             var file = await intake.Receive(
-                name!, (buffer, stop) => body.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop), http.RequestAborted);
+                name!,
+                (buffer, stop) => body.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop),
+                http.RequestAborted
+            );
             if (file.Fault is { } fault)
             {
                 return Refused(FileProblems.Of(fault));
@@ -67,9 +90,22 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
 
             var path = request.Path.Value!;
             return new FileUpload(
-                new(http.Caller(), CommandIds.Of(http.Caller(), request.Method, path, key),
-                    CommandIds.Fingerprint(request.Method, $"{path}{request.QueryString}", Encoding.ASCII.GetBytes(file.Hash)), null),
-                file.ToDraft(owner!.Value, replaces), null) { ExternalId = externalId };
+                new(
+                    http.Caller(),
+                    CommandIds.Of(http.Caller(), request.Method, path, key),
+                    CommandIds.Fingerprint(
+                        request.Method,
+                        $"{path}{request.QueryString}",
+                        Encoding.ASCII.GetBytes(file.Hash)
+                    ),
+                    null
+                ),
+                file.ToDraft(owner!.Value, replaces),
+                null
+            )
+            {
+                ExternalId = externalId,
+            };
         }
         catch (OperationCanceledException) when (body.Problem is { } problem)
         {
@@ -87,8 +123,15 @@ internal sealed record FileUpload(Command? Command, FileDraft? Draft, Problem? P
         builder.Needs("owner", "The centre that owns the file.", typeof(OrganisationId));
         builder.Needs("name", "The file name. Its ending says the type.", most: FileIntake.LongestName);
         builder.Takes(
-            "externalId", "Your own id for this version of the file, so that a repeat adds nothing.", most: PictureUpload.LongestExternalId);
-        builder.Takes("replaces", "The id of the version that this one replaces. The URL stays the same.", typeof(FileId));
+            "externalId",
+            "Your own id for this version of the file, so that a repeat adds nothing.",
+            most: PictureUpload.LongestExternalId
+        );
+        builder.Takes(
+            "replaces",
+            "The id of the version that this one replaces. The URL stays the same.",
+            typeof(FileId)
+        );
     }
 
     private static Problem? Missing(OrganisationId? owner, string? name)

@@ -14,7 +14,7 @@ internal static class JpegScans
     public static bool AreSeveral(ReadOnlySpan<byte> file)
     {
         var components = 0;
-        for (var at = 2; at + 10 <= file.Length;)
+        for (var at = 2; at + 10 <= file.Length; )
         {
             var marker = file[at + 1];
             if (file[at] != 0xFF || marker == 0xFF)

@@ -4,22 +4,34 @@ namespace NetworkBackend.Api.Pictures;
 
 internal static class PictureApiRules
 {
-    public static ApiRule Erasure => new([PictureOperations.DeletePicture], """
-        Its captions and credits are erased in all revisions of all updates, which report that as `update.redacted`. In
-        an update with several pictures, the next one takes its place.
-        """);
+    public static ApiRule Erasure =>
+        new(
+            [PictureOperations.DeletePicture],
+            """
+            Its captions and credits are erased in all revisions of all updates, which report that as `update.redacted`. In
+            an update with several pictures, the next one takes its place.
+            """
+        );
 
-    public static ApiRule Limits => new([PictureOperations.UploadPicture], """
-        A picture can have up to 15 MiB and 50 million pixels in general. A JPEG can have 210 million pixels, or 40
-        million if it is progressive. The server removes the metadata about location, time and camera.
+    public static ApiRule Limits =>
+        new(
+            [PictureOperations.UploadPicture],
+            """
+            A picture can have up to 15 MiB and 50 million pixels in general. A JPEG can have 210 million pixels, or 40
+            million if it is progressive. The server removes the metadata about location, time and camera.
 
-        A picture that nothing has ever used is deleted after a year.
-        """);
+            A picture that nothing has ever used is deleted after a year.
+            """
+        );
 
-    public static ApiRule Readers => new([PictureOperations.GetPictureFile, PictureOperations.UploadPicture], """
-        A picture is public only while a published update, a confirmed activity or a centre shows it, or while it is the
-        `logo` of a centre, member or network. Otherwise, reading it needs a key of the owner, or of a centre that may
-        read the draft. A picture in a published members-only update is public too: everybody who knows its URL can open
-        it.
-        """);
+    public static ApiRule Readers =>
+        new(
+            [PictureOperations.GetPictureFile, PictureOperations.UploadPicture],
+            """
+            A picture is public only while a published update, a confirmed activity or a centre shows it, or while it is the
+            `logo` of a centre, member or network. Otherwise, reading it needs a key of the owner, or of a centre that may
+            read the draft. A picture in a published members-only update is public too: everybody who knows its URL can open
+            it.
+            """
+        );
 }

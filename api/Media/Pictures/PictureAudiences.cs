@@ -33,7 +33,9 @@ internal sealed class PictureAudiences(IGrainFactory grains)
     private async Task<ImmutableDictionary<PictureId, PictureAudience>> AskAfter(Task before)
     {
         // Yields, so that the caller has left the lock.
-        await before.WaitAsync(patience).ConfigureAwait(ConfigureAwaitOptions.ForceYielding | ConfigureAwaitOptions.SuppressThrowing);
+        await before
+            .WaitAsync(patience)
+            .ConfigureAwait(ConfigureAwaitOptions.ForceYielding | ConfigureAwaitOptions.SuppressThrowing);
         ImmutableArray<PictureId> pictures;
         lock (gate)
         {

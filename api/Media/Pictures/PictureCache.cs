@@ -14,7 +14,8 @@ internal sealed class PictureCache(IGrainFactory grains) : IDisposable, ISinglet
     private readonly MemoryCache files = new(new MemoryCacheOptions { SizeLimit = MostBytes });
 
     /// <inheritdoc cref="PictureAudiences.Of"/>
-    public Task<PictureAudience> AudienceOf(PictureId id, CancellationToken cancellation) => audiences.Of(id, cancellation);
+    public Task<PictureAudience> AudienceOf(PictureId id, CancellationToken cancellation) =>
+        audiences.Of(id, cancellation);
 
     /// <summary>The version of a picture that is closest to a width; null if there is none. Only for those who may see it.</summary>
     public async ValueTask<Representation?> Find(PictureId id, int width, CancellationToken cancellation)
@@ -31,7 +32,11 @@ internal sealed class PictureCache(IGrainFactory grains) : IDisposable, ISinglet
 
         var content = System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsArray(file.Content)!;
         Representation made = new(content, "image/jpeg", EntityTag.Of(content));
-        return files.Set((id, width), made, new MemoryCacheEntryOptions { Size = content.Length, AbsoluteExpirationRelativeToNow = kept });
+        return files.Set(
+            (id, width),
+            made,
+            new MemoryCacheEntryOptions { Size = content.Length, AbsoluteExpirationRelativeToNow = kept }
+        );
     }
 
     public void Dispose() => files.Dispose();

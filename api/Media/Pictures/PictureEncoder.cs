@@ -23,20 +23,29 @@ internal static class PictureEncoder
     private const int Quality = 82;
 
     public static Problem Unreadable { get; } =
-        new(422, "picture.unreadable",
+        new(
+            422,
+            "picture.unreadable",
             "The file is not a valid picture. Send a JPEG, PNG, WebP or GIF. To take JPEG photos with an iPhone, choose Settings, Camera, Formats, Most "
-            + "Compatible.");
+                + "Compatible."
+        );
 
-    public static Problem TooManyPixels { get; } = new(
-        422, "picture.too_many_pixels",
-        "The picture has too many pixels: more than 210 million as JPEG, 40 million as progressive JPEG, or 50 million as PNG, WebP or GIF. Make it smaller "
-        + "first.");
+    public static Problem TooManyPixels { get; } =
+        new(
+            422,
+            "picture.too_many_pixels",
+            "The picture has too many pixels: more than 210 million as JPEG, 40 million as progressive JPEG, or 50 million as PNG, WebP or GIF. Make it smaller "
+                + "first."
+        );
 
     /// <summary>One picture at a time, because it can take 250 MB of memory.</summary>
     private static readonly SemaphoreSlim turn = new(1, 1);
 
     /// <summary>Encodes a picture when all others are finished.</summary>
-    public static async Task<(ImmutableArray<PictureFile> Files, Problem? Problem)> EncodeInTurn(byte[] uploaded, CancellationToken cancellation)
+    public static async Task<(ImmutableArray<PictureFile> Files, Problem? Problem)> EncodeInTurn(
+        byte[] uploaded,
+        CancellationToken cancellation
+    )
     {
         await turn.WaitAsync(cancellation);
         try
@@ -73,8 +82,19 @@ internal static class PictureEncoder
             return ([], TooManyPixels);
         }
 
-        using SKBitmap bitmap = new(new SKImageInfo(read.Width, read.Height, SKColorType.Rgba8888, SKAlphaType.Premul, SKColorSpace.CreateSrgb()));
-        if (codec.GetPixels(bitmap.Info, bitmap.GetPixels()) is not (SKCodecResult.Success or SKCodecResult.IncompleteInput))
+        using SKBitmap bitmap = new(
+            new SKImageInfo(
+                read.Width,
+                read.Height,
+                SKColorType.Rgba8888,
+                SKAlphaType.Premul,
+                SKColorSpace.CreateSrgb()
+            )
+        );
+        if (
+            codec.GetPixels(bitmap.Info, bitmap.GetPixels())
+            is not (SKCodecResult.Success or SKCodecResult.IncompleteInput)
+        )
         {
             return ([], Unreadable);
         }
@@ -87,7 +107,11 @@ internal static class PictureEncoder
     }
 
     private static bool IsTurned(SKEncodedOrigin origin) =>
-        origin is SKEncodedOrigin.LeftTop or SKEncodedOrigin.RightTop or SKEncodedOrigin.RightBottom or SKEncodedOrigin.LeftBottom;
+        origin
+            is SKEncodedOrigin.LeftTop
+                or SKEncodedOrigin.RightTop
+                or SKEncodedOrigin.RightBottom
+                or SKEncodedOrigin.LeftBottom;
 
     private static PictureFile Resized(SKImage picture, SKEncodedOrigin origin, SKSizeI upright, int width)
     {
@@ -103,15 +127,16 @@ internal static class PictureEncoder
     }
 
     /// <summary>Turns the picture as its metadata says. Cameras store the orientation there, and the metadata is removed.</summary>
-    private static SKMatrix Upright(SKEncodedOrigin origin, int width, int height) => origin switch
-    {
-        SKEncodedOrigin.TopRight => new(-1, 0, width, 0, 1, 0, 0, 0, 1),
-        SKEncodedOrigin.BottomRight => new(-1, 0, width, 0, -1, height, 0, 0, 1),
-        SKEncodedOrigin.BottomLeft => new(1, 0, 0, 0, -1, height, 0, 0, 1),
-        SKEncodedOrigin.LeftTop => new(0, 1, 0, 1, 0, 0, 0, 0, 1),
-        SKEncodedOrigin.RightTop => new(0, -1, width, 1, 0, 0, 0, 0, 1),
-        SKEncodedOrigin.RightBottom => new(0, -1, width, -1, 0, height, 0, 0, 1),
-        SKEncodedOrigin.LeftBottom => new(0, 1, 0, -1, 0, height, 0, 0, 1),
-        _ => SKMatrix.Identity,
-    };
+    private static SKMatrix Upright(SKEncodedOrigin origin, int width, int height) =>
+        origin switch
+        {
+            SKEncodedOrigin.TopRight => new(-1, 0, width, 0, 1, 0, 0, 0, 1),
+            SKEncodedOrigin.BottomRight => new(-1, 0, width, 0, -1, height, 0, 0, 1),
+            SKEncodedOrigin.BottomLeft => new(1, 0, 0, 0, -1, height, 0, 0, 1),
+            SKEncodedOrigin.LeftTop => new(0, 1, 0, 1, 0, 0, 0, 0, 1),
+            SKEncodedOrigin.RightTop => new(0, -1, width, 1, 0, 0, 0, 0, 1),
+            SKEncodedOrigin.RightBottom => new(0, -1, width, -1, 0, height, 0, 0, 1),
+            SKEncodedOrigin.LeftBottom => new(0, 1, 0, -1, 0, height, 0, 0, 1),
+            _ => SKMatrix.Identity,
+        };
 }

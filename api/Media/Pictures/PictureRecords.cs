@@ -19,15 +19,42 @@ namespace NetworkBackend.Api.Pictures;
 /// <param name="Sizes">The available widths in pixels. The URL of each version ends with its width.</param>
 /// <param name="Width">The width of the largest in pixels.</param>
 /// <param name="Height">The height of the largest in pixels.</param>
-internal sealed record ShownPictureResponse(PictureId Id, string Alt, int FocusX, int FocusY, string Url, ImmutableArray<int> Sizes, int Width, int Height)
+internal sealed record ShownPictureResponse(
+    PictureId Id,
+    string Alt,
+    int FocusX,
+    int FocusY,
+    string Url,
+    ImmutableArray<int> Sizes,
+    int Width,
+    int Height
+)
 {
     public static ShownPictureResponse From(ShownPicture it) =>
-        new(it.Id, it.Caption.Alt, it.Caption.FocusX, it.Caption.FocusY, PictureUrls.Of(it), it.Widths, it.Width, it.Height);
+        new(
+            it.Id,
+            it.Caption.Alt,
+            it.Caption.FocusX,
+            it.Caption.FocusY,
+            PictureUrls.Of(it),
+            it.Widths,
+            it.Width,
+            it.Height
+        );
 }
 
 /// <summary>A picture with its owner.</summary>
 internal sealed record PictureResponse(
-    OrganisationId Owner, PictureId Id, string Alt, int FocusX, int FocusY, string Url, ImmutableArray<int> Sizes, int Width, int Height) : ITagged
+    OrganisationId Owner,
+    PictureId Id,
+    string Alt,
+    int FocusX,
+    int FocusY,
+    string Url,
+    ImmutableArray<int> Sizes,
+    int Width,
+    int Height
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -44,7 +71,11 @@ internal sealed record PictureResponse(
             Url: it.Url,
             Sizes: it.Sizes,
             Width: it.Width,
-            Height: it.Height) { Tag = EntityTag.Of(view.Version) };
+            Height: it.Height
+        )
+        {
+            Tag = EntityTag.Of(view.Version),
+        };
     }
 }
 

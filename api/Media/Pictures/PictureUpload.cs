@@ -15,8 +15,13 @@ using NetworkBackend.Pictures;
 namespace NetworkBackend.Api.Pictures;
 
 /// <summary>An uploaded picture. The request body is the file, and the query has its description.</summary>
-internal sealed record PictureUpload(Command? Command, OrganisationId Owner, PictureCaption Caption, ImmutableArray<PictureFile> Files, Problem? Problem)
-    : IBound, IEndpointParameterMetadataProvider
+internal sealed record PictureUpload(
+    Command? Command,
+    OrganisationId Owner,
+    PictureCaption Caption,
+    ImmutableArray<PictureFile> Files,
+    Problem? Problem
+) : IBound, IEndpointParameterMetadataProvider
 {
     /// <summary>The maximum size in bytes. Telephones only exceed it in modes with 50 million pixels or more; the desk makes those smaller first.</summary>
     public const int Largest = 15 * 1024 * 1024;
@@ -27,9 +32,20 @@ internal sealed record PictureUpload(Command? Command, OrganisationId Owner, Pic
     private const int LongestAlt = PictureCaptionLimits.Alt;
 
     /// <summary>That of any file is first, because generated clients send the first one and know from it that the body is a file.</summary>
-    private static readonly string[] mediaTypes = ["application/octet-stream", "image/jpeg", "image/png", "image/webp", "image/gif"];
+    private static readonly string[] mediaTypes =
+    [
+        "application/octet-stream",
+        "image/jpeg",
+        "image/png",
+        "image/webp",
+        "image/gif",
+    ];
 
-    private static readonly Problem noFile = new(422, "picture.no_file", "The request has no body. With curl, `--data-binary @picture.jpg` sends the file.");
+    private static readonly Problem noFile = new(
+        422,
+        "picture.no_file",
+        "The request has no body. With curl, `--data-binary @picture.jpg` sends the file."
+    );
 
     /// <summary>The id of the new picture. A repeated request gets the same id.</summary>
     public PictureId Made { get; private init; }
@@ -40,7 +56,11 @@ internal sealed record PictureUpload(Command? Command, OrganisationId Owner, Pic
         QueryReader query = new(http);
         var owner = query.Id<OrganisationId>("owner");
         var externalId = query.Text("externalId", LongestExternalId);
-        var caption = new PictureCaption(query.Text("alt", LongestAlt, shortest: 0) ?? "", query.Number("focusX", 0) ?? 50, query.Number("focusY", 0) ?? 50);
+        var caption = new PictureCaption(
+            query.Text("alt", LongestAlt, shortest: 0) ?? "",
+            query.Number("focusX", 0) ?? 50,
+            query.Number("focusY", 0) ?? 50
+        );
         if (!IdempotencyKey.TryRead(request.Headers[IdempotencyKey.Header], out var key))
         {
             return Refused(GatewayProblems.IdempotencyKey);
@@ -64,12 +84,17 @@ internal sealed record PictureUpload(Command? Command, OrganisationId Owner, Pic
 
         var path = request.Path.Value!;
         Command command = new(
-            http.Caller(), CommandIds.Of(http.Caller(), request.Method, path, key),
-            CommandIds.Fingerprint(request.Method, $"{path}{request.QueryString}", bytes), null);
+            http.Caller(),
+            CommandIds.Of(http.Caller(), request.Method, path, key),
+            CommandIds.Fingerprint(request.Method, $"{path}{request.QueryString}", bytes),
+            null
+        );
         var grains = http.RequestServices.GetRequiredService<IGrainFactory>();
-        PictureId id = new(externalId is null
-            ? CommandIds.Made("pic", command.Id)
-            : await grains.ExternalIds.Derive("pic", owner!.Value, externalId, http.RequestAborted));
+        PictureId id = new(
+            externalId is null
+                ? CommandIds.Made("pic", command.Id)
+                : await grains.ExternalIds.Derive("pic", owner!.Value, externalId, http.RequestAborted)
+        );
 
         // A mirror sends all its pictures every night, and encoding them would be most of the work.
         var isStored = externalId is not null && (await grains.Picture(id).Get(http.RequestAborted)).Succeeded;
@@ -81,10 +106,30 @@ internal sealed record PictureUpload(Command? Command, OrganisationId Owner, Pic
     {
         builder.Metadata.Add(new AcceptsMetadata(mediaTypes, typeof(Stream)));
         builder.Needs("owner", "The centre that owns the picture.", typeof(OrganisationId));
-        builder.Needs("alt", "The alternative text for people who cannot see the picture. Empty for a decorative picture.", most: LongestAlt);
-        builder.Takes("externalId", "Your own id for the picture, such as its URL, so that a repeat adds nothing.", most: LongestExternalId);
-        builder.Takes("focusX", "The horizontal position of the focal point, in percent from the left edge. Default: 50.", typeof(int), 100, least: 0);
-        builder.Takes("focusY", "The vertical position of the focal point, in percent from the top edge. Default: 50.", typeof(int), 100, least: 0);
+        builder.Needs(
+            "alt",
+            "The alternative text for people who cannot see the picture. Empty for a decorative picture.",
+            most: LongestAlt
+        );
+        builder.Takes(
+            "externalId",
+            "Your own id for the picture, such as its URL, so that a repeat adds nothing.",
+            most: LongestExternalId
+        );
+        builder.Takes(
+            "focusX",
+            "The horizontal position of the focal point, in percent from the left edge. Default: 50.",
+            typeof(int),
+            100,
+            least: 0
+        );
+        builder.Takes(
+            "focusY",
+            "The vertical position of the focal point, in percent from the top edge. Default: 50.",
+            typeof(int),
+            100,
+            least: 0
+        );
     }
 
     private static Problem? Missing(OrganisationId? owner, bool hasAlt, PictureCaption caption)
@@ -115,7 +160,8 @@ internal sealed record PictureUpload(Command? Command, OrganisationId Owner, Pic
     }
 
     private static bool IsPicture(HttpRequest request) =>
-        request.ContentType?.Split(';')[0].Trim() is { } type && mediaTypes.Contains(type, StringComparer.OrdinalIgnoreCase);
+        request.ContentType?.Split(';')[0].Trim() is { } type
+        && mediaTypes.Contains(type, StringComparer.OrdinalIgnoreCase);
 
     private static PictureUpload Refused(Problem problem) => new(null, default, new(""), [], problem);
 }

@@ -12,7 +12,8 @@ namespace NetworkBackend.Api.Feeds;
 
 internal sealed class FeedEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Feeds", "Updates in the order of publication: all, joint ones, and by centre, network and topic.");
+    public static ApiChapter Chapter { get; } =
+        new("Feeds", "Updates in the order of publication: all, joint ones, and by centre, network and topic.");
 
     public static Problem NotFound => Explanations.Problem("feed.not_found");
 
@@ -21,21 +22,46 @@ internal sealed class FeedEndpoints : IEndpoints
         var group = routes.V1.MapGroup("/feeds").Under(Chapter);
         group.MapMethods("", Endpoints.Read, List).Is(FeedOperations.ListFeeds);
         group.MapMethods("/{feed}", Endpoints.Read, GetShared).Is(FeedOperations.GetFeed).Produces<FeedPageResponse>();
-        group.MapMethods("/{kind}/{key}", Endpoints.Read, GetOf).Is(FeedOperations.GetFeedOf).Produces<FeedPageResponse>();
-        group.MapMethods("/networks/{id}/members", Endpoints.Read, GetOfMembers).Is(FeedOperations.GetFeedOfMembers).Produces<FeedPageResponse>();
+        group
+            .MapMethods("/{kind}/{key}", Endpoints.Read, GetOf)
+            .Is(FeedOperations.GetFeedOf)
+            .Produces<FeedPageResponse>();
+        group
+            .MapMethods("/networks/{id}/members", Endpoints.Read, GetOfMembers)
+            .Is(FeedOperations.GetFeedOfMembers)
+            .Produces<FeedPageResponse>();
         group.MapPins();
     }
 
-    private static async Task<ApiResult<ListResponse<FeedResponse>>> List(Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        page.Of(await grains.FeedQueries.List(caller, page.After, page.Fetch, cancellation), feed => feed.Feed.Value, FeedResponse.From);
+    private static async Task<ApiResult<ListResponse<FeedResponse>>> List(
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        page.Of(
+            await grains.FeedQueries.List(caller, page.After, page.Fetch, cancellation),
+            feed => feed.Feed.Value,
+            FeedResponse.From
+        );
 
-    private static Task<IResult> GetShared(string feed, FeedFilter filter, FeedPageReader reading, HttpContext http) => Get(feed, filter, reading, http);
+    private static Task<IResult> GetShared(string feed, FeedFilter filter, FeedPageReader reading, HttpContext http) =>
+        Get(feed, filter, reading, http);
 
-    private static Task<IResult> GetOf(string kind, string key, FeedFilter filter, FeedPageReader reading, HttpContext http) =>
-        Get($"{kind}/{key}", filter, reading, http);
+    private static Task<IResult> GetOf(
+        string kind,
+        string key,
+        FeedFilter filter,
+        FeedPageReader reading,
+        HttpContext http
+    ) => Get($"{kind}/{key}", filter, reading, http);
 
-    private static Task<IResult> GetOfMembers(NetworkId id, FeedFilter filter, FeedPageReader reading, HttpContext http) =>
-        Get(FeedId.OfMembers(id).Value, filter, reading, http);
+    private static Task<IResult> GetOfMembers(
+        NetworkId id,
+        FeedFilter filter,
+        FeedPageReader reading,
+        HttpContext http
+    ) => Get(FeedId.OfMembers(id).Value, filter, reading, http);
 
     private static async Task<IResult> Get(string name, FeedFilter filter, FeedPageReader reading, HttpContext http) =>
         FeedId.TryFrom(name, out var feed) && await reading.Read(feed, filter, http) is { } answer ? answer : NotFound;
@@ -53,7 +79,10 @@ internal sealed class FeedPageReader(SelectionContexts contexts, IGrainFactory g
         }
 
         var selection = filter.Selection;
-        if (!selection.IsAll && SelectionContexts.UnknownToFeed(selection, await contexts.Of(selection, http)) is { } problem)
+        if (
+            !selection.IsAll
+            && SelectionContexts.UnknownToFeed(selection, await contexts.Of(selection, http)) is { } problem
+        )
         {
             return problem;
         }

@@ -16,11 +16,15 @@ namespace NetworkBackend.Api.Feeds;
 /// <param name="Page">The page.</param>
 internal sealed record FeedFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
 {
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && Place is null && Arrival is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem
+        ?? (Page.After is not null && Place is null && Arrival is null ? GatewayProblems.CursorInvalid : null);
 
-    private long? Place => long.TryParse(Page.After, NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
+    private long? Place =>
+        long.TryParse(Page.After, NumberStyles.None, CultureInfo.InvariantCulture, out var place) ? place : null;
 
-    private UpdateCursor? Arrival => !Selection.IsAll && TimeKey.Read<UpdateId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
+    private UpdateCursor? Arrival =>
+        !Selection.IsAll && TimeKey.Read<UpdateId>(Page.After) is { } key ? new(key.Time, key.Id) : null;
 
     public static ValueTask<FeedFilter?> BindAsync(HttpContext http)
     {
@@ -31,18 +35,24 @@ internal sealed record FeedFilter(Selection Selection, Page Page) : IBound, IEnd
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.TakesSelection(
-            SelectionRules.News, "first publication",
-            ("centre", "An update is of all that publish it."), ("place", "News is where its centres are."), ("kind", "Only materials have a kind."));
+            SelectionRules.News,
+            "first publication",
+            ("centre", "An update is of all that publish it."),
+            ("place", "News is where its centres are."),
+            ("kind", "Only materials have a kind.")
+        );
         builder.TakesPage();
     }
 
-    public FeedQuery QueryOf(FeedId feed) => new(feed, Selection, Page.After is null ? null : new(Place, Arrival), Page.Limit);
+    public FeedQuery QueryOf(FeedId feed) =>
+        new(feed, Selection, Page.After is null ? null : new(Place, Arrival), Page.Limit);
 
     /// <summary>The path of the page after a cursor; null for none.</summary>
-    public string? PathAfter(FeedCursor? cursor) => cursor switch
-    {
-        { Arrival: { } arrival } => Page.Next(TimeKey.Write(arrival.Dated, arrival.Id.Value)),
-        { Place: { } place } => Page.Next(place.ToString(CultureInfo.InvariantCulture)),
-        _ => null,
-    };
+    public string? PathAfter(FeedCursor? cursor) =>
+        cursor switch
+        {
+            { Arrival: { } arrival } => Page.Next(TimeKey.Write(arrival.Dated, arrival.Id.Value)),
+            { Place: { } place } => Page.Next(place.ToString(CultureInfo.InvariantCulture)),
+            _ => null,
+        };
 }

@@ -55,7 +55,8 @@ internal sealed record FeedEntryResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ShownPictureResponse? Picture,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<FigureResponse>? Pictures,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? PinnedUntil,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Page)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Page
+)
 {
     /// <summary>The activity that it announces, while the update is published and the activity is listed.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -89,7 +90,8 @@ internal sealed record FeedEntryResponse(
             Picture: entry.Picture is { } picture ? ShownPictureResponse.From(picture) : null,
             Pictures: entry.Gallery.IsEmpty ? null : [.. entry.Gallery.Select(FigureResponse.From)],
             PinnedUntil: null,
-            Page: feed.MembersOf is null ? UpdateResponse.PageOf(entry.Update) : null)
+            Page: feed.MembersOf is null ? UpdateResponse.PageOf(entry.Update) : null
+        )
         {
             Activity = entry.Announces?.Activity,
             Consultation = entry.Announces?.Consultation,
@@ -104,12 +106,22 @@ internal sealed record FeedEntryResponse(
 /// <param name="Items">The entries, newest first.</param>
 /// <param name="Next">The path of the next page; null on the last.</param>
 internal sealed record FeedPageResponse(
-    FeedId Feed, long? Version, ImmutableArray<FeedEntryResponse> Pinned, ImmutableArray<FeedEntryResponse> Items, string? Next) : IPaged
+    FeedId Feed,
+    long? Version,
+    ImmutableArray<FeedEntryResponse> Pinned,
+    ImmutableArray<FeedEntryResponse> Items,
+    string? Next
+) : IPaged
 {
     public static FeedPageResponse Of(FeedId feed, FeedPage page, FeedFilter filter)
     {
         var language = filter.Selection.Language;
-        var pinned = page.Pinned.Select(it => FeedEntryResponse.Of(feed, it, language) with { PinnedUntil = it.PinnedUntil });
+        var pinned = page.Pinned.Select(it =>
+            FeedEntryResponse.Of(feed, it, language) with
+            {
+                PinnedUntil = it.PinnedUntil,
+            }
+        );
         var items = page.Entries.Select(it => FeedEntryResponse.Of(feed, it, language));
         if (filter.Selection.IsAll && language is not null)
         {
@@ -129,5 +141,6 @@ internal sealed record FeedPageResponse(
 /// <param name="Url">The feed's path.</param>
 internal sealed record FeedResponse(FeedId Feed, long Version, long Entries, DateTimeOffset? LastEntry, string Url)
 {
-    public static FeedResponse From(FeedSummary feed) => new(feed.Feed, feed.Version, feed.Count, feed.LastEntry, $"/v1/feeds/{feed.Feed}");
+    public static FeedResponse From(FeedSummary feed) =>
+        new(feed.Feed, feed.Version, feed.Count, feed.LastEntry, $"/v1/feeds/{feed.Feed}");
 }

@@ -12,11 +12,27 @@ namespace NetworkBackend.Api.Feeds;
 /// <param name="Credit">Who took or made the picture.</param>
 /// <param name="Width">The width of the largest version in pixels.</param>
 /// <param name="Height">Its height in pixels.</param>
-internal sealed record FigureResponse(PictureId Id, string Url, string Alt, string? Caption, string? Credit, int Width, int Height)
+internal sealed record FigureResponse(
+    PictureId Id,
+    string Url,
+    string Alt,
+    string? Caption,
+    string? Credit,
+    int Width,
+    int Height
+)
 {
     public static FigureResponse From(Figure figure)
     {
         var (picture, caption, credit) = figure;
-        return new(picture.Id, PictureUrls.Of(picture), picture.Caption.Alt, caption, credit, picture.Width, picture.Height);
+        return new(
+            picture.Id,
+            PictureUrls.Of(picture),
+            picture.Caption.Alt,
+            caption,
+            credit,
+            picture.Width,
+            picture.Height
+        );
     }
 }

@@ -38,44 +38,82 @@ internal static class PinEndpoints
     }
 
     private static Task<ApiResult<PinResponse>> PutShared(
-        string feed, UpdateId update, Write<PinRequest> write, FeedPinner pinner, CancellationToken cancellation) =>
-        pinner.Pin(feed, update, write, cancellation);
+        string feed,
+        UpdateId update,
+        Write<PinRequest> write,
+        FeedPinner pinner,
+        CancellationToken cancellation
+    ) => pinner.Pin(feed, update, write, cancellation);
 
     private static Task<ApiResult<NoContent>> DeleteShared(
-        string feed, UpdateId update, Write<Nothing> write, FeedPinner pinner, CancellationToken cancellation) =>
-        pinner.Unpin(feed, update, write, cancellation);
+        string feed,
+        UpdateId update,
+        Write<Nothing> write,
+        FeedPinner pinner,
+        CancellationToken cancellation
+    ) => pinner.Unpin(feed, update, write, cancellation);
 
     private static Task<ApiResult<PinResponse>> PutOf(
-        string kind, string key, UpdateId update, Write<PinRequest> write, FeedPinner pinner, CancellationToken cancellation) =>
-        pinner.Pin($"{kind}/{key}", update, write, cancellation);
+        string kind,
+        string key,
+        UpdateId update,
+        Write<PinRequest> write,
+        FeedPinner pinner,
+        CancellationToken cancellation
+    ) => pinner.Pin($"{kind}/{key}", update, write, cancellation);
 
     private static Task<ApiResult<NoContent>> DeleteOf(
-        string kind, string key, UpdateId update, Write<Nothing> write, FeedPinner pinner, CancellationToken cancellation) =>
-        pinner.Unpin($"{kind}/{key}", update, write, cancellation);
+        string kind,
+        string key,
+        UpdateId update,
+        Write<Nothing> write,
+        FeedPinner pinner,
+        CancellationToken cancellation
+    ) => pinner.Unpin($"{kind}/{key}", update, write, cancellation);
 
     private static Task<ApiResult<PinResponse>> PutOfMembers(
-        NetworkId id, UpdateId update, Write<PinRequest> write, FeedPinner pinner, CancellationToken cancellation) =>
-        pinner.Pin(FeedId.OfMembers(id).Value, update, write, cancellation);
+        NetworkId id,
+        UpdateId update,
+        Write<PinRequest> write,
+        FeedPinner pinner,
+        CancellationToken cancellation
+    ) => pinner.Pin(FeedId.OfMembers(id).Value, update, write, cancellation);
 
     private static Task<ApiResult<NoContent>> DeleteOfMembers(
-        NetworkId id, UpdateId update, Write<Nothing> write, FeedPinner pinner, CancellationToken cancellation) =>
-        pinner.Unpin(FeedId.OfMembers(id).Value, update, write, cancellation);
+        NetworkId id,
+        UpdateId update,
+        Write<Nothing> write,
+        FeedPinner pinner,
+        CancellationToken cancellation
+    ) => pinner.Unpin(FeedId.OfMembers(id).Value, update, write, cancellation);
 }
 
 /// <summary>Pins and unpins entries of a feed.</summary>
 internal sealed class FeedPinner(IGrainFactory grains) : ISingleton
 {
-    public async Task<ApiResult<PinResponse>> Pin(string name, UpdateId update, Write<PinRequest> write, CancellationToken cancellation)
+    public async Task<ApiResult<PinResponse>> Pin(
+        string name,
+        UpdateId update,
+        Write<PinRequest> write,
+        CancellationToken cancellation
+    )
     {
         if (!FeedId.TryFrom(name, out var feed))
         {
             return FeedEndpoints.NotFound;
         }
 
-        return (await grains.Feed(feed).Pin(write.Command, update, write.Body.ToMoment(), cancellation)).ToResult(PinResponse.From);
+        return (await grains.Feed(feed).Pin(write.Command, update, write.Body.ToMoment(), cancellation)).ToResult(
+            PinResponse.From
+        );
     }
 
-    public async Task<ApiResult<NoContent>> Unpin(string name, UpdateId update, Write<Nothing> write, CancellationToken cancellation)
+    public async Task<ApiResult<NoContent>> Unpin(
+        string name,
+        UpdateId update,
+        Write<Nothing> write,
+        CancellationToken cancellation
+    )
     {
         if (!FeedId.TryFrom(name, out var feed))
         {

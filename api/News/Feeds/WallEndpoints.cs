@@ -24,8 +24,11 @@ internal sealed record WallFilter(string? Language, Problem? Problem) : IBound, 
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.TakesWord("lang", "The language of titles and summaries. Falls back to the closest available language. lettlest is short for nb-x-lettlest.",
-            Languages.Known);
+        builder.TakesWord(
+            "lang",
+            "The language of titles and summaries. Falls back to the closest available language. lettlest is short for nb-x-lettlest.",
+            Languages.Known
+        );
 }
 
 /// <summary>The overview for the front page.</summary>
@@ -33,9 +36,11 @@ internal sealed record WallFilter(string? Language, Problem? Problem) : IBound, 
 /// <param name="Centres">All centres, sorted by id.</param>
 internal sealed record WallResponse(ImmutableArray<FeedEntryResponse> Joint, ImmutableArray<WallCentreResponse> Centres)
 {
-    public static WallResponse Of(Wall wall, string? language) => new(
-        [.. wall.Joint.Select(entry => FeedEntryResponse.Of(FeedId.Joint, entry, language))],
-        [.. wall.Centres.Select(centre => WallCentreResponse.Of(centre, language))]);
+    public static WallResponse Of(Wall wall, string? language) =>
+        new(
+            [.. wall.Joint.Select(entry => FeedEntryResponse.Of(FeedId.Joint, entry, language))],
+            [.. wall.Centres.Select(centre => WallCentreResponse.Of(centre, language))]
+        );
 }
 
 /// <summary>A centre in the overview.</summary>
@@ -46,22 +51,38 @@ internal sealed record WallResponse(ImmutableArray<FeedEntryResponse> Joint, Imm
 /// <param name="SilentSince">When that entry was published.</param>
 /// <param name="SilentDays">The number of calendar days in Europe/Oslo since then.</param>
 internal sealed record WallCentreResponse(
-    OrganisationId Id, string Name, CentreKind Kind, FeedEntryResponse? Newest, DateTimeOffset? SilentSince, int? SilentDays)
+    OrganisationId Id,
+    string Name,
+    CentreKind Kind,
+    FeedEntryResponse? Newest,
+    DateTimeOffset? SilentSince,
+    int? SilentDays
+)
 {
-    public static WallCentreResponse Of(WallCentre centre, string? language) => new(
-        centre.Id,
-        centre.Name,
-        centre.Kind,
-        centre.Newest is { } entry ? FeedEntryResponse.Of(FeedId.OfCentre(centre.Id), entry, language) : null,
-        centre.Newest?.Published,
-        centre.SilentDays);
+    public static WallCentreResponse Of(WallCentre centre, string? language) =>
+        new(
+            centre.Id,
+            centre.Name,
+            centre.Kind,
+            centre.Newest is { } entry ? FeedEntryResponse.Of(FeedId.OfCentre(centre.Id), entry, language) : null,
+            centre.Newest?.Published,
+            centre.SilentDays
+        );
 }
 
 internal sealed class WallEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/wall").Under(FeedEndpoints.Chapter).MapMethods("", Endpoints.Read, Get).Is(FeedOperations.GetWall).Cached();
+        routes
+            .V1.MapGroup("/wall")
+            .Under(FeedEndpoints.Chapter)
+            .MapMethods("", Endpoints.Read, Get)
+            .Is(FeedOperations.GetWall)
+            .Cached();
 
-    private static async Task<ApiResult<WallResponse>> Get(WallFilter filter, IGrainFactory grains, CancellationToken cancellation) =>
-        WallResponse.Of(await grains.FeedQueries.Wall(cancellation), filter.Language);
+    private static async Task<ApiResult<WallResponse>> Get(
+        WallFilter filter,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => WallResponse.Of(await grains.FeedQueries.Wall(cancellation), filter.Language);
 }

@@ -28,7 +28,12 @@ internal sealed class IntakeEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<ListResponse<MergeProposalResponse>>> Proposals(
-        OrganisationId id, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId id,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (!long.TryParse(page.After ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var after))
         {
@@ -36,11 +41,17 @@ internal sealed class IntakeEndpoints : IEndpoints
         }
 
         var outcome = await grains.IntakeQueries.Proposals(caller, id, after, page.Fetch, cancellation);
-        return outcome.Succeeded ? page.Of(outcome.Value, it => it.Seq.ToString(CultureInfo.InvariantCulture), MergeProposalResponse.From)
+        return outcome.Succeeded
+            ? page.Of(outcome.Value, it => it.Seq.ToString(CultureInfo.InvariantCulture), MergeProposalResponse.From)
             : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<NoContent>> Dismiss(
-        OrganisationId id, UpdateId update, UpdateId into, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Intake(id).Dismiss(write.Command, update, into, cancellation)).ToResult(_ => NoContent.It);
+        OrganisationId id,
+        UpdateId update,
+        UpdateId into,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Intake(id).Dismiss(write.Command, update, into, cancellation)).ToResult(_ => NoContent.It);
 }

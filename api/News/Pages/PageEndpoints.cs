@@ -11,7 +11,8 @@ namespace NetworkBackend.Api.Pages;
 
 internal sealed class PageEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Pages", "Static pages of the public site: about, contact, privacy, accessibility and others.");
+    public static ApiChapter Chapter { get; } =
+        new("Pages", "Static pages of the public site: about, contact, privacy, accessibility and others.");
 
     public static ExportedKind Exported { get; } = ExportedKind.Of<PageView>(6, PageView.Changes, PageResponse.From);
 
@@ -25,25 +26,56 @@ internal sealed class PageEndpoints : IEndpoints
         group.MapDelete("/{id}", Delete).Is(PageOperations.DeletePage);
     }
 
-    private static async Task<ApiResult<ListResponse<PageResponse>>> List(Page page, IGrainFactory grains, CancellationToken cancellation) =>
-        page.Of(await grains.PageQueries.List(page.After, page.Fetch, cancellation), it => it.Id.Value, PageResponse.From);
+    private static async Task<ApiResult<ListResponse<PageResponse>>> List(
+        Page page,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        page.Of(
+            await grains.PageQueries.List(page.After, page.Fetch, cancellation),
+            it => it.Id.Value,
+            PageResponse.From
+        );
 
-    private static async Task<ApiResult<PageResponse>> Get(PageId id, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Page(id).Get(cancellation)).ToResult(PageResponse.From);
+    private static async Task<ApiResult<PageResponse>> Get(
+        PageId id,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Page(id).Get(cancellation)).ToResult(PageResponse.From);
 
-    private static Task<ApiResult<PageResponse>> Put(PageId id, Write<PageRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
+    private static Task<ApiResult<PageResponse>> Put(
+        PageId id,
+        Write<PageRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         write.Put(
             $"/v1/pages/{id}",
             () => grains.Page(id).Get(cancellation),
             () => grains.Page(id).Revise(write.Command, write.Body.ToChange(), cancellation),
-            PageResponse.From);
+            PageResponse.From
+        );
 
-    private static async Task<ApiResult<NoContent>> Delete(PageId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Page(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
+    private static async Task<ApiResult<NoContent>> Delete(
+        PageId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Page(id).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
 
-    private static Task<ApiResult<PageResponse>> Patch(PageId id, Write<PagePatch> write, IGrainFactory grains, CancellationToken cancellation) =>
+    private static Task<ApiResult<PageResponse>> Patch(
+        PageId id,
+        Write<PagePatch> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         MergePatches.Apply(
-            write.Command, () => grains.Page(id).Get(cancellation), PageResponse.From,
+            write.Command,
+            () => grains.Page(id).Get(cancellation),
+            PageResponse.From,
             async (Command command, PageRequest current) =>
-                (await grains.Page(id).Revise(command, write.Body.ApplyTo(current).ToChange(), cancellation)).ToResult(PageResponse.From));
+                (await grains.Page(id).Revise(command, write.Body.ApplyTo(current).ToChange(), cancellation)).ToResult(
+                    PageResponse.From
+                )
+        );
 }

@@ -49,15 +49,34 @@ internal sealed record PageRequest : IIdentified
 /// <param name="Centre">The centre that it belongs to, whose editors can change it; null for a page of the whole network.</param>
 /// <param name="Files">The ids of its files. <c>GET /v1/files/{id}</c> has the name, size and URL of each.</param>
 internal sealed record PageResponse(
-    PageId Id, ImmutableArray<TextRecord> Texts, DateTimeOffset Changed, OrganisationId? Centre,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<FileId>? Files) : ITagged
+    PageId Id,
+    ImmutableArray<TextRecord> Texts,
+    DateTimeOffset Changed,
+    OrganisationId? Centre,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<FileId>? Files
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
     public static PageResponse From(PageView view) =>
-        new(view.Id, [.. view.Texts.Select(it => new TextRecord { Language = it.Language, Title = it.Title, Body = it.Body })],
-            view.Changed, view.Centre, view.Files.IsDefaultOrEmpty ? null : [.. view.Files.Select(it => it.Id)]) { Tag = EntityTag.Of(view.Version) };
+        new(
+            view.Id,
+            [
+                .. view.Texts.Select(it => new TextRecord
+                {
+                    Language = it.Language,
+                    Title = it.Title,
+                    Body = it.Body,
+                }),
+            ],
+            view.Changed,
+            view.Centre,
+            view.Files.IsDefaultOrEmpty ? null : [.. view.Files.Select(it => it.Id)]
+        )
+        {
+            Tag = EntityTag.Of(view.Version),
+        };
 }
 
 /// <summary>A change to a page of the site, as a JSON merge patch. Omitted fields stay the same, and lists are replaced as a whole.</summary>

@@ -13,42 +13,84 @@ namespace NetworkBackend.Api.Recommendations;
 
 internal sealed class RecommendationEndpoints : IEndpoints
 {
-    public static ExportedKind Exported { get; } = ExportedKind.Of<RecommendationsView>(10, RecommendationsView.Changes, RecommendationsResponse.From);
+    public static ExportedKind Exported { get; } =
+        ExportedKind.Of<RecommendationsView>(10, RecommendationsView.Changes, RecommendationsResponse.From);
 
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/updates").Under(UpdateEndpoints.Chapter);
         group.MapMethods("/{id}/recommendations", Endpoints.Read, Get).Is(RecommendationOperations.GetRecommendations);
         group.MapPut("/{id}/recommendations", Put).Is(RecommendationOperations.PutRecommendations);
-        group.MapPut("/{id}/recommendations/{number:int:min(1)}/answer", Answer).Is(RecommendationOperations.AnswerRecommendation);
-        group.MapPost("/{id}/recommendations/{number:int:min(1)}/seen", See).Is(RecommendationOperations.SeeRecommendation);
+        group
+            .MapPut("/{id}/recommendations/{number:int:min(1)}/answer", Answer)
+            .Is(RecommendationOperations.AnswerRecommendation);
+        group
+            .MapPost("/{id}/recommendations/{number:int:min(1)}/seen", See)
+            .Is(RecommendationOperations.SeeRecommendation);
     }
 
-    private static async Task<ApiResult<RecommendationsResponse>> Get(UpdateId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Recommendations(id).Get(caller, cancellation)).ToResult(RecommendationsResponse.From);
+    private static async Task<ApiResult<RecommendationsResponse>> Get(
+        UpdateId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Recommendations(id).Get(caller, cancellation)).ToResult(RecommendationsResponse.From);
 
     private static async Task<ApiResult<RecommendationsResponse>> Put(
-        UpdateId id, Write<RecommendationsRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        UpdateId id,
+        Write<RecommendationsRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (write.MustExist && !(await grains.Recommendations(id).Get(write.Command.By, cancellation)).Succeeded)
         {
             return GatewayProblems.PreconditionFailed;
         }
 
-        var outcome = await grains.Recommendations(id).Write(
-            write.Command, [.. write.Body.Items.Select(it => it.ToRecommendation())], cancellation);
+        var outcome = await grains
+            .Recommendations(id)
+            .Write(write.Command, [.. write.Body.Items.Select(it => it.ToRecommendation())], cancellation);
         var answer = outcome.ToResult(RecommendationsResponse.From);
-        return write.Creates ? answer with { Status = StatusCodes.Status201Created, Location = $"/v1/updates/{id}/recommendations" } : answer;
+        return write.Creates
+            ? answer with
+            {
+                Status = StatusCodes.Status201Created,
+                Location = $"/v1/updates/{id}/recommendations",
+            }
+            : answer;
     }
 
     private static async Task<ApiResult<RecommendationsResponse>> Answer(
-        UpdateId id, int number, Write<RecommendationAnswerRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Recommendations(id).Answer(write.Command, number, write.Body.ToAnswer(), write.Body.EraseEarlier, cancellation))
-            .ToResult(RecommendationsResponse.From);
+        UpdateId id,
+        int number,
+        Write<RecommendationAnswerRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains
+                .Recommendations(id)
+                .Answer(write.Command, number, write.Body.ToAnswer(), write.Body.EraseEarlier, cancellation)
+        ).ToResult(RecommendationsResponse.From);
 
     private static async Task<ApiResult<RecommendationsResponse>> See(
-        UpdateId id, int number, Write<RecommendationSeenRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Recommendations(id).See(
-            write.Command, number, write.Body.Text, DayAttribute.Read(write.Body.Again), write.Body.EraseEarlier, cancellation))
-            .ToResult(RecommendationsResponse.From);
+        UpdateId id,
+        int number,
+        Write<RecommendationSeenRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains
+                .Recommendations(id)
+                .See(
+                    write.Command,
+                    number,
+                    write.Body.Text,
+                    DayAttribute.Read(write.Body.Again),
+                    write.Body.EraseEarlier,
+                    cancellation
+                )
+        ).ToResult(RecommendationsResponse.From);
 }

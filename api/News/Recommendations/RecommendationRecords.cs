@@ -84,7 +84,13 @@ internal sealed record RecommendationSeenRequest
 /// <param name="Answer">What the service will do; null for other steps.</param>
 /// <param name="Again">The day on which both look again; null if there is none.</param>
 internal sealed record RecommendationStepResponse(
-    RecommendationStep Step, DateTimeOffset At, OrganisationId By, string? Text, ServiceAnswer? Answer, string? Again)
+    RecommendationStep Step,
+    DateTimeOffset At,
+    OrganisationId By,
+    string? Text,
+    ServiceAnswer? Answer,
+    string? Again
+)
 {
     public static RecommendationStepResponse From(RecommendationEntry it) =>
         new(it.Step, it.At, it.By, it.Text, it.Answer, DayAttribute.WriteOrNull(it.Again));
@@ -99,18 +105,36 @@ internal sealed record RecommendationStepResponse(
 /// <param name="Again">The day on which both look again; null if there is none.</param>
 /// <param name="History">All steps, oldest first.</param>
 internal sealed record RecommendationResponse(
-    int Number, string? Text, OrganisationId? Service, string? Name, ServiceAnswer? Answer, string? Again, ImmutableArray<RecommendationStepResponse> History)
+    int Number,
+    string? Text,
+    OrganisationId? Service,
+    string? Name,
+    ServiceAnswer? Answer,
+    string? Again,
+    ImmutableArray<RecommendationStepResponse> History
+)
 {
-    public static RecommendationResponse From(RecommendationView it) => new(
-        it.Number, it.Written.Text, it.Service, it.Name, it.Answer?.Answer, DayAttribute.WriteOrNull(it.Again),
-        [.. it.History.Select(RecommendationStepResponse.From)]);
+    public static RecommendationResponse From(RecommendationView it) =>
+        new(
+            it.Number,
+            it.Written.Text,
+            it.Service,
+            it.Name,
+            it.Answer?.Answer,
+            DayAttribute.WriteOrNull(it.Again),
+            [.. it.History.Select(RecommendationStepResponse.From)]
+        );
 }
 
 /// <summary>The recommendations of a report.</summary>
 /// <param name="Id">The id of the update that has the report.</param>
 /// <param name="Owner">The centre that wrote them.</param>
 /// <param name="Items">The recommendations, in their order.</param>
-internal sealed record RecommendationsResponse(UpdateId Id, OrganisationId Owner, ImmutableArray<RecommendationResponse> Items) : ITagged
+internal sealed record RecommendationsResponse(
+    UpdateId Id,
+    OrganisationId Owner,
+    ImmutableArray<RecommendationResponse> Items
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }

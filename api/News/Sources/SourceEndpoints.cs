@@ -12,7 +12,8 @@ namespace NetworkBackend.Api.Sources;
 
 internal sealed class SourceEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Sources", "External feeds from which a centre's news is imported, their health, and possible duplicates.");
+    public static ApiChapter Chapter { get; } =
+        new("Sources", "External feeds from which a centre's news is imported, their health, and possible duplicates.");
 
     public static void Map(ApiRoutes routes)
     {
@@ -28,40 +29,78 @@ internal sealed class SourceEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<ListResponse<NewsSourceResponse>>> List(
-        OrganisationId id, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId id,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var outcome = await grains.SourceQueries.List(caller, id, page.After, page.Fetch, cancellation);
-        return outcome.Succeeded ? page.Of(outcome.Value, it => it.Id.Value, NewsSourceResponse.From) : outcome.Refusal.ToProblem();
+        return outcome.Succeeded
+            ? page.Of(outcome.Value, it => it.Id.Value, NewsSourceResponse.From)
+            : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<NewsSourceResponse>> Register(
-        OrganisationId id, Write<NewsSourceRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId id,
+        Write<NewsSourceRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var source = write.Made<SourceId>("src");
-        return (await grains.Source(source).Register(write.Command, write.Body.ToDraft(id), cancellation))
-            .ToResult(NewsSourceResponse.From) with { Location = $"/v1/sources/{source}" };
+        return (await grains.Source(source).Register(write.Command, write.Body.ToDraft(id), cancellation)).ToResult(
+            NewsSourceResponse.From
+        ) with
+        {
+            Location = $"/v1/sources/{source}",
+        };
     }
 
-    private static async Task<ApiResult<NewsSourceResponse>> Get(SourceId source, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Source(source).Get(caller, cancellation)).ToResult(NewsSourceResponse.From);
+    private static async Task<ApiResult<NewsSourceResponse>> Get(
+        SourceId source,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Source(source).Get(caller, cancellation)).ToResult(NewsSourceResponse.From);
 
     private static async Task<ApiResult<NewsSourceResponse>> Change(
-        SourceId source, Write<NewsSourcePatch> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Source(source).Change(write.Command, write.Body.ToChange(), cancellation)).ToResult(NewsSourceResponse.From);
+        SourceId source,
+        Write<NewsSourcePatch> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Source(source).Change(write.Command, write.Body.ToChange(), cancellation)).ToResult(
+            NewsSourceResponse.From
+        );
 
-    private static async Task<ApiResult<NoContent>> Remove(SourceId source, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Source(source).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
+    private static async Task<ApiResult<NoContent>> Remove(
+        SourceId source,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Source(source).Remove(write.Command, cancellation)).ToResult(_ => NoContent.It);
 
     /// <summary>
     /// Releases the request slot while waiting for the source's server, so that the call does not count towards the limit of concurrent requests.
     /// </summary>
     private static async Task<ApiResult<SourceHealthResponse>> Poll(
-        SourceId source, Write<Nothing> write, HttpContext http, IGrainFactory grains, CancellationToken cancellation)
+        SourceId source,
+        Write<Nothing> write,
+        HttpContext http,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         http.Features.Get<RequestSlot>()?.Leave();
         return (await grains.Source(source).Poll(write.Command.By, cancellation)).ToResult(SourceHealthResponse.From);
     }
 
-    private static async Task<ApiResult<SourceHealthResponse>> Health(SourceId source, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Source(source).Health(caller, cancellation)).ToResult(SourceHealthResponse.From);
+    private static async Task<ApiResult<SourceHealthResponse>> Health(
+        SourceId source,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Source(source).Health(caller, cancellation)).ToResult(SourceHealthResponse.From);
 }

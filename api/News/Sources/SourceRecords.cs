@@ -56,8 +56,16 @@ internal sealed record NewsSourcePatch : IMergePatch
 
 /// <summary>A source of news. Visible to the centre's staff. <c>reason</c> says why it fails or was stopped automatically.</summary>
 internal sealed record NewsSourceResponse(
-    SourceId Id, OrganisationId Centre, string Address, string Label, string Language, bool Held, SourceState State, string? Reason,
-    DateTimeOffset Registered) : ITagged
+    SourceId Id,
+    OrganisationId Centre,
+    string Address,
+    string Label,
+    string Language,
+    bool Held,
+    SourceState State,
+    string? Reason,
+    DateTimeOffset Registered
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
@@ -72,7 +80,11 @@ internal sealed record NewsSourceResponse(
             Held: it.IsHeld,
             State: it.State,
             Reason: it.Reason,
-            Registered: it.Registered) { Tag = EntityTag.Of(it.Version) };
+            Registered: it.Registered
+        )
+        {
+            Tag = EntityTag.Of(it.Version),
+        };
 }
 
 /// <summary>Why a source could not be read, and how to fix it.</summary>
@@ -98,20 +110,23 @@ internal sealed record SourceHealthResponse(
     DateTimeOffset? LastItem,
     long? UsualInterval,
     ImmutableArray<SourceFlawResponse> Flaws,
-    ImmutableArray<DroppedItemResponse> Dropped)
+    ImmutableArray<DroppedItemResponse> Dropped
+)
 {
-    public static SourceHealthResponse From(SourceHealth it) => new(
-        State: it.State,
-        LastAttempt: it.LastAttempt,
-        LastSuccess: it.LastSuccess,
-        LastError: it.LastError is { } error ? new(error.Code, error.Detail, error.At) : null,
-        Failures: it.Failures,
-        NextPoll: it.NextPoll,
-        Format: it.Format,
-        ItemsSeen: it.ItemsSeen,
-        ItemsNew: it.ItemsNew,
-        LastItem: it.LastItem,
-        UsualInterval: (long?)it.UsualInterval?.TotalSeconds,
-        Flaws: [.. it.Flaws.Select(flaw => new SourceFlawResponse(flaw.Code, flaw.Detail))],
-        Dropped: [.. it.Dropped.Select(item => new DroppedItemResponse(item.Link, item.Code))]);
+    public static SourceHealthResponse From(SourceHealth it) =>
+        new(
+            State: it.State,
+            LastAttempt: it.LastAttempt,
+            LastSuccess: it.LastSuccess,
+            LastError: it.LastError is { } error ? new(error.Code, error.Detail, error.At) : null,
+            Failures: it.Failures,
+            NextPoll: it.NextPoll,
+            Format: it.Format,
+            ItemsSeen: it.ItemsSeen,
+            ItemsNew: it.ItemsNew,
+            LastItem: it.LastItem,
+            UsualInterval: (long?)it.UsualInterval?.TotalSeconds,
+            Flaws: [.. it.Flaws.Select(flaw => new SourceFlawResponse(flaw.Code, flaw.Detail))],
+            Dropped: [.. it.Dropped.Select(item => new DroppedItemResponse(item.Link, item.Code))]
+        );
 }

@@ -24,7 +24,13 @@ internal sealed record Following(FeedId? Feed, string? Language, StreamPosition?
 /// data for half a minute is disconnected. With <c>Last-Event-ID</c> it continues from the same position.
 /// </summary>
 internal sealed class EventStream(
-    Following following, Tails tails, StreamLimiter readers, IGrainFactory grains, TimeProvider clock, IHostApplicationLifetime lifetime) : IResult
+    Following following,
+    Tails tails,
+    StreamLimiter readers,
+    IGrainFactory grains,
+    TimeProvider clock,
+    IHostApplicationLifetime lifetime
+) : IResult
 {
     /// <summary>The maximum number of bytes between two flushes, which limits the memory for slow clients.</summary>
     private const int AtOnce = 16 * 1024;
@@ -63,7 +69,10 @@ internal sealed class EventStream(
 
         // Releases the request slot, because a stream is idle most of the time.
         http.Features.Get<RequestSlot>()?.Leave();
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, lifetime.ApplicationStopping);
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(
+            http.RequestAborted,
+            lifetime.ApplicationStopping
+        );
         if (following.IsAllowed is not null)
         {
             over.CancelAfter(longestWithKey);
@@ -90,9 +99,13 @@ internal sealed class EventStream(
         var head = await tail.Head(over);
 
         // The position is from before a restored backup, or beyond the end. The client has to resync.
-        var isLost = following.From is { } from && (from.Epoch != epoch || (from.Seq > head && from.Seq > await tail.End(over)));
+        var isLost =
+            following.From is { } from && (from.Epoch != epoch || (from.Seq > head && from.Seq > await tail.End(over)));
         var place = new StreamPosition(epoch, isLost ? head : following.From?.Seq ?? head);
-        Write(http.Response.BodyWriter, $"retry: {StreamReconnects.Milliseconds()}\nid: {place}\n{(isLost ? "event: reset\ndata: {}\n" : "")}\n");
+        Write(
+            http.Response.BodyWriter,
+            $"retry: {StreamReconnects.Milliseconds()}\nid: {place}\n{(isLost ? "event: reset\ndata: {}\n" : "")}\n"
+        );
         if (!await readers.Timeouts.Flush(http, over))
         {
             return;

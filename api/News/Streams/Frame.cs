@@ -14,8 +14,18 @@ namespace NetworkBackend.Api.Streams;
 internal sealed record Frame(long Seq, string Type, byte[] Bytes, string? Of)
 {
     public static Frame From<T>(long seq, string type, T data, string? of = null) =>
-        new(seq, type, [.. "event: "u8, .. System.Text.Encoding.UTF8.GetBytes(type), .. "\ndata: "u8,
-        .. JsonSerializer.SerializeToUtf8Bytes(data, Json.Options), (byte)'\n'], of);
+        new(
+            seq,
+            type,
+            [
+                .. "event: "u8,
+                .. System.Text.Encoding.UTF8.GetBytes(type),
+                .. "\ndata: "u8,
+                .. JsonSerializer.SerializeToUtf8Bytes(data, Json.Options),
+                (byte)'\n',
+            ],
+            of
+        );
 }
 
 /// <summary>A position in a stream, used as the id of events.</summary>
@@ -27,7 +37,7 @@ internal readonly record struct StreamPosition(long Epoch, long Seq)
     public static StreamPosition? Read(string? id) =>
         id?.Split('.') is [var epoch, var seq]
         && long.TryParse(epoch, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var since)
-            && long.TryParse(seq, NumberStyles.None, CultureInfo.InvariantCulture, out var at)
+        && long.TryParse(seq, NumberStyles.None, CultureInfo.InvariantCulture, out var at)
             ? new(since, at)
             : null;
 

@@ -16,33 +16,59 @@ namespace NetworkBackend.Api.Streams;
 
 internal sealed class StreamEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new(
-        "Streams", "Changes and feeds in real time, as server-sent events. Browsers support them with `EventSource`.");
+    public static ApiChapter Chapter { get; } =
+        new(
+            "Streams",
+            "Changes and feeds in real time, as server-sent events. Browsers support them with `EventSource`."
+        );
 
     private const string MediaType = "text/event-stream";
 
     public static void Map(ApiRoutes routes)
     {
         var streams = routes.V1.MapGroup("").Under(Chapter);
-        streams.MapMethods("/changes/stream", Endpoints.Read, FollowChanges).Is(StreamOperations.StreamChanges).AnswersFile(MediaType);
-        streams.MapMethods("/feeds/joint/stream", Endpoints.Read, FollowJoint).Is(StreamOperations.StreamJointFeed).AnswersFile(MediaType);
-        streams.MapMethods("/feeds/all/stream", Endpoints.Read, FollowAll).Is(StreamOperations.StreamAllFeed).AnswersFile(MediaType);
-        streams.MapMethods("/feeds/{kind}/{key}/stream", Endpoints.Read, FollowOf).Is(StreamOperations.StreamFeedOf).AnswersFile(MediaType);
-        streams.MapMethods("/feeds/networks/{id}/members/stream", Endpoints.Read, FollowOfMembers).Is(StreamOperations.StreamFeedOfMembers)
+        streams
+            .MapMethods("/changes/stream", Endpoints.Read, FollowChanges)
+            .Is(StreamOperations.StreamChanges)
+            .AnswersFile(MediaType);
+        streams
+            .MapMethods("/feeds/joint/stream", Endpoints.Read, FollowJoint)
+            .Is(StreamOperations.StreamJointFeed)
+            .AnswersFile(MediaType);
+        streams
+            .MapMethods("/feeds/all/stream", Endpoints.Read, FollowAll)
+            .Is(StreamOperations.StreamAllFeed)
+            .AnswersFile(MediaType);
+        streams
+            .MapMethods("/feeds/{kind}/{key}/stream", Endpoints.Read, FollowOf)
+            .Is(StreamOperations.StreamFeedOf)
+            .AnswersFile(MediaType);
+        streams
+            .MapMethods("/feeds/networks/{id}/members/stream", Endpoints.Read, FollowOfMembers)
+            .Is(StreamOperations.StreamFeedOfMembers)
             .AnswersFile(MediaType);
     }
 
     private static EventStream FollowChanges(
-        StreamFilter filter, Tails tails, StreamLimiter readers, IGrainFactory grains, TimeProvider clock, IHostApplicationLifetime lifetime) =>
-        new(new(null, null, filter.From, filter.Types), tails, readers, grains, clock, lifetime);
+        StreamFilter filter,
+        Tails tails,
+        StreamLimiter readers,
+        IGrainFactory grains,
+        TimeProvider clock,
+        IHostApplicationLifetime lifetime
+    ) => new(new(null, null, filter.From, filter.Types), tails, readers, grains, clock, lifetime);
 
-    private static Task<IResult> FollowJoint(FeedStreamFilter filter, HttpContext http) => Follow(FeedId.Joint.Value, filter, http);
+    private static Task<IResult> FollowJoint(FeedStreamFilter filter, HttpContext http) =>
+        Follow(FeedId.Joint.Value, filter, http);
 
-    private static Task<IResult> FollowAll(FeedStreamFilter filter, HttpContext http) => Follow(FeedId.All.Value, filter, http);
+    private static Task<IResult> FollowAll(FeedStreamFilter filter, HttpContext http) =>
+        Follow(FeedId.All.Value, filter, http);
 
-    private static Task<IResult> FollowOf(string kind, string key, FeedStreamFilter filter, HttpContext http) => Follow($"{kind}/{key}", filter, http);
+    private static Task<IResult> FollowOf(string kind, string key, FeedStreamFilter filter, HttpContext http) =>
+        Follow($"{kind}/{key}", filter, http);
 
-    private static Task<IResult> FollowOfMembers(NetworkId id, FeedStreamFilter filter, HttpContext http) => Follow(FeedId.OfMembers(id).Value, filter, http);
+    private static Task<IResult> FollowOfMembers(NetworkId id, FeedStreamFilter filter, HttpContext http) =>
+        Follow(FeedId.OfMembers(id).Value, filter, http);
 
     private static async Task<IResult> Follow(string name, FeedStreamFilter filter, HttpContext http)
     {
@@ -57,21 +83,36 @@ internal sealed class StreamEndpoints : IEndpoints
         {
             IsAllowed = feed.MembersOf is null ? null : () => StillMayRead(feed, grains, http),
         };
-        return new EventStream(following, services.GetRequiredService<Tails>(), services.GetRequiredService<StreamLimiter>(), grains,
-            services.GetRequiredService<TimeProvider>(), services.GetRequiredService<IHostApplicationLifetime>());
+        return new EventStream(
+            following,
+            services.GetRequiredService<Tails>(),
+            services.GetRequiredService<StreamLimiter>(),
+            grains,
+            services.GetRequiredService<TimeProvider>(),
+            services.GetRequiredService<IHostApplicationLifetime>()
+        );
     }
 
     /// <summary>Authenticates again, because the credential may have expired or have another role by now.</summary>
     private static async Task<bool> StillMayRead(FeedId feed, IGrainFactory grains, HttpContext http) =>
-        (await http.RequestServices.GetRequiredService<Credentials>().Authenticate(http.Request.Headers, http.RequestAborted)).Caller is { } caller
+        (
+            await http
+                .RequestServices.GetRequiredService<Credentials>()
+                .Authenticate(http.Request.Headers, http.RequestAborted)
+        ).Caller
+            is { } caller
         && await grains.FeedQueries.MayRead(caller, feed, http.RequestAborted);
 }
 
 /// <summary>Reads the client's position in a stream.</summary>
 internal static class StreamPositions
 {
-    public static Problem Invalid { get; } = new(
-        400, "stream.id_invalid", "`Last-Event-ID` must be the id of an event of this stream. Leave it out to start now.");
+    public static Problem Invalid { get; } =
+        new(
+            400,
+            "stream.id_invalid",
+            "`Last-Event-ID` must be the id of an event of this stream. Leave it out to start now."
+        );
 
     /// <summary>
     /// The position from the header, which browsers send when they reconnect, or from the query, because they cannot set a header for the first request.
@@ -86,14 +127,21 @@ internal static class StreamPositions
 
     public static void Document(EndpointBuilder builder)
     {
-        builder.Takes("lastEventId",
-            "The id of the last event that you received. The header Last-Event-ID takes precedence. Without either, the stream starts now.");
-        builder.TakesField("Last-Event-ID", "The id of the last event that you received. Browsers send it when they reconnect.");
+        builder.Takes(
+            "lastEventId",
+            "The id of the last event that you received. The header Last-Event-ID takes precedence. Without either, the stream starts now."
+        );
+        builder.TakesField(
+            "Last-Event-ID",
+            "The id of the last event that you received. Browsers send it when they reconnect."
+        );
     }
 }
 
 /// <summary>The filter and position of a stream of changes.</summary>
-internal sealed record StreamFilter(ImmutableArray<string> Types, StreamPosition? From, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record StreamFilter(ImmutableArray<string> Types, StreamPosition? From, Problem? Problem)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<StreamFilter?> BindAsync(HttpContext http)
     {
@@ -111,7 +159,9 @@ internal sealed record StreamFilter(ImmutableArray<string> Types, StreamPosition
 }
 
 /// <summary>The language and position of a stream of a feed.</summary>
-internal sealed record FeedStreamFilter(string? Language, StreamPosition? From, Problem? Problem) : IBound, IEndpointParameterMetadataProvider
+internal sealed record FeedStreamFilter(string? Language, StreamPosition? From, Problem? Problem)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     public static ValueTask<FeedStreamFilter?> BindAsync(HttpContext http)
     {
@@ -123,8 +173,11 @@ internal sealed record FeedStreamFilter(string? Language, StreamPosition? From, 
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.TakesWord("lang", "The language of titles and summaries. Falls back to the closest available language. lettlest is short for nb-x-lettlest.",
-            Languages.Known);
+        builder.TakesWord(
+            "lang",
+            "The language of titles and summaries. Falls back to the closest available language. lettlest is short for nb-x-lettlest.",
+            Languages.Known
+        );
         StreamPositions.Document(builder);
     }
 }

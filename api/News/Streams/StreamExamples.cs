@@ -9,8 +9,10 @@ namespace NetworkBackend.Api.Streams;
 /// <summary>Example event streams.</summary>
 internal sealed class StreamExamples : IExamples
 {
-    public string? Stream(Operation operation, Examples examples) => operation == StreamOperations.StreamChanges
-        ? Of("update.published", examples, typeof(ChangeListResponse)) : Of("entry", examples, typeof(FeedPageResponse));
+    public string? Stream(Operation operation, Examples examples) =>
+        operation == StreamOperations.StreamChanges
+            ? Of("update.published", examples, typeof(ChangeListResponse))
+            : Of("entry", examples, typeof(FeedPageResponse));
 
     /// <summary>A stream with the first element of a list.</summary>
     private static string Of(string type, Examples examples, Type list) =>

@@ -10,9 +10,15 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
 {
     private readonly ConcurrentDictionary<ClientKey, int> _readers = new();
 
-    public static Problem TooMany { get; } = new(
-        429, "stream.too_many",
-        "Too many open streams for this key or IP address. `/v1/changes/stream` has all public changes in one stream.") { RetryAfterSeconds = 60 };
+    public static Problem TooMany { get; } =
+        new(
+            429,
+            "stream.too_many",
+            "Too many open streams for this key or IP address. `/v1/changes/stream` has all public changes in one stream."
+        )
+        {
+            RetryAfterSeconds = 60,
+        };
 
     /// <summary>The number of clients with open streams.</summary>
     internal int Clients => _readers.Count;
@@ -24,7 +30,10 @@ internal sealed class StreamLimiter(GatewayOptions options, RateLimits limits) :
     public bool Enter(HttpContext http)
     {
         var client = Of(http);
-        if (options.StreamsPerClient == 0 || _readers.AddOrUpdate(client, 1, (_, number) => number + 1) <= options.StreamsPerClient)
+        if (
+            options.StreamsPerClient == 0
+            || _readers.AddOrUpdate(client, 1, (_, number) => number + 1) <= options.StreamsPerClient
+        )
         {
             return true;
         }

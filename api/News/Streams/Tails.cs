@@ -47,7 +47,11 @@ internal sealed class Tails(IGrainFactory grains, ILogger<Tail> log) : ISingleto
         public override Task<long> End(CancellationToken cancellation) => grains.ChangeQueries.Last(cancellation);
 
         public override async Task<ImmutableArray<Frame>> Read(long after, CancellationToken cancellation) =>
-            [.. (await grains.ChangeQueries.After(after, [], Batch, cancellation)).Select(it => Frame.From(it.Seq, it.Type, ChangeResponse.From(it)))];
+            [
+                .. (await grains.ChangeQueries.After(after, [], Batch, cancellation)).Select(it =>
+                    Frame.From(it.Seq, it.Type, ChangeResponse.From(it))
+                ),
+            ];
 
         /// <summary>Polls for changes, because any silo can write them without a signal. One poll serves all clients, and it ends with the last one.</summary>
         protected override Task Wait(CancellationToken cancellation) => Task.Delay(pollInterval, cancellation);
@@ -57,14 +61,30 @@ internal sealed class Tails(IGrainFactory grains, ILogger<Tail> log) : ISingleto
     {
         private long _version = -1;
 
-        public override async Task<long> End(CancellationToken cancellation) => (await grains.Feed(feed).Window(cancellation)).Version;
+        public override async Task<long> End(CancellationToken cancellation) =>
+            (await grains.Feed(feed).Window(cancellation)).Version;
 
         public override async Task<ImmutableArray<Frame>> Read(long after, CancellationToken cancellation) =>
-            [.. (await grains.FeedQueries.Changed(feed, after, Batch, cancellation)).Select(it => it.IsAway
-                ? Frame.From(it.Entry.Seq, "gone", new RemovedEntry(it.Entry.Seq, it.Entry.Update), it.Entry.Update.Value)
-                : Frame.From(it.Entry.Seq, "entry", FeedEntryResponse.Of(feed, it.Entry, language), it.Entry.Update.Value))];
+            [
+                .. (await grains.FeedQueries.Changed(feed, after, Batch, cancellation)).Select(it =>
+                    it.IsAway
+                        ? Frame.From(
+                            it.Entry.Seq,
+                            "gone",
+                            new RemovedEntry(it.Entry.Seq, it.Entry.Update),
+                            it.Entry.Update.Value
+                        )
+                        : Frame.From(
+                            it.Entry.Seq,
+                            "entry",
+                            FeedEntryResponse.Of(feed, it.Entry, language),
+                            it.Entry.Update.Value
+                        )
+                ),
+            ];
 
         protected override async Task Wait(CancellationToken cancellation) =>
-            _version = (await grains.Feed(feed).Watch(_version, cancellation).WaitAsync(cancellation))?.Version ?? _version;
+            _version = (await grains.Feed(feed).Watch(_version, cancellation).WaitAsync(cancellation))?.Version
+                ?? _version;
     }
 }

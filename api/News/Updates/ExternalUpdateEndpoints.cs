@@ -15,9 +15,13 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     private const int LongestId = 500;
 
     private static readonly Problem invalidId = new(
-        422, "update.external_id", "Use an `externalId` of 1 to 500 characters without control characters, such as the post's number.");
+        422,
+        "update.external_id",
+        "Use an `externalId` of 1 to 500 characters without control characters, such as the post's number."
+    );
 
-    public static ApiChapter Chapter { get; } = new("External updates", "Posts of your own website, mirrored as updates under your ids.");
+    public static ApiChapter Chapter { get; } =
+        new("External updates", "Posts of your own website, mirrored as updates under your ids.");
 
     public static void Map(ApiRoutes routes)
     {
@@ -30,16 +34,23 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<UpdateResponse>> Put(
-        OrganisationId owner, string externalId, Write<ExternalUpdateRequest> write, IGrainFactory grains,
-        HttpContext http, CancellationToken cancellation)
+        OrganisationId owner,
+        string externalId,
+        Write<ExternalUpdateRequest> write,
+        IGrainFactory grains,
+        HttpContext http,
+        CancellationToken cancellation
+    )
     {
         if (string.IsNullOrWhiteSpace(externalId) || externalId.Length > LongestId || externalId.Any(char.IsControl))
         {
             return invalidId;
         }
 
-        var post =
-            write.Body.ToPost(owner, externalId) with { Conflicting = SentPictures.ConflictIn(write.Body, http) };
+        var post = write.Body.ToPost(owner, externalId) with
+        {
+            Conflicting = SentPictures.ConflictIn(write.Body, http),
+        };
         if (post.Conflicting is null && SentPictures.Disagree(write.Body))
         {
             return SentPictures.Disagreement;
@@ -49,12 +60,23 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
         var outcome = await grains.Intake(owner).Mirror(write.Command, update, post, cancellation);
         var result = outcome.ToResult(it => ResponseOf(it, externalId), UpdateResponse.Full);
         return outcome.Value is { Result: MirrorResult.Created } created
-            ? result with { Location = $"/v1/updates/{created.Update.Id}" }
-            : result with { Status = StatusCodes.Status200OK };
+            ? result with
+            {
+                Location = $"/v1/updates/{created.Update.Id}",
+            }
+            : result with
+            {
+                Status = StatusCodes.Status200OK,
+            };
     }
 
     private static async Task<ApiResult<UpdateResponse>> Get(
-        OrganisationId owner, string externalId, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId owner,
+        string externalId,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var update = await Find(owner, externalId, grains, cancellation);
         var outcome = await grains.Intake(owner).GetExternal(caller, update, cancellation);
@@ -62,7 +84,12 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<NoContent>> Delete(
-        OrganisationId owner, string externalId, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId owner,
+        string externalId,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var update = await Find(owner, externalId, grains, cancellation);
         var outcome = await grains.Intake(owner).WithdrawAtSource(write.Command, update, cancellation);
@@ -70,34 +97,47 @@ internal sealed class ExternalUpdateEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<ListResponse<ExternalUpdateSummaryResponse>>> List(
-        OrganisationId owner, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId owner,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var found = await grains.ExternalUpdateQueries.List(caller, owner, page.After, page.Fetch, cancellation);
         return found.ToResult(all => page.Of(all, it => it.Id.Value, SummaryOf));
     }
 
     /// <summary>The external id is the second parameter of each handler.</summary>
-    private static ValueTask<object?> DecodeExternalId(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+    private static ValueTask<object?> DecodeExternalId(
+        EndpointFilterInvocationContext call,
+        EndpointFilterDelegate next
+    )
     {
         call.Arguments[1] = ExternalIdPath.IdOf(call.HttpContext);
         return next(call);
     }
 
     private static async Task<UpdateId> Find(
-        OrganisationId owner, string externalId, IGrainFactory grains, CancellationToken cancellation) =>
-        new(await grains.ExternalIds.Derive("upd", owner, externalId, cancellation));
+        OrganisationId owner,
+        string externalId,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => new(await grains.ExternalIds.Derive("upd", owner, externalId, cancellation));
 
-    private static UpdateResponse ResponseOf(ExternalUpdate external, string externalId) => UpdateResponse.From(external.Update) with
-    {
-        State = StateOf(external.Update.State),
-        ExternalId = externalId,
-        Locked = external.IsLocked,
-        Result = external.Result,
-    };
+    private static UpdateResponse ResponseOf(ExternalUpdate external, string externalId) =>
+        UpdateResponse.From(external.Update) with
+        {
+            State = StateOf(external.Update.State),
+            ExternalId = externalId,
+            Locked = external.IsLocked,
+            Result = external.Result,
+        };
 
     private static ExternalUpdateSummaryResponse SummaryOf(ExternalUpdateSummary summary) =>
         new(summary.ExternalId, summary.Id, StateOf(summary.State), summary.IsLocked);
 
     /// <summary>Only the desk knows deleted drafts.</summary>
-    private static UpdateState StateOf(UpdateState state) => state == UpdateState.Deleted ? UpdateState.Withdrawn : state;
+    private static UpdateState StateOf(UpdateState state) =>
+        state == UpdateState.Deleted ? UpdateState.Withdrawn : state;
 }

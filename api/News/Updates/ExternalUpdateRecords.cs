@@ -22,7 +22,15 @@ internal sealed record ExternalUpdateRequest : UpdateContentRequest
     public bool EraseEarlier { get; init; }
 
     public ExternalPost ToPost(OrganisationId owner, string externalId) =>
-        new(externalId, DraftOf(owner, Texts) with { Publish = Publish ?? true }, UpdatePatch.KindOf(NewContent), EraseEarlier);
+        new(
+            externalId,
+            DraftOf(owner, Texts) with
+            {
+                Publish = Publish ?? true,
+            },
+            UpdatePatch.KindOf(NewContent),
+            EraseEarlier
+        );
 }
 
 /// <summary>A mirrored update in a list.</summary>

@@ -19,7 +19,8 @@ internal sealed record MaterialRecord
 
     public Material ToMaterial() => new(Kind, ForWhom);
 
-    public static MaterialRecord? From(Material? it) => it is null ? null : new() { Kind = it.Kind, ForWhom = it.ForWhom };
+    public static MaterialRecord? From(Material? it) =>
+        it is null ? null : new() { Kind = it.Kind, ForWhom = it.ForWhom };
 }
 
 /// <summary>A change to what kind of material an update is.</summary>
@@ -64,5 +65,13 @@ internal sealed record MediaRecord
     public MediaLink ToLink() => new(Kind, Url, Seconds, Captions, MediaType, Bytes);
 
     public static MediaRecord From(MediaLink it) =>
-        new() { Kind = it.Kind, Url = it.Url, Seconds = it.Seconds, Captions = it.HasCaptions, MediaType = it.MediaType, Bytes = it.Length };
+        new()
+        {
+            Kind = it.Kind,
+            Url = it.Url,
+            Seconds = it.Seconds,
+            Captions = it.HasCaptions,
+            MediaType = it.MediaType,
+            Bytes = it.Length,
+        };
 }

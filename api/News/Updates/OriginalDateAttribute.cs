@@ -10,8 +10,8 @@ internal sealed class OriginalDateAttribute : RegularExpressionAttribute
 {
     private const string Form = @"^(\d{4}-\d{2}-\d{2}([T ]\d{2}:\d{2}(:\d{2}(\.\d{1,7})?)?(Z|[+-]\d{2}:?\d{2})?)?)?$";
 
-    public OriginalDateAttribute() : base(Form) =>
-        ErrorMessage = "must be a date, e.g. 2021-05-17, or a time, e.g. 2021-05-17T12:00:00+02:00";
+    public OriginalDateAttribute()
+        : base(Form) => ErrorMessage = "must be a date, e.g. 2021-05-17, or a time, e.g. 2021-05-17T12:00:00+02:00";
 
     /// <summary>An hour that came twice is not refused: nobody could say which it was, and it only sorts old news.</summary>
     public static DateTimeOffset? Read(string? text)
@@ -26,5 +26,6 @@ internal sealed class OriginalDateAttribute : RegularExpressionAttribute
         return moment.Instant ?? Oslo.InstantAt(moment.Local!.Value).ToUniversalTime();
     }
 
-    public override bool IsValid(object? value) => base.IsValid(value) && (value is "" || Read(value as string) is not null);
+    public override bool IsValid(object? value) =>
+        base.IsValid(value) && (value is "" || Read(value as string) is not null);
 }

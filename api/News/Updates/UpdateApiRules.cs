@@ -5,111 +5,179 @@ namespace NetworkBackend.Api.Updates;
 
 internal static class UpdateApiRules
 {
-    public static ApiRule ChangeKind => new([UpdateOperations.ReviseUpdate], """
-        With `requireChangeKind: true`, a `PATCH` that changes what another centre has accepted is refused unless it has
-        `newContent` (`update.change_kind_required`). Your program can then ask its user whether the change is a
-        correction or new content, as the desk does.
-        """);
+    public static ApiRule ChangeKind =>
+        new(
+            [UpdateOperations.ReviseUpdate],
+            """
+            With `requireChangeKind: true`, a `PATCH` that changes what another centre has accepted is refused unless it has
+            `newContent` (`update.change_kind_required`). Your program can then ask its user whether the change is a
+            correction or new content, as the desk does.
+            """
+        );
 
-    public static ApiRule Consent => new([UpdateOperations.AnswerInvitation], """
-        | current state | `accept` | `decline` | `withdraw` |
-        |---|---|---|---|
-        | `invited` | `accepted` | `declined` | `409 consent.not_accepted` |
-        | `accepted` | consents to any corrections since the centre last accepted; otherwise no change | `409 consent.accepted` | `withdrawn` |
-        | `declined` | `accepted` | no change | `409 consent.not_accepted` |
-        | `withdrawn` | `accepted` | `declined` | no change |
+    public static ApiRule Consent =>
+        new(
+            [UpdateOperations.AnswerInvitation],
+            """
+            | current state | `accept` | `decline` | `withdraw` |
+            |---|---|---|---|
+            | `invited` | `accepted` | `declined` | `409 consent.not_accepted` |
+            | `accepted` | consents to any corrections since the centre last accepted; otherwise no change | `409 consent.accepted` | `withdrawn` |
+            | `declined` | `accepted` | no change | `409 consent.not_accepted` |
+            | `withdrawn` | `accepted` | `declined` | no change |
 
-        A centre that is asked again after new content can still withdraw.
+            A centre that is asked again after new content can still withdraw.
 
-        An optional `comment` (up to 2,000 characters) is for the owner: only the owner and the centre that wrote it see
-        it, in `centres`.
+            An optional `comment` (up to 2,000 characters) is for the owner: only the owner and the centre that wrote it see
+            it, in `centres`.
 
-        To consent only to the version that you have read, send its `ETag` as `If-Match`.
-        """);
+            To consent only to the version that you have read, send its `ETag` as `If-Match`.
+            """
+        );
 
-    public static ApiRule Copy => new([UpdateOperations.DraftUpdate], """
-        `copyOf` creates a copy of another update of the same centre, even of a withdrawn one. Fields that you send
-        replace the copied ones, unless they are empty. Invitations, erased attachments and networks that the centre has
-        left are not copied. The copy of an update for members is for members too.
-        """);
+    public static ApiRule Copy =>
+        new(
+            [UpdateOperations.DraftUpdate],
+            """
+            `copyOf` creates a copy of another update of the same centre, even of a withdrawn one. Fields that you send
+            replace the copied ones, unless they are empty. Invitations, erased attachments and networks that the centre has
+            left are not copied. The copy of an update for members is for members too.
+            """
+        );
 
-    public static ApiRule Deleting => new([UpdateOperations.DeleteDraft], """
-        The draft is erased permanently. Drafts deleted at the desk can be restored there for 30 days, and return
-        `410 update.deleted` meanwhile. An update that was published cannot be deleted: withdraw it, and
-        [redact](/docs/manual/api/updates#redact) its texts if necessary.
-        """);
+    public static ApiRule Deleting =>
+        new(
+            [UpdateOperations.DeleteDraft],
+            """
+            The draft is erased permanently. Drafts deleted at the desk can be restored there for 30 days, and return
+            `410 update.deleted` meanwhile. An update that was published cannot be deleted: withdraw it, and
+            [redact](/docs/manual/api/updates#redact) its texts if necessary.
+            """
+        );
 
-    public static ApiRule EmptyBody => new([UpdateOperations.DraftUpdate, UpdateOperations.ReviseUpdate], """
-        A text's `body` may be empty. With `requireBody: true`, `POST` and `PATCH` refuse an update that has only titles
-        (`update.no_body`), as the desk does when it publishes.
-        """);
+    public static ApiRule EmptyBody =>
+        new(
+            [UpdateOperations.DraftUpdate, UpdateOperations.ReviseUpdate],
+            """
+            A text's `body` may be empty. With `requireBody: true`, `POST` and `PATCH` refuse an update that has only titles
+            (`update.no_body`), as the desk does when it publishes.
+            """
+        );
 
-    public static ApiRule Languages => new([UpdateOperations.ListUpdates], """
-        `lang` puts each update's text in that language first, whereas `language` returns only materials in that
-        language.
-        """);
+    public static ApiRule Languages =>
+        new(
+            [UpdateOperations.ListUpdates],
+            """
+            `lang` puts each update's text in that language first, whereas `language` returns only materials in that
+            language.
+            """
+        );
 
-    public static ApiRule Order => new([UpdateOperations.ListUpdates], """
-        Updates are sorted by their publication date, imported ones by that of the original, and drafts by their
-        creation.
-        """);
+    public static ApiRule Order =>
+        new(
+            [UpdateOperations.ListUpdates],
+            """
+            Updates are sorted by their publication date, imported ones by that of the original, and drafts by their
+            creation.
+            """
+        );
 
-    public static ApiRule Reading => new([UpdateOperations.ReadAnswers], """
-        This marks the invited centres' answers as read if `{centre}` is the owner. For any other centre, it marks the
-        owner's corrections as read. This clears the centre's task `update.answered` or `update.corrected`.
-        """);
+    public static ApiRule Reading =>
+        new(
+            [UpdateOperations.ReadAnswers],
+            """
+            This marks the invited centres' answers as read if `{centre}` is the owner. For any other centre, it marks the
+            owner's corrections as read. This clears the centre's task `update.answered` or `update.corrected`.
+            """
+        );
 
-    public static ApiRule History => new([UpdateOperations.ListRevisions, UpdateOperations.GetRevision], """
-        If a source, the WordPress import or a mirror brought the update, only its current revision is public. Staff of
-        the owner and of invited organisations also read the earlier ones. Others get `404 update.no_revision` for them.
-        """);
+    public static ApiRule History =>
+        new(
+            [UpdateOperations.ListRevisions, UpdateOperations.GetRevision],
+            """
+            If a source, the WordPress import or a mirror brought the update, only its current revision is public. Staff of
+            the owner and of invited organisations also read the earlier ones. Others get `404 update.no_revision` for them.
+            """
+        );
 
-    public static ApiRule Redaction => new([UpdateOperations.RedactUpdate], """
-        - You cannot redact an earlier revision's text while the current revision has the identical text
-          (`409 update.text_still_stands`). Edit the update first, or redact the current revision.
-        - A published update without any text left disappears from all feeds until a new revision has one.
-        - The same update cannot use a redacted text again.
-        - Programs that follow [`/v1/changes`](/docs/manual/api/changes) get `update.redacted`, and must delete their
-          copy of the revision.
-        """);
+    public static ApiRule Redaction =>
+        new(
+            [UpdateOperations.RedactUpdate],
+            """
+            - You cannot redact an earlier revision's text while the current revision has the identical text
+              (`409 update.text_still_stands`). Edit the update first, or redact the current revision.
+            - A published update without any text left disappears from all feeds until a new revision has one.
+            - The same update cannot use a redacted text again.
+            - Programs that follow [`/v1/changes`](/docs/manual/api/changes) get `update.redacted`, and must delete their
+              copy of the revision.
+            """
+        );
 
-    public static ApiRule Reuse => new([UpdateOperations.DraftUpdate, ConsultationOperations.PutSection], """
-        **Reuse a text.** `source` `{ activity, part, version? }` in a new update or a section of a joint response
-        copies `minutes`, `groupwork/1` or `groupwork/1/tables/3`, and records where the text came from. Only
-        organisers' editors can reuse unpublished texts.
-        """);
+    public static ApiRule Reuse =>
+        new(
+            [UpdateOperations.DraftUpdate, ConsultationOperations.PutSection],
+            """
+            **Reuse a text.** `source` `{ activity, part, version? }` in a new update or a section of a joint response
+            copies `minutes`, `groupwork/1` or `groupwork/1/tables/3`, and records where the text came from. Only
+            organisers' editors can reuse unpublished texts.
+            """
+        );
 
-    public static ApiRule Schedule => new([UpdateOperations.ScheduleUpdate], """
-        Updates that were due while the server was down are published at the next start. If publishing is refused at the
-        scheduled time, the update remains a draft, and `missed` has the error code.
-        """);
+    public static ApiRule Schedule =>
+        new(
+            [UpdateOperations.ScheduleUpdate],
+            """
+            Updates that were due while the server was down are published at the next start. If publishing is refused at the
+            scheduled time, the update remains a draft, and `missed` has the error code.
+            """
+        );
 
-    public static ApiRule Withdrawing => new([UpdateOperations.WithdrawUpdate], """
-        Withdrawing an update again with another `reason` replaces and erases the earlier reason.
-        """);
+    public static ApiRule Withdrawing =>
+        new(
+            [UpdateOperations.WithdrawUpdate],
+            """
+            Withdrawing an update again with another `reason` replaces and erases the earlier reason.
+            """
+        );
 
-    public static ApiRule Announcements => new([UpdateOperations.GetUpdate], """
-        An update that the server publishes about an activity or a joint text names it in `activity` or `consultation`.
-        A withdrawn update has no `activity`, because the id of an unlisted activity is its private link.
-        """);
+    public static ApiRule Announcements =>
+        new(
+            [UpdateOperations.GetUpdate],
+            """
+            An update that the server publishes about an activity or a joint text names it in `activity` or `consultation`.
+            A withdrawn update has no `activity`, because the id of an unlisted activity is its private link.
+            """
+        );
 
-    public static ApiRule Pictures => new([UpdateOperations.ReviseUpdate], """
-        **Pictures.** `pictures` replaces the stored list. `picture` is always the first of them: another id replaces
-        only that picture, and an empty string removes only that one.
+    public static ApiRule Pictures =>
+        new(
+            [UpdateOperations.ReviseUpdate],
+            """
+            **Pictures.** `pictures` replaces the stored list. `picture` is always the first of them: another id replaces
+            only that picture, and an empty string removes only that one.
 
-        If you send back what you read, change either `picture` or `pictures`. The field that differs from the stored
-        update counts. The server answers `422 update.pictures_ambiguous` if both differ, or if the request may be a
-        repeat that would undo its own change. Then send only one of the fields.
-        """);
+            If you send back what you read, change either `picture` or `pictures`. The field that differs from the stored
+            update counts. The server answers `422 update.pictures_ambiguous` if both differ, or if the request may be a
+            repeat that would undo its own change. Then send only one of the fields.
+            """
+        );
 
-    public static ApiRule AskingAgain => new([UpdateOperations.ReviseUpdate], """
-        Once the text has changed, the owner can ask a centre that declined or withdrew again, with `askAgain` in a
-        `PATCH`. The same request can change the text. `inviteCentres` never asks a centre twice.
-        """);
+    public static ApiRule AskingAgain =>
+        new(
+            [UpdateOperations.ReviseUpdate],
+            """
+            Once the text has changed, the owner can ask a centre that declined or withdrew again, with `askAgain` in a
+            `PATCH`. The same request can change the text. `inviteCentres` never asks a centre twice.
+            """
+        );
 
-    public static ApiRule Audience => new([UpdateOperations.ReviseUpdate], """
-        A centre agrees to co-publish for a particular audience. So `audience` cannot change once a centre is invited or
-        the update is published (`409 update.audience_fixed`). From then on, you can remove networks from a members-only
-        update, but not add any.
-        """);
+    public static ApiRule Audience =>
+        new(
+            [UpdateOperations.ReviseUpdate],
+            """
+            A centre agrees to co-publish for a particular audience. So `audience` cannot change once a centre is invited or
+            the update is published (`409 update.audience_fixed`). From then on, you can remove networks from a members-only
+            update, but not add any.
+            """
+        );
 }

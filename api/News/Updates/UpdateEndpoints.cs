@@ -16,9 +16,11 @@ namespace NetworkBackend.Api.Updates;
 
 internal sealed class UpdateEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Updates", "News that a centre or member owns. Others can accept an invitation to co-publish it.");
+    public static ApiChapter Chapter { get; } =
+        new("Updates", "News that a centre or member owns. Others can accept an invitation to co-publish it.");
 
-    public static ExportedKind Exported { get; } = ExportedKind.Of<UpdateView>(5, UpdateView.Changes, UpdateResponse.From);
+    public static ExportedKind Exported { get; } =
+        ExportedKind.Of<UpdateView>(5, UpdateView.Changes, UpdateResponse.From);
 
     public static void Map(ApiRoutes routes)
     {
@@ -30,7 +32,9 @@ internal sealed class UpdateEndpoints : IEndpoints
         group.MapPut("/{id}/texts/{language}", PutText).Is(UpdateOperations.PutUpdateText);
         group.MapDelete("/{id}", DeleteDraft).Is(UpdateOperations.DeleteDraft);
         group.MapMethods("/{id}/revisions", Endpoints.Read, Revisions).Is(UpdateOperations.ListRevisions);
-        group.MapMethods("/{id}/revisions/{number:int:min(1)}", Endpoints.Read, Revision).Is(UpdateOperations.GetRevision);
+        group
+            .MapMethods("/{id}/revisions/{number:int:min(1)}", Endpoints.Read, Revision)
+            .Is(UpdateOperations.GetRevision);
         group.MapPost("/{id}/publish", Publish).Is(UpdateOperations.PublishUpdate);
         group.MapPut("/{id}/schedule", Schedule).Is(UpdateOperations.ScheduleUpdate);
         group.MapDelete("/{id}/schedule", Unschedule).Is(UpdateOperations.UnscheduleUpdate);
@@ -43,7 +47,11 @@ internal sealed class UpdateEndpoints : IEndpoints
         group.MapPost("/{id}/consents/{centre}/read", ReadAnswers).Is(UpdateOperations.ReadAnswers);
     }
 
-    private static async Task<ApiResult<UpdateResponse>> Draft(Write<UpdateRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<UpdateResponse>> Draft(
+        Write<UpdateRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (SentPictures.Disagree(write.Body))
         {
@@ -66,27 +74,52 @@ internal sealed class UpdateEndpoints : IEndpoints
         }
 
         var id = write.Made<UpdateId>("upd");
-        return Changed(await grains.Update(id).Draft(write.Command, write.Body.ToDraft(), cancellation),
-            StatusCodes.Status201Created) with { Location = $"/v1/updates/{id}" };
+        return Changed(
+            await grains.Update(id).Draft(write.Command, write.Body.ToDraft(), cancellation),
+            StatusCodes.Status201Created
+        ) with
+        {
+            Location = $"/v1/updates/{id}",
+        };
     }
 
     private static async Task<ApiResult<ListResponse<UpdateSummaryResponse>>> List(
-        UpdateListFilter filter, Caller caller, SelectionContexts contexts, IGrainFactory grains, HttpContext http)
+        UpdateListFilter filter,
+        Caller caller,
+        SelectionContexts contexts,
+        IGrainFactory grains,
+        HttpContext http
+    )
     {
         if (await contexts.UnknownLocation(filter.Filter.Selection, http) is { } problem)
         {
             return problem;
         }
 
-        var found = await grains.UpdateQueries.List(caller, filter.Filter, filter.Before, filter.Page.Fetch, http.RequestAborted);
+        var found = await grains.UpdateQueries.List(
+            caller,
+            filter.Filter,
+            filter.Before,
+            filter.Page.Fetch,
+            http.RequestAborted
+        );
         return filter.Page.Of(found, UpdateListFilter.Key, it => UpdateSummaryResponse.From(filter.InLanguage(it)));
     }
 
-    private static async Task<ApiResult<UpdateResponse>> Get(UpdateId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Update(id).Get(caller, cancellation)).ToResult(UpdateResponse.From);
+    private static async Task<ApiResult<UpdateResponse>> Get(
+        UpdateId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Update(id).Get(caller, cancellation)).ToResult(UpdateResponse.From);
 
     private static async Task<ApiResult<UpdateResponse>> Revise(
-        UpdateId id, Write<UpdatePatch> write, IGrainFactory grains, HttpContext http, CancellationToken cancellation)
+        UpdateId id,
+        Write<UpdatePatch> write,
+        IGrainFactory grains,
+        HttpContext http,
+        CancellationToken cancellation
+    )
     {
         var change = write.Body.ToChange();
         change = change with { Conflicting = SentPictures.ConflictIn(change, http) };
@@ -95,7 +128,12 @@ internal sealed class UpdateEndpoints : IEndpoints
 
     /// <summary>Replaces the text in one language. The other languages come from the version that the edit is based on; a concurrent edit is refused.</summary>
     private static async Task<ApiResult<UpdateResponse>> PutText(
-        UpdateId id, string language, Write<UpdateTextRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        UpdateId id,
+        string language,
+        Write<UpdateTextRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var found = await grains.Update(id).Get(write.Command.By, cancellation);
         if (!found.Succeeded)
@@ -113,11 +151,19 @@ internal sealed class UpdateEndpoints : IEndpoints
     }
 
     /// <summary>Erases an update that was never published.</summary>
-    private static async Task<ApiResult<NoContent>> DeleteDraft(UpdateId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<NoContent>> DeleteDraft(
+        UpdateId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var update = grains.Update(id);
         var found = await update.Get(write.Command.By, cancellation);
-        if (found is { Succeeded: false, Refusal.Kind: RefusalKind.Gone } && (await update.GetDeleted(write.Command.By, cancellation)).Value is { } deleted)
+        if (
+            found is { Succeeded: false, Refusal.Kind: RefusalKind.Gone }
+            && (await update.GetDeleted(write.Command.By, cancellation)).Value is { } deleted
+        )
         {
             found = deleted.Update;
         }
@@ -133,15 +179,25 @@ internal sealed class UpdateEndpoints : IEndpoints
         }
 
         var command = write.Command with { Expected = write.Command.Expected ?? found.Value.Version };
-        return (await update.Erase(command, "Deleted before it was published.", cancellation)).ToResult(_ => NoContent.It);
+        return (await update.Erase(command, "Deleted before it was published.", cancellation)).ToResult(_ =>
+            NoContent.It
+        );
     }
 
-    private static Problem WasPublished { get; } = new(
-        409, "update.was_published",
-        "Only updates that were never published can be deleted. Withdraw this one instead, so that copies elsewhere are removed too.");
+    private static Problem WasPublished { get; } =
+        new(
+            409,
+            "update.was_published",
+            "Only updates that were never published can be deleted. Withdraw this one instead, so that copies elsewhere are removed too."
+        );
 
     private static async Task<ApiResult<ListResponse<RevisionSummaryResponse>>> Revisions(
-        UpdateId id, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        UpdateId id,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (page.AfterNumber is not { } after)
         {
@@ -150,51 +206,103 @@ internal sealed class UpdateEndpoints : IEndpoints
 
         var outcome = await grains.Update(id).Revisions(caller, after, page.Fetch, cancellation);
         return outcome.Succeeded
-            ? page.Of(outcome.Value, revision => revision.Number.ToString(CultureInfo.InvariantCulture), RevisionSummaryResponse.From)
+            ? page.Of(
+                outcome.Value,
+                revision => revision.Number.ToString(CultureInfo.InvariantCulture),
+                RevisionSummaryResponse.From
+            )
             : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<RevisionResponse>> Revision(
-        UpdateId id, int number, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Update(id).Revision(caller, number, cancellation)).ToResult(RevisionResponse.From);
+        UpdateId id,
+        int number,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Update(id).Revision(caller, number, cancellation)).ToResult(RevisionResponse.From);
 
-    private static async Task<ApiResult<UpdateResponse>> Publish(UpdateId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).Publish(write.Command, cancellation));
+    private static async Task<ApiResult<UpdateResponse>> Publish(
+        UpdateId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Changed(await grains.Update(id).Publish(write.Command, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Schedule(
-        UpdateId id, Write<ScheduleRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).Schedule(write.Command, write.Body.ToMoment(), cancellation));
+        UpdateId id,
+        Write<ScheduleRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Changed(await grains.Update(id).Schedule(write.Command, write.Body.ToMoment(), cancellation));
 
-    private static async Task<ApiResult<UpdateResponse>> Unschedule(UpdateId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).Unschedule(write.Command, cancellation));
+    private static async Task<ApiResult<UpdateResponse>> Unschedule(
+        UpdateId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Changed(await grains.Update(id).Unschedule(write.Command, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Withdraw(
-        UpdateId id, Write<WithdrawRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).Withdraw(write.Command, write.Body.Reason, cancellation));
+        UpdateId id,
+        Write<WithdrawRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Changed(await grains.Update(id).Withdraw(write.Command, write.Body.Reason, cancellation));
 
-    private static async Task<ApiResult<UpdateResponse>> Merge(UpdateId id, Write<MergeRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).Merge(write.Command, write.Body.Into, cancellation));
+    private static async Task<ApiResult<UpdateResponse>> Merge(
+        UpdateId id,
+        Write<MergeRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Changed(await grains.Update(id).Merge(write.Command, write.Body.Into, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Redact(
-        UpdateId id, Write<RedactRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).Redact(write.Command, write.Body.ToRedaction(), cancellation));
+        UpdateId id,
+        Write<RedactRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Changed(await grains.Update(id).Redact(write.Command, write.Body.ToRedaction(), cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> Answer(
-        UpdateId id, OrganisationId centre, Write<ConsentRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).Answer(write.Command, new(centre, write.Body.Answer, write.Body.Comment), cancellation));
+        UpdateId id,
+        OrganisationId centre,
+        Write<ConsentRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        Changed(
+            await grains
+                .Update(id)
+                .Answer(write.Command, new(centre, write.Body.Answer, write.Body.Comment), cancellation)
+        );
 
     private static async Task<ApiResult<UpdateResponse>> TakeBack(
-        UpdateId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).TakeBack(write.Command, centre, cancellation));
+        UpdateId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Changed(await grains.Update(id).TakeBack(write.Command, centre, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> RedactAnswer(
-        UpdateId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).RedactComments(write.Command, centre, cancellation));
+        UpdateId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Changed(await grains.Update(id).RedactComments(write.Command, centre, cancellation));
 
     private static async Task<ApiResult<UpdateResponse>> ReadAnswers(
-        UpdateId id, OrganisationId centre, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Changed(await grains.Update(id).Read(write.Command, centre, cancellation));
+        UpdateId id,
+        OrganisationId centre,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => Changed(await grains.Update(id).Read(write.Command, centre, cancellation));
 
-    private static ApiResult<UpdateResponse> Changed(Outcome<UpdateView> outcome, int status = StatusCodes.Status200OK) =>
-        outcome.ToResult(UpdateResponse.From, UpdateResponse.Full) with { Status = status };
+    private static ApiResult<UpdateResponse> Changed(
+        Outcome<UpdateView> outcome,
+        int status = StatusCodes.Status200OK
+    ) => outcome.ToResult(UpdateResponse.From, UpdateResponse.Full) with { Status = status };
 }

@@ -12,7 +12,9 @@ using NetworkBackend.Updates;
 namespace NetworkBackend.Api.Updates;
 
 /// <summary>The filter and page of a list of updates.</summary>
-internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCursor? Before) : IBound, IEndpointParameterMetadataProvider
+internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCursor? Before)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     private static readonly SelectionRules rules = SelectionRules.News with
     {
@@ -20,13 +22,22 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
         TakesUnknownTopic = true,
     };
 
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? (Page.After is not null && Before is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<UpdateListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
         var filter = new UpdateFilter(
-            query.Id<OrganisationId>("owner"), Centre: null, Network: null, Topic: null, Tag: null, query.Word<UpdateState>("state"), From: null, To: null)
+            query.Id<OrganisationId>("owner"),
+            Centre: null,
+            Network: null,
+            Topic: null,
+            Tag: null,
+            query.Word<UpdateState>("state"),
+            From: null,
+            To: null
+        )
         {
             Selection = query.Selection(rules),
             IsMaterial = query.Word<YesOrNo>("isMaterial") == YesOrNo.True,
@@ -38,24 +49,37 @@ internal sealed record UpdateListFilter(UpdateFilter Filter, Page Page, UpdateCu
     }
 
     /// <summary>An update's sort key, for cursors.</summary>
-    public static string Key(UpdateSummary of) => TimeKey.Write(of.Update.Published ?? of.Update.Created, of.Update.Id.Value);
+    public static string Key(UpdateSummary of) =>
+        TimeKey.Write(of.Update.Published ?? of.Update.Created, of.Update.Id.Value);
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.Takes("owner", "Only updates that this centre owns.", typeof(OrganisationId));
         builder.TakesSelection(
-            rules, "first publication, or else creation",
-            ("centre", "An update is of all that publish it."), ("kind", "Only materials have a kind."), ("lang", "That text comes first."));
+            rules,
+            "first publication, or else creation",
+            ("centre", "An update is of all that publish it."),
+            ("kind", "Only materials have a kind."),
+            ("lang", "That text comes first.")
+        );
         builder.Takes("isMaterial", "true for materials only.", typeof(YesOrNo));
         builder.Takes("material", "Only materials of this kind.", typeof(MaterialKind));
-        builder.Takes("language", "Only materials with a text in this language. To choose the text of any update, use `lang`.", most: 64);
+        builder.Takes(
+            "language",
+            "Only materials with a text in this language. To choose the text of any update, use `lang`.",
+            most: 64
+        );
         builder.Takes("state", "Only updates in this state.", typeof(UpdateState));
         builder.TakesPage();
     }
 
     /// <summary>An update with the requested text first.</summary>
     public UpdateSummary InLanguage(UpdateSummary update) =>
-        update with { Texts = Languages.BestFirst(update.Texts, Filter.Selection.Language, it => it.Language) };
+        update with
+        {
+            Texts = Languages.BestFirst(update.Texts, Filter.Selection.Language, it => it.Language),
+        };
 
-    private static UpdateCursor? Place(string? key) => TimeKey.Read<UpdateId>(key) is { } place ? new(place.Time, place.Id) : null;
+    private static UpdateCursor? Place(string? key) =>
+        TimeKey.Read<UpdateId>(key) is { } place ? new(place.Time, place.Id) : null;
 }

@@ -21,8 +21,18 @@ internal sealed record UpdatePictureRecord
     public string? Credit { get; init; }
 
     /// <summary>The pictures of an update; null for none.</summary>
-    public static ImmutableArray<UpdatePictureRecord>? AllOf(UpdateContent content) => content.Pictures.IsEmpty ? null
-        : [.. content.Pictures.Select(it => new UpdatePictureRecord { Id = it.Id, Caption = it.Caption, Credit = it.Credit })];
+    public static ImmutableArray<UpdatePictureRecord>? AllOf(UpdateContent content) =>
+        content.Pictures.IsEmpty
+            ? null
+            :
+            [
+                .. content.Pictures.Select(it => new UpdatePictureRecord
+                {
+                    Id = it.Id,
+                    Caption = it.Caption,
+                    Credit = it.Credit,
+                }),
+            ];
 
     public UpdatePicture ToPicture() => new(Id, Caption, Credit);
 }

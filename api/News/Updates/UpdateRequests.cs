@@ -22,7 +22,11 @@ internal sealed record TextRecord
 
     /// <summary>The title, as plain text.</summary>
     [StringLength(UpdateTextLimits.Title, MinimumLength = 1)]
-    public required string Title { get; init => field = TidyText.Title(value); }
+    public required string Title
+    {
+        get;
+        init => field = TidyText.Title(value);
+    }
 
     /// <summary>The body, as plain text or Markdown. Pasted text is accepted as it is.</summary>
     [StringLength(UpdateTextLimits.Body)]
@@ -36,7 +40,11 @@ internal sealed record UpdateTextRequest
 {
     /// <summary>The title, as plain text.</summary>
     [StringLength(UpdateTextLimits.Title, MinimumLength = 1)]
-    public required string Title { get; init => field = TidyText.Title(value); }
+    public required string Title
+    {
+        get;
+        init => field = TidyText.Title(value);
+    }
 
     /// <summary>The body, in Markdown.</summary>
     [StringLength(UpdateTextLimits.Body)]
@@ -49,15 +57,20 @@ internal sealed record UpdateTextRequest
 /// <summary>A new update.</summary>
 internal sealed record UpdateRequest : UpdateContentRequest
 {
-    public static Problem ScheduleOutOfScope { get; } = new(
-        403, "update.schedule_out_of_scope",
-        "The key's scopes allow writing updates, but not publishing them with `publishAt`. "
-        + "Leave the field out, or use a key with the scope `updates.publish`.");
+    public static Problem ScheduleOutOfScope { get; } =
+        new(
+            403,
+            "update.schedule_out_of_scope",
+            "The key's scopes allow writing updates, but not publishing them with `publishAt`. "
+                + "Leave the field out, or use a key with the scope `updates.publish`."
+        );
 
     public static Problem PublishOutOfScope => Explanations.Problem("update.publish_out_of_scope");
 
     public static Problem PublishedAndScheduled { get; } =
-        GatewayProblems.Shape.With([new("$.publish", ImmutableArray.Create("must be left out or false if publishAt is there"))]);
+        GatewayProblems.Shape.With([
+            new("$.publish", ImmutableArray.Create("must be left out or false if publishAt is there")),
+        ]);
 
     /// <summary>The centre or member that owns the update. A member must name a network that has <c>membersPublish</c>.</summary>
     public required OrganisationId Owner { get; init; }
@@ -85,14 +98,15 @@ internal sealed record UpdateRequest : UpdateContentRequest
     /// </summary>
     public UpdateId? CopyOf { get; init; }
 
-    public UpdateDraft ToDraft() => DraftOf(Owner, Texts ?? []) with
-    {
-        PublishAt = PublishAt is null ? null : TimeInNorwayAttribute.MomentOf(PublishAt),
-        Source = Source?.ToSource(),
-        Publish = Publish,
-        RequiresBody = RequireBody,
-        CopyOf = CopyOf,
-    };
+    public UpdateDraft ToDraft() =>
+        DraftOf(Owner, Texts ?? []) with
+        {
+            PublishAt = PublishAt is null ? null : TimeInNorwayAttribute.MomentOf(PublishAt),
+            Source = Source?.ToSource(),
+            Publish = Publish,
+            RequiresBody = RequireBody,
+            CopyOf = CopyOf,
+        };
 }
 
 /// <summary>
@@ -190,31 +204,39 @@ internal sealed record UpdatePatch : IMergePatch
     /// <summary>True to refuse a change of what other centres have accepted, unless <c>newContent</c> is sent.</summary>
     public bool? RequireChangeKind { get; init; }
 
-    public UpdateChange ToChange() => new(
-        Texts is { } texts ? [.. texts.Select(text => text.ToText())] : null, Topics, Tags, Networks, InviteCentres,
-        Audience is { } audience ? Enum.Parse<Audience>(audience, ignoreCase: true) : null,
-        PictureId.TryFrom(Picture, out var picture) ? picture : null, Picture is "")
-    {
-        Kind = KindOf(NewContent is true),
-        InviteMembers = InviteMembers ?? [],
-        AskAgain = AskAgain ?? [],
-        Files = Files,
-        Pictures = Pictures is { } pictures ? [.. pictures.Select(it => it.ToPicture())] : null,
-        Byline = Byline,
-        Media = Media is { } media ? [.. media.Select(it => it.ToLink())] : null,
-        Material = IsMaterial is false ? null : Material?.ToMaterial(),
-        OriginalUrl = OriginalUrl,
-        OriginalDate = OriginalDateAttribute.Read(OriginalDate),
-        HasNoOriginalDate = OriginalDate is "",
-        IsNoMaterial = IsMaterial is false,
-        KeepsForWhom = Material is { ForWhom: null },
-        ErasesOldFiles = EraseOldFiles is true,
-        ErasesEarlier = EraseEarlier is true,
-        RequiresBody = RequireBody is true,
-        IsKindUndecided = RequireChangeKind is true && NewContent is null,
-    };
+    public UpdateChange ToChange() =>
+        new(
+            Texts is { } texts ? [.. texts.Select(text => text.ToText())] : null,
+            Topics,
+            Tags,
+            Networks,
+            InviteCentres,
+            Audience is { } audience ? Enum.Parse<Audience>(audience, ignoreCase: true) : null,
+            PictureId.TryFrom(Picture, out var picture) ? picture : null,
+            Picture is ""
+        )
+        {
+            Kind = KindOf(NewContent is true),
+            InviteMembers = InviteMembers ?? [],
+            AskAgain = AskAgain ?? [],
+            Files = Files,
+            Pictures = Pictures is { } pictures ? [.. pictures.Select(it => it.ToPicture())] : null,
+            Byline = Byline,
+            Media = Media is { } media ? [.. media.Select(it => it.ToLink())] : null,
+            Material = IsMaterial is false ? null : Material?.ToMaterial(),
+            OriginalUrl = OriginalUrl,
+            OriginalDate = OriginalDateAttribute.Read(OriginalDate),
+            HasNoOriginalDate = OriginalDate is "",
+            IsNoMaterial = IsMaterial is false,
+            KeepsForWhom = Material is { ForWhom: null },
+            ErasesOldFiles = EraseOldFiles is true,
+            ErasesEarlier = EraseEarlier is true,
+            RequiresBody = RequireBody is true,
+            IsKindUndecided = RequireChangeKind is true && NewContent is null,
+        };
 
-    public static UpdateChangeKind KindOf(bool isNew) => isNew ? UpdateChangeKind.NewContent : UpdateChangeKind.Correction;
+    public static UpdateChangeKind KindOf(bool isNew) =>
+        isNew ? UpdateChangeKind.NewContent : UpdateChangeKind.Correction;
 }
 
 /// <summary>The scheduled publication of an update.</summary>

@@ -20,7 +20,10 @@ namespace NetworkBackend.Api.Updates;
 
 /// <summary>A centre with its consent. <c>comment</c> is what it wrote with its answer, for the owner and the centre itself.</summary>
 internal sealed record ConsentResponse(
-    OrganisationId Id, ConsentState Consent, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Comment = null)
+    OrganisationId Id,
+    ConsentState Consent,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Comment = null
+)
 {
     public static ConsentResponse From(CentreConsent centre) => new(centre.Id, centre.Consent, centre.Comment);
 
@@ -54,14 +57,20 @@ internal sealed record ImportResponse(SourceId Source, string? Link);
 /// <summary>A text in one language: title and Markdown as written, and the Markdown rendered as safe HTML.</summary>
 internal sealed record TextResponse(string Language, string Title, string Body, string Html)
 {
-    public static TextResponse From(UpdateText text) => new(text.Language, text.Title, text.Body, RenderedTexts.Html(text.Body));
+    public static TextResponse From(UpdateText text) =>
+        new(text.Language, text.Title, text.Body, RenderedTexts.Html(text.Body));
 }
 
 /// <summary>A permanent erasure of texts.</summary>
 internal sealed record RedactionResponse(
-    int Revision, ImmutableArray<string> Languages, DateTimeOffset At, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason)
+    int Revision,
+    ImmutableArray<string> Languages,
+    DateTimeOffset At,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Reason
+)
 {
-    public static RedactionResponse From(Redaction redaction) => new(redaction.Revision, redaction.Languages, redaction.At, redaction.Reason);
+    public static RedactionResponse From(Redaction redaction) =>
+        new(redaction.Revision, redaction.Languages, redaction.At, redaction.Reason);
 }
 
 /// <summary>
@@ -79,7 +88,8 @@ internal sealed record UpdateResponse(
     ImmutableArray<NetworkId> Networks,
     Audience Audience,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PictureId? Picture,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<UpdatePictureRecord>? Pictures,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        ImmutableArray<UpdatePictureRecord>? Pictures,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Byline,
     ImmutableArray<RedactionResponse> Redactions,
     ImmutableArray<ConsentResponse> Centres,
@@ -101,7 +111,9 @@ internal sealed record UpdateResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<AttachedFileResponse>? Files,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<MediaRecord>? Media,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] MaterialRecord? Material,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<NetworkRemovalResponse>? RemovedFrom) : ITagged
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        ImmutableArray<NetworkRemovalResponse>? RemovedFrom
+) : ITagged
 {
     /// <summary>The suffix of the ETag for callers who see all fields.</summary>
     public const string Full = "full";
@@ -148,47 +160,51 @@ internal sealed record UpdateResponse(
     public static ImmutableArray<MediaRecord>? MediaOf(UpdateContent content) =>
         content.Media.IsDefaultOrEmpty ? null : [.. content.Media.Select(MediaRecord.From)];
 
-    public static UpdateResponse From(UpdateView view) => new(
-        Id: view.Id,
-        State: view.State,
-        Revision: view.Revision,
-        Owner: view.Owner,
-        Texts: [.. view.Content.Texts.Select(TextResponse.From)],
-        Topics: view.Content.Topics,
-        Tags: view.Content.Tags,
-        Networks: view.Content.Networks,
-        Audience: view.Content.Audience,
-        Picture: view.Content.Picture,
-        Pictures: UpdatePictureRecord.AllOf(view.Content),
-        Byline: view.Content.Byline,
-        Redactions: [.. view.Redactions.Select(RedactionResponse.From)],
-        Centres: ConsentResponse.OfCentres(view.Centres),
-        Members: ConsentResponse.OfMembers(view.Centres),
-        OwnerKind: ConsentResponse.KindOfOwner(view.Centres),
-        Origin: view.Imported is null ? Origin.Native : Origin.Imported,
-        Created: view.Created,
-        PublishAt: view.PublishAt,
-        Missed: view.Missed,
-        Published: view.Published,
-        Revised: view.Revised,
-        Withdrawn: view.Withdrawn,
-        Reason: view.Reason,
-        Source: view.Source is { } source ? SourceResponse.From(source) : null,
-        Imported: view.Imported is { } imported ? new(imported.Source, imported.Link) : null,
-        MergedInto: view.MergedInto,
-        Pending: null,
-        Page: view.State == UpdateState.Published && view.Content.Audience == Audience.Public ? PageOf(view.Id) : null,
-        Files: FilesOf(view.Content),
-        Media: MediaOf(view.Content),
-        Material: MaterialRecord.From(view.Content.Material),
-        RemovedFrom: NetworkRemovalResponse.From(view.Removals))
-    {
-        Activity = view.Announces?.Activity,
-        Consultation = view.Announces?.Consultation,
-        OriginalUrl = view.Content.OriginalUrl,
-        OriginalDate = view.Content.OriginalDate,
-        Tag = EntityTag.Of(view.Version, view.Full ? Full : null),
-    };
+    public static UpdateResponse From(UpdateView view) =>
+        new(
+            Id: view.Id,
+            State: view.State,
+            Revision: view.Revision,
+            Owner: view.Owner,
+            Texts: [.. view.Content.Texts.Select(TextResponse.From)],
+            Topics: view.Content.Topics,
+            Tags: view.Content.Tags,
+            Networks: view.Content.Networks,
+            Audience: view.Content.Audience,
+            Picture: view.Content.Picture,
+            Pictures: UpdatePictureRecord.AllOf(view.Content),
+            Byline: view.Content.Byline,
+            Redactions: [.. view.Redactions.Select(RedactionResponse.From)],
+            Centres: ConsentResponse.OfCentres(view.Centres),
+            Members: ConsentResponse.OfMembers(view.Centres),
+            OwnerKind: ConsentResponse.KindOfOwner(view.Centres),
+            Origin: view.Imported is null ? Origin.Native : Origin.Imported,
+            Created: view.Created,
+            PublishAt: view.PublishAt,
+            Missed: view.Missed,
+            Published: view.Published,
+            Revised: view.Revised,
+            Withdrawn: view.Withdrawn,
+            Reason: view.Reason,
+            Source: view.Source is { } source ? SourceResponse.From(source) : null,
+            Imported: view.Imported is { } imported ? new(imported.Source, imported.Link) : null,
+            MergedInto: view.MergedInto,
+            Pending: null,
+            Page: view.State == UpdateState.Published && view.Content.Audience == Audience.Public
+                ? PageOf(view.Id)
+                : null,
+            Files: FilesOf(view.Content),
+            Media: MediaOf(view.Content),
+            Material: MaterialRecord.From(view.Content.Material),
+            RemovedFrom: NetworkRemovalResponse.From(view.Removals)
+        )
+        {
+            Activity = view.Announces?.Activity,
+            Consultation = view.Announces?.Consultation,
+            OriginalUrl = view.Content.OriginalUrl,
+            OriginalDate = view.Content.OriginalDate,
+            Tag = EntityTag.Of(view.Version, view.Full ? Full : null),
+        };
 }
 
 /// <summary>A revision of an update. <c>redacted</c> lists the languages whose texts were erased.</summary>
@@ -202,21 +218,25 @@ internal sealed record RevisionResponse(
     ImmutableArray<string> Topics,
     ImmutableArray<string> Tags,
     ImmutableArray<NetworkId> Networks,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<UpdatePictureRecord>? Pictures,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        ImmutableArray<UpdatePictureRecord>? Pictures,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Byline,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<AttachedFileResponse>? Files)
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<AttachedFileResponse>? Files
+)
 {
-    public static RevisionResponse From(UpdateRevision revision) => new(
-        Number: revision.Number,
-        At: revision.At,
-        Person: revision.Person,
-        Organisation: revision.Organisation,
-        Texts: [.. revision.Content.Texts.Select(TextResponse.From)],
-        Redacted: revision.Redacted,
-        Topics: revision.Content.Topics,
-        Tags: revision.Content.Tags,
-        Networks: revision.Content.Networks,
-        Pictures: UpdatePictureRecord.AllOf(revision.Content),
-        Byline: revision.Content.Byline,
-        Files: UpdateResponse.FilesOf(revision.Content));
+    public static RevisionResponse From(UpdateRevision revision) =>
+        new(
+            Number: revision.Number,
+            At: revision.At,
+            Person: revision.Person,
+            Organisation: revision.Organisation,
+            Texts: [.. revision.Content.Texts.Select(TextResponse.From)],
+            Redacted: revision.Redacted,
+            Topics: revision.Content.Topics,
+            Tags: revision.Content.Tags,
+            Networks: revision.Content.Networks,
+            Pictures: UpdatePictureRecord.AllOf(revision.Content),
+            Byline: revision.Content.Byline,
+            Files: UpdateResponse.FilesOf(revision.Content)
+        );
 }

@@ -4,38 +4,58 @@ namespace NetworkBackend.Api.Centres;
 
 internal static class CentreApiRules
 {
-    public static ApiRule Closing => new([CentreOperations.CloseCentre], """
-        - The centre disappears from all lists and the search; `/v1/centres?closed=true` lists the centres that have
-          closed down. The centre's own page remains available.
-        - Its updates, activities and memberships are kept. Its staff can still correct them, and end the centre's part
-          in them.
-        - It cannot create or join an update, activity, offering, consultation, source or membership
-          (`409 centre.closed`). It cannot publish its drafts, confirm an activity, sign a joint response or apply to a
-          network. Nor can it be invited, accept an invitation, or become a partner in an activity. If it co-organises
-          another centre's activity, it is removed as an organiser when that activity is confirmed or opened for
-          registration.
+    public static ApiRule Closing =>
+        new(
+            [CentreOperations.CloseCentre],
+            """
+            - The centre disappears from all lists and the search; `/v1/centres?closed=true` lists the centres that have
+              closed down. The centre's own page remains available.
+            - Its updates, activities and memberships are kept. Its staff can still correct them, and end the centre's part
+              in them.
+            - It cannot create or join an update, activity, offering, consultation, source or membership
+              (`409 centre.closed`). It cannot publish its drafts, confirm an activity, sign a joint response or apply to a
+              network. Nor can it be invited, accept an invitation, or become a partner in an activity. If it co-organises
+              another centre's activity, it is removed as an organiser when that activity is confirmed or opened for
+              registration.
 
-        `POST /v1/centres/{id}/reopen` reopens the centre. No other organisation can take the id of a centre that has
-        closed down.
-        """);
+            `POST /v1/centres/{id}/reopen` reopens the centre. No other organisation can take the id of a centre that has
+            closed down.
+            """
+        );
 
-    public static ApiRule Contact => new([CentreOperations.PutCentre], """
-        A `PUT` without `contact` keeps the stored contact details; `"contact": {}` removes them.
-        """);
+    public static ApiRule Contact =>
+        new(
+            [CentreOperations.PutCentre],
+            """
+            A `PUT` without `contact` keeps the stored contact details; `"contact": {}` removes them.
+            """
+        );
 
-    public static ApiRule LastLeader => new([CentreOperations.PutStaff, CentreOperations.DeleteStaff], """
-        **The last leader.** With `?keepLeader=true`, `PUT` and `DELETE /v1/centres/{id}/staff/{person}` refuse to leave
-        the centre without a leader (`409 staff.last_leader`). The desk always refuses this.
-        """);
+    public static ApiRule LastLeader =>
+        new(
+            [CentreOperations.PutStaff, CentreOperations.DeleteStaff],
+            """
+            **The last leader.** With `?keepLeader=true`, `PUT` and `DELETE /v1/centres/{id}/staff/{person}` refuse to leave
+            the centre without a leader (`409 staff.last_leader`). The desk always refuses this.
+            """
+        );
 
-    public static ApiRule Redaction => new([CentreOperations.RedactCentre], """
-        This permanently erases the texts of all earlier versions of the centre's profile. It keeps the current version,
-        so first remove the unwanted text there with `PATCH`.
-        """);
+    public static ApiRule Redaction =>
+        new(
+            [CentreOperations.RedactCentre],
+            """
+            This permanently erases the texts of all earlier versions of the centre's profile. It keeps the current version,
+            so first remove the unwanted text there with `PATCH`.
+            """
+        );
 
-    public static ApiRule Summary => new([CentreOperations.GetCentre], """
-        Where `contact.openingHours` is empty, the API fills it with a text computed from the opening hours, such as
-        `Mandag til fredag kl. 8–15.30`. The site shows the centre's own `contact.openingHours` only if its hours have
-        no `times`.
-        """);
+    public static ApiRule Summary =>
+        new(
+            [CentreOperations.GetCentre],
+            """
+            Where `contact.openingHours` is empty, the API fills it with a text computed from the opening hours, such as
+            `Mandag til fredag kl. 8–15.30`. The site shows the centre's own `contact.openingHours` only if its hours have
+            no `times`.
+            """
+        );
 }

@@ -19,7 +19,8 @@ internal sealed class CentreEndpoints : IEndpoints
 {
     public static ApiChapter Chapter { get; } = new("Centres", "The user-run centres, and their staff.");
 
-    public static ExportedKind Exported { get; } = ExportedKind.Of<CentreView>(1, CentreView.Changes, CentreResponse.From);
+    public static ExportedKind Exported { get; } =
+        ExportedKind.Of<CentreView>(1, CentreView.Changes, CentreResponse.From);
 
     public static void Map(ApiRoutes routes)
     {
@@ -37,54 +38,106 @@ internal sealed class CentreEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<ListResponse<CentreResponse>>> List(
-        CentreFilter filter, SelectionContexts contexts, HttpContext http, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+        CentreFilter filter,
+        SelectionContexts contexts,
+        HttpContext http,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
-        var region = filter.Region is { } typed ? (await contexts.Of(Selection.All, http)).RegionNamed(typed) ?? typed : null;
+        var region = filter.Region is { } typed
+            ? (await contexts.Of(Selection.All, http)).RegionNamed(typed) ?? typed
+            : null;
         var hours = await grains.DoorQueries.Summaries(null, clock.GetUtcNow(), cancellation);
         return filter.Page.Of(
-            await grains.CentreQueries.List(filter.Kind, region, filter.Closed, filter.Page.After, filter.Page.Fetch, cancellation),
+            await grains.CentreQueries.List(
+                filter.Kind,
+                region,
+                filter.Closed,
+                filter.Page.After,
+                filter.Page.Fetch,
+                cancellation
+            ),
             centre => centre.Id.Value,
-            centre => CentreResponse.From(centre).With(hours));
+            centre => CentreResponse.From(centre).With(hours)
+        );
     }
 
-    private static async Task<ApiResult<CentreResponse>> Get(OrganisationId id, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+    private static async Task<ApiResult<CentreResponse>> Get(
+        OrganisationId id,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var centre = await grains.Centre(id).Get(cancellation);
-        ImmutableArray<HoursLine> hours = centre.Value is { Profile.Contact.OpeningHours: null } or { Profile.Contact: null }
-            ? await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation) : [];
+        ImmutableArray<HoursLine> hours = centre.Value
+            is { Profile.Contact.OpeningHours: null }
+                or { Profile.Contact: null }
+            ? await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation)
+            : [];
         return centre.ToResult(it => CentreResponse.From(it).With(hours));
     }
 
     private static async Task<ApiResult<CentreResponse>> Put(
-        OrganisationId id, Write<CentreRequest> write, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+        OrganisationId id,
+        Write<CentreRequest> write,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var hours = await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation);
         return await write.Put(
             $"/v1/centres/{id}",
             () => grains.Centre(id).Get(cancellation),
             () => grains.Centre(id).Put(write.Command, write.Body.ToProfile(), cancellation),
-            it => CentreResponse.From(it).With(hours));
+            it => CentreResponse.From(it).With(hours)
+        );
     }
 
     private static async Task<ApiResult<CentreResponse>> Patch(
-        OrganisationId id, Write<CentrePatch> write, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+        OrganisationId id,
+        Write<CentrePatch> write,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var hours = await grains.DoorQueries.Summaries(id, clock.GetUtcNow(), cancellation);
         return await MergePatches.Apply(
-            write.Command, () => grains.Centre(id).Get(cancellation), CentreResponse.From,
+            write.Command,
+            () => grains.Centre(id).Get(cancellation),
+            CentreResponse.From,
             async (Command command, CentreRequest current) =>
-                (await grains.Centre(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(it => CentreResponse.From(it).With(hours)));
+                (await grains.Centre(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(it =>
+                    CentreResponse.From(it).With(hours)
+                )
+        );
     }
 
     private static async Task<ApiResult<CentreResponse>> Redact(
-        OrganisationId id, Write<RedactCentreRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Centre(id).Redact(write.Command, write.Body.Reason, cancellation)).ToResult(CentreResponse.From);
+        OrganisationId id,
+        Write<RedactCentreRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Centre(id).Redact(write.Command, write.Body.Reason, cancellation)).ToResult(CentreResponse.From);
 
     private static async Task<ApiResult<CentreResponse>> Close(
-        OrganisationId id, Write<CloseCentreRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Centre(id).Close(write.Command, write.Body.Successor, cancellation)).ToResult(CentreResponse.From);
+        OrganisationId id,
+        Write<CloseCentreRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Centre(id).Close(write.Command, write.Body.Successor, cancellation)).ToResult(
+            CentreResponse.From
+        );
 
     private static async Task<ApiResult<CentreResponse>> Reopen(
-        OrganisationId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Centre(id).Reopen(write.Command, cancellation)).ToResult(CentreResponse.From);
+        OrganisationId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Centre(id).Reopen(write.Command, cancellation)).ToResult(CentreResponse.From);
 }

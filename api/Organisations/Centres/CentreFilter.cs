@@ -8,21 +8,37 @@ using NetworkBackend.Centres;
 namespace NetworkBackend.Api.Centres;
 
 /// <summary>Which centres to list.</summary>
-internal sealed record CentreFilter(CentreKind? Kind, string? Region, bool Closed, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record CentreFilter(CentreKind? Kind, string? Region, bool Closed, Page Page)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
 
     public static ValueTask<CentreFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new CentreFilter(query.Word<CentreKind>("kind"), query.Text("region"), query.Word<YesOrNo>("closed") == YesOrNo.True, query.Page()));
+        return new(
+            new CentreFilter(
+                query.Word<CentreKind>("kind"),
+                query.Text("region"),
+                query.Word<YesOrNo>("closed") == YesOrNo.True,
+                query.Page()
+            )
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.Takes("kind", "Only centres of this kind.", typeof(CentreKind));
-        builder.Takes("region", "Only centres that serve this region, as in `region` of the centre but in any letter case, for example Midt-Norge.");
-        builder.Takes("closed", "`true` lists only centres that are closed. They are in no other list.", typeof(YesOrNo));
+        builder.Takes(
+            "region",
+            "Only centres that serve this region, as in `region` of the centre but in any letter case, for example Midt-Norge."
+        );
+        builder.Takes(
+            "closed",
+            "`true` lists only centres that are closed. They are in no other list.",
+            typeof(YesOrNo)
+        );
         builder.TakesPage();
     }
 }

@@ -26,7 +26,11 @@ internal sealed partial record CentreRequest : IIdentified
     public required CentreKind Kind { get; init; }
 
     [StringLength(CentreProfileLimits.Name, MinimumLength = 1)]
-    public required string Name { get; init => field = TidyText.Name(value); }
+    public required string Name
+    {
+        get;
+        init => field = TidyText.Name(value);
+    }
 
     /// <summary>A description of its work.</summary>
     [StringLength(CentreProfileLimits.Summary)]
@@ -41,7 +45,10 @@ internal sealed partial record CentreRequest : IIdentified
     public string? Region { get; init; }
 
     /// <summary>The URL of its website.</summary>
-    [StringLength(CentreProfileLimits.Site), RegularExpression(@"^https?://[^\s]+$", ErrorMessage = "must be an http or https address")]
+    [
+        StringLength(CentreProfileLimits.Site),
+        RegularExpression(@"^https?://[^\s]+$", ErrorMessage = "must be an http or https address")
+    ]
     public string? Site { get; init; }
 
     [MaxLength(CentreProfileLimits.DepartmentsItems), Each(1, CentreProfileLimits.Departments), Distinct]
@@ -69,20 +76,23 @@ internal sealed partial record CentreRequest : IIdentified
     public string? Logo { get; init; }
 
     public CentreProfile ToProfile() =>
-        AddTextsTo(new(
-            Kind: Kind,
-            Name: Name,
-            Summary: Summary,
-            Place: Place,
-            Region: Region,
-            Site: Site,
-            Departments: Departments,
-            Values: Values,
-            Board: Board?.ToBoard(),
-            Contact: Contact?.ToContact(),
-            Picture: Picture is null ? null : new(Picture),
-            Language: Language,
-            Logo: Logo is null ? null : new(Logo)));
+        AddTextsTo(
+            new(
+                Kind: Kind,
+                Name: Name,
+                Summary: Summary,
+                Place: Place,
+                Region: Region,
+                Site: Site,
+                Departments: Departments,
+                Values: Values,
+                Board: Board?.ToBoard(),
+                Contact: Contact?.ToContact(),
+                Picture: Picture is null ? null : new(Picture),
+                Language: Language,
+                Logo: Logo is null ? null : new(Logo)
+            )
+        );
 }
 
 /// <summary>The texts of all earlier profiles are erased permanently. Correct the current one first.</summary>
@@ -109,7 +119,10 @@ internal sealed partial record ContactRecord
     public string? Telephone { get; init; }
 
     /// <summary>The centre's e-mail address.</summary>
-    [StringLength(CentreContactLimits.Email), RegularExpression(@"^[^@\s<>]+@[^@\s<>]+\.[^@\s<>]+$", ErrorMessage = "must be an e-mail address")]
+    [
+        StringLength(CentreContactLimits.Email),
+        RegularExpression(@"^[^@\s<>]+@[^@\s<>]+\.[^@\s<>]+$", ErrorMessage = "must be an e-mail address")
+    ]
     public string? Email { get; init; }
 
     /// <summary>The street address, in one line. The opening hours have the same.</summary>
@@ -122,10 +135,16 @@ internal sealed partial record ContactRecord
 
     public CentreContact ToContact() => AddTextsTo(new(Telephone, Email, Address, OpeningHours));
 
-    public static ContactRecord? From(CentreContact? contact) => contact is null ? null : new ContactRecord
-    {
-        Telephone = contact.Telephone, Email = contact.Email, Address = contact.Address, OpeningHours = contact.OpeningHours,
-    }.WithTextsOf(contact);
+    public static ContactRecord? From(CentreContact? contact) =>
+        contact is null
+            ? null
+            : new ContactRecord
+            {
+                Telephone = contact.Telephone,
+                Email = contact.Email,
+                Address = contact.Address,
+                OpeningHours = contact.OpeningHours,
+            }.WithTextsOf(contact);
 }
 
 /// <summary>The state of a board's term.</summary>
@@ -155,13 +174,16 @@ internal sealed partial record BoardRecord
 
     public Board ToBoard() => AddTextsTo(new(Mandate, Seats, TermEnds));
 
-    public static BoardRecord? From(Board? board, bool isTermOver) => board is null ? null : new BoardRecord
-    {
-        Mandate = board.Mandate,
-        Seats = board.Seats,
-        TermEnds = board.TermEnds,
-        State = isTermOver ? BoardState.TermOver : BoardState.InOffice,
-    }.WithTextsOf(board);
+    public static BoardRecord? From(Board? board, bool isTermOver) =>
+        board is null
+            ? null
+            : new BoardRecord
+            {
+                Mandate = board.Mandate,
+                Seats = board.Seats,
+                TermEnds = board.TermEnds,
+                State = isTermOver ? BoardState.TermOver : BoardState.InOffice,
+            }.WithTextsOf(board);
 }
 
 /// <summary>A centre. One that was closed has the time, and may have the centre to go to instead.</summary>
@@ -181,7 +203,8 @@ internal sealed partial record CentreResponse(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] PictureId? Picture,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Language,
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] DateTimeOffset? Closed,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] OrganisationId? Successor) : ITagged
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] OrganisationId? Successor
+) : ITagged
 {
     /// <summary>The id of the picture that is its logo.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -194,11 +217,13 @@ internal sealed partial record CentreResponse(
     /// The same centre with computed opening hours if nobody has written them as text. They change without a new version, so they show in the tag.
     /// </summary>
     public CentreResponse With(ImmutableArray<HoursLine> hours) =>
-        Contact?.OpeningHours is { Length: > 0 } || hours.FirstOrDefault(it => it.Centre == Id) is not { } computed ? this : this with
-        {
-            Contact = (Contact ?? new()) with { OpeningHours = computed.Text },
-            Tag = new($"{Tag.Value[..^1]}-{EntityTag.Of(Encoding.UTF8.GetBytes(computed.Text)).Value[1..9]}\""),
-        };
+        Contact?.OpeningHours is { Length: > 0 } || hours.FirstOrDefault(it => it.Centre == Id) is not { } computed
+            ? this
+            : this with
+            {
+                Contact = (Contact ?? new()) with { OpeningHours = computed.Text },
+                Tag = new($"{Tag.Value[..^1]}-{EntityTag.Of(Encoding.UTF8.GetBytes(computed.Text)).Value[1..9]}\""),
+            };
 
     /// <summary>A term that ends changes what is shown without a new version, so it shows in the tag.</summary>
     public static CentreResponse From(CentreView view)
@@ -219,7 +244,11 @@ internal sealed partial record CentreResponse(
             Picture: profile.Picture,
             Language: profile.Language,
             Closed: view.Closing?.At,
-            Successor: view.Closing?.Successor)
-        { Logo = profile.Logo, Tag = EntityTag.Of(view.Version, view.IsTermOver ? "term-over" : null) }.WithTextsOf(profile);
+            Successor: view.Closing?.Successor
+        )
+        {
+            Logo = profile.Logo,
+            Tag = EntityTag.Of(view.Version, view.IsTermOver ? "term-over" : null),
+        }.WithTextsOf(profile);
     }
 }

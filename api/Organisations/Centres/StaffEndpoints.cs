@@ -32,7 +32,8 @@ internal sealed record StaffResponse(PersonId Person, OrganisationId Centre, Sta
 /// <summary>A member of a centre's staff, as returned to its staff.</summary>
 internal sealed record ColleagueResponse(PersonId Person, string? Name, string? Email, StaffRole Role)
 {
-    public static ColleagueResponse From(StaffView view) => new(view.Person, view.Details?.Name, view.Details?.Email, (StaffRole)view.Role);
+    public static ColleagueResponse From(StaffView view) =>
+        new(view.Person, view.Details?.Name, view.Details?.Email, (StaffRole)view.Role);
 }
 
 /// <summary>A page of a centre's staff.</summary>
@@ -49,13 +50,22 @@ internal sealed record KeepLeader(bool IsRequired, Problem? Problem) : IBound, I
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Takes("keepLeader", "true refuses the request if the centre would have no leader left.", typeof(YesOrNo));
+        builder.Takes(
+            "keepLeader",
+            "true refuses the request if the centre would have no leader left.",
+            typeof(YesOrNo)
+        );
 }
 
 internal static class StaffEndpoints
 {
     public static async Task<ApiResult<StaffListResponse>> List(
-        OrganisationId id, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId id,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var outcome = await grains.PersonQueries.Staff(caller, id, page.After, page.Fetch, cancellation);
         return outcome.Succeeded && page.Of(outcome.Value, it => it.Person.Value, ColleagueResponse.From) is var list
@@ -64,11 +74,28 @@ internal static class StaffEndpoints
     }
 
     public static async Task<ApiResult<StaffResponse>> Put(
-        OrganisationId id, PersonId person, KeepLeader leader, Write<StaffRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Person(person).ChangeRole(write.Command, new(id, (Role)write.Body.Role), leader.IsRequired, cancellation)).ToResult(
-            _ => new StaffResponse(person, id, write.Body.Role));
+        OrganisationId id,
+        PersonId person,
+        KeepLeader leader,
+        Write<StaffRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains
+                .Person(person)
+                .ChangeRole(write.Command, new(id, (Role)write.Body.Role), leader.IsRequired, cancellation)
+        ).ToResult(_ => new StaffResponse(person, id, write.Body.Role));
 
     public static async Task<ApiResult<NoContent>> Delete(
-        OrganisationId id, PersonId person, KeepLeader leader, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Person(person).ChangeRole(write.Command, new(id, Role.None), leader.IsRequired, cancellation)).ToResult(_ => NoContent.It);
+        OrganisationId id,
+        PersonId person,
+        KeepLeader leader,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains.Person(person).ChangeRole(write.Command, new(id, Role.None), leader.IsRequired, cancellation)
+        ).ToResult(_ => NoContent.It);
 }

@@ -4,22 +4,34 @@ namespace NetworkBackend.Api.Keys;
 
 internal static class KeyApiRules
 {
-    public static ApiRule Label => new([KeyOperations.IssueKey], """
-        The label of a personal key is erased when its person is erased. The label of a key without a person is never
-        erased, so do not put a name in it.
-        """);
+    public static ApiRule Label =>
+        new(
+            [KeyOperations.IssueKey],
+            """
+            The label of a personal key is erased when its person is erased. The label of a key without a person is never
+            erased, so do not put a name in it.
+            """
+        );
 
-    public static ApiRule Repeating => new([KeyOperations.IssueKey], """
-        Only the response that issued an API key has its secret. The same request with the same `Idempotency-Key` and
-        credential returns the secret again as long as the API key is valid, and `410 key.gone` afterwards. So keep such
-        an `Idempotency-Key` as secret as the API key, and make it impossible to guess.
-        """);
+    public static ApiRule Repeating =>
+        new(
+            [KeyOperations.IssueKey],
+            """
+            Only the response that issued an API key has its secret. The same request with the same `Idempotency-Key` and
+            credential returns the secret again as long as the API key is valid, and `410 key.gone` afterwards. So keep such
+            an `Idempotency-Key` as secret as the API key, and make it impossible to guess.
+            """
+        );
 
-    public static ApiRule Rotation => new([KeyOperations.RotateKey], """
-        A personal key can rotate itself, but not the person's other keys.
+    public static ApiRule Rotation =>
+        new(
+            [KeyOperations.RotateKey],
+            """
+            A personal key can rotate itself, but not the person's other keys.
 
-        The new key shares the old one's idempotency keys, so a write that you repeat with the new key is not carried
-        out twice. This does not hold for issuing and rotating keys, or for the registrations of a personal key. A
-        separately issued key shares no idempotency keys.
-        """);
+            The new key shares the old one's idempotency keys, so a write that you repeat with the new key is not carried
+            out twice. This does not hold for issuing and rotating keys, or for the registrations of a personal key. A
+            separately issued key shares no idempotency keys.
+            """
+        );
 }

@@ -15,10 +15,13 @@ internal sealed class KeyEndpoints : IEndpoints
     public static ApiChapter Chapter { get; } = new("Keys", "API keys for people and machine clients.");
 
     /// <summary>Returned for a repeated request whose key is no longer valid, instead of a secret that cannot be used.</summary>
-    internal static Problem Gone { get; } = new(
-        410, "key.gone",
-        "The key that this request issued is no longer valid: "
-        + "it was revoked, has expired, or its person lost the role. Issue a new one, with another `Idempotency-Key`.");
+    internal static Problem Gone { get; } =
+        new(
+            410,
+            "key.gone",
+            "The key that this request issued is no longer valid: "
+                + "it was revoked, has expired, or its person lost the role. Issue a new one, with another `Idempotency-Key`."
+        );
 
     public static void Map(ApiRoutes routes)
     {
@@ -30,18 +33,37 @@ internal sealed class KeyEndpoints : IEndpoints
         group.MapDelete("/{id}", Revoke).Is(KeyOperations.RevokeKey);
     }
 
-    private static async Task<ApiResult<KeyListResponse>> List(Caller caller, Page page, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<KeyListResponse>> List(
+        Caller caller,
+        Page page,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var outcome = await grains.KeyQueries.List(caller, page.After, page.Fetch, cancellation);
-        return outcome.Succeeded ? KeyListResponse.From(page.Of(outcome.Value, key => key.Id.Value, KeyResponse.From)) : outcome.Refusal.ToProblem();
+        return outcome.Succeeded
+            ? KeyListResponse.From(page.Of(outcome.Value, key => key.Id.Value, KeyResponse.From))
+            : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<CurrentKeyResponse>> Current(
-        Caller caller, IGrainFactory grains, ApiOperations operations, CancellationToken cancellation) =>
-        CurrentKeyResponse.Of(caller, caller.Key is { } key ? (await grains.ApiKey(key).Current(caller, cancellation)).Value : null, operations);
+        Caller caller,
+        IGrainFactory grains,
+        ApiOperations operations,
+        CancellationToken cancellation
+    ) =>
+        CurrentKeyResponse.Of(
+            caller,
+            caller.Key is { } key ? (await grains.ApiKey(key).Current(caller, cancellation)).Value : null,
+            operations
+        );
 
     private static async Task<ApiResult<KeyResponse>> Issue(
-        Write<KeyBody> write, IGrainFactory grains, ApiOperations operations, CancellationToken cancellation)
+        Write<KeyBody> write,
+        IGrainFactory grains,
+        ApiOperations operations,
+        CancellationToken cancellation
+    )
     {
         if (write.Body.BeyondRole(operations) is { } problem)
         {
@@ -49,32 +71,74 @@ internal sealed class KeyEndpoints : IEndpoints
         }
 
         var id = write.Made<KeyId>("key");
-        return await Issued(id, await grains.ApiKey(id).Issue(write.Command, write.Body.ToRequest(), cancellation), grains, cancellation);
+        return await Issued(
+            id,
+            await grains.ApiKey(id).Issue(write.Command, write.Body.ToRequest(), cancellation),
+            grains,
+            cancellation
+        );
     }
 
-    private static async Task<ApiResult<KeyResponse>> Rotate(KeyId id, Write<KeyRotation> write, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<KeyResponse>> Rotate(
+        KeyId id,
+        Write<KeyRotation> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var successor = write.Made<KeyId>("key");
-        return await Issued(successor,
-            await grains.ApiKey(id).Rotate(write.Command, successor, TimeSpan.FromHours(write.Body.OverlapHours ?? KeyRotation.UsualHours), cancellation),
-            grains, cancellation);
+        return await Issued(
+            successor,
+            await grains
+                .ApiKey(id)
+                .Rotate(
+                    write.Command,
+                    successor,
+                    TimeSpan.FromHours(write.Body.OverlapHours ?? KeyRotation.UsualHours),
+                    cancellation
+                ),
+            grains,
+            cancellation
+        );
     }
 
-    private static async Task<ApiResult<KeyResponse>> Issued(KeyId id, Outcome<KeyView> outcome, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<KeyResponse>> Issued(
+        KeyId id,
+        Outcome<KeyView> outcome,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         return outcome is { Replayed: true, Value.Secret: var secret } && !await Holds(id, secret, grains, cancellation)
             ? Gone
-            : outcome.ToResult(KeyResponse.From) with { Location = $"/v1/keys/{id}" };
+            : outcome.ToResult(KeyResponse.From) with
+            {
+                Location = $"/v1/keys/{id}",
+            };
     }
 
-    private static async Task<bool> Holds(KeyId id, string? secret, IGrainFactory grains, CancellationToken cancellation) =>
-        secret is not null && (await grains.ApiKey(id).Authenticate(secret, cancellation)).Succeeded;
+    private static async Task<bool> Holds(
+        KeyId id,
+        string? secret,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => secret is not null && (await grains.ApiKey(id).Authenticate(secret, cancellation)).Succeeded;
 
     private static async Task<ApiResult<NoContent>> Revoke(
-        KeyId id, KeyRevocation which, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation)
+        KeyId id,
+        KeyRevocation which,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var key = grains.ApiKey(id);
-        return (await (which.WithSuccessors ? key.RevokeWithSuccessors(write.Command, cancellation) : key.Revoke(write.Command, cancellation)))
-            .ToResult(_ => NoContent.It);
+        return (
+            await (
+                which.WithSuccessors
+                    ? key.RevokeWithSuccessors(write.Command, cancellation)
+                    : key.Revoke(write.Command, cancellation)
+            )
+        ).ToResult(_ => NoContent.It);
     }
 }

@@ -29,7 +29,8 @@ internal enum KeyRole
 /// <summary>An API key to issue.</summary>
 internal sealed record KeyBody
 {
-    public static Problem ScopeBeyondRole { get; } = new(422, "key.scope_beyond_role", "Use only scopes that the key's role has. The response lists them.");
+    public static Problem ScopeBeyondRole { get; } =
+        new(422, "key.scope_beyond_role", "Use only scopes that the key's role has. The response lists them.");
 
     /// <summary>A label to recognise the key. It is erased with the key's person. Name nobody in the label of a key without a person.</summary>
     [StringLength(KeyRequestLimits.Label, MinimumLength = 1)]
@@ -58,22 +59,26 @@ internal sealed record KeyBody
 
     /// <summary>Why this role cannot have these scopes; null if it can.</summary>
     public Problem? BeyondRole(ApiOperations operations) =>
-        (Scopes ?? []).All(scope => operations.PermissionsOf((Role)Role).Contains(scope.Name)) ? null : ScopeBeyondRole with
+        (Scopes ?? []).All(scope => operations.PermissionsOf((Role)Role).Contains(scope.Name))
+            ? null
+            : ScopeBeyondRole with
+            {
+                Detail = $"The role has these scopes: {string.Join(", ", operations.PermissionsOf((Role)Role))}.",
+            };
+
+    public KeyRequest ToRequest() =>
+        new(Label, Organisation, (Role)Role, Person, Limits(), Expires)
         {
-            Detail = $"The role has these scopes: {string.Join(", ", operations.PermissionsOf((Role)Role))}.",
+            Purpose = Purpose is null ? null : KeyPurpose.SignInLink,
         };
 
-    public KeyRequest ToRequest() => new(Label, Organisation, (Role)Role, Person, Limits(), Expires)
-    {
-        Purpose = Purpose is null ? null : KeyPurpose.SignInLink,
-    };
-
-    private ImmutableArray<string> Limits() => Scopes switch
-    {
-        null => [],
-        [] => Caller.NoPermissions,
-        { } some => [.. some.Select(scope => scope.Name)],
-    };
+    private ImmutableArray<string> Limits() =>
+        Scopes switch
+        {
+            null => [],
+            [] => Caller.NoPermissions,
+            { } some => [.. some.Select(scope => scope.Name)],
+        };
 }
 
 /// <summary>Options for the rotation of a key.</summary>
@@ -97,9 +102,11 @@ internal sealed record KeyRevocation(bool WithSuccessors, Problem? Problem) : IB
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder) =>
-        builder.Takes("successors",
+        builder.Takes(
+            "successors",
             "true also revokes every key that this one was rotated to. Use it for a leaked key, because it may have been rotated by somebody else.",
-            typeof(YesOrNo));
+            typeof(YesOrNo)
+        );
 }
 
 /// <summary>
@@ -123,7 +130,8 @@ internal sealed record KeyResponse(
     DateTimeOffset? Retires,
     KeyId? Successor,
     KeyPurpose? Purpose,
-    bool Limited) : ISensitive
+    bool Limited
+) : ISensitive
 {
     public static KeyResponse From(KeyView view) =>
         new(
@@ -142,7 +150,8 @@ internal sealed record KeyResponse(
             Retires: view.Retires,
             Successor: view.Successor,
             Purpose: view.Request.Purpose,
-            Limited: !view.Request.Scopes.IsDefaultOrEmpty);
+            Limited: !view.Request.Scopes.IsDefaultOrEmpty
+        );
 
     public override string ToString() => $"KeyResponse {{ Id = {Id} }}";
 }
@@ -158,22 +167,35 @@ internal sealed record KeyResponse(
 /// <param name="Expires">When the key expires; null for never.</param>
 /// <param name="Retires">When the key stops working after a rotation; null if it was not rotated.</param>
 internal sealed record CurrentKeyResponse(
-    KeyId? Id, OrganisationId? Organisation, KeyRole Role, PersonId? Person, ImmutableArray<Permission> Permissions, string? Label, DateTimeOffset? Issued,
+    KeyId? Id,
+    OrganisationId? Organisation,
+    KeyRole Role,
+    PersonId? Person,
+    ImmutableArray<Permission> Permissions,
+    string? Label,
+    DateTimeOffset? Issued,
     DateTimeOffset? Expires,
-    DateTimeOffset? Retires) : ISensitive
+    DateTimeOffset? Retires
+) : ISensitive
 {
-    public static CurrentKeyResponse Of(Caller caller, KeyView? key, ApiOperations operations) => new(
-        Id: key?.Id,
-        Organisation: caller.Organisation,
-        Role: (KeyRole)caller.Role,
-        Person: caller.Person,
-        Permissions: [
-            .. operations.PermissionsOf(caller.Role)
-                .Where(it => caller.Scopes.IsDefaultOrEmpty || caller.Scopes.Contains(it)).Select(it => new Permission(it))],
-        Label: key?.Request.Label,
-        Issued: key?.Issued,
-        Expires: key?.Request.Expires,
-        Retires: key?.Retires);
+    public static CurrentKeyResponse Of(Caller caller, KeyView? key, ApiOperations operations) =>
+        new(
+            Id: key?.Id,
+            Organisation: caller.Organisation,
+            Role: (KeyRole)caller.Role,
+            Person: caller.Person,
+            Permissions:
+            [
+                .. operations
+                    .PermissionsOf(caller.Role)
+                    .Where(it => caller.Scopes.IsDefaultOrEmpty || caller.Scopes.Contains(it))
+                    .Select(it => new Permission(it)),
+            ],
+            Label: key?.Request.Label,
+            Issued: key?.Issued,
+            Expires: key?.Request.Expires,
+            Retires: key?.Retires
+        );
 }
 
 /// <summary>A page of keys.</summary>

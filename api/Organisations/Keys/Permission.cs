@@ -13,14 +13,18 @@ internal readonly record struct Permission(string Name)
     public static IReadOnlyList<string> Names => ApiConcepts.Operations.Permissions;
 }
 
-internal sealed class PermissionVocabularyAttribute() : VocabularyAttribute("A permission of an API key.", Permission.Names);
+internal sealed class PermissionVocabularyAttribute()
+    : VocabularyAttribute("A permission of an API key.", Permission.Names);
 
 internal sealed class PermissionJsonConverter : JsonConverter<Permission>
 {
     public override Permission Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        reader.TokenType == JsonTokenType.String && reader.GetString() is { } name && Permission.Names.Contains(name, StringComparer.Ordinal)
+        reader.TokenType == JsonTokenType.String
+        && reader.GetString() is { } name
+        && Permission.Names.Contains(name, StringComparer.Ordinal)
             ? new(name)
             : throw new JsonException("not a permission");
 
-    public override void Write(Utf8JsonWriter writer, Permission value, JsonSerializerOptions options) => writer.WriteStringValue(value.Name);
+    public override void Write(Utf8JsonWriter writer, Permission value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(value.Name);
 }

@@ -11,9 +11,11 @@ namespace NetworkBackend.Api.Members;
 
 internal sealed class MemberEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Members", "Organisations that belong to networks and are not centres.");
+    public static ApiChapter Chapter { get; } =
+        new("Members", "Organisations that belong to networks and are not centres.");
 
-    public static ExportedKind Exported { get; } = ExportedKind.Of<MemberView>(2, MemberView.Changes, MemberResponse.From);
+    public static ExportedKind Exported { get; } =
+        ExportedKind.Of<MemberView>(2, MemberView.Changes, MemberResponse.From);
 
     public static void Map(ApiRoutes routes)
     {
@@ -24,23 +26,49 @@ internal sealed class MemberEndpoints : IEndpoints
         group.MapPatch("/{id}", Patch).Is(MemberOperations.PatchMember);
     }
 
-    private static async Task<ApiResult<ListResponse<MemberResponse>>> List(MemberFilter filter, IGrainFactory grains, CancellationToken cancellation) =>
+    private static async Task<ApiResult<ListResponse<MemberResponse>>> List(
+        MemberFilter filter,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         filter.Page.Of(
-            await grains.MemberQueries.List(filter.Kind, filter.Page.After, filter.Page.Fetch, cancellation), member => member.Id.Value, MemberResponse.From);
+            await grains.MemberQueries.List(filter.Kind, filter.Page.After, filter.Page.Fetch, cancellation),
+            member => member.Id.Value,
+            MemberResponse.From
+        );
 
-    private static async Task<ApiResult<MemberResponse>> Get(OrganisationId id, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Member(id).Get(cancellation)).ToResult(MemberResponse.From);
+    private static async Task<ApiResult<MemberResponse>> Get(
+        OrganisationId id,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Member(id).Get(cancellation)).ToResult(MemberResponse.From);
 
-    private static Task<ApiResult<MemberResponse>> Put(OrganisationId id, Write<MemberRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
+    private static Task<ApiResult<MemberResponse>> Put(
+        OrganisationId id,
+        Write<MemberRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         write.Put(
             $"/v1/members/{id}",
             () => grains.Member(id).Get(cancellation),
             () => grains.Member(id).Put(write.Command, write.Body.ToProfile(), cancellation),
-            MemberResponse.From);
+            MemberResponse.From
+        );
 
-    private static Task<ApiResult<MemberResponse>> Patch(OrganisationId id, Write<MemberPatch> write, IGrainFactory grains, CancellationToken cancellation) =>
+    private static Task<ApiResult<MemberResponse>> Patch(
+        OrganisationId id,
+        Write<MemberPatch> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         MergePatches.Apply(
-            write.Command, () => grains.Member(id).Get(cancellation), MemberResponse.From,
+            write.Command,
+            () => grains.Member(id).Get(cancellation),
+            MemberResponse.From,
             async (Command command, MemberRequest current) =>
-                (await grains.Member(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(MemberResponse.From));
+                (await grains.Member(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(
+                    MemberResponse.From
+                )
+        );
 }

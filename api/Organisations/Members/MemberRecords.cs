@@ -40,16 +40,31 @@ internal sealed partial record MemberRequest : IIdentified
     public required MemberKind Kind { get; init; }
 
     [StringLength(MemberProfileLimits.Name, MinimumLength = 1)]
-    public required string Name { get; init => field = TidyText.Name(value); }
+    public required string Name
+    {
+        get;
+        init => field = TidyText.Name(value);
+    }
 
     /// <summary>The organisation number: nine digits, also with spaces, prefix and suffix: <c>910 000 004</c>, <c>NO 910 000 004 MVA</c>.</summary>
-    [RegularExpression(@"^[\s.]*([Nn][Oo])?([\s.-]*[0-9]){9}[\s.]*([Mm][Vv][Aa])?[\s.]*$", ErrorMessage = "must be nine digits")]
+    [RegularExpression(
+        @"^[\s.]*([Nn][Oo])?([\s.-]*[0-9]){9}[\s.]*([Mm][Vv][Aa])?[\s.]*$",
+        ErrorMessage = "must be nine digits"
+    )]
     [StringLength(40)]
-    public string? OrganisationNumber { get; init => field = value is null ? null : TidyText.Digits(value); }
+    public string? OrganisationNumber
+    {
+        get;
+        init => field = value is null ? null : TidyText.Digits(value);
+    }
 
     [RegularExpression(@"^\s*[0-9]{4}\s*$", ErrorMessage = "must be four digits")]
     [StringLength(20)]
-    public string? Municipality { get; init => field = value is null ? null : TidyText.Digits(value); }
+    public string? Municipality
+    {
+        get;
+        init => field = value is null ? null : TidyText.Digits(value);
+    }
 
     /// <summary>The first day on which the municipality number is valid.</summary>
     public DateOnly? MunicipalityFrom { get; init; }
@@ -61,15 +76,31 @@ internal sealed partial record MemberRequest : IIdentified
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 
-    public MemberProfile ToProfile() => AddTextsTo(
-        new(EnumNames.Of(Kind), Name, OrganisationNumber, Municipality, MunicipalityFrom, MunicipalityTo, Logo: Logo is null ? null : new(Logo)));
+    public MemberProfile ToProfile() =>
+        AddTextsTo(
+            new(
+                EnumNames.Of(Kind),
+                Name,
+                OrganisationNumber,
+                Municipality,
+                MunicipalityFrom,
+                MunicipalityTo,
+                Logo: Logo is null ? null : new(Logo)
+            )
+        );
 }
 
 /// <summary>A member organisation.</summary>
 [TextsOf<MemberProfile>]
 internal sealed partial record MemberResponse(
-    OrganisationId Id, MemberKind Kind, string Name, string? OrganisationNumber, string? Municipality, DateOnly? MunicipalityFrom,
-    DateOnly? MunicipalityTo) : ITagged
+    OrganisationId Id,
+    MemberKind Kind,
+    string Name,
+    string? OrganisationNumber,
+    string? Municipality,
+    DateOnly? MunicipalityFrom,
+    DateOnly? MunicipalityTo
+) : ITagged
 {
     /// <summary>The id of the picture that is its logo.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -80,8 +111,14 @@ internal sealed partial record MemberResponse(
 
     public static MemberResponse From(MemberView view) =>
         new MemberResponse(
-            view.Id, EnumNames.Read<MemberKind>(view.Profile.Kind), view.Profile.Name, view.Profile.OrganisationNumber, view.Profile.Municipality,
-            view.Profile.MunicipalityFrom, view.Profile.MunicipalityTo)
+            view.Id,
+            EnumNames.Read<MemberKind>(view.Profile.Kind),
+            view.Profile.Name,
+            view.Profile.OrganisationNumber,
+            view.Profile.Municipality,
+            view.Profile.MunicipalityFrom,
+            view.Profile.MunicipalityTo
+        )
         {
             Logo = view.Profile.Logo,
             Tag = EntityTag.Of(view.Version),
@@ -96,7 +133,9 @@ internal sealed record MemberFilter(string? Kind, Page Page) : IBound, IEndpoint
     public static ValueTask<MemberFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new MemberFilter(query.Word<MemberKind>("kind") is { } kind ? EnumNames.Of(kind) : null, query.Page()));
+        return new(
+            new MemberFilter(query.Word<MemberKind>("kind") is { } kind ? EnumNames.Of(kind) : null, query.Page())
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)

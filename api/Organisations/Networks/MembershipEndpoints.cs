@@ -14,7 +14,8 @@ namespace NetworkBackend.Api.Networks;
 
 internal static class MembershipEndpoints
 {
-    public static ExportedKind Exported { get; } = ExportedKind.Of<MembershipView>(4, MembershipView.Changes, MembershipResponse.From);
+    public static ExportedKind Exported { get; } =
+        ExportedKind.Of<MembershipView>(4, MembershipView.Changes, MembershipResponse.From);
 
     public static void MapMemberships(this IEndpointRouteBuilder networks)
     {
@@ -27,36 +28,88 @@ internal static class MembershipEndpoints
     }
 
     private static async Task<ApiResult<ListResponse<MembershipResponse>>> List(
-        NetworkId id, MembershipListFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        NetworkId id,
+        MembershipListFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var network = await grains.Network(id).Get(cancellation);
         return network.Refusal is { } refusal
             ? refusal.ToProblem()
             : filter.Page.Of(
-                await grains.NetworkQueries.Members(id, filter.ToFilter(caller), filter.Page.After, filter.Page.Fetch, cancellation),
-                membership => membership.Member.Value, MembershipResponse.From);
+                await grains.NetworkQueries.Members(
+                    id,
+                    filter.ToFilter(caller),
+                    filter.Page.After,
+                    filter.Page.Fetch,
+                    cancellation
+                ),
+                membership => membership.Member.Value,
+                MembershipResponse.From
+            );
     }
 
     private static async Task<ApiResult<MembershipResponse>> Get(
-        NetworkId id, OrganisationId member, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.NetworkQueries.MembershipSeenBy(caller, id, member, cancellation)).ToResult(MembershipResponse.From);
+        NetworkId id,
+        OrganisationId member,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.NetworkQueries.MembershipSeenBy(caller, id, member, cancellation)).ToResult(
+            MembershipResponse.From
+        );
 
     private static async Task<ApiResult<MembershipResponse>> Invite(
-        NetworkId id, Write<MembershipRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Created(id, await grains.Membership(id, write.Body.Member).Invite(write.Command, EnumNames.Of(write.Body.Role), cancellation));
+        NetworkId id,
+        Write<MembershipRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        Created(
+            id,
+            await grains
+                .Membership(id, write.Body.Member)
+                .Invite(write.Command, EnumNames.Of(write.Body.Role), cancellation)
+        );
 
     private static async Task<ApiResult<MembershipResponse>> Apply(
-        NetworkId id, Write<MembershipRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        Created(id, await grains.Membership(id, write.Body.Member).Apply(write.Command, EnumNames.Of(write.Body.Role), cancellation));
+        NetworkId id,
+        Write<MembershipRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        Created(
+            id,
+            await grains
+                .Membership(id, write.Body.Member)
+                .Apply(write.Command, EnumNames.Of(write.Body.Role), cancellation)
+        );
 
     private static async Task<ApiResult<MembershipResponse>> Accept(
-        NetworkId id, OrganisationId member, Write<AcceptRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Membership(id, member).Accept(write.Command, write.Body.Since, cancellation)).ToResult(MembershipResponse.From);
+        NetworkId id,
+        OrganisationId member,
+        Write<AcceptRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Membership(id, member).Accept(write.Command, write.Body.Since, cancellation)).ToResult(
+            MembershipResponse.From
+        );
 
     private static async Task<ApiResult<MembershipResponse>> Leave(
-        NetworkId id, OrganisationId member, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Membership(id, member).Leave(write.Command, cancellation)).ToResult(MembershipResponse.From);
+        NetworkId id,
+        OrganisationId member,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Membership(id, member).Leave(write.Command, cancellation)).ToResult(MembershipResponse.From);
 
     private static ApiResult<MembershipResponse> Created(NetworkId id, Outcome<MembershipView> outcome) =>
-        outcome.ToResult(MembershipResponse.From) with { Location = $"/v1/networks/{id}/members" };
+        outcome.ToResult(MembershipResponse.From) with
+        {
+            Location = $"/v1/networks/{id}/members",
+        };
 }

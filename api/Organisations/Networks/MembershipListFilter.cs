@@ -10,7 +10,9 @@ using NetworkBackend.Networks;
 namespace NetworkBackend.Api.Networks;
 
 /// <summary>The filter and page of a list of memberships.</summary>
-internal sealed record MembershipListFilter(MembershipState? State, MembershipRole? Role, Page Page) : IBound, IEndpointParameterMetadataProvider
+internal sealed record MembershipListFilter(MembershipState? State, MembershipRole? Role, Page Page)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     public Problem? Problem => Page.Problem;
 
@@ -20,7 +22,13 @@ internal sealed record MembershipListFilter(MembershipState? State, MembershipRo
     public static ValueTask<MembershipListFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
-        return new(new MembershipListFilter(query.Word<MembershipState>("state"), query.Word<MembershipRole>("role"), query.Page()));
+        return new(
+            new MembershipListFilter(
+                query.Word<MembershipState>("state"),
+                query.Word<MembershipRole>("role"),
+                query.Page()
+            )
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)

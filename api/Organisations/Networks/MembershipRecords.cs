@@ -34,12 +34,20 @@ internal sealed record AcceptRequest : IOptionalBody
 
 /// <summary>An organisation's membership in a network.</summary>
 internal sealed record MembershipResponse(
-    NetworkId Network, OrganisationId Member, MembershipRole Role, DateOnly? Since, DateOnly? Until, MembershipState State) : ITagged
+    NetworkId Network,
+    OrganisationId Member,
+    MembershipRole Role,
+    DateOnly? Since,
+    DateOnly? Until,
+    MembershipState State
+) : ITagged
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
     public static MembershipResponse From(MembershipView view) =>
-        new(view.Network, view.Member, EnumNames.Read<MembershipRole>(view.Role), view.Since, view.Until,
-            view.State) { Tag = EntityTag.Of(view.Version) };
+        new(view.Network, view.Member, EnumNames.Read<MembershipRole>(view.Role), view.Since, view.Until, view.State)
+        {
+            Tag = EntityTag.Of(view.Version),
+        };
 }

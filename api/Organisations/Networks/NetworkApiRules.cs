@@ -4,67 +4,99 @@ namespace NetworkBackend.Api.Networks;
 
 internal static class NetworkApiRules
 {
-    public static ApiRule Report => new([NetworkOperations.GetNetworkReport], """
-        The report lists the organisations that have belonged to the network, and in which periods. A period without
-        `until` is still running, or ended with the network.
-        """);
+    public static ApiRule Report =>
+        new(
+            [NetworkOperations.GetNetworkReport],
+            """
+            The report lists the organisations that have belonged to the network, and in which periods. A period without
+            `until` is still running, or ended with the network.
+            """
+        );
 
-    public static ApiRule Synchronising => new([NetworkOperations.SyncMemberships], """
-        The table shows the `result` of an entry, which depends on the membership's current state and on who sends the
-        list.
+    public static ApiRule Synchronising =>
+        new(
+            [NetworkOperations.SyncMemberships],
+            """
+            The table shows the `result` of an entry, which depends on the membership's current state and on who sends the
+            list.
 
-        | current state | leader of an organisation that coordinates the network | operator, who imports existing agreements |
-        |---|---|---|
-        | none, `left` | `invited` | `added`: active immediately, from `since` or today |
-        | `invited` | `invited` if the list has another role, otherwise `unchanged` | `added` |
-        | `applied` | `accepted`: active from today | `added` |
-        | `active` | `role-changed` if the list has another role, otherwise `unchanged` | as for a leader; `since` changes nothing |
+            | current state | leader of an organisation that coordinates the network | operator, who imports existing agreements |
+            |---|---|---|
+            | none, `left` | `invited` | `added`: active immediately, from `since` or today |
+            | `invited` | `invited` if the list has another role, otherwise `unchanged` | `added` |
+            | `applied` | `accepted`: active from today | `added` |
+            | `active` | `role-changed` if the list has another role, otherwise `unchanged` | as for a leader; `since` changes nothing |
 
-        An organisation gets the role that its entry names, even if it applied for another one. The whole list is
-        refused if it has an unknown or repeated organisation, or a `since` in the future. Unless you are an operator,
-        it is also refused if it has `since`, or if the network's [last day](/docs/manual/api/organisations#networks)
-        has passed. Otherwise each entry has its own `result`, and a refused entry has an error `code`.
-        """);
+            An organisation gets the role that its entry names, even if it applied for another one. The whole list is
+            refused if it has an unknown or repeated organisation, or a `since` in the future. Unless you are an operator,
+            it is also refused if it has `since`, or if the network's [last day](/docs/manual/api/organisations#networks)
+            has passed. Otherwise each entry has its own `result`, and a refused entry has an error `code`.
+            """
+        );
 
-    public static ApiRule Rejections => new([NetworkOperations.ListMemberships, NetworkOperations.GetMembership], """
-        Only the organisation itself, the network's coordinators and operators see an application or invitation. One
-        that ended without a membership has the state `left`. Everybody else sees a former member as `left`, with its
-        last role, until it is accepted again.
-        """);
+    public static ApiRule Rejections =>
+        new(
+            [NetworkOperations.ListMemberships, NetworkOperations.GetMembership],
+            """
+            Only the organisation itself, the network's coordinators and operators see an application or invitation. One
+            that ended without a membership has the state `left`. Everybody else sees a former member as `left`, with its
+            last role, until it is accepted again.
+            """
+        );
 
-    public static ApiRule Leaving => new([NetworkOperations.LeaveNetwork], """
-        Unlike the desk, this operation lets the last coordinator leave. Only an operator can then appoint a new one.
-        """);
+    public static ApiRule Leaving =>
+        new(
+            [NetworkOperations.LeaveNetwork],
+            """
+            Unlike the desk, this operation lets the last coordinator leave. Only an operator can then appoint a new one.
+            """
+        );
 
-    public static ApiRule Starting => new([NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork], """
-        Any leader can start a regional or learning network, and their organisation becomes its coordinator. A leader
-        cannot take the name of another network or an organisation; case, spaces and punctuation do not count.
+    public static ApiRule Starting =>
+        new(
+            [NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork],
+            """
+            Any leader can start a regional or learning network, and their organisation becomes its coordinator. A leader
+            cannot take the name of another network or an organisation; case, spaces and punctuation do not count.
 
-        Only operators create the national network, change its period or any network's `kind`, set a last day in the
-        past, or change a network after its last day.
-        """);
+            Only operators create the national network, change its period or any network's `kind`, set a last day in the
+            past, or change a network after its last day.
+            """
+        );
 
-    public static ApiRule Removing => new([NetworkOperations.RemoveUpdate, NetworkOperations.RemoveActivity], """
-        The item can never name the network again. A member's update, or one for members only, is withdrawn if it has no
-        other network. An activity keeps its page and its participants, and its announcement leaves with it.
-        Removing only the announcement leaves the activity in the network.
+    public static ApiRule Removing =>
+        new(
+            [NetworkOperations.RemoveUpdate, NetworkOperations.RemoveActivity],
+            """
+            The item can never name the network again. A member's update, or one for members only, is withdrawn if it has no
+            other network. An activity keeps its page and its participants, and its announcement leaves with it.
+            Removing only the announcement leaves the activity in the network.
 
-        The owner gets a task, and reads the reason in the item's `removedFrom`. It erases the reason of an update with
-        `DELETE /v1/updates/{id}/consents/{owner}/comment`, and that of an activity with its earlier texts.
-        Acknowledging the task at the desk erases it, too.
-        """);
+            The owner gets a task, and reads the reason in the item's `removedFrom`. It erases the reason of an update with
+            `DELETE /v1/updates/{id}/consents/{owner}/comment`, and that of an activity with its earlier texts.
+            Acknowledging the task at the desk erases it, too.
+            """
+        );
 
-    public static ApiRule RemovingOthers => new([NetworkOperations.RemoveOffering, NetworkOperations.RemoveConsultation], """
-        The item keeps its page, but can never name the network again in `shownIn` or `network`. The announcement of a
-        joint text leaves the network, too.
+    public static ApiRule RemovingOthers =>
+        new(
+            [NetworkOperations.RemoveOffering, NetworkOperations.RemoveConsultation],
+            """
+            The item keeps its page, but can never name the network again in `shownIn` or `network`. The announcement of a
+            joint text leaves the network, too.
 
-        The owner, or the lead of a joint text, gets a task with the reason in `removedFrom`. The reason is erased when
-        staff acknowledge that task at the desk.
-        """);
+            The owner, or the lead of a joint text, gets a task with the reason in `removedFrom`. The reason is erased when
+            staff acknowledge that task at the desk.
+            """
+        );
 
-    public static ApiRule Closing => new([NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork], """
-        After a network's last day, attempts to join, leave, synchronise members or add updates return
-        `409 network.closed`. Coordinators can still add updates. Centres can still correct and withdraw their updates.
-        Operators can still record past memberships, and reopen the network by setting a later last day.
-        """);
+    public static ApiRule Closing =>
+        new(
+            [NetworkOperations.PutNetwork, NetworkOperations.PatchNetwork],
+            """
+            After a network's last day, attempts to join, leave, synchronise members or add updates return
+            `409 network.closed`. Coordinators can still add updates. Centres can still correct and withdraw their updates.
+            Operators can still record past memberships, and reopen the network by setting a later last day.
+            """
+        );
 }

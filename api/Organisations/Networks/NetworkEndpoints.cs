@@ -11,9 +11,11 @@ namespace NetworkBackend.Api.Networks;
 
 internal sealed class NetworkEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Networks", "Networks of organisations, and their memberships. Both sides agree to a membership.");
+    public static ApiChapter Chapter { get; } =
+        new("Networks", "Networks of organisations, and their memberships. Both sides agree to a membership.");
 
-    public static ExportedKind Exported { get; } = ExportedKind.Of<NetworkView>(3, NetworkView.Changes, NetworkResponse.Of);
+    public static ExportedKind Exported { get; } =
+        ExportedKind.Of<NetworkView>(3, NetworkView.Changes, NetworkResponse.Of);
 
     public static void Map(ApiRoutes routes)
     {
@@ -28,22 +30,49 @@ internal sealed class NetworkEndpoints : IEndpoints
         group.MapReport();
     }
 
-    private static async Task<ApiResult<ListResponse<NetworkResponse>>> List(Page page, IGrainFactory grains, CancellationToken cancellation) =>
-        page.Of(await grains.NetworkQueries.List(page.After, page.Fetch, cancellation), network => network.Id.Value, NetworkResponse.Of);
+    private static async Task<ApiResult<ListResponse<NetworkResponse>>> List(
+        Page page,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        page.Of(
+            await grains.NetworkQueries.List(page.After, page.Fetch, cancellation),
+            network => network.Id.Value,
+            NetworkResponse.Of
+        );
 
-    private static async Task<ApiResult<NetworkResponse>> Get(NetworkId id, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Network(id).Get(cancellation)).ToResult(NetworkResponse.Of);
+    private static async Task<ApiResult<NetworkResponse>> Get(
+        NetworkId id,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Network(id).Get(cancellation)).ToResult(NetworkResponse.Of);
 
-    private static Task<ApiResult<NetworkResponse>> Put(NetworkId id, Write<NetworkRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
+    private static Task<ApiResult<NetworkResponse>> Put(
+        NetworkId id,
+        Write<NetworkRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         write.Put(
             $"/v1/networks/{id}",
             () => grains.Network(id).Get(cancellation),
             () => grains.Network(id).Put(write.Command, write.Body.ToProfile(), cancellation),
-            NetworkResponse.Of);
+            NetworkResponse.Of
+        );
 
-    private static Task<ApiResult<NetworkResponse>> Patch(NetworkId id, Write<NetworkPatch> write, IGrainFactory grains, CancellationToken cancellation) =>
+    private static Task<ApiResult<NetworkResponse>> Patch(
+        NetworkId id,
+        Write<NetworkPatch> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         MergePatches.Apply(
-            write.Command, () => grains.Network(id).Get(cancellation), NetworkResponse.Of,
+            write.Command,
+            () => grains.Network(id).Get(cancellation),
+            NetworkResponse.Of,
             async (Command command, NetworkRequest current) =>
-                (await grains.Network(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(NetworkResponse.Of));
+                (await grains.Network(id).Put(command, write.Body.ToProfile(current), cancellation)).ToResult(
+                    NetworkResponse.Of
+                )
+        );
 }

@@ -22,7 +22,11 @@ internal sealed partial record NetworkRequest : IIdentified
     public required NetworkKind Kind { get; init; }
 
     [StringLength(NetworkProfileLimits.Name, MinimumLength = 1)]
-    public required string Name { get; init => field = TidyText.Name(value); }
+    public required string Name
+    {
+        get;
+        init => field = TidyText.Name(value);
+    }
 
     /// <summary>The network's goals.</summary>
     [MaxLength(NetworkProfileLimits.GoalsItems), Each(1, NetworkProfileLimits.Goals)]
@@ -46,8 +50,10 @@ internal sealed partial record NetworkRequest : IIdentified
     [RegularExpression("^(pic-[a-z0-9]{8,40})?$", ErrorMessage = "must be the id of a picture, or empty")]
     public string? Logo { get; init; }
 
-    public NetworkProfile ToProfile() => AddTextsTo(
-        new(Kind, Name, Goals, From, To, MembersPublish: MembersPublish, Logo: Logo is null ? null : new(Logo)));
+    public NetworkProfile ToProfile() =>
+        AddTextsTo(
+            new(Kind, Name, Goals, From, To, MembersPublish: MembersPublish, Logo: Logo is null ? null : new(Logo))
+        );
 }
 
 /// <summary>Whether a network is still active.</summary>
@@ -60,7 +66,14 @@ internal enum NetworkState
 /// <summary>A network.</summary>
 [TextsOf<NetworkProfile>]
 internal sealed partial record NetworkResponse(
-    NetworkId Id, NetworkKind Kind, string Name, ImmutableArray<string> Goals, DateOnly? From, DateOnly? To, NetworkState State) : ITagged
+    NetworkId Id,
+    NetworkKind Kind,
+    string Name,
+    ImmutableArray<string> Goals,
+    DateOnly? From,
+    DateOnly? To,
+    NetworkState State
+) : ITagged
 {
     /// <summary>True if members that are not centres may own new items in the network.</summary>
     public bool MembersPublish { get; private init; }
@@ -75,8 +88,14 @@ internal sealed partial record NetworkResponse(
     /// <summary>The ETag includes the state, because a network closes at its last day without a new version.</summary>
     public static NetworkResponse Of(NetworkView view) =>
         new NetworkResponse(
-            view.Id, view.Profile.Kind, view.Profile.Name, view.Profile.Goals, view.Profile.From, view.Profile.To,
-            view.IsClosed ? NetworkState.Closed : NetworkState.Active)
+            view.Id,
+            view.Profile.Kind,
+            view.Profile.Name,
+            view.Profile.Goals,
+            view.Profile.From,
+            view.Profile.To,
+            view.IsClosed ? NetworkState.Closed : NetworkState.Active
+        )
         {
             MembersPublish = view.Profile.MembersPublish is true,
             Logo = view.Profile.Logo,

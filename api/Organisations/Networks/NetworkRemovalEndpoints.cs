@@ -23,7 +23,9 @@ internal sealed record NetworkRemovalRequest
 internal sealed record NetworkRemovalResponse(NetworkId Network, string? Reason)
 {
     public static ImmutableArray<NetworkRemovalResponse>? From(ImmutableArray<NetworkRemoval> removals) =>
-        removals.IsDefaultOrEmpty ? null : [.. removals.Select(it => new NetworkRemovalResponse(it.Network, it.Reason))];
+        removals.IsDefaultOrEmpty
+            ? null
+            : [.. removals.Select(it => new NetworkRemovalResponse(it.Network, it.Reason))];
 }
 
 internal static class NetworkRemovalEndpoints
@@ -33,28 +35,58 @@ internal static class NetworkRemovalEndpoints
         networks.MapPost("/{id}/updates/{update}/remove", RemoveUpdate).Is(NetworkOperations.RemoveUpdate);
         networks.MapPost("/{id}/activities/{activity}/remove", RemoveActivity).Is(NetworkOperations.RemoveActivity);
         networks.MapPost("/{id}/offerings/{offering}/remove", RemoveOffering).Is(NetworkOperations.RemoveOffering);
-        networks.MapPost("/{id}/consultations/{consultation}/remove", RemoveConsultation).Is(NetworkOperations.RemoveConsultation);
+        networks
+            .MapPost("/{id}/consultations/{consultation}/remove", RemoveConsultation)
+            .Is(NetworkOperations.RemoveConsultation);
     }
 
     private static async Task<ApiResult<NoContent>> RemoveUpdate(
-        NetworkId id, UpdateId update, Write<NetworkRemovalRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Update(update).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation)).ToResult(_ => NoContent.It);
+        NetworkId id,
+        UpdateId update,
+        Write<NetworkRemovalRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Update(update).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation)).ToResult(
+            _ => NoContent.It
+        );
 
     private static async Task<ApiResult<NoContent>> RemoveActivity(
-        NetworkId id, ActivityId activity, Write<NetworkRemovalRequest> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Activity(activity).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation)).ToResult(_ => NoContent.It);
+        NetworkId id,
+        ActivityId activity,
+        Write<NetworkRemovalRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains.Activity(activity).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation)
+        ).ToResult(_ => NoContent.It);
 
     private static async Task<ApiResult<NoContent>> RemoveOffering(
-        NetworkId id, OfferingId offering, Write<NetworkRemovalRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        NetworkId id,
+        OfferingId offering,
+        Write<NetworkRemovalRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
-        var removed = await grains.Offering(offering).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
+        var removed = await grains
+            .Offering(offering)
+            .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
         return removed.ToResult(_ => NoContent.It);
     }
 
     private static async Task<ApiResult<NoContent>> RemoveConsultation(
-        NetworkId id, ConsultationId consultation, Write<NetworkRemovalRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        NetworkId id,
+        ConsultationId consultation,
+        Write<NetworkRemovalRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
-        var removed = await grains.Consultation(consultation).RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
+        var removed = await grains
+            .Consultation(consultation)
+            .RemoveNetwork(write.Command, new(id, write.Body.Reason), cancellation);
         return removed.ToResult(_ => NoContent.It);
     }
 }

@@ -11,7 +11,12 @@ internal static class NetworkReportEndpoints
     public static void MapReport(this IEndpointRouteBuilder networks) =>
         networks.MapMethods("/{id}/report", Endpoints.Read, Get).Is(NetworkOperations.GetNetworkReport);
 
-    private static async Task<ApiResult<NetworkReportResponse>> Get(NetworkId id, Page page, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<NetworkReportResponse>> Get(
+        NetworkId id,
+        Page page,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var network = await grains.Network(id).Get(cancellation);
         if (network.Refusal is { } refusal)
@@ -21,6 +26,10 @@ internal static class NetworkReportEndpoints
 
         var figures = await grains.NetworkQueries.Figures(id, cancellation);
         var participants = await grains.NetworkQueries.Participants(id, page.After, page.Fetch, cancellation);
-        return NetworkReportResponse.Of(network.Value!, figures, page.Of(participants, it => it.Organisation.Value, ParticipantResponse.From));
+        return NetworkReportResponse.Of(
+            network.Value!,
+            figures,
+            page.Of(participants, it => it.Organisation.Value, ParticipantResponse.From)
+        );
     }
 }

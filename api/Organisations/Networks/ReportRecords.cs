@@ -19,11 +19,21 @@ internal sealed record PeriodResponse(DateOnly Since, DateOnly? Until);
 /// <param name="Role">The current role, or the last one.</param>
 /// <param name="Periods">The periods of membership, oldest first.</param>
 internal sealed record ParticipantResponse(
-    OrganisationId Organisation, string Name, MemberKind Kind, MembershipRole Role, ImmutableArray<PeriodResponse> Periods)
+    OrganisationId Organisation,
+    string Name,
+    MemberKind Kind,
+    MembershipRole Role,
+    ImmutableArray<PeriodResponse> Periods
+)
 {
-    public static ParticipantResponse From(Participant it) => new(
-        it.Organisation, it.Name, EnumNames.Read<MemberKind>(it.Kind), EnumNames.Read<MembershipRole>(it.Role),
-        [.. it.Periods.Select(period => new PeriodResponse(period.Since, period.Until))]);
+    public static ParticipantResponse From(Participant it) =>
+        new(
+            it.Organisation,
+            it.Name,
+            EnumNames.Read<MemberKind>(it.Kind),
+            EnumNames.Read<MembershipRole>(it.Role),
+            [.. it.Periods.Select(period => new PeriodResponse(period.Since, period.Until))]
+        );
 }
 
 /// <summary>The number of participants of one kind.</summary>
@@ -66,9 +76,14 @@ internal sealed record NetworkReportResponse(
     ParticipantCounts Participants,
     UpdateCounts Updates,
     ImmutableArray<ParticipantResponse> Items,
-    string? Next) : IPaged
+    string? Next
+) : IPaged
 {
-    public static NetworkReportResponse Of(NetworkView network, NetworkFigures figures, ListResponse<ParticipantResponse> page)
+    public static NetworkReportResponse Of(
+        NetworkView network,
+        NetworkFigures figures,
+        ListResponse<ParticipantResponse> page
+    )
     {
         var it = NetworkResponse.Of(network);
         return new(
@@ -83,9 +98,11 @@ internal sealed record NetworkReportResponse(
             Participants: new(
                 figures.Roles.Values.Sum(),
                 [.. figures.Kinds.Select(kind => new KindCount(EnumNames.Read<MemberKind>(kind.Key), kind.Value))],
-                [.. figures.Roles.Select(role => new RoleCount(EnumNames.Read<MembershipRole>(role.Key), role.Value))]),
+                [.. figures.Roles.Select(role => new RoleCount(EnumNames.Read<MembershipRole>(role.Key), role.Value))]
+            ),
             Updates: new(figures.Updates, figures.FirstPublished, figures.LastPublished),
             Items: page.Items,
-            Next: page.Next);
+            Next: page.Next
+        );
     }
 }

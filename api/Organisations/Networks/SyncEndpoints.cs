@@ -10,22 +10,37 @@ namespace NetworkBackend.Api.Networks;
 
 internal static class SyncEndpoints
 {
-    public static void MapSync(this IEndpointRouteBuilder networks) => networks.MapPut("/{id}/members:sync", Sync).Is(NetworkOperations.SyncMemberships);
+    public static void MapSync(this IEndpointRouteBuilder networks) =>
+        networks.MapPut("/{id}/members:sync", Sync).Is(NetworkOperations.SyncMemberships);
 
-    private static async Task<ApiResult<SyncResponse>> Sync(NetworkId id, Write<SyncRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<SyncResponse>> Sync(
+        NetworkId id,
+        Write<SyncRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await grains.MembershipSync(id, write.Command).Sync(write.Command, write.Body.ToEntries(), cancellation);
-        return outcome.Refusal is { Elements: { } elements } refusal ? refusal.ToProblem().With(Errors(refusal, elements))
+        var outcome = await grains
+            .MembershipSync(id, write.Command)
+            .Sync(write.Command, write.Body.ToEntries(), cancellation);
+        return outcome.Refusal is { Elements: { } elements } refusal
+            ? refusal.ToProblem().With(Errors(refusal, elements))
             : outcome.ToResult(SyncResponse.From);
     }
 
-    private static IEnumerable<KeyValuePair<string, ImmutableArray<string>>> Errors(Refusal refusal, ImmutableArray<int> elements) =>
-        elements.Select(it => KeyValuePair.Create($"$.members[{it}].{FieldOf(refusal.Code)}", ImmutableArray.Create(refusal.Detail)));
+    private static IEnumerable<KeyValuePair<string, ImmutableArray<string>>> Errors(
+        Refusal refusal,
+        ImmutableArray<int> elements
+    ) =>
+        elements.Select(it =>
+            KeyValuePair.Create($"$.members[{it}].{FieldOf(refusal.Code)}", ImmutableArray.Create(refusal.Detail))
+        );
 
-    private static string FieldOf(string code) => code switch
-    {
-        "membership.unknown_role" => "role",
-        "membership.since_not_allowed" or "membership.since_in_the_future" => "since",
-        _ => "member",
-    };
+    private static string FieldOf(string code) =>
+        code switch
+        {
+            "membership.unknown_role" => "role",
+            "membership.since_not_allowed" or "membership.since_in_the_future" => "since",
+            _ => "member",
+        };
 }

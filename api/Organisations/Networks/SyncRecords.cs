@@ -13,7 +13,8 @@ internal sealed record SyncRequest
     [MinLength(1), MaxLength(1000)]
     public required ImmutableArray<SyncMemberRequest> Members { get; init; }
 
-    public ImmutableArray<SyncEntry> ToEntries() => [.. Members.Select(it => new SyncEntry(it.Member, EnumNames.Of(it.Role), it.Since))];
+    public ImmutableArray<SyncEntry> ToEntries() =>
+        [.. Members.Select(it => new SyncEntry(it.Member, EnumNames.Of(it.Role), it.Since))];
 }
 
 /// <summary>An organisation and its role in the network.</summary>
@@ -34,12 +35,21 @@ internal sealed record SyncMemberRequest
 /// <param name="Role">The resulting role; null if there is no membership.</param>
 /// <param name="Code">The problem code, if the entry was refused.</param>
 internal sealed record SyncedMemberResponse(
-    OrganisationId Member, SyncResult Result, MembershipState? State, MembershipRole? Role,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Code)
+    OrganisationId Member,
+    SyncResult Result,
+    MembershipState? State,
+    MembershipRole? Role,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Code
+)
 {
-    public static SyncedMemberResponse From(SyncedMember it) => new(
-        it.Member, it.Result, it.State == MembershipState.None ? null : it.State,
-        it.Role is null ? null : EnumNames.Read<MembershipRole>(it.Role), it.Code);
+    public static SyncedMemberResponse From(SyncedMember it) =>
+        new(
+            it.Member,
+            it.Result,
+            it.State == MembershipState.None ? null : it.State,
+            it.Role is null ? null : EnumNames.Read<MembershipRole>(it.Role),
+            it.Code
+        );
 }
 
 /// <summary>The number of entries with each result.</summary>
@@ -53,8 +63,14 @@ internal sealed record SyncResponse(SyncCounts Counts, ImmutableArray<SyncedMemb
         int Count(SyncResult result) => results.Count(it => it.Result == result);
         return new(
             new(
-                Count(SyncResult.Invited), Count(SyncResult.Accepted), Count(SyncResult.Added),
-                Count(SyncResult.RoleChanged), Count(SyncResult.Unchanged), Count(SyncResult.Refused)),
-            [.. results.Select(SyncedMemberResponse.From)]);
+                Count(SyncResult.Invited),
+                Count(SyncResult.Accepted),
+                Count(SyncResult.Added),
+                Count(SyncResult.RoleChanged),
+                Count(SyncResult.Unchanged),
+                Count(SyncResult.Refused)
+            ),
+            [.. results.Select(SyncedMemberResponse.From)]
+        );
     }
 }

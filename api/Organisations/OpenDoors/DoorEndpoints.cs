@@ -29,12 +29,37 @@ namespace NetworkBackend.Api.OpenDoors;
 /// <param name="CanWalkIn">True if people can walk in now: by the opening hours, or because a public walk-in item is on in the house.</param>
 /// <param name="StepFree">Whether the entrance is step-free.</param>
 internal sealed record DoorResponse(
-    OrganisationId Centre, DoorState State, DateTimeOffset? Opens, DateTimeOffset? Closes, DateTimeOffset? NextOpens, DateTimeOffset ChangesAt, string? Town,
-    string? Address, string? Telephone, int? Kilometres, OtherTelephoneResponse? Instead, bool CanWalkIn, StepFreeEntrance StepFree)
+    OrganisationId Centre,
+    DoorState State,
+    DateTimeOffset? Opens,
+    DateTimeOffset? Closes,
+    DateTimeOffset? NextOpens,
+    DateTimeOffset ChangesAt,
+    string? Town,
+    string? Address,
+    string? Telephone,
+    int? Kilometres,
+    OtherTelephoneResponse? Instead,
+    bool CanWalkIn,
+    StepFreeEntrance StepFree
+)
 {
-    public static DoorResponse From(Door door) => new(
-        door.Centre, door.State, door.Opening?.Opens, door.Opening?.Closes, door.Next?.Opens, door.ChangesAt, door.Town, door.Address,
-        door.Telephone, door.Distance, door.Instead is { } other ? new(other.Centre, other.Telephone) : null, door.CanWalkIn, door.StepFree);
+    public static DoorResponse From(Door door) =>
+        new(
+            door.Centre,
+            door.State,
+            door.Opening?.Opens,
+            door.Opening?.Closes,
+            door.Next?.Opens,
+            door.ChangesAt,
+            door.Town,
+            door.Address,
+            door.Telephone,
+            door.Distance,
+            door.Instead is { } other ? new(other.Centre, other.Telephone) : null,
+            door.CanWalkIn,
+            door.StepFree
+        );
 }
 
 /// <summary>A centre that people can call.</summary>
@@ -48,7 +73,13 @@ internal sealed record OtherTelephoneResponse(OrganisationId Centre, string Tele
 /// <param name="Far">True if every centre that takes visits is more than 60 km from the place. Offer telephone and video first.</param>
 /// <param name="Next">The URL of the next page; null on the last.</param>
 internal sealed record DoorsResponse(
-    string? Place, ImmutableArray<string> Others, ImmutableArray<DoorResponse> Items, bool Guessed, bool Far, string? Next) : IPaged;
+    string? Place,
+    ImmutableArray<string> Others,
+    ImmutableArray<DoorResponse> Items,
+    bool Guessed,
+    bool Far,
+    string? Next
+) : IPaged;
 
 /// <summary>Which doors to list, and from where to look.</summary>
 internal sealed record DoorFilter(Selection Selection, Page Page) : IBound, IEndpointParameterMetadataProvider
@@ -62,7 +93,8 @@ internal sealed record DoorFilter(Selection Selection, Page Page) : IBound, IEnd
     public (DateTimeOffset Time, OrganisationId Id)? After =>
         TimeKey.Read<OrganisationId>(Page.After) is { Time.Year: > 2000 and < 9000 } key ? key : null;
 
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<DoorFilter?> BindAsync(HttpContext http)
     {
@@ -73,7 +105,9 @@ internal sealed record DoorFilter(Selection Selection, Page Page) : IBound, IEnd
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.Takes(
-            "place", "A town, city district, municipality, postcode or address in Norway, as people type it, e.g. Elverum. Sorts the centres by distance.");
+            "place",
+            "A town, city district, municipality, postcode or address in Norway, as people type it, e.g. Elverum. Sorts the centres by distance."
+        );
         builder.TakesSelection(new("centre"), dated: "");
         builder.TakesPage(MostDoors, MostDoors);
     }
@@ -82,12 +116,24 @@ internal sealed record DoorFilter(Selection Selection, Page Page) : IBound, IEnd
 internal sealed class DoorEndpoints : IEndpoints
 {
     private static readonly Problem noSuchPlace = new(
-        404, "doors.no_such_place", "No place in Norway has this name. Check the spelling, or send a postcode. Without `place`, all centres are listed.");
+        404,
+        "doors.no_such_place",
+        "No place in Norway has this name. Check the spelling, or send a postcode. Without `place`, all centres are listed."
+    );
 
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/doors").Under(CentreEndpoints.Chapter).MapMethods("", Endpoints.Read, List).Is(OpenDoorsOperations.ListDoors);
+        routes
+            .V1.MapGroup("/doors")
+            .Under(CentreEndpoints.Chapter)
+            .MapMethods("", Endpoints.Read, List)
+            .Is(OpenDoorsOperations.ListDoors);
 
-    private static async Task<ApiResult<DoorsResponse>> List(DoorFilter filter, IGrainFactory grains, TimeProvider clock, CancellationToken cancellation)
+    private static async Task<ApiResult<DoorsResponse>> List(
+        DoorFilter filter,
+        IGrainFactory grains,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var (now, place, centres) = (clock.GetUtcNow(), filter.Selection.Place, filter.Selection.Centres);
         var (near, doors) = await DoorsAt(now);
@@ -104,8 +150,17 @@ internal sealed class DoorEndpoints : IEndpoints
 
         var page = filter.Page.Of(
             doors.RemoveAll(it => !centres.IsEmpty && !centres.Contains(it.Centre)),
-            it => TimeKey.Write(filter.After?.Time ?? now, it.Centre.Value), DoorResponse.From);
-        return new DoorsResponse(near?.Name, near?.Others ?? [], page.Items, near?.IsGuess ?? false, near?.IsFar ?? false, page.Next);
+            it => TimeKey.Write(filter.After?.Time ?? now, it.Centre.Value),
+            DoorResponse.From
+        );
+        return new DoorsResponse(
+            near?.Name,
+            near?.Others ?? [],
+            page.Items,
+            near?.IsGuess ?? false,
+            near?.IsFar ?? false,
+            page.Next
+        );
 
         async Task<(DoorsFromPlace? Near, ImmutableArray<Door> Doors)> DoorsAt(DateTimeOffset time)
         {

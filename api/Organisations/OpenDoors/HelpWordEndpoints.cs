@@ -44,19 +44,30 @@ internal sealed record HelpTargetRecord
     [StringLength(HelpTargetLimits.TextInEnglish)]
     public string? TextInEnglish { get; init; }
 
-    public HelpTarget ToTarget() => new(Kind, Target.Trim(), Title.Trim(), Text.Trim(), TitleInNynorsk, TextInNynorsk, TitleInEnglish, TextInEnglish);
+    public HelpTarget ToTarget() =>
+        new(
+            Kind,
+            Target.Trim(),
+            Title.Trim(),
+            Text.Trim(),
+            TitleInNynorsk,
+            TextInNynorsk,
+            TitleInEnglish,
+            TextInEnglish
+        );
 
-    public static HelpTargetRecord From(HelpTarget it) => new()
-    {
-        Kind = it.Kind,
-        Target = it.Target,
-        Title = it.Title,
-        Text = it.Text,
-        TitleInNynorsk = it.TitleInNynorsk,
-        TextInNynorsk = it.TextInNynorsk,
-        TitleInEnglish = it.TitleInEnglish,
-        TextInEnglish = it.TextInEnglish,
-    };
+    public static HelpTargetRecord From(HelpTarget it) =>
+        new()
+        {
+            Kind = it.Kind,
+            Target = it.Target,
+            Title = it.Title,
+            Text = it.Text,
+            TitleInNynorsk = it.TitleInNynorsk,
+            TextInNynorsk = it.TextInNynorsk,
+            TitleInEnglish = it.TitleInEnglish,
+            TextInEnglish = it.TextInEnglish,
+        };
 }
 
 /// <summary>Words that people search for, and the help that the site then shows first.</summary>
@@ -72,7 +83,8 @@ internal sealed record HelpEntryRecord
 
     public HelpEntry ToEntry() => new([.. Words.Select(it => it.Trim())], [.. LeadsTo.Select(it => it.ToTarget())]);
 
-    public static HelpEntryRecord From(HelpEntry it) => new() { Words = it.Words, LeadsTo = [.. it.LeadsTo.Select(HelpTargetRecord.From)] };
+    public static HelpEntryRecord From(HelpEntry it) =>
+        new() { Words = it.Words, LeadsTo = [.. it.LeadsTo.Select(HelpTargetRecord.From)] };
 }
 
 /// <summary>The help words of the site.</summary>
@@ -111,9 +123,16 @@ internal sealed class HelpWordEndpoints : IEndpoints
     private static async Task<ApiResult<HelpWordsResponse>> Get(IGrainFactory grains, CancellationToken cancellation) =>
         (await grains.HelpWords.Get(cancellation)).ToResult(HelpWordsResponse.From);
 
-    private static Task<ApiResult<HelpWordsResponse>> Put(Write<HelpWordsRequest> write, IGrainFactory grains, CancellationToken cancellation) => write.Put(
-        "/v1/help-words",
-        () => grains.HelpWords.Get(cancellation),
-        () => grains.HelpWords.Write(write.Command, [.. write.Body.Entries.Select(it => it.ToEntry())], cancellation),
-        HelpWordsResponse.From);
+    private static Task<ApiResult<HelpWordsResponse>> Put(
+        Write<HelpWordsRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        write.Put(
+            "/v1/help-words",
+            () => grains.HelpWords.Get(cancellation),
+            () =>
+                grains.HelpWords.Write(write.Command, [.. write.Body.Entries.Select(it => it.ToEntry())], cancellation),
+            HelpWordsResponse.From
+        );
 }

@@ -16,7 +16,9 @@ internal sealed class HoursEndpoints : IEndpoints
 {
     /// <summary>A type of its own only in exports. In the change log, hours are a part of their centre.</summary>
     public static ExportedKind Exported { get; } =
-        ExportedKind.Of<ExportedHours>(11, new("hours", "/v1/centres/{id}/hours"), it => HoursResponse.Of(it.Centre, it.Hours));
+        ExportedKind.Of<ExportedHours>(11, new("hours", "/v1/centres/{id}/hours"), it =>
+            HoursResponse.Of(it.Centre, it.Hours)
+        );
 
     public static void Map(ApiRoutes routes)
     {
@@ -27,11 +29,18 @@ internal sealed class HoursEndpoints : IEndpoints
         group.MapPost("/{id}/hours/check", Check).Is(OpenDoorsOperations.CheckHours);
     }
 
-    private static async Task<ApiResult<HoursResponse>> Get(OrganisationId id, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Hours(id).Get(cancellation)).ToResult(it => HoursResponse.Of(id, it));
+    private static async Task<ApiResult<HoursResponse>> Get(
+        OrganisationId id,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Hours(id).Get(cancellation)).ToResult(it => HoursResponse.Of(id, it));
 
     private static async Task<ApiResult<HoursResponse>> Put(
-        OrganisationId id, Write<HoursRequest> write, IGrainFactory grains, CancellationToken cancellation)
+        OrganisationId id,
+        Write<HoursRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (WeeklyErrors.OfDays(write.Body.Days()) is { } problem)
         {
@@ -48,14 +57,24 @@ internal sealed class HoursEndpoints : IEndpoints
                 refusal = outcome.Refusal;
                 return outcome;
             },
-            it => HoursResponse.Of(id, it));
+            it => HoursResponse.Of(id, it)
+        );
         return answer with { Problem = answer.Problem.Named(refusal) };
     }
 
-    private static Task<ApiResult<HoursResponse>> Patch(OrganisationId id, Write<HoursPatch> write, IGrainFactory grains, CancellationToken cancellation)
+    private static Task<ApiResult<HoursResponse>> Patch(
+        OrganisationId id,
+        Write<HoursPatch> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         return MergePatches.Apply<HoursView, HoursRequest, HoursResponse>(
-            write.Command, () => grains.Hours(id).Get(cancellation), it => HoursResponse.Of(id, it), Save);
+            write.Command,
+            () => grains.Hours(id).Get(cancellation),
+            it => HoursResponse.Of(id, it),
+            Save
+        );
 
         async Task<ApiResult<HoursResponse>> Save(Command command, HoursRequest current)
         {
@@ -65,7 +84,11 @@ internal sealed class HoursEndpoints : IEndpoints
                 return problem;
             }
 
-            var hours = body.ToHours() with { Address = write.Body.Address?.Trim(), Telephone = write.Body.Telephone?.Trim() };
+            var hours = body.ToHours() with
+            {
+                Address = write.Body.Address?.Trim(),
+                Telephone = write.Body.Telephone?.Trim(),
+            };
             var outcome = await grains.Hours(id).Put(command, hours, cancellation);
             var answer = outcome.ToResult(it => HoursResponse.Of(id, it));
             return answer with { Problem = answer.Problem.Named(outcome.Refusal) };
@@ -73,6 +96,9 @@ internal sealed class HoursEndpoints : IEndpoints
     }
 
     private static async Task<ApiResult<HoursResponse>> Check(
-        OrganisationId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Hours(id).Check(write.Command, cancellation)).ToResult(it => HoursResponse.Of(id, it));
+        OrganisationId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Hours(id).Check(write.Command, cancellation)).ToResult(it => HoursResponse.Of(id, it));
 }

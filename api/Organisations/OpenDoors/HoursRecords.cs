@@ -47,7 +47,12 @@ internal sealed partial record HoursRequest : WeeklyRequest, IIdentified
     public override IEnumerable<(string Field, string? Day)> Days() => base.Days().Append(("$.checked", Checked));
 
     public CentreHours ToHours() =>
-        AddTextsTo(new(Week(), Visits, Blank(Address), Blank(Telephone), Blank(FirstVisit), DayAttribute.Read(Checked)) { StepFree = StepFree });
+        AddTextsTo(
+            new(Week(), Visits, Blank(Address), Blank(Telephone), Blank(FirstVisit), DayAttribute.Read(Checked))
+            {
+                StepFree = StepFree,
+            }
+        );
 
     private static string? Blank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
 }
@@ -55,8 +60,18 @@ internal sealed partial record HoursRequest : WeeklyRequest, IIdentified
 /// <summary>A centre's opening hours.</summary>
 [TextsOf<CentreHours>]
 internal sealed partial record HoursResponse(
-    ImmutableArray<WeeklyTimeRecord> Times, string? From, string? Until, OnHolidays Holidays, ImmutableArray<WeeklyExceptionRecord> Exceptions, Visits Visits,
-    string? Address, string? Telephone, string? FirstVisit, string? Checked, StepFreeEntrance StepFree) : ITagged
+    ImmutableArray<WeeklyTimeRecord> Times,
+    string? From,
+    string? Until,
+    OnHolidays Holidays,
+    ImmutableArray<WeeklyExceptionRecord> Exceptions,
+    Visits Visits,
+    string? Address,
+    string? Telephone,
+    string? FirstVisit,
+    string? Checked,
+    StepFreeEntrance StepFree
+) : ITagged
 {
     /// <summary>The id of the centre.</summary>
     public OrganisationId Id { get; private init; }
@@ -80,8 +95,11 @@ internal sealed partial record HoursResponse(
             Telephone: hours.Telephone,
             FirstVisit: hours.FirstVisit,
             Checked: Day(hours.Checked),
-            StepFree: hours.StepFree ?? StepFreeEntrance.NotStated)
-        { Tag = EntityTag.Of(view.Version) }.WithTextsOf(hours);
+            StepFree: hours.StepFree ?? StepFreeEntrance.NotStated
+        )
+        {
+            Tag = EntityTag.Of(view.Version),
+        }.WithTextsOf(hours);
     }
 
     private static string? Day(DateOnly? day) => day is { } it ? DayAttribute.Write(it) : null;

@@ -7,8 +7,8 @@ using NetworkBackend.Api.Centres;
 using NetworkBackend.Api.Http;
 using NetworkBackend.Api.Http.Answers;
 using NetworkBackend.Api.Http.Auth;
-using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Auth.Tokens;
+using NetworkBackend.Api.Http.Bodies;
 using NetworkBackend.Api.Http.Conditionals;
 using NetworkBackend.Api.Http.Paging;
 using NetworkBackend.Api.Http.Problems;
@@ -22,8 +22,11 @@ namespace NetworkBackend.Api.Persons;
 
 internal sealed class PersonEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new(
-        "Persons", "People who act for an organisation. Visible only to themselves, to leaders of their organisations and to operators.");
+    public static ApiChapter Chapter { get; } =
+        new(
+            "Persons",
+            "People who act for an organisation. Visible only to themselves, to leaders of their organisations and to operators."
+        );
 
     public static void Map(ApiRoutes routes)
     {
@@ -37,14 +40,26 @@ internal sealed class PersonEndpoints : IEndpoints
         group.MapDelete("/{id}/identities/{issuer}", UnlinkIdentity).Is(PersonOperations.UnlinkIdentity);
     }
 
-    private static async Task<ApiResult<PersonResponse>> Get(PersonId id, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Person(id).Get(caller, cancellation)).ToResult(PersonResponse.From);
+    private static async Task<ApiResult<PersonResponse>> Get(
+        PersonId id,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Person(id).Get(caller, cancellation)).ToResult(PersonResponse.From);
 
     private static async Task<ApiResult<PersonExportResponse>> Export(
-        PersonId id, Page page, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        PersonId id,
+        Page page,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var before = long.MaxValue;
-        if (page.After is { } after && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out before))
+        if (
+            page.After is { } after
+            && !long.TryParse(after, NumberStyles.None, CultureInfo.InvariantCulture, out before)
+        )
         {
             return GatewayProblems.CursorInvalid;
         }
@@ -53,21 +68,42 @@ internal sealed class PersonEndpoints : IEndpoints
         return outcome.Succeeded ? PersonExportResponse.From(outcome.Value, page) : outcome.Refusal.ToProblem();
     }
 
-    private static async Task<ApiResult<PersonResponse>> Correct(PersonId id, Write<PersonPatch> write, IGrainFactory grains, CancellationToken cancellation) =>
+    private static async Task<ApiResult<PersonResponse>> Correct(
+        PersonId id,
+        Write<PersonPatch> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
         PersonRequest.IsImpossible(write.Body.Email is { Length: > 0 } email ? email : null)
             ? PersonRequest.ImpossibleEmail
-            : (await grains.Person(id).Correct(write.Command, new(write.Body.Name, write.Body.Email), cancellation)).ToResult(PersonResponse.From);
+            : (
+                await grains.Person(id).Correct(write.Command, new(write.Body.Name, write.Body.Email), cancellation)
+            ).ToResult(PersonResponse.From);
 
-    private static async Task<ApiResult<PersonResponse>> Erase(PersonId id, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Person(id).Erase(write.Command, cancellation)).ToResult(PersonResponse.From);
+    private static async Task<ApiResult<PersonResponse>> Erase(
+        PersonId id,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Person(id).Erase(write.Command, cancellation)).ToResult(PersonResponse.From);
 
     private static async Task<ApiResult<PersonResponse>> LinkIdentity(
-        PersonId id, Write<IdentityRequest> write, TokenReader tokens, IGrainFactory grains, CancellationToken cancellation)
+        PersonId id,
+        Write<IdentityRequest> write,
+        TokenReader tokens,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var (presented, problem) = await tokens.Read(write.Body.Token, cancellation);
         if (presented is null)
         {
-            return problem!.Status == StatusCodes.Status401Unauthorized ? IdentityRequest.TokenRefused with { Detail = problem.Detail } : problem;
+            return problem!.Status == StatusCodes.Status401Unauthorized
+                ? IdentityRequest.TokenRefused with
+                {
+                    Detail = problem.Detail,
+                }
+                : problem;
         }
 
         if (presented.Issuer.About != IssuerKind.Persons)
@@ -75,15 +111,25 @@ internal sealed class PersonEndpoints : IEndpoints
             return IdentityRequest.NotAboutAPerson;
         }
 
-        var outcome = await grains.Person(id).LinkIdentity(write.Command, presented.Issuer.Name, presented.Identity, cancellation);
+        var outcome = await grains
+            .Person(id)
+            .LinkIdentity(write.Command, presented.Issuer.Name, presented.Identity, cancellation);
         return outcome.ToResult(PersonResponse.From) with { Location = $"/v1/persons/{id}" };
     }
 
     private static async Task<ApiResult<NoContent>> UnlinkIdentity(
-        PersonId id, string issuer, Write<Nothing> write, IGrainFactory grains, CancellationToken cancellation) =>
-        (await grains.Person(id).UnlinkIdentity(write.Command, issuer, cancellation)).ToResult(_ => NoContent.It);
+        PersonId id,
+        string issuer,
+        Write<Nothing> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => (await grains.Person(id).UnlinkIdentity(write.Command, issuer, cancellation)).ToResult(_ => NoContent.It);
 
-    private static async Task<ApiResult<PersonResponse>> Register(Write<PersonRequest> write, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<PersonResponse>> Register(
+        Write<PersonRequest> write,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         if (write.Body.HasImpossibleEmail)
         {
@@ -91,7 +137,9 @@ internal sealed class PersonEndpoints : IEndpoints
         }
 
         var id = write.Made<PersonId>("per");
-        var outcome = await grains.Person(id).Register(write.Command, new(write.Body.Name, write.Body.Email), cancellation);
+        var outcome = await grains
+            .Person(id)
+            .Register(write.Command, new(write.Body.Name, write.Body.Email), cancellation);
         return outcome.ToResult(PersonResponse.From) with { Location = $"/v1/persons/{id}" };
     }
 }
@@ -99,17 +147,29 @@ internal sealed class PersonEndpoints : IEndpoints
 /// <summary>A person to register.</summary>
 internal sealed partial record PersonRequest
 {
-    public static Problem ImpossibleEmail { get; } = new(
-        422, "person.email", "Give a valid e-mail address, for example kari@senteret.example, or leave `email` out.");
+    public static Problem ImpossibleEmail { get; } =
+        new(
+            422,
+            "person.email",
+            "Give a valid e-mail address, for example kari@senteret.example, or leave `email` out."
+        );
 
     [StringLength(PersonDetailsLimits.Name, MinimumLength = 1)]
-    public required string Name { get; init => field = TidyText.Name(value); }
+    public required string Name
+    {
+        get;
+        init => field = TidyText.Name(value);
+    }
 
     /// <summary>
     /// The e-mail address, for example <c>kari@senteret.example</c>. Formats such as <c>Kari &lt;kari@senteret.example&gt;</c> are accepted too.
     /// </summary>
     [StringLength(PersonDetailsLimits.Email)]
-    public string? Email { get; init => field = value is null ? null : EmailAddress.Clean(value); }
+    public string? Email
+    {
+        get;
+        init => field = value is null ? null : EmailAddress.Clean(value);
+    }
 
     /// <summary>True if the e-mail address is syntactically invalid. Whether it exists is only known after sending a message.</summary>
     [JsonIgnore]
@@ -126,11 +186,19 @@ internal sealed partial record PersonRequest
 internal sealed record PersonPatch : IMergePatch
 {
     [StringLength(PersonDetailsLimits.Name, MinimumLength = 1)]
-    public string? Name { get; init => field = value is null ? null : TidyText.Name(value); }
+    public string? Name
+    {
+        get;
+        init => field = value is null ? null : TidyText.Name(value);
+    }
 
     /// <summary>An e-mail address; an empty string removes it.</summary>
     [StringLength(PersonDetailsLimits.Email)]
-    public string? Email { get; init => field = value is null ? null : EmailAddress.Clean(value); }
+    public string? Email
+    {
+        get;
+        init => field = value is null ? null : EmailAddress.Clean(value);
+    }
 
     /// <summary>Leaves out the personal data.</summary>
     public override string ToString() => nameof(PersonPatch);
@@ -139,12 +207,19 @@ internal sealed record PersonPatch : IMergePatch
 /// <summary>An identity to link to a person, so that they can sign in with it.</summary>
 internal sealed record IdentityRequest
 {
-    public static Problem TokenRefused { get; } = new(
-        422, "identity.token",
-        "The token in the body is invalid; the response says why. Get a new one from its issuer, with this installation as the audience.");
+    public static Problem TokenRefused { get; } =
+        new(
+            422,
+            "identity.token",
+            "The token in the body is invalid; the response says why. Get a new one from its issuer, with this installation as the audience."
+        );
 
-    public static Problem NotAboutAPerson { get; } = new(
-        422, "identity.not_a_person", "The token in the body belongs to an organisation. Send one from an issuer for persons.");
+    public static Problem NotAboutAPerson { get; } =
+        new(
+            422,
+            "identity.not_a_person",
+            "The token in the body belongs to an organisation. Send one from an issuer for persons."
+        );
 
     /// <summary>A recent token from the issuer, with this installation as its audience.</summary>
     [StringLength(Credentials.Longest, MinimumLength = 1)]
@@ -165,15 +240,29 @@ internal sealed record AuthorityResponse(OrganisationId Organisation, StaffRole 
 
 /// <summary>A person.</summary>
 internal sealed record PersonResponse(
-    PersonId Id, string? Name, string? Email, ImmutableArray<AuthorityResponse> Authorities, ImmutableArray<IdentityResponse> Identities) : ITagged, ISensitive
+    PersonId Id,
+    string? Name,
+    string? Email,
+    ImmutableArray<AuthorityResponse> Authorities,
+    ImmutableArray<IdentityResponse> Identities
+) : ITagged, ISensitive
 {
     [JsonIgnore]
     public EntityTag Tag { get; private init; }
 
     public static PersonResponse From(PersonView view) =>
-        new(view.Id, view.Details?.Name, view.Details?.Email,
-            [.. view.Authorities.Select(authority => new AuthorityResponse(authority.Organisation, (StaffRole)authority.Role))],
-            [.. view.Identities.Select(IdentityResponse.From)])
+        new(
+            view.Id,
+            view.Details?.Name,
+            view.Details?.Email,
+            [
+                .. view.Authorities.Select(authority => new AuthorityResponse(
+                    authority.Organisation,
+                    (StaffRole)authority.Role
+                )),
+            ],
+            [.. view.Identities.Select(IdentityResponse.From)]
+        )
         {
             Tag = EntityTag.Of(view.Version),
         };

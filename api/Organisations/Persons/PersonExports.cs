@@ -18,15 +18,29 @@ namespace NetworkBackend.Api.Persons;
 /// <param name="Person">The person who caused it; null for a machine client or the server itself.</param>
 /// <param name="Organisation">The organisation for which they acted.</param>
 /// <param name="Role">The role in which they acted.</param>
-internal sealed record ActResponse(long Position, DateTimeOffset At, string Type, string Of, PersonId? Person, OrganisationId? Organisation, string Role)
+internal sealed record ActResponse(
+    long Position,
+    DateTimeOffset At,
+    string Type,
+    string Of,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    string Role
+)
 {
-    public static ActResponse From(PersonAct act) => new(act.Position, act.At, act.Type, act.Of, act.Person, act.Organisation, act.Role);
+    public static ActResponse From(PersonAct act) =>
+        new(act.Position, act.At, act.Type, act.Of, act.Person, act.Organisation, act.Role);
 }
 
 /// <summary>A registration for an activity.</summary>
-internal sealed record PersonRegistrationResponse(ActivityId Activity, RegistrationId Registration, OrganisationId? Organisation)
+internal sealed record PersonRegistrationResponse(
+    ActivityId Activity,
+    RegistrationId Registration,
+    OrganisationId? Organisation
+)
 {
-    public static PersonRegistrationResponse From(PersonRegistration it) => new(it.Activity, it.Registration, it.Organisation);
+    public static PersonRegistrationResponse From(PersonRegistration it) =>
+        new(it.Activity, it.Registration, it.Organisation);
 }
 
 /// <summary>A field of a form.</summary>
@@ -37,16 +51,30 @@ internal sealed record TypedFieldResponse(string Name, ImmutableArray<string> Va
 /// <param name="Page">The path of the page.</param>
 /// <param name="At">The time of the last change.</param>
 /// <param name="Fields">The fields of the form.</param>
-internal sealed record UnsavedTextResponse(OrganisationId? Organisation, string Page, DateTimeOffset At, ImmutableArray<TypedFieldResponse> Fields)
+internal sealed record UnsavedTextResponse(
+    OrganisationId? Organisation,
+    string Page,
+    DateTimeOffset At,
+    ImmutableArray<TypedFieldResponse> Fields
+)
 {
     public static UnsavedTextResponse From(UnsavedText it) =>
-        new(it.Organisation, it.Page, it.At, [.. it.Fields.Select(field => new TypedFieldResponse(field.Name, field.Values))]);
+        new(
+            it.Organisation,
+            it.Page,
+            it.At,
+            [.. it.Fields.Select(field => new TypedFieldResponse(field.Name, field.Values))]
+        );
 }
 
 /// <summary>All data about a person (GDPR, article 15). Events are returned page by page.</summary>
 internal sealed record PersonExportResponse(
-    PersonResponse Person, ImmutableArray<KeyResponse> Keys, ImmutableArray<PersonRegistrationResponse> Registrations, ImmutableArray<ActResponse> Items,
-    string? Next) : IPaged, ISensitive
+    PersonResponse Person,
+    ImmutableArray<KeyResponse> Keys,
+    ImmutableArray<PersonRegistrationResponse> Registrations,
+    ImmutableArray<ActResponse> Items,
+    string? Next
+) : IPaged, ISensitive
 {
     /// <summary>Text of the desk that the person has not saved.</summary>
     public ImmutableArray<UnsavedTextResponse> UnsavedTexts { get; init; } = [];
@@ -54,8 +82,13 @@ internal sealed record PersonExportResponse(
     public static PersonExportResponse From(PersonExport export, Page page)
     {
         var acts = page.Of(export.Acts, act => act.Position.ToString(CultureInfo.InvariantCulture), ActResponse.From);
-        return new(PersonResponse.From(export.Person), [.. export.Keys.Select(KeyResponse.From)],
-            [.. export.Registrations.Select(PersonRegistrationResponse.From)], acts.Items, acts.Next)
+        return new(
+            PersonResponse.From(export.Person),
+            [.. export.Keys.Select(KeyResponse.From)],
+            [.. export.Registrations.Select(PersonRegistrationResponse.From)],
+            acts.Items,
+            acts.Next
+        )
         {
             UnsavedTexts = [.. export.Unsaved.Select(UnsavedTextResponse.From)],
         };

@@ -4,33 +4,45 @@ namespace NetworkBackend.Api.Audit;
 
 internal static class AuditApiRules
 {
-    public static ApiRule Filters => new([AuditOperations.ListAudit], """
-        You can combine the filters `stream`, `organisation`, `person`, `type`, `from` and `to` ([dates or
-        times](/docs/manual/partners/selections#parameters)). A stream is the events of one resource, such as
-        `centre/kbt`. A feed's events, other than pinning and unpinning, are listed only if an operator asks for its
-        stream, such as `?stream=feed/joint`.
-        """);
+    public static ApiRule Filters =>
+        new(
+            [AuditOperations.ListAudit],
+            """
+            You can combine the filters `stream`, `organisation`, `person`, `type`, `from` and `to` ([dates or
+            times](/docs/manual/partners/selections#parameters)). A stream is the events of one resource, such as
+            `centre/kbt`. A feed's events, other than pinning and unpinning, are listed only if an operator asks for its
+            stream, such as `?stream=feed/joint`.
+            """
+        );
 
-    public static ApiRule Verification => new([AuditOperations.VerifyAudit], """
-        Verification checks the hash chain of every stream, the numbering of events (`position`), the
-        [anchors](/docs/manual/operate/security#verify-the-event-log) of the server that responds, and all texts. A
-        redacted text that has reappeared is also reported in `broken`. Derived data, such as lists and feeds, is not
-        checked. Only a verification of the whole log, followed to its end, detects that the last events of a stream
-        were removed.
+    public static ApiRule Verification =>
+        new(
+            [AuditOperations.VerifyAudit],
+            """
+            Verification checks the hash chain of every stream, the numbering of events (`position`), the
+            [anchors](/docs/manual/operate/security#verify-the-event-log) of the server that responds, and all texts. A
+            redacted text that has reappeared is also reported in `broken`. Derived data, such as lists and feeds, is not
+            checked. Only a verification of the whole log, followed to its end, detects that the last events of a stream
+            were removed.
 
-        Operators can verify the whole log or one `stream`. Leaders can verify only a stream whose events appear in
-        their own audit log.
-        """);
+            Operators can verify the whole log or one `stream`. Leaders can verify only a stream whose events appear in
+            their own audit log.
+            """
+        );
 
-    public static ApiRule Readers => new([AuditOperations.ListAudit], """
-        Besides what was done on its behalf, an organisation's leaders see changes to its profile, memberships, staff,
-        keys and updates. For an update that their organisation was invited to co-publish, they see the changes since
-        the invitation.
+    public static ApiRule Readers =>
+        new(
+            [AuditOperations.ListAudit],
+            """
+            Besides what was done on its behalf, an organisation's leaders see changes to its profile, memberships, staff,
+            keys and updates. For an update that their organisation was invited to co-publish, they see the changes since
+            the invitation.
 
-        `data` never has a meeting link, an op-ed's headline or a participant's details. After your organisation has
-        declined or left an unpublished activity or a joint text, the entries with the texts of others have an empty
-        `data`.
+            `data` never has a meeting link, an op-ed's headline or a participant's details. After your organisation has
+            declined or left an unpublished activity or a joint text, the entries with the texts of others have an empty
+            `data`.
 
-        A request searches at most 1,000 events, so a page can be short or empty and still have a `next`.
-        """);
+            A request searches at most 1,000 events, so a page can be short or empty and still have a `next`.
+            """
+        );
 }

@@ -16,14 +16,29 @@ internal sealed class AuditEndpoints : IEndpoints
         group.MapMethods("/verify", Endpoints.Read, Verify).Is(AuditOperations.VerifyAudit);
     }
 
-    private static async Task<ApiResult<AuditListResponse>> List(AuditListFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+    private static async Task<ApiResult<AuditListResponse>> List(
+        AuditListFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await grains.AuditQueries.List(caller, filter.Filter, filter.Before, filter.Page.Limit, cancellation);
+        var outcome = await grains.AuditQueries.List(
+            caller,
+            filter.Filter,
+            filter.Before,
+            filter.Page.Limit,
+            cancellation
+        );
         return outcome.Succeeded ? AuditListResponse.From(outcome.Value, filter.Page) : outcome.Refusal.ToProblem();
     }
 
     private static async Task<ApiResult<VerificationResponse>> Verify(
-        VerificationFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation)
+        VerificationFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var outcome = await grains.AuditQueries.Verify(caller, filter.Stream, filter.Page.After, cancellation);
         return outcome.Succeeded ? VerificationResponse.Of(outcome.Value, filter.Page) : outcome.Refusal.ToProblem();

@@ -27,19 +27,29 @@ namespace NetworkBackend.Api.Audit;
 /// <param name="Data">The event's content. Its fields depend on the type: ids, hashes of texts, public profiles, labels of keys,
 /// descriptions of activities and titles of sections.</param>
 internal sealed record AuditResponse(
-    long Position, DateTimeOffset At, string Type, string Stream, PersonId? Person, OrganisationId? Organisation, string Role, string Sentence,
-    JsonElement Data)
+    long Position,
+    DateTimeOffset At,
+    string Type,
+    string Stream,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    string Role,
+    string Sentence,
+    JsonElement Data
+)
 {
-    public static AuditResponse From(AuditEntry entry) => new(
-        Position: entry.Position,
-        At: entry.At,
-        Type: entry.Type,
-        Stream: entry.Stream,
-        Person: entry.Person,
-        Organisation: entry.Organisation,
-        Role: entry.Role,
-        Sentence: entry.Sentence,
-        Data: JsonElement.Parse(entry.Data));
+    public static AuditResponse From(AuditEntry entry) =>
+        new(
+            Position: entry.Position,
+            At: entry.At,
+            Type: entry.Type,
+            Stream: entry.Stream,
+            Person: entry.Person,
+            Organisation: entry.Organisation,
+            Role: entry.Role,
+            Sentence: entry.Sentence,
+            Data: JsonElement.Parse(entry.Data)
+        );
 }
 
 /// <summary>A page of the audit log, newest first.</summary>
@@ -48,11 +58,16 @@ internal sealed record AuditResponse(
 internal sealed record AuditListResponse(ImmutableArray<AuditResponse> Items, string? Next) : IPaged, ISensitive
 {
     public static AuditListResponse From(AuditPage found, Page page) =>
-        new([.. found.Entries.Select(AuditResponse.From)], found.Next is { } next ? page.Next(next.ToString(CultureInfo.InvariantCulture)) : null);
+        new(
+            [.. found.Entries.Select(AuditResponse.From)],
+            found.Next is { } next ? page.Next(next.ToString(CultureInfo.InvariantCulture)) : null
+        );
 }
 
 /// <summary>The filter for the audit log.</summary>
-internal sealed record AuditListFilter(AuditFilter Filter, Page Page, long Before) : IBound, IEndpointParameterMetadataProvider
+internal sealed record AuditListFilter(AuditFilter Filter, Page Page, long Before)
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     private static readonly SelectionRules rules = new("from", "to");
 
@@ -63,16 +78,28 @@ internal sealed record AuditListFilter(AuditFilter Filter, Page Page, long Befor
         var query = new QueryReader(http);
         var period = query.Selection(rules);
         var filter = new AuditFilter(
-            query.Text("stream"), query.Id<OrganisationId>("organisation"), query.Id<PersonId>("person"), query.Text("type", 64),
-            period.From, period.To);
+            query.Text("stream"),
+            query.Id<OrganisationId>("organisation"),
+            query.Id<PersonId>("person"),
+            query.Text("type", 64),
+            period.From,
+            period.To
+        );
         var page = query.Page();
         return new(new AuditListFilter(filter, page, Place(page.After)));
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("stream", "Only events of this stream: the type of resource, a slash and the id, as in `stream` of the items.");
-        builder.Takes("organisation", "Only events by this organisation or on its own resources.", typeof(OrganisationId));
+        builder.Takes(
+            "stream",
+            "Only events of this stream: the type of resource, a slash and the id, as in `stream` of the items."
+        );
+        builder.Takes(
+            "organisation",
+            "Only events by this organisation or on its own resources.",
+            typeof(OrganisationId)
+        );
         builder.Takes("person", "Only events by this person.", typeof(PersonId));
         builder.Takes("type", "Only events of this type.", most: 64);
         builder.TakesSelection(rules, "the time of the event");
@@ -80,5 +107,7 @@ internal sealed record AuditListFilter(AuditFilter Filter, Page Page, long Befor
     }
 
     private static long Place(string? key) =>
-        key is null ? long.MaxValue : long.TryParse(key, NumberStyles.None, CultureInfo.InvariantCulture, out var position) ? position : 0;
+        key is null ? long.MaxValue
+        : long.TryParse(key, NumberStyles.None, CultureInfo.InvariantCulture, out var position) ? position
+        : 0;
 }

@@ -27,14 +27,22 @@ internal sealed record FaultResponse(string? Stream, long? Version, long? Positi
 /// <param name="Next">The path of the next step; null at the end and after an error.</param>
 /// <param name="Broken">The first error; null if there is none so far.</param>
 /// <param name="Left">Checks that take too long for a request; null if there are none.</param>
-internal sealed record VerificationResponse(CheckedResponse Checked, string? From, string? Next, FaultResponse? Broken, string? Left) : IPaged, ISensitive
+internal sealed record VerificationResponse(
+    CheckedResponse Checked,
+    string? From,
+    string? Next,
+    FaultResponse? Broken,
+    string? Left
+) : IPaged, ISensitive
 {
-    public static VerificationResponse Of(VerifiedSlice slice, Page page) => new(
-        new(slice.Streams, slice.Events, slice.Texts),
-        slice.From,
-        slice.Next is { } next ? page.Next(next) : null,
-        slice.Broken is { } it ? new(it.Stream, it.Version, it.Position, it.Problem) : null,
-        slice.Left);
+    public static VerificationResponse Of(VerifiedSlice slice, Page page) =>
+        new(
+            new(slice.Streams, slice.Events, slice.Texts),
+            slice.From,
+            slice.Next is { } next ? page.Next(next) : null,
+            slice.Broken is { } it ? new(it.Stream, it.Version, it.Position, it.Problem) : null,
+            slice.Left
+        );
 }
 
 /// <summary>The scope of a verification.</summary>
@@ -51,7 +59,14 @@ internal sealed record VerificationFilter(string? Stream, Page Page) : IBound, I
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
-        builder.Takes("stream", "Only this stream: the type of resource, a slash and the id, as in `stream` of the audit log.");
-        builder.Takes("cursor", "The position from which to continue. Copy it from `next` in the previous response.", most: Cursor.Longest);
+        builder.Takes(
+            "stream",
+            "Only this stream: the type of resource, a slash and the id, as in `stream` of the audit log."
+        );
+        builder.Takes(
+            "cursor",
+            "The position from which to continue. Copy it from `next` in the previous response.",
+            most: Cursor.Longest
+        );
     }
 }

@@ -7,8 +7,12 @@ namespace NetworkBackend.Api.Caching;
 /// every gateway has called with its version, or has lost its lease. Thread-safe.
 /// </summary>
 internal sealed partial class CacheLease(
-    IGrainFactory grains, GatewayOptions options, IHostApplicationLifetime lifetime, TimeProvider clock, ILogger<CacheLease> log)
-    : BackgroundService, ISingleton
+    IGrainFactory grains,
+    GatewayOptions options,
+    IHostApplicationLifetime lifetime,
+    TimeProvider clock,
+    ILogger<CacheLease> log
+) : BackgroundService, ISingleton
 {
     private static readonly TimeSpan retryPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan sweepInterval = TimeSpan.FromMinutes(1);
@@ -42,13 +46,21 @@ internal sealed partial class CacheLease(
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         // The silo of this process stops before this service does.
-        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken, lifetime.ApplicationStopping);
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(
+            stoppingToken,
+            lifetime.ApplicationStopping
+        );
         TaskCompletionSource started = new(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var whenStarted = lifetime.ApplicationStarted.Register(started.SetResult);
         await started.Task.WaitAsync(stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!stopping.IsCancellationRequested)
         {
-            await using var sweeper = clock.CreateTimer(_ => Store?.RemoveExpired(clock.GetUtcNow()), null, sweepInterval, sweepInterval);
+            await using var sweeper = clock.CreateTimer(
+                _ => Store?.RemoveExpired(clock.GetUtcNow()),
+                null,
+                sweepInterval,
+                sweepInterval
+            );
             await Hold(grains.PublicVersion, stopping.Token);
         }
     }
@@ -59,7 +71,9 @@ internal sealed partial class CacheLease(
         var asked = clock.GetTimestamp();
         try
         {
-            var version = await grain.Follow(name, held?.Version, stopping).WaitAsync(IPublicVersionGrain.Lease, clock, stopping);
+            var version = await grain
+                .Follow(name, held?.Version, stopping)
+                .WaitAsync(IPublicVersionGrain.Lease, clock, stopping);
             grant = new(version, asked, version == held?.Version ? held.Store : new(options));
             return true;
         }
@@ -79,7 +93,11 @@ internal sealed partial class CacheLease(
     private async Task Leave(IPublicVersionGrain grain) =>
         await grain.Leave(name, CancellationToken.None).WaitAsync(retryPause, clock);
 
-    [LoggerMessage(10, LogLevel.Warning, "The long poll for changes failed ({Cause}); nothing is cached until it works again")]
+    [LoggerMessage(
+        10,
+        LogLevel.Warning,
+        "The long poll for changes failed ({Cause}); nothing is cached until it works again"
+    )]
     private partial void Lost(string cause);
 
     /// <param name="Version">The version.</param>

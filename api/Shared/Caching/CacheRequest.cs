@@ -19,7 +19,11 @@ internal readonly record struct CacheKey(bool IsHttps, string Host, string Targe
             return null;
         }
 
-        return new(request.IsHttps, headers.Host.ToString(), http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget);
+        return new(
+            request.IsHttps,
+            headers.Host.ToString(),
+            http.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget
+        );
     }
 }
 

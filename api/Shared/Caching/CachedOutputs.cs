@@ -9,10 +9,13 @@ internal sealed class CachedOutput;
 internal static class CachedOutputs
 {
     /// <summary>Caches an endpoint. Those that take a selection are cached without this.</summary>
-    public static RouteHandlerBuilder Cached(this RouteHandlerBuilder endpoint) => endpoint.WithMetadata(new CachedOutput());
+    public static RouteHandlerBuilder Cached(this RouteHandlerBuilder endpoint) =>
+        endpoint.WithMetadata(new CachedOutput());
 
     public static ValueTask<object?> Filter(EndpointFilterInvocationContext context, EndpointFilterDelegate next) =>
-        context.HttpContext.GetEndpoint()!.Metadata.GetMetadata<CachedOutput>() is null ? next(context) : Answer(context, next);
+        context.HttpContext.GetEndpoint()!.Metadata.GetMetadata<CachedOutput>() is null
+            ? next(context)
+            : Answer(context, next);
 
     private static async ValueTask<object?> Answer(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {

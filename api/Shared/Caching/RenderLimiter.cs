@@ -30,14 +30,15 @@ internal sealed class RenderLimiter : IDisposable, ISingleton
     private readonly FairLimiter searchedDocuments = new(1, MostClients);
 
     /// <summary>The slots for a response; null if it needs none.</summary>
-    public FairLimiter? For(OutputSize size, bool isSearch) => (size, isSearch) switch
-    {
-        (OutputSize.Document, true) => searchedDocuments,
-        (OutputSize.Document, false) => documents,
-        (_, true) => searches,
-        (OutputSize.Page, false) => pages,
-        _ => null,
-    };
+    public FairLimiter? For(OutputSize size, bool isSearch) =>
+        (size, isSearch) switch
+        {
+            (OutputSize.Document, true) => searchedDocuments,
+            (OutputSize.Document, false) => documents,
+            (_, true) => searches,
+            (OutputSize.Page, false) => pages,
+            _ => null,
+        };
 
     public void Dispose()
     {

@@ -9,7 +9,8 @@ namespace NetworkBackend.Api.Caching;
 
 /// <summary>The one cache of public responses: pages, feeds, calendars and lists. Thread-safe.</summary>
 internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, RateLimits limits, TimeProvider clock)
-    : IPageCache, ISingleton
+    : IPageCache,
+        ISingleton
 {
     public Task? TryServe(HttpContext http)
     {
@@ -18,7 +19,8 @@ internal sealed class ResponseCache(CacheLease lease, RenderLimiter limiter, Rat
             return null;
         }
 
-        var isNegotiated = http.Request.Headers.Accept.Count > 0 && response.Representation.MediaType == "application/json";
+        var isNegotiated =
+            http.Request.Headers.Accept.Count > 0 && response.Representation.MediaType == "application/json";
         if (isNegotiated && !ContentNegotiationMiddleware.TakesJson(http.Request))
         {
             return null;

@@ -165,7 +165,9 @@ internal sealed class ResponseStore(GatewayOptions options)
         public DateTimeOffset Expires { get; } = response.Expires ?? NextMinute(made);
 
         /// <summary>The body counts twice, for its two compressed forms.</summary>
-        public long Size { get; } = Overhead + (2L * response.Representation.Body.Length)
+        public long Size { get; } =
+            Overhead
+            + (2L * response.Representation.Body.Length)
             + (sizeof(char) * (key.Host.Length + key.Target.Length + (response.Links?.Length ?? 0)));
 
         /// <summary>In ticks, which are written atomically.</summary>

@@ -9,33 +9,56 @@ namespace NetworkBackend.Api.Changes;
 
 internal sealed class ChangeEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Changes", "All public changes in one sequence, to keep a copy in sync.");
+    public static ApiChapter Chapter { get; } =
+        new("Changes", "All public changes in one sequence, to keep a copy in sync.");
 
-    private static Problem NotFound { get; } = new(
-        404, "changes.not_found",
-        "The network does not exist, or you may not see its members' content. Use a key of a member. Public changes are in `/v1/changes`.");
+    private static Problem NotFound { get; } =
+        new(
+            404,
+            "changes.not_found",
+            "The network does not exist, or you may not see its members' content. Use a key of a member. Public changes are in `/v1/changes`."
+        );
 
-    public static Problem Resync { get; } = new(
-        410, "changes.resync",
-        "The server was restored from a backup, and your position is from before. Sync again, from `/v1/export`, or from `/v1/changes` without `after`.");
+    public static Problem Resync { get; } =
+        new(
+            410,
+            "changes.resync",
+            "The server was restored from a backup, and your position is from before. Sync again, from `/v1/export`, or from `/v1/changes` without `after`."
+        );
 
     public static void Map(ApiRoutes routes)
     {
         var group = routes.V1.MapGroup("/changes").Under(Chapter);
         group.MapMethods("", Endpoints.Read, ListPublic).Is(ChangeOperations.ListChanges);
-        group.MapMethods("/networks/{id}/members", Endpoints.Read, ListOfMembers).Is(ChangeOperations.ListChangesOfMembers);
+        group
+            .MapMethods("/networks/{id}/members", Endpoints.Read, ListOfMembers)
+            .Is(ChangeOperations.ListChangesOfMembers);
     }
 
-    private static Task<ApiResult<ChangeListResponse>> ListPublic(ChangeFilter filter, IGrainFactory grains, CancellationToken cancellation) =>
-        List(null, filter, grains, cancellation);
+    private static Task<ApiResult<ChangeListResponse>> ListPublic(
+        ChangeFilter filter,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => List(null, filter, grains, cancellation);
 
     /// <summary>Requires the same permission as the feed for the network's members.</summary>
     private static async Task<ApiResult<ChangeListResponse>> ListOfMembers(
-        NetworkId id, ChangeFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        await grains.FeedQueries.MayRead(caller, FeedId.OfMembers(id), cancellation) ? await List(id, filter, grains, cancellation) : NotFound;
+        NetworkId id,
+        ChangeFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        await grains.FeedQueries.MayRead(caller, FeedId.OfMembers(id), cancellation)
+            ? await List(id, filter, grains, cancellation)
+            : NotFound;
 
     private static async Task<ApiResult<ChangeListResponse>> List(
-        NetworkId? membersOf, ChangeFilter filter, IGrainFactory grains, CancellationToken cancellation)
+        NetworkId? membersOf,
+        ChangeFilter filter,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
         var epoch = await grains.Installation.Epoch(cancellation);
         if (filter.Epoch is { } known && known != epoch)
@@ -43,7 +66,10 @@ internal sealed class ChangeEndpoints : IEndpoints
             return Resync;
         }
 
-        var changes = await grains.ChangeQueries.Read(new(filter.Seq, filter.Types, membersOf, filter.IsCoalesced, filter.Page.Limit), cancellation);
+        var changes = await grains.ChangeQueries.Read(
+            new(filter.Seq, filter.Types, membersOf, filter.IsCoalesced, filter.Page.Limit),
+            cancellation
+        );
         var last = changes.IsEmpty ? filter.Seq : changes[^1].Seq;
         var next = filter.Page.Next(ChangeFilter.Key(epoch, last), "after");
         return new ChangeListResponse([.. changes.Select(ChangeResponse.From)], next);

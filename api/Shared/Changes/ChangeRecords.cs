@@ -19,14 +19,16 @@ internal static class ChangeTypes
     /// <summary>All types that webhooks can subscribe to.</summary>
     public static readonly string[] OfWebhooks = Of(ChangedThing.All);
 
-    private static string[] Of(IEnumerable<ChangedThing> things) => [.. things.SelectMany(it => it.Types).Order(StringComparer.Ordinal)];
+    private static string[] Of(IEnumerable<ChangedThing> things) =>
+        [.. things.SelectMany(it => it.Types).Order(StringComparer.Ordinal)];
 }
 
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class ChangeTypeAttribute() : OneOfAttribute(ChangeTypes.Known);
 
 [AttributeUsage(AttributeTargets.Property)]
-internal sealed class ChangedKindAttribute() : OneOfAttribute([.. ChangedThing.All.Where(it => !it.IsPrivate).Select(it => it.Name)]);
+internal sealed class ChangedKindAttribute()
+    : OneOfAttribute([.. ChangedThing.All.Where(it => !it.IsPrivate).Select(it => it.Name)]);
 
 /// <summary>A change to a public resource.</summary>
 /// <param name="Seq">The sequence number. Later changes have higher numbers. Gaps are normal and are never filled.</param>
@@ -40,14 +42,31 @@ internal sealed class ChangedKindAttribute() : OneOfAttribute([.. ChangedThing.A
 /// </param>
 /// <param name="Url">The path of the resource. The statuses 404 and 410 mean that it does not exist, or no longer.</param>
 internal sealed record ChangeResponse(
-    long Seq, [property: ChangeType] string Type, [property: ChangedKind] string Resource, string Id, int Revision, DateTimeOffset At, bool Deleted, string Url)
+    long Seq,
+    [property: ChangeType] string Type,
+    [property: ChangedKind] string Resource,
+    string Id,
+    int Revision,
+    DateTimeOffset At,
+    bool Deleted,
+    string Url
+)
 {
     /// <summary>Other paths to read again, such as a centre's opening hours or an activity's minutes. Absent if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Related { get; init; }
 
     public static ChangeResponse From(ChangeEntry change) =>
-        new(change.Seq, change.Type, change.Resource, change.Id, change.Revision, change.At, change.Deleted, ChangedThing.UrlOf(change.Resource, change.Id))
+        new(
+            change.Seq,
+            change.Type,
+            change.Resource,
+            change.Id,
+            change.Revision,
+            change.At,
+            change.Deleted,
+            ChangedThing.UrlOf(change.Resource, change.Id)
+        )
         {
             Related = RelatedUrls.Of(change.Resource, change.Id) is { IsEmpty: false } related ? related : null,
         };
@@ -60,12 +79,14 @@ internal sealed record ChangeListResponse(ImmutableArray<ChangeResponse> Items, 
 
 /// <summary>The filter and position in a list of changes.</summary>
 internal sealed record ChangeFilter(ImmutableArray<string> Types, bool IsCoalesced, Page Page, long? Epoch, long Seq)
-    : IBound, IEndpointParameterMetadataProvider
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
     /// <summary>The cursor for a position.</summary>
     public static string Key(long epoch, long seq) => string.Create(CultureInfo.InvariantCulture, $"{epoch} {seq}");
 
-    public Problem? Problem => Page.Problem ?? (Page.After is not null && Epoch is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? (Page.After is not null && Epoch is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<ChangeFilter?> BindAsync(HttpContext http)
     {
@@ -76,20 +97,31 @@ internal sealed record ChangeFilter(ImmutableArray<string> Types, bool IsCoalesc
         var page = query.Page(hasCursor ? "cursor" : "after");
         if (hasCursor && http.Request.Query.ContainsKey("after"))
         {
-            page = page with { Problem = GatewayProblems.Query.With([new("after", ["is another name for cursor: send only one of them"])]) };
+            page = page with
+            {
+                Problem = GatewayProblems.Query.With([
+                    new("after", ["is another name for cursor: send only one of them"]),
+                ]),
+            };
         }
 
-        return new(page.After?.Split(' ') is [var epoch, var seq]
+        return new(
+            page.After?.Split(' ') is [var epoch, var seq]
             && long.TryParse(epoch, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var known)
             && long.TryParse(seq, NumberStyles.None, CultureInfo.InvariantCulture, out var after)
-            ? new(types, isCoalesced, page, known, after)
-            : new ChangeFilter(types, isCoalesced, page, null, 0));
+                ? new(types, isCoalesced, page, known, after)
+                : new ChangeFilter(types, isCoalesced, page, null, 0)
+        );
     }
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.TakesWords("types", "Only changes of these types, separated by commas.", ChangeTypes.Known);
-        builder.Takes("coalesce", "true returns only the latest change of each resource, of these types. Redactions are always included.", typeof(YesOrNo));
+        builder.Takes(
+            "coalesce",
+            "true returns only the latest change of each resource, of these types. Redactions are always included.",
+            typeof(YesOrNo)
+        );
         builder.TakesPage();
         builder.Takes("after", "Another name for `cursor`, which `next` uses.", most: Cursor.Longest);
     }

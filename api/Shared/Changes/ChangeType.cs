@@ -14,9 +14,12 @@ internal sealed class ChangeVocabularyAttribute() : VocabularyAttribute("The typ
 internal sealed class ChangeTypeJsonConverter : JsonConverter<ChangeType>
 {
     public override ChangeType Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        reader.TokenType == JsonTokenType.String && reader.GetString() is { } name && ChangeTypes.OfWebhooks.Contains(name, StringComparer.Ordinal)
+        reader.TokenType == JsonTokenType.String
+        && reader.GetString() is { } name
+        && ChangeTypes.OfWebhooks.Contains(name, StringComparer.Ordinal)
             ? new(name)
             : throw new JsonException("not a type of change");
 
-    public override void Write(Utf8JsonWriter writer, ChangeType value, JsonSerializerOptions options) => writer.WriteStringValue(value.Name);
+    public override void Write(Utf8JsonWriter writer, ChangeType value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(value.Name);
 }

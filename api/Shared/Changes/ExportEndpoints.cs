@@ -23,14 +23,24 @@ internal sealed class ExportEndpoints : IEndpoints
     {
         var group = routes.V1.MapGroup("/export").Under(ChangeEndpoints.Chapter);
         group.MapMethods("", Endpoints.Read, List).Is(ChangeOperations.ListExportParts);
-        group.MapMethods("/{type}", Endpoints.Read, Get).Is(ChangeOperations.GetExportPart).AnswersFile(ExportedLines.MediaType);
+        group
+            .MapMethods("/{type}", Endpoints.Read, Get)
+            .Is(ChangeOperations.GetExportPart)
+            .AnswersFile(ExportedLines.MediaType);
     }
 
     private static async Task<ApiResult<ExportResponse>> List(
-        Page page, HttpContext http, IGrainFactory grains, ExportLimiter room, TimeProvider clock, CancellationToken cancellation)
+        Page page,
+        HttpContext http,
+        IGrainFactory grains,
+        ExportLimiter room,
+        TimeProvider clock,
+        CancellationToken cancellation
+    )
     {
         var epoch = await grains.Installation.Epoch(cancellation);
-        var found = page.After is null ? new ExportPlace(epoch, await grains.ChangeQueries.Last(cancellation), ExportedKind.All[0].Type, "")
+        var found = page.After is null
+            ? new ExportPlace(epoch, await grains.ChangeQueries.Last(cancellation), ExportedKind.All[0].Type, "")
             : ExportPlace.Read(page.After);
         if (found is not { } place || ExportedKind.Find(place.Type) is not { } kind)
         {
@@ -50,27 +60,60 @@ internal sealed class ExportEndpoints : IEndpoints
 
         var parts = ImmutableArray.CreateBuilder<ExportPartResponse>();
         var began = clock.GetTimestamp();
-        while (kind is not null && (parts.Count == 0 || (parts.Count < page.Limit && clock.GetElapsedTime(began) < longest)))
+        while (
+            kind is not null
+            && (parts.Count == 0 || (parts.Count < page.Limit && clock.GetElapsedTime(began) < longest))
+        )
         {
-            var lines = await kind.Read(grains.ExportQueries, new(place.Position, place.After.Length == 0 ? null : place.After, null), cancellation);
+            var lines = await kind.Read(
+                grains.ExportQueries,
+                new(place.Position, place.After.Length == 0 ? null : place.After, null),
+                cancellation
+            );
             if (lines.Count > 0)
             {
                 var address = $"{Path}/{kind.Type}";
-                var part = Cursor.Write(Page.List(address, ""), new ExportPart(epoch, place.Position, place.After, lines.Last!).ToString());
+                var part = Cursor.Write(
+                    Page.List(address, ""),
+                    new ExportPart(epoch, place.Position, place.After, lines.Last!).ToString()
+                );
                 var hash = Convert.ToHexStringLower(SHA256.HashData(lines.Body));
-                parts.Add(new(kind.Type, $"{address}?cursor={part}", lines.Count, lines.Body.Length, hash, kind.Url, kind.Related));
+                parts.Add(
+                    new(
+                        kind.Type,
+                        $"{address}?cursor={part}",
+                        lines.Count,
+                        lines.Body.Length,
+                        hash,
+                        kind.Url,
+                        kind.Related
+                    )
+                );
             }
 
             kind = lines.IsEnd ? ExportedKind.After(kind) : kind;
             place = place with { Type = kind?.Type ?? "", After = lines.IsEnd ? "" : lines.Last! };
         }
 
-        var changes = $"/v1/changes?after={Cursor.Write(Page.List("/v1/changes", ""), ChangeFilter.Key(epoch, place.Position))}";
-        return new ExportResponse(place.Position, changes, parts.ToImmutable(), kind is null ? null : page.Next(place.ToString()), LeftOutResponse.All);
+        var changes =
+            $"/v1/changes?after={Cursor.Write(Page.List("/v1/changes", ""), ChangeFilter.Key(epoch, place.Position))}";
+        return new ExportResponse(
+            place.Position,
+            changes,
+            parts.ToImmutable(),
+            kind is null ? null : page.Next(place.ToString()),
+            LeftOutResponse.All
+        );
     }
 
     private static async Task<FileResult> Get(
-        string type, ExportPartFilter filter, HttpContext http, IGrainFactory grains, ExportLimiter room, CancellationToken cancellation)
+        string type,
+        ExportPartFilter filter,
+        HttpContext http,
+        IGrainFactory grains,
+        ExportLimiter room,
+        CancellationToken cancellation
+    )
     {
         if (ExportedKind.Find(type) is not { } kind || filter.Part is not { } part)
         {
@@ -88,7 +131,11 @@ internal sealed class ExportEndpoints : IEndpoints
             return GatewayProblems.Overloaded;
         }
 
-        var lines = await kind.Read(grains.ExportQueries, new(part.Position, part.After.Length == 0 ? null : part.After, part.Until), cancellation);
+        var lines = await kind.Read(
+            grains.ExportQueries,
+            new(part.Position, part.After.Length == 0 ? null : part.After, part.Until),
+            cancellation
+        );
         if (!lines.IsEnd)
         {
             return GatewayProblems.CursorInvalid; // such a cursor was never issued, because listed parts are never too large

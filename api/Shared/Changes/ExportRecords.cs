@@ -17,7 +17,14 @@ namespace NetworkBackend.Api.Changes;
 /// <param name="Url">The path of each resource, as <c>url</c> of changes. Replace names in braces with the fields of its line.</param>
 /// <param name="Related">The paths that changes name in <c>related</c> and that no part has, in the same form. Read them for a complete copy.</param>
 internal sealed record ExportPartResponse(
-    string Type, string Address, int Count, int Bytes, string Sha256, string Url, ImmutableArray<string> Related);
+    string Type,
+    string Address,
+    int Count,
+    int Bytes,
+    string Sha256,
+    string Url,
+    ImmutableArray<string> Related
+);
 
 /// <summary>The parts of an export.</summary>
 /// <param name="Position">The sequence number of the last change that the export includes.</param>
@@ -26,7 +33,12 @@ internal sealed record ExportPartResponse(
 /// <param name="Next">The path of the next page; null on the last.</param>
 /// <param name="LeftOut">Public content that is not part of the export, with its paths.</param>
 internal sealed record ExportResponse(
-    long Position, string Changes, ImmutableArray<ExportPartResponse> Items, string? Next, ImmutableArray<LeftOutResponse> LeftOut) : IPaged;
+    long Position,
+    string Changes,
+    ImmutableArray<ExportPartResponse> Items,
+    string? Next,
+    ImmutableArray<LeftOutResponse> LeftOut
+) : IPaged;
 
 /// <summary>Public content that is not part of exports.</summary>
 /// <param name="Of">The type of resource that it belongs to.</param>
@@ -36,14 +48,22 @@ internal sealed record LeftOutResponse(string Of, string Address, string What)
 {
     public static ImmutableArray<LeftOutResponse> All { get; } =
     [
-        new("activity", "/v1/activities/{id}", "The numbers of taken, offered and awaited seats (pools). They change without an entry in /v1/changes."),
+        new(
+            "activity",
+            "/v1/activities/{id}",
+            "The numbers of taken, offered and awaited seats (pools). They change without an entry in /v1/changes."
+        ),
         new("activity", "/v1/activities/{id}/minutes", "The minutes and their versions."),
         new("activity", "/v1/activities/{id}/groupwork", "The group work and its versions."),
         new("activity", "/v1/activities/{id}/evaluation", "The questions of the evaluation."),
         new("activity", "/v1/activities/{id}/evaluation/results", "The results of the evaluation."),
         new("consultation", "/v1/consultations/{id}/submission", "The submitted response, with its files."),
         new("file", "/v1/files/{id}", "The files that updates name in `files`."),
-        new("picture", "/v1/pictures/{id}", "The pictures that updates, activities and centres name in `picture`. 404 if it was deleted."),
+        new(
+            "picture",
+            "/v1/pictures/{id}",
+            "The pictures that updates, activities and centres name in `picture`. 404 if it was deleted."
+        ),
         new("update", "/v1/updates/{id}/revisions", "Earlier revisions."),
     ];
 }
@@ -56,10 +76,14 @@ internal sealed record LeftOutResponse(string Of, string Address, string What)
 internal readonly record struct ExportPlace(long Epoch, long Position, string Type, string After)
 {
     public static ExportPlace? Read(string key) =>
-        key.Split(' ') is [var epoch, var position, var type, var after] && ExportPart.Number(epoch) is { } since && ExportPart.Number(position) is { } at
-            ? new(since, at, type, after) : null;
+        key.Split(' ') is [var epoch, var position, var type, var after]
+        && ExportPart.Number(epoch) is { } since
+        && ExportPart.Number(position) is { } at
+            ? new(since, at, type, after)
+            : null;
 
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Epoch} {Position} {Type} {After}");
+    public override string ToString() =>
+        string.Create(CultureInfo.InvariantCulture, $"{Epoch} {Position} {Type} {After}");
 }
 
 /// <summary>The range of ids in a part of an export.</summary>
@@ -70,12 +94,17 @@ internal readonly record struct ExportPlace(long Epoch, long Position, string Ty
 internal readonly record struct ExportPart(long Epoch, long Position, string After, string Until)
 {
     public static ExportPart? Read(string? key) =>
-        key?.Split(' ') is [var epoch, var position, var after, var until] && Number(epoch) is { } since && Number(position) is { } at
-            ? new(since, at, after, until) : null;
+        key?.Split(' ') is [var epoch, var position, var after, var until]
+        && Number(epoch) is { } since
+        && Number(position) is { } at
+            ? new(since, at, after, until)
+            : null;
 
-    public static long? Number(string text) => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    public static long? Number(string text) =>
+        long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Epoch} {Position} {After} {Until}");
+    public override string ToString() =>
+        string.Create(CultureInfo.InvariantCulture, $"{Epoch} {Position} {After} {Until}");
 }
 
 /// <summary>The requested part.</summary>

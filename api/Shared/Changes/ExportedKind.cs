@@ -10,7 +10,11 @@ namespace NetworkBackend.Api.Changes;
 /// <param name="Place">Its place. Each type comes after those that it refers to.</param>
 /// <param name="Thing">The type of resource.</param>
 /// <param name="Read">Reads a part, in the form that the resource's own endpoint returns.</param>
-internal sealed partial record ExportedKind(int Place, ChangedThing Thing, Func<IExportQueries, ExportRange, CancellationToken, Task<ExportedLines>> Read)
+internal sealed partial record ExportedKind(
+    int Place,
+    ChangedThing Thing,
+    Func<IExportQueries, ExportRange, CancellationToken, Task<ExportedLines>> Read
+)
 {
     /// <summary>All types, in the order of exports.</summary>
     public static ImmutableArray<ExportedKind> All { get; } = [.. Found().OrderBy(it => it.Place)];
@@ -27,8 +31,10 @@ internal sealed partial record ExportedKind(int Place, ChangedThing Thing, Func<
     /// <param name="place">Its place.</param>
     /// <param name="thing">The type of resource.</param>
     /// <param name="response">What the resource's own endpoint returns.</param>
-    public static ExportedKind Of<TView>(int place, ChangedThing thing, Func<TView, object> response) => new(
-        place, thing, async (it, range, cancellation) => ExportedLines.Of(await it.Read<TView>(range, cancellation), response));
+    public static ExportedKind Of<TView>(int place, ChangedThing thing, Func<TView, object> response) =>
+        new(place, thing, async (it, range, cancellation) =>
+            ExportedLines.Of(await it.Read<TView>(range, cancellation), response)
+        );
 
     /// <summary>The type with this name; null if there is none.</summary>
     public static ExportedKind? Find(string type) => All.FirstOrDefault(it => it.Type == type);

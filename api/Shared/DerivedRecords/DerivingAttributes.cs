@@ -19,7 +19,9 @@ internal sealed class PatchOfAttribute<TRequest>(params string[] without) : Attr
 
 /// <summary>A pattern, or the empty string that removes a value in a merge patch.</summary>
 [AttributeUsage(AttributeTargets.Property)]
-internal sealed class OrEmptyAttribute<TPattern> : RegularExpressionAttribute where TPattern : RegularExpressionAttribute, new()
+internal sealed class OrEmptyAttribute<TPattern> : RegularExpressionAttribute
+    where TPattern : RegularExpressionAttribute, new()
 {
-    public OrEmptyAttribute() : base($"^$|{new TPattern().Pattern}") => ErrorMessage = $"{new TPattern().ErrorMessage}, or empty";
+    public OrEmptyAttribute()
+        : base($"^$|{new TPattern().Pattern}") => ErrorMessage = $"{new TPattern().ErrorMessage}, or empty";
 }

@@ -13,7 +13,10 @@ internal static class MergePatches
 {
     private const int Attempts = 20;
 
-    private static readonly JsonSerializerOptions lenient = new(Json.Options) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip };
+    private static readonly JsonSerializerOptions lenient = new(Json.Options)
+    {
+        UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip,
+    };
 
     /// <summary>Reads and writes. With <c>If-Match: *</c>, both are repeated if somebody wrote in between, so that nothing is lost.</summary>
     /// <param name="command">The command of the request.</param>
@@ -21,7 +24,11 @@ internal static class MergePatches
     /// <param name="view">Creates its response record.</param>
     /// <param name="put">Applies the patch to the request that would change nothing, and writes the result.</param>
     public static async Task<ApiResult<TResponse>> Apply<TView, TRequest, TResponse>(
-        Command command, Func<Task<Outcome<TView>>> get, Func<TView, TResponse> view, Func<Command, TRequest, Task<ApiResult<TResponse>>> put)
+        Command command,
+        Func<Task<Outcome<TView>>> get,
+        Func<TView, TResponse> view,
+        Func<Command, TRequest, Task<ApiResult<TResponse>>> put
+    )
         where TResponse : class, ITagged
     {
         for (var attempt = 1; ; attempt++)
@@ -34,8 +41,18 @@ internal static class MergePatches
 
             var current = view(stored.Value);
             var unchanged = JsonSerializer.SerializeToElement(current, Json.Options).Deserialize<TRequest>(lenient)!;
-            var result = await put(command with { Expected = command.Expected ?? EntityTag.VersionAmong(current.Tag.Value) }, unchanged);
-            if (result.Problem?.Status != StatusCodes.Status412PreconditionFailed || command.Expected is not null || attempt == Attempts)
+            var result = await put(
+                command with
+                {
+                    Expected = command.Expected ?? EntityTag.VersionAmong(current.Tag.Value),
+                },
+                unchanged
+            );
+            if (
+                result.Problem?.Status != StatusCodes.Status412PreconditionFailed
+                || command.Expected is not null
+                || attempt == Attempts
+            )
             {
                 return result;
             }

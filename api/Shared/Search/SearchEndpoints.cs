@@ -7,14 +7,24 @@ namespace NetworkBackend.Api.Search;
 
 internal sealed class SearchEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new(
-        "Search", "Full-text search in updates, centres, networks, activities and consultations, in Bokmål and Nynorsk.");
+    public static ApiChapter Chapter { get; } =
+        new(
+            "Search",
+            "Full-text search in updates, centres, networks, activities and consultations, in Bokmål and Nynorsk."
+        );
 
     public static void Map(ApiRoutes routes) =>
         routes.V1.MapGroup("/search").Under(Chapter).MapMethods("", Endpoints.Read, Find).Is(SearchOperations.Search);
 
     private static async Task<ApiResult<ListResponse<FoundThingResponse>>> Find(
-        SearchFilter filter, Caller caller, IGrainFactory grains, CancellationToken cancellation) =>
-        filter.Page.Of(await grains.SearchQueries.Find(caller, filter.Selection, filter.After, filter.Page.Fetch, cancellation), SearchFilter.Key,
-            FoundThingResponse.From);
+        SearchFilter filter,
+        Caller caller,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) =>
+        filter.Page.Of(
+            await grains.SearchQueries.Find(caller, filter.Selection, filter.After, filter.Page.Fetch, cancellation),
+            SearchFilter.Key,
+            FoundThingResponse.From
+        );
 }

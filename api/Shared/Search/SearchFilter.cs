@@ -14,35 +14,64 @@ namespace NetworkBackend.Api.Search;
 
 /// <summary>The search words and filters.</summary>
 internal sealed partial record SearchFilter(Selection Selection, Page Page, SearchCursor? After, Problem? Wordless)
-    : IBound, IEndpointParameterMetadataProvider
+    : IBound,
+        IEndpointParameterMetadataProvider
 {
-    private static readonly SelectionRules rules = new("q", "kind", "centre", "member", "network", "topic", "tag", "lang", "from", "to")
+    private static readonly SelectionRules rules = new(
+        "q",
+        "kind",
+        "centre",
+        "member",
+        "network",
+        "topic",
+        "tag",
+        "lang",
+        "from",
+        "to"
+    )
     {
         Kinds = SelectionRules.NamesOf<ThingKind>(),
         TakesUnknownTopic = true,
     };
 
-    public Problem? Problem => Page.Problem ?? Wordless ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
+    public Problem? Problem =>
+        Page.Problem ?? Wordless ?? (Page.After is not null && After is null ? GatewayProblems.CursorInvalid : null);
 
     public static ValueTask<SearchFilter?> BindAsync(HttpContext http)
     {
         var query = new QueryReader(http);
         var selection = query.Selection(rules);
         var page = query.Page();
-        return new(new SearchFilter(
-            selection, page, Place(page.After),
-            Wrong(selection.Words) is { } wrong ? GatewayProblems.Query.With([KeyValuePair.Create("q", ImmutableArray.Create(wrong))]) : null));
+        return new(
+            new SearchFilter(
+                selection,
+                page,
+                Place(page.After),
+                Wrong(selection.Words) is { } wrong
+                    ? GatewayProblems.Query.With([KeyValuePair.Create("q", ImmutableArray.Create(wrong))])
+                    : null
+            )
+        );
     }
 
     /// <summary>The cursor's key for a result.</summary>
-    public static string Key(FoundThing of) => string.Create(CultureInfo.InvariantCulture, $"{of.Place.Tier} {of.Place.Number}");
+    public static string Key(FoundThing of) =>
+        string.Create(CultureInfo.InvariantCulture, $"{of.Place.Tier} {of.Place.Number}");
 
     public static void PopulateMetadata(ParameterInfo parameter, EndpointBuilder builder)
     {
         builder.Needs(
-            "q", "The search words, in any inflected form. \"Quotation marks\" search for an exact phrase, and * at the end of a word for a prefix.");
+            "q",
+            "The search words, in any inflected form. \"Quotation marks\" search for an exact phrase, and * at the end of a word for a prefix."
+        );
         builder.TakesSelection(
-            rules with { Parameters = rules.Parameters.Remove("q") }, "the result's date", ("lang", "Results without such a text are left out."));
+            rules with
+            {
+                Parameters = rules.Parameters.Remove("q"),
+            },
+            "the result's date",
+            ("lang", "Results without such a text are left out.")
+        );
         builder.TakesPage();
     }
 

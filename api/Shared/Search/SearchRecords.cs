@@ -21,20 +21,26 @@ internal sealed record FoundThingResponse(
     ImmutableArray<OrganisationId> Centres,
     ImmutableArray<OrganisationId> Members,
     ImmutableArray<NetworkId> Networks,
-    ImmutableArray<string> Topics)
+    ImmutableArray<string> Topics
+)
 {
-    public static FoundThingResponse From(FoundThing it) => new(
-        Kind: it.Kind,
-        Id: it.Id,
-        Url: ChangedThing.UrlOf(EnumNames.Of(it.Kind), it.Id),
-        Date: it.Date,
-        Language: it.Language,
-        Title: MarkedTextResponse.From(it.Title),
-        Snippet: MarkedTextResponse.From(it.Snippet),
-        Centres: it.Centres,
-        Members: it.Members,
-        Networks: it.Networks,
-        Topics: it.Topics) { Warnings = DayWarning.From(it.Days) };
+    public static FoundThingResponse From(FoundThing it) =>
+        new(
+            Kind: it.Kind,
+            Id: it.Id,
+            Url: ChangedThing.UrlOf(EnumNames.Of(it.Kind), it.Id),
+            Date: it.Date,
+            Language: it.Language,
+            Title: MarkedTextResponse.From(it.Title),
+            Snippet: MarkedTextResponse.From(it.Snippet),
+            Centres: it.Centres,
+            Members: it.Members,
+            Networks: it.Networks,
+            Topics: it.Topics
+        )
+        {
+            Warnings = DayWarning.From(it.Days),
+        };
 
     /// <summary>Of an activity or its announcement: the days that are cancelled or in doubt, if any.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -44,7 +50,8 @@ internal sealed record FoundThingResponse(
 /// <summary>Plain text with the positions of the matching words, in UTF-16 code units.</summary>
 internal sealed record MarkedTextResponse(string Text, ImmutableArray<TextMarkResponse> Marks)
 {
-    public static MarkedTextResponse From(MarkedText it) => new(it.Text, [.. it.Marks.Select(mark => new TextMarkResponse(mark.Start, mark.Length))]);
+    public static MarkedTextResponse From(MarkedText it) =>
+        new(it.Text, [.. it.Marks.Select(mark => new TextMarkResponse(mark.Start, mark.Length))]);
 }
 
 /// <summary>A range of a text, in UTF-16 code units.</summary>

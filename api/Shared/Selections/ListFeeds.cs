@@ -45,7 +45,9 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
         if (request.Format == FeedFormat.Rss)
         {
             var elsewhere = AgendaItem.Elsewhere(at);
-            items = items.DefaultIfEmpty(new("agenda", elsewhere.Title, elsewhere.Text, elsewhere.Address) { RssKey = elsewhere.Key });
+            items = items.DefaultIfEmpty(
+                new("agenda", elsewhere.Title, elsewhere.Text, elsewhere.Address) { RssKey = elsewhere.Key }
+            );
         }
 
         var next = agenda.Next is { } cursor ? page.Next(cursor.Write()) : null;
@@ -62,13 +64,28 @@ internal sealed class ListFeeds(IGrainFactory grains) : ISingleton
     public async Task<FeedOutput> Consultations(FeedRequest request, SiteContext at, CancellationToken cancellation)
     {
         ConsultationFeedFilter filter = new(request.Selection, request.Page);
-        var open = await grains.ConsultationQueries.Current(request.Selection, filter.After, request.Page.Fetch, cancellation);
-        var items = request.Page.Of(open, it => ConsultationListFilter.Key(it.Consultation), it => ListedItem.Of(it, at));
+        var open = await grains.ConsultationQueries.Current(
+            request.Selection,
+            filter.After,
+            request.Page.Fetch,
+            cancellation
+        );
+        var items = request.Page.Of(
+            open,
+            it => ConsultationListFilter.Key(it.Consultation),
+            it => ListedItem.Of(it, at)
+        );
         return OutputOf(request, at, at.Words.OpenConsultations, at.Links.Responses, items);
     }
 
     /// <summary>Visitors follow the path of the home page, so it is that of the whole list, without the selection.</summary>
-    private static FeedOutput OutputOf(FeedRequest request, SiteContext at, string name, string home, ListResponse<ListedItem> page)
+    private static FeedOutput OutputOf(
+        FeedRequest request,
+        SiteContext at,
+        string name,
+        string home,
+        ListResponse<ListedItem> page
+    )
     {
         var entries = page.Items.Select(it => FeedOutputEntry.Of(it, request));
         return new(request, at.TitleOf(name, request.Selection), [.. entries], page.Next)

@@ -14,18 +14,28 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
     public Task<SiteContext> Of(Selection selection, HttpContext http) =>
         Of(selection, FeedAddresses.Of(http.Request).Site, http.RequestAborted);
 
-    public Task<SiteContext> Of(Selection selection, string site, CancellationToken cancellation) => directory.WithNames(
-        new(SiteWords.In(selection.Language ?? "nb"), site, "/", clock.GetUtcNow()) { TextLanguage = selection.Language },
-        cancellation);
+    public Task<SiteContext> Of(Selection selection, string site, CancellationToken cancellation) =>
+        directory.WithNames(
+            new(SiteWords.In(selection.Language ?? "nb"), site, "/", clock.GetUtcNow())
+            {
+                TextLanguage = selection.Language,
+            },
+            cancellation
+        );
 
     /// <summary>For lists that answer an unknown centre or network with no items: the problem of an unknown region or place.</summary>
     public async Task<Problem?> UnknownLocation(Selection selection, HttpContext http) =>
-        selection.IsByLocation ? Unknown(selection with { Centres = [], Members = [], Networks = [] }, await Of(selection, http), _ => null) : null;
+        selection.IsByLocation
+            ? Unknown(selection with { Centres = [], Members = [], Networks = [] }, await Of(selection, http), _ =>
+                null
+            )
+            : null;
 
     /// <summary>The problem of a feed or calendar; null if everything exists, also the period.</summary>
-    public static Problem? UnknownToFeed(Selection selection, SiteContext at) => selection.HasEmptyPeriod
-        ? GatewayProblems.Query.With([new("to", ["must be the day of `from`, or later than `from`"])])
-        : Unknown(selection, at, name => name is "region" or "county" ? null : FeedEndpoints.NotFound);
+    public static Problem? UnknownToFeed(Selection selection, SiteContext at) =>
+        selection.HasEmptyPeriod
+            ? GatewayProblems.Query.With([new("to", ["must be the day of `from`, or later than `from`"])])
+            : Unknown(selection, at, name => name is "region" or "county" ? null : FeedEndpoints.NotFound);
 
     /// <param name="selection">The selection.</param>
     /// <param name="at">The names of what exists.</param>
@@ -47,7 +57,10 @@ internal sealed class SelectionContexts(SiteDirectory directory, TimeProvider cl
             _ => $"`/v1/{unknown.Key}s` has the ids of all.",
         };
         return problemOf(unknown.Key) is { } own
-            ? own with { Detail = $"There is no {unknown.Key} `{names}`. {advice}" }
+            ? own with
+            {
+                Detail = $"There is no {unknown.Key} `{names}`. {advice}",
+            }
             : GatewayProblems.Query.With([new(unknown.Key, [$"`{names}` is unknown. {advice.TrimEnd('.')}"])]);
     }
 }

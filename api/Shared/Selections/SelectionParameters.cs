@@ -12,8 +12,10 @@ namespace NetworkBackend.Api.Selections;
 internal static class SelectionParameters
 {
     private const int LongestIds = SelectionReader.MostValues * 65;
-    private const string Ways = "Only items that people join in this way, or in any of several. Cancelled and full dates stay listed.";
-    private const string Topics = "Only items on this recovery topic of `/v1/topics`, or on any of several, separated by commas.";
+    private const string Ways =
+        "Only items that people join in this way, or in any of several. Cancelled and full dates stay listed.";
+    private const string Topics =
+        "Only items on this recovery topic of `/v1/topics`, or on any of several, separated by commas.";
 
     public static Selection Selection(this QueryReader query, SelectionRules rules)
     {
@@ -26,52 +28,100 @@ internal static class SelectionParameters
     /// <param name="rules">What applies to its list.</param>
     /// <param name="dated">What the period is compared with, such as "publication".</param>
     /// <param name="notes">Sentences about parameters that hold for this list only.</param>
-    public static void TakesSelection(this EndpointBuilder builder, SelectionRules rules, string dated, params (string Name, string Text)[] notes)
+    public static void TakesSelection(
+        this EndpointBuilder builder,
+        SelectionRules rules,
+        string dated,
+        params (string Name, string Text)[] notes
+    )
     {
         builder.Metadata.Add(new CachedOutput());
         foreach (var parameter in rules.Parameters.Select(it => Described(it, rules, dated)))
         {
-            var sentences = notes.Where(it => it.Name == parameter.Name).Select(it => it.Text).Prepend(parameter.Description);
+            var sentences = notes
+                .Where(it => it.Name == parameter.Name)
+                .Select(it => it.Text)
+                .Prepend(parameter.Description);
             builder.Metadata.Add(parameter with { Description = string.Join(' ', sentences) });
         }
     }
 
-    private static QueryParameter Described(string name, SelectionRules rules, string dated) => name switch
-    {
-        "centre" => Text(name, "Only items of these centres: ids, separated by commas.", LongestIds),
-        "member" => Text(
-            name,
-            "Only items of these member organisations: ids, separated by commas. "
-            + "Items that no centre stands behind are included only with `member` or `network`.",
-            LongestIds),
-        "network" => Text(name, "Only items of these networks: ids, separated by commas.", LongestIds),
-        "region" => Text(name, "Only items of centres with this `region`, for example Innlandet. Repeat it for several."),
-        "place" when rules.Parameters.Contains("county") => Text(
-            name, "Only items within 60 kilometres of this municipality, town or postcode, or of several with commas. A county means `county`."),
-        "place" => Text(name, "Only items within 60 kilometres of this municipality, town or postcode in Norway, as people type it."),
-        "county" => Text(name, "Only items in these counties, separated by commas: where they happen, or for texts where their centres are."),
-        "forWhom" => new(
-            name,
-            "Only items for these people, or for any of several, separated by commas. "
-            + "The tag `pårørende` counts as `relatives`, and `unge` as `young-people`.",
-            typeof(ForWhom)),
-        "join" => Words(name, Ways, [.. SelectionRules.Ways.Select(SelectionRules.NameOf)]),
-        "online" => new(name, "true for what people can join online or by telephone, false for what they can come to.", typeof(YesOrNo)),
-        "withActivities" => new(name, "false leaves out the updates that announce activities. The agenda lists those activities.", typeof(YesOrNo)),
-        "anyTime" => new(name, "true also lists offerings without times, after all dates.", typeof(YesOrNo)),
-        "placeholder" => new(name, "true gives an empty RSS, Atom or JSON Feed one item, because WordPress shows an error otherwise.", typeof(YesOrNo)),
-        "topic" when rules.TakesUnknownTopic => Text(name, Topics),
-        "topic" => Words(name, Topics, [.. RecoveryTopic.All.Select(it => it.Key)]),
-        "tag" => Text(
-            name,
-            "Only items with this tag of `/v1/tags`. Letter case and a leading `#` do not matter. Repeat it for any of several.",
-            SelectionReader.LongestTag),
-        "kind" => Words(name, "Only items of this kind, or of any of several, separated by commas.", rules.Kinds),
-        "q" => Text(name, "Only items with all these words, in any inflected form, as in the search."),
-        "from" => new(name, $"The start of the period, by {dated}: a date in Norway such as 2027-01-11, or a time with its offset.", typeof(DateOrTime)),
-        "to" => new(name, $"The end of the period, by {dated}: a date, which is included, or a time, which is not.", typeof(DateOrTime)),
-        _ => new(name, "The language of texts, where there is a choice. lettlest is short for nb-x-lettlest.", typeof(string), Languages.Known),
-    };
+    private static QueryParameter Described(string name, SelectionRules rules, string dated) =>
+        name switch
+        {
+            "centre" => Text(name, "Only items of these centres: ids, separated by commas.", LongestIds),
+            "member" => Text(
+                name,
+                "Only items of these member organisations: ids, separated by commas. "
+                    + "Items that no centre stands behind are included only with `member` or `network`.",
+                LongestIds
+            ),
+            "network" => Text(name, "Only items of these networks: ids, separated by commas.", LongestIds),
+            "region" => Text(
+                name,
+                "Only items of centres with this `region`, for example Innlandet. Repeat it for several."
+            ),
+            "place" when rules.Parameters.Contains("county") => Text(
+                name,
+                "Only items within 60 kilometres of this municipality, town or postcode, or of several with commas. A county means `county`."
+            ),
+            "place" => Text(
+                name,
+                "Only items within 60 kilometres of this municipality, town or postcode in Norway, as people type it."
+            ),
+            "county" => Text(
+                name,
+                "Only items in these counties, separated by commas: where they happen, or for texts where their centres are."
+            ),
+            "forWhom" => new(
+                name,
+                "Only items for these people, or for any of several, separated by commas. "
+                    + "The tag `pårørende` counts as `relatives`, and `unge` as `young-people`.",
+                typeof(ForWhom)
+            ),
+            "join" => Words(name, Ways, [.. SelectionRules.Ways.Select(SelectionRules.NameOf)]),
+            "online" => new(
+                name,
+                "true for what people can join online or by telephone, false for what they can come to.",
+                typeof(YesOrNo)
+            ),
+            "withActivities" => new(
+                name,
+                "false leaves out the updates that announce activities. The agenda lists those activities.",
+                typeof(YesOrNo)
+            ),
+            "anyTime" => new(name, "true also lists offerings without times, after all dates.", typeof(YesOrNo)),
+            "placeholder" => new(
+                name,
+                "true gives an empty RSS, Atom or JSON Feed one item, because WordPress shows an error otherwise.",
+                typeof(YesOrNo)
+            ),
+            "topic" when rules.TakesUnknownTopic => Text(name, Topics),
+            "topic" => Words(name, Topics, [.. RecoveryTopic.All.Select(it => it.Key)]),
+            "tag" => Text(
+                name,
+                "Only items with this tag of `/v1/tags`. Letter case and a leading `#` do not matter. Repeat it for any of several.",
+                SelectionReader.LongestTag
+            ),
+            "kind" => Words(name, "Only items of this kind, or of any of several, separated by commas.", rules.Kinds),
+            "q" => Text(name, "Only items with all these words, in any inflected form, as in the search."),
+            "from" => new(
+                name,
+                $"The start of the period, by {dated}: a date in Norway such as 2027-01-11, or a time with its offset.",
+                typeof(DateOrTime)
+            ),
+            "to" => new(
+                name,
+                $"The end of the period, by {dated}: a date, which is included, or a time, which is not.",
+                typeof(DateOrTime)
+            ),
+            _ => new(
+                name,
+                "The language of texts, where there is a choice. lettlest is short for nb-x-lettlest.",
+                typeof(string),
+                Languages.Known
+            ),
+        };
 
     private static QueryParameter Text(string name, string description, int most = SelectionReader.Longest) =>
         new(name, description, typeof(string), Most: most);

@@ -14,14 +14,23 @@ namespace NetworkBackend.Api.Selections;
 /// <param name="Agenda">The number of listed activities and offerings with it.</param>
 internal sealed record TagResponse(string Tag, bool Suggested, int Updates, int Agenda)
 {
-    public static TagResponse From(TagUse use) => new(use.Tag, SuggestedTag.All.Any(it => it.Tag == use.Tag), use.Updates, use.Agenda);
+    public static TagResponse From(TagUse use) =>
+        new(use.Tag, SuggestedTag.All.Any(it => it.Tag == use.Tag), use.Updates, use.Agenda);
 }
 
 internal sealed class TagEndpoints : IEndpoints
 {
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/tags").Under(TopicEndpoints.Chapter).MapMethods("", Endpoints.Read, List).Is(SelectionOperations.ListTags).Cached();
+        routes
+            .V1.MapGroup("/tags")
+            .Under(TopicEndpoints.Chapter)
+            .MapMethods("", Endpoints.Read, List)
+            .Is(SelectionOperations.ListTags)
+            .Cached();
 
-    private static async Task<ApiResult<ListResponse<TagResponse>>> List(Page page, IGrainFactory grains, CancellationToken cancellation) =>
-        page.Of(await grains.TagQueries.List(page.After, page.Fetch, cancellation), it => it.Tag, TagResponse.From);
+    private static async Task<ApiResult<ListResponse<TagResponse>>> List(
+        Page page,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    ) => page.Of(await grains.TagQueries.List(page.After, page.Fetch, cancellation), it => it.Tag, TagResponse.From);
 }

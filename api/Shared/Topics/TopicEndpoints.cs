@@ -11,11 +11,18 @@ internal sealed record TopicResponse(string Key, ImmutableSortedDictionary<strin
 
 internal sealed class TopicEndpoints : IEndpoints
 {
-    public static ApiChapter Chapter { get; } = new("Topics", "The recovery topics and the tags by which lists are selected.");
+    public static ApiChapter Chapter { get; } =
+        new("Topics", "The recovery topics and the tags by which lists are selected.");
 
-    private static readonly ListResponse<TopicResponse> all = new([.. RecoveryTopic.All.Select(it => new TopicResponse(it.Key, it.Labels))], null);
+    private static readonly ListResponse<TopicResponse> all = new(
+        [.. RecoveryTopic.All.Select(it => new TopicResponse(it.Key, it.Labels))],
+        null
+    );
 
     public static void Map(ApiRoutes routes) =>
-        routes.V1.MapGroup("/topics").Under(Chapter).MapMethods("", Endpoints.Read, ApiResult<ListResponse<TopicResponse>> () => all)
+        routes
+            .V1.MapGroup("/topics")
+            .Under(Chapter)
+            .MapMethods("", Endpoints.Read, ApiResult<ListResponse<TopicResponse>> () => all)
             .Is(TopicOperations.ListTopics);
 }

@@ -9,7 +9,9 @@ namespace NetworkBackend.Api.Weekly;
 internal static class WeeklyErrors
 {
     /// <summary>The fields by code; a star stands for the position of the element.</summary>
-    private static readonly ImmutableDictionary<string, string> fields = new Dictionary<string, string>(StringComparer.Ordinal)
+    private static readonly ImmutableDictionary<string, string> fields = new Dictionary<string, string>(
+        StringComparer.Ordinal
+    )
     {
         ["weekly.period"] = "$.until",
         ["weekly.ends"] = "$.times[*].ends",
@@ -24,20 +26,26 @@ internal static class WeeklyErrors
     }.ToImmutableDictionary(StringComparer.Ordinal);
 
     private static readonly Problem noSuchDay = new(
-        422, "weekly.no_such_day", "The calendar has no such day, for example 31 February. `errors` names the field.");
+        422,
+        "weekly.no_such_day",
+        "The calendar has no such day, for example 31 February. `errors` names the field."
+    );
 
     /// <summary>The problem with days that do not exist, such as 31 February; null if all do.</summary>
     public static Problem? OfDays(IEnumerable<(string Field, string? Day)> days)
     {
         var wrong = days.Where(it => it.Day is not null && DayAttribute.Read(it.Day) is null)
-            .Select(it => KeyValuePair.Create(it.Field, ImmutableArray.Create("is no day of the calendar"))).ToArray();
+            .Select(it => KeyValuePair.Create(it.Field, ImmutableArray.Create("is no day of the calendar")))
+            .ToArray();
         return wrong.Length > 0 ? noSuchDay.With(wrong) : null;
     }
 
     /// <summary>The same problem with the field that it is about.</summary>
     public static Problem? Named(this Problem? problem, Refusal? refusal) =>
-        problem is null || refusal is null || !fields.TryGetValue(refusal.Code, out var field) ? problem
-        : problem.With([new(field.Replace("*", Position(refusal), StringComparison.Ordinal), [refusal.Detail])]);
+        problem is null || refusal is null || !fields.TryGetValue(refusal.Code, out var field)
+            ? problem
+            : problem.With([new(field.Replace("*", Position(refusal), StringComparison.Ordinal), [refusal.Detail])]);
 
-    private static string Position(Refusal refusal) => (refusal.Elements?.FirstOrDefault() ?? 0).ToString(CultureInfo.InvariantCulture);
+    private static string Position(Refusal refusal) =>
+        (refusal.Elements?.FirstOrDefault() ?? 0).ToString(CultureInfo.InvariantCulture);
 }

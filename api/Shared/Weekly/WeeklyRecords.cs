@@ -31,11 +31,14 @@ internal sealed class DayAttribute : RegularExpressionAttribute
 {
     private const string Format = "yyyy-MM-dd";
 
-    public DayAttribute() : base(@"^\d{4}-\d{2}-\d{2}$") => ErrorMessage = "must be a date, e.g. 2026-05-17";
+    public DayAttribute()
+        : base(@"^\d{4}-\d{2}-\d{2}$") => ErrorMessage = "must be a date, e.g. 2026-05-17";
 
     /// <summary>The day; null for a text that is none.</summary>
     public static DateOnly? Read(string? text) =>
-        DateOnly.TryParseExact(text, Format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
+        DateOnly.TryParseExact(text, Format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+            ? day
+            : null;
 
     public static string Write(DateOnly day) => day.ToString(Format, CultureInfo.InvariantCulture);
 
@@ -50,7 +53,8 @@ internal sealed class TimeOfDayAttribute : RegularExpressionAttribute
 
     private const string Format = "HH:mm";
 
-    public TimeOfDayAttribute() : base(Clock) => ErrorMessage = "must be a time of day, e.g. 18:00";
+    public TimeOfDayAttribute()
+        : base(Clock) => ErrorMessage = "must be a time of day, e.g. 18:00";
 
     public static TimeOnly Read(string text) => TimeOnly.ParseExact(text, Format, CultureInfo.InvariantCulture);
 
@@ -61,7 +65,8 @@ internal sealed class TimeOfDayAttribute : RegularExpressionAttribute
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class EndOfTimeAttribute : RegularExpressionAttribute
 {
-    public EndOfTimeAttribute() : base($"{TimeOfDayAttribute.Clock}|^24:00$") => ErrorMessage = "must be a time of day, e.g. 18:00 or 24:00";
+    public EndOfTimeAttribute()
+        : base($"{TimeOfDayAttribute.Clock}|^24:00$") => ErrorMessage = "must be a time of day, e.g. 18:00 or 24:00";
 
     public static TimeOnly Read(string text) => text == "24:00" ? TimeOnly.MinValue : TimeOfDayAttribute.Read(text);
 }
@@ -91,18 +96,26 @@ internal sealed record WeeklyTimeRecord
     /// <summary>Only in this week of each month, instead of <c>every</c>.</summary>
     public WeekOfMonth? OfMonth { get; init; }
 
-    public WeeklyTime ToTime() => new(
-        [.. Days.Select(it => (DayOfWeek)it)], TimeOfDayAttribute.Read(Starts), EndOfTimeAttribute.Read(Ends), Every, OfMonth, Overnight);
+    public WeeklyTime ToTime() =>
+        new(
+            [.. Days.Select(it => (DayOfWeek)it)],
+            TimeOfDayAttribute.Read(Starts),
+            EndOfTimeAttribute.Read(Ends),
+            Every,
+            OfMonth,
+            Overnight
+        );
 
-    public static WeeklyTimeRecord From(WeeklyTime time) => new()
-    {
-        Days = [.. time.Days.Select(it => (Weekday)it)],
-        Starts = TimeOfDayAttribute.Write(time.Starts),
-        Ends = TimeOfDayAttribute.Write(time.Ends),
-        Every = time.Every,
-        OfMonth = time.OfMonth,
-        Overnight = time.Overnight,
-    };
+    public static WeeklyTimeRecord From(WeeklyTime time) =>
+        new()
+        {
+            Days = [.. time.Days.Select(it => (Weekday)it)],
+            Starts = TimeOfDayAttribute.Write(time.Starts),
+            Ends = TimeOfDayAttribute.Write(time.Ends),
+            Every = time.Every,
+            OfMonth = time.OfMonth,
+            Overnight = time.Overnight,
+        };
 }
 
 /// <summary>From when to when. It belongs to the day on which it starts.</summary>
@@ -123,7 +136,12 @@ internal sealed record TimeOfDayRecord
     public TimeOfDay ToTime() => new(TimeOfDayAttribute.Read(Starts), EndOfTimeAttribute.Read(Ends), Overnight);
 
     public static TimeOfDayRecord From(TimeOfDay time) =>
-        new() { Starts = TimeOfDayAttribute.Write(time.Starts), Ends = TimeOfDayAttribute.Write(time.Ends), Overnight = time.Overnight };
+        new()
+        {
+            Starts = TimeOfDayAttribute.Write(time.Starts),
+            Ends = TimeOfDayAttribute.Write(time.Ends),
+            Overnight = time.Overnight,
+        };
 }
 
 /// <summary>One or more days that differ from other weeks. Of several for one day, the one for the fewest days applies.</summary>
@@ -158,19 +176,28 @@ internal sealed record WeeklyExceptionRecord
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DespiteClosing { get; init; }
 
-    public WeeklyException ToException() => new(
-        DayAttribute.Read(Date)!.Value, DayAttribute.Read(Until), [.. Times.Select(it => it.ToTime())], AsUsual, Reason, DespiteClosing, OnClosedDays);
+    public WeeklyException ToException() =>
+        new(
+            DayAttribute.Read(Date)!.Value,
+            DayAttribute.Read(Until),
+            [.. Times.Select(it => it.ToTime())],
+            AsUsual,
+            Reason,
+            DespiteClosing,
+            OnClosedDays
+        );
 
-    public static WeeklyExceptionRecord From(WeeklyException it) => new()
-    {
-        Date = DayAttribute.Write(it.Date),
-        Until = it.Until is { } last ? DayAttribute.Write(last) : null,
-        Times = [.. it.Times.Select(TimeOfDayRecord.From)],
-        AsUsual = it.AsUsual,
-        Reason = it.Reason,
-        OnClosedDays = it.OnClosedDays,
-        DespiteClosing = it.DespiteClosing,
-    };
+    public static WeeklyExceptionRecord From(WeeklyException it) =>
+        new()
+        {
+            Date = DayAttribute.Write(it.Date),
+            Until = it.Until is { } last ? DayAttribute.Write(last) : null,
+            Times = [.. it.Times.Select(TimeOfDayRecord.From)],
+            AsUsual = it.AsUsual,
+            Reason = it.Reason,
+            OnClosedDays = it.OnClosedDays,
+            DespiteClosing = it.DespiteClosing,
+        };
 }
 
 /// <summary>Times that return each week, as part of a request.</summary>
@@ -197,13 +224,26 @@ internal abstract record WeeklyRequest
 
     /// <summary>The fields with days.</summary>
     public virtual IEnumerable<(string Field, string? Day)> Days() =>
-    [
-        ("$.from", From), ("$.until", Until),
-        .. (Exceptions ?? []).Index()
-            .SelectMany(it => new[] { ($"$.exceptions[{it.Index}].date", it.Item.Date), ($"$.exceptions[{it.Index}].until", it.Item.Until) }),
-    ];
+        [
+            ("$.from", From),
+            ("$.until", Until),
+            .. (Exceptions ?? [])
+                .Index()
+                .SelectMany(it =>
+                    new[]
+                    {
+                        ($"$.exceptions[{it.Index}].date", it.Item.Date),
+                        ($"$.exceptions[{it.Index}].until", it.Item.Until),
+                    }
+                ),
+        ];
 
-    public WeeklyTimes Week() => new(
-        [.. Times.Select(it => it.ToTime())], [.. (Exceptions ?? []).Select(it => it.ToException())], DayAttribute.Read(From), DayAttribute.Read(Until),
-        Holidays == OnHolidays.Open);
+    public WeeklyTimes Week() =>
+        new(
+            [.. Times.Select(it => it.ToTime())],
+            [.. (Exceptions ?? []).Select(it => it.ToException())],
+            DayAttribute.Read(From),
+            DayAttribute.Read(Until),
+            Holidays == OnHolidays.Open
+        );
 }

@@ -5,7 +5,12 @@ using NetworkBackend.Web.Words;
 namespace NetworkBackend.Api.Site.Outages;
 
 /// <summary>Keeps this gateway's copy of the doors. While nothing changes, a refresh costs one statement. One caller at a time may refresh it.</summary>
-internal sealed partial class DoorCopyKeeper(OutageProbe probe, SiteDirectory directory, IGrainFactory grains, ILogger<DoorCopyKeeper> log) : ISingleton
+internal sealed partial class DoorCopyKeeper(
+    OutageProbe probe,
+    SiteDirectory directory,
+    IGrainFactory grains,
+    ILogger<DoorCopyKeeper> log
+) : ISingleton
 {
     private volatile DoorCopy? copy;
 
@@ -47,9 +52,15 @@ internal sealed partial class DoorCopyKeeper(OutageProbe probe, SiteDirectory di
         return new(names, await grains.DoorQueries.Forecast(answer.Asked, cancellation), answer.Change, answer.Asked);
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The gateway has a copy of the doors, up to change {Change}")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "The gateway has a copy of the doors, up to change {Change}"
+    )]
     private partial void Copied(long change);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The copy of the doors could not be read ({Cause}); it is tried again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The copy of the doors could not be read ({Cause}); it is tried again"
+    )]
     private partial void NotRead(string cause);
 }

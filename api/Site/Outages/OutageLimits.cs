@@ -19,7 +19,8 @@ internal sealed record OutageLimits
     public static OutageLimits OfProcess() =>
 #if FAILURE_POINTS
         Environment.GetEnvironmentVariable("NETWORK_OUTAGE_PATIENT") is { Length: > 0 }
-            ? new() { ForProbe = TimeSpan.FromMinutes(1), ForPage = TimeSpan.FromMinutes(1) } :
+            ? new() { ForProbe = TimeSpan.FromMinutes(1), ForPage = TimeSpan.FromMinutes(1) }
+            :
 #endif
-        new();
+            new();
 }

@@ -15,6 +15,8 @@ internal sealed class OutageMiddleware(RequestDelegate next, OutageProbe probe, 
             return next(http);
         }
 
-        return limits.Take(http, RateLimitKind.Read) is > 0 and var seconds ? GatewayProblems.TooMany(seconds).ExecuteAsync(http) : pages.Serve(http, copy);
+        return limits.Take(http, RateLimitKind.Read) is > 0 and var seconds
+            ? GatewayProblems.TooMany(seconds).ExecuteAsync(http)
+            : pages.Serve(http, copy);
     }
 }

@@ -10,7 +10,13 @@ namespace NetworkBackend.Api.Site.Outages;
 
 /// <summary>Answers with the doors from this gateway's copy if the real page fails or hangs. Thread-safe.</summary>
 internal sealed partial class OutagePages(
-    DoorCopyKeeper keeper, OutageProbe probe, CopiedPages pages, GatewayOptions options, TimeProvider clock, ILogger<OutagePages> log) : ISingleton
+    DoorCopyKeeper keeper,
+    OutageProbe probe,
+    CopiedPages pages,
+    GatewayOptions options,
+    TimeProvider clock,
+    ILogger<OutagePages> log
+) : ISingleton
 {
     /// <summary>A page gets time for so many probes more, so that it is not hidden just because the database is slow. It has about ten statements.</summary>
     private const int RoundTripsOfAPage = 16;
@@ -23,9 +29,13 @@ internal sealed partial class OutagePages(
     /// forbids indexing. Nor does a request for a certain position, which the copy may lack.
     /// </summary>
     public DoorCopy? CopyFor(HttpRequest request) =>
-        keeper.Copy is { } copy && (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
-        && CopiedPages.KindOf(copy, request.Path.Value!) is not null && !request.Headers.ContainsKey(ReadYourWritesMiddleware.Condition)
-        && !request.Headers.UserAgent.ToString().Contains("bot/", StringComparison.OrdinalIgnoreCase) ? copy : null;
+        keeper.Copy is { } copy
+        && (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method))
+        && CopiedPages.KindOf(copy, request.Path.Value!) is not null
+        && !request.Headers.ContainsKey(ReadYourWritesMiddleware.Condition)
+        && !request.Headers.UserAgent.ToString().Contains("bot/", StringComparison.OrdinalIgnoreCase)
+            ? copy
+            : null;
 
     /// <summary>The real answer to a request; null if the copy should answer instead.</summary>
     /// <param name="http">The request.</param>
@@ -54,8 +64,10 @@ internal sealed partial class OutagePages(
             wasRendered[kind] = true;
             return answer;
         }
-        catch (Exception failure) when (!http.RequestAborted.IsCancellationRequested
-            && ExceptionMiddleware.Of(failure).Status == StatusCodes.Status503ServiceUnavailable)
+        catch (Exception failure)
+            when (!http.RequestAborted.IsCancellationRequested
+                && ExceptionMiddleware.Of(failure).Status == StatusCodes.Status503ServiceUnavailable
+            )
         {
             // If this is an outage, the next requests need not try.
             _ = probe.Ask();
@@ -93,7 +105,10 @@ internal sealed partial class OutagePages(
                 return true;
             }
 
-            if (await probed is not { } answer || (hasLimit && clock.GetElapsedTime(started) > limits.ForPage + (answer.Took * RoundTripsOfAPage)))
+            if (
+                await probed is not { } answer
+                || (hasLimit && clock.GetElapsedTime(started) > limits.ForPage + (answer.Took * RoundTripsOfAPage))
+            )
             {
                 return false;
             }
@@ -104,7 +119,10 @@ internal sealed partial class OutagePages(
     private async Task Observe(Task abandoned)
     {
         await abandoned.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (abandoned.Exception?.InnerException is { } failure && ExceptionMiddleware.Of(failure).Status != StatusCodes.Status503ServiceUnavailable)
+        if (
+            abandoned.Exception?.InnerException is { } failure
+            && ExceptionMiddleware.Of(failure).Status != StatusCodes.Status503ServiceUnavailable
+        )
         {
             FailedLate(failure);
         }

@@ -11,7 +11,12 @@ internal sealed record ProbeAnswer(long Change, DateTimeOffset Asked, TimeSpan T
 /// <summary>
 /// Finds out whether a silo and the database answer, with one statement. At most one call waits at a time, however many ask. Thread-safe.
 /// </summary>
-internal sealed partial class OutageProbe(SiteDirectory directory, GatewayOptions options, TimeProvider clock, ILogger<OutageProbe> log) : ISingleton
+internal sealed partial class OutageProbe(
+    SiteDirectory directory,
+    GatewayOptions options,
+    TimeProvider clock,
+    ILogger<OutageProbe> log
+) : ISingleton
 {
     /// <summary>A late call goes on for this long: cancelled at once, it could never open a connection to a distant database.</summary>
     private static readonly TimeSpan grace = TimeSpan.FromSeconds(4);
@@ -73,7 +78,10 @@ internal sealed partial class OutageProbe(SiteDirectory directory, GatewayOption
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The silos or the database do not answer ({Cause}); the site shows doors from its copy, if it has one")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The silos or the database do not answer ({Cause}); the site shows doors from its copy, if it has one"
+    )]
     private partial void Began(string cause);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The silos and the database answer again")]

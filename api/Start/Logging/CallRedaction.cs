@@ -15,8 +15,16 @@ internal static partial class CallRedaction
 
     /// <summary>The values of a log entry, with messages replaced by a description; null if it contains no message.</summary>
     public static LoggedValues? Without<TState>(TState state) =>
-        message is not null && state is IReadOnlyList<KeyValuePair<string, object?>> values && values.Any(it => message.IsInstanceOfType(it.Value))
-            ? new([.. values.Select(it => message.IsInstanceOfType(it.Value) ? KeyValuePair.Create<string, object?>(it.Key, Described(it.Value!)) : it)])
+        message is not null
+        && state is IReadOnlyList<KeyValuePair<string, object?>> values
+        && values.Any(it => message.IsInstanceOfType(it.Value))
+            ? new([
+                .. values.Select(it =>
+                    message.IsInstanceOfType(it.Value)
+                        ? KeyValuePair.Create<string, object?>(it.Key, Described(it.Value!))
+                        : it
+                ),
+            ])
             : null;
 
     /// <summary>The exception, or a replacement without the content of the message.</summary>
@@ -36,20 +44,22 @@ internal static partial class CallRedaction
         return new RedactedCallException(Cut(exception.Message), text);
     }
 
-    private static string Described(object message) => body?.GetValue(message) switch
-    {
-        IInvokable call => $"{call.GetInterfaceName()}.{call.GetMethodName()}",
-        Response { Exception: { } failure } => failure.GetType().Name,
-        Response response => response.GetSimpleResultType()?.Name ?? nameof(Response),
-        _ => "a message",
-    };
+    private static string Described(object message) =>
+        body?.GetValue(message) switch
+        {
+            IInvokable call => $"{call.GetInterfaceName()}.{call.GetMethodName()}",
+            Response { Exception: { } failure } => failure.GetType().Name,
+            Response response => response.GetSimpleResultType()?.Name ?? nameof(Response),
+            _ => "a message",
+        };
 
     private static IEnumerable<string> Messages(Exception exception) =>
         exception is AggregateException several ? several.InnerExceptions.SelectMany(Messages).Prepend(several.Message)
         : exception.InnerException is { } inner ? Messages(inner).Prepend(exception.Message)
         : [exception.Message];
 
-    private static string Cut(string text) => Begins().Match(text) is { Success: true } found ? $"{text[..found.Index]}(left out)" : text;
+    private static string Cut(string text) =>
+        Begins().Match(text) is { Success: true } found ? $"{text[..found.Index]}(left out)" : text;
 
     /// <summary>The start of a message in Orleans' text format: its direction, followed by the addresses and the content.</summary>
     [GeneratedRegex(@"\b(Request|Response|OneWay|None) \[")]

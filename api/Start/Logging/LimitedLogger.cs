@@ -18,7 +18,13 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
 
     public bool IsEnabled(LogLevel logLevel) => inner.IsEnabled(logLevel);
 
-    public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+    public void Log<TState>(
+        LogLevel logLevel,
+        EventId eventId,
+        TState state,
+        Exception? exception,
+        Func<TState, Exception?, string> formatter
+    )
     {
         if (logLevel is LogLevel.Warning or LogLevel.Error && IsEnabled(logLevel))
         {
@@ -58,7 +64,9 @@ internal sealed partial class LimitedLogger(ILogger inner, TimeProvider clock) :
     /// <summary>The template of an entry, which .NET's logging passes as the last value.</summary>
     private static string? Template<TState>(TState state) =>
         state is IReadOnlyList<KeyValuePair<string, object?>> { Count: > 0 } values
-            && values[values.Count - 1] is { Key: "{OriginalFormat}", Value: string template } ? template : null;
+        && values[values.Count - 1] is { Key: "{OriginalFormat}", Value: string template }
+            ? template
+            : null;
 
     [LoggerMessage(Message = "{Number} entries like the next one were suppressed")]
     private static partial void LeftOut(ILogger logger, LogLevel level, long number);

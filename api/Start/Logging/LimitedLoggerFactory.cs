@@ -10,7 +10,8 @@ internal sealed class LimitedLoggerFactory(ILoggerFactory inner, TimeProvider cl
 {
     private readonly ConcurrentDictionary<string, LimitedLogger> _loggers = new(StringComparer.Ordinal);
 
-    public ILogger CreateLogger(string categoryName) => _loggers.GetOrAdd(categoryName, name => new(inner.CreateLogger(name), clock));
+    public ILogger CreateLogger(string categoryName) =>
+        _loggers.GetOrAdd(categoryName, name => new(inner.CreateLogger(name), clock));
 
     public void AddProvider(ILoggerProvider provider) => inner.AddProvider(provider);
 

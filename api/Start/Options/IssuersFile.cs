@@ -20,7 +20,11 @@ internal static class IssuersFile
 
     /// <summary>Adds the issuers from the configured file to the options.</summary>
     /// <exception cref="SiloRefusedException">The file cannot be read or is invalid.</exception>
-    public static GatewayOptions WithIssuers(this GatewayOptions options) => options with { KnownIssuers = Read(options.Issuers) };
+    public static GatewayOptions WithIssuers(this GatewayOptions options) =>
+        options with
+        {
+            KnownIssuers = Read(options.Issuers),
+        };
 
     /// <summary>The issuers in a file; empty if no file is configured.</summary>
     /// <exception cref="SiloRefusedException">The file cannot be read or is invalid.</exception>

@@ -24,12 +24,13 @@ internal sealed partial record Option(PropertyInfo Property)
 
     /// <summary>All options of a record, in the order of their declaration.</summary>
     public static ImmutableArray<Option> Of(Type record) =>
-    [
-        .. record.GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
-            .Where(it => it.SetMethod is not null)
-            .OrderBy(it => it.MetadataToken)
-            .Select(it => new Option(it)),
-    ];
+        [
+            .. record
+                .GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
+                .Where(it => it.SetMethod is not null)
+                .OrderBy(it => it.MetadataToken)
+                .Select(it => new Option(it)),
+        ];
 
     /// <summary>Parses and validates a value.</summary>
     /// <param name="text">The text of the value.</param>
@@ -41,11 +42,24 @@ internal sealed partial record Option(PropertyInfo Property)
         var value = type switch
         {
             _ when type == typeof(string) => text,
-            _ when type == typeof(int) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null,
+            _ when type == typeof(int) => int.TryParse(
+                text,
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var number
+            )
+                ? number
+                : null,
             _ when type == typeof(bool) => bool.TryParse(text, out var flag) ? flag : null,
             _ when type == typeof(Uri) => Uri.TryCreate(text, UriKind.Absolute, out var address) ? address : null,
-            _ when type == typeof(LogLevel) => Enum.TryParse<LogLevel>(text, true, out var level) && !char.IsAsciiDigit(text[0]) ? level : null,
-            _ when type == typeof(IReadOnlyList<string>) => text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries),
+            _ when type == typeof(LogLevel) => Enum.TryParse<LogLevel>(text, true, out var level)
+            && !char.IsAsciiDigit(text[0])
+                ? level
+                : null,
+            _ when type == typeof(IReadOnlyList<string>) => text.Split(
+                ',',
+                StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries
+            ),
             _ => (object?)null,
         };
         return value is not null && Property.GetCustomAttributes<ValidationAttribute>().All(it => it.IsValid(value))
@@ -54,18 +68,24 @@ internal sealed partial record Option(PropertyInfo Property)
     }
 
     /// <summary>A description of valid values.</summary>
-    public string Shape => Property switch
-    {
-        _ when Property.GetCustomAttribute<RangeAttribute>() is { } range => $"a whole number from {range.Minimum} to {range.Maximum}",
-        _ when Property.GetCustomAttribute<AllowedValuesAttribute>() is { } allowed => string.Join(" or ", allowed.Values.OfType<string>()),
-        { PropertyType: var type } when type == typeof(int) => "a whole number from 0",
-        { PropertyType: var type } when type == typeof(bool) => "true or false",
-        { PropertyType: var type } when type == typeof(Uri) => "a URL",
-        { PropertyType: var type } when type == typeof(LogLevel) => "one of " + string.Join(", ", Enum.GetNames<LogLevel>()).ToLowerInvariant(),
-        _ when Property.IsDefined(typeof(NetworksAttribute)) => NetworksAttribute.Shape,
-        { PropertyType: var type } when type == typeof(IReadOnlyList<string>) => "comma-separated texts",
-        _ => "a text",
-    };
+    public string Shape =>
+        Property switch
+        {
+            _ when Property.GetCustomAttribute<RangeAttribute>() is { } range =>
+                $"a whole number from {range.Minimum} to {range.Maximum}",
+            _ when Property.GetCustomAttribute<AllowedValuesAttribute>() is { } allowed => string.Join(
+                " or ",
+                allowed.Values.OfType<string>()
+            ),
+            { PropertyType: var type } when type == typeof(int) => "a whole number from 0",
+            { PropertyType: var type } when type == typeof(bool) => "true or false",
+            { PropertyType: var type } when type == typeof(Uri) => "a URL",
+            { PropertyType: var type } when type == typeof(LogLevel) => "one of "
+                + string.Join(", ", Enum.GetNames<LogLevel>()).ToLowerInvariant(),
+            _ when Property.IsDefined(typeof(NetworksAttribute)) => NetworksAttribute.Shape,
+            { PropertyType: var type } when type == typeof(IReadOnlyList<string>) => "comma-separated texts",
+            _ => "a text",
+        };
 
     [GeneratedRegex("[A-Z][a-z0-9]*")]
     private static partial Regex Word();

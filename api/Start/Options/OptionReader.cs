@@ -13,23 +13,37 @@ internal sealed class OptionReader
     private const string Prefix = "NETWORK_";
 
     // Read by FailurePoint, ProcessClock and OutageLimits, in builds that have them.
-    private static readonly string[] ofTestBuilds = ["NETWORK_FAILURE_POINT", "NETWORK_CLOCK_STARTS", "NETWORK_CLOCK_SHIFT", "NETWORK_OUTAGE_PATIENT"];
+    private static readonly string[] ofTestBuilds =
+    [
+        "NETWORK_FAILURE_POINT",
+        "NETWORK_CLOCK_STARTS",
+        "NETWORK_CLOCK_SHIFT",
+        "NETWORK_OUTAGE_PATIENT",
+    ];
 
     /// <summary>Options that lead to an installation. A sandbox takes none of them from a weaker source than the one that asks for it.</summary>
     private static readonly string[] ofInstallation =
     [
-        nameof(StartOptions.Data), nameof(StartOptions.Database), nameof(StartOptions.DatabaseFile),
-        nameof(StartOptions.JournalKey), nameof(StartOptions.JournalKeyFile), nameof(StartOptions.KeysSecret), nameof(StartOptions.KeysSecretFile),
-        nameof(StartOptions.Role), nameof(StartOptions.Advertise), nameof(StartOptions.Silos),
-        nameof(StartOptions.Port), nameof(StartOptions.PublicAddress), nameof(StartOptions.Smtp), nameof(StartOptions.SmtpFile),
+        nameof(StartOptions.Data),
+        nameof(StartOptions.Database),
+        nameof(StartOptions.DatabaseFile),
+        nameof(StartOptions.JournalKey),
+        nameof(StartOptions.JournalKeyFile),
+        nameof(StartOptions.KeysSecret),
+        nameof(StartOptions.KeysSecretFile),
+        nameof(StartOptions.Role),
+        nameof(StartOptions.Advertise),
+        nameof(StartOptions.Silos),
+        nameof(StartOptions.Port),
+        nameof(StartOptions.PublicAddress),
+        nameof(StartOptions.Smtp),
+        nameof(StartOptions.SmtpFile),
         nameof(StartOptions.OtlpEndpoint),
     ];
 
     private readonly Dictionary<string, object> _values = new(StringComparer.Ordinal);
 
-    private OptionReader()
-    {
-    }
+    private OptionReader() { }
 
     /// <summary>The records that define the options.</summary>
     public static ImmutableArray<Type> Records { get; } = [typeof(StartOptions), typeof(GatewayOptions)];
@@ -41,7 +55,10 @@ internal sealed class OptionReader
 
     /// <summary>Reads the options of this process.</summary>
     /// <exception cref="SiloRefusedException">An option is unknown or invalid.</exception>
-    public static (StartOptions Start, GatewayOptions Gateway) Read(IReadOnlyList<string> arguments, IDictionary environment)
+    public static (StartOptions Start, GatewayOptions Gateway) Read(
+        IReadOnlyList<string> arguments,
+        IDictionary environment
+    )
     {
         OptionReader reader = new();
         reader.ReadSwitches(arguments);
@@ -50,10 +67,13 @@ internal sealed class OptionReader
         reader.ReadWeakerSource(reader.ReadSettings);
 
         // A service or container that is set up as a sandbox, with a folder of its own, keeps the usual port.
-        var isBesideInstallation = hasSandboxSwitch || (reader.IsSandbox && !reader._values.ContainsKey(nameof(StartOptions.Data)));
+        var isBesideInstallation =
+            hasSandboxSwitch || (reader.IsSandbox && !reader._values.ContainsKey(nameof(StartOptions.Data)));
         StartOptions defaults = isBesideInstallation ? new() { Data = "./sandbox", Port = 8081 } : new();
         var start = reader.Fill(defaults).WithSecrets();
-        return start.Contradiction() is { } sentence ? throw new SiloRefusedException(sentence) : (start, reader.Fill(new GatewayOptions()).WithIssuers());
+        return start.Contradiction() is { } sentence
+            ? throw new SiloRefusedException(sentence)
+            : (start, reader.Fill(new GatewayOptions()).WithIssuers());
     }
 
     private void ReadWeakerSource(Action read)
@@ -71,7 +91,9 @@ internal sealed class OptionReader
         HashSet<string> given = new(StringComparer.Ordinal);
         for (var i = 0; i < arguments.Count; i++)
         {
-            var (name, value) = arguments[i].Split('=', 2) is [var left, var right] ? (left, right) : (arguments[i], null);
+            var (name, value) = arguments[i].Split('=', 2) is [var left, var right]
+                ? (left, right)
+                : (arguments[i], null);
             var option = All.FirstOrDefault(it => it.Switch == name)
                 ?? throw new SiloRefusedException($"Unknown option '{name}'; --help lists all options.");
             if (!given.Add(name))
@@ -79,19 +101,29 @@ internal sealed class OptionReader
                 throw new SiloRefusedException($"{name} is given twice.");
             }
 
-            value ??= option.IsFlag ? "true" : ++i < arguments.Count ? arguments[i] : throw new SiloRefusedException($"{name} needs a value.");
+            value ??=
+                option.IsFlag ? "true"
+                : ++i < arguments.Count ? arguments[i]
+                : throw new SiloRefusedException($"{name} needs a value.");
             _values[option.Name] = option.Parse(value, name);
         }
     }
 
     private void ReadEnvironment(IDictionary environment)
     {
-        foreach (var name in environment.Keys.Cast<string>().Where(it => it.StartsWith(Prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal))
+        foreach (
+            var name in environment
+                .Keys.Cast<string>()
+                .Where(it => it.StartsWith(Prefix, StringComparison.Ordinal))
+                .Order(StringComparer.Ordinal)
+        )
         {
             var option = All.FirstOrDefault(it => it.Variable == name);
             if (option is null && !IsOfTestBuilds(name))
             {
-                throw new SiloRefusedException($"Unknown environment variable '{name}'; docs/reference/configuration.md lists all options.");
+                throw new SiloRefusedException(
+                    $"Unknown environment variable '{name}'; docs/reference/configuration.md lists all options."
+                );
             }
 
             // An empty variable means “not set” in shells and Compose files.
@@ -115,7 +147,8 @@ internal sealed class OptionReader
         {
             var option = All.FirstOrDefault(it => it.Name == name && name != nameof(StartOptions.Settings))
                 ?? throw new SiloRefusedException(
-                    $"Unknown setting '{Option.Section}:{name}' in '{file}'; docs/reference/configuration.md lists all options.");
+                    $"Unknown setting '{Option.Section}:{name}' in '{file}'; docs/reference/configuration.md lists all options."
+                );
             _values.TryAdd(name, option.Parse(text, $"{Option.Section}:{name}"));
         }
     }
@@ -124,18 +157,29 @@ internal sealed class OptionReader
     {
         try
         {
-            using var json = JsonDocument.Parse(File.ReadAllBytes(file), new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true });
+            using var json = JsonDocument.Parse(
+                File.ReadAllBytes(file),
+                new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true }
+            );
             return json.RootElement.TryGetProperty(Option.Section, out var section)
-                ? [.. section.EnumerateObject().Where(it => it.Value.ValueKind != JsonValueKind.Null).Select(it => (it.Name, TextOf(it.Value)))]
+                ?
+                [
+                    .. section
+                        .EnumerateObject()
+                        .Where(it => it.Value.ValueKind != JsonValueKind.Null)
+                        .Select(it => (it.Name, TextOf(it.Value))),
+                ]
                 : [];
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException or InvalidOperationException)
+        catch (Exception e)
+            when (e is IOException or UnauthorizedAccessException or JsonException or InvalidOperationException)
         {
             throw new SiloRefusedException($"The settings file '{file}' is unreadable or invalid: {e.Message}", e);
         }
     }
 
-    private static string TextOf(JsonElement value) => value.ValueKind == JsonValueKind.Array ? string.Join(',', value.EnumerateArray()) : value.ToString();
+    private static string TextOf(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Array ? string.Join(',', value.EnumerateArray()) : value.ToString();
 
     private T Fill<T>(T options)
     {

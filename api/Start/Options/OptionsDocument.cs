@@ -12,7 +12,8 @@ internal static class OptionsDocument
     public static string Markdown()
     {
         StringBuilder text = new();
-        text.Append("""
+        text.Append(
+            """
             # Configuration
 
             Every option, as a switch of `deploy/run.sh`, as an environment variable, and as a field of `"Network"` in `appsettings.json` beside the
@@ -25,11 +26,14 @@ internal static class OptionsDocument
             | switch | environment | setting | value | default | |
             |---|---|---|---|---|---|
 
-            """);
+            """
+        );
         foreach (var (option, summary, standard) in Described())
         {
-            text.Append(CultureInfo.InvariantCulture,
-                $"| `{option.Switch}` | `{option.Variable}` | `{option.Name}` | {option.Shape} | {(standard.Length == 0 ? "" : $"`{standard}`")} | {summary} |\n");
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"| `{option.Switch}` | `{option.Variable}` | `{option.Name}` | {option.Shape} | {(standard.Length == 0 ? "" : $"`{standard}`")} | {summary} |\n"
+            );
         }
 
         return text.ToString();
@@ -38,11 +42,15 @@ internal static class OptionsDocument
     /// <summary>The output of <c>--help</c>.</summary>
     public static string Help()
     {
-        StringBuilder text = new("Starts the gateway and the silo in one process. Each option is also an environment variable, NETWORK_….\n\n");
+        StringBuilder text = new(
+            "Starts the gateway and the silo in one process. Each option is also an environment variable, NETWORK_….\n\n"
+        );
         foreach (var (option, summary, standard) in Described())
         {
-            text.Append(CultureInfo.InvariantCulture,
-                $"  {option.Switch}{(option.IsFlag ? "" : " …")}{(standard.Length == 0 || option.IsFlag ? "" : $"  ({standard})")}\n      {summary}\n");
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"  {option.Switch}{(option.IsFlag ? "" : " …")}{(standard.Length == 0 || option.IsFlag ? "" : $"  ({standard})")}\n      {summary}\n"
+            );
         }
 
         return text.ToString();
@@ -50,23 +58,29 @@ internal static class OptionsDocument
 
     private static IEnumerable<(Option Option, string Summary, string Standard)> Described()
     {
-        var comments = XDocument.Load(Path.ChangeExtension(typeof(OptionsDocument).Assembly.Location, ".xml")).Descendants("member")
-            .ToImmutableDictionary(it => it.Attribute("name")!.Value, it => OnOneLine(it.Element("summary")?.Value ?? ""));
-        return
-            from record in OptionReader.Records
+        var comments = XDocument
+            .Load(Path.ChangeExtension(typeof(OptionsDocument).Assembly.Location, ".xml"))
+            .Descendants("member")
+            .ToImmutableDictionary(
+                it => it.Attribute("name")!.Value,
+                it => OnOneLine(it.Element("summary")?.Value ?? "")
+            );
+        return from record in OptionReader.Records
             let defaults = Activator.CreateInstance(record)
             from option in Option.Of(record)
             select (option, comments[$"P:{record.FullName}.{option.Name}"], TextOf(option.Property.GetValue(defaults)));
     }
 
-    private static string TextOf(object? value) => value switch
-    {
-        null => "",
-        IReadOnlyList<string> list => string.Join(',', list),
-        LogLevel or bool => value.ToString()!.ToLowerInvariant(),
-        IFormattable number => number.ToString(null, CultureInfo.InvariantCulture),
-        _ => value.ToString()!,
-    };
+    private static string TextOf(object? value) =>
+        value switch
+        {
+            null => "",
+            IReadOnlyList<string> list => string.Join(',', list),
+            LogLevel or bool => value.ToString()!.ToLowerInvariant(),
+            IFormattable number => number.ToString(null, CultureInfo.InvariantCulture),
+            _ => value.ToString()!,
+        };
 
-    private static string OnOneLine(string text) => string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    private static string OnOneLine(string text) =>
+        string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

@@ -243,56 +243,75 @@ internal sealed record StartOptions
     internal bool HasGateway => Role != "silo";
 
     /// <summary>The settings of the silo.</summary>
-    internal SiloSettings Silo => new()
-    {
-        DataFolder = Data,
-        Database = Database,
-        JournalKey = JournalKey,
-        NewOperatorKey = NewOperatorKey,
-        SignInLink = SignInLink,
-        Restored = Restored,
-        KeysSecret = KeysSecret,
-        SourcesAllowLoopback = SourcesAllowLoopback,
-        Offline = Offline || Sandbox,
-        CallsItself = Sandbox,
-        SourcesContact = SourcesContact,
-        PublicAddress = PublicAddress,
-        Smtp = Smtp,
-        NoMailSignIn = NoMailSignIn,
-        Hearings = [.. HearingAddresses.OfType<Uri>()],
-        Cluster = Advertise is null ? null : new(IPAddress.Parse(Advertise), SiloPort, GatewayPort),
-        DemoFile = Empty ? null : Demo ?? Path.Combine(AppContext.BaseDirectory, "demo", "today.json"),
-    };
+    internal SiloSettings Silo =>
+        new()
+        {
+            DataFolder = Data,
+            Database = Database,
+            JournalKey = JournalKey,
+            NewOperatorKey = NewOperatorKey,
+            SignInLink = SignInLink,
+            Restored = Restored,
+            KeysSecret = KeysSecret,
+            SourcesAllowLoopback = SourcesAllowLoopback,
+            Offline = Offline || Sandbox,
+            CallsItself = Sandbox,
+            SourcesContact = SourcesContact,
+            PublicAddress = PublicAddress,
+            Smtp = Smtp,
+            NoMailSignIn = NoMailSignIn,
+            Hearings = [.. HearingAddresses.OfType<Uri>()],
+            Cluster = Advertise is null ? null : new(IPAddress.Parse(Advertise), SiloPort, GatewayPort),
+            DemoFile = Empty ? null : Demo ?? Path.Combine(AppContext.BaseDirectory, "demo", "today.json"),
+        };
 
     /// <summary>The settings for telemetry.</summary>
     internal TelemetrySettings Telemetry => new() { Endpoint = OtlpEndpoint, Grpc = OtlpProtocol == "grpc" };
 
-    private IEnumerable<Uri?> HearingAddresses => (Hearings ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-        .Select(it => Uri.TryCreate(it, UriKind.Absolute, out var address) && address.Scheme is "http" or "https" ? address : null);
+    private IEnumerable<Uri?> HearingAddresses =>
+        (Hearings ?? "")
+            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            .Select(it =>
+                Uri.TryCreate(it, UriKind.Absolute, out var address) && address.Scheme is "http" or "https"
+                    ? address
+                    : null
+            );
 
     /// <summary>Describes an invalid option or combination, in one sentence; null if there is none.</summary>
-    internal string? Contradiction() => this switch
-    {
-        _ when !IPAddress.TryParse(Bind, out _) => $"--bind must be an IP address, not '{Bind}'.",
-        { Data: "" } => "--data must be a folder.",
-        { TlsKey: not null, TlsCertificate: null } => "--tls-key needs --tls-certificate: give both.",
-        { Empty: true, Demo: not null } => "--empty and --demo cannot be combined: give one of them.",
-        { ImportWordpress: not null, Role: not "both" } => "--import-wordpress needs the grains and the gateway in one process: leave out --role.",
-        { ImportWordpress: { } file } when !Path.Exists(file) => $"--import-wordpress: the file '{file}' does not exist.",
-        { ImportUploads: { } folder } when !Directory.Exists(folder) => $"--import-uploads: the folder '{folder}' does not exist.",
-        { Role: "silo", Advertise: null } => "--role silo needs --advertise: the IP address at which gateways reach it.",
-        { Role: "api", Silos: null } => "--role api needs --silos: the names and ports of the silos.",
-        { Role: "api", Database: not null } => "--role api uses no database: leave out --database.",
-        { Role: not "api", Silos: not null } => "--silos can only be used with --role api: silos find each other in the database.",
-        { Silos: { } silos } when SiloName.Read(silos) is null => $"--silos must be names with ports, e.g. silo:30000, not '{silos}'.",
-        { Advertise: { } address } when !IPAddress.TryParse(address, out _) => $"--advertise must be an IP address, not '{address}'.",
-        { Advertise: not null, Database: null } => "Several silos need PostgreSQL: give --database, or leave out --advertise.",
-        _ when MaintenanceCommand.Contradiction(this) is { } sentence => sentence,
-        { SourcesContact: { } contact } when contact.Scheme is not ("http" or "https") => "--sources-contact must be an http or https URL.",
-        _ when HearingAddresses.Contains(null) => "--hearings must be comma-separated http or https URLs.",
-        { PublicAddress: { } address } when address.Scheme is not ("http" or "https") || address.AbsolutePath != "/" =>
-            "--public-address must be an http or https URL without a path.",
-        { OtlpEndpoint: { } endpoint } when endpoint.Scheme is not ("http" or "https") => "--otlp-endpoint must be an http or https URL.",
-        _ => null,
-    };
+    internal string? Contradiction() =>
+        this switch
+        {
+            _ when !IPAddress.TryParse(Bind, out _) => $"--bind must be an IP address, not '{Bind}'.",
+            { Data: "" } => "--data must be a folder.",
+            { TlsKey: not null, TlsCertificate: null } => "--tls-key needs --tls-certificate: give both.",
+            { Empty: true, Demo: not null } => "--empty and --demo cannot be combined: give one of them.",
+            { ImportWordpress: not null, Role: not "both" } =>
+                "--import-wordpress needs the grains and the gateway in one process: leave out --role.",
+            { ImportWordpress: { } file } when !Path.Exists(file) =>
+                $"--import-wordpress: the file '{file}' does not exist.",
+            { ImportUploads: { } folder } when !Directory.Exists(folder) =>
+                $"--import-uploads: the folder '{folder}' does not exist.",
+            { Role: "silo", Advertise: null } =>
+                "--role silo needs --advertise: the IP address at which gateways reach it.",
+            { Role: "api", Silos: null } => "--role api needs --silos: the names and ports of the silos.",
+            { Role: "api", Database: not null } => "--role api uses no database: leave out --database.",
+            { Role: not "api", Silos: not null } =>
+                "--silos can only be used with --role api: silos find each other in the database.",
+            { Silos: { } silos } when SiloName.Read(silos) is null =>
+                $"--silos must be names with ports, e.g. silo:30000, not '{silos}'.",
+            { Advertise: { } address } when !IPAddress.TryParse(address, out _) =>
+                $"--advertise must be an IP address, not '{address}'.",
+            { Advertise: not null, Database: null } =>
+                "Several silos need PostgreSQL: give --database, or leave out --advertise.",
+            _ when MaintenanceCommand.Contradiction(this) is { } sentence => sentence,
+            { SourcesContact: { } contact } when contact.Scheme is not ("http" or "https") =>
+                "--sources-contact must be an http or https URL.",
+            _ when HearingAddresses.Contains(null) => "--hearings must be comma-separated http or https URLs.",
+            { PublicAddress: { } address }
+                when address.Scheme is not ("http" or "https") || address.AbsolutePath != "/" =>
+                "--public-address must be an http or https URL without a path.",
+            { OtlpEndpoint: { } endpoint } when endpoint.Scheme is not ("http" or "https") =>
+                "--otlp-endpoint must be an http or https URL.",
+            _ => null,
+        };
 }

@@ -4,7 +4,11 @@ using NetworkBackend.Silo.Telemetry;
 namespace NetworkBackend.Api.Start.Tls;
 
 /// <summary>Reports the remaining validity of the TLS certificate as a metric, and logs a daily warning before it expires.</summary>
-internal sealed partial class CertificateWatch(ServerCertificate certificate, TimeProvider clock, ILogger<CertificateWatch> log) : BackgroundService
+internal sealed partial class CertificateWatch(
+    ServerCertificate certificate,
+    TimeProvider clock,
+    ILogger<CertificateWatch> log
+) : BackgroundService
 {
     /// <summary>
     /// How long before the expiry to warn. ACME clients renew when a third of the lifetime is left, for example 30 of 90 days, so by then the renewal has
@@ -23,14 +27,16 @@ internal sealed partial class CertificateWatch(ServerCertificate certificate, Ti
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         _meter.CreateObservableGauge<double>(
-            "network.certificate.remaining", () => Remaining().TotalSeconds, "s",
-            "Remaining validity of the TLS certificate; negative after its expiry.");
+            "network.certificate.remaining",
+            () => Remaining().TotalSeconds,
+            "s",
+            "Remaining validity of the TLS certificate; negative after its expiry."
+        );
         using PeriodicTimer timer = new(between, clock);
         do
         {
             Warn();
-        }
-        while (await timer.WaitForNextTickAsync(stoppingToken));
+        } while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
     private TimeSpan Remaining() => certificate.Until(log) - clock.GetUtcNow().UtcDateTime;
@@ -48,9 +54,15 @@ internal sealed partial class CertificateWatch(ServerCertificate certificate, Ti
         }
     }
 
-    [LoggerMessage(LogLevel.Error, "The certificate has expired at {Until:O}, and clients refuse it. Renew its files; the server uses them without a restart")]
+    [LoggerMessage(
+        LogLevel.Error,
+        "The certificate has expired at {Until:O}, and clients refuse it. Renew its files; the server uses them without a restart"
+    )]
     private partial void Expired(DateTime until);
 
-    [LoggerMessage(LogLevel.Warning, "The certificate expires at {Until:O}. Renew its files; the server uses them without a restart")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The certificate expires at {Until:O}. Renew its files; the server uses them without a restart"
+    )]
     private partial void Expires(DateTime until);
 }

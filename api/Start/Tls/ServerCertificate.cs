@@ -51,7 +51,9 @@ internal sealed partial class ServerCertificate
         catch (Exception e) when (IsOfFiles(e))
         {
             throw new SiloRefusedException(
-                $"The TLS certificate in '{certificate}' with the key in '{options.TlsKey ?? certificate}' cannot be used: {e.Message.ReplaceLineEndings(" ")}", e);
+                $"The TLS certificate in '{certificate}' with the key in '{options.TlsKey ?? certificate}' cannot be used: {e.Message.ReplaceLineEndings(" ")}",
+                e
+            );
         }
     }
 
@@ -63,7 +65,11 @@ internal sealed partial class ServerCertificate
     {
         var log = listen.ApplicationServices.GetRequiredService<ILogger<ServerCertificate>>();
         listen.UseHttps(
-            new TlsHandshakeCallbackOptions { OnConnection = _ => new(new SslServerAuthenticationOptions { ServerCertificateContext = Newest(log) }) });
+            new TlsHandshakeCallbackOptions
+            {
+                OnConnection = _ => new(new SslServerAuthenticationOptions { ServerCertificateContext = Newest(log) }),
+            }
+        );
     }
 
     private SslStreamCertificateContext Newest(ILogger log)
@@ -119,12 +125,16 @@ internal sealed partial class ServerCertificate
         return SslStreamCertificateContext.Create(own, others, offline: true);
     }
 
-    private static bool IsOfFiles(Exception e) => e is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException;
+    private static bool IsOfFiles(Exception e) =>
+        e is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException;
 
     [LoggerMessage(1, LogLevel.Information, "Uses the renewed TLS certificate, valid until {Until:O}")]
     private static partial void Renewed(ILogger log, DateTime until);
 
-    [LoggerMessage(2, LogLevel.Warning,
-        "The files of the TLS certificate cannot be used. The previous certificate stays in use, valid until {Until:O}: {Cause}")]
+    [LoggerMessage(
+        2,
+        LogLevel.Warning,
+        "The files of the TLS certificate cannot be used. The previous certificate stays in use, valid until {Until:O}: {Cause}"
+    )]
     private static partial void NotTaken(ILogger log, DateTime until, string cause);
 }

@@ -15,7 +15,9 @@ public sealed class ChangesClient
     public IAsyncEnumerable<ChangePage> PagesAsync(string? cursor = null, CancellationToken cancellationToken = default)
     {
         cursor ??= "/v1/changes";
-        var path = cursor.Contains("limit=", StringComparison.Ordinal) ? cursor : QueryHelpers.AddQueryString(cursor, "limit", "100");
+        var path = cursor.Contains("limit=", StringComparison.Ordinal)
+            ? cursor
+            : QueryHelpers.AddQueryString(cursor, "limit", "100");
         return _transport.PagesAsync<ChangePage>(path, cancellationToken);
     }
 

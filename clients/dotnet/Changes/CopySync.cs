@@ -5,13 +5,19 @@ using System.Text.RegularExpressions;
 namespace NetworkBackend.ApiClient;
 
 /// <summary>One run that brings a store up to date.</summary>
-internal sealed partial class CopySync(Transport transport, ChangesClient log, ICopyStore store, CancellationToken cancellationToken)
+internal sealed partial class CopySync(
+    Transport transport,
+    ChangesClient log,
+    ICopyStore store,
+    CancellationToken cancellationToken
+)
 {
     public async Task RunAsync()
     {
         try
         {
-            await FollowAsync(await store.ReadCursorAsync(cancellationToken).ConfigureAwait(false)).ConfigureAwait(false);
+            await FollowAsync(await store.ReadCursorAsync(cancellationToken).ConfigureAwait(false))
+                .ConfigureAwait(false);
         }
         catch (ApiException refusal) when (refusal.Code == "changes.resync")
         {
@@ -22,7 +28,11 @@ internal sealed partial class CopySync(Transport transport, ChangesClient log, I
     private async Task FollowAsync(string? cursor)
     {
         var start = string.IsNullOrEmpty(cursor) ? await LoadExportAsync().ConfigureAwait(false) : cursor;
-        await foreach (var page in log.PagesAsync(start, cancellationToken).TakeWhile(it => it.Items.Count > 0).ConfigureAwait(false))
+        await foreach (
+            var page in log.PagesAsync(start, cancellationToken)
+                .TakeWhile(it => it.Items.Count > 0)
+                .ConfigureAwait(false)
+        )
         {
             var latest = page.Items.Reverse().DistinctBy(it => it.Url).Reverse();
             foreach (var change in latest)
@@ -38,7 +48,10 @@ internal sealed partial class CopySync(Transport transport, ChangesClient log, I
     private async Task<string> LoadExportAsync()
     {
         HashSet<string> stale = [.. await store.PathsAsync(cancellationToken).ConfigureAwait(false)];
-        var pages = await transport.PagesAsync<ExportPage>("/v1/export", cancellationToken).ToListAsync(cancellationToken).ConfigureAwait(false);
+        var pages = await transport
+            .PagesAsync<ExportPage>("/v1/export", cancellationToken)
+            .ToListAsync(cancellationToken)
+            .ConfigureAwait(false);
         foreach (var part in pages.SelectMany(it => it.Items))
         {
             await LoadPartAsync(part, stale).ConfigureAwait(false);
@@ -55,11 +68,16 @@ internal sealed partial class CopySync(Transport transport, ChangesClient log, I
 
     private async Task LoadPartAsync(ExportPart part, HashSet<string> stale)
     {
-        var response = await transport.SendAsync(new(HttpMethod.Get, part.Address), cancellationToken).ConfigureAwait(false);
-        foreach (var line in Encoding.UTF8.GetString(response.Body.Span).Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        var response = await transport
+            .SendAsync(new(HttpMethod.Get, part.Address), cancellationToken)
+            .ConfigureAwait(false);
+        foreach (
+            var line in Encoding.UTF8.GetString(response.Body.Span).Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        )
         {
             var resource = JsonElement.Parse(line);
-            string Fill(string template) => Placeholder().Replace(template, it => resource.GetProperty(it.Groups[1].Value).ToString());
+            string Fill(string template) =>
+                Placeholder().Replace(template, it => resource.GetProperty(it.Groups[1].Value).ToString());
             await store.PutAsync(Fill(part.Url), resource, cancellationToken).ConfigureAwait(false);
             stale.Remove(Fill(part.Url));
             foreach (var path in (part.Related ?? []).Select(Fill))
@@ -101,9 +119,12 @@ internal sealed partial class CopySync(Transport transport, ChangesClient log, I
         try
         {
             var resource = await transport.GetAsync<JsonElement>(path, cancellationToken).ConfigureAwait(false);
-            return resource.TryGetProperty("listed", out var listed) && listed.ValueKind == JsonValueKind.False ? null : resource;
+            return resource.TryGetProperty("listed", out var listed) && listed.ValueKind == JsonValueKind.False
+                ? null
+                : resource;
         }
-        catch (ApiException refusal) when ((int)refusal.Status is 404 or 410 && !refusal.Code.StartsWith("http.", StringComparison.Ordinal))
+        catch (ApiException refusal)
+            when ((int)refusal.Status is 404 or 410 && !refusal.Code.StartsWith("http.", StringComparison.Ordinal))
         {
             return null;
         }

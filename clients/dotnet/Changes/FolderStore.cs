@@ -29,18 +29,24 @@ public sealed partial class FolderStore(string folder) : ICopyStore
     public Task<IReadOnlyList<string>> PathsAsync(CancellationToken cancellationToken)
     {
         var root = Path.Join(folder, "v1");
-        var files = Directory.Exists(root) ? Directory.GetFiles(root, $"*{Extension}", SearchOption.AllDirectories) : [];
+        var files = Directory.Exists(root)
+            ? Directory.GetFiles(root, $"*{Extension}", SearchOption.AllDirectories)
+            : [];
         return Task.FromResult<IReadOnlyList<string>>([.. files.Select(PathOf)]);
     }
 
     public async Task<string?> ReadCursorAsync(CancellationToken cancellationToken) =>
-        File.Exists(CursorFile) ? await File.ReadAllTextAsync(CursorFile, cancellationToken).ConfigureAwait(false) : null;
+        File.Exists(CursorFile)
+            ? await File.ReadAllTextAsync(CursorFile, cancellationToken).ConfigureAwait(false)
+            : null;
 
-    public Task WriteCursorAsync(string cursor, CancellationToken cancellationToken) => WriteAsync(CursorFile, cursor, cancellationToken);
+    public Task WriteCursorAsync(string cursor, CancellationToken cancellationToken) =>
+        WriteAsync(CursorFile, cursor, cancellationToken);
 
-    private string FileOf(string path) => ResourcePath().IsMatch(path)
-        ? Path.Join(folder, path + Extension)
-        : throw new ArgumentException($"{path} is not the path of a resource.", nameof(path));
+    private string FileOf(string path) =>
+        ResourcePath().IsMatch(path)
+            ? Path.Join(folder, path + Extension)
+            : throw new ArgumentException($"{path} is not the path of a resource.", nameof(path));
 
     private string PathOf(string file) =>
         $"/{Path.GetRelativePath(folder, file)[..^Extension.Length].Replace(Path.DirectorySeparatorChar, '/')}";

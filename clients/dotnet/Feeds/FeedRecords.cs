@@ -2,9 +2,21 @@ namespace NetworkBackend.ApiClient;
 
 /// <summary>An update in a feed. <c>Update</c> is its id, and <c>Page</c> its URL for people.</summary>
 public sealed record FeedEntry(
-    string Id, string Update, int Revision, string Title, string Summary, string? Language,
-    DateTimeOffset Published, DateTimeOffset? Revised, string Owner, IReadOnlyList<string> Centres,
-    IReadOnlyList<string> Topics, IReadOnlyList<string> Tags, Picture? Picture, string? Page) : ApiObject
+    string Id,
+    string Update,
+    int Revision,
+    string Title,
+    string Summary,
+    string? Language,
+    DateTimeOffset Published,
+    DateTimeOffset? Revised,
+    string Owner,
+    IReadOnlyList<string> Centres,
+    IReadOnlyList<string> Topics,
+    IReadOnlyList<string> Tags,
+    Picture? Picture,
+    string? Page
+) : ApiObject
 {
     /// <summary><c>centre</c> or <c>member</c>.</summary>
     public string? OwnerKind { get; init; }
@@ -25,16 +37,36 @@ public sealed record FeedEntry(
 public sealed record Picture(string Url, string Alt, int Width, int Height) : ApiObject;
 
 public sealed record CaptionedPicture(
-    string Id, string Url, string Alt, int Width, int Height, string? Caption, string? Credit) : ApiObject;
+    string Id,
+    string Url,
+    string Alt,
+    int Width,
+    int Height,
+    string? Caption,
+    string? Credit
+) : ApiObject;
 
 /// <summary>
 /// A date of an offering or an activity. <c>State</c> is <c>on</c>, <c>ring-first</c> or <c>cancelled</c>, and
 /// <c>Reason</c> says why. Show only <c>on</c> as taking place: somebody may travel to a locked door.
 /// </summary>
 public sealed record Occurrence(
-    string Id, string Title, string Language, DateTimeOffset Starts, DateTimeOffset Ends, bool WholeDays,
-    string State, string? Cause, string? Reason, string Join, IReadOnlyList<string> Centres,
-    OccurrencePlace Place, string Page, string? Offering, string? Activity) : ApiObject
+    string Id,
+    string Title,
+    string Language,
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    bool WholeDays,
+    string State,
+    string? Cause,
+    string? Reason,
+    string Join,
+    IReadOnlyList<string> Centres,
+    OccurrencePlace Place,
+    string Page,
+    string? Offering,
+    string? Activity
+) : ApiObject
 {
     /// <summary>The member organisations that organise it.</summary>
     public IReadOnlyList<string>? Members { get; init; }
@@ -50,8 +82,14 @@ public sealed record OccurrencePlace(string? Town, string? Venue, string? Addres
 
 /// <summary>What the centres answered to a consultation.</summary>
 public sealed record SubmittedResponse(
-    string Consultation, string Title, string Issuer, string Summary, DateTimeOffset Submitted,
-    IReadOnlyList<string> Centres, string Page) : ApiObject
+    string Consultation,
+    string Title,
+    string Issuer,
+    string Summary,
+    DateTimeOffset Submitted,
+    IReadOnlyList<string> Centres,
+    string Page
+) : ApiObject
 {
     /// <summary><c>response</c>, <c>op-ed</c> or <c>oral-hearing</c>.</summary>
     public string? Kind { get; init; }

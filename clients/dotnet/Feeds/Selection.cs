@@ -52,29 +52,33 @@ public sealed record Selection
     public int? Limit { get; init; }
 
     /// <summary>Tags and regions can contain commas, so they are repeated instead of joined.</summary>
-    internal string AddTo(string path) => QueryHelpers.AddQueryString(path, new Dictionary<string, StringValues>
-    {
-        ["centre"] = Joined(Centre),
-        ["network"] = Joined(Network),
-        ["region"] = Region.ToArray(),
-        ["topic"] = Joined(Topic),
-        ["tag"] = Tag.ToArray(),
-        ["kind"] = Joined(Kind),
-        ["member"] = Joined(Member),
-        ["county"] = Joined(County),
-        ["forWhom"] = Joined(ForWhom),
-        ["join"] = Joined(Join),
-        ["online"] = Flag(Online),
-        ["withActivities"] = Flag(WithActivities),
-        ["anyTime"] = Flag(AnyTime),
-        ["placeholder"] = Flag(Placeholder),
-        ["place"] = Place,
-        ["q"] = Q,
-        ["from"] = From?.Text,
-        ["to"] = To?.Text,
-        ["lang"] = Lang,
-        ["limit"] = Limit?.ToString(CultureInfo.InvariantCulture),
-    });
+    internal string AddTo(string path) =>
+        QueryHelpers.AddQueryString(
+            path,
+            new Dictionary<string, StringValues>
+            {
+                ["centre"] = Joined(Centre),
+                ["network"] = Joined(Network),
+                ["region"] = Region.ToArray(),
+                ["topic"] = Joined(Topic),
+                ["tag"] = Tag.ToArray(),
+                ["kind"] = Joined(Kind),
+                ["member"] = Joined(Member),
+                ["county"] = Joined(County),
+                ["forWhom"] = Joined(ForWhom),
+                ["join"] = Joined(Join),
+                ["online"] = Flag(Online),
+                ["withActivities"] = Flag(WithActivities),
+                ["anyTime"] = Flag(AnyTime),
+                ["placeholder"] = Flag(Placeholder),
+                ["place"] = Place,
+                ["q"] = Q,
+                ["from"] = From?.Text,
+                ["to"] = To?.Text,
+                ["lang"] = Lang,
+                ["limit"] = Limit?.ToString(CultureInfo.InvariantCulture),
+            }
+        );
 
     private static string? Flag(bool? value) => value?.ToString().ToLowerInvariant();
 
@@ -86,5 +90,6 @@ public sealed record DateOrTime(string Text)
 {
     public static implicit operator DateOrTime(DateOnly date) => new(date.ToString("O", CultureInfo.InvariantCulture));
 
-    public static implicit operator DateOrTime(DateTimeOffset time) => new(time.ToString("O", CultureInfo.InvariantCulture));
+    public static implicit operator DateOrTime(DateTimeOffset time) =>
+        new(time.ToString("O", CultureInfo.InvariantCulture));
 }

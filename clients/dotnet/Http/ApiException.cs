@@ -10,7 +10,8 @@ public sealed record Problem(
     string Detail,
     string? TraceId = null,
     string? Permission = null,
-    IReadOnlyDictionary<string, string[]>? Errors = null) : ApiObject;
+    IReadOnlyDictionary<string, string[]>? Errors = null
+) : ApiObject;
 
 /// <summary>The server refused a request. Check <see cref="Code"/>, never the message.</summary>
 public class ApiException(HttpStatusCode status, Problem problem) : Exception
@@ -43,7 +44,10 @@ public class ApiException(HttpStatusCode status, Problem problem) : Exception
     {
         try
         {
-            if (JsonSerializer.Deserialize<Problem>(body, ApiObject.JsonOptions) is { Code: not null, Detail: not null } problem)
+            if (
+                JsonSerializer.Deserialize<Problem>(body, ApiObject.JsonOptions) is
+                { Code: not null, Detail: not null } problem
+            )
             {
                 return problem;
             }
@@ -53,9 +57,10 @@ public class ApiException(HttpStatusCode status, Problem problem) : Exception
             // Proxies answer with HTML.
         }
 
-        var detail = status < HttpStatusCode.BadRequest
-            ? "The server redirects, and the client does not follow. Check its URL, and whether it needs https."
-            : "The response is not from the API. Check the server's URL and its proxy.";
+        var detail =
+            status < HttpStatusCode.BadRequest
+                ? "The server redirects, and the client does not follow. Check its URL, and whether it needs https."
+                : "The response is not from the API. Check the server's URL and its proxy.";
         return new($"http.{(int)status}", detail);
     }
 }

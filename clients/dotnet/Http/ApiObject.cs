@@ -7,11 +7,12 @@ namespace NetworkBackend.ApiClient;
 /// <summary>A JSON object of the API. States and kinds are strings, because a later server may add values.</summary>
 public abstract record ApiObject
 {
-    internal static JsonSerializerOptions JsonOptions { get; } = new(JsonSerializerDefaults.Web)
-    {
-        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
+    internal static JsonSerializerOptions JsonOptions { get; } =
+        new(JsonSerializerDefaults.Web)
+        {
+            DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+            Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        };
 
     /// <summary>The fields that this record does not name. In a request, they are sent too.</summary>
     [JsonExtensionData]

@@ -9,7 +9,12 @@ namespace NetworkBackend.ApiClient;
 /// </param>
 /// <param name="IfMatch">The <c>ETag</c> of the version that you change.</param>
 public sealed record ApiRequest(
-    HttpMethod Method, string Path, object? Body = null, string? IdempotencyKey = null, string? IfMatch = null)
+    HttpMethod Method,
+    string Path,
+    object? Body = null,
+    string? IdempotencyKey = null,
+    string? IfMatch = null
+)
 {
     /// <summary>Other headers, such as <c>If-None-Match</c>.</summary>
     public Dictionary<string, string> Headers { get; init; } = [];

@@ -14,7 +14,9 @@ internal static class Retries
     {
         // The jitter keeps clients from returning all at once after an outage.
         var jitter = RandomNumberGenerator.GetInt32(75, 101) / 100.0;
-        var backoff = TimeSpan.FromSeconds(Math.Min(FirstBackoffSeconds * Math.Pow(2, retries), LongestBackoffSeconds) * jitter);
+        var backoff = TimeSpan.FromSeconds(
+            Math.Min(FirstBackoffSeconds * Math.Pow(2, retries), LongestBackoffSeconds) * jitter
+        );
         return failure switch
         {
             ApiException refusal when !IsTransient(refusal) || refusal.RetryAfter > longestRetryAfter => null,

@@ -19,16 +19,21 @@ internal sealed class Transport(HttpClient http, NetworkClientOptions options, s
         // Made once, so that every attempt has the same idempotency key and body.
         request = request with { IdempotencyKey = request.IdempotencyKey ?? Guid.NewGuid().ToString() };
         var content = request.Body as HttpContent ?? JsonContent.Create(request.Body, options: ApiObject.JsonOptions);
-        var body = request.Body is null ? null : await content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false);
+        var body = request.Body is null
+            ? null
+            : await content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false);
         for (var retries = 0; ; retries++)
         {
             using var message = CreateMessage(request);
-            message.Content = body is null ? null : new ByteArrayContent(body) { Headers = { ContentType = content.Headers.ContentType } };
+            message.Content = body is null
+                ? null
+                : new ByteArrayContent(body) { Headers = { ContentType = content.Headers.ContentType } };
             try
             {
                 return await AttemptAsync(message, cancellationToken).ConfigureAwait(false);
             }
-            catch (Exception failure) when (retries < options.MaxRetries && Retries.Delay(failure, retries) is { } delay)
+            catch (Exception failure)
+                when (retries < options.MaxRetries && Retries.Delay(failure, retries) is { } delay)
             {
                 await Task.Delay(delay, options.Clock, cancellationToken).ConfigureAwait(false);
             }
@@ -42,10 +47,13 @@ internal sealed class Transport(HttpClient http, NetworkClientOptions options, s
         SendAsync<T>(new(HttpMethod.Get, path), cancellationToken);
 
     /// <summary>The pages of a list. The change log has no last page: at its end, <c>next</c> leads to the same page again.</summary>
-    public async IAsyncEnumerable<T> PagesAsync<T>(string path, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<T> PagesAsync<T>(
+        string path,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
         where T : IPage
     {
-        for (var next = path; next is not null;)
+        for (var next = path; next is not null; )
         {
             var page = await GetAsync<T>(next, cancellationToken).ConfigureAwait(false);
             yield return page;
@@ -66,13 +74,19 @@ internal sealed class Transport(HttpClient http, NetworkClientOptions options, s
 
         message.Headers.Authorization ??= _key is null ? null : new("Bearer", _key);
         message.Headers.IfMatch.ParseAdd(request.IfMatch);
-        if (request.Method != HttpMethod.Get && request.Method != HttpMethod.Head && !message.Headers.Contains(IdempotencyKey))
+        if (
+            request.Method != HttpMethod.Get
+            && request.Method != HttpMethod.Head
+            && !message.Headers.Contains(IdempotencyKey)
+        )
         {
             message.Headers.Add(IdempotencyKey, request.IdempotencyKey);
         }
 
         // HttpClient would report this like a lost connection, and the retries would hide it for a minute.
-        return Ascii.IsValid(request.IdempotencyKey) ? message : throw new ArgumentException("An idempotency key must be ASCII.", nameof(request));
+        return Ascii.IsValid(request.IdempotencyKey)
+            ? message
+            : throw new ArgumentException("An idempotency key must be ASCII.", nameof(request));
     }
 
     private async Task<ApiResponse> AttemptAsync(HttpRequestMessage message, CancellationToken cancellationToken)
@@ -87,7 +101,8 @@ internal sealed class Transport(HttpClient http, NetworkClientOptions options, s
 
             // The caller's own HttpClient may have followed a redirect, without the key. Its 200 does not mean that anything was written.
             var status = message.RequestUri == url ? response.StatusCode : HttpStatusCode.Redirect;
-            var retryAfter = response.Headers.RetryAfter?.Delta ?? (response.Headers.RetryAfter?.Date - options.Clock.GetUtcNow());
+            var retryAfter = response.Headers.RetryAfter?.Delta
+                ?? (response.Headers.RetryAfter?.Date - options.Clock.GetUtcNow());
             return (int)status is < 300 or 304
                 ? new(status, response.Headers, body) { ContentHeaders = response.Content.Headers }
                 : throw ApiException.From(status, Redact(Encoding.UTF8.GetString(body)), retryAfter);
@@ -97,7 +112,10 @@ internal sealed class Transport(HttpClient http, NetworkClientOptions options, s
             cancellationToken.ThrowIfCancellationRequested();
 
             // Only the words of the cause, so that the key can be taken out of them.
-            var reason = failure is OperationCanceledException ? "The request timed out." : Redact(failure.GetBaseException().Message);
+            var reason =
+                failure is OperationCanceledException
+                    ? "The request timed out."
+                    : Redact(failure.GetBaseException().Message);
             throw new ConnectionException($"No response from {Origin}: {reason}")
             {
                 IsPermanent = failure.InnerException is AuthenticationException,
@@ -107,7 +125,8 @@ internal sealed class Transport(HttpClient http, NetworkClientOptions options, s
 
     private string Redact(string text) => _key is null ? text : text.Replace(_key, "[key]", StringComparison.Ordinal);
 
-    private static string? Checked(string? key) => key is "" || key.AsSpan().ContainsAnyExceptInRange('!', '~')
-        ? throw new ArgumentException("The key is empty or has invalid characters. Copy it again.", nameof(key))
-        : key;
+    private static string? Checked(string? key) =>
+        key is "" || key.AsSpan().ContainsAnyExceptInRange('!', '~')
+            ? throw new ArgumentException("The key is empty or has invalid characters. Copy it again.", nameof(key))
+            : key;
 }

@@ -2,8 +2,18 @@ namespace NetworkBackend.ApiClient;
 
 /// <summary><c>Kind</c> is <c>national</c>, <c>regional</c> or <c>learning</c>; <c>State</c> is <c>active</c> or <c>closed</c>.</summary>
 public sealed record NetworkProfile(
-    string Id, string Kind, string Name, string? Purpose, IReadOnlyList<string> Goals, DateOnly? From, DateOnly? To,
-    string State, bool? MembersPublish, string? Contact, string? Logo) : Versioned;
+    string Id,
+    string Kind,
+    string Name,
+    string? Purpose,
+    IReadOnlyList<string> Goals,
+    DateOnly? From,
+    DateOnly? To,
+    string State,
+    bool? MembersPublish,
+    string? Contact,
+    string? Logo
+) : Versioned;
 
 /// <summary>What both a new network and a change can have. Properties that are null are not sent.</summary>
 public abstract record NetworkFields : ApiObject
@@ -27,7 +37,14 @@ public sealed record NetworkChange(string? Name = null) : NetworkFields;
 public sealed record NewMembership(string Member, string? Role = null) : ApiObject;
 
 /// <summary><c>State</c> is <c>invited</c>, <c>applied</c>, <c>active</c> or <c>left</c>.</summary>
-public sealed record Membership(string Network, string Member, string Role, string State, DateOnly? Since, DateOnly? Until) : ApiObject;
+public sealed record Membership(
+    string Network,
+    string Member,
+    string Role,
+    string State,
+    DateOnly? Since,
+    DateOnly? Until
+) : ApiObject;
 
 public sealed record MemberRole(string Member, string Role) : ApiObject;
 

@@ -40,8 +40,15 @@ public sealed record NewRegistration(string Mode) : ParticipantDetails
 /// <c>Place</c> is that on the waiting list.
 /// </summary>
 public sealed record Registration(
-    string Id, string State, string Mode, int Party, int? Place, DateTimeOffset? OfferExpires,
-    string? ExternalId, string? PrivateLink) : ParticipantDetails
+    string Id,
+    string State,
+    string Mode,
+    int Party,
+    int? Place,
+    DateTimeOffset? OfferExpires,
+    string? ExternalId,
+    string? PrivateLink
+) : ParticipantDetails
 {
     /// <summary>Check this too: a registration keeps its state when the activity is cancelled or postponed.</summary>
     public string? ActivityState { get; init; }
@@ -49,4 +56,9 @@ public sealed record Registration(
 
 /// <summary>The result for one row of a list: its registration, or the code and detail of its error.</summary>
 public sealed record RegistrationResult(
-    int Status, string? ExternalId, Registration? Registration, string? Code, string? Detail) : ApiObject;
+    int Status,
+    string? ExternalId,
+    Registration? Registration,
+    string? Code,
+    string? Detail
+) : ApiObject;

@@ -2,7 +2,12 @@ namespace NetworkBackend.ApiClient;
 
 /// <summary>A response that was sent. <c>Signatories</c> has all that answered, also those that dissented or abstained.</summary>
 public sealed record Submission(
-    string Consultation, DateTimeOffset At, string Sha256, string? PublishedUrl, IReadOnlyList<Signatory> Signatories) : ApiObject
+    string Consultation,
+    DateTimeOffset At,
+    string Sha256,
+    string? PublishedUrl,
+    IReadOnlyList<Signatory> Signatories
+) : ApiObject
 {
     /// <summary>The ids of those who stand behind the text.</summary>
     public IReadOnlyList<string>? Supporters { get; init; }

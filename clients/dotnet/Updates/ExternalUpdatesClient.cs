@@ -8,15 +8,21 @@ public sealed class ExternalUpdatesClient
     internal ExternalUpdatesClient(Transport transport) => _transport = transport;
 
     /// <summary>Creates or corrects the update. The result is <c>ignored</c> once staff have edited, withdrawn or erased it.</summary>
-    public Task<Update> PutAsync(string owner, string externalId, ExternalPost post, CancellationToken cancellationToken = default) =>
-        _transport.SendAsync<Update>(new(HttpMethod.Put, PathOf(owner, externalId), post), cancellationToken);
+    public Task<Update> PutAsync(
+        string owner,
+        string externalId,
+        ExternalPost post,
+        CancellationToken cancellationToken = default
+    ) => _transport.SendAsync<Update>(new(HttpMethod.Put, PathOf(owner, externalId), post), cancellationToken);
 
     public Task<Update> GetAsync(string owner, string externalId, CancellationToken cancellationToken = default) =>
         _transport.GetAsync<Update>(PathOf(owner, externalId), cancellationToken);
 
     /// <summary>All that were sent, also withdrawn ones. You can delete while you iterate.</summary>
-    public IAsyncEnumerable<ExternalUpdateSummary> ListAsync(string owner, CancellationToken cancellationToken = default) =>
-        _transport.ListAsync<ExternalUpdateSummary>($"{PathOf(owner)}?limit=100", cancellationToken);
+    public IAsyncEnumerable<ExternalUpdateSummary> ListAsync(
+        string owner,
+        CancellationToken cancellationToken = default
+    ) => _transport.ListAsync<ExternalUpdateSummary>($"{PathOf(owner)}?limit=100", cancellationToken);
 
     /// <summary>Withdraws the update until you send the post again.</summary>
     public Task DeleteAsync(string owner, string externalId, CancellationToken cancellationToken = default) =>

@@ -5,10 +5,24 @@ namespace NetworkBackend.ApiClient;
 /// <c>merged</c>. <c>Texts</c> is empty after a redaction.
 /// </summary>
 public sealed record Update(
-    string Id, string State, int Revision, string Owner, IReadOnlyList<RenderedText> Texts,
-    IReadOnlyList<string> Topics, IReadOnlyList<string> Tags, IReadOnlyList<string> Networks, string Audience,
-    IReadOnlyList<CentreConsent> Centres, string? Picture, IReadOnlyList<AttachedFile>? Files, string? Page,
-    DateTimeOffset Created, DateTimeOffset? PublishAt, DateTimeOffset? Published, DateTimeOffset? Revised) : Versioned
+    string Id,
+    string State,
+    int Revision,
+    string Owner,
+    IReadOnlyList<RenderedText> Texts,
+    IReadOnlyList<string> Topics,
+    IReadOnlyList<string> Tags,
+    IReadOnlyList<string> Networks,
+    string Audience,
+    IReadOnlyList<CentreConsent> Centres,
+    string? Picture,
+    IReadOnlyList<AttachedFile>? Files,
+    string? Page,
+    DateTimeOffset Created,
+    DateTimeOffset? PublishAt,
+    DateTimeOffset? Published,
+    DateTimeOffset? Revised
+) : Versioned
 {
     /// <summary><c>centre</c> or <c>member</c>.</summary>
     public string? OwnerKind { get; init; }
@@ -44,7 +58,8 @@ public sealed record Update(
 public record UpdateText(string Language, string Title, string Body) : ApiObject;
 
 /// <summary>A text with HTML that is safe to embed.</summary>
-public sealed record RenderedText(string Language, string Title, string Body, string Html) : UpdateText(Language, Title, Body);
+public sealed record RenderedText(string Language, string Title, string Body, string Html)
+    : UpdateText(Language, Title, Body);
 
 /// <summary><c>Consent</c> is <c>owner</c>, <c>invited</c>, <c>accepted</c>, <c>declined</c> or <c>withdrawn</c>.</summary>
 public sealed record CentreConsent(string Id, string Consent, string? Comment) : ApiObject;

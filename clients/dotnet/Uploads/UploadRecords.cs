@@ -1,7 +1,13 @@
 namespace NetworkBackend.ApiClient;
 
 /// <summary>With an external id, such as the original's URL, a repeat adds nothing. <c>Alt</c> is empty for a decorative picture.</summary>
-public sealed record NewPicture(string Owner, string Alt, string? ExternalId = null, int? FocusX = null, int? FocusY = null);
+public sealed record NewPicture(
+    string Owner,
+    string Alt,
+    string? ExternalId = null,
+    int? FocusX = null,
+    int? FocusY = null
+);
 
 /// <summary>The ending of the name says the type. <c>Replaces</c> is the id of an earlier version.</summary>
 public sealed record NewFile(string Owner, string Name, string? ExternalId = null, string? Replaces = null);

@@ -10,27 +10,54 @@ public sealed class UploadsClient
     internal UploadsClient(Transport transport) => _transport = transport;
 
     public Task<UploadedPicture?> PictureAsync(
-        byte[] content, NewPicture picture, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
-        UploadAsync<UploadedPicture>($"/v1/pictures?{QueryOf(picture)}", content, idempotencyKey, cancellationToken);
+        byte[] content,
+        NewPicture picture,
+        string? idempotencyKey = null,
+        CancellationToken cancellationToken = default
+    ) => UploadAsync<UploadedPicture>($"/v1/pictures?{QueryOf(picture)}", content, idempotencyKey, cancellationToken);
 
     public Task<UploadedFile?> FileAsync(
-        byte[] content, NewFile file, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
-        UploadAsync<UploadedFile>($"/v1/files?{QueryOf(file)}", content, idempotencyKey, cancellationToken);
+        byte[] content,
+        NewFile file,
+        string? idempotencyKey = null,
+        CancellationToken cancellationToken = default
+    ) => UploadAsync<UploadedFile>($"/v1/files?{QueryOf(file)}", content, idempotencyKey, cancellationToken);
 
     /// <summary>Erases a picture permanently, also where it is shown.</summary>
-    public Task ErasePictureAsync(string id, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
-        _transport.SendAsync(new(HttpMethod.Delete, $"/v1/pictures/{Urls.Segment(id)}", Body: null, idempotencyKey), cancellationToken);
+    public Task ErasePictureAsync(
+        string id,
+        string? idempotencyKey = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        _transport.SendAsync(
+            new(HttpMethod.Delete, $"/v1/pictures/{Urls.Segment(id)}", Body: null, idempotencyKey),
+            cancellationToken
+        );
 
     /// <summary>Erases a version of a file that nothing shows.</summary>
-    public Task EraseFileAsync(string id, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
-        _transport.SendAsync(new(HttpMethod.Delete, $"/v1/files/{Urls.Segment(id)}", Body: null, idempotencyKey), cancellationToken);
+    public Task EraseFileAsync(
+        string id,
+        string? idempotencyKey = null,
+        CancellationToken cancellationToken = default
+    ) =>
+        _transport.SendAsync(
+            new(HttpMethod.Delete, $"/v1/files/{Urls.Segment(id)}", Body: null, idempotencyKey),
+            cancellationToken
+        );
 
-    private async Task<T?> UploadAsync<T>(string path, byte[] content, string? idempotencyKey, CancellationToken cancellationToken)
+    private async Task<T?> UploadAsync<T>(
+        string path,
+        byte[] content,
+        string? idempotencyKey,
+        CancellationToken cancellationToken
+    )
     {
         using ByteArrayContent body = new(content) { Headers = { ContentType = new("application/octet-stream") } };
         try
         {
-            return await _transport.SendAsync<T>(new(HttpMethod.Post, path, body, idempotencyKey), cancellationToken).ConfigureAwait(false);
+            return await _transport
+                .SendAsync<T>(new(HttpMethod.Post, path, body, idempotencyKey), cancellationToken)
+                .ConfigureAwait(false);
         }
         catch (ApiException refusal) when (refusal.Code is "picture.erased" or "file.erased")
         {

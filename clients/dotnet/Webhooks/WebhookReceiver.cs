@@ -20,11 +20,17 @@ public static partial class WebhookReceiver
     public static WebhookEvent Verify(string secret, string body, IHeaderDictionary headers)
     {
         StandardWebhook verifier = new(Checked(secret), WebhookConfigurationOptions.StandardWebhooks);
-        HeaderDictionary single = new() { ["webhook-id"] = headers["webhook-id"], ["webhook-timestamp"] = headers["webhook-timestamp"] };
+        HeaderDictionary single = new()
+        {
+            ["webhook-id"] = headers["webhook-id"],
+            ["webhook-timestamp"] = headers["webhook-timestamp"],
+        };
         WebhookVerificationException failure = new("The request has no signature.");
 
         // One by one: the library matches only the first of several, which a rotated secret brings, and crashes on an empty one.
-        foreach (var signature in headers["webhook-signature"].ToString().Split(' ').Where(it => Signature().IsMatch(it)))
+        foreach (
+            var signature in headers["webhook-signature"].ToString().Split(' ').Where(it => Signature().IsMatch(it))
+        )
         {
             single["webhook-signature"] = signature;
             try
@@ -46,7 +52,11 @@ public static partial class WebhookReceiver
     /// finished, and 500 if that throws, so that the server tries again.
     /// </summary>
     public static IEndpointConventionBuilder MapWebhook(
-        this IEndpointRouteBuilder endpoints, string pattern, string? secret, Func<WebhookEvent, Task> handle)
+        this IEndpointRouteBuilder endpoints,
+        string pattern,
+        string? secret,
+        Func<WebhookEvent, Task> handle
+    )
     {
         var valid = Checked(secret);
         return endpoints.MapPost(pattern, async http =>
@@ -65,11 +75,14 @@ public static partial class WebhookReceiver
     private static async Task<WebhookEvent?> ReadAsync(HttpContext http, string secret)
     {
         var body = new byte[LargestBody + 1];
-        var length = await http.Request.Body.ReadAtLeastAsync(body, body.Length, throwOnEndOfStream: false, http.RequestAborted)
+        var length = await http
+            .Request.Body.ReadAtLeastAsync(body, body.Length, throwOnEndOfStream: false, http.RequestAborted)
             .ConfigureAwait(false);
         try
         {
-            return length > LargestBody ? null : Verify(secret, Encoding.UTF8.GetString(body, 0, length), http.Request.Headers);
+            return length > LargestBody
+                ? null
+                : Verify(secret, Encoding.UTF8.GetString(body, 0, length), http.Request.Headers);
         }
         catch (WebhookVerificationException)
         {
@@ -77,9 +90,10 @@ public static partial class WebhookReceiver
         }
     }
 
-    private static string Checked(string? secret) => secret?.StartsWith("whsec_", StringComparison.Ordinal) == true
-        ? secret
-        : throw new ArgumentException("Pass the webhook's secret, which begins with whsec_.", nameof(secret));
+    private static string Checked(string? secret) =>
+        secret?.StartsWith("whsec_", StringComparison.Ordinal) == true
+            ? secret
+            : throw new ArgumentException("Pass the webhook's secret, which begins with whsec_.", nameof(secret));
 
     [GeneratedRegex("^v1,[A-Za-z0-9+/]{43}=$")]
     private static partial Regex Signature();

@@ -7,11 +7,22 @@ public sealed record NewWebhook(string Url, IReadOnlyList<string>? Types = null,
 
 /// <summary>What is null stays as it is.</summary>
 public sealed record WebhookChange(
-    string? Url = null, IReadOnlyList<string>? Types = null, string? Selection = null, bool? Disabled = null) : ApiObject;
+    string? Url = null,
+    IReadOnlyList<string>? Types = null,
+    string? Selection = null,
+    bool? Disabled = null
+) : ApiObject;
 
 /// <summary><c>State</c> is <c>active</c> or <c>disabled</c>. Only a new or rotated webhook has its <c>Secret</c>.</summary>
 public sealed record Webhook(
-    string Id, string Url, IReadOnlyList<string> Types, string? Selection, string State, string? Reason, string? Secret) : Versioned
+    string Id,
+    string Url,
+    IReadOnlyList<string> Types,
+    string? Selection,
+    string State,
+    string? Reason,
+    string? Secret
+) : Versioned
 {
     /// <summary>Without the secret.</summary>
     public override string ToString() => $"Webhook {Id} ({State})";

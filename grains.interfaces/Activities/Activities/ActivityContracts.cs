@@ -137,7 +137,8 @@ public sealed partial record ActivityPartner(OrganisationId Id, PartnerRole Role
 [GenerateSerializer, Immutable, Alias("programme-speaker")]
 public sealed partial record ProgrammeSpeaker(
     [Text(200, ErasedBy.Redaction, Public = true)] string Role,
-    OrganisationId? Organisation);
+    OrganisationId? Organisation
+);
 
 /// <summary>A session of the programme.</summary>
 /// <param name="Starts">Start time.</param>
@@ -147,7 +148,14 @@ public sealed partial record ProgrammeSpeaker(
 /// <param name="Room">The room.</param>
 /// <param name="Speakers">Its speakers.</param>
 [GenerateSerializer, Immutable, Alias("programme-session")]
-public sealed partial record ProgrammeSession(Moment Starts, Moment Ends, string Title, string? Track, string? Room, ImmutableArray<ProgrammeSpeaker> Speakers);
+public sealed partial record ProgrammeSession(
+    Moment Starts,
+    Moment Ends,
+    string Title,
+    string? Track,
+    string? Room,
+    ImmutableArray<ProgrammeSpeaker> Speakers
+);
 
 /// <summary>When an activity takes place: a start and an end or, while these are not known, a period.</summary>
 /// <param name="Starts">Start time; null while only the period is known.</param>
@@ -193,11 +201,12 @@ public sealed partial record ActivityProfile(
     OfferingId? Offering = null,
     ImmutableArray<SignUpQuestion>? Questions = null,
     [Text(60, ErasedBy.Nothing, MaxItems = 50, Kind = TextKind.Key, Public = true, KeptIfOmitted = true)]
-    ImmutableArray<string>? Tags = null,
+        ImmutableArray<string>? Tags = null,
     Location? Location = null,
     OfferingAccess? Access = null,
     [Text(200, ErasedBy.Redaction, Public = true, KeptIfOmitted = true)] string? Price = null,
-    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Url, Public = true, KeptIfOmitted = true)] string? SignUpUrl = null)
+    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Url, Public = true, KeptIfOmitted = true)] string? SignUpUrl = null
+)
 {
     /// <summary>True if people who sign up are asked this.</summary>
     public bool Asks(SignUpQuestion question) => Questions?.Contains(question) == true;

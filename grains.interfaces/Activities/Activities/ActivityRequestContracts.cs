@@ -38,7 +38,8 @@ public sealed partial record NewActivity(
     ImmutableArray<OrganisationId> Organisers,
     SeatPlan Pools,
     SeatRules Rules,
-    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Url)] string? Meeting = null)
+    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Url)] string? Meeting = null
+)
 {
     /// <summary>True if only people with its link may find it: no list, feed, calendar, search or change has it.</summary>
     [Id(0)]
@@ -87,8 +88,14 @@ public sealed partial record ActivityAgain(Moment Starts, Moment? Ends = null, O
 /// <param name="Meeting">The URL of the online meeting; an empty string removes it.</param>
 [GenerateSerializer, Immutable, Alias("activity-change")]
 public sealed partial record ActivityChange(
-    ActivityProfile? Profile, ActivityTime? Time, ImmutableArray<ProgrammeSession>? Programme, ImmutableArray<OrganisationId>? Organisers, SeatPlan? Pools,
-    SeatRules? Rules, string? Meeting = null)
+    ActivityProfile? Profile,
+    ActivityTime? Time,
+    ImmutableArray<ProgrammeSession>? Programme,
+    ImmutableArray<OrganisationId>? Organisers,
+    SeatPlan? Pools,
+    SeatRules? Rules,
+    string? Meeting = null
+)
 {
     /// <summary>Changes to single fields of the description.</summary>
     [Id(0)]
@@ -109,11 +116,13 @@ public sealed partial record ActivityChange(
     /// <summary>The new description; null if it stays as it is.</summary>
     public ActivityProfile? ProfileFrom(ActivityProfile? now)
     {
-        var whole = Profile is null ? null : ActivityProfileFields.All.KeepOmitted(Profile, now) with
-        {
-            Location = Profile.Location ?? now?.Location,
-            Access = Profile.Access ?? now?.Access,
-        };
+        var whole = Profile is null
+            ? null
+            : ActivityProfileFields.All.KeepOmitted(Profile, now) with
+            {
+                Location = Profile.Location ?? now?.Location,
+                Access = Profile.Access ?? now?.Access,
+            };
         return (whole ?? now) is { } profile && Fields is { } fields ? fields.Applied(profile) : whole;
     }
 
@@ -153,7 +162,8 @@ public sealed partial record ActivityChange(
     public bool IsPlaceCorrection { get; init; }
 
     /// <summary>No change.</summary>
-    public static ActivityChange None { get; } = new(Profile: null, Time: null, Programme: null, Organisers: null, Pools: null, Rules: null);
+    public static ActivityChange None { get; } =
+        new(Profile: null, Time: null, Programme: null, Organisers: null, Pools: null, Rules: null);
 
     /// <summary>Member organisations to invite to co-organise.</summary>
     [Id(12)]

@@ -50,12 +50,21 @@ public sealed partial record ActivityView(
     int Sequence,
     DateTimeOffset Dated,
     bool IsFull,
-    string? Meeting = null)
+    string? Meeting = null
+)
 {
     /// <summary>Its changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new(
-        "activity", "/v1/activities/{id}",
-        "activity.changed", "activity.confirmed", "activity.held", "activity.opened", "activity.reported", "activity.reshaped");
+    public static ChangedThing Changes { get; } =
+        new(
+            "activity",
+            "/v1/activities/{id}",
+            "activity.changed",
+            "activity.confirmed",
+            "activity.held",
+            "activity.opened",
+            "activity.reported",
+            "activity.reshaped"
+        );
 
     /// <summary>Proposed dates, for organisers and invited centres, until it is confirmed.</summary>
     [Id(0)]
@@ -167,7 +176,11 @@ public sealed partial record HeadCount(int? Physical, int? Digital);
 /// <param name="Ends">End time.</param>
 /// <param name="Suits">The centres that are available then.</param>
 [GenerateSerializer, Immutable, Alias("date-option")]
-public sealed partial record DateOption(DateTimeOffset Starts, DateTimeOffset Ends, ImmutableArray<OrganisationId> Suits);
+public sealed partial record DateOption(
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    ImmutableArray<OrganisationId> Suits
+);
 
 /// <summary>A session of the programme, with its times as instants.</summary>
 /// <param name="Starts">Start time.</param>
@@ -183,7 +196,8 @@ public sealed partial record ShownSession(
     [Text(300, ErasedBy.Redaction, Public = true, Searched = true)] string Title,
     [Text(100, ErasedBy.Redaction, Public = true)] string? Track,
     [Text(100, ErasedBy.Redaction, Public = true)] string? Room,
-    ImmutableArray<ProgrammeSpeaker> Speakers);
+    ImmutableArray<ProgrammeSpeaker> Speakers
+);
 
 /// <summary>A past format or schedule change.</summary>
 /// <param name="To">The new format or status.</param>
@@ -209,8 +223,15 @@ public sealed partial record ActivityAccount(ActivityView Activity, ImmutableArr
 /// <param name="IsPublic">True if everybody may see it.</param>
 [GenerateSerializer, Immutable, Alias("activity-standing")]
 public sealed partial record ActivityStanding(
-    ActivityState State, bool HasBegun, bool IsOrganiser, Refusal? NotArranging, RegistrationId? Seat, string Language, DateTimeOffset Dated,
-    bool IsPublic = false)
+    ActivityState State,
+    bool HasBegun,
+    bool IsOrganiser,
+    Refusal? NotArranging,
+    RegistrationId? Seat,
+    string Language,
+    DateTimeOffset Dated,
+    bool IsPublic = false
+)
 {
     /// <summary>True if only people with its link find it.</summary>
     [Id(0)]

@@ -20,7 +20,15 @@ public sealed partial record AttendanceFilter(Selection Selection, int? Year = n
 /// <param name="Attended">The number of participants who attended.</param>
 [GenerateSerializer, Immutable, Alias("attendance-count")]
 public sealed partial record AttendanceCount(
-    OrganisationId Centre, string Name, int Year, ActivityKind Kind, long Activities, long Joint, PeopleByMode Taken, PeopleByMode Attended);
+    OrganisationId Centre,
+    string Name,
+    int Year,
+    ActivityKind Kind,
+    long Activities,
+    long Joint,
+    PeopleByMode Taken,
+    PeopleByMode Attended
+);
 
 /// <summary>Numbers of participants.</summary>
 /// <param name="Physical">On site.</param>

@@ -14,11 +14,23 @@ public static class EarlierActivityRecords
     /// <summary>The positions of 0.5.0.</summary>
     [Obsolete("Read the properties by name.")]
     public static void Deconstruct(
-        this ActivityProfile record, out ActivityKind kind, out string title, out string language,
-        out string? summary, out string? series, out NetworkId? network, out string? place, out string? url,
-        out FundingStatus funding, out ImmutableArray<string> topics, out ImmutableArray<ActivityPartner> partners,
-        out PictureId? picture, out OfferingId? offering, out ImmutableArray<SignUpQuestion>? questions,
-        out ImmutableArray<string>? tags)
+        this ActivityProfile record,
+        out ActivityKind kind,
+        out string title,
+        out string language,
+        out string? summary,
+        out string? series,
+        out NetworkId? network,
+        out string? place,
+        out string? url,
+        out FundingStatus funding,
+        out ImmutableArray<string> topics,
+        out ImmutableArray<ActivityPartner> partners,
+        out PictureId? picture,
+        out OfferingId? offering,
+        out ImmutableArray<SignUpQuestion>? questions,
+        out ImmutableArray<string>? tags
+    )
     {
         kind = record.Kind;
         title = record.Title;
@@ -40,10 +52,18 @@ public static class EarlierActivityRecords
     /// <summary>The positions of 0.5.0.</summary>
     [Obsolete("Read the properties by name.")]
     public static void Deconstruct(
-        this ActivityProfileChange record, out ActivityKind? kind, out string? language, out NetworkId? network,
-        out FundingStatus? funding, out ImmutableArray<string>? topics, out ImmutableArray<ActivityPartner>? partners,
-        out PictureId? picture, out OfferingId? offering, out ImmutableArray<SignUpQuestion>? questions,
-        out ImmutableArray<ChangedText> texts)
+        this ActivityProfileChange record,
+        out ActivityKind? kind,
+        out string? language,
+        out NetworkId? network,
+        out FundingStatus? funding,
+        out ImmutableArray<string>? topics,
+        out ImmutableArray<ActivityPartner>? partners,
+        out PictureId? picture,
+        out OfferingId? offering,
+        out ImmutableArray<SignUpQuestion>? questions,
+        out ImmutableArray<ChangedText> texts
+    )
     {
         kind = record.Kind;
         language = record.Language;
@@ -60,8 +80,16 @@ public static class EarlierActivityRecords
     /// <summary>The positions of 0.6.0.</summary>
     [Obsolete("Read the properties by name.")]
     public static void Deconstruct(
-        this PoolView record, out AttendanceMode mode, out int? capacity, out int taken, out int offered,
-        out int waiting, out ImmutableArray<SeatShare> shares, out int attended, out int held)
+        this PoolView record,
+        out AttendanceMode mode,
+        out int? capacity,
+        out int taken,
+        out int offered,
+        out int waiting,
+        out ImmutableArray<SeatShare> shares,
+        out int attended,
+        out int held
+    )
     {
         mode = record.Mode;
         capacity = record.Capacity;

@@ -13,10 +13,17 @@ public interface IActivityQueries : IGrainWithStringKey
 {
     /// <summary>Returns activities by start time, latest first by default, after a cursor, at most <paramref name="limit"/>.</summary>
     [Alias("list")]
-    Task<ImmutableArray<ActivityView>> List(Caller by, ActivityFilter filter, ActivityCursor? before, int limit, CancellationToken cancellation);
+    Task<ImmutableArray<ActivityView>> List(
+        Caller by,
+        ActivityFilter filter,
+        ActivityCursor? before,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns attendance statistics by centre, year and kind. Public.</summary>
-    [Alias("attendance")] Task<ImmutableArray<AttendanceCount>> Attendance(AttendanceFilter filter, CancellationToken cancellation);
+    [Alias("attendance")]
+    Task<ImmutableArray<AttendanceCount>> Attendance(AttendanceFilter filter, CancellationToken cancellation);
 }
 
 /// <summary>Selects activities. Null matches any.</summary>
@@ -30,8 +37,15 @@ public interface IActivityQueries : IGrainWithStringKey
 /// <param name="IsSoonestFirst">True to sort by start time ascending.</param>
 [GenerateSerializer, Immutable, Alias("activity-filter")]
 public sealed partial record ActivityFilter(
-    OrganisationId? Centre, NetworkId? Network, ActivityKind? Kind, ActivityState? State, DateTimeOffset? From, DateTimeOffset? To, string? Series = null,
-    bool IsSoonestFirst = false)
+    OrganisationId? Centre,
+    NetworkId? Network,
+    ActivityKind? Kind,
+    ActivityState? State,
+    DateTimeOffset? From,
+    DateTimeOffset? To,
+    string? Series = null,
+    bool IsSoonestFirst = false
+)
 {
     /// <summary>In one of these states; empty matches any.</summary>
     [Id(0)]

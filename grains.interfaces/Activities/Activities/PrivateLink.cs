@@ -16,5 +16,6 @@ public static class PrivateLink
     public static Caller Of(string code) => new(PersonOf(code), null, Role.None, [], null);
 
     /// <summary>Returns the person id that is derived from a code.</summary>
-    public static PersonId PersonOf(string code) => new($"per-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(code)))[..32]}");
+    public static PersonId PersonOf(string code) =>
+        new($"per-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(code)))[..32]}");
 }

@@ -75,7 +75,13 @@ public enum SeatCause
 /// <param name="Details">Contact details, when an organiser registers somebody without an API key.</param>
 [GenerateSerializer, Immutable, Alias("new-registration")]
 public sealed partial record NewRegistration(
-    AttendanceMode Mode, int Party, OrganisationId? ShareOf, OrganisationId? Organisation, PersonId? Person, RegistrantDetails? Details = null)
+    AttendanceMode Mode,
+    int Party,
+    OrganisationId? ShareOf,
+    OrganisationId? Organisation,
+    PersonId? Person,
+    RegistrantDetails? Details = null
+)
 {
     /// <summary>For participants with an external id: true to register them although they cancelled.</summary>
     [Id(0)]
@@ -135,7 +141,8 @@ public sealed partial record RegistrationView(
     string? PrivateCode = null,
     string? Meeting = null,
     DateTimeOffset? DetailsUntil = null,
-    bool IsFromBefore = false)
+    bool IsFromBefore = false
+)
 {
     /// <summary>True if the participant was sent before, so that this request did not register them.</summary>
     [Id(0)]
@@ -182,15 +189,24 @@ public sealed partial record RegistrationView(
     public bool MailsNewLink { get; init; }
 
     /// <summary>Those of <see cref="Repeats"/> that are not in the list by themselves.</summary>
-    public ImmutableArray<RepeatedSignUp> SeatlessRepeats => Repeats.IsDefault ? [] : Repeats.RemoveAll(it => it.Registration is not null);
+    public ImmutableArray<RepeatedSignUp> SeatlessRepeats =>
+        Repeats.IsDefault ? [] : Repeats.RemoveAll(it => it.Registration is not null);
 
     /// <summary>True if the participant was there, also if they left the course afterwards.</summary>
     public bool HasAttended => State == RegistrationState.Attended || !Days.IsDefaultOrEmpty;
 
     /// <summary>Its changes, as webhooks of the organisers are notified of them.</summary>
-    public static ChangedThing Changes { get; } = new(
-        "registration", "/v1/activities/{activity}/registrations/{id}", "registration.cancelled", "registration.offered", "registration.seated")
-        { IsPrivate = true };
+    public static ChangedThing Changes { get; } =
+        new(
+            "registration",
+            "/v1/activities/{activity}/registrations/{id}",
+            "registration.cancelled",
+            "registration.offered",
+            "registration.seated"
+        )
+        {
+            IsPrivate = true,
+        };
 }
 
 /// <summary>What somebody sent who signed up again.</summary>
@@ -226,7 +242,15 @@ public sealed partial record RepeatedSignUp(int Party, string? Note, bool IsCanc
 /// <param name="Cause">The cause.</param>
 [GenerateSerializer, Immutable, Alias("seat-entry")]
 public sealed partial record SeatEntry(
-    long Version, int Index, DateTimeOffset At, RegistrationId Id, RegistrationState State, AttendanceMode Mode, int Party, SeatCause Cause);
+    long Version,
+    int Index,
+    DateTimeOffset At,
+    RegistrationId Id,
+    RegistrationState State,
+    AttendanceMode Mode,
+    int Party,
+    SeatCause Cause
+);
 
 /// <summary>A notification for a participant.</summary>
 /// <param name="Seq">The position in the global sequence of changes.</param>

@@ -18,7 +18,12 @@ public static class ScheduleAspectWords
         var words =
             from name in names
             where aspects.HasFlag(name.Aspect)
-            select language switch { "nn" => name.Nynorsk, "en" => name.English, _ => name.Bokmal };
+            select language switch
+            {
+                "nn" => name.Nynorsk,
+                "en" => name.English,
+                _ => name.Bokmal,
+            };
         return string.Join(", ", words);
     }
 }

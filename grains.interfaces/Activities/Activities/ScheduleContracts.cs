@@ -93,4 +93,8 @@ public sealed partial record DroppedDate(DateOnly Day, DateTimeOffset Starts, Da
 /// <param name="Dropped">The coming days that have left it.</param>
 /// <param name="DroppedFirstDay">Its first day, if that was dropped. It keeps the activity's own id, so that the others keep theirs.</param>
 [GenerateSerializer, Immutable, Alias("course-history")]
-public sealed partial record CourseHistory(ImmutableArray<HeldDay> Held, ImmutableArray<DroppedDate> Dropped, DateOnly? DroppedFirstDay = null);
+public sealed partial record CourseHistory(
+    ImmutableArray<HeldDay> Held,
+    ImmutableArray<DroppedDate> Dropped,
+    DateOnly? DroppedFirstDay = null
+);

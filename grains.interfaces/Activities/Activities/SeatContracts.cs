@@ -36,7 +36,13 @@ public sealed partial record SeatPlan(PoolPlan? Physical, PoolPlan? Digital, Mom
 /// <param name="ChoiceDays">For how many days participants can choose after a format change took their mode or seat.</param>
 /// <param name="RetentionDays">For how many days after the activity the participants' identities are kept.</param>
 [GenerateSerializer, Immutable, Alias("seat-rules")]
-public sealed partial record SeatRules(int LargestParty, int OfferHours, int MostPasses, int ChoiceDays, int RetentionDays)
+public sealed partial record SeatRules(
+    int LargestParty,
+    int OfferHours,
+    int MostPasses,
+    int ChoiceDays,
+    int RetentionDays
+)
 {
     /// <summary>The defaults: parties of up to 10, offers held for 48 hours, 3 skips, 7 days to choose, 90 days until identities are erased.</summary>
     public static SeatRules Usual { get; } = new(10, 48, 3, 7, 90);
@@ -54,6 +60,15 @@ public sealed partial record SeatRules(int LargestParty, int OfferHours, int Mos
 /// <param name="Repeated">Obsolete, and always 0. Source that was written for 0.5.0 names it.</param>
 [GenerateSerializer, Immutable, Alias("pool-view")]
 public sealed partial record PoolView(
-    AttendanceMode Mode, int? Capacity, int Taken, int Offered, int Waiting, ImmutableArray<SeatShare> Shares, int Attended = 0, int Held = 0,
+    AttendanceMode Mode,
+    int? Capacity,
+    int Taken,
+    int Offered,
+    int Waiting,
+    ImmutableArray<SeatShare> Shares,
+    int Attended = 0,
+    int Held = 0,
     [property: Obsolete("It is always 0.", DiagnosticId = "NETWORK0001")]
-    [property: EditorBrowsable(EditorBrowsableState.Never), JsonIgnore] int Repeated = 0);
+    [property: EditorBrowsable(EditorBrowsableState.Never), JsonIgnore]
+        int Repeated = 0
+);

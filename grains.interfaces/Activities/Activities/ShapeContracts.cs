@@ -50,7 +50,8 @@ public sealed partial record ShapeChange(
     Moment? Starts,
     Moment? Ends,
     Unanswered Unanswered,
-    [Text(2000, ErasedBy.Redaction, Public = true)] string Reason)
+    [Text(2000, ErasedBy.Redaction, Public = true)] string Reason
+)
 {
     /// <summary>The URL of the online meeting, saved before anybody is told. Null keeps it, and an empty text removes it.</summary>
     [Id(0)]
@@ -82,7 +83,13 @@ public sealed partial record ShapeChange(
 /// <param name="IsDryRun">True if nothing was changed.</param>
 [GenerateSerializer, Immutable, Alias("shape-outcome")]
 public sealed partial record ShapeOutcome(
-    ActivityView Activity, int Kept, int Asked, DateTimeOffset? ChooseUntil, ImmutableArray<ShapeConsequence> Consequences, bool IsDryRun)
+    ActivityView Activity,
+    int Kept,
+    int Asked,
+    DateTimeOffset? ChooseUntil,
+    ImmutableArray<ShapeConsequence> Consequences,
+    bool IsDryRun
+)
 {
     /// <summary>Of a dry run: the participants who would be told.</summary>
     [Id(0)]
@@ -98,4 +105,10 @@ public sealed partial record ShapeOutcome(
 /// <param name="HasToChoose">True if the participant has to choose.</param>
 [GenerateSerializer, Immutable, Alias("shape-consequence")]
 public sealed partial record ShapeConsequence(
-    RegistrationId Id, RegistrationState Was, AttendanceMode WasIn, RegistrationState State, AttendanceMode Mode, bool HasToChoose);
+    RegistrationId Id,
+    RegistrationState Was,
+    AttendanceMode WasIn,
+    RegistrationState State,
+    AttendanceMode Mode,
+    bool HasToChoose
+);

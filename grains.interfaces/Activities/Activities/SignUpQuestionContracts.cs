@@ -23,7 +23,8 @@ public enum SignUpQuestion
 public sealed partial record SignUpAnswers(
     [Text(300, ErasedBy.Deletion)] string? Food,
     bool? Overnight,
-    [Text(300, ErasedBy.Deletion)] string? Transport)
+    [Text(300, ErasedBy.Deletion)] string? Transport
+)
 {
     /// <summary>Returns the type's name only, so that logs never contain personal data.</summary>
     public override string ToString() => nameof(SignUpAnswers);

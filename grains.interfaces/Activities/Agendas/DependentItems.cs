@@ -11,7 +11,8 @@ public static class DependentItems
     /// <summary>Returns when they show all changes so far. Never throws: what fails here is repeated in the background.</summary>
     public static async Task CatchUp(IGrainFactory grains)
     {
-        const ConfigureAwaitOptions quietly = ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing;
+        const ConfigureAwaitOptions quietly =
+            ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing;
         await grains.HouseWatch.CatchUp(CancellationToken.None).ConfigureAwait(quietly);
     }
 

@@ -110,24 +110,38 @@ public sealed partial record AgendaSelection(DateOnly From, DateOnly Until)
     public bool WithDropped { get; init; }
 
     /// <summary>Everything that is not over, however far ahead.</summary>
-    public static AgendaSelection Coming(DateOnly today) => new(today, Latest) { IsFromNow = true, WithRoughTimes = true };
+    public static AgendaSelection Coming(DateOnly today) =>
+        new(today, Latest) { IsFromNow = true, WithRoughTimes = true };
 
     /// <summary>The days that the period of a selection touches. By default it begins today, and has no end.</summary>
-    public static AgendaSelection Of(Selection selection, DateOnly today) => new(
-        selection.From is { } from ? DayOf(from.UtcTicks) : today,
-        selection.To is { } to ? DayOf(to.UtcTicks - 1) : Latest)
-    {
-        Selection = selection,
-    };
+    public static AgendaSelection Of(Selection selection, DateOnly today) =>
+        new(
+            selection.From is { } from ? DayOf(from.UtcTicks) : today,
+            selection.To is { } to ? DayOf(to.UtcTicks - 1) : Latest
+        )
+        {
+            Selection = selection,
+        };
 
     /// <summary>What feeds show: the first date of each offering and activity in the period, by default from now on.</summary>
     public static AgendaSelection NextOfEach(Selection selection, DateOnly today) =>
-        Of(selection, today) with { IsFirstOfEach = true, IsFromNow = selection.From is null, WithRoughTimes = true, WithDropped = true };
+        Of(selection, today) with
+        {
+            IsFirstOfEach = true,
+            IsFromNow = selection.From is null,
+            WithRoughTimes = true,
+            WithDropped = true,
+        };
 
     private static DateOnly DayOf(long ticks)
     {
-        var local = TimeZoneInfo.ConvertTimeBySystemTimeZoneId(new DateTime(Math.Max(0, ticks), DateTimeKind.Utc), "Europe/Oslo");
-        return DateOnly.FromDayNumber(Math.Clamp(DateOnly.FromDateTime(local).DayNumber, Earliest.DayNumber, Latest.DayNumber));
+        var local = TimeZoneInfo.ConvertTimeBySystemTimeZoneId(
+            new DateTime(Math.Max(0, ticks), DateTimeKind.Utc),
+            "Europe/Oslo"
+        );
+        return DateOnly.FromDayNumber(
+            Math.Clamp(DateOnly.FromDateTime(local).DayNumber, Earliest.DayNumber, Latest.DayNumber)
+        );
     }
 }
 
@@ -141,9 +155,12 @@ public sealed partial record AgendaCursor(DateTimeOffset Starts, string Id)
 
     /// <summary>Reads what <see cref="Write"/> returns; null for any other text.</summary>
     public static AgendaCursor? Read(string? text) =>
-        text?.Split('_') is [var start, { Length: > 0 and <= LongestId } id] && id.All(it => char.IsAsciiLetterOrDigit(it) || it == '-')
-        && long.TryParse(start, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks) && ticks <= DateTime.MaxValue.Ticks
-            ? new(new(ticks, TimeSpan.Zero), id) : null;
+        text?.Split('_') is [var start, { Length: > 0 and <= LongestId } id]
+        && id.All(it => char.IsAsciiLetterOrDigit(it) || it == '-')
+        && long.TryParse(start, NumberStyles.None, CultureInfo.InvariantCulture, out var ticks)
+        && ticks <= DateTime.MaxValue.Ticks
+            ? new(new(ticks, TimeSpan.Zero), id)
+            : null;
 
     /// <summary>Returns it as a text that is safe in a URL.</summary>
     public string Write() => string.Create(CultureInfo.InvariantCulture, $"{Starts.UtcTicks}_{Id}");
@@ -162,7 +179,12 @@ public sealed partial record AgendaPlace(string Name, ImmutableArray<string> Oth
 /// <param name="Place">The place that was asked for; null if none was, or if it is none in Norway.</param>
 /// <param name="AnyTime">The offerings without dates, nearest first, if they were asked for.</param>
 [GenerateSerializer, Immutable, Alias("agenda-page")]
-public sealed partial record AgendaPage(ImmutableArray<Occurrence> Items, AgendaCursor? Next, AgendaPlace? Place, ImmutableArray<OfferingView> AnyTime);
+public sealed partial record AgendaPage(
+    ImmutableArray<Occurrence> Items,
+    AgendaCursor? Next,
+    AgendaPlace? Place,
+    ImmutableArray<OfferingView> AnyTime
+);
 
 /// <summary>A time that returns, as calendars have it: a first date with a rule, and the dates on which the agenda says something else.</summary>
 /// <param name="Number">Its position among the times of the offering.</param>
@@ -174,8 +196,14 @@ public sealed partial record AgendaPage(ImmutableArray<Occurrence> Items, Agenda
 /// <param name="Differing">Occurrences of the rule with another state than the series.</param>
 [GenerateSerializer, Immutable, Alias("offering-series")]
 public sealed partial record OfferingSeries(
-    int Number, WeeklyTime Time, DateTimeOffset Starts, DateTimeOffset Ends, DateTimeOffset? Until, ImmutableArray<DateTimeOffset> Without,
-    ImmutableArray<Occurrence> Differing);
+    int Number,
+    WeeklyTime Time,
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    DateTimeOffset? Until,
+    ImmutableArray<DateTimeOffset> Without,
+    ImmutableArray<Occurrence> Differing
+);
 
 /// <summary>An offering for a calendar.</summary>
 /// <param name="Offering">The offering.</param>
@@ -185,12 +213,19 @@ public sealed partial record OfferingSeries(
 /// <param name="Modified">When something last changed that its dates follow from.</param>
 [GenerateSerializer, Immutable, Alias("offering-calendar")]
 public sealed partial record OfferingCalendar(
-    OfferingView Offering, OccurrenceState State, ImmutableArray<OfferingSeries> Series, ImmutableArray<Occurrence> Others, DateTimeOffset Modified);
+    OfferingView Offering,
+    OccurrenceState State,
+    ImmutableArray<OfferingSeries> Series,
+    ImmutableArray<Occurrence> Others,
+    DateTimeOffset Modified
+);
 
 /// <summary>What a centre has coming without having said where it is, or who may come.</summary>
 [GenerateSerializer, Immutable, Alias("unclear-items")]
 public sealed partial record UnclearItems(
-    ImmutableArray<ActivityView> Activities, ImmutableArray<OfferingView> Offerings)
+    ImmutableArray<ActivityView> Activities,
+    ImmutableArray<OfferingView> Offerings
+)
 {
     /// <summary>Of each of its activities that asks people to ring first, the first such day.</summary>
     [Id(0)]
@@ -202,16 +237,20 @@ public sealed partial record UnclearItems(
 public interface IAgendaQueries : IGrainWithStringKey
 {
     /// <summary>Returns the public occurrences of a selection after a cursor, earliest first, at most <paramref name="limit"/>.</summary>
-    [Alias("read")] Task<AgendaPage> Read(AgendaSelection selection, AgendaCursor? after, int limit, CancellationToken cancellation);
+    [Alias("read")]
+    Task<AgendaPage> Read(AgendaSelection selection, AgendaCursor? after, int limit, CancellationToken cancellation);
 
     /// <summary>Returns the activities that were held, each once, latest first. Of the selection, only its centres and its venue count.</summary>
-    [Alias("held")] Task<AgendaPage> Held(AgendaSelection selection, AgendaCursor? before, int limit, CancellationToken cancellation);
+    [Alias("held")]
+    Task<AgendaPage> Held(AgendaSelection selection, AgendaCursor? before, int limit, CancellationToken cancellation);
 
     /// <summary>Returns the places of coming activities, as their organisers wrote them.</summary>
-    [Alias("venues")] Task<ImmutableArray<string>> Venues(CancellationToken cancellation);
+    [Alias("venues")]
+    Task<ImmutableArray<string>> Venues(CancellationToken cancellation);
 
     /// <summary>Returns all occurrences of an activity, at least one, also of an unlisted one; or <c>activity.not_found</c>.</summary>
-    [Alias("of-activity")] Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation);
+    [Alias("of-activity")]
+    Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation);
 
     /// <summary>Returns the days of these activities about which people should ring first.</summary>
     [Alias("in-doubt")]
@@ -219,20 +258,29 @@ public interface IAgendaQueries : IGrainWithStringKey
 
     /// <summary>Returns what a centre has during some days as its staff see it: also what is unchecked, unlisted or for members. Empty for others.</summary>
     [Alias("of-staff")]
-    Task<ImmutableArray<Occurrence>> OfStaff(Caller by, OrganisationId centre, DateOnly from, DateOnly until, CancellationToken cancellation);
+    Task<ImmutableArray<Occurrence>> OfStaff(
+        Caller by,
+        OrganisationId centre,
+        DateOnly from,
+        DateOnly until,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns a centre's offerings for calendars, without those that nobody has confirmed lately.</summary>
-    [Alias("calendar")] Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation);
+    [Alias("calendar")]
+    Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Returns an offering for calendars, or <c>offering.not_found</c>.</summary>
-    [Alias("calendar-of")] Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation);
+    [Alias("calendar-of")]
+    Task<Outcome<OfferingCalendar>> Calendar(OfferingId id, CancellationToken cancellation);
 
     /// <summary>Says whether people would find an activity at this place.</summary>
     [Alias("check-place")]
     Task<PlaceDoubt> CheckPlace(Location location, string? place, CancellationToken cancellation);
 
     /// <summary>Returns what a centre should say more about. Empty for others than its staff.</summary>
-    [Alias("unclear")] Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation);
+    [Alias("unclear")]
+    Task<UnclearItems> Unclear(Caller by, OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Returns whom a change would touch, earliest activity first. Empty for others than the centre's editors.</summary>
     [Alias("affected-by")]

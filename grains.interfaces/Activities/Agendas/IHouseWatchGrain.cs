@@ -13,7 +13,12 @@ namespace NetworkBackend.Agendas;
 /// <param name="Address">The centre's visiting address.</param>
 [GenerateSerializer, Immutable, Alias("watched-facts")]
 public sealed partial record WatchedFacts(
-    OrganisationId Centre, WeeklyTimes? Times, string? Town = null, string? Region = null, string? Address = null);
+    OrganisationId Centre,
+    WeeklyTimes? Times,
+    string? Town = null,
+    string? Region = null,
+    string? Address = null
+);
 
 /// <summary>A change to a centre's house or to an offering.</summary>
 /// <param name="Centre">The centre, or the offering's owner.</param>
@@ -23,24 +28,33 @@ public sealed partial record WatchedFacts(
 /// <param name="IsCorrection">True if staff have said that the address only has a new spelling.</param>
 [GenerateSerializer, Immutable, Alias("watched-change")]
 public sealed partial record WatchedChange(
-    OrganisationId Centre, OfferingId? Offering, WatchedFacts? Before, WatchedFacts? After, bool IsCorrection = false);
+    OrganisationId Centre,
+    OfferingId? Offering,
+    WatchedFacts? Before,
+    WatchedFacts? After,
+    bool IsCorrection = false
+);
 
 /// <summary>Passes changes of houses, names and offerings on to what depends on them. There is one.</summary>
 [Alias("house-watch"), GrainKey('c', "house-watch")]
 public interface IHouseWatchGrain : IGrainWithStringKey
 {
     /// <summary>Looks for changes now and every minute. Idempotent.</summary>
-    [Alias("start")] Task Start(CancellationToken cancellation);
+    [Alias("start")]
+    Task Start(CancellationToken cancellation);
 
     /// <summary>Looks for changes in the background.</summary>
-    [Alias("look-now")] Task LookNow(CancellationToken cancellation);
+    [Alias("look-now")]
+    Task LookNow(CancellationToken cancellation);
 
     /// <summary>Returns when all changes so far are passed on. Grains must not wait for this, because it calls them.</summary>
-    [Alias("catch-up")] Task CatchUp(CancellationToken cancellation);
+    [Alias("catch-up")]
+    Task CatchUp(CancellationToken cancellation);
 
     /// <summary>
     /// Says, before a change is saved, whether its address is only a new spelling, of which nobody is told. The last answer counts.
     /// Does nothing for others than the centre's editors.
     /// </summary>
-    [Alias("mark-correction")] Task MarkCorrection(Caller by, PlannedChange planned, bool isCorrection, CancellationToken cancellation);
+    [Alias("mark-correction")]
+    Task MarkCorrection(Caller by, PlannedChange planned, bool isCorrection, CancellationToken cancellation);
 }

@@ -29,7 +29,12 @@ public enum MentionState
 /// <param name="IsWeekly">True if it follows from an offering's usual times alone.</param>
 [GenerateSerializer, Immutable, Alias("hosted-day")]
 public sealed partial record HostedDay(
-    DateTimeOffset Starts, DateTimeOffset Ends, bool IsCancelled, bool IsDespiteClosing, bool IsWeekly = false);
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    bool IsCancelled,
+    bool IsDespiteClosing,
+    bool IsWeekly = false
+);
 
 /// <summary>Another organisation's activity or offering that names this one as a partner, or names its house.</summary>
 /// <param name="Key">Stands for the item without giving its link away.</param>
@@ -98,14 +103,31 @@ public interface IMentionsGrain : IGrainWithStringKey
     /// <summary>
     /// Returns all mentions, or those in one state: unanswered first, then the latest. For its staff.
     /// </summary>
-    [Alias("list")] Task<ImmutableArray<Mention>> List(
-        Caller by, OrganisationId organisation, MentionState? state, CancellationToken cancellation);
+    [Alias("list")]
+    Task<ImmutableArray<Mention>> List(
+        Caller by,
+        OrganisationId organisation,
+        MentionState? state,
+        CancellationToken cancellation
+    );
 
     /// <summary>Agrees or says no. Does nothing if the item no longer names it. For its editors. Idempotent.</summary>
-    [Alias("answer")] Task<Refusal?> Answer(
-        Command command, OrganisationId organisation, string key, bool agrees, CancellationToken cancellation);
+    [Alias("answer")]
+    Task<Refusal?> Answer(
+        Command command,
+        OrganisationId organisation,
+        string key,
+        bool agrees,
+        CancellationToken cancellation
+    );
 
     /// <summary>Agrees like <see cref="Answer"/>, but is refused as stale after a further change.</summary>
-    [Alias("agree")] Task<Refusal?> Agree(
-        Command command, OrganisationId organisation, string key, int changesSeen, CancellationToken cancellation);
+    [Alias("agree")]
+    Task<Refusal?> Agree(
+        Command command,
+        OrganisationId organisation,
+        string key,
+        int changesSeen,
+        CancellationToken cancellation
+    );
 }

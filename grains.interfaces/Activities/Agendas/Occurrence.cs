@@ -94,7 +94,14 @@ public enum TimePrecision
 /// <param name="IsNamed">True if the venue says by itself where it is, so that a map finds it. A room's name does not.</param>
 /// <param name="IsElsewhere">True for an offering whose address is another than its centre's.</param>
 [GenerateSerializer, Immutable, Alias("occurrence-place")]
-public sealed partial record OccurrencePlace(string? Town, string? Venue, string? Address, bool IsOnline, bool IsNamed = false, bool IsElsewhere = false)
+public sealed partial record OccurrencePlace(
+    string? Town,
+    string? Venue,
+    string? Address,
+    bool IsOnline,
+    bool IsNamed = false,
+    bool IsElsewhere = false
+)
 {
     /// <summary>The centre in whose house an activity is; null if it is elsewhere, or if that would be a guess.</summary>
     [Id(0)]
@@ -113,7 +120,13 @@ public sealed partial record OccurrencePlace(string? Town, string? Venue, string
 /// <param name="Way">What somebody does to take part.</param>
 [GenerateSerializer, Immutable, Alias("occurrence")]
 public sealed partial record Occurrence(
-    string Id, DateTimeOffset Starts, DateTimeOffset Ends, ImmutableArray<OrganisationId> Centres, OccurrencePlace Place, WayToJoin Way)
+    string Id,
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    ImmutableArray<OrganisationId> Centres,
+    OccurrencePlace Place,
+    WayToJoin Way
+)
 {
     /// <summary>The offering of which it is a date.</summary>
     [Id(0)]
@@ -177,5 +190,9 @@ public sealed partial record Occurrence(
 
     /// <summary>The member organisations that organise it. One that owns it is the first of <see cref="Centres"/>, too.</summary>
     public ImmutableArray<OrganisationId> Members() =>
-        [.. (Activity?.Members ?? []).Where(it => it.Consent is ConsentState.Owner or ConsentState.Accepted).Select(it => it.Id)];
+        [
+            .. (Activity?.Members ?? [])
+                .Where(it => it.Consent is ConsentState.Owner or ConsentState.Accepted)
+                .Select(it => it.Id),
+        ];
 }

@@ -19,9 +19,16 @@ namespace NetworkBackend.Agendas;
 /// <param name="IsResumed">True if the offering becomes public with these times.</param>
 [GenerateSerializer, Immutable, Alias("planned-change")]
 public sealed partial record PlannedChange(
-    OrganisationId Centre, OfferingId? Offering = null, WeeklyTimes? Times = null, CentreProfile? Profile = null,
-    WeeklyException? Added = null, Overlap Overlap = Overlap.Ask, ImmutableArray<DateOnly>? ClosedDays = null,
-    bool GoesOn = false, bool IsResumed = false);
+    OrganisationId Centre,
+    OfferingId? Offering = null,
+    WeeklyTimes? Times = null,
+    CentreProfile? Profile = null,
+    WeeklyException? Added = null,
+    Overlap Overlap = Overlap.Ask,
+    ImmutableArray<DateOnly>? ClosedDays = null,
+    bool GoesOn = false,
+    bool IsResumed = false
+);
 
 /// <summary>An activity whose participants would be told of a change.</summary>
 /// <param name="Activity">The activity; null if it is unlisted, and the caller does not organise it.</param>

@@ -12,12 +12,13 @@ namespace NetworkBackend.Evaluations;
 public sealed partial record CommonQuestion(string Key, QuestionKind Kind, string Nb, string Nn, string En)
 {
     /// <summary>Returns the text in a language.</summary>
-    public string In(string language) => language switch
-    {
-        "nn" => Nn,
-        "en" => En,
-        _ => Nb,
-    };
+    public string In(string language) =>
+        language switch
+        {
+            "nn" => Nn,
+            "en" => En,
+            _ => Nb,
+        };
 }
 
 /// <summary>The bank of standard questions. Edits may improve the wording but never the meaning; a question with another meaning gets a new key.</summary>
@@ -26,15 +27,62 @@ public static class CommonQuestions
     /// <summary>All standard questions, in their usual order.</summary>
     public static ImmutableArray<CommonQuestion> All { get; } =
     [
-        new("overall", QuestionKind.Scale, "Alt i alt, hvor fornøyd er du?", "Alt i alt, kor nøgd er du?", "All in all, how satisfied are you?"),
-        new("useful", QuestionKind.Scale, "Hvor nyttig var innholdet for deg?", "Kor nyttig var innhaldet for deg?", "How useful was the content to you?"),
-        new("welcome", QuestionKind.Scale, "Kjente du deg trygg og velkommen?", "Kjende du deg trygg og velkomen?", "Did you feel safe and welcome?"),
-        new("heard", QuestionKind.Scale, "Fikk du sagt det du ville si?", "Fekk du sagt det du ville seie?", "Could you say what you wanted to say?"),
-        new("influence", QuestionKind.Scale, "Kunne du påvirke det som skjedde?", "Kunne du påverke det som skjedde?", "Could you influence what happened?"),
-        new("access", QuestionKind.Scale, "Var det lett å delta?", "Var det lett å delta?", "Was it easy to take part?"),
-        new("contacts", QuestionKind.Scale, "Fikk du kontakt med andre som du har nytte av?", "Fekk du kontakt med andre som du har nytte av?",
-            "Did you meet others who are of help to you?"),
-        new("recommend", QuestionKind.Scale, "Vil du anbefale andre å delta?", "Vil du tilrå andre å delta?", "Would you recommend others to take part?"),
+        new(
+            "overall",
+            QuestionKind.Scale,
+            "Alt i alt, hvor fornøyd er du?",
+            "Alt i alt, kor nøgd er du?",
+            "All in all, how satisfied are you?"
+        ),
+        new(
+            "useful",
+            QuestionKind.Scale,
+            "Hvor nyttig var innholdet for deg?",
+            "Kor nyttig var innhaldet for deg?",
+            "How useful was the content to you?"
+        ),
+        new(
+            "welcome",
+            QuestionKind.Scale,
+            "Kjente du deg trygg og velkommen?",
+            "Kjende du deg trygg og velkomen?",
+            "Did you feel safe and welcome?"
+        ),
+        new(
+            "heard",
+            QuestionKind.Scale,
+            "Fikk du sagt det du ville si?",
+            "Fekk du sagt det du ville seie?",
+            "Could you say what you wanted to say?"
+        ),
+        new(
+            "influence",
+            QuestionKind.Scale,
+            "Kunne du påvirke det som skjedde?",
+            "Kunne du påverke det som skjedde?",
+            "Could you influence what happened?"
+        ),
+        new(
+            "access",
+            QuestionKind.Scale,
+            "Var det lett å delta?",
+            "Var det lett å delta?",
+            "Was it easy to take part?"
+        ),
+        new(
+            "contacts",
+            QuestionKind.Scale,
+            "Fikk du kontakt med andre som du har nytte av?",
+            "Fekk du kontakt med andre som du har nytte av?",
+            "Did you meet others who are of help to you?"
+        ),
+        new(
+            "recommend",
+            QuestionKind.Scale,
+            "Vil du anbefale andre å delta?",
+            "Vil du tilrå andre å delta?",
+            "Would you recommend others to take part?"
+        ),
         new("best", QuestionKind.Text, "Hva var best?", "Kva var best?", "What was best?"),
         new("better", QuestionKind.Text, "Hva kan bli bedre?", "Kva kan bli betre?", "What could be better?"),
     ];

@@ -29,18 +29,26 @@ public enum QuestionKind
 /// <param name="Options">The options of a choice, 2 to 20 lines.</param>
 /// <param name="IsCommon">True for a standard question.</param>
 [GenerateSerializer, Immutable, Alias("evaluation-question")]
-public sealed partial record EvaluationQuestion(string Key, QuestionKind Kind, string Text, ImmutableArray<string> Options, bool IsCommon)
+public sealed partial record EvaluationQuestion(
+    string Key,
+    QuestionKind Kind,
+    string Text,
+    ImmutableArray<string> Options,
+    bool IsCommon
+)
 {
     /// <summary>Returns a standard question in a language, and the organisers' own as they wrote it.</summary>
-    public string TextIn(string language) => CommonQuestions.All.FirstOrDefault(it => IsCommon && it.Key == Key)?.In(language) ?? Text;
+    public string TextIn(string language) =>
+        CommonQuestions.All.FirstOrDefault(it => IsCommon && it.Key == Key)?.In(language) ?? Text;
 
     /// <summary>The highest number that can be answered; 0 for free text.</summary>
-    public int Highest => Kind switch
-    {
-        QuestionKind.Scale => 5,
-        QuestionKind.Choice => Options.Length,
-        _ => 0,
-    };
+    public int Highest =>
+        Kind switch
+        {
+            QuestionKind.Scale => 5,
+            QuestionKind.Choice => Options.Length,
+            _ => 0,
+        };
 }
 
 /// <summary>A question to include: a standard question by its key alone, or a custom one.</summary>
@@ -53,7 +61,8 @@ public sealed partial record PlannedQuestion(
     string Key,
     QuestionKind? Kind,
     [Text(300, ErasedBy.Nothing, Public = true)] string? Text,
-    [Text(200, ErasedBy.Nothing, MaxItems = 20, Public = true)] ImmutableArray<string> Options);
+    [Text(200, ErasedBy.Nothing, MaxItems = 20, Public = true)] ImmutableArray<string> Options
+);
 
 /// <summary>The request to set up an evaluation.</summary>
 /// <param name="Questions">1 to 50 questions with unique keys.</param>
@@ -73,11 +82,19 @@ public sealed partial record EvaluationPlan(ImmutableArray<PlannedQuestion> Ques
 /// <param name="Answered">The number of participants who have answered, for organisers.</param>
 [GenerateSerializer, Immutable, Alias("evaluation-view")]
 public sealed partial record EvaluationView(
-    ActivityId Activity, int Version, ImmutableArray<EvaluationQuestion> Questions, DateTimeOffset Until, int HiddenBelow, bool IsOpen, bool IsClosed,
-    int? Answered)
+    ActivityId Activity,
+    int Version,
+    ImmutableArray<EvaluationQuestion> Questions,
+    DateTimeOffset Until,
+    int HiddenBelow,
+    bool IsOpen,
+    bool IsClosed,
+    int? Answered
+)
 {
     /// <summary>Its changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new("evaluation", "/v1/activities/{id}/evaluation", "evaluation.changed", "evaluation.closed");
+    public static ChangedThing Changes { get; } =
+        new("evaluation", "/v1/activities/{id}/evaluation", "evaluation.changed", "evaluation.closed");
 }
 
 /// <summary>An answer to one question.</summary>
@@ -88,7 +105,8 @@ public sealed partial record EvaluationView(
 public sealed partial record EvaluationAnswer(
     string Key,
     int? Value,
-    [Text(10_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string? Text);
+    [Text(10_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string? Text
+);
 
 /// <summary>The results of one question.</summary>
 /// <param name="Question">The question.</param>
@@ -96,7 +114,12 @@ public sealed partial record EvaluationAnswer(
 /// <param name="Counts">The number of answers for each value, from 1; empty if hidden or for free text.</param>
 /// <param name="Texts">The free-text answers in an order that reveals nothing, for organisers.</param>
 [GenerateSerializer, Immutable, Alias("question-result")]
-public sealed partial record QuestionResult(EvaluationQuestion Question, int? Answered, ImmutableArray<int> Counts, ImmutableArray<string> Texts)
+public sealed partial record QuestionResult(
+    EvaluationQuestion Question,
+    int? Answered,
+    ImmutableArray<int> Counts,
+    ImmutableArray<string> Texts
+)
 {
     /// <summary>True if too few people answered.</summary>
     public bool IsHidden => Answered is null;
@@ -104,7 +127,8 @@ public sealed partial record QuestionResult(EvaluationQuestion Question, int? An
     /// <summary>The mean of a scale question; null for others or if hidden.</summary>
     public double? Mean => IsHidden || Question.Kind != QuestionKind.Scale ? null : MeanOf(Counts);
 
-    internal static double MeanOf(ImmutableArray<int> counts) => Math.Round(counts.Select((count, i) => (double)count * (i + 1)).Sum() / counts.Sum(), 2);
+    internal static double MeanOf(ImmutableArray<int> counts) =>
+        Math.Round(counts.Select((count, i) => (double)count * (i + 1)).Sum() / counts.Sum(), 2);
 }
 
 /// <summary>The results of an evaluation.</summary>
@@ -116,7 +140,13 @@ public sealed partial record QuestionResult(EvaluationQuestion Question, int? An
 /// <param name="IsFull">True if free-text answers are included.</param>
 [GenerateSerializer, Immutable, Alias("evaluation-results")]
 public sealed partial record EvaluationResults(
-    ActivityId Activity, int Version, int HiddenBelow, int? Answered, ImmutableArray<QuestionResult> Questions, bool IsFull);
+    ActivityId Activity,
+    int Version,
+    int HiddenBelow,
+    int? Answered,
+    ImmutableArray<QuestionResult> Questions,
+    bool IsFull
+);
 
 /// <summary>The results of a standard question for one activity.</summary>
 /// <param name="Activity">The activity.</param>
@@ -130,9 +160,16 @@ public sealed partial record EvaluationResults(
 /// <param name="Counts">The number of answers for each value, from 1.</param>
 [GenerateSerializer, Immutable, Alias("compared-result")]
 public sealed partial record ComparedResult(
-    ActivityId Activity, string Title, ActivityKind Kind, string? Series, NetworkId? Network, ImmutableArray<OrganisationId> Organisers, DateTimeOffset Dated,
+    ActivityId Activity,
+    string Title,
+    ActivityKind Kind,
+    string? Series,
+    NetworkId? Network,
+    ImmutableArray<OrganisationId> Organisers,
+    DateTimeOffset Dated,
     int Answered,
-    ImmutableArray<int> Counts)
+    ImmutableArray<int> Counts
+)
 {
     /// <summary>The mean of the scale.</summary>
     public double Mean => QuestionResult.MeanOf(Counts);

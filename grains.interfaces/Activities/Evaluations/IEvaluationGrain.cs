@@ -18,10 +18,17 @@ public interface IEvaluationGrain : IActsWhenDue
     /// Sets up the evaluation. <paramref name="basedOn"/> is the expected version; 0 creates it. For organisers. After the first answer, only the deadline can
     /// change.
     /// </summary>
-    [Alias("plan")] Task<Outcome<EvaluationView>> Plan(Command command, int basedOn, EvaluationPlan plan, CancellationToken cancellation);
+    [Alias("plan")]
+    Task<Outcome<EvaluationView>> Plan(
+        Command command,
+        int basedOn,
+        EvaluationPlan plan,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the evaluation, or <c>evaluation.not_found</c>. For everybody who may see the activity.</summary>
-    [Alias("get")] Task<Outcome<EvaluationView>> Get(Caller by, CancellationToken cancellation);
+    [Alias("get")]
+    Task<Outcome<EvaluationView>> Get(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Creates one-time codes to hand out; each allows one answer without an API key. For organisers. Repeating the command returns the same codes.
@@ -29,7 +36,8 @@ public interface IEvaluationGrain : IActsWhenDue
     /// <param name="command">The command.</param>
     /// <param name="count">The number of codes, 1 to 1,000.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("make-codes")] Task<Outcome<ImmutableArray<string>>> MakeCodes(Command command, int count, CancellationToken cancellation);
+    [Alias("make-codes")]
+    Task<Outcome<ImmutableArray<string>>> MakeCodes(Command command, int count, CancellationToken cancellation);
 
     /// <summary>
     /// Records an answer between the start of the activity and the close of the evaluation, once per registration with a seat, or once per code. A second
@@ -39,34 +47,56 @@ public interface IEvaluationGrain : IActsWhenDue
     /// <param name="code">The one-time code as typed; null to use the caller's own seat.</param>
     /// <param name="answers">Answers to some or all questions, at most one for each.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("answer")] Task<Outcome<EvaluationView>> Answer(
-        Command command, string? code, ImmutableArray<EvaluationAnswer> answers, CancellationToken cancellation);
+    [Alias("answer")]
+    Task<Outcome<EvaluationView>> Answer(
+        Command command,
+        string? code,
+        ImmutableArray<EvaluationAnswer> answers,
+        CancellationToken cancellation
+    );
 
     /// <summary>Closes the evaluation permanently and releases the results. For organisers. Idempotent.</summary>
-    [Alias("close")] Task<Outcome<EvaluationView>> Close(Command command, CancellationToken cancellation);
+    [Alias("close")]
+    Task<Outcome<EvaluationView>> Close(Command command, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the results: to organisers once the evaluation is closed, to everybody once the activity is reported. Otherwise <c>evaluation.no_results</c>.
     /// </summary>
-    [Alias("results")] Task<Outcome<EvaluationResults>> Results(Caller by, CancellationToken cancellation);
+    [Alias("results")]
+    Task<Outcome<EvaluationResults>> Results(Caller by, CancellationToken cancellation);
 
     /// <summary>As <see cref="MakeCodes"/>, and opens the usual evaluation in the same transaction if there is none.</summary>
-    [Alias("hand-out-codes")] Task<Outcome<ImmutableArray<string>>> HandOutCodes(Command command, int count, CancellationToken cancellation);
+    [Alias("hand-out-codes")]
+    Task<Outcome<ImmutableArray<string>>> HandOutCodes(Command command, int count, CancellationToken cancellation);
 
     /// <summary>Called by the activity after <see cref="IActivityGrain.HoldAndAsk"/>, with what its owner sees. Safe to repeat.</summary>
-    [Alias("open-usual")] Task OpenUsual(Caller by, ActivityView activity, ActivityStanding standing, CancellationToken cancellation);
+    [Alias("open-usual")]
+    Task OpenUsual(Caller by, ActivityView activity, ActivityStanding standing, CancellationToken cancellation);
 
     /// <summary>As <see cref="OpenUsual"/>, but asks the activity, which therefore must not wait for it.</summary>
-    [Alias("ask-participants")] Task AskParticipants(OrganisationId owner, CancellationToken cancellation);
+    [Alias("ask-participants")]
+    Task AskParticipants(OrganisationId owner, CancellationToken cancellation);
 
     /// <summary>Erases free-text answers of a closed evaluation. The counts stay. For organisers. Idempotent.</summary>
     /// <param name="command">The command.</param>
     /// <param name="text">The answer as the results have it; null for all, also those that too few gave to be shown.</param>
     /// <param name="reason">Why, for the audit log.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("redact")] Task<Outcome<EvaluationResults>> Redact(Command command, string? text, string reason, CancellationToken cancellation);
+    [Alias("redact")]
+    Task<Outcome<EvaluationResults>> Redact(
+        Command command,
+        string? text,
+        string reason,
+        CancellationToken cancellation
+    );
 
     /// <summary>As <see cref="Redact"/> for some words or phrases of one answer. Each becomes <c>[…]</c>, and the rest stays.</summary>
-    [Alias("redact-words")] Task<Outcome<EvaluationResults>> RedactWords(
-        Command command, string text, ImmutableArray<string> words, string reason, CancellationToken cancellation);
+    [Alias("redact-words")]
+    Task<Outcome<EvaluationResults>> RedactWords(
+        Command command,
+        string text,
+        ImmutableArray<string> words,
+        string reason,
+        CancellationToken cancellation
+    );
 }

@@ -9,5 +9,10 @@ public interface IEvaluationQueries : IGrainWithStringKey
 {
     /// <summary>Returns the results of one question for reported activities, latest activity first, after a cursor.</summary>
     [Alias("compare")]
-    Task<ImmutableArray<ComparedResult>> Compare(ComparisonFilter filter, ActivityCursor? before, int limit, CancellationToken cancellation);
+    Task<ImmutableArray<ComparedResult>> Compare(
+        ComparisonFilter filter,
+        ActivityCursor? before,
+        int limit,
+        CancellationToken cancellation
+    );
 }

@@ -13,11 +13,21 @@ public static class EarlierOfferingRecords
     /// <summary>The positions of 0.5.0.</summary>
     [Obsolete("Read the properties by name.")]
     public static void Deconstruct(
-        this OfferingFacts record, out OfferingKind kind, out ImmutableArray<UpdateText> texts,
-        out ImmutableArray<string> topics, out ImmutableArray<ForWhom> forWhom, out ImmutableArray<string> languages,
-        out string? price, out WeeklyTimes times, out OfferingAccess access, out OfferingPlace place,
-        out string? firstTime, out DateOnly? @checked, out ImmutableArray<NetworkId>? membersOf,
-        out ImmutableArray<string>? tags)
+        this OfferingFacts record,
+        out OfferingKind kind,
+        out ImmutableArray<UpdateText> texts,
+        out ImmutableArray<string> topics,
+        out ImmutableArray<ForWhom> forWhom,
+        out ImmutableArray<string> languages,
+        out string? price,
+        out WeeklyTimes times,
+        out OfferingAccess access,
+        out OfferingPlace place,
+        out string? firstTime,
+        out DateOnly? @checked,
+        out ImmutableArray<NetworkId>? membersOf,
+        out ImmutableArray<string>? tags
+    )
     {
         kind = record.Kind;
         texts = record.Texts;
@@ -37,8 +47,12 @@ public static class EarlierOfferingRecords
     /// <summary>The positions of 0.5.0.</summary>
     [Obsolete("Read the properties by name.")]
     public static void Deconstruct(
-        this OfferingPlace record, out string? town, out string? venue, out string? address,
-        out ImmutableArray<Facility> facilities)
+        this OfferingPlace record,
+        out string? town,
+        out string? venue,
+        out string? address,
+        out ImmutableArray<Facility> facilities
+    )
     {
         town = record.Town;
         venue = record.Venue;

@@ -14,62 +14,97 @@ namespace NetworkBackend.Offerings;
 public interface IOfferingGrain : IActsWhenDue, IRemovableFromNetwork
 {
     /// <summary>Creates the offering, as a draft or published. For the centre's editors. Idempotent.</summary>
-    [Alias("create")] Task<Outcome<OfferingView>> Create(
-        Command command, OrganisationId owner, OfferingFacts facts, bool publish, CancellationToken cancellation);
+    [Alias("create")]
+    Task<Outcome<OfferingView>> Create(
+        Command command,
+        OrganisationId owner,
+        OfferingFacts facts,
+        bool publish,
+        CancellationToken cancellation
+    );
 
     /// <summary>Replaces what is said about it, with the dates that differ. A date with its own times does not outlive its series. Idempotent.</summary>
-    [Alias("change")] Task<Outcome<OfferingView>> Change(Command command, OfferingFacts facts, CancellationToken cancellation);
+    [Alias("change")]
+    Task<Outcome<OfferingView>> Change(Command command, OfferingFacts facts, CancellationToken cancellation);
 
     /// <summary>As <see cref="Change"/>, and also after it has ended if only texts differ. It stays ended.</summary>
-    [Alias("correct")] Task<Outcome<OfferingView>> Correct(Command command, OfferingFacts facts, CancellationToken cancellation);
+    [Alias("correct")]
+    Task<Outcome<OfferingView>> Correct(Command command, OfferingFacts facts, CancellationToken cancellation);
 
     /// <summary>As <see cref="Change"/>, but the stored dates that differ stay, whichever the facts have.</summary>
-    [Alias("change-series")] Task<Outcome<OfferingView>> ChangeSeries(Command command, OfferingFacts facts, CancellationToken cancellation);
+    [Alias("change-series")]
+    Task<Outcome<OfferingView>> ChangeSeries(Command command, OfferingFacts facts, CancellationToken cancellation);
 
     /// <summary>As <see cref="ChangeSeries"/>, and publishes it in the same transaction.</summary>
-    [Alias("change-and-publish")] Task<Outcome<OfferingView>> ChangeAndPublish(Command command, OfferingFacts facts, CancellationToken cancellation);
+    [Alias("change-and-publish")]
+    Task<Outcome<OfferingView>> ChangeAndPublish(Command command, OfferingFacts facts, CancellationToken cancellation);
 
     /// <summary>
     /// Erases all texts of an offering that has ended. The reason takes the place of its description.
     /// Its counts stay. Idempotent.
     /// </summary>
-    [Alias("redact")] Task<Outcome<OfferingView>> Redact(Command command, string reason, CancellationToken cancellation);
+    [Alias("redact")]
+    Task<Outcome<OfferingView>> Redact(Command command, string reason, CancellationToken cancellation);
 
     /// <summary>Adds a time on one day to those that it has then. Idempotent.</summary>
-    [Alias("add-time")] Task<Outcome<OfferingView>> AddTime(Command command, DateOnly date, TimeOfDay time, CancellationToken cancellation);
+    [Alias("add-time")]
+    Task<Outcome<OfferingView>> AddTime(Command command, DateOnly date, TimeOfDay time, CancellationToken cancellation);
 
     /// <summary>Publishes it, pauses it, or ends it. Idempotent.</summary>
-    [Alias("move")] Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation);
+    [Alias("move")]
+    Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation);
 
     /// <summary>Cancels one date, or gives it other times. No other date changes. Idempotent.</summary>
-    [Alias("change-date")] Task<Outcome<OfferingView>> ChangeDate(Command command, WeeklyException date, CancellationToken cancellation);
+    [Alias("change-date")]
+    Task<Outcome<OfferingView>> ChangeDate(Command command, WeeklyException date, CancellationToken cancellation);
 
     /// <summary>Says whether it goes on during these days although its centre is closed. Their times stay. Idempotent.</summary>
-    [Alias("go-on")] Task<Outcome<OfferingView>> GoOn(Command command, ImmutableArray<DateOnly> days, bool goesOn, CancellationToken cancellation);
+    [Alias("go-on")]
+    Task<Outcome<OfferingView>> GoOn(
+        Command command,
+        ImmutableArray<DateOnly> days,
+        bool goesOn,
+        CancellationToken cancellation
+    );
 
     /// <summary>Notes how many people came on a day that is not in the future. Idempotent.</summary>
-    [Alias("count")] Task<Outcome<OfferingView>> Count(Command command, DateOnly date, int people, CancellationToken cancellation);
+    [Alias("count")]
+    Task<Outcome<OfferingView>> Count(Command command, DateOnly date, int people, CancellationToken cancellation);
 
     /// <summary>The same for several days: all or none.</summary>
-    [Alias("count-days")] Task<Outcome<OfferingView>> CountDays(Command command, ImmutableArray<OfferingCount> counts, CancellationToken cancellation);
+    [Alias("count-days")]
+    Task<Outcome<OfferingView>> CountDays(
+        Command command,
+        ImmutableArray<OfferingCount> counts,
+        CancellationToken cancellation
+    );
 
     /// <summary>Lets the date be as in other weeks again, and forgets how many came. Idempotent.</summary>
-    [Alias("restore-date")] Task<Outcome<OfferingView>> RestoreDate(Command command, DateOnly date, CancellationToken cancellation);
+    [Alias("restore-date")]
+    Task<Outcome<OfferingView>> RestoreDate(Command command, DateOnly date, CancellationToken cancellation);
 
     /// <summary>Confirms that all of it is still right today. Idempotent.</summary>
-    [Alias("check")] Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation);
+    [Alias("check")]
+    Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation);
 
     /// <summary>Says whether it may be in a centre's house. For that centre's editors. Idempotent.</summary>
     [Alias("answer-as-host")]
     Task<Outcome<bool>> AnswerAsHost(
-        Command command, OrganisationId centre, bool agrees, CancellationToken cancellation);
+        Command command,
+        OrganisationId centre,
+        bool agrees,
+        CancellationToken cancellation
+    );
 
     /// <summary>Takes the new town and address of a centre, if it is in that centre's house. Idempotent.</summary>
-    [Alias("follow")] Task Follow(Command command, WatchedChange change, CancellationToken cancellation);
+    [Alias("follow")]
+    Task Follow(Command command, WatchedChange change, CancellationToken cancellation);
 
     /// <summary>Returns the offering, or <c>offering.not_found</c> if the caller may not see it.</summary>
-    [Alias("get")] Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation);
+    [Alias("get")]
+    Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns true if everybody can see it, or once could.</summary>
-    [Alias("has-been-public")] Task<bool> HasBeenPublic(CancellationToken cancellation);
+    [Alias("has-been-public")]
+    Task<bool> HasBeenPublic(CancellationToken cancellation);
 }

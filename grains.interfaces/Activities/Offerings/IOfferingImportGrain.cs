@@ -34,14 +34,28 @@ public interface IOfferingImportGrain : IGrainWithStringKey
     /// Once begun, it goes on without its caller. After a crash, the same list adds only what is missing.
     /// </summary>
     /// <returns>One result for each offering, in the same order.</returns>
-    [Alias("import"), ResponseTimeout("00:01:00")] Task<ImmutableArray<Outcome<OfferingView>>> Import(
-        Command command, ImmutableArray<ListedOffering> list, bool publish, CancellationToken cancellation);
+    [Alias("import"), ResponseTimeout("00:01:00")]
+    Task<ImmutableArray<Outcome<OfferingView>>> Import(
+        Command command,
+        ImmutableArray<ListedOffering> list,
+        bool publish,
+        CancellationToken cancellation
+    );
 
     /// <summary>The same for one offering. Its command is that of <see cref="IOfferingGrain.Create"/>.</summary>
-    [Alias("add"), ResponseTimeout("00:01:00")] Task<Outcome<OfferingView>> Add(
-        Command command, ListedOffering offering, bool publish, CancellationToken cancellation);
+    [Alias("add"), ResponseTimeout("00:01:00")]
+    Task<Outcome<OfferingView>> Add(
+        Command command,
+        ListedOffering offering,
+        bool publish,
+        CancellationToken cancellation
+    );
 
     /// <summary>Compares a list with the offerings that the caller may see. It only reads, so it waits for no import.</summary>
-    [Alias("compare"), AlwaysInterleave] Task<ImmutableArray<OfferingMatch>> Compare(
-        Caller by, ImmutableArray<OfferingFacts> list, CancellationToken cancellation);
+    [Alias("compare"), AlwaysInterleave]
+    Task<ImmutableArray<OfferingMatch>> Compare(
+        Caller by,
+        ImmutableArray<OfferingFacts> list,
+        CancellationToken cancellation
+    );
 }

@@ -15,10 +15,24 @@ public interface IOfferingQueries : IGrainWithStringKey
     /// <param name="after">The cursor; null for the first page.</param>
     /// <param name="limit">The maximum number.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("list")] Task<ImmutableArray<OfferingView>> List(Caller by, OrganisationId? centre, string? after, int limit, CancellationToken cancellation);
+    [Alias("list")]
+    Task<ImmutableArray<OfferingView>> List(
+        Caller by,
+        OrganisationId? centre,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>The same for the centres, regions, topics, tags and kinds of a selection.</summary>
-    [Alias("select")] Task<ImmutableArray<OfferingView>> Select(Caller by, Selection selection, string? after, int limit, CancellationToken cancellation);
+    [Alias("select")]
+    Task<ImmutableArray<OfferingView>> Select(
+        Caller by,
+        Selection selection,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the offerings of a centre that the caller may see, with their dates.</summary>
     /// <param name="by">The caller.</param>
@@ -27,6 +41,13 @@ public interface IOfferingQueries : IGrainWithStringKey
     /// <param name="days">The number of days from then on.</param>
     /// <param name="limit">The maximum number of dates of each offering. Cancelled ones count.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("days-of")] Task<OfferingDays> DaysOf(
-        Caller by, OrganisationId centre, DateTimeOffset from, int days, int limit, CancellationToken cancellation);
+    [Alias("days-of")]
+    Task<OfferingDays> DaysOf(
+        Caller by,
+        OrganisationId centre,
+        DateTimeOffset from,
+        int days,
+        int limit,
+        CancellationToken cancellation
+    );
 }

@@ -99,7 +99,8 @@ public sealed partial record OfferingPlace(
     [Text(200, ErasedBy.Change, Public = true)] string? Venue,
     [Text(300, ErasedBy.Change, Public = true)] string? Address,
     ImmutableArray<Facility> Facilities,
-    Location? Location = null);
+    Location? Location = null
+);
 
 /// <summary>What a centre says about an offering.</summary>
 /// <param name="Kind">Its type.</param>
@@ -131,8 +132,9 @@ public sealed partial record OfferingFacts(
     DateOnly? Checked = null,
     ImmutableArray<NetworkId>? MembersOf = null,
     [Text(60, ErasedBy.Nothing, MaxItems = 50, Kind = TextKind.Key, Public = true, KeptIfOmitted = true)]
-    ImmutableArray<string>? Tags = null,
-    ImmutableArray<NetworkId>? ShownIn = null);
+        ImmutableArray<string>? Tags = null,
+    ImmutableArray<NetworkId>? ShownIn = null
+);
 
 /// <summary>How many people came on a day.</summary>
 /// <param name="Day">The day.</param>
@@ -158,8 +160,15 @@ public sealed partial record OfferingYear(int Year, int People, int Days);
 /// <param name="Counts">How many people came on each day, earliest first; empty for callers who are not of its centre.</param>
 [GenerateSerializer, Immutable, Alias("offering-view")]
 public sealed partial record OfferingView(
-    OfferingId Id, long Version, OrganisationId Owner, OfferingState State, OfferingFacts Facts, DateTimeOffset Changed,
-    ImmutableArray<OfferingYear> Years, ImmutableArray<OfferingCount> Counts)
+    OfferingId Id,
+    long Version,
+    OrganisationId Owner,
+    OfferingState State,
+    OfferingFacts Facts,
+    DateTimeOffset Changed,
+    ImmutableArray<OfferingYear> Years,
+    ImmutableArray<OfferingCount> Counts
+)
 {
     /// <summary>After so many days, the desk asks whether everything is still right.</summary>
     public const int DaysUntilCheck = 90;
@@ -168,21 +177,23 @@ public sealed partial record OfferingView(
     public const int DaysUntilDoubt = 180;
 
     /// <summary>Its changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new("offering", "/v1/offerings/{id}", "offering.changed", "offering.ended", "offering.published");
+    public static ChangedThing Changes { get; } =
+        new("offering", "/v1/offerings/{id}", "offering.changed", "offering.ended", "offering.published");
 
     /// <summary>True if the centre in whose house it is has said no.</summary>
     [Id(0)]
     public bool IsHouseDeclined { get; init; }
 
     /// <summary>What somebody does to take part.</summary>
-    public WayToJoin Way => Facts switch
-    {
-        { Access: OfferingAccess.WalkIn, Place: { Town: null, Venue: null } } => WayToJoin.Call,
-        { Access: OfferingAccess.WalkIn } => WayToJoin.WalkIn,
-        { Access: OfferingAccess.SignUp } => WayToJoin.SignUp,
-        { Access: OfferingAccess.Referral } => WayToJoin.Referral,
-        _ => WayToJoin.ContactFirst,
-    };
+    public WayToJoin Way =>
+        Facts switch
+        {
+            { Access: OfferingAccess.WalkIn, Place: { Town: null, Venue: null } } => WayToJoin.Call,
+            { Access: OfferingAccess.WalkIn } => WayToJoin.WalkIn,
+            { Access: OfferingAccess.SignUp } => WayToJoin.SignUp,
+            { Access: OfferingAccess.Referral } => WayToJoin.Referral,
+            _ => WayToJoin.ContactFirst,
+        };
 
     /// <summary>Whom it is for, also by its tags; empty for everybody.</summary>
     public ImmutableArray<ForWhom> ForWhom() =>

@@ -13,35 +13,56 @@ namespace NetworkBackend.Proceedings;
 public interface IProceedingsGrain : IGrainWithStringKey
 {
     /// <summary>Writes a text. <paramref name="basedOn"/> is its expected version; 0 creates it. For organisers. Idempotent.</summary>
-    [Alias("write")] Task<Outcome<PartView>> Write(Command command, PartId part, int basedOn, PartText text, CancellationToken cancellation);
+    [Alias("write")]
+    Task<Outcome<PartView>> Write(
+        Command command,
+        PartId part,
+        int basedOn,
+        PartText text,
+        CancellationToken cancellation
+    );
 
     /// <summary>Erases earlier versions of a text permanently, and returns the current one. For organisers. Idempotent.</summary>
-    [Alias("redact")] Task<Outcome<PartView>> Redact(Command command, PartRedaction redaction, CancellationToken cancellation);
+    [Alias("redact")]
+    Task<Outcome<PartView>> Redact(Command command, PartRedaction redaction, CancellationToken cancellation);
 
     /// <summary>
     /// Returns one version of a text; the newest by default. Outside the organisers, only the version that the report published and later ones exist, and
     /// before the report only the newest.
     /// </summary>
-    [Alias("get")] Task<Outcome<PartView>> Get(Caller by, PartId part, int? version, CancellationToken cancellation);
+    [Alias("get")]
+    Task<Outcome<PartView>> Get(Caller by, PartId part, int? version, CancellationToken cancellation);
 
     /// <summary>Returns the versions of a text that the caller may see, oldest first, after a cursor.</summary>
-    [Alias("versions")] Task<Outcome<ImmutableArray<PartVersion>>> Versions(Caller by, PartId part, int after, int limit, CancellationToken cancellation);
+    [Alias("versions")]
+    Task<Outcome<ImmutableArray<PartVersion>>> Versions(
+        Caller by,
+        PartId part,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns all group work questions with their tables, by number.</summary>
-    [Alias("group-work")] Task<Outcome<ImmutableArray<PartSummary>>> GroupWork(Caller by, CancellationToken cancellation);
+    [Alias("group-work")]
+    Task<Outcome<ImmutableArray<PartSummary>>> GroupWork(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns the minutes and the number of approvals.</summary>
-    [Alias("minutes")] Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation);
+    [Alias("minutes")]
+    Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation);
 
     /// <summary>Approves the minutes in the version that was read. For participants with a seat, after the activity was held. Idempotent.</summary>
     /// <param name="command">The command.</param>
     /// <param name="hash">The hash of the version that was read.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("agree")] Task<Outcome<MinutesView>> Agree(Command command, string hash, CancellationToken cancellation);
+    [Alias("agree")]
+    Task<Outcome<MinutesView>> Agree(Command command, string hash, CancellationToken cancellation);
 
     /// <summary>Returns all texts as one document. For the organisers' staff; public once the activity is reported. Equal state gives equal bytes.</summary>
-    [Alias("report")] Task<Outcome<ActivityFile>> Report(Caller by, ActivityFileFormat format, CancellationToken cancellation);
+    [Alias("report")]
+    Task<Outcome<ActivityFile>> Report(Caller by, ActivityFileFormat format, CancellationToken cancellation);
 
     /// <summary>Returns a text for reuse elsewhere. For organisers; public once the text is.</summary>
-    [Alias("quote")] Task<Outcome<QuotedPart>> Quote(Caller by, PartId part, int? version, CancellationToken cancellation);
+    [Alias("quote")]
+    Task<Outcome<QuotedPart>> Quote(Caller by, PartId part, int? version, CancellationToken cancellation);
 }

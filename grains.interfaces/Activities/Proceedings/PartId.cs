@@ -12,7 +12,8 @@ namespace NetworkBackend.Proceedings;
 [IdFormat(
     "minutes, groupwork/{question}, or groupwork/{question}/tables/{table}",
     "^(minutes|groupwork/[1-9][0-9]{0,2}(/tables/[1-9][0-9]{0,2})?)$",
-    "groupwork/1/tables/3")]
+    "groupwork/1/tables/3"
+)]
 public readonly partial record struct PartId(string Value)
 {
     /// <summary>The highest number of a question, and of a table of one question. Both count from 1.</summary>
@@ -25,10 +26,12 @@ public readonly partial record struct PartId(string Value)
     public static PartId Minutes { get; } = new("minutes");
 
     /// <summary>Returns the id of a group work question with its summary.</summary>
-    public static PartId OfQuestion(int number) => new(string.Create(CultureInfo.InvariantCulture, $"{Questions}{number}"));
+    public static PartId OfQuestion(int number) =>
+        new(string.Create(CultureInfo.InvariantCulture, $"{Questions}{number}"));
 
     /// <summary>Returns the id of one table's notes on a question.</summary>
-    public static PartId OfTable(int question, int table) => new(string.Create(CultureInfo.InvariantCulture, $"{Questions}{question}{Tables}{table}"));
+    public static PartId OfTable(int question, int table) =>
+        new(string.Create(CultureInfo.InvariantCulture, $"{Questions}{question}{Tables}{table}"));
 
     /// <summary>The question's number; null for the minutes.</summary>
     public int? Question => Numbers is [var question, ..] ? question : null;
@@ -40,8 +43,14 @@ public readonly partial record struct PartId(string Value)
     public static bool TryFrom(string? text, out PartId id)
     {
         id = text is null ? default : new(text);
-        return text is not null && (text == Minutes.Value
-            || (id.Numbers is { } numbers && id == (numbers is [var question, var table] ? OfTable(question, table) : OfQuestion(numbers[0]))));
+        return text is not null
+            && (
+                text == Minutes.Value
+                || (
+                    id.Numbers is { } numbers
+                    && id == (numbers is [var question, var table] ? OfTable(question, table) : OfQuestion(numbers[0]))
+                )
+            );
     }
 
     /// <summary>The question's number, followed by the table's number if there is one; null for other texts.</summary>
@@ -54,8 +63,12 @@ public readonly partial record struct PartId(string Value)
                 return null;
             }
 
-            var numbers = Value[Questions.Length..].Split(Tables).Select(
-                it => int.TryParse(it, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0).ToArray();
+            var numbers = Value[Questions.Length..]
+                .Split(Tables)
+                .Select(it =>
+                    int.TryParse(it, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0
+                )
+                .ToArray();
             return numbers.Length <= 2 && numbers.All(it => it is >= 1 and <= Last) ? numbers : null;
         }
     }

@@ -13,7 +13,8 @@ namespace NetworkBackend.Proceedings;
 [GenerateSerializer, Immutable, Alias("part-text")]
 public sealed partial record PartText(
     [Text(300, ErasedBy.Redaction, Public = true)] string Title,
-    [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string Text)
+    [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string Text
+)
 {
     /// <summary>True to erase all earlier versions of the text in the same transaction.</summary>
     [Id(0)]
@@ -28,7 +29,14 @@ public sealed partial record PartText(
 /// <param name="Bytes">The size of the text in bytes.</param>
 /// <param name="At">When it was written.</param>
 [GenerateSerializer, Immutable, Alias("part-summary")]
-public sealed partial record PartSummary(PartId Id, string Title, int Version, string Hash, int Bytes, DateTimeOffset At);
+public sealed partial record PartSummary(
+    PartId Id,
+    string Title,
+    int Version,
+    string Hash,
+    int Bytes,
+    DateTimeOffset At
+);
 
 /// <summary>One version of a text.</summary>
 /// <param name="Part">The text's id, title and version.</param>
@@ -37,7 +45,8 @@ public sealed partial record PartSummary(PartId Id, string Title, int Version, s
 public sealed partial record PartView(PartSummary Part, string Text)
 {
     /// <summary>Its changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new("proceedings", "/v1/activities/{id}/minutes", "proceedings.changed");
+    public static ChangedThing Changes { get; } =
+        new("proceedings", "/v1/activities/{id}/minutes", "proceedings.changed");
 }
 
 /// <summary>A text for reuse elsewhere.</summary>
@@ -57,7 +66,13 @@ public sealed partial record QuotedPart(Provenance Source, string Title, string 
 /// <param name="Redacted">When and why it was erased; null if it was not.</param>
 [GenerateSerializer, Immutable, Alias("part-version")]
 public sealed partial record PartVersion(
-    int Number, string Hash, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, PartErasure? Redacted = null);
+    int Number,
+    string Hash,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    PartErasure? Redacted = null
+);
 
 /// <summary>The erasure of a version.</summary>
 /// <param name="At">When it was erased.</param>

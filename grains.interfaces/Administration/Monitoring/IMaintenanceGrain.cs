@@ -8,8 +8,10 @@ namespace NetworkBackend.Monitoring;
 public interface IMaintenanceGrain : IGrainWithStringKey
 {
     /// <summary>Ends the doubt in the clock. Returns false if the clock no longer shows about the time that the operator saw.</summary>
-    [Alias("confirm-clock")] Task<Outcome<bool>> ConfirmClock(Caller by, DateTimeOffset seen, CancellationToken cancellation);
+    [Alias("confirm-clock")]
+    Task<Outcome<bool>> ConfirmClock(Caller by, DateTimeOffset seen, CancellationToken cancellation);
 
     /// <summary>Declares that other programs make the backups, or takes that back.</summary>
-    [Alias("declare-backups")] Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation);
+    [Alias("declare-backups")]
+    Task<Refusal?> DeclareBackups(Caller by, bool areElsewhere, CancellationToken cancellation);
 }

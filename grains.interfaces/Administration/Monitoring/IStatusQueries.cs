@@ -8,5 +8,6 @@ namespace NetworkBackend.Monitoring;
 public interface IStatusQueries : IGrainWithStringKey
 {
     /// <summary>Asks all parts at once, and waits two seconds at most. A part that fails or hangs is reported as such. Only for operators.</summary>
-    [Alias("read")] Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation);
+    [Alias("read")]
+    Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation);
 }

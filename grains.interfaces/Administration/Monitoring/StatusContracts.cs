@@ -57,7 +57,13 @@ public enum MailState
 /// <param name="Started">When its process started; null for a release that does not say it.</param>
 /// <param name="Grains">The number of its activations; null unless it is active.</param>
 [GenerateSerializer, Immutable, Alias("silo-view")]
-public sealed partial record SiloView(string Address, SiloState State, string? Version, DateTimeOffset? Started, int? Grains);
+public sealed partial record SiloView(
+    string Address,
+    SiloState State,
+    string? Version,
+    DateTimeOffset? Started,
+    int? Grains
+);
 
 /// <summary>The activations of one grain type on all active silos.</summary>
 /// <param name="Type">The grain type, e.g. <c>update</c>.</param>
@@ -88,8 +94,14 @@ public sealed partial record ErasureBacklog(long Waiting, DateTimeOffset? Oldest
 /// <param name="Erasures">Null on SQLite, which overwrites what is erased.</param>
 [GenerateSerializer, Immutable, Alias("database-facts")]
 public sealed partial record DatabaseFacts(
-    string Version, long Bytes, TimeSpan RoundTrip, OutboxBacklog Outbox, DateTimeOffset? LastBackup,
-    DateTimeOffset? LastTrialRestore, ErasureBacklog? Erasures)
+    string Version,
+    long Bytes,
+    TimeSpan RoundTrip,
+    OutboxBacklog Outbox,
+    DateTimeOffset? LastBackup,
+    DateTimeOffset? LastTrialRestore,
+    ErasureBacklog? Erasures
+)
 {
     /// <summary>Whether there is a recent backup.</summary>
     [Id(0)]
@@ -110,8 +122,14 @@ public sealed partial record DatabaseFacts(
 /// <param name="HasDashboard">True if every active silo collects figures for Orleans' dashboard.</param>
 [GenerateSerializer, Immutable, Alias("installation-status")]
 public sealed partial record InstallationStatus(
-    ImmutableArray<SiloView> Silos, ImmutableArray<GrainCount> Grains, DatabaseEngine Engine, DatabaseFacts? Database, MailState Mail,
-    MailServerTrouble? MailTrouble, bool HasDashboard)
+    ImmutableArray<SiloView> Silos,
+    ImmutableArray<GrainCount> Grains,
+    DatabaseEngine Engine,
+    DatabaseFacts? Database,
+    MailState Mail,
+    MailServerTrouble? MailTrouble,
+    bool HasDashboard
+)
 {
     /// <summary>The disk of the silo that responded.</summary>
     [Id(0)]

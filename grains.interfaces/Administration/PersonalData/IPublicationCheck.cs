@@ -10,7 +10,11 @@ namespace NetworkBackend.PersonalData;
 /// <param name="Confirmed">The ids of findings that a person has reviewed.</param>
 [GenerateSerializer, Immutable, Alias("publication-texts")]
 public sealed partial record PublicationTexts(
-    OrganisationId Publisher, ImmutableArray<string> Texts, ImmutableArray<string> Public, ImmutableArray<string> Confirmed);
+    OrganisationId Publisher,
+    ImmutableArray<string> Texts,
+    ImmutableArray<string> Public,
+    ImmutableArray<string> Confirmed
+);
 
 /// <summary>A passage that may be personal data, and that a person should review before publication.</summary>
 /// <param name="Id">Equal for the same passage of the same organisation. A statement about somebody's health has another id when its sentence changes.</param>
@@ -29,5 +33,6 @@ public interface IPublicationCheck : IGrainWithStringKey
     /// Returns the first findings that a person should review, in order. Leaves out how to reach an organisation, contact details that the publisher has
     /// published before, passages that are public in the same place, and confirmed findings.
     /// </summary>
-    [Alias("find")] Task<ImmutableArray<PublicationFinding>> Find(PublicationTexts texts, CancellationToken cancellation);
+    [Alias("find")]
+    Task<ImmutableArray<PublicationFinding>> Find(PublicationTexts texts, CancellationToken cancellation);
 }

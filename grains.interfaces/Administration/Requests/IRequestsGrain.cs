@@ -17,14 +17,17 @@ public interface IRequestsGrain : IGrainWithStringKey
     /// <param name="command">Its id must not be derived from the words, because it is stored.</param>
     /// <param name="words">The name, address or number.</param>
     /// <param name="cancellation">Cancels the wait.</param>
-    [Alias("find")] Task<Outcome<FoundPeople>> Find(Command command, string words, CancellationToken cancellation);
+    [Alias("find")]
+    Task<Outcome<FoundPeople>> Find(Command command, string words, CancellationToken cancellation);
 
     /// <summary>Returns everything about somebody. Ids of others are left out.</summary>
-    [Alias("show")] Task<Outcome<StoredData>> Show(Command command, DataSubject subject, CancellationToken cancellation);
+    [Alias("show")]
+    Task<Outcome<StoredData>> Show(Command command, DataSubject subject, CancellationToken cancellation);
 
     /// <summary>
     /// Erases everything about somebody, and ends their role. Returns what is left, because another organisation or an operator has to erase it. Safe to
     /// repeat.
     /// </summary>
-    [Alias("erase")] Task<Outcome<DataSubject>> Erase(Command command, DataSubject subject, CancellationToken cancellation);
+    [Alias("erase")]
+    Task<Outcome<DataSubject>> Erase(Command command, DataSubject subject, CancellationToken cancellation);
 }

@@ -55,7 +55,11 @@ public sealed partial record NotificationAddress(OrganisationId Organisation, st
 /// <param name="Addresses">Their addresses for notifications.</param>
 [GenerateSerializer, Immutable, Alias("stored-data")]
 public sealed partial record StoredData(
-    PersonView? Person, ImmutableArray<StoredRegistration> Registrations, ImmutableArray<KeyView> Keys, ImmutableArray<NotificationAddress> Addresses)
+    PersonView? Person,
+    ImmutableArray<StoredRegistration> Registrations,
+    ImmutableArray<KeyView> Keys,
+    ImmutableArray<NotificationAddress> Addresses
+)
 {
     /// <summary>What they typed at the desk and have not saved.</summary>
     [Id(0)]

@@ -12,7 +12,11 @@ public interface IRestoresGrain : IGrainWithStringKey
     /// <summary>Returns what an organisation has yet to look at, in a language. Empty for others than its staff.</summary>
     [Alias("notes")]
     Task<ImmutableArray<RestoreNote>> Notes(
-        Caller by, OrganisationId organisation, string language, CancellationToken cancellation);
+        Caller by,
+        OrganisationId organisation,
+        string language,
+        CancellationToken cancellation
+    );
 
     /// <summary>Ends an organisation's task of a type. For its editors.</summary>
     [Alias("answer")]

@@ -17,7 +17,12 @@ public sealed partial record LostPeriod(DateTimeOffset From, DateTimeOffset Unti
 /// <param name="Activity">The activity of that participant.</param>
 [GenerateSerializer, Immutable, Alias("restore-note")]
 public sealed partial record RestoreNote(
-    string Type, string Title, string Page, RegistrationId? Registration = null, ActivityId? Activity = null);
+    string Type,
+    string Title,
+    string Page,
+    RegistrationId? Registration = null,
+    ActivityId? Activity = null
+);
 
 /// <summary>A step that the last restore has repeated.</summary>
 /// <param name="What">The kind of step, in words.</param>

@@ -12,29 +12,55 @@ namespace NetworkBackend.Versions;
 public interface IVersionQueries : IGrainWithStringKey
 {
     /// <summary>Compares two concurrent edits with the text that both are based on.</summary>
-    [Alias("merge")] Task<ImmutableArray<DifferencePart>> Merge(string before, string mine, string theirs, CancellationToken cancellation);
+    [Alias("merge")]
+    Task<ImmutableArray<DifferencePart>> Merge(
+        string before,
+        string mine,
+        string theirs,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns what changed between two texts, word by word.</summary>
-    [Alias("compare")] Task<ImmutableArray<DifferenceRun>> Compare(string before, string after, CancellationToken cancellation);
+    [Alias("compare")]
+    Task<ImmutableArray<DifferenceRun>> Compare(string before, string after, CancellationToken cancellation);
 
     /// <summary>Returns who last wrote something. Null if nobody did, and for callers who edit for no organisation.</summary>
     /// <param name="by">The caller.</param>
     /// <param name="concept">Its grain type, e.g. <c>page</c>.</param>
     /// <param name="id">Its id.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("last-author")] Task<Authorship?> LastAuthor(Caller by, string concept, string id, CancellationToken cancellation);
+    [Alias("last-author")]
+    Task<Authorship?> LastAuthor(Caller by, string concept, string id, CancellationToken cancellation);
 
     /// <summary>Returns the versions of an activity's description before a number, newest first. For the organisers' editors.</summary>
-    [Alias("of-activity")] Task<Outcome<ImmutableArray<ActivityVersion>>> OfActivity(
-        Caller by, ActivityId activity, long before, int limit, CancellationToken cancellation);
+    [Alias("of-activity")]
+    Task<Outcome<ImmutableArray<ActivityVersion>>> OfActivity(
+        Caller by,
+        ActivityId activity,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the versions of a centre's profile before a number, newest first. For its editors.</summary>
-    [Alias("of-centre")] Task<Outcome<ImmutableArray<CentreVersion>>> OfCentre(
-        Caller by, OrganisationId centre, long before, int limit, CancellationToken cancellation);
+    [Alias("of-centre")]
+    Task<Outcome<ImmutableArray<CentreVersion>>> OfCentre(
+        Caller by,
+        OrganisationId centre,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Returns the versions of an update before a number, newest first, also those from before its publication. For the editors of its owner.
     /// </summary>
-    [Alias("of-draft")] Task<Outcome<ImmutableArray<TextVersion>>> OfDraft(
-        Caller by, UpdateId update, long before, int limit, CancellationToken cancellation);
+    [Alias("of-draft")]
+    Task<Outcome<ImmutableArray<TextVersion>>> OfDraft(
+        Caller by,
+        UpdateId update,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    );
 }

@@ -30,7 +30,12 @@ public sealed partial record TextVersion(long Number, Authorship By, ImmutableAr
 /// <param name="Programme">The programme of that time.</param>
 [GenerateSerializer, Immutable, Alias("activity-version")]
 public sealed partial record ActivityVersion(
-    long Number, Authorship By, ActivityProfile Profile, DateTimeOffset? Starts, ImmutableArray<ShownSession> Programme)
+    long Number,
+    Authorship By,
+    ActivityProfile Profile,
+    DateTimeOffset? Starts,
+    ImmutableArray<ShownSession> Programme
+)
 {
     /// <summary>True if its texts were erased. Every activity has a title.</summary>
     public bool IsErased => Profile.Title.Length == 0;

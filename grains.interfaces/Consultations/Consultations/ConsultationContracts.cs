@@ -35,7 +35,8 @@ public enum ConsultationState
 [GenerateSerializer, Immutable, Alias("consultation-document")]
 public sealed partial record ConsultationDocument(
     [Text(300, ErasedBy.Nothing, Public = true, Searched = true)] string Title,
-    [Text(2000, ErasedBy.Nothing, Kind = TextKind.Url, Public = true)] string Url);
+    [Text(2000, ErasedBy.Nothing, Kind = TextKind.Url, Public = true)] string Url
+);
 
 /// <summary>Derives the milestones from the deadline: a number of days before it, at the same local time in Europe/Oslo.</summary>
 /// <param name="DraftFreezeDays">When the text is frozen and changes only by amendments; at least <paramref name="CommentStopDays"/>.</param>
@@ -43,7 +44,12 @@ public sealed partial record ConsultationDocument(
 /// <param name="SignOffStopDays">When sign-off ends and the quorum rule decides.</param>
 /// <param name="ReminderDays">How many days before the end of sign-off the centres without a verdict are reminded.</param>
 [GenerateSerializer, Immutable, Alias("plan-rule")]
-public sealed partial record PlanRule(int DraftFreezeDays, int CommentStopDays, int SignOffStopDays, ImmutableArray<int> ReminderDays)
+public sealed partial record PlanRule(
+    int DraftFreezeDays,
+    int CommentStopDays,
+    int SignOffStopDays,
+    ImmutableArray<int> ReminderDays
+)
 {
     /// <summary>The defaults: 21, 10 and 3 days before the deadline; reminders 7, 2 and 1 days before the end of sign-off.</summary>
     public static PlanRule Usual { get; } = new(21, 10, 3, [7, 2, 1]);
@@ -54,7 +60,11 @@ public sealed partial record PlanRule(int DraftFreezeDays, int CommentStopDays, 
 /// <param name="CommentStop">The last instant for comments and amendments.</param>
 /// <param name="SignOffStop">The last instant for sign-off.</param>
 [GenerateSerializer, Immutable, Alias("consultation-plan")]
-public sealed partial record ConsultationPlan(DateTimeOffset DraftFreeze, DateTimeOffset CommentStop, DateTimeOffset SignOffStop);
+public sealed partial record ConsultationPlan(
+    DateTimeOffset DraftFreeze,
+    DateTimeOffset CommentStop,
+    DateTimeOffset SignOffStop
+);
 
 /// <summary>The description of a consultation.</summary>
 /// <param name="Title">The title.</param>
@@ -68,7 +78,8 @@ public sealed partial record ConsultationProfile(
     [Text(300, ErasedBy.Nothing, Public = true, Searched = true)] string Issuer,
     [Text(200, ErasedBy.Nothing, Public = true, Searched = true)] string? Reference,
     ImmutableArray<ConsultationDocument> Documents,
-    [Text(2000, ErasedBy.Nothing, MaxItems = 200, Public = true, Searched = true)] ImmutableArray<string> Questions)
+    [Text(2000, ErasedBy.Nothing, MaxItems = 200, Public = true, Searched = true)] ImmutableArray<string> Questions
+)
 {
     /// <summary>What the parties write.</summary>
     [Id(0)]
@@ -104,7 +115,12 @@ public sealed partial record ConsultationProfile(
 /// <param name="Deadline">The last instant to respond.</param>
 /// <param name="Rule">How milestones are derived from the deadline.</param>
 [GenerateSerializer, Immutable, Alias("new-consultation")]
-public sealed partial record NewConsultation(OrganisationId Owner, ConsultationProfile Profile, Moment Deadline, PlanRule Rule)
+public sealed partial record NewConsultation(
+    OrganisationId Owner,
+    ConsultationProfile Profile,
+    Moment Deadline,
+    PlanRule Rule
+)
 {
     /// <summary>When an oral hearing is held.</summary>
     [Id(0)]
@@ -125,8 +141,14 @@ public sealed partial record NewConsultation(OrganisationId Owner, ConsultationP
 /// <param name="Rule">How milestones are derived from the deadline.</param>
 [GenerateSerializer, Immutable, Alias("consultation-change")]
 public sealed partial record ConsultationChange(
-    string? Title, string? Issuer, string? Reference, Moment? Deadline, ImmutableArray<ConsultationDocument>? Documents, ImmutableArray<string>? Questions,
-    PlanRule? Rule)
+    string? Title,
+    string? Issuer,
+    string? Reference,
+    Moment? Deadline,
+    ImmutableArray<ConsultationDocument>? Documents,
+    ImmutableArray<string>? Questions,
+    PlanRule? Rule
+)
 {
     /// <summary>Changes to single declared texts of the description.</summary>
     [Id(0)]
@@ -180,7 +202,8 @@ public sealed partial record ConsultationView(
     PlanRule Rule,
     ConsultationPlan Plan,
     ResponseState? Response,
-    Forecast? Forecast)
+    Forecast? Forecast
+)
 {
     /// <summary>The centres that do not want to answer; empty for callers without an organisation, and in lists.</summary>
     [Id(0)]
@@ -194,10 +217,17 @@ public sealed partial record ConsultationView(
     public DateTimeOffset ReadyBy => Profile.ReadyBy(Deadline);
 
     /// <summary>Its changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new(
-        "consultation", "/v1/consultations/{id}",
-        "consultation.changed", "consultation.closed", "consultation.discovered", "consultation.opened",
-        "consultation.submission_changed", "consultation.submitted");
+    public static ChangedThing Changes { get; } =
+        new(
+            "consultation",
+            "/v1/consultations/{id}",
+            "consultation.changed",
+            "consultation.closed",
+            "consultation.discovered",
+            "consultation.opened",
+            "consultation.submission_changed",
+            "consultation.submitted"
+        );
 }
 
 /// <summary>The progress of sign-off.</summary>

@@ -32,7 +32,8 @@ public sealed partial record ProposedAmendment(
     int BasedOn,
     int From,
     int To,
-    [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string Text);
+    [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string Text
+);
 
 /// <summary>The difference between two versions of a section.</summary>
 /// <param name="From">The first version.</param>
@@ -60,7 +61,15 @@ public sealed partial record AmendmentCollision(string Wanted, string Now, int F
 /// <param name="Reason">The reason for a rejection.</param>
 [GenerateSerializer, Immutable, Alias("amendment-view")]
 public sealed partial record AmendmentView(
-    int Id, int Section, ProposedAmendment Amendment, AmendmentState State, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, string? Reason)
+    int Id,
+    int Section,
+    ProposedAmendment Amendment,
+    AmendmentState State,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    string? Reason
+)
 {
     /// <summary>The amendment that it proposes again; null for a new one.</summary>
     [Id(0)]
@@ -72,7 +81,11 @@ public sealed partial record AmendmentView(
 /// <param name="Runs">The changes to the version that it is based on.</param>
 /// <param name="Collision">The conflict of an open amendment with the current section; null if it can be accepted.</param>
 [GenerateSerializer, Immutable, Alias("amendment-shown")]
-public sealed partial record AmendmentShown(AmendmentView Amendment, ImmutableArray<DifferenceRun> Runs, AmendmentCollision? Collision)
+public sealed partial record AmendmentShown(
+    AmendmentView Amendment,
+    ImmutableArray<DifferenceRun> Runs,
+    AmendmentCollision? Collision
+)
 {
     /// <summary>After a collision: what it would change in the current text if it were proposed again.</summary>
     [Id(0)]
@@ -93,7 +106,14 @@ public sealed partial record AmendmentShown(AmendmentView Amendment, ImmutableAr
 /// <param name="Resolved">When its thread was resolved; set only on the first comment of a thread.</param>
 [GenerateSerializer, Immutable, Alias("comment-view")]
 public sealed partial record CommentView(
-    int Id, int? Thread, string Text, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, DateTimeOffset? Resolved);
+    int Id,
+    int? Thread,
+    string Text,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    DateTimeOffset? Resolved
+);
 
 /// <summary>The word-by-word changes of a section.</summary>
 /// <param name="Number">The section's number.</param>

@@ -11,5 +11,9 @@ namespace NetworkBackend.Consultations;
 /// <param name="IsLeadSender">True if the letter will have the lead's name and address at its head.</param>
 [GenerateSerializer, Immutable, Alias("finish-preview")]
 public sealed partial record FinishPreview(
-    ImmutableArray<OrganisationId> Signers, ImmutableArray<OrganisationId> LeftOut, bool HasQuorum, string Digest,
-    bool IsLeadSender);
+    ImmutableArray<OrganisationId> Signers,
+    ImmutableArray<OrganisationId> LeftOut,
+    bool HasQuorum,
+    string Digest,
+    bool IsLeadSender
+);

@@ -20,33 +20,57 @@ public interface IConsultationQueries : IGrainWithStringKey
     /// <param name="cancellation">Cancels the call.</param>
     [Alias("list")]
     Task<ImmutableArray<ConsultationView>> List(
-        Caller by, ConsultationState? state, OrganisationId? centre, ConsultationCursor? before, int limit, CancellationToken cancellation);
+        Caller by,
+        ConsultationState? state,
+        OrganisationId? centre,
+        ConsultationCursor? before,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>The same for the centres of a selection, with a deadline in its period. Op-eds come only if it names their kind.</summary>
     [Alias("select")]
     Task<ImmutableArray<ConsultationView>> Select(
-        Caller by, ConsultationState? state, Selection selection, ConsultationCursor? before, int limit, CancellationToken cancellation);
+        Caller by,
+        ConsultationState? state,
+        Selection selection,
+        ConsultationCursor? before,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the selected responses that were submitted, latest first, after a cursor. Public.</summary>
     [Alias("submitted")]
-    Task<ImmutableArray<SubmittedResponse>> Submitted(Selection selection, ResponseCursor? before, int limit, CancellationToken cancellation);
+    Task<ImmutableArray<SubmittedResponse>> Submitted(
+        Selection selection,
+        ResponseCursor? before,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Returns the current consultations with this page or this reference, so that nobody registers a hearing twice. Finds a page also by another copy of its
     /// URL.
     /// </summary>
-    [Alias("same")] Task<ImmutableArray<ConsultationView>> Same(string? url, string? reference, CancellationToken cancellation);
+    [Alias("same")]
+    Task<ImmutableArray<ConsultationView>> Same(string? url, string? reference, CancellationToken cancellation);
 
     /// <summary>Returns the selected consultations that are not closed, earliest deadline first. Public, so without op-eds.</summary>
     [Alias("current")]
     Task<ImmutableArray<CurrentConsultation>> Current(
-        Selection selection, ConsultationCursor? after, int limit, CancellationToken cancellation);
+        Selection selection,
+        ConsultationCursor? after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the consultations of a centre whose text is begun and not submitted.</summary>
-    [Alias("unsubmitted")] Task<ImmutableArray<ConsultationId>> Unsubmitted(OrganisationId centre, CancellationToken cancellation);
+    [Alias("unsubmitted")]
+    Task<ImmutableArray<ConsultationId>> Unsubmitted(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Returns the consultation whose response was submitted as this file, or <c>submission.unknown_file</c>.</summary>
-    [Alias("of-file")] Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation);
+    [Alias("of-file")]
+    Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation);
 }
 
 /// <summary>A joint response in the list of those that were submitted.</summary>
@@ -58,8 +82,13 @@ public interface IConsultationQueries : IGrainWithStringKey
 /// <param name="Centres">The organisations that signed it.</param>
 [GenerateSerializer, Immutable, Alias("submitted-response")]
 public sealed partial record SubmittedResponse(
-    ConsultationId Consultation, string Title, string Issuer, DateTimeOffset Submitted, DateTimeOffset Changed,
-    ImmutableArray<OrganisationId> Centres)
+    ConsultationId Consultation,
+    string Title,
+    string Issuer,
+    DateTimeOffset Submitted,
+    DateTimeOffset Changed,
+    ImmutableArray<OrganisationId> Centres
+)
 {
     /// <summary>What the parties wrote.</summary>
     [Id(0)]
@@ -83,7 +112,11 @@ public sealed partial record SubmittedResponse(
 /// <param name="Registered">When it was registered.</param>
 /// <param name="Changed">When it last changed in public.</param>
 [GenerateSerializer, Immutable, Alias("current-consultation")]
-public sealed partial record CurrentConsultation(ConsultationView Consultation, DateTimeOffset Registered, DateTimeOffset Changed);
+public sealed partial record CurrentConsultation(
+    ConsultationView Consultation,
+    DateTimeOffset Registered,
+    DateTimeOffset Changed
+);
 
 /// <summary>A cursor in the list of submitted responses.</summary>
 /// <param name="Submitted">When the last one was submitted.</param>

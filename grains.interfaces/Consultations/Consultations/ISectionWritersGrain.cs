@@ -11,5 +11,10 @@ namespace NetworkBackend.Consultations;
 public interface ISectionWritersGrain : IGrainWithStringKey
 {
     /// <summary>Registers an editor, and returns the organisations of the others who edited the section in the last two minutes.</summary>
-    [Alias("come")] Task<ImmutableArray<OrganisationId>> Come(OrganisationId organisation, KeyId? session, CancellationToken cancellation);
+    [Alias("come")]
+    Task<ImmutableArray<OrganisationId>> Come(
+        OrganisationId organisation,
+        KeyId? session,
+        CancellationToken cancellation
+    );
 }

@@ -38,7 +38,13 @@ public enum ResponsePart
 /// <param name="Centre">The centre that gave the verdict.</param>
 /// <param name="Reason">Why, for the audit log. It must not repeat what is erased.</param>
 [GenerateSerializer, Immutable, Alias("response-redaction")]
-public sealed partial record ResponseRedaction(ResponsePart Part, int? Number, int? Version, OrganisationId? Centre, string Reason)
+public sealed partial record ResponseRedaction(
+    ResponsePart Part,
+    int? Number,
+    int? Version,
+    OrganisationId? Centre,
+    string Reason
+)
 {
     /// <summary>True to erase only the statements that the centre has replaced, which no file contains.</summary>
     [Id(0)]

@@ -82,7 +82,13 @@ public sealed partial record Quorum(int AtLeast, ImmutableArray<OrganisationId> 
 /// <param name="Sections">The initial sections.</param>
 [GenerateSerializer, Immutable, Alias("new-response")]
 public sealed partial record NewResponse(
-    OrganisationId Lead, ImmutableArray<OrganisationId> Centres, string Language, Quorum Quorum, bool HidesVerdicts, ImmutableArray<SectionText> Sections)
+    OrganisationId Lead,
+    ImmutableArray<OrganisationId> Centres,
+    string Language,
+    Quorum Quorum,
+    bool HidesVerdicts,
+    ImmutableArray<SectionText> Sections
+)
 {
     /// <summary>True to open the consultation in the same transaction, if it is not open.</summary>
     [Id(0)]
@@ -122,7 +128,8 @@ public sealed partial record SectionText(
     [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string? Text,
     ImmutableArray<OrganisationId>? Contributors,
     PartSource? Source = null,
-    bool Replaces = false)
+    bool Replaces = false
+)
 {
     /// <summary>The findings that the author confirms. Parties are never asked about a text with others.</summary>
     [Id(0)]
@@ -139,7 +146,14 @@ public sealed partial record SectionText(
 /// <param name="Source">The source that the text was taken from.</param>
 [GenerateSerializer, Immutable, Alias("section-summary")]
 public sealed partial record SectionSummary(
-    int Number, string Title, ImmutableArray<OrganisationId> Contributors, int Version, string Hash, int Bytes, Provenance? Source = null);
+    int Number,
+    string Title,
+    ImmutableArray<OrganisationId> Contributors,
+    int Version,
+    string Hash,
+    int Bytes,
+    Provenance? Source = null
+);
 
 /// <summary>A section with its text.</summary>
 /// <param name="Section">The section.</param>
@@ -160,7 +174,14 @@ public sealed partial record SectionView(SectionSummary Section, string Text)
 /// <param name="Organisation">The author's organisation; null for the operator.</param>
 /// <param name="IsErased">True if its text was erased.</param>
 [GenerateSerializer, Immutable, Alias("section-version")]
-public sealed partial record SectionVersion(int Number, string Hash, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, bool IsErased = false);
+public sealed partial record SectionVersion(
+    int Number,
+    string Hash,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    bool IsErased = false
+);
 
 /// <summary>The request to give a verdict.</summary>
 /// <param name="Verdict">The verdict.</param>
@@ -174,7 +195,8 @@ public sealed partial record GivenVerdict(
     ImmutableArray<int> Except,
     [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string? Text,
     ImmutableArray<ReadSection> Hashes,
-    DateTimeOffset? At = null)
+    DateTimeOffset? At = null
+)
 {
     /// <summary>The title that was read; null to accept the current one.</summary>
     [Id(0)]
@@ -209,7 +231,14 @@ public sealed partial record ReadSection(int Number, string Hash);
 /// <param name="LapsedSections">Sections that changed after the signature. The signature does not count while there are any.</param>
 [GenerateSerializer, Immutable, Alias("verdict-view")]
 public sealed partial record VerdictView(
-    OrganisationId Centre, Verdict Verdict, bool HasAnswered, DateTimeOffset? At, ImmutableArray<int> Except, string? Text, ImmutableArray<int> LapsedSections)
+    OrganisationId Centre,
+    Verdict Verdict,
+    bool HasAnswered,
+    DateTimeOffset? At,
+    ImmutableArray<int> Except,
+    string? Text,
+    ImmutableArray<int> LapsedSections
+)
 {
     /// <summary>True if the text has got another title, issuer or reference since. All sections have then lapsed.</summary>
     [Id(0)]
@@ -244,7 +273,8 @@ public sealed partial record ResponseView(
     ImmutableArray<VerdictView> Verdicts,
     int OpenFindings,
     bool ForSignersOnly,
-    string? Reason)
+    string? Reason
+)
 {
     /// <summary>True if sign-off has ended, so that no centre can give or change its verdict.</summary>
     [Id(0)]
@@ -324,7 +354,12 @@ public sealed partial record ResponseView(
 /// <param name="Section">The number of the section, if the task is about one.</param>
 /// <param name="By">The organisation that caused it; null if none did.</param>
 [GenerateSerializer, Immutable, Alias("response-step")]
-public sealed partial record ResponseStep(string Type, DateTimeOffset Until, int? Section = null, OrganisationId? By = null)
+public sealed partial record ResponseStep(
+    string Type,
+    DateTimeOffset Until,
+    int? Section = null,
+    OrganisationId? By = null
+)
 {
     /// <summary>The number of the latest change that it tells of; null for other steps.</summary>
     [Id(0)]

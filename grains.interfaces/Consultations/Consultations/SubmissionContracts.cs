@@ -45,7 +45,15 @@ public sealed partial record ResponseFile(ResponseFormat Format, ImmutableArray<
 /// <param name="Part">The text and its position; null if the current check no longer finds it.</param>
 /// <param name="IsConfirmed">True if a person has confirmed that it may be published.</param>
 [GenerateSerializer, Immutable, Alias("finding-view")]
-public sealed partial record FindingView(int Number, FindingId Id, FindingKind Kind, int? Section, OrganisationId? Centre, FoundPart? Part, bool IsConfirmed)
+public sealed partial record FindingView(
+    int Number,
+    FindingId Id,
+    FindingKind Kind,
+    int? Section,
+    OrganisationId? Centre,
+    FoundPart? Part,
+    bool IsConfirmed
+)
 {
     /// <summary>True if it waits for a confirmation that the caller can give now.</summary>
     [Id(0)]
@@ -71,7 +79,14 @@ public sealed partial record FoundPart(bool IsTitle, int From, int To, string Ex
 /// <param name="Contact">Whom the authority can ask about it. Becomes public with the file.</param>
 [GenerateSerializer, Immutable, Alias("new-submission")]
 public sealed partial record NewSubmission(
-    ResponseFormat Format, string Channel, string? Receipt, string? Reference, string? PublishedUrl, DateTimeOffset? At, ResponseContact? Contact = null)
+    ResponseFormat Format,
+    string Channel,
+    string? Receipt,
+    string? Reference,
+    string? PublishedUrl,
+    DateTimeOffset? At,
+    ResponseContact? Contact = null
+)
 {
     /// <summary>True if a person sends the file afterwards. It is public at once all the same.</summary>
     [Id(0)]
@@ -94,7 +109,8 @@ public sealed partial record NewSubmission(
 public sealed partial record ResponseContact(
     [Text(200, ErasedBy.Redaction, Public = true)] string? Name,
     [Text(200, ErasedBy.Redaction, Kind = TextKind.Telephone, Public = true)] string? Telephone,
-    [Text(320, ErasedBy.Redaction, Kind = TextKind.Email, Public = true)] string? Email);
+    [Text(320, ErasedBy.Redaction, Kind = TextKind.Email, Public = true)] string? Email
+);
 
 /// <summary>Changes to the details of a submission. Null fields stay unchanged.</summary>
 /// <param name="Channel">How it was sent.</param>
@@ -106,7 +122,8 @@ public sealed partial record SubmissionChange(
     [Text(300, ErasedBy.Redaction, Public = true)] string? Channel,
     [Text(2000, ErasedBy.Redaction)] string? Receipt,
     [Text(100, ErasedBy.Redaction, Public = true)] string? Reference,
-    [Text(2000, ErasedBy.Nothing, Kind = TextKind.Url, Public = true)] string? PublishedUrl)
+    [Text(2000, ErasedBy.Nothing, Kind = TextKind.Url, Public = true)] string? PublishedUrl
+)
 {
     /// <summary>When the file was sent, if it was made earlier. It submits a fixed file.</summary>
     [Id(0)]
@@ -149,7 +166,8 @@ public enum OutcomeOfPoint
 public sealed partial record OutcomePoint(
     [Text(2000, ErasedBy.Redaction, Public = true)] string Asked,
     OutcomeOfPoint Outcome,
-    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string? Note);
+    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string? Note
+);
 
 /// <summary>A centre's verdict on a submitted response.</summary>
 /// <param name="Centre">The centre.</param>
@@ -159,7 +177,12 @@ public sealed partial record OutcomePoint(
 /// <param name="Except">The sections that it excludes.</param>
 [GenerateSerializer, Immutable, Alias("signatory")]
 public sealed partial record Signatory(
-    OrganisationId Centre, string Name, Verdict Verdict, DateTimeOffset At, ImmutableArray<int> Except)
+    OrganisationId Centre,
+    string Name,
+    Verdict Verdict,
+    DateTimeOffset At,
+    ImmutableArray<int> Except
+)
 {
     /// <summary>True for a no that was not repeated after a correction.</summary>
     [Id(0)]
@@ -202,7 +225,8 @@ public sealed partial record SubmissionView(
     ImmutableArray<Signatory> Signatories,
     UpdateId Update,
     ImmutableArray<OutcomePoint> Outcome,
-    bool IsFull)
+    bool IsFull
+)
 {
     /// <summary>True while the file is made and nobody has sent it.</summary>
     [Id(0)]

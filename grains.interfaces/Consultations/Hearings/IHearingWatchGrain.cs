@@ -8,8 +8,10 @@ namespace NetworkBackend.Hearings;
 public interface IHearingWatchGrain : IGrainWithStringKey
 {
     /// <summary>Starts the regular rounds. Idempotent.</summary>
-    [Alias("start")] Task Start(CancellationToken cancellation);
+    [Alias("start")]
+    Task Start(CancellationToken cancellation);
 
     /// <summary>The lists and pages whose last reading failed. It interleaves, because it only reads, and a start waits for other servers.</summary>
-    [Alias("failures"), AlwaysInterleave] Task<ImmutableArray<HearingFailure>> Failures(CancellationToken cancellation);
+    [Alias("failures"), AlwaysInterleave]
+    Task<ImmutableArray<HearingFailure>> Failures(CancellationToken cancellation);
 }

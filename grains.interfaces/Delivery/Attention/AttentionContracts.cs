@@ -35,7 +35,13 @@ public enum MailTrouble
 /// <param name="IsAvailable">False if the installation has no mail server configured.</param>
 /// <param name="Trouble">Whether the latest notifications arrived.</param>
 [GenerateSerializer, Immutable, Alias("mail-choice")]
-public sealed partial record MailChoice(MailPace Pace, string? Address, string Language, bool IsAvailable = false, MailTrouble Trouble = MailTrouble.None)
+public sealed partial record MailChoice(
+    MailPace Pace,
+    string? Address,
+    string Language,
+    bool IsAvailable = false,
+    MailTrouble Trouble = MailTrouble.None
+)
 {
     /// <summary>True if the person has confirmed the address with a mailed link. Ignored in requests.</summary>
     [Id(0)]

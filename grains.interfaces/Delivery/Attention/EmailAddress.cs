@@ -23,7 +23,8 @@ public static partial class EmailAddress
         }
 
         return bare.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
-            ? WithoutPunctuation(Uri.UnescapeDataString(bare[Scheme.Length..].Split('?')[0])) : bare;
+            ? WithoutPunctuation(Uri.UnescapeDataString(bare[Scheme.Length..].Split('?')[0]))
+            : bare;
     }
 
     /// <summary>True if the text is a single address that can exist, and that cannot inject a mail header. Its server is not asked.</summary>
@@ -32,10 +33,16 @@ public static partial class EmailAddress
     private static string WithoutPunctuation(string text) => text.Trim().TrimEnd(',', ';', '.').TrimEnd();
 
     /// <summary>Angle brackets after an optional name, or quotation marks or parentheses around the whole text.</summary>
-    [GeneratedRegex("""\A(?:[^<>]*<(?<address>[^<>]+)>|["'«“(](?<address>[^"«»“”()]+)["'»”)])\z""", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        """\A(?:[^<>]*<(?<address>[^<>]+)>|["'«“(](?<address>[^"«»“”()]+)["'»”)])\z""",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex Enclosed();
 
     /// <summary>Words between single dots, and a top-level domain of two characters or more.</summary>
-    [GeneratedRegex("""\A(?!.*[\s\p{C}<>,;:"()\\])[^@.]+(?:\.[^@.]+)*@(?:[^@.]+\.)+[^@.]{2,}\z""", RegexOptions.CultureInvariant | RegexOptions.Singleline)]
+    [GeneratedRegex(
+        """\A(?!.*[\s\p{C}<>,;:"()\\])[^@.]+(?:\.[^@.]+)*@(?:[^@.]+\.)+[^@.]{2,}\z""",
+        RegexOptions.CultureInvariant | RegexOptions.Singleline
+    )]
     private static partial Regex Possible();
 }

@@ -15,23 +15,43 @@ public interface IAttention : IGrainWithStringKey
     /// <param name="organisation">The organisation that the tasks belong to.</param>
     /// <param name="things">All open tasks, by <see cref="Waiting.WaitingTask.Name"/>.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("see")] Task<ImmutableArray<string>> See(Caller by, OrganisationId organisation, ImmutableArray<string> things, CancellationToken cancellation);
+    [Alias("see")]
+    Task<ImmutableArray<string>> See(
+        Caller by,
+        OrganisationId organisation,
+        ImmutableArray<string> things,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the language that the caller has chosen at any of their organisations; null if there is none.</summary>
-    [Alias("language")] Task<string?> Language(Caller by, CancellationToken cancellation);
+    [Alias("language")]
+    Task<string?> Language(Caller by, CancellationToken cancellation);
 
     /// <summary>Sets the language of the caller's desks and e-mails. Nothing is stored without a person and an organisation.</summary>
-    [Alias("choose-language")] Task ChooseLanguage(Caller by, string language, CancellationToken cancellation);
+    [Alias("choose-language")]
+    Task ChooseLanguage(Caller by, string language, CancellationToken cancellation);
 
     /// <summary>Returns the caller's e-mail preferences.</summary>
-    [Alias("mail")] Task<MailChoice> Mail(Caller by, OrganisationId organisation, CancellationToken cancellation);
+    [Alias("mail")]
+    Task<MailChoice> Mail(Caller by, OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>Sets the caller's e-mail preferences. Tasks that are already open cause no e-mail.</summary>
-    [Alias("choose-mail")] Task<Outcome<MailChoice>> ChooseMail(Caller by, OrganisationId organisation, MailChoice choice, CancellationToken cancellation);
+    [Alias("choose-mail")]
+    Task<Outcome<MailChoice>> ChooseMail(
+        Caller by,
+        OrganisationId organisation,
+        MailChoice choice,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns those of the registrations whose participants may not have an e-mail. For callers who may see the registrations.</summary>
-    [Alias("undelivered")] Task<ImmutableArray<UndeliveredMail>> Undelivered(ImmutableArray<RegistrationId> among, CancellationToken cancellation);
+    [Alias("undelivered")]
+    Task<ImmutableArray<UndeliveredMail>> Undelivered(
+        ImmutableArray<RegistrationId> among,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the coming activities of which somebody may not have heard the latest by e-mail. For the organiser's staff.</summary>
-    [Alias("unheard")] Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation);
+    [Alias("unheard")]
+    Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation);
 }

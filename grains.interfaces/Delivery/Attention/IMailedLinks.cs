@@ -31,11 +31,14 @@ public interface IMailedLinks : IGrainWithStringKey
     Task<Outcome<MailedLinkTarget>> Send(Caller by, MailedLinkTarget target, CancellationToken cancellation);
 
     /// <summary>Returns what a link is for, without using it.</summary>
-    [Alias("target")] Task<Outcome<MailedLinkTarget>> Target(Caller by, string code, CancellationToken cancellation);
+    [Alias("target")]
+    Task<Outcome<MailedLinkTarget>> Target(Caller by, string code, CancellationToken cancellation);
 
     /// <summary>Uses a link. Repeating the command gives the same answer, and no more time.</summary>
-    [Alias("use")] Task<Outcome<MailedLinkTarget>> Use(Command command, string code, CancellationToken cancellation);
+    [Alias("use")]
+    Task<Outcome<MailedLinkTarget>> Use(Command command, string code, CancellationToken cancellation);
 
     /// <summary>True while a link lets the caller's session answer joint texts.</summary>
-    [Alias("permits-answer")] Task<bool> PermitsAnswer(Caller by, CancellationToken cancellation);
+    [Alias("permits-answer")]
+    Task<bool> PermitsAnswer(Caller by, CancellationToken cancellation);
 }

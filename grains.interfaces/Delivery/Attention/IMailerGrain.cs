@@ -5,11 +5,14 @@ namespace NetworkBackend.Attention;
 public interface IMailerGrain : IGrainWithStringKey
 {
     /// <summary>Starts the regular rounds. Idempotent.</summary>
-    [Alias("start")] Task Start(CancellationToken cancellation);
+    [Alias("start")]
+    Task Start(CancellationToken cancellation);
 
     /// <summary>Runs a round immediately, because somebody is waiting for a message.</summary>
-    [Alias("look-now")] Task LookNow(CancellationToken cancellation);
+    [Alias("look-now")]
+    Task LookNow(CancellationToken cancellation);
 
     /// <summary>Returns why no e-mail is sent; null if the mail server accepted the last message, or nothing was sent since the start.</summary>
-    [Alias("trouble")] Task<MailServerTrouble?> Trouble(CancellationToken cancellation);
+    [Alias("trouble")]
+    Task<MailServerTrouble?> Trouble(CancellationToken cancellation);
 }

@@ -18,7 +18,12 @@ public sealed partial record NewSignInAddress(string Address, string Language);
 /// <param name="Confirmed">When it was confirmed.</param>
 /// <param name="IsPublic">True if the organisation has since published the address. It gets no links meanwhile.</param>
 [GenerateSerializer, Immutable, Alias("sign-in-address-view")]
-public sealed partial record SignInAddressView(PersonId Person, string Address, DateTimeOffset Confirmed, bool IsPublic);
+public sealed partial record SignInAddressView(
+    PersonId Person,
+    string Address,
+    DateTimeOffset Confirmed,
+    bool IsPublic
+);
 
 /// <summary>Whether the caller can sign in by e-mail at the organisation of their session.</summary>
 /// <param name="IsOffered">False without a mail server, with <c>--no-mail-sign-in</c>, and for operators.</param>
@@ -27,7 +32,11 @@ public sealed partial record SignInAddressView(PersonId Person, string Address, 
 /// <param name="RecentUntil">Until when this session can set an address or make a passkey; null for other keys.</param>
 [GenerateSerializer, Immutable, Alias("own-sign-in-address")]
 public sealed partial record OwnSignInAddress(
-    bool IsOffered, SignInAddressView? Current, string? Pending, DateTimeOffset? RecentUntil)
+    bool IsOffered,
+    SignInAddressView? Current,
+    string? Pending,
+    DateTimeOffset? RecentUntil
+)
 {
     /// <summary>The address that can get a sign-in link now, if any.</summary>
     public string? Usable => IsOffered && Current is { IsPublic: false } ? Current.Address : null;
@@ -41,18 +50,26 @@ public interface ISignInAddresses : IGrainWithStringKey
     /// Mails a link that confirms the address, and returns the address as stored. It needs a recent session.
     /// The same request within a minute sends nothing.
     /// </summary>
-    [Alias("propose")] Task<Outcome<string>> Propose(Caller by, NewSignInAddress proposed, CancellationToken cancellation);
+    [Alias("propose")]
+    Task<Outcome<string>> Propose(Caller by, NewSignInAddress proposed, CancellationToken cancellation);
 
     /// <summary>Confirms and returns the address, within 15 minutes and in the session that proposed it. Idempotent.</summary>
-    [Alias("confirm")] Task<Outcome<string>> Confirm(Command command, string code, CancellationToken cancellation);
+    [Alias("confirm")]
+    Task<Outcome<string>> Confirm(Command command, string code, CancellationToken cancellation);
 
     /// <summary>Returns the address that <see cref="Confirm"/> would confirm, and changes nothing.</summary>
-    [Alias("pending")] Task<Outcome<string>> Pending(Caller by, string code, CancellationToken cancellation);
+    [Alias("pending")]
+    Task<Outcome<string>> Pending(Caller by, string code, CancellationToken cancellation);
 
     /// <summary>Returns the caller's own address.</summary>
-    [Alias("own")] Task<OwnSignInAddress> Own(Caller by, CancellationToken cancellation);
+    [Alias("own")]
+    Task<OwnSignInAddress> Own(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns all confirmed addresses of an organisation. Empty except for its staff and operators.</summary>
     [Alias("list")]
-    Task<ImmutableArray<SignInAddressView>> List(Caller by, OrganisationId organisation, CancellationToken cancellation);
+    Task<ImmutableArray<SignInAddressView>> List(
+        Caller by,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    );
 }

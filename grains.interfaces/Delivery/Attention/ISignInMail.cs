@@ -17,8 +17,10 @@ public interface ISignInMail : IGrainWithStringKey
     /// Queues one e-mail with a link for each organisation of the address, unless all earlier links still work, and returns
     /// the address. The result and the duration reveal whether an address is known, so a visitor must see neither.
     /// </summary>
-    [Alias("send")] Task<Outcome<string>> Send(Caller by, SignInMailRequest request, CancellationToken cancellation);
+    [Alias("send")]
+    Task<Outcome<string>> Send(Caller by, SignInMailRequest request, CancellationToken cancellation);
 
     /// <summary>False without a mail server, and with <c>--no-mail-sign-in</c>.</summary>
-    [Alias("is-offered")] Task<bool> IsOffered(CancellationToken cancellation);
+    [Alias("is-offered")]
+    Task<bool> IsOffered(CancellationToken cancellation);
 }

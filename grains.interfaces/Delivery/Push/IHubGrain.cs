@@ -7,10 +7,12 @@ namespace NetworkBackend.Push;
 public interface IHubGrain : IGrainWithStringKey
 {
     /// <summary>Starts the regular rounds, which verify pending subscriptions and remove expired ones. Idempotent.</summary>
-    [Alias("start")] Task Start(CancellationToken cancellation);
+    [Alias("start")]
+    Task Start(CancellationToken cancellation);
 
     /// <summary>Returns the documents to render and distribute now. Only one gateway gets them, as long as it keeps calling; others get none.</summary>
     /// <param name="gateway">Any unique name of the calling gateway.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("due")] Task<ImmutableArray<DueTopic>> Due(string gateway, CancellationToken cancellation);
+    [Alias("due")]
+    Task<ImmutableArray<DueTopic>> Due(string gateway, CancellationToken cancellation);
 }

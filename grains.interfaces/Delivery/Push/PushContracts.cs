@@ -11,7 +11,14 @@ namespace NetworkBackend.Push;
 /// <param name="Lease">The requested duration; null for the default.</param>
 /// <param name="Secret">The secret for signing deliveries, at most 199 bytes of UTF-8; null for unsigned deliveries.</param>
 [GenerateSerializer, Immutable, Alias("subscription-request")]
-public sealed partial record SubscriptionRequest(string Topic, FeedId Feed, string Callback, bool Subscribes, TimeSpan? Lease, string? Secret)
+public sealed partial record SubscriptionRequest(
+    string Topic,
+    FeedId Feed,
+    string Callback,
+    bool Subscribes,
+    TimeSpan? Lease,
+    string? Secret
+)
 {
     /// <summary>Stands for the feed of a document that can change with any public data, and as time passes.</summary>
     public static FeedId AnyChange { get; } = new("changes");

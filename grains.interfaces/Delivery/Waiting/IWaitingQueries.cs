@@ -10,5 +10,12 @@ namespace NetworkBackend.Waiting;
 public interface IWaitingQueries : IGrainWithStringKey
 {
     /// <summary>Returns a centre's tasks, earliest deadline first, after a cursor, at most <paramref name="limit"/>. For its staff.</summary>
-    [Alias("list")] Task<Outcome<ImmutableArray<WaitingTask>>> List(Caller by, OrganisationId centre, string? after, int limit, CancellationToken cancellation);
+    [Alias("list")]
+    Task<Outcome<ImmutableArray<WaitingTask>>> List(
+        Caller by,
+        OrganisationId centre,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    );
 }

@@ -25,9 +25,18 @@ namespace NetworkBackend.Waiting;
 /// <param name="Offering">The offering.</param>
 [GenerateSerializer, Immutable, Alias("waiting-task")]
 public sealed partial record WaitingTask(
-    string Type, string Title, DateTimeOffset? Deadline = null, ConsultationId? Consultation = null, ActivityId? Activity = null, SourceId? Source = null,
-    UpdateId? Update = null, OrganisationId? AskedBy = null, long? Version = null, int? Section = null,
-    OfferingId? Offering = null)
+    string Type,
+    string Title,
+    DateTimeOffset? Deadline = null,
+    ConsultationId? Consultation = null,
+    ActivityId? Activity = null,
+    SourceId? Source = null,
+    UpdateId? Update = null,
+    OrganisationId? AskedBy = null,
+    long? Version = null,
+    int? Section = null,
+    OfferingId? Offering = null
+)
 {
     /// <summary>The title in English; null if there is none.</summary>
     [Id(0)]
@@ -63,7 +72,8 @@ public sealed partial record WaitingTask(
 
     /// <summary>A deadline that somebody has set is still worth knowing when it has passed. These are not.</summary>
     public bool IsDueAtOnce(DateTimeOffset now) =>
-        Deadline <= now.AddMinutes(1) && (Activity is not null || Type is WaitingTypes.RingFirst or WaitingTypes.HoursInSeason);
+        Deadline <= now.AddMinutes(1)
+        && (Activity is not null || Type is WaitingTypes.RingFirst or WaitingTypes.HoursInSeason);
 
     /// <summary>Returns the title for readers of a language.</summary>
     public string TitleIn(string language) => language == "en" ? EnglishTitle ?? Title : Title;
@@ -72,33 +82,49 @@ public sealed partial record WaitingTask(
     public string Name => Change is null ? $"{Type} {Subject}" : $"{Type} {Subject} {Change}";
 
     private string? Subject =>
-        Consultation?.Value ?? Activity?.Value ?? Source?.Value ?? Update?.Value ?? Offering?.Value ?? Network?.Value
+        Consultation?.Value
+        ?? Activity?.Value
+        ?? Source?.Value
+        ?? Update?.Value
+        ?? Offering?.Value
+        ?? Network?.Value
         ?? Mention;
 
     /// <summary>Returns the path of its page at the desk.</summary>
-    public string AddressFor(OrganisationId organisation) => $"/desk/{organisation}/" + this switch
-    {
-        { Update: { } update, Type: WaitingTypes.Recommendation or WaitingTypes.LookAgain } => $"saker/{update}/anbefalinger",
-        { Network: { } network } => $"nettverk/{network}",
-        { Update: { } update } => $"saker/{update}",
-        { Consultation: { } consultation, Section: { } section } => string.Create(CultureInfo.InvariantCulture, $"svar/{consultation}/del/{section}"),
-        { Consultation: { } consultation } => $"svar/{consultation}",
-        { Activity: { } activity, Type: WaitingTypes.Call or WaitingTypes.Unheard } => $"aktiviteter/{activity}/folk",
-        { Activity: { } activity, Type: WaitingTypes.Untold or WaitingTypes.Duplicate } => $"aktiviteter/{activity}/folk",
-        { Mention: not null } => "aktiviteter/andre",
-        { Type: WaitingTypes.Unclear } => "aktiviteter/uklart",
-        { Activity: { } activity } => $"aktiviteter/{activity}",
-        { Type: WaitingTypes.PlaceUnknown or WaitingTypes.PlaceAmbiguous } => "senteret",
-        _ when RestoreTaskTypes.All.Contains(Type) => RestoreTaskTypes.Page,
-        { Offering: { } offering } => $"tilbud/{offering}",
-        { Type: WaitingTypes.HoursUnchecked or WaitingTypes.HoursInSeason or WaitingTypes.HoursContact } => "apningstider",
-        _ => "kilder",
-    };
+    public string AddressFor(OrganisationId organisation) =>
+        $"/desk/{organisation}/"
+        + this switch
+        {
+            { Update: { } update, Type: WaitingTypes.Recommendation or WaitingTypes.LookAgain } =>
+                $"saker/{update}/anbefalinger",
+            { Network: { } network } => $"nettverk/{network}",
+            { Update: { } update } => $"saker/{update}",
+            { Consultation: { } consultation, Section: { } section } => string.Create(
+                CultureInfo.InvariantCulture,
+                $"svar/{consultation}/del/{section}"
+            ),
+            { Consultation: { } consultation } => $"svar/{consultation}",
+            { Activity: { } activity, Type: WaitingTypes.Call or WaitingTypes.Unheard } =>
+                $"aktiviteter/{activity}/folk",
+            { Activity: { } activity, Type: WaitingTypes.Untold or WaitingTypes.Duplicate } =>
+                $"aktiviteter/{activity}/folk",
+            { Mention: not null } => "aktiviteter/andre",
+            { Type: WaitingTypes.Unclear } => "aktiviteter/uklart",
+            { Activity: { } activity } => $"aktiviteter/{activity}",
+            { Type: WaitingTypes.PlaceUnknown or WaitingTypes.PlaceAmbiguous } => "senteret",
+            _ when RestoreTaskTypes.All.Contains(Type) => RestoreTaskTypes.Page,
+            { Offering: { } offering } => $"tilbud/{offering}",
+            { Type: WaitingTypes.HoursUnchecked or WaitingTypes.HoursInSeason or WaitingTypes.HoursContact } =>
+                "apningstider",
+            _ => "kilder",
+        };
 
     /// <summary>The sort key and page cursor: tasks are listed in ordinal order of it.</summary>
-    public string Place => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{(Deadline ?? DateTimeOffset.MaxValue).UtcDateTime:yyyyMMddHHmmss} {WaitingTypes.All.IndexOf(Type):D2} {Subject}");
+    public string Place =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{(Deadline ?? DateTimeOffset.MaxValue).UtcDateTime:yyyyMMddHHmmss} {WaitingTypes.All.IndexOf(Type):D2} {Subject}"
+        );
 }
 
 /// <summary>The types of tasks. The values are public and never change.</summary>
@@ -252,11 +278,59 @@ public static class WaitingTypes
     public const string PlaceAmbiguous = "centre.place_ambiguous";
 
     /// <summary>All types, in the order in which tasks with the same deadline are listed.</summary>
-    public static ImmutableArray<string> All { get; } = 
-        [RestoreTaskTypes.Check, RestoreTaskTypes.Contacts, RestoreTaskTypes.Texts,
-        Submission, Findings, Signature, Signing, Discussion, Section, Replaced, Hearing, Consent, Changed, Invitation, HeldItem, Draft, Failing, Silent,
-        Stopped, HoursInSeason, HoursUnchecked, Answered, Corrected, OfferingUnchecked, Call, Unheard, Recommendation, LookAgain, Sending, Reshaped,
-        PlaceUnknown, PlaceAmbiguous, HoursContact, Membership, Application, NetworkRemoved, Parties, Untold, Duplicate, Unclear,
-        Joined, Resumed, HearingMoved, HearingCancelled, RingFirst, NamedPartner, NamedHost,
-        Reading, Finishing, HouseNotNeeded, Sent, GivenUp];
+    public static ImmutableArray<string> All { get; } =
+    [
+        RestoreTaskTypes.Check,
+        RestoreTaskTypes.Contacts,
+        RestoreTaskTypes.Texts,
+        Submission,
+        Findings,
+        Signature,
+        Signing,
+        Discussion,
+        Section,
+        Replaced,
+        Hearing,
+        Consent,
+        Changed,
+        Invitation,
+        HeldItem,
+        Draft,
+        Failing,
+        Silent,
+        Stopped,
+        HoursInSeason,
+        HoursUnchecked,
+        Answered,
+        Corrected,
+        OfferingUnchecked,
+        Call,
+        Unheard,
+        Recommendation,
+        LookAgain,
+        Sending,
+        Reshaped,
+        PlaceUnknown,
+        PlaceAmbiguous,
+        HoursContact,
+        Membership,
+        Application,
+        NetworkRemoved,
+        Parties,
+        Untold,
+        Duplicate,
+        Unclear,
+        Joined,
+        Resumed,
+        HearingMoved,
+        HearingCancelled,
+        RingFirst,
+        NamedPartner,
+        NamedHost,
+        Reading,
+        Finishing,
+        HouseNotNeeded,
+        Sent,
+        GivenUp,
+    ];
 }

@@ -9,38 +9,53 @@ namespace NetworkBackend.Webhooks;
 public interface IWebhookGrain : IGrainWithStringKey
 {
     /// <summary>Registers the webhook for all changes from now on. For editors of the organisation.</summary>
-    [Alias("register")] Task<Outcome<WebhookView>> Register(Command command, WebhookDraft draft, CancellationToken cancellation);
+    [Alias("register")]
+    Task<Outcome<WebhookView>> Register(Command command, WebhookDraft draft, CancellationToken cancellation);
 
     /// <summary>Returns the webhook. For its organisation.</summary>
-    [Alias("get")] Task<Outcome<WebhookView>> Get(Caller by, CancellationToken cancellation);
+    [Alias("get")]
+    Task<Outcome<WebhookView>> Get(Caller by, CancellationToken cancellation);
 
     /// <summary>Changes the URL or the event types, or disables or enables the webhook. For editors.</summary>
-    [Alias("change")] Task<Outcome<WebhookView>> Change(Command command, WebhookChange change, CancellationToken cancellation);
+    [Alias("change")]
+    Task<Outcome<WebhookView>> Change(Command command, WebhookChange change, CancellationToken cancellation);
 
     /// <summary>Rotates the secret; deliveries are signed with both secrets during the overlap. For editors.</summary>
     /// <param name="command">The command.</param>
     /// <param name="overlap">How long both secrets are used.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("rotate")] Task<Outcome<WebhookView>> Rotate(Command command, TimeSpan overlap, CancellationToken cancellation);
+    [Alias("rotate")]
+    Task<Outcome<WebhookView>> Rotate(Command command, TimeSpan overlap, CancellationToken cancellation);
 
     /// <summary>Deletes the webhook and its log permanently. For editors.</summary>
-    [Alias("remove")] Task<Outcome<WebhookView>> Remove(Command command, CancellationToken cancellation);
+    [Alias("remove")]
+    Task<Outcome<WebhookView>> Remove(Command command, CancellationToken cancellation);
 
     /// <summary>Sends a test event immediately, also to a disabled webhook, and returns the result. For editors.</summary>
-    [Alias("test")] Task<Outcome<DeliveryView>> Test(Caller by, CancellationToken cancellation);
+    [Alias("test")]
+    Task<Outcome<DeliveryView>> Test(Caller by, CancellationToken cancellation);
 
     /// <summary>Delivers a message again, whether it was delivered or failed. For editors.</summary>
-    [Alias("replay")] Task<Outcome<DeliveryView>> Replay(Caller by, string message, CancellationToken cancellation);
+    [Alias("replay")]
+    Task<Outcome<DeliveryView>> Replay(Caller by, string message, CancellationToken cancellation);
 
     /// <summary>Delivers all changes after a position again. For editors.</summary>
-    [Alias("replay-since")] Task<Outcome<WebhookView>> ReplaySince(Caller by, long seq, CancellationToken cancellation);
+    [Alias("replay-since")]
+    Task<Outcome<WebhookView>> ReplaySince(Caller by, long seq, CancellationToken cancellation);
 
     /// <summary>Returns the log of deliveries, newest first, after a cursor. For its organisation.</summary>
-    [Alias("deliveries")] Task<Outcome<ImmutableArray<DeliveryView>>> Deliveries(
-        Caller by, DeliveryState? state, DeliveryPlace? after, int limit, CancellationToken cancellation);
+    [Alias("deliveries")]
+    Task<Outcome<ImmutableArray<DeliveryView>>> Deliveries(
+        Caller by,
+        DeliveryState? state,
+        DeliveryPlace? after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Delivers everything that is due. Returns when nothing is left to deliver now, or after some minutes.</summary>
-    [Alias("deliver"), ResponseTimeout("00:20:00")] Task Deliver(CancellationToken cancellation);
+    [Alias("deliver"), ResponseTimeout("00:20:00")]
+    Task Deliver(CancellationToken cancellation);
 }
 
 /// <summary>A cursor in the log of deliveries.</summary>

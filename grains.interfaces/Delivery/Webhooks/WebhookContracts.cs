@@ -48,7 +48,8 @@ public sealed partial record WebhookDraft(
     [Text(2000, ErasedBy.Nothing, Kind = TextKind.Url)] string Address,
     ImmutableArray<string> Types,
     string Source,
-    [Text(4000, ErasedBy.Nothing)] string? Selection = null);
+    [Text(4000, ErasedBy.Nothing)] string? Selection = null
+);
 
 /// <summary>Changes to a webhook. Null fields stay unchanged.</summary>
 /// <param name="Address">The URL to call.</param>
@@ -56,7 +57,12 @@ public sealed partial record WebhookDraft(
 /// <param name="IsDisabled">True to disable it, false to enable it again.</param>
 /// <param name="Selection">The address of a public list; an empty text removes it.</param>
 [GenerateSerializer, Immutable, Alias("webhook-change")]
-public sealed partial record WebhookChange(string? Address, ImmutableArray<string>? Types, bool? IsDisabled, string? Selection = null);
+public sealed partial record WebhookChange(
+    string? Address,
+    ImmutableArray<string>? Types,
+    bool? IsDisabled,
+    string? Selection = null
+);
 
 /// <summary>A webhook, as returned to its organisation.</summary>
 /// <param name="Id">Which.</param>
@@ -80,7 +86,8 @@ public sealed partial record WebhookView(
     string? Reason,
     DateTimeOffset Registered,
     string? Secret,
-    DateTimeOffset? BothUntil)
+    DateTimeOffset? BothUntil
+)
 {
     /// <summary>Only test notifications are about a webhook itself.</summary>
     public static ChangedThing Changes { get; } = new("webhook", "/v1/webhooks/{id}") { IsPrivate = true };
@@ -130,4 +137,5 @@ public sealed partial record DeliveryView(
     DateTimeOffset? Next,
     int? Status,
     string? Error,
-    TimeSpan? Took);
+    TimeSpan? Took
+);

@@ -30,7 +30,15 @@ public enum FileReading
 /// <param name="Length">In bytes.</param>
 /// <param name="Hash">SHA-256 of the bytes, in lower-case hex.</param>
 [GenerateSerializer, Immutable, Alias("attached-file")]
-public sealed partial record AttachedFile(FileId Id, FileId Address, int Number, string Name, string MediaType, long Length, string Hash);
+public sealed partial record AttachedFile(
+    FileId Id,
+    FileId Address,
+    int Number,
+    string Name,
+    string MediaType,
+    long Length,
+    string Hash
+);
 
 /// <summary>The text in a file.</summary>
 /// <param name="Text">What the search finds: plain text, at most <see cref="Longest"/> characters.</param>
@@ -89,7 +97,15 @@ public sealed partial record FileParts(string Upload, string Secret)
 /// <param name="Text">The text in it.</param>
 [GenerateSerializer, Immutable, Alias("file-draft")]
 public sealed partial record FileDraft(
-    OrganisationId Owner, FileId? Replaces, string Name, string MediaType, long Length, string Hash, FileParts Parts, FileText Text);
+    OrganisationId Owner,
+    FileId? Replaces,
+    string Name,
+    string MediaType,
+    long Length,
+    string Hash,
+    FileParts Parts,
+    FileText Text
+);
 
 /// <summary>A version of a file, with its owner.</summary>
 /// <param name="Owner">The centre that owns it.</param>

@@ -11,7 +11,12 @@ namespace NetworkBackend.Files;
 /// <param name="time">What waiting and reading may take. It is used up here.</param>
 /// <param name="cancellation">Stops reading.</param>
 public delegate Task<FileText> FileTextReading(
-    string mediaType, long length, Func<Stream, CancellationToken, Task> send, ReadingTime time, CancellationToken cancellation);
+    string mediaType,
+    long length,
+    Func<Stream, CancellationToken, Task> send,
+    ReadingTime time,
+    CancellationToken cancellation
+);
 
 /// <summary>
 /// The time that is left to read the files of one request, which is answered within 50 seconds of its last byte: reverse proxies give up after 60.
@@ -46,10 +51,19 @@ public enum FileFault
 /// <param name="Parts">Its parts.</param>
 /// <param name="Text">The text in it.</param>
 /// <param name="Fault">The fault; null if it was taken.</param>
-public sealed record ReceivedFile(string Name, FileKind? Kind, long Length, string Hash, FileParts? Parts, FileText Text, FileFault? Fault = null)
+public sealed record ReceivedFile(
+    string Name,
+    FileKind? Kind,
+    long Length,
+    string Hash,
+    FileParts? Parts,
+    FileText Text,
+    FileFault? Fault = null
+)
 {
     /// <summary>The request to store it.</summary>
-    public FileDraft ToDraft(Members.OrganisationId owner, FileId? replaces) => new(owner, replaces, Name, Kind!.MediaType, Length, Hash, Parts!, Text);
+    public FileDraft ToDraft(Members.OrganisationId owner, FileId? replaces) =>
+        new(owner, replaces, Name, Kind!.MediaType, Length, Hash, Parts!, Text);
 }
 
 /// <summary>Receives files in parts, so that none is whole in memory. Thread-safe.</summary>
@@ -64,8 +78,11 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
     public const int LongestName = 200;
 
     /// <summary>Receives the only file of a request.</summary>
-    public Task<ReceivedFile> Receive(string name, Func<Memory<byte>, CancellationToken, ValueTask<int>> next, CancellationToken cancellation) =>
-        Receive(name, next, new ReadingTime(), cancellation);
+    public Task<ReceivedFile> Receive(
+        string name,
+        Func<Memory<byte>, CancellationToken, ValueTask<int>> next,
+        CancellationToken cancellation
+    ) => Receive(name, next, new ReadingTime(), cancellation);
 
     /// <summary>Receives a file. Nothing stays of one with a fault, or if the sender stops.</summary>
     /// <param name="name">Its name, which says its type.</param>
@@ -73,7 +90,11 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
     /// <param name="time">Shared by the files of one request.</param>
     /// <param name="cancellation">Stops receiving.</param>
     public async Task<ReceivedFile> Receive(
-        string name, Func<Memory<byte>, CancellationToken, ValueTask<int>> next, ReadingTime time, CancellationToken cancellation)
+        string name,
+        Func<Memory<byte>, CancellationToken, ValueTask<int>> next,
+        ReadingTime time,
+        CancellationToken cancellation
+    )
     {
         name = Tidied(name);
         if (FileKind.Of(name) is not { } kind)
@@ -81,7 +102,10 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
             return Refused(name, FileFault.UnknownKind);
         }
 
-        FileParts parts = new(Guid.CreateVersion7().ToString("N"), Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)));
+        FileParts parts = new(
+            Guid.CreateVersion7().ToString("N"),
+            Convert.ToBase64String(RandomNumberGenerator.GetBytes(32))
+        );
         var isTaken = false;
         try
         {
@@ -91,7 +115,13 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
                 return Refused(name, fault.Value);
             }
 
-            var text = await read(kind.MediaType, length, (to, stop) => Send(parts, length, to, stop), time, cancellation);
+            var text = await read(
+                kind.MediaType,
+                length,
+                (to, stop) => Send(parts, length, to, stop),
+                time,
+                cancellation
+            );
             isTaken = true;
             return new(name, kind, length, hash, parts, text);
         }
@@ -108,7 +138,11 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
     public Task Discard(FileParts parts) => grains.FileQueries.Discard(parts, CancellationToken.None);
 
     private async Task<(long Length, string Hash, FileFault? Fault)> Receive(
-        FileKind kind, FileParts parts, Func<Memory<byte>, CancellationToken, ValueTask<int>> next, CancellationToken cancellation)
+        FileKind kind,
+        FileParts parts,
+        Func<Memory<byte>, CancellationToken, ValueTask<int>> next,
+        CancellationToken cancellation
+    )
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         var buffer = ArrayPool<byte>.Shared.Rent(FileParts.Size);
@@ -119,8 +153,11 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
             {
                 var count = await next(buffer.AsMemory(..FileParts.Size), cancellation);
                 length += count;
-                FileFault? fault = length == 0 ? FileFault.Empty : length > Largest ? FileFault.TooLarge
-                    : number == 0 && !kind.Fits(buffer.AsSpan(..count)) ? FileFault.OtherKind : null;
+                FileFault? fault =
+                    length == 0 ? FileFault.Empty
+                    : length > Largest ? FileFault.TooLarge
+                    : number == 0 && !kind.Fits(buffer.AsSpan(..count)) ? FileFault.OtherKind
+                    : null;
                 if (fault is not null || count == 0)
                 {
                     return (length, Convert.ToHexStringLower(hash.GetHashAndReset()), fault);
@@ -144,7 +181,10 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
     {
         for (var number = 0; (long)number * FileParts.Size < length; number++)
         {
-            await to.WriteAsync((await grains.FileQueries.Written(parts, number, cancellation)).AsMemory(), cancellation);
+            await to.WriteAsync(
+                (await grains.FileQueries.Written(parts, number, cancellation)).AsMemory(),
+                cancellation
+            );
         }
     }
 
@@ -153,8 +193,11 @@ public sealed class FileIntake(IGrainFactory grains, FileTextReading read)
     {
         var last = string.Concat(name.Split('/', '\\')[^1].Select(it => char.IsControl(it) ? ' ' : it)).Trim();
         var ending = Path.GetExtension(last);
-        return last.Length <= LongestName || ending.Length > LongestName ? last : $"{last[..(LongestName - ending.Length)].TrimEnd()}{ending}";
+        return last.Length <= LongestName || ending.Length > LongestName
+            ? last
+            : $"{last[..(LongestName - ending.Length)].TrimEnd()}{ending}";
     }
 
-    private static ReceivedFile Refused(string name, FileFault fault) => new(name, null, 0, "", null, FileText.None, fault);
+    private static ReceivedFile Refused(string name, FileFault fault) =>
+        new(name, null, 0, "", null, FileText.None, fault);
 }

@@ -31,17 +31,20 @@ public sealed record FileKind(string Ending, string MediaType, string Name, Immu
     ];
 
     /// <summary>The type that a file name says; null for another one.</summary>
-    public static FileKind? Of(string name) => All.FirstOrDefault(it => name.EndsWith(it.Ending, StringComparison.OrdinalIgnoreCase));
+    public static FileKind? Of(string name) =>
+        All.FirstOrDefault(it => name.EndsWith(it.Ending, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>What people call a media type.</summary>
     public static string NameOf(string mediaType) => All.FirstOrDefault(it => it.MediaType == mediaType)?.Name ?? "";
 
     /// <summary>True if a file begins as files of this type do.</summary>
     /// <param name="beginning">Its first bytes, at least <see cref="Looked"/> if it has as many.</param>
-    public bool Fits(ReadOnlySpan<byte> beginning) => MediaType == "application/pdf"
-        ? beginning[..Math.Min(Looked, beginning.Length)].IndexOf(Beginning.AsSpan()) >= 0 && !IsMarkup(beginning)
-        : beginning.StartsWith(Beginning.AsSpan());
+    public bool Fits(ReadOnlySpan<byte> beginning) =>
+        MediaType == "application/pdf"
+            ? beginning[..Math.Min(Looked, beginning.Length)].IndexOf(Beginning.AsSpan()) >= 0 && !IsMarkup(beginning)
+            : beginning.StartsWith(Beginning.AsSpan());
 
     /// <summary>True for a web page, which could also have the beginning of a PDF in it.</summary>
-    private static bool IsMarkup(ReadOnlySpan<byte> beginning) => beginning.TrimStart(" \t\r\n\uFEFF"u8).StartsWith("<"u8);
+    private static bool IsMarkup(ReadOnlySpan<byte> beginning) =>
+        beginning.TrimStart(" \t\r\n\uFEFF"u8).StartsWith("<"u8);
 }

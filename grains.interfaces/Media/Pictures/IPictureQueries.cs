@@ -7,11 +7,14 @@ namespace NetworkBackend.Pictures;
 public interface IPictureQueries : IGrainWithStringKey
 {
     /// <summary>Returns those of the given pictures that exist.</summary>
-    [Alias("find")] Task<ImmutableArray<ShownPicture>> Find(ImmutableArray<PictureId> ids, CancellationToken cancellation);
+    [Alias("find")]
+    Task<ImmutableArray<ShownPicture>> Find(ImmutableArray<PictureId> ids, CancellationToken cancellation);
 
     /// <summary>Returns who may see each of these pictures, in their order; <see cref="PictureAudience.Nobody"/> also for one that does not exist.</summary>
-    [Alias("audiences")] Task<ImmutableArray<PictureAudience>> Audiences(ImmutableArray<PictureId> ids, CancellationToken cancellation);
+    [Alias("audiences")]
+    Task<ImmutableArray<PictureAudience>> Audiences(ImmutableArray<PictureId> ids, CancellationToken cancellation);
 
     /// <summary>Returns the smallest size that is at least <paramref name="width"/> pixels wide, else the largest; null if there is no such picture.</summary>
-    [Alias("file")] Task<PictureFile?> File(PictureId id, int width, CancellationToken cancellation);
+    [Alias("file")]
+    Task<PictureFile?> File(PictureId id, int width, CancellationToken cancellation);
 }

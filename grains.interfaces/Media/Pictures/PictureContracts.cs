@@ -34,7 +34,8 @@ public enum PictureAudience
 public sealed partial record PictureCaption(
     [Text(1000, ErasedBy.Deletion, Public = true)] string Alt,
     int FocusX = 50,
-    int FocusY = 50);
+    int FocusY = 50
+);
 
 /// <summary>The alternative text that a picture is to have.</summary>
 [GenerateSerializer, Immutable, Alias("alt-text")]
@@ -67,5 +68,6 @@ public sealed partial record ShownPicture(PictureId Id, PictureCaption Caption, 
 public sealed partial record PictureView(OrganisationId Owner, long Version, ShownPicture Picture)
 {
     /// <summary>Its changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new("picture", "/v1/pictures/{id}", "picture.described", "picture.removed");
+    public static ChangedThing Changes { get; } =
+        new("picture", "/v1/pictures/{id}", "picture.described", "picture.removed");
 }

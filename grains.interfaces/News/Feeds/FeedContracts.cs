@@ -45,7 +45,8 @@ public sealed partial record FeedEntry(
     DateTimeOffset? PinnedUntil,
     bool IsImported,
     long Stands = 0,
-    ShownPicture? Picture = null)
+    ShownPicture? Picture = null
+)
 {
     /// <summary>Those of <see cref="Centres"/> that are member organisations.</summary>
     [Id(0)]
@@ -67,7 +68,13 @@ public sealed partial record FeedEntry(
 /// <param name="IsWhole">True if there are no older entries.</param>
 /// <param name="Pinned">Pinned entries of any age, newest first; at most <see cref="IFeedGrain.MostPins"/>. They also appear in their regular place.</param>
 [GenerateSerializer, Immutable, Alias("feed-window")]
-public sealed partial record FeedWindow(long Version, long Count, ImmutableArray<FeedEntry> Entries, bool IsWhole, ImmutableArray<FeedEntry> Pinned);
+public sealed partial record FeedWindow(
+    long Version,
+    long Count,
+    ImmutableArray<FeedEntry> Entries,
+    bool IsWhole,
+    ImmutableArray<FeedEntry> Pinned
+);
 
 /// <summary>A page of a selection of news.</summary>
 /// <param name="Entries">The entries.</param>
@@ -104,7 +111,13 @@ public sealed partial record Wall(ImmutableArray<FeedEntry> Joint, ImmutableArra
 /// <param name="Newest">The most recently published entry of its feed: its own or co-published. Null if the feed is empty.</param>
 /// <param name="SilentDays">The number of days since then, in Europe/Oslo; null without an entry.</param>
 [GenerateSerializer, Immutable, Alias("wall-centre")]
-public sealed partial record WallCentre(OrganisationId Id, string Name, CentreKind Kind, FeedEntry? Newest, int? SilentDays);
+public sealed partial record WallCentre(
+    OrganisationId Id,
+    string Name,
+    CentreKind Kind,
+    FeedEntry? Newest,
+    int? SilentDays
+);
 
 /// <summary>A change to an entry of a feed.</summary>
 /// <param name="Entry">The entry; without texts if it was removed.</param>

@@ -12,7 +12,8 @@ namespace NetworkBackend.Feeds;
 [IdFormat(
     "joint, all, centres/{id}, members/{id}, networks/{id}, networks/{id}/members, or topics/{key}",
     $"^(joint|all|(centres|members|topics)/{SlugFormatAttribute.Slug}|networks/{SlugFormatAttribute.Slug}(/members)?)$",
-    "centres/kbt")]
+    "centres/kbt"
+)]
 public readonly partial record struct FeedId(string Value)
 {
     /// <summary>Joint updates: those with co-publishers or invited co-publishers.</summary>
@@ -46,7 +47,8 @@ public readonly partial record struct FeedId(string Value)
     public static FeedId OfTopic(string topic) => new($"topics/{topic}");
 
     /// <summary>The network whose members alone may read the feed; null for a public feed.</summary>
-    public NetworkId? MembersOf => Value.Split('/') is ["networks", var network, "members"] ? new NetworkId(network) : null;
+    public NetworkId? MembersOf =>
+        Value.Split('/') is ["networks", var network, "members"] ? new NetworkId(network) : null;
 
     /// <summary>The centre that the feed belongs to, if any.</summary>
     public OrganisationId? Centre => Value.Split('/') is ["centres", var centre] ? new OrganisationId(centre) : null;
@@ -57,12 +59,14 @@ public readonly partial record struct FeedId(string Value)
     /// <inheritdoc/>
     public static bool TryFrom(string? text, out FeedId id)
     {
-        var fits = text is "joint" or "all" || text?.Split('/') switch
-        {
-            ["centres" or "members" or "networks" or "topics", var name] => IdShape.IsSlug(name),
-            ["networks", var network, "members"] => IdShape.IsSlug(network),
-            _ => false,
-        };
+        var fits =
+            text is "joint" or "all"
+            || text?.Split('/') switch
+            {
+                ["centres" or "members" or "networks" or "topics", var name] => IdShape.IsSlug(name),
+                ["networks", var network, "members"] => IdShape.IsSlug(network),
+                _ => false,
+            };
         id = fits ? new(text!) : default;
         return fits;
     }

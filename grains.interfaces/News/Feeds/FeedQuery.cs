@@ -31,7 +31,11 @@ public sealed partial record FeedQuery(FeedId Feed, Selection Selection, FeedCur
 /// <param name="Pinned">The pinned entries, on the first page of a whole feed.</param>
 [GenerateSerializer, Immutable, Alias("feed-page")]
 public sealed partial record FeedPage(
-    ImmutableArray<FeedEntry> Entries, FeedCursor? Next, long? Version, ImmutableArray<FeedEntry> Pinned);
+    ImmutableArray<FeedEntry> Entries,
+    FeedCursor? Next,
+    long? Version,
+    ImmutableArray<FeedEntry> Pinned
+);
 
 /// <summary>What the first page of a feed's document says besides its newest entries.</summary>
 [Flags]
@@ -64,4 +68,5 @@ public sealed partial record SyndicatedPage(
     ImmutableArray<Tombstone> Gone,
     FeedCursor? Next,
     DateTimeOffset? Changed = null,
-    ArchiveLink? Previous = null);
+    ArchiveLink? Previous = null
+);

@@ -25,33 +25,40 @@ public interface IFeedGrain : IActsWhenDue
     /// </summary>
     /// <param name="position">A position in the event log that the transaction of the change wrote.</param>
     /// <param name="cancellation">Stops waiting.</param>
-    [Alias("hear")] Task<long> Hear(long position, CancellationToken cancellation);
+    [Alias("hear")]
+    Task<long> Hear(long position, CancellationToken cancellation);
 
     /// <summary>
     /// Pins an entry until a future time. Another time replaces the previous one; the same changes nothing. The pin ends automatically at that time, or when
     /// the entry is removed. Callers who may not read the feed get "not found".
     /// </summary>
-    [Alias("pin")] Task<Outcome<FeedPin>> Pin(Command command, UpdateId update, Moment until, CancellationToken cancellation);
+    [Alias("pin")]
+    Task<Outcome<FeedPin>> Pin(Command command, UpdateId update, Moment until, CancellationToken cancellation);
 
     /// <summary>Removes a pin and returns the feed's version. Idempotent.</summary>
-    [Alias("unpin")] Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation);
+    [Alias("unpin")]
+    Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation);
 
     /// <summary>Returns the newest entries immediately.</summary>
-    [Alias("window"), AlwaysInterleave] Task<FeedWindow> Window(CancellationToken cancellation);
+    [Alias("window"), AlwaysInterleave]
+    Task<FeedWindow> Window(CancellationToken cancellation);
 
     /// <summary>
     /// Long-polls for changes: returns the newest entries when the version differs from <paramref name="known"/>, or null after about 20 seconds without a
     /// change.
     /// </summary>
-    [Alias("watch"), AlwaysInterleave, ResponseTimeout("00:00:30")] Task<FeedWindow?> Watch(long known, CancellationToken cancellation);
+    [Alias("watch"), AlwaysInterleave, ResponseTimeout("00:00:30")]
+    Task<FeedWindow?> Watch(long known, CancellationToken cancellation);
 
     /// <summary>
     /// Long-polls for changes on behalf of a gateway that caches the feed, for at most half a <see cref="Lease"/>. The call confirms that the gateway serves no
     /// version older than <paramref name="known"/>, or none at all if that is negative; <see cref="Hear"/> waits for this confirmation.
     /// The gateways of this release use <see cref="Changes.IPublicVersionGrain"/> instead.
     /// </summary>
-    [Alias("follow"), AlwaysInterleave] Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation);
+    [Alias("follow"), AlwaysInterleave]
+    Task<FeedWindow?> Follow(string gateway, long known, CancellationToken cancellation);
 
     /// <summary>Reports that the gateway no longer serves its cached copy.</summary>
-    [Alias("leave"), AlwaysInterleave] Task Leave(string gateway, CancellationToken cancellation);
+    [Alias("leave"), AlwaysInterleave]
+    Task Leave(string gateway, CancellationToken cancellation);
 }

@@ -13,39 +13,57 @@ public interface IFeedQueries : IGrainWithStringKey
     const int JointOnWall = 10;
 
     /// <summary>Returns a page of a feed, whole or selected.</summary>
-    [Alias("read")] Task<FeedPage> Read(FeedQuery query, CancellationToken cancellation);
+    [Alias("read")]
+    Task<FeedPage> Read(FeedQuery query, CancellationToken cancellation);
 
     /// <summary>Returns entries with a place below <paramref name="before"/>, newest first, at most <paramref name="limit"/>.</summary>
-    [Alias("page")] Task<ImmutableArray<FeedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation);
+    [Alias("page")]
+    Task<ImmutableArray<FeedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation);
 
     /// <summary>Returns the selected entries after a cursor, by when they entered the selection, latest first.</summary>
     [Alias("select")]
-    Task<SelectedEntries> Select(FeedId feed, Selection selection, UpdateCursor? before, int limit, CancellationToken cancellation);
+    Task<SelectedEntries> Select(
+        FeedId feed,
+        Selection selection,
+        UpdateCursor? before,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Converts a place in a feed, which cursors of selections were before 0.5.0; null if the feed has no such place.</summary>
-    [Alias("cursor-at")] Task<UpdateCursor?> CursorAt(FeedId feed, Selection selection, long place, CancellationToken cancellation);
+    [Alias("cursor-at")]
+    Task<UpdateCursor?> CursorAt(FeedId feed, Selection selection, long place, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the entries that changed after a version of the feed, in the order of their last change and in their current state; at most
     /// <paramref name="limit"/>.
     /// </summary>
-    [Alias("changed")] Task<ImmutableArray<FeedChange>> Changed(FeedId feed, long after, int limit, CancellationToken cancellation);
+    [Alias("changed")]
+    Task<ImmutableArray<FeedChange>> Changed(FeedId feed, long after, int limit, CancellationToken cancellation);
 
     /// <summary>Returns the newest entries of each of some feeds, as the feed <c>all</c> has them, and without galleries.</summary>
-    [Alias("newest")] Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation);
+    [Alias("newest")]
+    Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation);
 
     /// <summary>Like <see cref="Newest"/>, but skips the announcements of activities.</summary>
-    [Alias("newest-without-activities")] Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
-        ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation);
+    [Alias("newest-without-activities")]
+    Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
+        ImmutableArray<FeedId> feeds,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the front page: the newest joint updates, and all centres by id with their newest update.</summary>
-    [Alias("wall")] Task<Wall> Wall(CancellationToken cancellation);
+    [Alias("wall")]
+    Task<Wall> Wall(CancellationToken cancellation);
 
     /// <summary>Returns the feeds that the caller may read, by id, after a cursor.</summary>
-    [Alias("list")] Task<ImmutableArray<FeedSummary>> List(Caller by, string? after, int limit, CancellationToken cancellation);
+    [Alias("list")]
+    Task<ImmutableArray<FeedSummary>> List(Caller by, string? after, int limit, CancellationToken cancellation);
 
     /// <summary>
     /// True if the feed exists and the caller may know of it. Each centre, network and topic has a feed; each network has another for its members.
     /// </summary>
-    [Alias("may-read")] Task<bool> MayRead(Caller by, FeedId feed, CancellationToken cancellation);
+    [Alias("may-read")]
+    Task<bool> MayRead(Caller by, FeedId feed, CancellationToken cancellation);
 }

@@ -14,10 +14,12 @@ public static class Languages
     public static string? Tag(string? language) => language == "lettlest" ? PlainNorwegian : language;
 
     /// <summary>Returns the requested variant, else the closest language that its readers understand, else the first variant.</summary>
-    public static EntryText? Choose(ImmutableArray<EntryText> texts, string? language) => Choose(texts, language, text => text.Language);
+    public static EntryText? Choose(ImmutableArray<EntryText> texts, string? language) =>
+        Choose(texts, language, text => text.Language);
 
     /// <summary>Returns the best variant of any type of text; null if there are none.</summary>
-    public static T? Choose<T>(ImmutableArray<T> texts, string? language, Func<T, string> languageOf) where T : class
+    public static T? Choose<T>(ImmutableArray<T> texts, string? language, Func<T, string> languageOf)
+        where T : class
     {
         foreach (var wanted in Order(language))
         {
@@ -34,15 +36,16 @@ public static class Languages
     }
 
     /// <summary>Returns all variants, the best one first.</summary>
-    public static ImmutableArray<T> BestFirst<T>(ImmutableArray<T> texts, string? language, Func<T, string> languageOf) where T : class =>
-        Choose(texts, language, languageOf) is { } best ? [best, .. texts.Remove(best)] : texts;
+    public static ImmutableArray<T> BestFirst<T>(ImmutableArray<T> texts, string? language, Func<T, string> languageOf)
+        where T : class => Choose(texts, language, languageOf) is { } best ? [best, .. texts.Remove(best)] : texts;
 
-    private static ImmutableArray<string> Order(string? language) => language switch
-    {
-        null => [],
-        "nb" => ["nb", "nn"],
-        "nn" => ["nn", "nb"],
-        "se" or PlainNorwegian => [language, "nb", "nn"],
-        _ => [language],
-    };
+    private static ImmutableArray<string> Order(string? language) =>
+        language switch
+        {
+            null => [],
+            "nb" => ["nb", "nn"],
+            "nn" => ["nn", "nb"],
+            "se" or PlainNorwegian => [language, "nb", "nn"],
+            _ => [language],
+        };
 }

@@ -19,31 +19,45 @@ public interface IIntakeGrain : IGrainWithStringKey
     /// Imports an item: as a new update, as a revision of the update that it became, or as a duplicate of the centre's own. Idempotent. Only the centre's
     /// sources call it.
     /// </summary>
-    [Alias("take")] Task<TakenAs> Take(IncomingItem item, CancellationToken cancellation);
+    [Alias("take")]
+    Task<TakenAs> Take(IncomingItem item, CancellationToken cancellation);
 
     /// <summary>Mirrors a post into the update with its address, or else with this id. Idempotent.</summary>
-    [Alias("mirror")] Task<Outcome<ExternalUpdate>> Mirror(
-        Command command, UpdateId update, ExternalPost post, CancellationToken cancellation);
+    [Alias("mirror")]
+    Task<Outcome<ExternalUpdate>> Mirror(
+        Command command,
+        UpdateId update,
+        ExternalPost post,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns a mirrored post by the id that is derived from its external id.</summary>
-    [Alias("get-external")] Task<Outcome<ExternalUpdate>> GetExternal(
-        Caller by, UpdateId update, CancellationToken cancellation);
+    [Alias("get-external")]
+    Task<Outcome<ExternalUpdate>> GetExternal(Caller by, UpdateId update, CancellationToken cancellation);
 
     /// <summary>Withdraws a mirrored post with its copies. Idempotent.</summary>
-    [Alias("withdraw-at-source")] Task<Outcome<UpdateView>> WithdrawAtSource(
-        Command command, UpdateId update, CancellationToken cancellation);
+    [Alias("withdraw-at-source")]
+    Task<Outcome<UpdateView>> WithdrawAtSource(Command command, UpdateId update, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the update that stands for a post of a WordPress export, and records its address. For a new post, the
     /// import calls it before and after it creates the update. Idempotent.
     /// </summary>
-    [Alias("reconcile-export")] Task<UpdateId> ReconcileExport(OriginalPost post, CancellationToken cancellation);
+    [Alias("reconcile-export")]
+    Task<UpdateId> ReconcileExport(OriginalPost post, CancellationToken cancellation);
 
     /// <summary>Merges imported updates into updates that the centre has since published itself with the same content.</summary>
-    [Alias("look-for-twins")] Task LookForTwins(CancellationToken cancellation);
+    [Alias("look-for-twins")]
+    Task LookForTwins(CancellationToken cancellation);
 
     /// <summary>Records that two updates are not duplicates, so that the merge is not proposed again. Idempotent.</summary>
-    [Alias("dismiss")] Task<Outcome<MergeProposal>> Dismiss(Command command, UpdateId imported, UpdateId into, CancellationToken cancellation);
+    [Alias("dismiss")]
+    Task<Outcome<MergeProposal>> Dismiss(
+        Command command,
+        UpdateId imported,
+        UpdateId into,
+        CancellationToken cancellation
+    );
 }
 
 /// <summary>A sanitised item of a source.</summary>
@@ -58,8 +72,15 @@ public interface IIntakeGrain : IGrainWithStringKey
 /// <param name="Picture">The lead picture for a new update.</param>
 [GenerateSerializer, Immutable, Alias("incoming-item")]
 public sealed partial record IncomingItem(
-    SourceId Source, ImmutableArray<string> Keys, UpdateText Text, string? Link, DateTimeOffset? Published, bool IsHeld, string? Words = null,
-    PictureId? Picture = null)
+    SourceId Source,
+    ImmutableArray<string> Keys,
+    UpdateText Text,
+    string? Link,
+    DateTimeOffset? Published,
+    bool IsHeld,
+    string? Words = null,
+    PictureId? Picture = null
+)
 {
     /// <summary>The sound and films of a new update.</summary>
     [Id(0)]

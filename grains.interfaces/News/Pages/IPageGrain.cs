@@ -15,20 +15,36 @@ public interface IPageGrain : IGrainWithStringKey
     /// Writes the page. For editors of the centres that coordinate the national network, and of the centre that it belongs to. Idempotent. Its files stay, and
     /// all earlier texts and files are erased.
     /// </summary>
-    [Alias("write")] Task<Outcome<PageView>> Write(Command command, ImmutableArray<UpdateText> texts, CancellationToken cancellation);
+    [Alias("write")]
+    Task<Outcome<PageView>> Write(Command command, ImmutableArray<UpdateText> texts, CancellationToken cancellation);
 
     /// <summary>The same with files, and with a choice of what happens to earlier ones.</summary>
-    [Alias("revise")] Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation);
+    [Alias("revise")]
+    Task<Outcome<PageView>> Revise(Command command, PageChange change, CancellationToken cancellation);
 
     /// <summary>Writes a page of a centre's earlier website; null for one of the whole network. For operators.</summary>
-    [Alias("bring")] Task<Outcome<PageView>> Bring(Command command, OrganisationId? centre, ImmutableArray<UpdateText> texts, CancellationToken cancellation);
+    [Alias("bring")]
+    Task<Outcome<PageView>> Bring(
+        Command command,
+        OrganisationId? centre,
+        ImmutableArray<UpdateText> texts,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the versions of the page before a number, newest first. For those who may write it.</summary>
-    [Alias("versions")] Task<Outcome<ImmutableArray<TextVersion>>> Versions(Caller by, long before, int limit, CancellationToken cancellation);
+    [Alias("versions")]
+    Task<Outcome<ImmutableArray<TextVersion>>> Versions(
+        Caller by,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Deletes the page with its texts and files, also the earlier ones.</summary>
-    [Alias("remove")] Task<Outcome<PageId>> Remove(Command command, CancellationToken cancellation);
+    [Alias("remove")]
+    Task<Outcome<PageId>> Remove(Command command, CancellationToken cancellation);
 
     /// <summary>Returns the page, or <c>page.not_found</c>.</summary>
-    [Alias("get")] Task<Outcome<PageView>> Get(CancellationToken cancellation);
+    [Alias("get")]
+    Task<Outcome<PageView>> Get(CancellationToken cancellation);
 }

@@ -8,15 +8,18 @@ namespace NetworkBackend.Pages;
 public interface IPageQueries : IGrainWithStringKey
 {
     /// <summary>Returns pages by id, after a cursor.</summary>
-    [Alias("list")] Task<ImmutableArray<PageView>> List(string? after, int limit, CancellationToken cancellation);
+    [Alias("list")]
+    Task<ImmutableArray<PageView>> List(string? after, int limit, CancellationToken cancellation);
 
     /// <summary>Returns the pages of a centre; with null those of the whole network.</summary>
-    [Alias("of-centre")] Task<ImmutableArray<PageSummary>> OfCentre(OrganisationId? centre, int limit, CancellationToken cancellation);
+    [Alias("of-centre")]
+    Task<ImmutableArray<PageSummary>> OfCentre(OrganisationId? centre, int limit, CancellationToken cancellation);
 
     /// <summary>Returns where the content of an earlier website's URL is now; null if unknown.</summary>
     /// <param name="address">Its path, or a query such as <c>?p=12</c>; <c>?</c> for its front page.</param>
     /// <param name="host">Its host. Several earlier sites can have had the same path.</param>
     /// <param name="isOnlyOfHost">False to find also what only another host had at this path.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("moved-to")] Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation);
+    [Alias("moved-to")]
+    Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation);
 }

@@ -14,7 +14,7 @@ public readonly partial record struct PageId(string Value)
 {
     /// <summary>The pages of the whole network that always exist, each with its own path.</summary>
     public static ImmutableArray<PageId> Fixed { get; } =
-        [new("om"), new("kontakt"), new("personvern"), new("tilgjengelighet"), new("lettlest"), new("davvisamegiella")];
+    [new("om"), new("kontakt"), new("personvern"), new("tilgjengelighet"), new("lettlest"), new("davvisamegiella")];
 
     /// <summary>The page's path on the site.</summary>
     public string Path => Fixed.Contains(this) ? $"/{Value}" : $"/sider/{Value}";
@@ -28,7 +28,12 @@ public readonly partial record struct PageId(string Value)
 /// <param name="Centre">The centre that it belongs to; null for a page of the whole network.</param>
 [GenerateSerializer, Immutable, Alias("page-view")]
 public sealed partial record PageView(
-    PageId Id, long Version, ImmutableArray<UpdateText> Texts, DateTimeOffset Changed, OrganisationId? Centre = null)
+    PageId Id,
+    long Version,
+    ImmutableArray<UpdateText> Texts,
+    DateTimeOffset Changed,
+    OrganisationId? Centre = null
+)
 {
     /// <summary>Its changes, as the API reports them.</summary>
     public static ChangedThing Changes { get; } = new("page", "/v1/pages/{id}", "page.removed", "page.written");
@@ -45,7 +50,11 @@ public sealed partial record PageView(
 /// True to erase all earlier texts and files, because they may contain personal data. Otherwise the page's editors can read the texts, and take them back.
 /// </param>
 [GenerateSerializer, Immutable, Alias("page-change")]
-public sealed partial record PageChange(ImmutableArray<UpdateText> Texts, ImmutableArray<FileId>? Files = null, bool ErasesEarlier = false);
+public sealed partial record PageChange(
+    ImmutableArray<UpdateText> Texts,
+    ImmutableArray<FileId>? Files = null,
+    bool ErasesEarlier = false
+);
 
 /// <summary>A static page in a list.</summary>
 /// <param name="Id">Its id.</param>

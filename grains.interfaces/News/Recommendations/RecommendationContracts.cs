@@ -44,7 +44,8 @@ public sealed partial record WrittenRecommendation(
     [Text(1000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string Text,
     OrganisationId? Service,
     [Text(200, ErasedBy.Redaction, Public = true)] string? Name,
-    bool ErasesEarlier = false);
+    bool ErasesEarlier = false
+);
 
 /// <summary>The request to answer a recommendation.</summary>
 /// <param name="Answer">What the service will do.</param>
@@ -54,7 +55,8 @@ public sealed partial record WrittenRecommendation(
 public sealed partial record RecommendationAnswer(
     ServiceAnswer Answer,
     [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string Text,
-    DateOnly? Again);
+    DateOnly? Again
+);
 
 /// <summary>One step in the history of a recommendation.</summary>
 /// <param name="Step">What happened.</param>
@@ -65,7 +67,13 @@ public sealed partial record RecommendationAnswer(
 /// <param name="Again">When both look again, if they agreed on a date.</param>
 [GenerateSerializer, Immutable, Alias("recommendation-entry")]
 public sealed partial record RecommendationEntry(
-    RecommendationStep Step, DateTimeOffset At, OrganisationId By, string? Text, ServiceAnswer? Answer = null, DateOnly? Again = null);
+    RecommendationStep Step,
+    DateTimeOffset At,
+    OrganisationId By,
+    string? Text,
+    ServiceAnswer? Answer = null,
+    DateOnly? Again = null
+);
 
 /// <summary>A recommendation with what became of it.</summary>
 /// <param name="Number">Its number, from 1. It stays the same.</param>
@@ -73,14 +81,21 @@ public sealed partial record RecommendationEntry(
 /// <param name="Name">The name of a service that is no member.</param>
 /// <param name="History">All steps, oldest first.</param>
 [GenerateSerializer, Immutable, Alias("recommendation-view")]
-public sealed partial record RecommendationView(int Number, OrganisationId? Service, string? Name, ImmutableArray<RecommendationEntry> History)
+public sealed partial record RecommendationView(
+    int Number,
+    OrganisationId? Service,
+    string? Name,
+    ImmutableArray<RecommendationEntry> History
+)
 {
     /// <summary>The current text.</summary>
     public RecommendationEntry Written => History.Last(it => it.Step == RecommendationStep.Written);
 
     /// <summary>The answer to the current text; null if there is none.</summary>
     public RecommendationEntry? Answer =>
-        History.LastOrDefault(it => it.Step != RecommendationStep.Seen) is { Step: RecommendationStep.Answered } answer ? answer : null;
+        History.LastOrDefault(it => it.Step != RecommendationStep.Seen) is { Step: RecommendationStep.Answered } answer
+            ? answer
+            : null;
 
     /// <summary>When both look again; null if no date is left.</summary>
     public DateOnly? Again => History[^1].Again;
@@ -92,9 +107,20 @@ public sealed partial record RecommendationView(int Number, OrganisationId? Serv
 /// <param name="Owner">The centre that wrote them.</param>
 /// <param name="Items">The recommendations, in their order.</param>
 [GenerateSerializer, Immutable, Alias("recommendations-view")]
-public sealed partial record RecommendationsView(UpdateId Update, long Version, OrganisationId Owner, ImmutableArray<RecommendationView> Items)
+public sealed partial record RecommendationsView(
+    UpdateId Update,
+    long Version,
+    OrganisationId Owner,
+    ImmutableArray<RecommendationView> Items
+)
 {
     /// <summary>Their changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new(
-        "recommendations", "/v1/updates/{id}/recommendations", "recommendations.answered", "recommendations.changed", "recommendations.seen");
+    public static ChangedThing Changes { get; } =
+        new(
+            "recommendations",
+            "/v1/updates/{id}/recommendations",
+            "recommendations.answered",
+            "recommendations.changed",
+            "recommendations.seen"
+        );
 }

@@ -5,5 +5,6 @@ namespace NetworkBackend.Sources;
 public interface IPollerGrain : IGrainWithStringKey
 {
     /// <summary>Starts the regular rounds. Idempotent.</summary>
-    [Alias("start")] Task Start(CancellationToken cancellation);
+    [Alias("start")]
+    Task Start(CancellationToken cancellation);
 }

@@ -8,36 +8,46 @@ namespace NetworkBackend.Sources;
 public interface ISourceGrain : IGrainWithStringKey
 {
     /// <summary>Registers the source and schedules its first poll.</summary>
-    [Alias("register")] Task<Outcome<SourceView>> Register(Command command, SourceDraft draft, CancellationToken cancellation);
+    [Alias("register")]
+    Task<Outcome<SourceView>> Register(Command command, SourceDraft draft, CancellationToken cancellation);
 
     /// <summary>Returns the source. For the centre's staff.</summary>
-    [Alias("get")] Task<Outcome<SourceView>> Get(Caller by, CancellationToken cancellation);
+    [Alias("get")]
+    Task<Outcome<SourceView>> Get(Caller by, CancellationToken cancellation);
 
     /// <summary>Returns the polling status of the source. For the centre's staff.</summary>
-    [Alias("health")] Task<Outcome<SourceHealth>> Health(Caller by, CancellationToken cancellation);
+    [Alias("health")]
+    Task<Outcome<SourceHealth>> Health(Caller by, CancellationToken cancellation);
 
     /// <summary>Changes the source's settings. Idempotent.</summary>
-    [Alias("change")] Task<Outcome<SourceView>> Change(Command command, SourceChange change, CancellationToken cancellation);
+    [Alias("change")]
+    Task<Outcome<SourceView>> Change(Command command, SourceChange change, CancellationToken cancellation);
 
     /// <summary>Removes the source permanently. Imported updates remain.</summary>
-    [Alias("remove")] Task<Outcome<SourceView>> Remove(Command command, CancellationToken cancellation);
+    [Alias("remove")]
+    Task<Outcome<SourceView>> Remove(Command command, CancellationToken cancellation);
 
     /// <summary>Polls the source immediately, within the rate limits of its server, and returns the status.</summary>
-    [Alias("poll")] Task<Outcome<SourceHealth>> Poll(Caller by, CancellationToken cancellation);
+    [Alias("poll")]
+    Task<Outcome<SourceHealth>> Poll(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Responds to the verification of intent by the source's hub, or to its denial (WebSub, section 5.3). True if the subscription was requested.
     /// </summary>
-    [Alias("answer-hub")] Task<bool> AnswerHub(HubQuestion question, CancellationToken cancellation);
+    [Alias("answer-hub")]
+    Task<bool> AnswerHub(HubQuestion question, CancellationToken cancellation);
 
     /// <summary>True if a callback token belongs to a pending or active subscription.</summary>
-    [Alias("awaits")] Task<bool> Awaits(string token, CancellationToken cancellation);
+    [Alias("awaits")]
+    Task<bool> Awaits(string token, CancellationToken cancellation);
 
     /// <summary>
     /// Accepts a delivery from the source's hub and returns immediately; the content is imported afterwards. If that fails, the source itself is polled soon.
     /// </summary>
-    [Alias("hear")] Task<Heard> Hear(HubDelivery delivery, CancellationToken cancellation);
+    [Alias("hear")]
+    Task<Heard> Hear(HubDelivery delivery, CancellationToken cancellation);
 
     /// <summary>Polls the source if it is due. Only the poller calls it.</summary>
-    [Alias("poll-if-due")] Task PollIfDue(CancellationToken cancellation);
+    [Alias("poll-if-due")]
+    Task PollIfDue(CancellationToken cancellation);
 }

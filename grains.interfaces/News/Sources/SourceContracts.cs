@@ -43,7 +43,8 @@ public sealed partial record SourceDraft(
     [Text(2000, ErasedBy.Nothing, Kind = TextKind.Url)] string Address,
     [Text(200, ErasedBy.Nothing, Public = true)] string Label,
     string Language,
-    bool IsHeld);
+    bool IsHeld
+);
 
 /// <summary>Changes to a source. Null fields stay unchanged.</summary>
 /// <param name="Address">The URL.</param>
@@ -52,7 +53,13 @@ public sealed partial record SourceDraft(
 /// <param name="IsHeld">True if new items stay drafts until the centre's staff publish them.</param>
 /// <param name="IsStopped">True to stop polling, false to resume.</param>
 [GenerateSerializer, Immutable, Alias("source-change")]
-public sealed partial record SourceChange(string? Address, string? Label, string? Language, bool? IsHeld, bool? IsStopped);
+public sealed partial record SourceChange(
+    string? Address,
+    string? Label,
+    string? Language,
+    bool? IsHeld,
+    bool? IsStopped
+);
 
 /// <summary>A source, as returned to the centre's staff.</summary>
 /// <param name="Id">Its id.</param>
@@ -67,8 +74,17 @@ public sealed partial record SourceChange(string? Address, string? Label, string
 /// <param name="Registered">When it was registered.</param>
 [GenerateSerializer, Immutable, Alias("source-view")]
 public sealed partial record SourceView(
-    SourceId Id, long Version, OrganisationId Centre, string Address, string Label, string Language, bool IsHeld, SourceState State, string? Reason,
-    DateTimeOffset Registered);
+    SourceId Id,
+    long Version,
+    OrganisationId Centre,
+    string Address,
+    string Label,
+    string Language,
+    bool IsHeld,
+    SourceState State,
+    string? Reason,
+    DateTimeOffset Registered
+);
 
 /// <summary>The polling status of a source.</summary>
 /// <param name="State">Its health.</param>
@@ -98,7 +114,8 @@ public sealed partial record SourceHealth(
     DateTimeOffset? LastItem,
     TimeSpan? UsualInterval,
     ImmutableArray<SourceFlaw> Flaws,
-    ImmutableArray<DroppedItem> Dropped);
+    ImmutableArray<DroppedItem> Dropped
+);
 
 /// <summary>The reason for a failed poll.</summary>
 /// <param name="Code">A stable code, e.g. <c>source.timed_out</c>.</param>
@@ -134,7 +151,13 @@ public sealed partial record HubQuestion(string Token, string Mode, string Topic
 /// <param name="Body">The document as received.</param>
 /// <param name="Coding">The header <c>Content-Encoding</c>.</param>
 [GenerateSerializer, Immutable, Alias("hub-delivery")]
-public sealed partial record HubDelivery(string Token, string? Signature, string? MediaType, ImmutableArray<byte> Body, string? Coding = null);
+public sealed partial record HubDelivery(
+    string Token,
+    string? Signature,
+    string? MediaType,
+    ImmutableArray<byte> Body,
+    string? Coding = null
+);
 
 /// <summary>The result of a delivery from a hub.</summary>
 public enum Heard

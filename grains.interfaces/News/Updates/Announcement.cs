@@ -7,7 +7,10 @@ namespace NetworkBackend.Updates;
 /// <summary>The labels that an announcement has from its source.</summary>
 [GenerateSerializer, Immutable, Alias("source-labels")]
 public sealed partial record SourceLabels(
-    ImmutableArray<string> Topics, ImmutableArray<string> Tags, ImmutableArray<NetworkId> Networks)
+    ImmutableArray<string> Topics,
+    ImmutableArray<string> Tags,
+    ImmutableArray<NetworkId> Networks
+)
 {
     /// <summary>No labels.</summary>
     public static SourceLabels None { get; } = new([], [], []);

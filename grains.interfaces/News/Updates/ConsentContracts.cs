@@ -42,7 +42,12 @@ public enum ConsentAnswer
 /// <param name="IsAskedAgain">True if it accepted an earlier text, and is invited again because of new content.</param>
 /// <param name="Comment">What it wrote with its answer. Only for the owner and the centre itself; null in lists.</param>
 [GenerateSerializer, Immutable, Alias("centre-consent")]
-public sealed partial record CentreConsent(OrganisationId Id, ConsentState Consent, bool IsAskedAgain = false, string? Comment = null)
+public sealed partial record CentreConsent(
+    OrganisationId Id,
+    ConsentState Consent,
+    bool IsAskedAgain = false,
+    string? Comment = null
+)
 {
     /// <summary>True for a member organisation, false for a centre.</summary>
     [Id(0), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -59,7 +64,8 @@ public sealed partial record InvitationAnswer(
     OrganisationId Centre,
     ConsentAnswer Answer,
     [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string? Comment = null,
-    long? Version = null);
+    long? Version = null
+);
 
 /// <summary>A co-publisher whose consent is for an earlier revision.</summary>
 /// <param name="Centre">The centre.</param>

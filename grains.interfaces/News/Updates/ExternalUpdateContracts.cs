@@ -6,7 +6,12 @@ namespace NetworkBackend.Updates;
 /// <param name="Kind">What a difference means for co-publishers.</param>
 /// <param name="ErasesEarlier">True to erase what only earlier revisions have.</param>
 [GenerateSerializer, Immutable, Alias("external-post")]
-public sealed partial record ExternalPost(string ExternalId, UpdateDraft Draft, UpdateChangeKind Kind, bool ErasesEarlier)
+public sealed partial record ExternalPost(
+    string ExternalId,
+    UpdateDraft Draft,
+    UpdateChangeKind Kind,
+    bool ErasesEarlier
+)
 {
     /// <inheritdoc cref="UpdateChange.Conflicting"/>
     [Id(0)]

@@ -10,6 +10,12 @@ namespace NetworkBackend.Updates;
 public interface IExternalUpdateQueries : IGrainWithStringKey
 {
     /// <summary>Returns those of an owner by their ids here, after a cursor, without erased ones. For its editors.</summary>
-    [Alias("list")] Task<Outcome<ImmutableArray<ExternalUpdateSummary>>> List(
-        Caller by, OrganisationId owner, string? after, int limit, CancellationToken cancellation);
+    [Alias("list")]
+    Task<Outcome<ImmutableArray<ExternalUpdateSummary>>> List(
+        Caller by,
+        OrganisationId owner,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    );
 }

@@ -30,7 +30,12 @@ public enum UpdateStatus
 /// <param name="Words">With these words, in any form or as beginnings of words. The owner also finds them in earlier versions.</param>
 /// <param name="Update">Only this update.</param>
 [GenerateSerializer, Immutable, Alias("staff-update-filter")]
-public sealed partial record StaffUpdateFilter(OrganisationId Centre, UpdateStatus? Status, string? Words, UpdateId? Update)
+public sealed partial record StaffUpdateFilter(
+    OrganisationId Centre,
+    UpdateStatus? Status,
+    string? Words,
+    UpdateId? Update
+)
 {
     /// <summary>Only updates from this source, which may have been removed.</summary>
     [Id(0)]
@@ -48,7 +53,15 @@ public sealed partial record StaffUpdateFilter(OrganisationId Centre, UpdateStat
 /// <param name="EnglishTitle">The title of its English text; null if it has none.</param>
 [GenerateSerializer, Immutable, Alias("staff-update")]
 public sealed partial record StaffUpdate(
-    UpdateId Id, UpdateStatus Status, OrganisationId Owner, string? Title, string? Writer, DateTimeOffset At, UpdateCursor Place, string? EnglishTitle = null)
+    UpdateId Id,
+    UpdateStatus Status,
+    OrganisationId Owner,
+    string? Title,
+    string? Writer,
+    DateTimeOffset At,
+    UpdateCursor Place,
+    string? EnglishTitle = null
+)
 {
     /// <summary>True if only an earlier version has the words that were searched for.</summary>
     [Id(0)]
@@ -63,6 +76,12 @@ public interface IStaffUpdateQueries : IGrainWithStringKey
     /// Returns updates, newest first by publication (or creation, if unpublished), after a cursor, at most <paramref name="limit"/>. None for callers who may
     /// not read the centre's drafts.
     /// </summary>
-    [Alias("list")] Task<ImmutableArray<StaffUpdate>> List(
-        Caller by, StaffUpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation);
+    [Alias("list")]
+    Task<ImmutableArray<StaffUpdate>> List(
+        Caller by,
+        StaffUpdateFilter filter,
+        UpdateCursor? before,
+        int limit,
+        CancellationToken cancellation
+    );
 }

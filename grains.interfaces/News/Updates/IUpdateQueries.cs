@@ -22,8 +22,17 @@ namespace NetworkBackend.Updates;
 /// <param name="UnreadBy">With answers or corrections that this centre has not read.</param>
 [GenerateSerializer, Immutable, Alias("update-filter")]
 public sealed partial record UpdateFilter(
-    OrganisationId? Owner, OrganisationId? Centre, NetworkId? Network, string? Topic, string? Tag, UpdateState? State, DateTimeOffset? From, DateTimeOffset? To,
-    OrganisationId? AskedCentre = null, OrganisationId? UnreadBy = null)
+    OrganisationId? Owner,
+    OrganisationId? Centre,
+    NetworkId? Network,
+    string? Topic,
+    string? Tag,
+    UpdateState? State,
+    DateTimeOffset? From,
+    DateTimeOffset? To,
+    OrganisationId? AskedCentre = null,
+    OrganisationId? UnreadBy = null
+)
 {
     /// <summary>Only materials, of any kind unless <see cref="Material"/> names one.</summary>
     [Id(0)]
@@ -51,7 +60,16 @@ public sealed partial record UpdateFilter(
 
     /// <summary>All published updates.</summary>
     public static UpdateFilter Published { get; } =
-        new(Owner: null, Centre: null, Network: null, Topic: null, Tag: null, UpdateState.Published, From: null, To: null);
+        new(
+            Owner: null,
+            Centre: null,
+            Network: null,
+            Topic: null,
+            Tag: null,
+            UpdateState.Published,
+            From: null,
+            To: null
+        );
 }
 
 /// <summary>The subject of an automatic announcement: a confirmed activity or a submitted response.</summary>
@@ -70,23 +88,44 @@ public sealed partial record Announced(ActivityId? Activity, ConsultationId? Con
 public interface IUpdateQueries : IGrainWithStringKey
 {
     /// <summary>Returns what an update announces, also an unlisted activity; null if people wrote it.</summary>
-    [Alias("announced")] Task<Announced?> Announced(UpdateId update, CancellationToken cancellation);
+    [Alias("announced")]
+    Task<Announced?> Announced(UpdateId update, CancellationToken cancellation);
 
     /// <summary>The same for an organisation's staff. Only its parties get an unlisted activity.</summary>
-    [Alias("announced-to")] Task<Announced?> AnnouncedTo(
-        Caller by, OrganisationId organisation, UpdateId update, CancellationToken cancellation);
+    [Alias("announced-to")]
+    Task<Announced?> AnnouncedTo(
+        Caller by,
+        OrganisationId organisation,
+        UpdateId update,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns for each of some updates the listed activity that it announces, or null.</summary>
-    [Alias("announced-activities")] Task<ImmutableArray<ActivityId?>> AnnouncedActivities(ImmutableArray<UpdateId> updates, CancellationToken cancellation);
+    [Alias("announced-activities")]
+    Task<ImmutableArray<ActivityId?>> AnnouncedActivities(
+        ImmutableArray<UpdateId> updates,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns those of the given centres for which nobody can answer at the desk.</summary>
-    [Alias("unattended")] Task<ImmutableArray<OrganisationId>> Unattended(ImmutableArray<OrganisationId> centres, CancellationToken cancellation);
+    [Alias("unattended")]
+    Task<ImmutableArray<OrganisationId>> Unattended(
+        ImmutableArray<OrganisationId> centres,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Returns the updates that the caller may see, newest first by publication (or creation, if unpublished), after a cursor, at most
     /// <paramref name="limit"/>.
     /// </summary>
-    [Alias("list")] Task<ImmutableArray<UpdateSummary>> List(Caller by, UpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation);
+    [Alias("list")]
+    Task<ImmutableArray<UpdateSummary>> List(
+        Caller by,
+        UpdateFilter filter,
+        UpdateCursor? before,
+        int limit,
+        CancellationToken cancellation
+    );
 }
 
 /// <summary>A cursor in the list of updates.</summary>

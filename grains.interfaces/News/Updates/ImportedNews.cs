@@ -22,8 +22,15 @@ public sealed partial record UpdateImport(SourceId Source, string? Link);
 /// <param name="Picture">The lead picture of a new update. Later the centre's own choice is kept.</param>
 [GenerateSerializer, Immutable, Alias("imported-news")]
 public sealed partial record ImportedNews(
-    OrganisationId Owner, SourceId Source, UpdateText Text, string? Link, DateTimeOffset? Published, bool IsHeld, SourceId? InPlaceOf = null,
-    PictureId? Picture = null)
+    OrganisationId Owner,
+    SourceId Source,
+    UpdateText Text,
+    string? Link,
+    DateTimeOffset? Published,
+    bool IsHeld,
+    SourceId? InPlaceOf = null,
+    PictureId? Picture = null
+)
 {
     /// <summary>The sound and films of a new update. Later the centre's own choice is kept.</summary>
     [Id(0)]

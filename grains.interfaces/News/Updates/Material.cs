@@ -46,7 +46,8 @@ public sealed partial record MediaLink(
     int? Seconds = null,
     bool? HasCaptions = null,
     string? MediaType = null,
-    long? Length = null)
+    long? Length = null
+)
 {
     /// <summary>The most links of an update.</summary>
     public const int Most = 20;

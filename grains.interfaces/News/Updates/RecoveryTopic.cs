@@ -23,8 +23,16 @@ public sealed record RecoveryTopic(string Key, ImmutableSortedDictionary<string,
 
     /// <summary>Returns the display name of a topic in a language, else in Bokmål; for an unknown topic, its key.</summary>
     public static string LabelOf(string key, string language) =>
-        All.FirstOrDefault(it => it.Key == key)?.Labels is { } labels ? labels.GetValueOrDefault(language, labels["nb"]) : key;
+        All.FirstOrDefault(it => it.Key == key)?.Labels is { } labels
+            ? labels.GetValueOrDefault(language, labels["nb"])
+            : key;
 
     private static RecoveryTopic Of(string key, string nb, string nn, string en) =>
-        new(key, ImmutableSortedDictionary.CreateRange(StringComparer.Ordinal, [new("nb", nb), new("nn", nn), new KeyValuePair<string, string>("en", en)]));
+        new(
+            key,
+            ImmutableSortedDictionary.CreateRange(
+                StringComparer.Ordinal,
+                [new("nb", nb), new("nn", nn), new KeyValuePair<string, string>("en", en)]
+            )
+        );
 }

@@ -18,7 +18,12 @@ public sealed partial record TextChange(string Language, ImmutableArray<Differen
 /// <param name="At">When they were deleted.</param>
 /// <param name="Reason">The reason; null in lists.</param>
 [GenerateSerializer, Immutable, Alias("redaction")]
-public sealed partial record Redaction(int Revision, ImmutableArray<string> Languages, DateTimeOffset At, string? Reason);
+public sealed partial record Redaction(
+    int Revision,
+    ImmutableArray<string> Languages,
+    DateTimeOffset At,
+    string? Reason
+);
 
 /// <summary>The request to delete texts from a revision permanently.</summary>
 /// <param name="Revision">The revision.</param>
@@ -36,8 +41,13 @@ public sealed partial record RedactionRequest(int Revision, ImmutableArray<strin
 /// <param name="Redacted">The languages whose text was redacted.</param>
 [GenerateSerializer, Immutable, Alias("revision-summary")]
 public sealed partial record RevisionSummary(
-    int Number, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation,
-    ImmutableArray<EntryText> Texts, ImmutableArray<string> Redacted);
+    int Number,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    ImmutableArray<EntryText> Texts,
+    ImmutableArray<string> Redacted
+);
 
 /// <summary>A revision of an update.</summary>
 /// <param name="Number">Counts from 1.</param>
@@ -48,4 +58,10 @@ public sealed partial record RevisionSummary(
 /// <param name="Redacted">The languages whose text was redacted.</param>
 [GenerateSerializer, Immutable, Alias("update-revision")]
 public sealed partial record UpdateRevision(
-    int Number, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, UpdateContent Content, ImmutableArray<string> Redacted);
+    int Number,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    UpdateContent Content,
+    ImmutableArray<string> Redacted
+);

@@ -31,9 +31,14 @@ public enum UpdateChangeKind
 /// <param name="Publish">True to publish it in the same transaction; <see cref="PublishAt"/> is null then.</param>
 [GenerateSerializer, Immutable, Alias("update-draft")]
 public sealed partial record UpdateDraft(
-    OrganisationId Owner, UpdateContent Content, ImmutableArray<OrganisationId> Invite,
-    DateTimeOffset? FirstPublished = null, Moment? PublishAt = null,
-    PartSource? Source = null, bool Publish = false)
+    OrganisationId Owner,
+    UpdateContent Content,
+    ImmutableArray<OrganisationId> Invite,
+    DateTimeOffset? FirstPublished = null,
+    Moment? PublishAt = null,
+    PartSource? Source = null,
+    bool Publish = false
+)
 {
     /// <summary>New alternative texts of its pictures, saved in the same transaction.</summary>
     [Id(30)]
@@ -80,7 +85,8 @@ public sealed partial record UpdateChange(
     Audience? Audience = null,
     PictureId? Picture = null,
     bool HasNoPicture = false,
-    UpdateChangeKind Kind = UpdateChangeKind.Correction)
+    UpdateChangeKind Kind = UpdateChangeKind.Correction
+)
 {
     /// <summary>New alternative texts of its pictures, saved in the same transaction.</summary>
     [Id(30)]
@@ -160,7 +166,11 @@ public sealed partial record UpdateChange(
 
     /// <summary>What kind of material the update is after the change.</summary>
     public Material? MaterialFrom(Material? now) =>
-        IsNoMaterial ? null : Material is { } to ? KeepsForWhom ? to with { ForWhom = now?.ForWhom ?? [] } : to : now;
+        IsNoMaterial ? null
+        : Material is { } to
+            ? KeepsForWhom ? to with { ForWhom = now?.ForWhom ?? [] }
+                : to
+        : now;
 
     /// <summary>Member organisations to invite to co-publish.</summary>
     [Id(11)]

@@ -26,7 +26,8 @@ public enum Audience
 public sealed partial record UpdateText(
     string Language,
     [Text(300, ErasedBy.Redaction, Public = true, Searched = true)] string Title,
-    [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true, Searched = true)] string Body);
+    [Text(200_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true, Searched = true)] string Body
+);
 
 /// <summary>The content of an update. Lists have no duplicates.</summary>
 /// <param name="Texts">At least one; each language once.</param>
@@ -42,7 +43,8 @@ public sealed partial record UpdateContent(
     [Text(60, ErasedBy.Nothing, MaxItems = 50, Kind = TextKind.Key, Public = true)] ImmutableArray<string> Tags,
     ImmutableArray<NetworkId> Networks,
     Audience Audience = Audience.Public,
-    PictureId? Picture = null)
+    PictureId? Picture = null
+)
 {
     /// <summary>
     /// Its pictures; empty if it has only a lead picture without caption and credit. Use <see cref="UpdatePictures"/>

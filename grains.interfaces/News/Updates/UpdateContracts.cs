@@ -77,11 +77,21 @@ public sealed partial record UpdateView(
     bool Full,
     Provenance? Source = null,
     UpdateImport? Imported = null,
-    UpdateId? MergedInto = null)
+    UpdateId? MergedInto = null
+)
 {
     /// <summary>Its changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new(
-        "update", "/v1/updates/{id}", "update.centres_changed", "update.merged", "update.published", "update.redacted", "update.revised", "update.withdrawn");
+    public static ChangedThing Changes { get; } =
+        new(
+            "update",
+            "/v1/updates/{id}",
+            "update.centres_changed",
+            "update.merged",
+            "update.published",
+            "update.redacted",
+            "update.revised",
+            "update.withdrawn"
+        );
 
     /// <summary>Co-publishers that have not confirmed the current content; empty in lists.</summary>
     [Id(0)]

@@ -34,5 +34,6 @@ public static class UpdatePermissions
     public static bool MayReadRegistrations(this Caller by) => by.Holds("registrations.read");
 
     /// <summary>The only place that compares scopes, so that all checks agree on what a credential without scopes may do.</summary>
-    private static bool Holds(this Caller by, string permission) => by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains(permission);
+    private static bool Holds(this Caller by, string permission) =>
+        by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains(permission);
 }

@@ -12,7 +12,8 @@ namespace NetworkBackend.Updates;
 public sealed partial record UpdatePicture(
     PictureId Id,
     [Text(1000, ErasedBy.Redaction, Public = true)] string? Caption = null,
-    [Text(200, ErasedBy.Redaction, Public = true)] string? Credit = null)
+    [Text(200, ErasedBy.Redaction, Public = true)] string? Credit = null
+)
 {
     /// <summary>The most pictures of an update.</summary>
     public const int Most = 30;
@@ -46,7 +47,9 @@ public static class UpdatePictures
         public UpdateContent WithPictures(IEnumerable<UpdatePicture> pictures)
         {
             ImmutableArray<UpdatePicture> all =
-                [.. pictures.Select(it => it with { Caption = Trimmed(it.Caption), Credit = Trimmed(it.Credit) })];
+            [
+                .. pictures.Select(it => it with { Caption = Trimmed(it.Caption), Credit = Trimmed(it.Credit) }),
+            ];
             return content with
             {
                 Picture = all.FirstOrDefault()?.Id,

@@ -29,7 +29,8 @@ public enum CentreKind
 public sealed partial record Board(
     [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string? Mandate,
     int? Seats,
-    DateOnly? TermEnds);
+    DateOnly? TermEnds
+);
 
 /// <summary>Public contact details of a centre, never of a person.</summary>
 /// <param name="Telephone">Telephone number in display format, e.g. <c>62 50 97 55</c>.</param>
@@ -41,7 +42,8 @@ public sealed partial record CentreContact(
     [Text(40, ErasedBy.Redaction, Kind = TextKind.Telephone, Public = true)] string? Telephone = null,
     [Text(254, ErasedBy.Redaction, Kind = TextKind.Email, Public = true)] string? Email = null,
     [Text(300, ErasedBy.Redaction, Public = true)] string? Address = null,
-    [Text(300, ErasedBy.Redaction, Public = true)] string? OpeningHours = null)
+    [Text(300, ErasedBy.Redaction, Public = true)] string? OpeningHours = null
+)
 {
     /// <summary>Empty contact details.</summary>
     public static CentreContact None { get; } = new();
@@ -85,7 +87,8 @@ public sealed partial record CentreProfile(
     CentreContact? Contact = null,
     PictureId? Picture = null,
     string? Language = null,
-    PictureId? Logo = null);
+    PictureId? Logo = null
+);
 
 /// <summary>The end of a centre. It leaves every list, and its history stays.</summary>
 /// <param name="At">When it was closed.</param>
@@ -102,10 +105,17 @@ public sealed partial record CentreClosing(DateTimeOffset At, OrganisationId? Su
 /// <param name="HasHours">Only as pages show it (<see cref="ICentreQueries.Shown"/>): true if its page has opening hours for each day.</param>
 [GenerateSerializer, Immutable, Alias("centre-view")]
 public sealed partial record CentreView(
-    OrganisationId Id, long Version, CentreProfile Profile, bool IsTermOver, CentreClosing? Closing = null, bool HasHours = false)
+    OrganisationId Id,
+    long Version,
+    CentreProfile Profile,
+    bool IsTermOver,
+    CentreClosing? Closing = null,
+    bool HasHours = false
+)
 {
     /// <summary>Its changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new("centre", "/v1/centres/{id}", "centre.changed", "centre.created", "hours.changed");
+    public static ChangedThing Changes { get; } =
+        new("centre", "/v1/centres/{id}", "centre.changed", "centre.created", "hours.changed");
 }
 
 /// <summary>A notification for a centre, about a consultation, an activity, a source or a webhook.</summary>
@@ -120,9 +130,16 @@ public sealed partial record CentreView(
 /// <param name="Webhook">The webhook.</param>
 [GenerateSerializer, Immutable, Alias("centre-notice")]
 public sealed partial record CentreNotice(
-    long Seq, string Type, ConsultationId? Consultation, ActivityId? Activity, DateTimeOffset At, ImmutableArray<int> Sections, SourceId? Source = null,
+    long Seq,
+    string Type,
+    ConsultationId? Consultation,
+    ActivityId? Activity,
+    DateTimeOffset At,
+    ImmutableArray<int> Sections,
+    SourceId? Source = null,
     UpdateId? Update = null,
-    WebhookId? Webhook = null);
+    WebhookId? Webhook = null
+);
 
 /// <summary>A cursor in a centre's notifications.</summary>
 /// <param name="Seq">As <see cref="CentreNotice.Seq"/>.</param>

@@ -11,10 +11,20 @@ public static class EarlierCentreRecords
     /// <summary>The positions of 0.5.0.</summary>
     [Obsolete("Read the properties by name.")]
     public static void Deconstruct(
-        this CentreProfile record, out CentreKind kind, out string name, out string? summary, out string? place,
-        out string? region, out string? site, out ImmutableArray<string> departments,
-        out ImmutableArray<string> values, out Board? board, out CentreContact? contact, out PictureId? picture,
-        out string? language)
+        this CentreProfile record,
+        out CentreKind kind,
+        out string name,
+        out string? summary,
+        out string? place,
+        out string? region,
+        out string? site,
+        out ImmutableArray<string> departments,
+        out ImmutableArray<string> values,
+        out Board? board,
+        out CentreContact? contact,
+        out PictureId? picture,
+        out string? language
+    )
     {
         kind = record.Kind;
         name = record.Name;

@@ -10,31 +10,50 @@ namespace NetworkBackend.Centres;
 public interface ICentreQueries : IGrainWithStringKey
 {
     /// <summary>Returns the regions that centres have left, and that no open one has now.</summary>
-    [Alias("former-regions")] Task<ImmutableArray<string>> ListFormerRegions(CancellationToken cancellation);
+    [Alias("former-regions")]
+    Task<ImmutableArray<string>> ListFormerRegions(CancellationToken cancellation);
 
     /// <summary>Returns centres by id, after a cursor, optionally of one kind or region, and optionally only closed ones or only others.</summary>
     [Alias("list")]
-    Task<ImmutableArray<CentreView>> List(CentreKind? kind, string? region, bool? closed, string? after, int limit, CancellationToken cancellation);
+    Task<ImmutableArray<CentreView>> List(
+        CentreKind? kind,
+        string? region,
+        bool? closed,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>
     /// Returns a centre as pages show it; null for an unknown one. A telephone number or address that its opening hours still have takes the place of the
     /// profile's, and weekly times replace the opening hours that somebody wrote as a text.
     /// </summary>
-    [Alias("shown")] Task<CentreView?> Shown(OrganisationId centre, CancellationToken cancellation);
+    [Alias("shown")]
+    Task<CentreView?> Shown(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Returns all centres as <see cref="Shown"/> does, by id, after a cursor.</summary>
-    [Alias("list-shown")] Task<ImmutableArray<CentreView>> ListShown(string? after, int limit, CancellationToken cancellation);
+    [Alias("list-shown")]
+    Task<ImmutableArray<CentreView>> ListShown(string? after, int limit, CancellationToken cancellation);
 
     /// <summary>True if the centre has coming activities or published offerings, which people would come to in vain after its end.</summary>
-    [Alias("expects-people")] Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation);
+    [Alias("expects-people")]
+    Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation);
 
     /// <summary>Returns those of the given ids that are not centres.</summary>
-    [Alias("missing")] Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
+    [Alias("missing")]
+    Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
 
     /// <summary>Returns those of the given organisations that are closed centres.</summary>
-    [Alias("closed")] Task<ImmutableArray<OrganisationId>> Closed(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
+    [Alias("closed")]
+    Task<ImmutableArray<OrganisationId>> Closed(ImmutableArray<OrganisationId> ids, CancellationToken cancellation);
 
     /// <summary>Returns a centre's notifications, oldest first, after a cursor, at most <paramref name="limit"/>. For its staff.</summary>
-    [Alias("notices")] Task<Outcome<ImmutableArray<CentreNotice>>> Notices(
-        Caller by, OrganisationId centre, NoticeCursor? after, int limit, CancellationToken cancellation);
+    [Alias("notices")]
+    Task<Outcome<ImmutableArray<CentreNotice>>> Notices(
+        Caller by,
+        OrganisationId centre,
+        NoticeCursor? after,
+        int limit,
+        CancellationToken cancellation
+    );
 }

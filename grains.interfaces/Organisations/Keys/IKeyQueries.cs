@@ -10,17 +10,21 @@ namespace NetworkBackend.Keys;
 public interface IKeyQueries : IGrainWithStringKey
 {
     /// <summary>Returns keys by id, after a cursor: all for operators, those of their own organisation for leaders.</summary>
-    [Alias("list")] Task<Outcome<ImmutableArray<KeyView>>> List(Caller by, string? after, int limit, CancellationToken cancellation);
+    [Alias("list")]
+    Task<Outcome<ImmutableArray<KeyView>>> List(Caller by, string? after, int limit, CancellationToken cancellation);
 
     /// <summary>Returns an organisation's valid keys that belong to no person, newest first. Empty except for its leaders.</summary>
-    [Alias("of-programs")] Task<ImmutableArray<KeyView>> OfPrograms(Caller by, OrganisationId organisation, CancellationToken cancellation);
+    [Alias("of-programs")]
+    Task<ImmutableArray<KeyView>> OfPrograms(Caller by, OrganisationId organisation, CancellationToken cancellation);
 
     /// <summary>Returns the caller's own sessions and passkeys for the same organisation, newest first.</summary>
-    [Alias("sessions")] Task<ImmutableArray<KeyView>> Sessions(Caller by, CancellationToken cancellation);
+    [Alias("sessions")]
+    Task<ImmutableArray<KeyView>> Sessions(Caller by, CancellationToken cancellation);
 
     /// <summary>
     /// Returns the role that an earlier caller has now. That of a person is the current one, and signing out does not end it; that of a machine client is that
     /// of its key.
     /// </summary>
-    [Alias("role-now")] Task<Role> RoleNow(Caller by, CancellationToken cancellation);
+    [Alias("role-now")]
+    Task<Role> RoleNow(Caller by, CancellationToken cancellation);
 }

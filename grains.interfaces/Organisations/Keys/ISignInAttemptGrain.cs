@@ -5,8 +5,10 @@ namespace NetworkBackend.Keys;
 public interface ISignInAttemptGrain : IGrainWithStringKey
 {
     /// <summary>Stores the challenge, in memory only. If the silo stops, the person has to try again.</summary>
-    [Alias("begin")] Task Begin(string asked, CancellationToken cancellation);
+    [Alias("begin")]
+    Task Begin(string asked, CancellationToken cancellation);
 
     /// <summary>Returns the challenge once; null from then on, and after five minutes.</summary>
-    [Alias("end")] Task<string?> End(CancellationToken cancellation);
+    [Alias("end")]
+    Task<string?> End(CancellationToken cancellation);
 }

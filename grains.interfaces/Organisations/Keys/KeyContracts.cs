@@ -12,7 +12,8 @@ namespace NetworkBackend.Keys;
 public readonly partial record struct KeyId(string Value)
 {
     /// <summary>Extracts the id from a complete key; null if the text is not a key.</summary>
-    public static KeyId? In(string key) => key.Split('_') is ["rbs", var id, { Length: > 0 }] && TryFrom($"key-{id}", out var found) ? found : null;
+    public static KeyId? In(string key) =>
+        key.Split('_') is ["rbs", var id, { Length: > 0 }] && TryFrom($"key-{id}", out var found) ? found : null;
 }
 
 /// <summary>The purpose of a key that is not for an API client.</summary>
@@ -46,7 +47,8 @@ public sealed partial record KeyRequest(
     PersonId? Person,
     ImmutableArray<string> Scopes,
     DateTimeOffset? Expires,
-    KeyPurpose? Purpose = null)
+    KeyPurpose? Purpose = null
+)
 {
     /// <summary>For a mailed sign-in link and its session: the sign-in address with which they end.</summary>
     [Id(0)]
@@ -65,8 +67,16 @@ public sealed partial record KeyRequest(
 /// <param name="Successor">The key that replaced it in a rotation.</param>
 [GenerateSerializer, Immutable, Alias("key-view")]
 public sealed partial record KeyView(
-    KeyId Id, KeyRequest Request, DateTimeOffset Issued, DateTimeOffset? Revoked, string? Secret, PersonId? IssuedBy, DateTimeOffset? LastUsed = null,
-    DateTimeOffset? Retires = null, KeyId? Successor = null)
+    KeyId Id,
+    KeyRequest Request,
+    DateTimeOffset Issued,
+    DateTimeOffset? Revoked,
+    string? Secret,
+    PersonId? IssuedBy,
+    DateTimeOffset? LastUsed = null,
+    DateTimeOffset? Retires = null,
+    KeyId? Successor = null
+)
 {
     /// <summary>Omits the secret, so that logs never contain it.</summary>
     public override string ToString() => $"KeyView {{ Id = {Id} }}";

@@ -9,8 +9,14 @@ public static class EarlierMemberRecords
     /// <summary>The positions of 0.5.0.</summary>
     [Obsolete("Read the properties by name.")]
     public static void Deconstruct(
-        this MemberProfile record, out string kind, out string name, out string? organisationNumber,
-        out string? municipality, out DateOnly? municipalityFrom, out DateOnly? municipalityTo)
+        this MemberProfile record,
+        out string kind,
+        out string name,
+        out string? organisationNumber,
+        out string? municipality,
+        out DateOnly? municipalityFrom,
+        out DateOnly? municipalityTo
+    )
     {
         kind = record.Kind;
         name = record.Name;

@@ -8,8 +8,10 @@ namespace NetworkBackend.Members;
 public interface IMemberGrain : IGrainWithStringKey
 {
     /// <summary>Creates the member (operators) or replaces its profile (its leaders). Idempotent.</summary>
-    [Alias("put")] Task<Outcome<MemberView>> Put(Command command, MemberProfile profile, CancellationToken cancellation);
+    [Alias("put")]
+    Task<Outcome<MemberView>> Put(Command command, MemberProfile profile, CancellationToken cancellation);
 
     /// <summary>Returns the member, or <c>member.not_found</c>.</summary>
-    [Alias("get")] Task<Outcome<MemberView>> Get(CancellationToken cancellation);
+    [Alias("get")]
+    Task<Outcome<MemberView>> Get(CancellationToken cancellation);
 }

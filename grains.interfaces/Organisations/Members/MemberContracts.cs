@@ -31,14 +31,13 @@ public sealed partial record MemberProfile(
     DateOnly? MunicipalityFrom = null,
     DateOnly? MunicipalityTo = null,
     [Text(2000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, KeptIfOmitted = true)]
-    string? Summary = null,
-    [Text(2000, ErasedBy.Change, Kind = TextKind.Url, Public = true, KeptIfOmitted = true)]
-    string? Site = null,
+        string? Summary = null,
+    [Text(2000, ErasedBy.Change, Kind = TextKind.Url, Public = true, KeptIfOmitted = true)] string? Site = null,
     [Text(4000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, KeptIfOmitted = true)]
-    string? RecoveryContacts = null,
+        string? RecoveryContacts = null,
     PictureId? Logo = null,
-    [Text(40, ErasedBy.Change, Kind = TextKind.Telephone, Public = true, KeptIfOmitted = true)]
-    string? Telephone = null);
+    [Text(40, ErasedBy.Change, Kind = TextKind.Telephone, Public = true, KeptIfOmitted = true)] string? Telephone = null
+);
 
 /// <summary>A member organisation, as returned to callers.</summary>
 /// <param name="Id">Its id.</param>

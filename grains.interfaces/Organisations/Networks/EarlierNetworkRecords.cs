@@ -10,8 +10,13 @@ public static class EarlierNetworkRecords
     /// <summary>The positions of 0.5.0.</summary>
     [Obsolete("Read the properties by name.")]
     public static void Deconstruct(
-        this NetworkProfile record, out NetworkKind kind, out string name, out ImmutableArray<string> goals,
-        out DateOnly? from, out DateOnly? to)
+        this NetworkProfile record,
+        out NetworkKind kind,
+        out string name,
+        out ImmutableArray<string> goals,
+        out DateOnly? from,
+        out DateOnly? to
+    )
     {
         kind = record.Kind;
         name = record.Name;
@@ -23,7 +28,12 @@ public static class EarlierNetworkRecords
     /// <summary>The positions of 0.5.0.</summary>
     [Obsolete("Read the properties by name.")]
     public static void Deconstruct(
-        this NetworkStanding record, out NetworkId id, out bool exists, out bool isClosed, out bool isMember)
+        this NetworkStanding record,
+        out NetworkId id,
+        out bool exists,
+        out bool isClosed,
+        out bool isMember
+    )
     {
         id = record.Id;
         exists = record.Exists;

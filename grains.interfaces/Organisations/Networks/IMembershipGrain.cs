@@ -8,28 +8,35 @@ namespace NetworkBackend.Networks;
 public interface IMembershipGrain : IGrainWithStringKey
 {
     /// <summary>Invites the organisation. For leaders of the network's coordinators, and operators.</summary>
-    [Alias("invite")] Task<Outcome<MembershipView>> Invite(Command command, string role, CancellationToken cancellation);
+    [Alias("invite")]
+    Task<Outcome<MembershipView>> Invite(Command command, string role, CancellationToken cancellation);
 
     /// <summary>Applies for membership. For the organisation's leaders.</summary>
-    [Alias("apply")] Task<Outcome<MembershipView>> Apply(Command command, string role, CancellationToken cancellation);
+    [Alias("apply")]
+    Task<Outcome<MembershipView>> Apply(Command command, string role, CancellationToken cancellation);
 
     /// <summary>
     /// Accepts an invitation or application, for the side that received it. <paramref name="since"/> sets an earlier first day; operators only.
     /// </summary>
-    [Alias("accept")] Task<Outcome<MembershipView>> Accept(Command command, DateOnly? since, CancellationToken cancellation);
+    [Alias("accept")]
+    Task<Outcome<MembershipView>> Accept(Command command, DateOnly? since, CancellationToken cancellation);
 
     /// <summary>
     /// Applies one entry of a list for the network's side: leaders of its coordinators, and operators. A refusal is returned as a result, because the list
     /// continues.
     /// </summary>
-    [Alias("sync")] Task<SyncedMember> Sync(Command command, string role, DateOnly? since, CancellationToken cancellation);
+    [Alias("sync")]
+    Task<SyncedMember> Sync(Command command, string role, DateOnly? since, CancellationToken cancellation);
 
     /// <summary>Ends the membership.</summary>
-    [Alias("leave")] Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation);
+    [Alias("leave")]
+    Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation);
 
     /// <summary>Ends the membership, invitation or application, unless the network would have no coordinator left.</summary>
-    [Alias("end")] Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation);
+    [Alias("end")]
+    Task<Outcome<MembershipView>> End(Command command, CancellationToken cancellation);
 
     /// <summary>Gives a member another role, unless the network would have no coordinator left.</summary>
-    [Alias("change-role")] Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation);
+    [Alias("change-role")]
+    Task<Outcome<MembershipView>> ChangeRole(Command command, string role, CancellationToken cancellation);
 }

@@ -13,6 +13,10 @@ public interface IMembershipSyncGrain : IGrainWithStringKey
     /// Leaders of a coordinator invite, accept and change roles; operators activate memberships directly. Repeating the command completes an interrupted run
     /// and returns the first results.
     /// </summary>
-    [Alias("sync"), ResponseTimeout("00:00:30")] Task<Outcome<ImmutableArray<SyncedMember>>> Sync(
-        Command command, ImmutableArray<SyncEntry> entries, CancellationToken cancellation);
+    [Alias("sync"), ResponseTimeout("00:00:30")]
+    Task<Outcome<ImmutableArray<SyncedMember>>> Sync(
+        Command command,
+        ImmutableArray<SyncEntry> entries,
+        CancellationToken cancellation
+    );
 }

@@ -12,8 +12,10 @@ public interface INetworkGrain : ITells
     /// Creates the network or replaces its profile. A leader who creates it makes their organisation its coordinator.
     /// Leaders of coordinators, and operators, change it. Idempotent.
     /// </summary>
-    [Alias("put")] Task<Outcome<NetworkView>> Put(Command command, NetworkProfile profile, CancellationToken cancellation);
+    [Alias("put")]
+    Task<Outcome<NetworkView>> Put(Command command, NetworkProfile profile, CancellationToken cancellation);
 
     /// <summary>Returns the network, or <c>network.not_found</c>.</summary>
-    [Alias("get")] Task<Outcome<NetworkView>> Get(CancellationToken cancellation);
+    [Alias("get")]
+    Task<Outcome<NetworkView>> Get(CancellationToken cancellation);
 }

@@ -38,4 +38,10 @@ public enum SyncResult
 /// <param name="Role">Its role afterwards; null if there is no membership.</param>
 /// <param name="Code">The refusal's code, for <see cref="SyncResult.Refused"/>.</param>
 [GenerateSerializer, Immutable, Alias("synced-member")]
-public sealed partial record SyncedMember(OrganisationId Member, SyncResult Result, MembershipState State, string? Role, string? Code);
+public sealed partial record SyncedMember(
+    OrganisationId Member,
+    SyncResult Result,
+    MembershipState State,
+    string? Role,
+    string? Code
+);

@@ -43,11 +43,12 @@ public sealed partial record NetworkProfile(
     DateOnly? From,
     DateOnly? To,
     [Text(2000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, Searched = true, KeptIfOmitted = true)]
-    string? Purpose = null,
+        string? Purpose = null,
     [Text(1000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true, KeptIfOmitted = true)]
-    string? Contact = null,
+        string? Contact = null,
     bool? MembersPublish = null,
-    PictureId? Logo = null);
+    PictureId? Logo = null
+);
 
 /// <summary>A network, as returned to callers.</summary>
 /// <param name="Id">Its id.</param>
@@ -58,7 +59,8 @@ public sealed partial record NetworkProfile(
 public sealed partial record NetworkView(NetworkId Id, long Version, NetworkProfile Profile, DateTimeOffset? ClosedAt)
 {
     /// <summary>Its changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new("network", "/v1/networks/{id}", "network.changed", "network.created");
+    public static ChangedThing Changes { get; } =
+        new("network", "/v1/networks/{id}", "network.changed", "network.created");
 
     /// <summary>True after its last day in Europe/Oslo.</summary>
     public bool IsClosed => ClosedAt is not null;
@@ -99,11 +101,24 @@ public sealed partial record MembershipPeriod(DateOnly Since, DateOnly? Until);
 /// <param name="Until">The day it ended.</param>
 [GenerateSerializer, Immutable, Alias("membership-view")]
 public sealed partial record MembershipView(
-    NetworkId Network, OrganisationId Member, long Version, string Role, MembershipState State, DateOnly? Since, DateOnly? Until)
+    NetworkId Network,
+    OrganisationId Member,
+    long Version,
+    string Role,
+    MembershipState State,
+    DateOnly? Since,
+    DateOnly? Until
+)
 {
     /// <summary>Its changes, as the API reports them.</summary>
-    public static ChangedThing Changes { get; } = new(
-        "membership", "/v1/networks/{network}/members/{member}", "membership.agreed", "membership.left", "membership.role_changed");
+    public static ChangedThing Changes { get; } =
+        new(
+            "membership",
+            "/v1/networks/{network}/members/{member}",
+            "membership.agreed",
+            "membership.left",
+            "membership.role_changed"
+        );
 
     /// <summary>The role of those who run a network.</summary>
     public const string Coordinator = "coordinator";
@@ -120,7 +135,12 @@ public sealed partial record MembershipView(
 /// <param name="MembersPublish">True if members that are not centres may own items in it.</param>
 [GenerateSerializer, Immutable, Alias("network-standing")]
 public sealed partial record NetworkStanding(
-    NetworkId Id, bool Exists, bool IsClosed, bool IsMember, bool MembersPublish = false)
+    NetworkId Id,
+    bool Exists,
+    bool IsClosed,
+    bool IsMember,
+    bool MembersPublish = false
+)
 {
     /// <summary>True if the organisation is one of its coordinators.</summary>
     [Id(0)]
@@ -132,7 +152,9 @@ public sealed partial record NetworkStanding(
 /// <param name="Reason">Why; null if that was erased.</param>
 [GenerateSerializer, Immutable, Alias("network-removal")]
 public sealed partial record NetworkRemoval(
-    NetworkId Network, [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string? Reason);
+    NetworkId Network,
+    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string? Reason
+);
 
 /// <summary>Selects memberships of a network. Null matches any.</summary>
 /// <param name="State">In this state.</param>
@@ -152,7 +174,13 @@ public sealed partial record MembershipFilter(MembershipState? State, string? Ro
 /// <param name="Role">Its current or last role.</param>
 /// <param name="Periods">Its periods of membership, oldest first.</param>
 [GenerateSerializer, Immutable, Alias("participant")]
-public sealed partial record Participant(OrganisationId Organisation, string Name, string Kind, string Role, ImmutableArray<MembershipPeriod> Periods);
+public sealed partial record Participant(
+    OrganisationId Organisation,
+    string Name,
+    string Kind,
+    string Role,
+    ImmutableArray<MembershipPeriod> Periods
+);
 
 /// <summary>Statistics of a network.</summary>
 /// <param name="Kinds">The number of current and former members, by kind of organisation.</param>
@@ -162,5 +190,9 @@ public sealed partial record Participant(OrganisationId Organisation, string Nam
 /// <param name="LastPublished">When the last of them was published.</param>
 [GenerateSerializer, Immutable, Alias("network-figures")]
 public sealed partial record NetworkFigures(
-    ImmutableSortedDictionary<string, long> Kinds, ImmutableSortedDictionary<string, long> Roles, long Updates, DateTimeOffset? FirstPublished,
-    DateTimeOffset? LastPublished);
+    ImmutableSortedDictionary<string, long> Kinds,
+    ImmutableSortedDictionary<string, long> Roles,
+    long Updates,
+    DateTimeOffset? FirstPublished,
+    DateTimeOffset? LastPublished
+);

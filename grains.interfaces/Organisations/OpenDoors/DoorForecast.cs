@@ -18,7 +18,13 @@ public sealed partial record DoorsFromMoment(DateTimeOffset From, ImmutableArray
 /// <param name="Longitude">The same.</param>
 [GenerateSerializer, Immutable, Alias("centre-forecast")]
 public sealed partial record CentreForecast(
-    OrganisationId Centre, ImmutableArray<DoorDay> Days, ImmutableArray<DoorDay> Exceptions, DateOnly? Checked, double? Latitude, double? Longitude);
+    OrganisationId Centre,
+    ImmutableArray<DoorDay> Days,
+    ImmutableArray<DoorDay> Exceptions,
+    DateOnly? Checked,
+    double? Latitude,
+    double? Longitude
+);
 
 /// <summary>What the doors will be if nobody changes anything. With it, a gateway can show them while it reaches no data.</summary>
 /// <param name="Moments">The doors at the start, and after each change, earliest first. Never empty.</param>
@@ -27,7 +33,11 @@ public sealed partial record CentreForecast(
 /// <param name="Centres">All centres that are not closed for good.</param>
 [GenerateSerializer, Immutable, Alias("door-forecast")]
 public sealed partial record DoorForecast(
-    ImmutableArray<DoorsFromMoment> Moments, DateTimeOffset Until, ImmutableArray<Door> InDoubt, ImmutableArray<CentreForecast> Centres)
+    ImmutableArray<DoorsFromMoment> Moments,
+    DateTimeOffset Until,
+    ImmutableArray<Door> InDoubt,
+    ImmutableArray<CentreForecast> Centres
+)
 {
     /// <summary>How long after the data was last confirmed a door may still be called open or closed.</summary>
     public static TimeSpan TrustedFor { get; } = TimeSpan.FromDays(1);

@@ -23,7 +23,13 @@ public enum HelpKind
 /// <param name="Text">More about it in one sentence; may be empty.</param>
 /// <param name="Language">The language of title and text, if readers of the page may not understand it; otherwise null.</param>
 [GenerateSerializer, Immutable, Alias("found-help")]
-public sealed partial record FoundHelp(HelpKind Kind, string Target, string Title, string Text, string? Language = null);
+public sealed partial record FoundHelp(
+    HelpKind Kind,
+    string Target,
+    string Title,
+    string Text,
+    string? Language = null
+);
 
 /// <summary>Something that help words lead to.</summary>
 /// <param name="Kind">What it is.</param>
@@ -43,7 +49,8 @@ public sealed partial record HelpTarget(
     [Text(200, ErasedBy.Change, Public = true)] string? TitleInNynorsk = null,
     [Text(500, ErasedBy.Change, Public = true)] string? TextInNynorsk = null,
     [Text(200, ErasedBy.Change, Public = true)] string? TitleInEnglish = null,
-    [Text(500, ErasedBy.Change, Public = true)] string? TextInEnglish = null);
+    [Text(500, ErasedBy.Change, Public = true)] string? TextInEnglish = null
+);
 
 /// <summary>Words that people search for when they need something, and what they lead to.</summary>
 /// <param name="Words">Words or short phrases, in any form that people may type.</param>
@@ -51,7 +58,8 @@ public sealed partial record HelpTarget(
 [GenerateSerializer, Immutable, Alias("help-entry")]
 public sealed partial record HelpEntry(
     [Text(100, ErasedBy.Change, MaxItems = 200, Public = true)] ImmutableArray<string> Words,
-    ImmutableArray<HelpTarget> LeadsTo);
+    ImmutableArray<HelpTarget> LeadsTo
+);
 
 /// <summary>The help words of the site.</summary>
 /// <param name="Version">Increases with every change; 0 for those that the program comes with.</param>

@@ -21,7 +21,8 @@ public sealed partial record CentreHours(
     string? Address = null,
     string? Telephone = null,
     [Text(2000, ErasedBy.Change, Kind = TextKind.Paragraphs, Public = true)] string? FirstVisit = null,
-    DateOnly? Checked = null)
+    DateOnly? Checked = null
+)
 {
     /// <summary>Whether the entrance is step-free. In a change, null keeps the answer. Stored hours have null for "not stated".</summary>
     [Id(0)]
@@ -63,7 +64,13 @@ public sealed partial record SeasonQuestion(Season Season, DateOnly From, DateOn
 /// <param name="NeedsCheck">True if nobody has checked the hours for so long that the site will soon say "Ring før du kommer", or already does.</param>
 /// <param name="InProfile">The telephone number and the address in the centre's profile, each only if the hours have another; null if they agree.</param>
 [GenerateSerializer, Immutable, Alias("hours-view")]
-public sealed partial record HoursView(long Version, CentreHours Hours, SeasonQuestion? Question, bool NeedsCheck, CentreContact? InProfile = null);
+public sealed partial record HoursView(
+    long Version,
+    CentreHours Hours,
+    SeasonQuestion? Question,
+    bool NeedsCheck,
+    CentreContact? InProfile = null
+);
 
 /// <summary>The news that a centre's profile has another telephone number or address.</summary>
 /// <param name="CentreVersion">The version of the centre that has them.</param>

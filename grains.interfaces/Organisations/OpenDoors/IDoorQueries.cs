@@ -8,32 +8,55 @@ namespace NetworkBackend.OpenDoors;
 public interface IDoorQueries : IGrainWithStringKey
 {
     /// <summary>The doors of all centres, open ones first.</summary>
-    [Alias("now")] Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation);
+    [Alias("now")]
+    Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation);
 
     /// <summary>The doors of some centres, open ones first. Closed and unknown centres are missing.</summary>
-    [Alias("some")] Task<ImmutableArray<Door>> Some(ImmutableArray<OrganisationId> centres, DateTimeOffset now, CancellationToken cancellation);
+    [Alias("some")]
+    Task<ImmutableArray<Door>> Some(
+        ImmutableArray<OrganisationId> centres,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    );
 
     /// <summary>A few doors that people can go to: open ones if there are any, and among them those of the preferred centres first.</summary>
     [Alias("to-visit")]
-    Task<ImmutableArray<Door>> ToVisit(ImmutableArray<OrganisationId> preferred, int most, DateTimeOffset now, CancellationToken cancellation);
+    Task<ImmutableArray<Door>> ToVisit(
+        ImmutableArray<OrganisationId> preferred,
+        int most,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    );
 
     /// <summary>What a centre's page says about visits; null for an unknown centre.</summary>
-    [Alias("of")] Task<CentreDoors?> Of(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation);
+    [Alias("of")]
+    Task<CentreDoors?> Of(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation);
 
     /// <summary>The doors from a place, e.g. <c>Elverum</c>, <c>2406</c> or nearly such a name; null if the text is none in Norway.</summary>
-    [Alias("near")] Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation);
+    [Alias("near")]
+    Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation);
 
     /// <summary>
     /// For each of some days, the first few of these centres that are open then, without hours that are over.
     /// </summary>
     [Alias("open-on")]
     Task<ImmutableArray<OpenHouse>> OpenOn(
-        ImmutableArray<DateOnly> days, ImmutableArray<OrganisationId> centres, int mostOfADay, DateTimeOffset now,
-        CancellationToken cancellation);
+        ImmutableArray<DateOnly> days,
+        ImmutableArray<OrganisationId> centres,
+        int mostOfADay,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    );
 
     /// <summary>The opening hours of one centre, or of all, as one line. Centres without hours are missing.</summary>
-    [Alias("summaries")] Task<ImmutableArray<HoursLine>> Summaries(OrganisationId? centre, DateTimeOffset now, CancellationToken cancellation);
+    [Alias("summaries")]
+    Task<ImmutableArray<HoursLine>> Summaries(
+        OrganisationId? centre,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    );
 
     /// <summary>The doors of all centres for more than a day from now on.</summary>
-    [Alias("forecast")] Task<DoorForecast> Forecast(DateTimeOffset now, CancellationToken cancellation);
+    [Alias("forecast")]
+    Task<DoorForecast> Forecast(DateTimeOffset now, CancellationToken cancellation);
 }

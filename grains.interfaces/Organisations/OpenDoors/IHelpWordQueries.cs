@@ -12,5 +12,6 @@ public interface IHelpWordQueries : IGrainWithStringKey
     /// <param name="typed">The search as typed.</param>
     /// <param name="language"><c>nb</c>, <c>nn</c> or <c>en</c>.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    [Alias("find")] Task<ImmutableArray<FoundHelp>> Find(string typed, string language, CancellationToken cancellation);
+    [Alias("find")]
+    Task<ImmutableArray<FoundHelp>> Find(string typed, string language, CancellationToken cancellation);
 }

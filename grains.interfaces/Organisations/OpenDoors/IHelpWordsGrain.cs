@@ -9,8 +9,14 @@ namespace NetworkBackend.OpenDoors;
 public interface IHelpWordsGrain : IGrainWithStringKey
 {
     /// <summary>Replaces the list. For editors of any centre. Idempotent.</summary>
-    [Alias("write")] Task<Outcome<HelpWordsView>> Write(Command command, ImmutableArray<HelpEntry> entries, CancellationToken cancellation);
+    [Alias("write")]
+    Task<Outcome<HelpWordsView>> Write(
+        Command command,
+        ImmutableArray<HelpEntry> entries,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the list.</summary>
-    [Alias("get")] Task<Outcome<HelpWordsView>> Get(CancellationToken cancellation);
+    [Alias("get")]
+    Task<Outcome<HelpWordsView>> Get(CancellationToken cancellation);
 }

@@ -15,27 +15,39 @@ public interface IHoursGrain : IActsWhenDue
     /// Writes the hours, and a new telephone number or address into the centre's profile. For the centre's editors. Idempotent. Earlier texts are erased,
     /// because they may contain personal data.
     /// </summary>
-    [Alias("put")] Task<Outcome<HoursView>> Put(Command command, CentreHours hours, CancellationToken cancellation);
+    [Alias("put")]
+    Task<Outcome<HoursView>> Put(Command command, CentreHours hours, CancellationToken cancellation);
 
     /// <summary>A dry run of <see cref="Put"/>: why the hours would be refused, or null.</summary>
-    [Alias("validate")] Task<Refusal?> Validate(Caller by, CentreHours hours, CancellationToken cancellation);
+    [Alias("validate")]
+    Task<Refusal?> Validate(Caller by, CentreHours hours, CancellationToken cancellation);
 
     /// <summary>
     /// Adds days that differ, so that it has an effect on them. For the centre's editors. Idempotent. Two refusals are questions: <c>weekly.closed_days</c>
     /// is answered with <see cref="WeeklyException.OnClosedDays"/>, and <c>weekly.overlap</c>, whose elements are the other exceptions, with
     /// <paramref name="overlap"/>.
     /// </summary>
-    [Alias("add-exception")] Task<Outcome<HoursView>> AddException(Command command, WeeklyException exception, Overlap overlap, CancellationToken cancellation);
+    [Alias("add-exception")]
+    Task<Outcome<HoursView>> AddException(
+        Command command,
+        WeeklyException exception,
+        Overlap overlap,
+        CancellationToken cancellation
+    );
 
     /// <summary>Makes a telephone number or address the centre's only one, in the profile and the hours. For its editors. Idempotent.</summary>
-    [Alias("settle-contact")] Task<Outcome<CentreView>> SettleContact(Command command, ContactChange right, CancellationToken cancellation);
+    [Alias("settle-contact")]
+    Task<Outcome<CentreView>> SettleContact(Command command, ContactChange right, CancellationToken cancellation);
 
     /// <summary>Called by the centre after its telephone number or address has changed. Safe to repeat.</summary>
-    [Alias("follow-contact")] Task FollowContact(ContactChanged changed, CancellationToken cancellation);
+    [Alias("follow-contact")]
+    Task FollowContact(ContactChanged changed, CancellationToken cancellation);
 
     /// <summary>Confirms that all of it is still right today. For the centre's editors. Idempotent.</summary>
-    [Alias("check")] Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation);
+    [Alias("check")]
+    Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation);
 
     /// <summary>Returns the hours, or <c>hours.not_found</c>.</summary>
-    [Alias("get")] Task<Outcome<HoursView>> Get(CancellationToken cancellation);
+    [Alias("get")]
+    Task<Outcome<HoursView>> Get(CancellationToken cancellation);
 }

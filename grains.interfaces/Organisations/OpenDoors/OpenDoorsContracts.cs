@@ -53,8 +53,13 @@ public sealed partial record Opening(DateTimeOffset Opens, DateTimeOffset Closes
 /// <param name="ReasonInEnglish">The name of the holiday in English; null if people wrote the reason.</param>
 [GenerateSerializer, Immutable, Alias("door-day")]
 public sealed partial record DoorDay(
-    DateOnly Date, ImmutableArray<Opening> Openings, string? Reason, string? ReasonInNynorsk = null, bool IsUncertain = false,
-    string? ReasonInEnglish = null);
+    DateOnly Date,
+    ImmutableArray<Opening> Openings,
+    string? Reason,
+    string? ReasonInNynorsk = null,
+    bool IsUncertain = false,
+    string? ReasonInEnglish = null
+);
 
 /// <summary>Another centre that people can call.</summary>
 /// <param name="Centre">The centre.</param>
@@ -75,8 +80,17 @@ public sealed partial record OtherTelephone(OrganisationId Centre, string Teleph
 /// <param name="Instead">For a centre without a telephone number: the nearest one that has one and is open now. Without one, show 116 123.</param>
 [GenerateSerializer, Immutable, Alias("door")]
 public sealed partial record Door(
-    OrganisationId Centre, DoorState State, Opening? Opening, Opening? Next, DateTimeOffset ChangesAt, string? Town, string? Address, string? Telephone,
-    int? Distance, OtherTelephone? Instead = null)
+    OrganisationId Centre,
+    DoorState State,
+    Opening? Opening,
+    Opening? Next,
+    DateTimeOffset ChangesAt,
+    string? Town,
+    string? Address,
+    string? Telephone,
+    int? Distance,
+    OtherTelephone? Instead = null
+)
 {
     /// <summary>For a door that is not open: what people can still just come to in its house today.</summary>
     [Id(0)]
@@ -115,7 +129,13 @@ public sealed partial record Door(
 /// <param name="FirstVisit">What happens at the first visit, a step on each line; null if nobody wrote it.</param>
 /// <param name="Checked">When somebody last checked the hours; null for never.</param>
 [GenerateSerializer, Immutable, Alias("centre-doors")]
-public sealed partial record CentreDoors(Door Door, ImmutableArray<DoorDay> Days, ImmutableArray<DoorDay> Exceptions, string? FirstVisit, DateOnly? Checked)
+public sealed partial record CentreDoors(
+    Door Door,
+    ImmutableArray<DoorDay> Days,
+    ImmutableArray<DoorDay> Exceptions,
+    string? FirstVisit,
+    DateOnly? Checked
+)
 {
     /// <summary>The nearest centre that is open now and has a telephone number. Without one, show 116 123.</summary>
     [Id(0)]
@@ -133,7 +153,13 @@ public sealed partial record CentreDoors(Door Door, ImmutableArray<DoorDay> Days
 /// <param name="IsArea">True if the guess is a town in the county or part of the country that was typed.</param>
 [GenerateSerializer, Immutable, Alias("doors-from-place")]
 public sealed partial record DoorsFromPlace(
-    string Name, ImmutableArray<Door> Doors, ImmutableArray<string> Others, bool IsGuess = false, bool IsFar = false, bool IsArea = false);
+    string Name,
+    ImmutableArray<Door> Doors,
+    ImmutableArray<string> Others,
+    bool IsGuess = false,
+    bool IsFar = false,
+    bool IsArea = false
+);
 
 /// <summary>A centre's opening hours as one line.</summary>
 /// <param name="Centre">The centre.</param>

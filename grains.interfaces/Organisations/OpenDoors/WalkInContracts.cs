@@ -16,8 +16,14 @@ namespace NetworkBackend.OpenDoors;
 /// <param name="Activity">The activity of which it is a day.</param>
 [GenerateSerializer, Immutable, Alias("walk-in-item")]
 public sealed partial record WalkInItem(
-    DateTimeOffset Starts, DateTimeOffset Ends, ImmutableArray<UpdateText> Titles, ImmutableArray<ForWhom> ForWhom,
-    OrganisationId Owner, OfferingId? Offering, ActivityId? Activity);
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    ImmutableArray<UpdateText> Titles,
+    ImmutableArray<ForWhom> ForWhom,
+    OrganisationId Owner,
+    OfferingId? Offering,
+    ActivityId? Activity
+);
 
 /// <summary>A day on which people can walk into a centre, by hours that somebody has checked.</summary>
 [GenerateSerializer, Immutable, Alias("open-house")]

@@ -11,7 +11,13 @@ namespace NetworkBackend.Persons;
 /// <param name="Link">The id that their sign-in link gets.</param>
 /// <param name="LinkLabel">Its label.</param>
 [GenerateSerializer, Immutable, Alias("new-colleague")]
-public sealed partial record NewColleague(PersonId Person, PersonDetails Details, Authority Authority, KeyId Link, string LinkLabel);
+public sealed partial record NewColleague(
+    PersonId Person,
+    PersonDetails Details,
+    Authority Authority,
+    KeyId Link,
+    string LinkLabel
+);
 
 /// <summary>Commands that concern a person and a key. Stateless; any key works.</summary>
 [Alias("colleagues"), GrainKey('q', "colleagues")]
@@ -21,5 +27,6 @@ public interface IColleaguesGrain : IGrainWithStringKey
     /// Registers a person with a role, and returns their sign-in link. An interrupted command leaves nothing, or a colleague
     /// without a link; repeating it completes it.
     /// </summary>
-    [Alias("add")] Task<Outcome<KeyView>> Add(Command command, NewColleague colleague, CancellationToken cancellation);
+    [Alias("add")]
+    Task<Outcome<KeyView>> Add(Command command, NewColleague colleague, CancellationToken cancellation);
 }

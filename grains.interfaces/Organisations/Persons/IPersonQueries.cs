@@ -10,9 +10,16 @@ namespace NetworkBackend.Persons;
 public interface IPersonQueries : IGrainWithStringKey
 {
     /// <summary>Returns an organisation's staff by person id, after a cursor. For its own staff and operators.</summary>
-    [Alias("staff")] Task<Outcome<ImmutableArray<StaffView>>> Staff(
-        Caller by, OrganisationId organisation, string? after, int limit, CancellationToken cancellation);
+    [Alias("staff")]
+    Task<Outcome<ImmutableArray<StaffView>>> Staff(
+        Caller by,
+        OrganisationId organisation,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns to whom an identity is linked (<see cref="IPersonGrain.LinkIdentity"/>), and where it counts; null if it is not linked.</summary>
-    [Alias("linked")] Task<IdentityLink?> Linked(string identity, CancellationToken cancellation);
+    [Alias("linked")]
+    Task<IdentityLink?> Linked(string identity, CancellationToken cancellation);
 }

@@ -23,7 +23,8 @@ public readonly partial record struct SignInAddressId(string Value);
 [GenerateSerializer, Immutable, Alias("person-details")]
 public sealed partial record PersonDetails(
     [Text(200, ErasedBy.Deletion)] string Name,
-    [Text(320, ErasedBy.Deletion, Kind = TextKind.Email)] string? Email);
+    [Text(320, ErasedBy.Deletion, Kind = TextKind.Email)] string? Email
+);
 
 /// <summary>A correction of a person's details.</summary>
 /// <param name="Name">1 to 200 characters; null to keep it.</param>
@@ -61,7 +62,12 @@ public sealed partial record IdentityLink(PersonId Person, OrganisationId? Organ
 /// <param name="Details">Name and e-mail address; null after erasure.</param>
 /// <param name="Authorities">The organisations that the person acts for, with roles.</param>
 [GenerateSerializer, Immutable, Alias("person-view")]
-public sealed partial record PersonView(PersonId Id, long Version, PersonDetails? Details, ImmutableArray<Authority> Authorities)
+public sealed partial record PersonView(
+    PersonId Id,
+    long Version,
+    PersonDetails? Details,
+    ImmutableArray<Authority> Authorities
+)
 {
     /// <summary>The linked identity providers, oldest first.</summary>
     [Id(0)]
@@ -77,14 +83,26 @@ public sealed partial record PersonView(PersonId Id, long Version, PersonDetails
 /// <param name="Organisation">The organisation that they acted for.</param>
 /// <param name="Role">The role that they acted in.</param>
 [GenerateSerializer, Immutable, Alias("person-act")]
-public sealed partial record PersonAct(long Position, DateTimeOffset At, string Type, string Of, PersonId? Person, OrganisationId? Organisation, string Role);
+public sealed partial record PersonAct(
+    long Position,
+    DateTimeOffset At,
+    string Type,
+    string Of,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    string Role
+);
 
 /// <summary>All data about a person (GDPR article 15).</summary>
 /// <param name="Person">The person, with organisations and roles.</param>
 /// <param name="Keys">The person's API keys, without secrets.</param>
 /// <param name="Acts">Journal entries by and about the person, newest first.</param>
 [GenerateSerializer, Immutable, Alias("person-export")]
-public sealed partial record PersonExport(PersonView Person, ImmutableArray<KeyView> Keys, ImmutableArray<PersonAct> Acts)
+public sealed partial record PersonExport(
+    PersonView Person,
+    ImmutableArray<KeyView> Keys,
+    ImmutableArray<PersonAct> Acts
+)
 {
     /// <summary>The person's registrations for activities, until these are erased.</summary>
     [Id(0)]
@@ -100,7 +118,11 @@ public sealed partial record PersonExport(PersonView Person, ImmutableArray<KeyV
 /// <param name="Registration">The registration.</param>
 /// <param name="Organisation">The organisation that they said they come from.</param>
 [GenerateSerializer, Immutable, Alias("person-registration")]
-public sealed partial record PersonRegistration(ActivityId Activity, RegistrationId Registration, OrganisationId? Organisation);
+public sealed partial record PersonRegistration(
+    ActivityId Activity,
+    RegistrationId Registration,
+    OrganisationId? Organisation
+);
 
 /// <summary>A member of an organisation's staff.</summary>
 /// <param name="Person">The person.</param>

@@ -13,7 +13,13 @@ namespace NetworkBackend.Audit;
 /// <param name="To">Before this time.</param>
 [GenerateSerializer, Immutable, Alias("audit-filter")]
 public sealed partial record AuditFilter(
-    string? Stream, OrganisationId? Organisation, PersonId? Person, string? Type, DateTimeOffset? From, DateTimeOffset? To);
+    string? Stream,
+    OrganisationId? Organisation,
+    PersonId? Person,
+    string? Type,
+    DateTimeOffset? From,
+    DateTimeOffset? To
+);
 
 /// <summary>An entry of the audit log.</summary>
 /// <param name="Position">The position in the journal.</param>
@@ -27,7 +33,16 @@ public sealed partial record AuditFilter(
 /// <param name="Data">The event as JSON: ids, hashes of texts and public profiles, but no texts and no personal data.</param>
 [GenerateSerializer, Immutable, Alias("audit-entry")]
 public sealed partial record AuditEntry(
-    long Position, DateTimeOffset At, string Type, string Stream, PersonId? Person, OrganisationId? Organisation, string Role, string Sentence, string Data);
+    long Position,
+    DateTimeOffset At,
+    string Type,
+    string Stream,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    string Role,
+    string Sentence,
+    string Data
+);
 
 /// <summary>A page of the audit log, newest first.</summary>
 /// <param name="Entries">The entries. There can be fewer than the limit although more follow.</param>
@@ -44,7 +59,15 @@ public sealed partial record AuditPage(ImmutableArray<AuditEntry> Entries, long?
 /// <param name="Broken">The first fault.</param>
 /// <param name="Left">Names the checks that take too long for a request; null if there are none.</param>
 [GenerateSerializer, Immutable, Alias("verified-slice")]
-public sealed partial record VerifiedSlice(long Streams, long Events, long Texts, string? From, string? Next, JournalFault? Broken, string? Left);
+public sealed partial record VerifiedSlice(
+    long Streams,
+    long Events,
+    long Texts,
+    string? From,
+    string? Next,
+    JournalFault? Broken,
+    string? Left
+);
 
 /// <summary>An integrity fault in the journal.</summary>
 /// <param name="Stream">The stream, if the fault is in one stream.</param>

@@ -5,5 +5,6 @@ namespace NetworkBackend.Calendars;
 public interface IActsWhenDue : IGrainWithStringKey
 {
     /// <summary>Does what is due now, and prepares what is due before the next round. Idempotent; harmless when called too early.</summary>
-    [Alias("act")] Task Act(CancellationToken cancellation);
+    [Alias("act")]
+    Task Act(CancellationToken cancellation);
 }

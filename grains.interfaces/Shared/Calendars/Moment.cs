@@ -23,11 +23,23 @@ public sealed partial record Moment(DateTimeOffset? Instant, DateTime? Local)
         }
 
         var hasOffset = text.EndsWith('Z') || text[11..].AsSpan().IndexOfAny('+', '-') >= 0;
-        if (hasOffset && DateTimeOffset.TryParseExact(text, Forms("K"), CultureInfo.InvariantCulture, DateTimeStyles.None, out var instant))
+        if (
+            hasOffset
+            && DateTimeOffset.TryParseExact(
+                text,
+                Forms("K"),
+                CultureInfo.InvariantCulture,
+                DateTimeStyles.None,
+                out var instant
+            )
+        )
         {
             moment = new(instant.ToUniversalTime().AddTicks(-(instant.Ticks % TimeSpan.TicksPerMicrosecond)), null);
         }
-        else if (!hasOffset && DateTime.TryParseExact(text, Forms(""), CultureInfo.InvariantCulture, DateTimeStyles.None, out var local))
+        else if (
+            !hasOffset
+            && DateTime.TryParseExact(text, Forms(""), CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
+        )
         {
             moment = new(null, local.AddTicks(-(local.Ticks % TimeSpan.TicksPerMicrosecond)));
         }
@@ -41,5 +53,6 @@ public sealed partial record Moment(DateTimeOffset? Instant, DateTime? Local)
         return moment is not null;
     }
 
-    private static string[] Forms(string offset) => [$"yyyy-MM-ddTHH:mm{offset}", $"yyyy-MM-ddTHH:mm:ss{offset}", $"yyyy-MM-ddTHH:mm:ss.FFFFFFF{offset}"];
+    private static string[] Forms(string offset) =>
+        [$"yyyy-MM-ddTHH:mm{offset}", $"yyyy-MM-ddTHH:mm:ss{offset}", $"yyyy-MM-ddTHH:mm:ss.FFFFFFF{offset}"];
 }

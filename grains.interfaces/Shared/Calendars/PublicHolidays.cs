@@ -3,9 +3,8 @@ namespace NetworkBackend.Calendars;
 /// <summary>The name of a day, in the languages of the interface.</summary>
 public sealed record NamedDay(string Bokmal, string Nynorsk, string English)
 {
-    internal NamedDay(string norwegian, string english) : this(norwegian, norwegian, english)
-    {
-    }
+    internal NamedDay(string norwegian, string english)
+        : this(norwegian, norwegian, english) { }
 }
 
 /// <summary>The public holidays of Norway, computed for any year, and the days on which many close although they are none.</summary>
@@ -29,33 +28,35 @@ public static class PublicHolidays
     private static readonly NamedDay easterSaturday = new("Påskeaften", "Påskeaftan", "Easter Saturday");
 
     /// <summary>The public holiday on a day; null for none. If two fall together, the one with a fixed date.</summary>
-    public static NamedDay? On(DateOnly day) => (day.Month, day.Day) switch
-    {
-        (1, 1) => newYear,
-        (5, 1) => labourDay,
-        (5, 17) => constitutionDay,
-        (12, 25) => christmasDay,
-        (12, 26) => boxingDay,
-        _ => (day.DayNumber - EasterOf(day.Year).DayNumber) switch
+    public static NamedDay? On(DateOnly day) =>
+        (day.Month, day.Day) switch
         {
-            -3 => maundyThursday,
-            -2 => goodFriday,
-            0 => easterSunday,
-            1 => easterMonday,
-            39 => ascension,
-            49 => whitSunday,
-            50 => whitMonday,
-            _ => null,
-        },
-    };
+            (1, 1) => newYear,
+            (5, 1) => labourDay,
+            (5, 17) => constitutionDay,
+            (12, 25) => christmasDay,
+            (12, 26) => boxingDay,
+            _ => (day.DayNumber - EasterOf(day.Year).DayNumber) switch
+            {
+                -3 => maundyThursday,
+                -2 => goodFriday,
+                0 => easterSunday,
+                1 => easterMonday,
+                39 => ascension,
+                49 => whitSunday,
+                50 => whitMonday,
+                _ => null,
+            },
+        };
 
     /// <summary>24 and 31 December and Easter Saturday, which are no public holidays, although many close; null for other days.</summary>
-    public static NamedDay? EveOn(DateOnly day) => (day.Month, day.Day) switch
-    {
-        (12, 24) => christmasEve,
-        (12, 31) => newYearsEve,
-        _ => day.AddDays(1) == EasterOf(day.Year) ? easterSaturday : null,
-    };
+    public static NamedDay? EveOn(DateOnly day) =>
+        (day.Month, day.Day) switch
+        {
+            (12, 24) => christmasEve,
+            (12, 31) => newYearsEve,
+            _ => day.AddDays(1) == EasterOf(day.Year) ? easterSaturday : null,
+        };
 
     /// <summary>Easter Sunday in the Gregorian calendar (Oudin, 1940).</summary>
     public static DateOnly EasterOf(int year)

@@ -37,7 +37,13 @@ public enum Role
 /// personal data.</param>
 [GenerateSerializer, Immutable, Alias("caller")]
 public sealed partial record Caller(
-    PersonId? Person, OrganisationId? Organisation, Role Role, ImmutableArray<string> Scopes, KeyId? Key, bool IsOldSession = false)
+    PersonId? Person,
+    OrganisationId? Organisation,
+    Role Role,
+    ImmutableArray<string> Scopes,
+    KeyId? Key,
+    bool IsOldSession = false
+)
 {
     /// <summary>
     /// The scopes of a credential that has no permissions. An empty list cannot say this: it is stored for keys that have all permissions of their role.
@@ -58,13 +64,16 @@ public sealed partial record Caller(
     public bool IsOperator => Role == Role.Operator;
 
     /// <summary>True if the caller may read what the organisation may see.</summary>
-    public bool MayReadFor(OrganisationId organisation) => IsOperator || (Organisation == organisation && Role >= Role.Reader);
+    public bool MayReadFor(OrganisationId organisation) =>
+        IsOperator || (Organisation == organisation && Role >= Role.Reader);
 
     /// <summary>True if the caller may edit and respond for the organisation.</summary>
-    public bool MayEditFor(OrganisationId organisation) => IsOperator || (Organisation == organisation && Role >= Role.Editor);
+    public bool MayEditFor(OrganisationId organisation) =>
+        IsOperator || (Organisation == organisation && Role >= Role.Editor);
 
     /// <summary>True if the caller may manage the organisation's people and keys.</summary>
-    public bool MayLead(OrganisationId organisation) => IsOperator || (Organisation == organisation && Role >= Role.Leader);
+    public bool MayLead(OrganisationId organisation) =>
+        IsOperator || (Organisation == organisation && Role >= Role.Leader);
 }
 
 /// <summary>A request to change something, with what makes it idempotent.</summary>

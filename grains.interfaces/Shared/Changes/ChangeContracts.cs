@@ -12,7 +12,15 @@ namespace NetworkBackend.Changes;
 /// <param name="At">When it happened.</param>
 /// <param name="Deleted">True if the resource is gone: delete your copy. After <c>update.redacted</c> only one revision is gone: read the update again.</param>
 [GenerateSerializer, Immutable, Alias("change-entry")]
-public sealed partial record ChangeEntry(long Seq, string Type, string Resource, string Id, int Revision, DateTimeOffset At, bool Deleted);
+public sealed partial record ChangeEntry(
+    long Seq,
+    string Type,
+    string Resource,
+    string Id,
+    int Revision,
+    DateTimeOffset At,
+    bool Deleted
+);
 
 /// <summary>Selects changes.</summary>
 /// <param name="After">Changes after this position.</param>
@@ -22,4 +30,10 @@ public sealed partial record ChangeEntry(long Seq, string Type, string Resource,
 /// revision.</param>
 /// <param name="Limit">The maximum number of changes.</param>
 [GenerateSerializer, Immutable, Alias("change-selection")]
-public sealed partial record ChangeSelection(long After, ImmutableArray<string> Types, NetworkId? MembersOf, bool IsCoalesced, int Limit);
+public sealed partial record ChangeSelection(
+    long After,
+    ImmutableArray<string> Types,
+    NetworkId? MembersOf,
+    bool IsCoalesced,
+    int Limit
+);

@@ -14,7 +14,8 @@ public sealed partial record ChangedThing(string Name, string Url, params Immuta
     public bool IsPrivate { get; init; }
 
     /// <summary>All types, by name.</summary>
-    public static ImmutableArray<ChangedThing> All { get; } = [.. Found().OrderBy(it => it.Name, StringComparer.Ordinal)];
+    public static ImmutableArray<ChangedThing> All { get; } =
+    [.. Found().OrderBy(it => it.Name, StringComparer.Ordinal)];
 
     /// <summary>Returns the path of a resource. It responds with 404 to callers without permission, and with 410 after deletion.</summary>
     public static string UrlOf(string resource, string id)

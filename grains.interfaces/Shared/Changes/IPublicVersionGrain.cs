@@ -17,14 +17,17 @@ public interface IPublicVersionGrain : IGrainWithStringKey
     static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Returns when no gateway can serve a response from before a committed position. Idempotent.</summary>
-    [Alias("announce")] Task Announce(long position, CancellationToken cancellation);
+    [Alias("announce")]
+    Task Announce(long position, CancellationToken cancellation);
 
     /// <summary>Returns the version when it differs from the known one, or after a third of a lease.</summary>
     /// <param name="gateway">A name that no other gateway has.</param>
     /// <param name="known">The gateway serves nothing older than this; null if it serves nothing.</param>
     /// <param name="cancellation">Stops waiting.</param>
-    [Alias("follow")] Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation);
+    [Alias("follow")]
+    Task<PublicVersion> Follow(string gateway, PublicVersion? known, CancellationToken cancellation);
 
     /// <summary>Ends the lease of a gateway that no longer serves its cache.</summary>
-    [Alias("leave")] Task Leave(string gateway, CancellationToken cancellation);
+    [Alias("leave")]
+    Task Leave(string gateway, CancellationToken cancellation);
 }

@@ -44,8 +44,10 @@ public sealed class VersionCheckFilter : IOutgoingGrainCallFilter
     /// <inheritdoc/>
     public Task Invoke(IOutgoingGrainCallContext context)
     {
-        if (RequestContext.Get(VersionCheck.ContextKey) is null
-            || context.InterfaceName.EndsWith("Queries", StringComparison.Ordinal))
+        if (
+            RequestContext.Get(VersionCheck.ContextKey) is null
+            || context.InterfaceName.EndsWith("Queries", StringComparison.Ordinal)
+        )
         {
             return context.Invoke();
         }

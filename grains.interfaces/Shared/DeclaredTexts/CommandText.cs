@@ -14,4 +14,5 @@ public sealed partial record CommandText(
     [Text(2000, ErasedBy.Redaction)] string ResponseReason,
     [Text(20_000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string Comment,
     [Text(4000, ErasedBy.Redaction, Kind = TextKind.Paragraphs)] string Message,
-    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string Observation);
+    [Text(2000, ErasedBy.Redaction, Kind = TextKind.Paragraphs, Public = true)] string Observation
+);

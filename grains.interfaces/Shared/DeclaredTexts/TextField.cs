@@ -40,30 +40,38 @@ public abstract class TextField(string path, TextAttribute declaration, bool isR
 
     /// <summary>Shortens a text from elsewhere, which nobody can be asked to shorten.</summary>
     public string Truncate(string text) =>
-        text.Length <= MaxLength ? text : text[..(char.IsHighSurrogate(text[MaxLength - 1]) ? MaxLength - 1 : MaxLength)];
+        text.Length <= MaxLength
+            ? text
+            : text[..(char.IsHighSurrogate(text[MaxLength - 1]) ? MaxLength - 1 : MaxLength)];
 
     /// <summary>Refuses a text that is too long, unless it is the stored one.</summary>
-    public Refusal? Check(string? sent, string? stored = null) => sent?.Length > MaxLength && sent != stored ? TooLong : null;
+    public Refusal? Check(string? sent, string? stored = null) =>
+        sent?.Length > MaxLength && sent != stored ? TooLong : null;
 
-    internal Refusal TooLong => new(
-        RefusalKind.Invalid, "text.too_long", $"`{Path}` can have at most {MaxLength} characters. Shorten it.");
+    internal Refusal TooLong =>
+        new(RefusalKind.Invalid, "text.too_long", $"`{Path}` can have at most {MaxLength} characters. Shorten it.");
 
-    internal Refusal TooMany => new(
-        RefusalKind.Invalid, "text.too_many", $"`{Path}` can have at most {MaxItems} items. Remove some.");
+    internal Refusal TooMany =>
+        new(RefusalKind.Invalid, "text.too_many", $"`{Path}` can have at most {MaxItems} items. Remove some.");
 }
 
 /// <summary>A declared text of a record, which reads and replaces its value.</summary>
 /// <typeparam name="T">The record.</typeparam>
-public sealed class TextField<T> : TextField where T : class
+public sealed class TextField<T> : TextField
+    where T : class
 {
     // A single text is a list of one here, so that every operation is written once.
     private readonly Func<T, ImmutableArray<string>?> _read;
     private readonly Func<T, Func<ImmutableArray<string>?, ImmutableArray<string>?>, T> _change;
 
     internal TextField(
-        string path, TextAttribute declaration, bool isRequired, Func<T, ImmutableArray<string>?> read,
-        Func<T, Func<ImmutableArray<string>?, ImmutableArray<string>?>, T> change) : base(path, declaration, isRequired) =>
-        (_read, _change) = (read, change);
+        string path,
+        TextAttribute declaration,
+        bool isRequired,
+        Func<T, ImmutableArray<string>?> read,
+        Func<T, Func<ImmutableArray<string>?, ImmutableArray<string>?>, T> change
+    )
+        : base(path, declaration, isRequired) => (_read, _change) = (read, change);
 
     /// <summary>Its texts: none, one, or those of a list.</summary>
     public ImmutableArray<string> Values(T record) => _read(record) is { IsDefault: false } values ? values : [];
@@ -87,32 +95,48 @@ public sealed class TextField<T> : TextField where T : class
 
     /// <summary>The record with each of these texts replaced. Null removes one.</summary>
     public T Map(T record, Func<string, string?> replace) => _change(record, values =>
-    {
-        ImmutableArray<string> replaced = values is { IsDefault: false } all ? [.. all.Select(replace).OfType<string>()] : [];
-        return replaced.IsEmpty ? null : replaced;
-    });
+        {
+            ImmutableArray<string> replaced = values is { IsDefault: false } all
+                ? [.. all.Select(replace).OfType<string>()]
+                : [];
+            return replaced.IsEmpty ? null : replaced;
+        });
 
     /// <summary>The record to store with these texts. An empty value becomes null.</summary>
-    internal T Set(T record, ImmutableArray<string> values) => _change(record, _ => values is [] or [""] ? null : values);
+    internal T Set(T record, ImmutableArray<string> values) =>
+        _change(record, _ => values is [] or [""] ? null : values);
 
     internal bool IsOmitted(T record) => _read(record) is null;
 
     /// <summary>The same field in a record that has this one as a part. A missing part is only created for a text.</summary>
     internal TextField<TOuter> Within<TOuter>(string name, Func<TOuter, T?> get, Func<TOuter, T, TOuter> with, T empty)
-        where TOuter : class => new(
-            $"{name}.{Path}", Declaration, IsRequired,
+        where TOuter : class =>
+        new(
+            $"{name}.{Path}",
+            Declaration,
+            IsRequired,
             outer => get(outer) is { } part ? _read(part) : null,
             (outer, change) =>
             {
                 var before = get(outer) ?? empty;
                 var after = _change(before, change);
                 return after.Equals(before) ? outer : with(outer, after);
-            });
+            }
+        );
 
     /// <summary>The same field in every item of a list.</summary>
     internal TextField<TOuter> InEach<TOuter>(
-        string name, Func<TOuter, ImmutableArray<T>> get, Func<TOuter, ImmutableArray<T>, TOuter> with) where TOuter : class => new(
-            $"{name}.{Path}", Declaration, IsRequired,
+        string name,
+        Func<TOuter, ImmutableArray<T>> get,
+        Func<TOuter, ImmutableArray<T>, TOuter> with
+    )
+        where TOuter : class =>
+        new(
+            $"{name}.{Path}",
+            Declaration,
+            IsRequired,
             outer => get(outer).IsDefault ? null : [.. get(outer).SelectMany(it => Values(it))],
-            (outer, change) => get(outer).IsDefault ? outer : with(outer, [.. get(outer).Select(it => _change(it, change))]));
+            (outer, change) =>
+                get(outer).IsDefault ? outer : with(outer, [.. get(outer).Select(it => _change(it, change))])
+        );
 }

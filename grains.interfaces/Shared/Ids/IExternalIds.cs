@@ -7,5 +7,6 @@ namespace NetworkBackend.Ids;
 public interface IExternalIds : IGrainWithStringKey
 {
     /// <summary>Returns the id with a prefix such as <c>upd</c>. It never changes, and outsiders cannot work it out.</summary>
-    [Alias("derive")] Task<string> Derive(string prefix, OrganisationId owner, string externalId, CancellationToken cancellation);
+    [Alias("derive")]
+    Task<string> Derive(string prefix, OrganisationId owner, string externalId, CancellationToken cancellation);
 }

@@ -6,7 +6,8 @@ namespace NetworkBackend.Ids;
 
 /// <summary>An identifier with a validated text form. Equality is ordinal.</summary>
 /// <typeparam name="TSelf">The id type itself.</typeparam>
-public interface IId<TSelf> : IParsable<TSelf> where TSelf : struct, IId<TSelf>
+public interface IId<TSelf> : IParsable<TSelf>
+    where TSelf : struct, IId<TSelf>
 {
     /// <summary>The text form, as in URLs, JSON and storage.</summary>
     string Value { get; }
@@ -31,16 +32,22 @@ public static class IdShape
 
     /// <summary>True for a generated id: the prefix, a hyphen and 8 to 40 of <c>a-z 0-9</c>.</summary>
     public static bool IsPrefixed([NotNullWhen(true)] string? text, string prefix) =>
-        text is not null && text.Length >= prefix.Length + 9 && text.Length <= prefix.Length + 41
-        && text.StartsWith(prefix, StringComparison.Ordinal) && text[prefix.Length] == '-'
+        text is not null
+        && text.Length >= prefix.Length + 9
+        && text.Length <= prefix.Length + 41
+        && text.StartsWith(prefix, StringComparison.Ordinal)
+        && text[prefix.Length] == '-'
         && text.AsSpan(prefix.Length + 1).IndexOfAnyExcept(Letters) < 0;
 
-    private static readonly System.Buffers.SearchValues<char> Letters = System.Buffers.SearchValues.Create("abcdefghijklmnopqrstuvwxyz0123456789");
+    private static readonly System.Buffers.SearchValues<char> Letters = System.Buffers.SearchValues.Create(
+        "abcdefghijklmnopqrstuvwxyz0123456789"
+    );
 }
 
 /// <summary>Serialises an id as its text, also as a property name.</summary>
 /// <typeparam name="TId">The id type.</typeparam>
-public sealed class IdJsonConverter<TId> : JsonConverter<TId> where TId : struct, IId<TId>
+public sealed class IdJsonConverter<TId> : JsonConverter<TId>
+    where TId : struct, IId<TId>
 {
     /// <inheritdoc/>
     public override TId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
@@ -49,12 +56,17 @@ public sealed class IdJsonConverter<TId> : JsonConverter<TId> where TId : struct
             : throw new JsonException($"not a valid {typeof(TId).Name}");
 
     /// <inheritdoc/>
-    public override void Write(Utf8JsonWriter writer, TId value, JsonSerializerOptions options) => writer.WriteStringValue(value.Value);
+    public override void Write(Utf8JsonWriter writer, TId value, JsonSerializerOptions options) =>
+        writer.WriteStringValue(value.Value);
 
     /// <inheritdoc/>
-    public override TId ReadAsPropertyName(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        TId.TryFrom(reader.GetString(), out var id) ? id : throw new JsonException($"not a valid {typeof(TId).Name}");
+    public override TId ReadAsPropertyName(
+        ref Utf8JsonReader reader,
+        Type typeToConvert,
+        JsonSerializerOptions options
+    ) => TId.TryFrom(reader.GetString(), out var id) ? id : throw new JsonException($"not a valid {typeof(TId).Name}");
 
     /// <inheritdoc/>
-    public override void WriteAsPropertyName(Utf8JsonWriter writer, TId value, JsonSerializerOptions options) => writer.WritePropertyName(value.Value);
+    public override void WriteAsPropertyName(Utf8JsonWriter writer, TId value, JsonSerializerOptions options) =>
+        writer.WritePropertyName(value.Value);
 }

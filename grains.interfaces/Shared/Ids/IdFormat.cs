@@ -20,7 +20,11 @@ public class IdFormatAttribute(string description, string pattern, string exampl
 /// <summary>The format of <see cref="IdShape.IsSlug"/>.</summary>
 /// <param name="example">An example.</param>
 public sealed class SlugFormatAttribute(string example)
-    : IdFormatAttribute("1 to 64 of a-z, 0-9 and hyphen, starting and ending with a letter or digit", $"^{Slug}$", example)
+    : IdFormatAttribute(
+        "1 to 64 of a-z, 0-9 and hyphen, starting and ending with a letter or digit",
+        $"^{Slug}$",
+        example
+    )
 {
     /// <summary>A slug as a regular expression, to use within another.</summary>
     public const string Slug = "[a-z0-9]([a-z0-9-]{0,62}[a-z0-9])?";
@@ -29,4 +33,8 @@ public sealed class SlugFormatAttribute(string example)
 /// <summary>The format of <see cref="IdShape.IsPrefixed"/>.</summary>
 /// <param name="prefix">The prefix.</param>
 public sealed class PrefixedFormatAttribute(string prefix)
-    : IdFormatAttribute($"{prefix}- and 8 to 40 of a-z and 0-9", $"^{prefix}-[a-z0-9]{{8,40}}$", $"{prefix}-k3v9x2m7q4w8");
+    : IdFormatAttribute(
+        $"{prefix}- and 8 to 40 of a-z and 0-9",
+        $"^{prefix}-[a-z0-9]{{8,40}}$",
+        $"{prefix}-k3v9x2m7q4w8"
+    );

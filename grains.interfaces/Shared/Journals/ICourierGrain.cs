@@ -8,5 +8,6 @@ public interface ICourierGrain : IGrainWithStringKey
     /// Delivers all undelivered messages, now and every minute from then on, also after a restart. Returns when the first round is done, or after five seconds,
     /// while the round continues in the background.
     /// </summary>
-    [Alias("start")] Task Start(CancellationToken cancellation);
+    [Alias("start")]
+    Task Start(CancellationToken cancellation);
 }

@@ -12,14 +12,17 @@ public interface IErasesAgain : IGrainWithStringKey
     /// <param name="hashes">The hashes of the texts.</param>
     /// <param name="reason">Why. It stays readable.</param>
     /// <param name="cancellation">Stops waiting.</param>
-    [Alias("erase-again")] Task EraseAgain(Command command, ImmutableArray<string> hashes, string reason, CancellationToken cancellation);
+    [Alias("erase-again")]
+    Task EraseAgain(Command command, ImmutableArray<string> hashes, string reason, CancellationToken cancellation);
 
     /// <summary>
     /// Puts a placeholder where a restore has deleted a current text, because it was replaced after the backup. Safe to repeat.
     /// </summary>
-    [Alias("replace-missing-texts")] Task ReplaceMissingTexts(Command command, CancellationToken cancellation);
+    [Alias("replace-missing-texts")]
+    Task ReplaceMissingTexts(Command command, CancellationToken cancellation);
 
     /// <summary>Takes away again what a step in <c>erased.log</c> took away after the backup. Safe to repeat.</summary>
     /// <returns>True if the command has changed something.</returns>
-    [Alias("remove-again")] Task<bool> RemoveAgain(Command command, string removal, CancellationToken cancellation);
+    [Alias("remove-again")]
+    Task<bool> RemoveAgain(Command command, string removal, CancellationToken cancellation);
 }

@@ -5,5 +5,6 @@ namespace NetworkBackend.Journals;
 public interface ITells : IGrainWithStringKey
 {
     /// <summary>Delivers the outbox messages that the database still has as undelivered; true if none are left. Safe to repeat.</summary>
-    [Alias("tell")] Task<bool> Tell(CancellationToken cancellation);
+    [Alias("tell")]
+    Task<bool> Tell(CancellationToken cancellation);
 }

@@ -42,7 +42,13 @@ public enum RefusalKind
 /// <param name="CurrentVersion">For <see cref="RefusalKind.Stale"/>: the current version.</param>
 /// <param name="Elements">The positions of invalid elements in the list that was sent, from 0; null if there was no list.</param>
 [GenerateSerializer, Immutable, Alias("refusal")]
-public sealed partial record Refusal(RefusalKind Kind, string Code, string Detail, long? CurrentVersion = null, ImmutableArray<int>? Elements = null)
+public sealed partial record Refusal(
+    RefusalKind Kind,
+    string Code,
+    string Detail,
+    long? CurrentVersion = null,
+    ImmutableArray<int>? Elements = null
+)
 {
     /// <summary>For <see cref="RefusalKind.Stale"/>, if known: the changes since the version that the request was based on, oldest first.</summary>
     [Id(0)]
@@ -60,7 +66,13 @@ public sealed partial record Refusal(RefusalKind Kind, string Code, string Detai
 /// <param name="Organisation">The author's organisation; null for the operator.</param>
 /// <param name="Changed">The fields that changed. For a field with several entries, a dot and the language, centre or key follow, e.g. <c>texts.nb</c>.</param>
 [GenerateSerializer, Immutable, Alias("change-since")]
-public sealed partial record ChangeSince(string Type, DateTimeOffset At, PersonId? Person, OrganisationId? Organisation, ImmutableArray<string> Changed);
+public sealed partial record ChangeSince(
+    string Type,
+    DateTimeOffset At,
+    PersonId? Person,
+    OrganisationId? Organisation,
+    ImmutableArray<string> Changed
+);
 
 /// <summary>Who changed a part of a text.</summary>
 public enum DifferenceKind

@@ -13,9 +13,21 @@ public interface ISearchQueries : IGrainWithStringKey
     /// The kinds are those of <see cref="ThingKind"/>, and a language leaves out what has no text in it.
     /// </summary>
     [Alias("find")]
-    Task<ImmutableArray<FoundThing>> Find(Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation);
+    Task<ImmutableArray<FoundThing>> Find(
+        Caller by,
+        Selection selection,
+        SearchCursor? after,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>The same, with what no centre stands behind although the selection names no member or network.</summary>
-    [Alias("find-all")] Task<ImmutableArray<FoundThing>> FindAll(
-        Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation);
+    [Alias("find-all")]
+    Task<ImmutableArray<FoundThing>> FindAll(
+        Caller by,
+        Selection selection,
+        SearchCursor? after,
+        int limit,
+        CancellationToken cancellation
+    );
 }

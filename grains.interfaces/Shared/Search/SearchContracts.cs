@@ -58,7 +58,8 @@ public sealed partial record FoundThing(
     ImmutableArray<OrganisationId> Centres,
     ImmutableArray<NetworkId> Networks,
     ImmutableArray<string> Topics,
-    SearchCursor Place)
+    SearchCursor Place
+)
 {
     /// <summary>The member organisations that stand behind it.</summary>
     [Id(0)]

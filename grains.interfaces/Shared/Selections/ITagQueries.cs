@@ -14,5 +14,6 @@ public sealed partial record TagUse(string Tag, int Updates, int Agenda);
 public interface ITagQueries : IGrainWithStringKey
 {
     /// <summary>Returns the tags in public use in ordinal order, after a cursor, at most <paramref name="limit"/>.</summary>
-    [Alias("list")] Task<ImmutableArray<TagUse>> List(string? after, int limit, CancellationToken cancellation);
+    [Alias("list")]
+    Task<ImmutableArray<TagUse>> List(string? after, int limit, CancellationToken cancellation);
 }

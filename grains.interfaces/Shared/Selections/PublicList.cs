@@ -21,24 +21,26 @@ public sealed record PublicList(string Name, SelectionRules Rules, FeedId? Feed 
     public static PublicList Of(FeedId feed) => new(feed.Value, SelectionRules.News, feed);
 
     /// <summary>Returns the list with a name; null if no public list can have it.</summary>
-    public static PublicList? Named(string name) => name switch
-    {
-        "activities" => Agenda,
-        "consultations" => Consultations,
-        "responses" => Responses,
-        _ => FeedId.TryFrom(name, out var feed) && feed.MembersOf is null ? Of(feed) : null,
-    };
+    public static PublicList? Named(string name) =>
+        name switch
+        {
+            "activities" => Agenda,
+            "consultations" => Consultations,
+            "responses" => Responses,
+            _ => FeedId.TryFrom(name, out var feed) && feed.MembersOf is null ? Of(feed) : null,
+        };
 
     /// <summary>Returns the list at a path, in any of its formats; null if there is none.</summary>
-    public static PublicList? At(string path) => path.Split('.') switch
-    {
-        ["/v1/agenda"] or ["/calendars/agenda", "ics"] => Agenda,
-        ["/calendars/consultations", "ics"] => Consultations,
-        ["/v1/responses"] => Responses,
-        [var json] => Below("/v1/feeds/", json),
-        [var file, "rss" or "atom" or "json" or "html"] => Below("/feeds/", file),
-        _ => null,
-    };
+    public static PublicList? At(string path) =>
+        path.Split('.') switch
+        {
+            ["/v1/agenda"] or ["/calendars/agenda", "ics"] => Agenda,
+            ["/calendars/consultations", "ics"] => Consultations,
+            ["/v1/responses"] => Responses,
+            [var json] => Below("/v1/feeds/", json),
+            [var file, "rss" or "atom" or "json" or "html"] => Below("/feeds/", file),
+            _ => null,
+        };
 
     private static PublicList? Below(string folder, string path) =>
         path.StartsWith(folder, StringComparison.Ordinal) ? Named(path[folder.Length..]) : null;

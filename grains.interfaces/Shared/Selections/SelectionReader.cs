@@ -71,13 +71,18 @@ public sealed class SelectionReader
 
     /// <summary>Splits and decodes a query string, with or without its question mark.</summary>
     public static ILookup<string, string> Split(string query) =>
-        query.TrimStart('?').Split('&', StringSplitOptions.RemoveEmptyEntries).Select(it => it.Split('=', 2))
+        query
+            .TrimStart('?')
+            .Split('&', StringSplitOptions.RemoveEmptyEntries)
+            .Select(it => it.Split('=', 2))
             .ToLookup(it => WebUtility.UrlDecode(it[0]), it => WebUtility.UrlDecode(it.ElementAtOrDefault(1) ?? ""));
 
-    private ImmutableArray<TId> Ids<TId>(string name) where TId : struct, IId<TId>
+    private ImmutableArray<TId> Ids<TId>(string name)
+        where TId : struct, IId<TId>
     {
         var values = Separated(name);
-        return !values.IsEmpty && Items(name).FirstOrDefault(it => !TId.TryFrom(it.ToLowerInvariant(), out _)) is { } wrong
+        return
+            !values.IsEmpty && Items(name).FirstOrDefault(it => !TId.TryFrom(it.ToLowerInvariant(), out _)) is { } wrong
             ? Refuse<TId>(name, $"{Quoted(wrong)} is not an id; `/v1/{name}s` has the ids of all")
             : [.. values.Select(it => TId.TryFrom(it, out var id) ? id : default)];
     }
@@ -90,7 +95,8 @@ public sealed class SelectionReader
             : Known("topic", topics, [.. RecoveryTopic.All.Select(it => it.Key)]);
     }
 
-    private ImmutableArray<T> Choices<T>(string name, IReadOnlyList<T> choices) where T : struct, Enum
+    private ImmutableArray<T> Choices<T>(string name, IReadOnlyList<T> choices)
+        where T : struct, Enum
     {
         var given = Separated(name);
         if (given.IsEmpty)
@@ -103,7 +109,9 @@ public sealed class SelectionReader
     }
 
     private bool? Flag(string name) =>
-        One(name) is { } text && Known(name, [text.ToLowerInvariant()], ["true", "false"]) is [var value] ? value == "true" : null;
+        One(name) is { } text && Known(name, [text.ToLowerInvariant()], ["true", "false"]) is [var value]
+            ? value == "true"
+            : null;
 
     private string? Words()
     {
@@ -117,9 +125,10 @@ public sealed class SelectionReader
         return null;
     }
 
-    private string? Language() => One("lang") is { } language
-        ? Languages.Tag(Known("lang", [language.ToLowerInvariant()], [.. Languages.Known]).FirstOrDefault())
-        : null;
+    private string? Language() =>
+        One("lang") is { } language
+            ? Languages.Tag(Known("lang", [language.ToLowerInvariant()], [.. Languages.Known]).FirstOrDefault())
+            : null;
 
     /// <summary>A time, or for a date the midnight in Norway so many days after its start.</summary>
     private DateTimeOffset? Bound(string name, int daysLater)
@@ -140,8 +149,11 @@ public sealed class SelectionReader
         }
 
         var hasOffset = text is [.., 'Z'] or [.., '+' or '-', _, _, ':', _, _];
-        if (hasOffset && text.Contains('T', StringComparison.Ordinal)
-            && DateTimeOffset.TryParse(text, culture, DateTimeStyles.AdjustToUniversal, out var time))
+        if (
+            hasOffset
+            && text.Contains('T', StringComparison.Ordinal)
+            && DateTimeOffset.TryParse(text, culture, DateTimeStyles.AdjustToUniversal, out var time)
+        )
         {
             return time;
         }
@@ -152,7 +164,8 @@ public sealed class SelectionReader
 
     private ImmutableArray<string> Known(string name, ImmutableArray<string> values, ImmutableArray<string> known)
     {
-        var hint = name == "topic" && rules.Parameters.Contains("tag") ? "; other subjects are selected with `tag`" : "";
+        var hint =
+            name == "topic" && rules.Parameters.Contains("tag") ? "; other subjects are selected with `tag`" : "";
         return values.Except(known).FirstOrDefault() is { } wrong
             ? Refuse<string>(name, $"must be one of {string.Join(", ", known)}, not {Quoted(wrong)}{hint}")
             : values;
@@ -180,7 +193,9 @@ public sealed class SelectionReader
     }
 
     private string? One(string name) =>
-        (query(name).Count() > 1 ? Refuse<string>(name, "must not be repeated") : Repeated(name, Longest)).FirstOrDefault();
+        (
+            query(name).Count() > 1 ? Refuse<string>(name, "must not be repeated") : Repeated(name, Longest)
+        ).FirstOrDefault();
 
     private ImmutableArray<string> Checked(string name, IEnumerable<string> given, int longest)
     {
@@ -188,10 +203,12 @@ public sealed class SelectionReader
         var error = values switch
         {
             [] => null,
-            _ when !rules.Parameters.Contains(name) => $"does not apply to this list, which takes {string.Join(", ", rules.Parameters)}",
+            _ when !rules.Parameters.Contains(name) =>
+                $"does not apply to this list, which takes {string.Join(", ", rules.Parameters)}",
             { Length: > MostValues } => $"must have at most {MostValues} values",
             _ when values.Any(it => it.Length == 0 || it.Length > longest) => $"must have 1 to {longest} characters",
-            _ when values.Any(it => it.Contains('\0', StringComparison.Ordinal)) => "must not contain the NUL character",
+            _ when values.Any(it => it.Contains('\0', StringComparison.Ordinal)) =>
+                "must not contain the NUL character",
             _ => null,
         };
         return error is null ? values : Refuse<string>(name, error);
@@ -204,5 +221,7 @@ public sealed class SelectionReader
     }
 
     private static string Quoted(string value) =>
-        value.Length <= LongestQuoted ? $"`{value}`" : $"`{string.Concat(value.EnumerateRunes().Take(LongestQuoted))}…`";
+        value.Length <= LongestQuoted
+            ? $"`{value}`"
+            : $"`{string.Concat(value.EnumerateRunes().Take(LongestQuoted))}…`";
 }

@@ -18,33 +18,54 @@ public sealed record SelectionRules(params ImmutableArray<string> Parameters)
         ["centre", "member", "network", "region", "place", "topic", "tag", "kind", "q", "from", "to", "lang", "county", "forWhom", "placeholder"];
 
     /// <summary>Feeds of news. Only materials have a kind.</summary>
-    public static SelectionRules News { get; } = new([.. AllParameters, "withActivities"]) { Kinds = NamesOf<MaterialKind>() };
+    public static SelectionRules News { get; } =
+        new([.. AllParameters, "withActivities"]) { Kinds = NamesOf<MaterialKind>() };
 
     /// <summary>The feeds of the agenda.</summary>
-    public static SelectionRules Agenda { get; } = new([.. AllParameters, "join", "online", "anyTime"])
-    {
-        Kinds = [.. NamesOf<OfferingKind>().Union(NamesOf<ActivityKind>())],
-    };
+    public static SelectionRules Agenda { get; } =
+        new([.. AllParameters, "join", "online", "anyTime"])
+        {
+            Kinds = [.. NamesOf<OfferingKind>().Union(NamesOf<ActivityKind>())],
+        };
 
     /// <summary>Submitted responses.</summary>
-    public static SelectionRules Responses { get; } = new(
-        "centre", "member", "network", "region", "place", "topic", "kind", "q", "from", "to", "lang", "county", "placeholder")
-    {
-        Kinds = NamesOf<JointTextKind>(),
-    };
+    public static SelectionRules Responses { get; } =
+        new(
+            "centre",
+            "member",
+            "network",
+            "region",
+            "place",
+            "topic",
+            "kind",
+            "q",
+            "from",
+            "to",
+            "lang",
+            "county",
+            "placeholder"
+        )
+        {
+            Kinds = NamesOf<JointTextKind>(),
+        };
 
     /// <summary>Open consultations. They are of no centre, because nobody knows yet who will sign.</summary>
-    public static SelectionRules Consultations { get; } = new("network", "topic", "kind", "q", "from", "to", "lang", "placeholder")
-    {
-        Kinds = [NameOf(JointTextKind.Response), NameOf(JointTextKind.OralHearing)],
-    };
+    public static SelectionRules Consultations { get; } =
+        new("network", "topic", "kind", "q", "from", "to", "lang", "placeholder")
+        {
+            Kinds = [NameOf(JointTextKind.Response), NameOf(JointTextKind.OralHearing)],
+        };
 
     /// <summary>The agenda where it has nothing but dates, as in calendars.</summary>
-    public static SelectionRules Dates { get; } = Agenda with { Parameters = Agenda.Parameters.Remove("anyTime").Remove("placeholder") };
+    public static SelectionRules Dates { get; } =
+        Agenda with
+        {
+            Parameters = Agenda.Parameters.Remove("anyTime").Remove("placeholder"),
+        };
 
     /// <summary>The values of <c>join</c>.</summary>
     public static ImmutableArray<WayToJoin> Ways { get; } =
-        [WayToJoin.WalkIn, WayToJoin.Call, WayToJoin.ContactFirst, WayToJoin.SignUp, WayToJoin.Referral];
+    [WayToJoin.WalkIn, WayToJoin.Call, WayToJoin.ContactFirst, WayToJoin.SignUp, WayToJoin.Referral];
 
     /// <summary>The values of <c>kind</c>.</summary>
     public ImmutableArray<string> Kinds { get; init; } = [];
@@ -53,9 +74,10 @@ public sealed record SelectionRules(params ImmutableArray<string> Parameters)
     public bool TakesUnknownTopic { get; init; }
 
     /// <summary>Returns the names of all kinds of a type.</summary>
-    public static ImmutableArray<string> NamesOf<T>() where T : struct, Enum => [.. Enum.GetValues<T>().Select(NameOf)];
+    public static ImmutableArray<string> NamesOf<T>()
+        where T : struct, Enum => [.. Enum.GetValues<T>().Select(NameOf)];
 
     /// <summary>Returns the name of a kind in the API, such as <c>drop-in</c>.</summary>
-    public static string NameOf<T>(T kind) where T : struct, Enum =>
-        JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
+    public static string NameOf<T>(T kind)
+        where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
 }

@@ -12,10 +12,12 @@ namespace NetworkBackend.UnsavedTexts;
 public interface IUnsavedTexts : IGrainWithStringKey
 {
     /// <summary>Lists what the caller has not saved at an organisation, or at the installation, newest first and without the fields.</summary>
-    [Alias("list")] Task<ImmutableArray<UnsavedText>> List(Caller by, OrganisationId? organisation, CancellationToken cancellation);
+    [Alias("list")]
+    Task<ImmutableArray<UnsavedText>> List(Caller by, OrganisationId? organisation, CancellationToken cancellation);
 
     /// <summary>Returns a text with its fields; null if there is none.</summary>
-    [Alias("read")] Task<UnsavedText?> Read(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation);
+    [Alias("read")]
+    Task<UnsavedText?> Read(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation);
 
     /// <summary>
     /// Keeps a text instead of an earlier version of it. Does nothing if a newer version is there, or if the form was saved: a delayed request must not bring
@@ -28,7 +30,13 @@ public interface IUnsavedTexts : IGrainWithStringKey
     /// <param name="cancellation">Cancels the call.</param>
     /// <returns>True if this version is kept; false if a newer one is, or if the form was sent.</returns>
     [Alias("keep")]
-    Task<bool> Keep(Caller by, OrganisationId? organisation, UnsavedText text, ContinuedText? continued, CancellationToken cancellation);
+    Task<bool> Keep(
+        Caller by,
+        OrganisationId? organisation,
+        UnsavedText text,
+        ContinuedText? continued,
+        CancellationToken cancellation
+    );
 
     /// <summary>Deletes the text of a page whose form was sent, and refuses it from then on.</summary>
     /// <param name="by">Who typed it.</param>
@@ -38,7 +46,14 @@ public interface IUnsavedTexts : IGrainWithStringKey
     /// <param name="why">What became of it.</param>
     /// <param name="cancellation">Cancels the call.</param>
     [Alias("end")]
-    Task End(Caller by, OrganisationId? organisation, TypedForm of, ContinuedText? continued, EndOfText why, CancellationToken cancellation);
+    Task End(
+        Caller by,
+        OrganisationId? organisation,
+        TypedForm of,
+        ContinuedText? continued,
+        EndOfText why,
+        CancellationToken cancellation
+    );
 
     /// <summary>Throws a text away so that it can be brought back. Until then it cannot be read or changed.</summary>
     /// <param name="by">Who typed it.</param>
@@ -47,8 +62,15 @@ public interface IUnsavedTexts : IGrainWithStringKey
     /// <param name="continuedAs">The number of the page that shows it, where more may have been typed; null if none does.</param>
     /// <param name="cancellation">Cancels the call.</param>
     [Alias("move-to-bin")]
-    Task MoveToBin(Caller by, OrganisationId? organisation, TypedForm of, string? continuedAs, CancellationToken cancellation);
+    Task MoveToBin(
+        Caller by,
+        OrganisationId? organisation,
+        TypedForm of,
+        string? continuedAs,
+        CancellationToken cancellation
+    );
 
     /// <summary>Brings a text back from the bin, and returns it; null if it is gone.</summary>
-    [Alias("restore")] Task<UnsavedText?> Restore(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation);
+    [Alias("restore")]
+    Task<UnsavedText?> Restore(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation);
 }

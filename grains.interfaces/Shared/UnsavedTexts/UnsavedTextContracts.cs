@@ -11,7 +11,12 @@ namespace NetworkBackend.UnsavedTexts;
 /// <param name="Before">A digest of what the field had when the page was opened. Without it, nobody knows whose change a difference is.</param>
 /// <param name="IsChoice">True if its values are fixed options. Nobody wrote them, so erasure leaves them.</param>
 [GenerateSerializer, Immutable, Alias("typed-field")]
-public sealed partial record TypedField(string Name, ImmutableArray<string> Values, string? Before, bool IsChoice = false)
+public sealed partial record TypedField(
+    string Name,
+    ImmutableArray<string> Values,
+    string? Before,
+    bool IsChoice = false
+)
 {
     /// <summary>The digest of an input's values, as in <see cref="Before"/>.</summary>
     public static string DigestOf(IEnumerable<string?> values)
@@ -41,8 +46,17 @@ public sealed partial record TypedForm(string Form, string Number);
 /// <param name="Bases">The digests of all texts that the page was opened with, which show whether one was erased since. Not stored.</param>
 [GenerateSerializer, Immutable, Alias("unsaved-text")]
 public sealed partial record UnsavedText(
-    TypedForm Of, string Page, string Title, long Version, DateTimeOffset At, ImmutableArray<TypedField> Fields, bool IsOlderThanFinished = false,
-    OrganisationId? Organisation = null, bool IsInBin = false, ImmutableArray<string>? Bases = null);
+    TypedForm Of,
+    string Page,
+    string Title,
+    long Version,
+    DateTimeOffset At,
+    ImmutableArray<TypedField> Fields,
+    bool IsOlderThanFinished = false,
+    OrganisationId? Organisation = null,
+    bool IsInBin = false,
+    ImmutableArray<string>? Bases = null
+);
 
 /// <summary>Why a text is no longer kept.</summary>
 public enum EndOfText

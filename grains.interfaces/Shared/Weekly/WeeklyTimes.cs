@@ -25,7 +25,13 @@ public enum WeekOfMonth
 /// <param name="Overnight">See <see cref="TimeOfDay.Overnight"/>.</param>
 [GenerateSerializer, Immutable, Alias("weekly-time")]
 public sealed partial record WeeklyTime(
-    ImmutableArray<DayOfWeek> Days, TimeOnly Starts, TimeOnly Ends, int Every = 1, WeekOfMonth? OfMonth = null, bool Overnight = false)
+    ImmutableArray<DayOfWeek> Days,
+    TimeOnly Starts,
+    TimeOnly Ends,
+    int Every = 1,
+    WeekOfMonth? OfMonth = null,
+    bool Overnight = false
+)
 {
     /// <summary>From when to when it is on each of its days.</summary>
     [JsonIgnore]
@@ -52,7 +58,9 @@ public sealed partial record TimeOfDay(TimeOnly Starts, TimeOnly Ends, bool Over
     /// and a night (20–08).
     /// </summary>
     [JsonIgnore]
-    public bool LooksLikeSlip => EndsNextDay && (Ends.ToTimeSpan().TotalHours, Length.TotalHours) is not ((0, _) or ( <= 6, <= 16) or ( <= 9, <= 12));
+    public bool LooksLikeSlip =>
+        EndsNextDay
+        && (Ends.ToTimeSpan().TotalHours, Length.TotalHours) is not ((0, _) or (<= 6, <= 16) or (<= 9, <= 12));
 }
 
 /// <summary>One or more days that differ from other weeks. Of several for one day, the one for the fewest days applies.</summary>
@@ -74,7 +82,8 @@ public sealed partial record WeeklyException(
     bool AsUsual = false,
     [Text(200, ErasedBy.Change, Public = true)] string? Reason = null,
     bool DespiteClosing = false,
-    bool? OnClosedDays = null)
+    bool? OnClosedDays = null
+)
 {
     /// <summary>True if its times also apply to days that have none in other weeks.</summary>
     [JsonIgnore]
@@ -116,18 +125,33 @@ public enum Overlap
 /// <param name="OnHolidays">True if they also apply on public holidays.</param>
 [GenerateSerializer, Immutable, Alias("weekly-times")]
 public sealed partial record WeeklyTimes(
-    ImmutableArray<WeeklyTime> Times, ImmutableArray<WeeklyException> Exceptions, DateOnly? From = null, DateOnly? Until = null, bool OnHolidays = false)
+    ImmutableArray<WeeklyTime> Times,
+    ImmutableArray<WeeklyException> Exceptions,
+    DateOnly? From = null,
+    DateOnly? Until = null,
+    bool OnHolidays = false
+)
 {
     /// <summary>No times.</summary>
     public static WeeklyTimes None { get; } = new([], []);
 
     /// <summary>Adds an exception. It replaces one for the same days.</summary>
-    public WeeklyTimes With(WeeklyException exception) => this with
-    {
-        Exceptions = [.. Without(exception.Date, exception.Until).Exceptions.Append(exception).OrderBy(it => it.Date).ThenBy(it => it.Last)],
-    };
+    public WeeklyTimes With(WeeklyException exception) =>
+        this with
+        {
+            Exceptions =
+            [
+                .. Without(exception.Date, exception.Until)
+                    .Exceptions.Append(exception)
+                    .OrderBy(it => it.Date)
+                    .ThenBy(it => it.Last),
+            ],
+        };
 
     /// <summary>Removes the exception for these days; other weeks and other exceptions apply again.</summary>
     public WeeklyTimes Without(DateOnly date, DateOnly? until = null) =>
-        this with { Exceptions = Exceptions.RemoveAll(it => it.Date == date && it.Last == (until ?? date)) };
+        this with
+        {
+            Exceptions = Exceptions.RemoveAll(it => it.Date == date && it.Last == (until ?? date)),
+        };
 }

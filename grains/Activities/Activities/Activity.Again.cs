@@ -34,19 +34,42 @@ internal sealed partial record Activity
             return (null, ActivityRefusals.NoTime);
         }
 
-        var (owner, profile) = (again.Owner ?? (Organisers.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner), Facts!.Profile);
+        var (owner, profile) = (
+            again.Owner ?? (Organisers.Any(it => it == by.Organisation) ? by.Organisation!.Value : Owner),
+            Facts!.Profile
+        );
         profile = profile with { Url = null, SignUpUrl = null, Funding = FundingStatus.NotNeeded };
         // Members agreed to this activity only, and so did a centre that lends its house to a member.
-        profile = profile with { Partners = profile.Partners.RemoveAll(it => InvitedMembers.Accepted.Contains(it.Id)) };
-        profile = profile.Location?.Centre is { } house && (IsOfMember || Mentions.Declined.Contains(house))
-            ? profile with { Place = null, Location = null } : profile;
-        profile = owner == Owner ? profile : profile with { Place = null, Location = null, Partners = [], Offering = null };
-        return (new(
-            owner, profile, Format, new(new(starts, null), new(end, null), null),
-            SessionsAt(starts!.Value),
-            [], new(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital), null), Rules)
+        profile = profile with
         {
-            IsUnlisted = Facts.IsUnlisted, CertificateAfter = CertificateAfter,
-        }, null);
+            Partners = profile.Partners.RemoveAll(it => InvitedMembers.Accepted.Contains(it.Id)),
+        };
+        profile =
+            profile.Location?.Centre is { } house && (IsOfMember || Mentions.Declined.Contains(house))
+                ? profile with
+                {
+                    Place = null,
+                    Location = null,
+                }
+                : profile;
+        profile =
+            owner == Owner ? profile : profile with { Place = null, Location = null, Partners = [], Offering = null };
+        return (
+            new(
+                owner,
+                profile,
+                Format,
+                new(new(starts, null), new(end, null), null),
+                SessionsAt(starts!.Value),
+                [],
+                new(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital), null),
+                Rules
+            )
+            {
+                IsUnlisted = Facts.IsUnlisted,
+                CertificateAfter = CertificateAfter,
+            },
+            null
+        );
     }
 }

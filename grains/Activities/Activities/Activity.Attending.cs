@@ -15,15 +15,19 @@ internal sealed partial record Activity
 
     /// <summary>On how many days somebody has to be there for a certificate; null for one. It is never more than there are.</summary>
     [JsonIgnore]
-    public int? CertificateAfter => Facts?.CertificateAfter is not { } least ? null
-        : Times.Starts is null ? least : Math.Min(least, Math.Max(1, Days.Length));
+    public int? CertificateAfter =>
+        Facts?.CertificateAfter is not { } least ? null
+        : Times.Starts is null ? least
+        : Math.Min(least, Math.Max(1, Days.Length));
 
     /// <summary>
     /// The days on which a registrant was there; empty for an activity of one day. Attendance that an earlier release recorded without a day counts for the
     /// first.
     /// </summary>
     public ImmutableArray<DateOnly> DaysOf(Registration who) =>
-        who.Days is { IsEmpty: false } days ? days : who.State == RegistrationState.Attended && Days is [var first, ..] ? [first] : [];
+        who.Days is { IsEmpty: false } days ? days
+        : who.State == RegistrationState.Attended && Days is [var first, ..] ? [first]
+        : [];
 
     /// <summary>The seats of somebody whom a centre adds: in the room if there is one, and from the centre's share if it has one.</summary>
     public NewRegistration AdmissionFor(OrganisationId centre, RegistrantDetails details, int party)
@@ -47,6 +51,11 @@ internal sealed partial record Activity
         Days is { IsEmpty: false } days ? day ?? ActivityView.DayAt(days, Oslo.Local(now).DateTime) : null;
 
     /// <summary>True if the activity is on that day.</summary>
-    private bool IsOn(DateOnly? day) => day is not { } one
-        || (Days is { IsEmpty: false } days ? days.Contains(one) : Times.Starts is { } starts && Oslo.DayOf(starts) == one);
+    private bool IsOn(DateOnly? day) =>
+        day is not { } one
+        || (
+            Days is { IsEmpty: false } days
+                ? days.Contains(one)
+                : Times.Starts is { } starts && Oslo.DayOf(starts) == one
+        );
 }

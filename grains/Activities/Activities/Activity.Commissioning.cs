@@ -20,9 +20,15 @@ internal sealed partial record Activity
     /// <param name="profile">The description with the partners.</param>
     /// <param name="organisers">The owner and the centres that are invited now.</param>
     private Refusal? ShowsNamesToService(ActivityProfile profile, IEnumerable<OrganisationId> organisers) =>
-        With(PartnerRole.Commissioner, profile).Intersect([
-            .. organisers, .. With(PartnerRole.CoOrganiser, profile),
-            .. Others.Where(it => it.Consent != ConsentState.Declined).Select(it => it.Id)]).Any() ? ActivityRefusals.CommissionerSeesNoNames : null;
+        With(PartnerRole.Commissioner, profile)
+            .Intersect([
+                .. organisers,
+                .. With(PartnerRole.CoOrganiser, profile),
+                .. Others.Where(it => it.Consent != ConsentState.Declined).Select(it => it.Id),
+            ])
+            .Any()
+            ? ActivityRefusals.CommissionerSeesNoNames
+            : null;
 
     /// <summary>
     /// Why the services that asked for the activity may not change like this; null if they may. People sign up because a service does not see them, and speak

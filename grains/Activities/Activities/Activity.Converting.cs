@@ -30,14 +30,16 @@ internal sealed partial record Activity
     private static Seats Converted(Seats seats, ConvertedRepeat repeat, DateTimeOffset at)
     {
         var who = seats.Find(repeat.Registration)!;
-        return seats.Put(who with
-        {
-            State = repeat.State,
-            RepeatOf = null,
-            IsConcealed = false,
-            DuplicateOf = who.RepeatOf,
-            OfferUntil = null,
-            Changed = who.State == repeat.State ? null : new(Count: 1, ScheduleAspects.Seat, at, HasReason: false),
-        });
+        return seats.Put(
+            who with
+            {
+                State = repeat.State,
+                RepeatOf = null,
+                IsConcealed = false,
+                DuplicateOf = who.RepeatOf,
+                OfferUntil = null,
+                Changed = who.State == repeat.State ? null : new(Count: 1, ScheduleAspects.Seat, at, HasReason: false),
+            }
+        );
     }
 }

@@ -12,18 +12,21 @@ internal sealed partial record Activity
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Redactions { get; init; }
 
-    private ActivityShape Shape => (Halt, Format) switch
-    {
-        (ActivityHalt.Cancelled, _) => ActivityShape.Cancelled,
-        (ActivityHalt.Postponed, _) => ActivityShape.Postponed,
-        (_, ActivityFormat.Digital) => ActivityShape.Digital,
-        (_, ActivityFormat.Hybrid) => ActivityShape.Hybrid,
-        _ => ActivityShape.Physical,
-    };
+    private ActivityShape Shape =>
+        (Halt, Format) switch
+        {
+            (ActivityHalt.Cancelled, _) => ActivityShape.Cancelled,
+            (ActivityHalt.Postponed, _) => ActivityShape.Postponed,
+            (_, ActivityFormat.Digital) => ActivityShape.Digital,
+            (_, ActivityFormat.Hybrid) => ActivityShape.Hybrid,
+            _ => ActivityShape.Physical,
+        };
 
     /// <summary>True if a change says how things are, with a reason that may be new.</summary>
     private bool IsOnlyReason(ShapeChange change) =>
-        ReasonHash is not null && change.To == Shape && change is { Physical: null, Digital: null, Starts: null, Ends: null, Days.IsEmpty: true }
+        ReasonHash is not null
+        && change.To == Shape
+        && change is { Physical: null, Digital: null, Starts: null, Ends: null, Days.IsEmpty: true }
         && !string.IsNullOrWhiteSpace(change.Reason);
 
     private Decision<ActivityEvent> CorrectReason(string hash, DateTimeOffset now) =>
@@ -32,18 +35,27 @@ internal sealed partial record Activity
     /// <summary>What has taken place stays as it was, apart from its words and its picture.</summary>
     private Decision<ActivityEvent> OnlyTextsOnceHeld(Decision<ActivityEvent> decision)
     {
-        var isCorrection = decision.Events.All(
-            it => it is ActivityChanged changed && changed.Rules == Rules && WithoutTexts(changed.Facts).Equals(WithoutTexts(Facts!)));
+        var isCorrection = decision.Events.All(it =>
+            it is ActivityChanged changed
+            && changed.Rules == Rules
+            && WithoutTexts(changed.Facts).Equals(WithoutTexts(Facts!))
+        );
         return Phase < ActivityPhase.Held || isCorrection ? decision : ActivityRefusals.IsOver;
     }
 
-    private static ActivityFacts WithoutTexts(ActivityFacts facts) => facts with
-    {
-        Profile = ActivityProfileFields.All.Map(facts.Profile, _ => null) with { Picture = null },
-        Programme = [.. facts.Programme.Select(it => ShownSessionFields.All.Erase(it) with { Speakers = [] }).OrderBy(it => (it.Starts, it.Ends))],
-        Meeting = null,
-        Welcome = null,
-    };
+    private static ActivityFacts WithoutTexts(ActivityFacts facts) =>
+        facts with
+        {
+            Profile = ActivityProfileFields.All.Map(facts.Profile, _ => null) with { Picture = null },
+            Programme =
+            [
+                .. facts
+                    .Programme.Select(it => ShownSessionFields.All.Erase(it) with { Speakers = [] })
+                    .OrderBy(it => (it.Starts, it.Ends)),
+            ],
+            Meeting = null,
+            Welcome = null,
+        };
 
     private Refusal? CheckLimits(ActivityFacts facts) =>
         ActivityProfileFields.All.Check(facts.Profile, Facts?.Profile)

@@ -18,14 +18,29 @@ internal sealed partial record Activity
     public Decision<ActivityEvent> OfferDates(Caller by, ImmutableArray<ActivityTime> dates)
     {
         var planned = dates.Select(ActivityDraft.TimesOf).ToArray();
-        if ((ForOrganisers(by) ?? (IsPublic ? ActivityRefusals.TimeIsAShape : planned.FirstOrDefault(it => it.Refusal is not null).Refusal)) is { } refusal)
+        if (
+            (
+                ForOrganisers(by)
+                ?? (
+                    IsPublic
+                        ? ActivityRefusals.TimeIsAShape
+                        : planned.FirstOrDefault(it => it.Refusal is not null).Refusal
+                )
+            ) is
+            { } refusal
+        )
         {
             return refusal;
         }
 
-        var offered = planned.Select(it => it.Times!).DistinctBy(it => it.Starts).OrderBy(it => it.Starts).ToImmutableArray();
+        var offered = planned
+            .Select(it => it.Times!)
+            .DistinctBy(it => it.Starts)
+            .OrderBy(it => it.Starts)
+            .ToImmutableArray();
         return offered.Length > MostDates || offered.Any(it => it.Starts is null) ? ActivityRefusals.NoTime
-            : offered.Select(it => it.Starts).SequenceEqual(Dates.Select(it => (DateTimeOffset?)it.Starts)) ? Decision.AlreadySo
+            : offered.Select(it => it.Starts).SequenceEqual(Dates.Select(it => (DateTimeOffset?)it.Starts))
+                ? Decision.AlreadySo
             : new DatesOffered(offered);
     }
 
@@ -39,7 +54,8 @@ internal sealed partial record Activity
             date = date with { Ends = end is null ? null : new(end, null) };
         }
 
-        var earlier = Dates.IsEmpty && Facts?.Times is { Starts: { } starts, Ends: { } ends } ? [new(starts, ends, [])] : Dates;
+        var earlier =
+            Dates.IsEmpty && Facts?.Times is { Starts: { } starts, Ends: { } ends } ? [new(starts, ends, [])] : Dates;
         return OfferDates(by, [.. earlier.Select(TimeOf), date]);
     }
 
@@ -56,26 +72,63 @@ internal sealed partial record Activity
     }
 
     /// <summary>Records which of the proposed dates suit a centre.</summary>
-    public Decision<ActivityEvent> AnswerDates(Caller by, OrganisationId centre, ImmutableArray<DateTimeOffset> suiting) => ForAnswering(by, centre) switch
-    {
-        { } refusal => refusal,
-        _ when IsPublic => ActivityRefusals.TimeIsAShape,
-        _ when Dates.Where(it => it.Suits.Contains(centre)).Select(it => it.Starts).ToHashSet().SetEquals(suiting) => Decision.AlreadySo,
-        _ => new DatesAnswered(centre, [.. suiting.Where(start => Dates.Any(it => it.Starts == start)).Distinct().Order()]),
-    };
+    public Decision<ActivityEvent> AnswerDates(
+        Caller by,
+        OrganisationId centre,
+        ImmutableArray<DateTimeOffset> suiting
+    ) =>
+        ForAnswering(by, centre) switch
+        {
+            { } refusal => refusal,
+            _ when IsPublic => ActivityRefusals.TimeIsAShape,
+            _ when Dates
+                    .Where(it => it.Suits.Contains(centre))
+                    .Select(it => it.Starts)
+                    .ToHashSet()
+                    .SetEquals(suiting) => Decision.AlreadySo,
+            _ => new DatesAnswered(
+                centre,
+                [.. suiting.Where(start => Dates.Any(it => it.Starts == start)).Distinct().Order()]
+            ),
+        };
 
-    private static ActivityTime TimeOf(DateOption date) => new(new(date.Starts, null), new(date.Ends, null), Period: null);
+    private static ActivityTime TimeOf(DateOption date) =>
+        new(new(date.Starts, null), new(date.Ends, null), Period: null);
 
     private ImmutableArray<ProgrammeSession> SessionsAt(DateTimeOffset starts) =>
-    [
-        .. Schedule.ProgrammeFrom(starts).Select(
-            it => new ProgrammeSession(new(it.Starts, null), new(it.Ends, null), it.Title, it.Track, it.Room, it.Speakers)),
-    ];
+        [
+            .. Schedule
+                .ProgrammeFrom(starts)
+                .Select(it => new ProgrammeSession(
+                    new(it.Starts, null),
+                    new(it.Ends, null),
+                    it.Title,
+                    it.Track,
+                    it.Room,
+                    it.Speakers
+                )),
+        ];
 
     private ImmutableArray<DateOption> After(DatesOffered it) =>
-        [.. it.Dates.Select(date => new DateOption(
-            date.Starts!.Value, date.Ends!.Value, Dates.FirstOrDefault(before => before.Starts == date.Starts)?.Suits ?? []))];
+        [
+            .. it.Dates.Select(date => new DateOption(
+                date.Starts!.Value,
+                date.Ends!.Value,
+                Dates.FirstOrDefault(before => before.Starts == date.Starts)?.Suits ?? []
+            )),
+        ];
 
     private ImmutableArray<DateOption> After(DatesAnswered it) =>
-        [.. Dates.Select(date => date with { Suits = [.. date.Suits.Remove(it.Centre), .. it.Suiting.Contains(date.Starts) ? new[] { it.Centre } : []] })];
+        [
+            .. Dates.Select(date =>
+                date with
+                {
+                    Suits =
+                    [
+                        .. date.Suits.Remove(it.Centre),
+                        .. it.Suiting.Contains(date.Starts) ? new[] { it.Centre } : [],
+                    ],
+                }
+            ),
+        ];
 }

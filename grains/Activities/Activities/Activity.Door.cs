@@ -34,8 +34,10 @@ internal sealed partial record Activity
     /// <summary>When a link ends: with the day after the last one. Null while there is no date, so that it works on the next one.</summary>
     [JsonIgnore]
     public DateTimeOffset? DoorUntil =>
-        Halt == ActivityHalt.None && (Times.Ends ?? (Period.TryParse(Times.Period, out var period) ? period.Ends : null)) is { } ends
-            ? Oslo.EndOf(Oslo.DayOf(ends.AddTicks(-1)).AddDays(1)) : null;
+        Halt == ActivityHalt.None
+        && (Times.Ends ?? (Period.TryParse(Times.Period, out var period) ? period.Ends : null)) is { } ends
+            ? Oslo.EndOf(Oslo.DayOf(ends.AddTicks(-1)).AddDays(1))
+            : null;
 
     /// <summary>True while people arrive. Only then a link shows names.</summary>
     public bool IsDoorOpen(DateTimeOffset now) =>
@@ -55,7 +57,9 @@ internal sealed partial record Activity
     }
 
     public Decision<ActivityEvent> WithdrawDoorLink(Caller by) =>
-        ForOrganisers(by) is { } refusal ? refusal : Door is null ? Decision.AlreadySo : new DoorLinkWithdrawn();
+        ForOrganisers(by) is { } refusal ? refusal
+        : Door is null ? Decision.AlreadySo
+        : new DoorLinkWithdrawn();
 
     /// <summary>Records an attendance with a link, or reverts it, as far as whoever made the link may.</summary>
     public Decision<ActivityEvent> TickOff(DoorKey link, RegistrationId id, bool isHere, DateTimeOffset now)
@@ -66,6 +70,9 @@ internal sealed partial record Activity
         }
 
         var decision = isHere ? Attend(link.Maker, id, now) : TakeBackAttendance(link.Maker, id);
-        return decision with { Events = [.. decision.Events.Select(it => it is SeatsChanged seats ? seats with { Door = link } : it)] };
+        return decision with
+        {
+            Events = [.. decision.Events.Select(it => it is SeatsChanged seats ? seats with { Door = link } : it)],
+        };
     }
 }

@@ -12,7 +12,13 @@ namespace NetworkBackend.Activities;
 /// <summary>Edits of an activity's facts, seats and rules.</summary>
 internal sealed partial record Activity
 {
-    public Decision<ActivityEvent> Change(Caller by, long? basedOn, ActivityChange change, ActivityContext context, DateTimeOffset now)
+    public Decision<ActivityEvent> Change(
+        Caller by,
+        long? basedOn,
+        ActivityChange change,
+        ActivityContext context,
+        DateTimeOffset now
+    )
     {
         if ((ForOrganisers(by) ?? Stale(basedOn)) is { } refusal)
         {
@@ -41,7 +47,9 @@ internal sealed partial record Activity
             return edited.Refusal;
         }
 
-        var (seats, seatsRefusal) = change.Pools is { } pools ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares) : (Planned, null);
+        var (seats, seatsRefusal) = change.Pools is { } pools
+            ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares)
+            : (Planned, null);
         if (seats is null)
         {
             return seatsRefusal!;
@@ -92,7 +100,12 @@ internal sealed partial record Activity
         };
     }
 
-    private Refusal? CheckChangedFacts(ActivityChange change, ActivityFacts facts, ImmutableArray<OrganisationId> invited, DateTimeOffset now)
+    private Refusal? CheckChangedFacts(
+        ActivityChange change,
+        ActivityFacts facts,
+        ImmutableArray<OrganisationId> invited,
+        DateTimeOffset now
+    )
     {
         // A stored value that the edit leaves alone must not block it.
         var newCertificateAfter = change.CertificateAfter is null ? null : facts.CertificateAfter;
@@ -117,7 +130,12 @@ internal sealed partial record Activity
         return newPartners.Any(it => Mentions.Declined.Contains(it.Id)) ? ActivityRefusals.PartnerDeclined : null;
     }
 
-    private Refusal? CheckChangedSeats(PlannedSeats seats, SeatRules rules, PlannedTime times, ImmutableArray<OrganisationId> invited)
+    private Refusal? CheckChangedSeats(
+        PlannedSeats seats,
+        SeatRules rules,
+        PlannedTime times,
+        ImmutableArray<OrganisationId> invited
+    )
     {
         var keepsNamesLonger = rules.RetentionDays > Rules.RetentionDays && !Seats.All.IsEmpty;
         if (keepsNamesLonger)
@@ -125,7 +143,8 @@ internal sealed partial record Activity
             return ActivityRefusals.KeptLonger(Rules.RetentionDays);
         }
 
-        var invalid = ActivityDraft.Check(seats, Format, [.. Parties, .. invited, .. Sharers], times) ?? ActivityDraft.Check(rules);
+        var invalid = ActivityDraft.Check(seats, Format, [.. Parties, .. invited, .. Sharers], times)
+            ?? ActivityDraft.Check(rules);
         if (invalid is not null)
         {
             return invalid;
@@ -142,13 +161,25 @@ internal sealed partial record Activity
             || (IsFewer(seats.Digital, Seats.Digital?.Plan) && then.Digital!.IsOverfull);
     }
 
-    private static bool IsFewer(PoolPlan? now, PoolPlan? was) => now is not null && was is not null
-        && ((now.Capacity ?? int.MaxValue) < (was.Capacity ?? int.MaxValue) || !now.Shares.Order(byCentre).SequenceEqual(was.Shares.Order(byCentre)));
+    private static bool IsFewer(PoolPlan? now, PoolPlan? was) =>
+        now is not null
+        && was is not null
+        && (
+            (now.Capacity ?? int.MaxValue) < (was.Capacity ?? int.MaxValue)
+            || !now.Shares.Order(byCentre).SequenceEqual(was.Shares.Order(byCentre))
+        );
 
     private static readonly IComparer<SeatShare> byCentre = Comparer<SeatShare>.Create(
-        (one, other) => string.CompareOrdinal(one.Centre.Value, other.Centre.Value));
+        (one, other) => string.CompareOrdinal(one.Centre.Value, other.Centre.Value)
+    );
 
-    private Decision<ActivityEvent> Changes(ActivityFacts facts, PlannedSeats seats, SeatRules rules, ImmutableArray<OrganisationId> invite, DateTimeOffset now)
+    private Decision<ActivityEvent> Changes(
+        ActivityFacts facts,
+        PlannedSeats seats,
+        SeatRules rules,
+        ImmutableArray<OrganisationId> invite,
+        DateTimeOffset now
+    )
     {
         List<ActivityEvent> events = [];
         if (!facts.Equals(Facts) || rules != Rules)

@@ -37,13 +37,22 @@ internal sealed partial record Activity
 
     /// <summary>Its removals. An unread reason is a text of its event, so it has an empty hash here.</summary>
     public ImmutableArray<RemovedNetwork> RemovalTasks() =>
-        [.. Removals.Select(it => new RemovedNetwork(it.Network, HasUnreadRemoval && it.Reason is not null ? "" : null))];
+        [
+            .. Removals.Select(it => new RemovedNetwork(
+                it.Network,
+                HasUnreadRemoval && it.Reason is not null ? "" : null
+            )),
+        ];
 
     /// <summary>Checks what a decision leads to, because several commands publish, and several change the place.</summary>
     /// <param name="decision">The decision.</param>
     /// <param name="by">The caller. Operators may record activities of former members, and of networks that have ended.</param>
     /// <param name="open">The networks that the caller may name.</param>
-    public Decision<ActivityEvent> WithinNetwork(Decision<ActivityEvent> decision, Caller by, ImmutableArray<NetworkId> open)
+    public Decision<ActivityEvent> WithinNetwork(
+        Decision<ActivityEvent> decision,
+        Caller by,
+        ImmutableArray<NetworkId> open
+    )
     {
         if (decision.Events.IsDefaultOrEmpty)
         {
@@ -68,7 +77,10 @@ internal sealed partial record Activity
         };
 
     private Activity WithoutReasonOf(NetworkId network) =>
-        this with { Removals = [.. Removals.Select(it => it.Network == network ? it with { Reason = null } : it)] };
+        this with
+        {
+            Removals = [.. Removals.Select(it => it.Network == network ? it with { Reason = null } : it)],
+        };
 
     private Refusal? CheckMember(Activity after, Caller by, ImmutableArray<NetworkId> open)
     {
@@ -91,10 +103,11 @@ internal sealed partial record Activity
         return profile.Offering is null ? null : MemberActivityRefusals.HasOffering;
     }
 
-    private Activity After(ActivityNetworkRemoved removed) => Revised(removed.At) with
-    {
-        Facts = Facts! with { Profile = Facts.Profile with { Network = null } },
-        Removals = Removals.Add(new(removed.Network, removed.Reason)),
-        HasUnreadRemoval = true,
-    };
+    private Activity After(ActivityNetworkRemoved removed) =>
+        Revised(removed.At) with
+        {
+            Facts = Facts! with { Profile = Facts.Profile with { Network = null } },
+            Removals = Removals.Add(new(removed.Network, removed.Reason)),
+            HasUnreadRemoval = true,
+        };
 }

@@ -13,17 +13,26 @@ internal sealed partial record Activity
 {
     /// <summary>Adds to an organiser's decision whom it tells.</summary>
     public Decision<ActivityEvent> WithNotices(
-        Decision<ActivityEvent> decision, Caller by, Surroundings surroundings, DateTimeOffset now, bool isPlaceCorrection = false)
+        Decision<ActivityEvent> decision,
+        Caller by,
+        Surroundings surroundings,
+        DateTimeOffset now,
+        bool isPlaceCorrection = false
+    )
     {
         if (!IsPublic || decision.Events.IsDefaultOrEmpty || With(decision.Events).Phase >= ActivityPhase.Held)
         {
             return decision;
         }
 
-        var events = decision.Events.Select(it => it is ActivityReshaped reshaped ? reshaped with { IsCompared = true } : it).ToList();
+        var events = decision
+            .Events.Select(it => it is ActivityReshaped reshaped ? reshaped with { IsCompared = true } : it)
+            .ToList();
         var before = PlacedIn(surroundings);
         var after = With(events);
-        var keepsPlace = (after.Facts!.Profile.Place, after.Facts.Profile.Location) == (Facts!.Profile.Place, Facts.Profile.Location);
+        var keepsPlace =
+            (after.Facts!.Profile.Place, after.Facts.Profile.Location)
+            == (Facts!.Profile.Place, Facts.Profile.Location);
         if (before.Place.House is { } house && keepsPlace && !after.Organisers.Contains(house))
         {
             // Addresses are matched only with those of organisers, so the house is stored when its centre leaves.
@@ -56,7 +65,9 @@ internal sealed partial record Activity
         if (before.HasAddressOf(earlier.House(change.Centre)) && !before.HasAddressOf(later.House(change.Centre)))
         {
             var place = Facts!.Profile.Place!;
-            var moved = change.After?.Address is { } address ? Premises.WithAddress(place, change.Before!.Address!, address) : place;
+            var moved = change.After?.Address is { } address
+                ? Premises.WithAddress(place, change.Before!.Address!, address)
+                : place;
             events.AddRange(MoveTo(change.Centre, moved, now));
         }
 
@@ -77,7 +88,13 @@ internal sealed partial record Activity
     }
 
     /// <summary>Says whether a day takes place although its house is closed.</summary>
-    public Decision<ActivityEvent> GoOn(Caller by, DateOnly day, bool goesOn, Surroundings surroundings, DateTimeOffset now)
+    public Decision<ActivityEvent> GoOn(
+        Caller by,
+        DateOnly day,
+        bool goesOn,
+        Surroundings surroundings,
+        DateTimeOffset now
+    )
     {
         if (ForOrganisers(by) is { } refusal)
         {
@@ -87,7 +104,9 @@ internal sealed partial record Activity
         if (!goesOn)
         {
             var overruled = Doubts.Overruled.Where(it => it.Day == day);
-            return overruled.Select(it => new ClosingOverruled(it, GoesOn: false, now)).ToImmutableArray<ActivityEvent>();
+            return overruled
+                .Select(it => new ClosingOverruled(it, GoesOn: false, now))
+                .ToImmutableArray<ActivityEvent>();
         }
 
         // Only a closing that staff can have seen is overruled.
@@ -105,17 +124,17 @@ internal sealed partial record Activity
         return
         [
             .. from followUp in stored
-               let who = Seats.Find(followUp.Id)
-               where who is { TakesPart: true }
+            let who = Seats.Find(followUp.Id)
+            where who is { TakesPart: true }
 
-               // A postponed activity can be cancelled after its date, while people wait for a new one.
-               let isLateNews = followUp.Kind == FollowUpKind.Change && who.Changed?.At > Times.Ends
-               where !isOver || isLateNews
-               orderby who.Order
-               group followUp by (followUp.Kind, Person: who.DuplicateOf ?? who.Id) into same
-               where same.Key.Kind != FollowUpKind.Duplicate || (same.Count() > 1 && Halt != ActivityHalt.Cancelled)
-               from followUp in same
-               select followUp,
+            // A postponed activity can be cancelled after its date, while people wait for a new one.
+            let isLateNews = followUp.Kind == FollowUpKind.Change && who.Changed?.At > Times.Ends
+            where !isOver || isLateNews
+            orderby who.Order
+            group followUp by (followUp.Kind, Person: who.DuplicateOf ?? who.Id) into same
+            where same.Key.Kind != FollowUpKind.Duplicate || (same.Count() > 1 && Halt != ActivityHalt.Cancelled)
+            from followUp in same
+            select followUp,
         ];
     }
 
@@ -124,7 +143,8 @@ internal sealed partial record Activity
         {
             ({ } refusal, _) => refusal,
             (_, null) => ActivityRefusals.NoRegistration,
-            (_, { } who) when followUp.Kind == FollowUpKind.Change && who.Changed?.Count != changesSeen => Decision.AlreadySo,
+            (_, { } who) when followUp.Kind == FollowUpKind.Change && who.Changed?.Count != changesSeen =>
+                Decision.AlreadySo,
             _ => new ParticipantContacted(followUp.Id, followUp.Kind),
         };
 
@@ -138,7 +158,11 @@ internal sealed partial record Activity
     }
 
     private List<ActivityEvent> Notices(
-        List<ActivityEvent> events, ScheduleDifference difference, OrganisationId? author, DateTimeOffset now)
+        List<ActivityEvent> events,
+        ScheduleDifference difference,
+        OrganisationId? author,
+        DateTimeOffset now
+    )
     {
         var after = With(events);
         var aspects = difference.Aspects;
@@ -146,11 +170,17 @@ internal sealed partial record Activity
         List<ActivityEvent> notices = [];
         if (aspects != ScheduleAspects.None && !isReshaped)
         {
-            notices.Add(new ScheduleChanged(
-                [.. after.NamedOrganisers.Where(it => it != author)], Math.Max(after.Revision, Revision + 1), Sequence + 1, now)
-            {
-                HasOtherPlace = aspects.HasFlag(ScheduleAspects.Place),
-            });
+            notices.Add(
+                new ScheduleChanged(
+                    [.. after.NamedOrganisers.Where(it => it != author)],
+                    Math.Max(after.Revision, Revision + 1),
+                    Sequence + 1,
+                    now
+                )
+                {
+                    HasOtherPlace = aspects.HasFlag(ScheduleAspects.Place),
+                }
+            );
         }
 
         notices.AddRange(
@@ -159,7 +189,8 @@ internal sealed partial record Activity
             group who.Id by AspectsFor(who, aspects) into same
             where same.Key != ScheduleAspects.None
             from some in same.Chunk(MostInOneEvent)
-            select new ParticipantsNotified([.. some], same.Key, HasReason: isReshaped, now) { Days = difference.Days });
+            select new ParticipantsNotified([.. some], same.Key, HasReason: isReshaped, now) { Days = difference.Days }
+        );
         return notices;
     }
 

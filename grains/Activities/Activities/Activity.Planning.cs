@@ -54,9 +54,21 @@ internal sealed partial record Activity
             Welcome = activity.Welcome,
             SignUpUntil = activity.SignUpUntil,
         };
-        ActivityProposed proposed = new(activity.Owner, facts, activity.Format, seats, activity.Rules, now, context.IsOfMember ? true : null);
-        Decision<ActivityEvent> decision = activity.Organisers.IsEmpty ? proposed
-            : ImmutableArray.Create<ActivityEvent>(proposed, new OrganisersInvited([.. activity.Organisers.Distinct()]));
+        ActivityProposed proposed = new(
+            activity.Owner,
+            facts,
+            activity.Format,
+            seats,
+            activity.Rules,
+            now,
+            context.IsOfMember ? true : null
+        );
+        Decision<ActivityEvent> decision = activity.Organisers.IsEmpty
+            ? proposed
+            : ImmutableArray.Create<ActivityEvent>(
+                proposed,
+                new OrganisersInvited([.. activity.Organisers.Distinct()])
+            );
         return decision.Unless(CheckLimits(facts)).Then(events => With(events).Advance(by, activity.Then, now));
     }
 
@@ -84,28 +96,36 @@ internal sealed partial record Activity
     /// Accepts the invitation to co-organise, also after declining it. A centre that withdrew from a public activity must be invited again first. For an
     /// organiser it means that it has seen a change of format or schedule, and stays.
     /// </summary>
-    public Decision<ActivityEvent> Accept(Caller by, OrganisationId centre) => ForAnswering(by, centre) switch
-    {
-        { } refusal => refusal,
-        _ when Unaware.Contains(centre) && NamedOrganisers.Contains(centre) => new ReshapingSeen(centre),
-        _ => OrganiserList.Accept(centre),
-    };
+    public Decision<ActivityEvent> Accept(Caller by, OrganisationId centre) =>
+        ForAnswering(by, centre) switch
+        {
+            { } refusal => refusal,
+            _ when Unaware.Contains(centre) && NamedOrganisers.Contains(centre) => new ReshapingSeen(centre),
+            _ => OrganiserList.Accept(centre),
+        };
 
     /// <summary>Records that an organiser has seen a change of format or schedule, unless there is a newer revision.</summary>
-    public Decision<ActivityEvent> Acknowledge(Caller by, OrganisationId centre, long revision) => ForAnswering(by, centre) switch
-    {
-        { } refusal => refusal,
-        _ when revision == Revision && Unaware.Contains(centre) => new ReshapingSeen(centre),
-        _ when revision == Revision && centre == Owner && HasUnreadRemoval => new RemovalSeen(),
-        _ => Decision.AlreadySo,
-    };
+    public Decision<ActivityEvent> Acknowledge(Caller by, OrganisationId centre, long revision) =>
+        ForAnswering(by, centre) switch
+        {
+            { } refusal => refusal,
+            _ when revision == Revision && Unaware.Contains(centre) => new ReshapingSeen(centre),
+            _ when revision == Revision && centre == Owner && HasUnreadRemoval => new RemovalSeen(),
+            _ => Decision.AlreadySo,
+        };
 
     /// <summary>Declines the invitation, or withdraws from an activity that the centre had accepted.</summary>
     public Decision<ActivityEvent> Leave(Caller by, OrganisationId centre) =>
         ForAnswering(by, centre) ?? OrganiserList.Leave(centre, hasDoorLink: Door is not null);
 
     /// <summary>Says yes or no in all of an organisation's roles: as organiser, partner and host.</summary>
-    public Decision<ActivityEvent> Answer(Caller by, OrganisationId organisation, bool agrees, Surroundings houses, DateTimeOffset now)
+    public Decision<ActivityEvent> Answer(
+        Caller by,
+        OrganisationId organisation,
+        bool agrees,
+        Surroundings houses,
+        DateTimeOffset now
+    )
     {
         var hasNoInvitation = ConsentOf(organisation) is null or ConsentState.Withdrawn;
         if (hasNoInvitation && Mentions.MayAnswer(organisation, Mentioned))
@@ -128,7 +148,12 @@ internal sealed partial record Activity
     }
 
     /// <summary>The same only as partner and host.</summary>
-    public Decision<ActivityEvent> AnswerMention(Caller by, OrganisationId organisation, bool agrees, DateTimeOffset now) =>
+    public Decision<ActivityEvent> AnswerMention(
+        Caller by,
+        OrganisationId organisation,
+        bool agrees,
+        DateTimeOffset now
+    ) =>
         (Hidden(by) ?? ForEditorsOf(by, organisation)) switch
         {
             { } refusal => refusal,
@@ -142,72 +167,100 @@ internal sealed partial record Activity
     /// <param name="invited">The organisations to invite.</param>
     /// <param name="members">Those of them that are member organisations.</param>
     public Decision<ActivityEvent> Inviting(
-        Decision<ActivityEvent> decision, ImmutableArray<OrganisationId> invited, ImmutableArray<OrganisationId> members) =>
-        invited.IsEmpty ? decision : decision.Then(events => With(events).OrganiserList.Invite(invited, members));
+        Decision<ActivityEvent> decision,
+        ImmutableArray<OrganisationId> invited,
+        ImmutableArray<OrganisationId> members
+    ) => invited.IsEmpty ? decision : decision.Then(events => With(events).OrganiserList.Invite(invited, members));
 
     /// <summary>
     /// Confirms the activity. An update announces it, unless <paramref name="isQuiet"/> is set, it is unlisted, or the caller may not publish updates.
     /// </summary>
     public Decision<ActivityEvent> Confirm(Caller by, long? basedOn, DateTimeOffset now, bool isQuiet = false) =>
         (ForOrganisers(by) ?? Stale(basedOn), Phase, Halt) switch
-    {
-        ({ } refusal, _, _) => refusal,
-        (_, not ActivityPhase.Proposed, _) => ActivityRefusals.NotProposed,
-        (_, _, not ActivityHalt.None) => ActivityRefusals.IsHalted,
-        _ when Times.Starts is null && !Schedule.IsPast(now) && !Schedule.HasDays => ActivityRefusals.NeedsTimes,
-        _ => new ActivityConfirmed(now) { IsQuiet = isQuiet || Facts!.IsUnlisted || !by.MayPublishUpdates() },
-    };
+        {
+            ({ } refusal, _, _) => refusal,
+            (_, not ActivityPhase.Proposed, _) => ActivityRefusals.NotProposed,
+            (_, _, not ActivityHalt.None) => ActivityRefusals.IsHalted,
+            _ when Times.Starts is null && !Schedule.IsPast(now) && !Schedule.HasDays => ActivityRefusals.NeedsTimes,
+            _ => new ActivityConfirmed(now) { IsQuiet = isQuiet || Facts!.IsUnlisted || !by.MayPublishUpdates() },
+        };
 
-    public Decision<ActivityEvent> Open(Caller by, long? basedOn, DateTimeOffset now) => (ForOrganisers(by) ?? Stale(basedOn), Phase, Halt) switch
-    {
-        ({ } refusal, _, _) => refusal,
-        (_, ActivityPhase.Proposed, _) => ActivityRefusals.NotConfirmed,
-        (_, not (ActivityPhase.Confirmed or ActivityPhase.Open), _) => ActivityRefusals.IsOver,
-        (_, _, not ActivityHalt.None) => ActivityRefusals.IsHalted,
-        (_, ActivityPhase.Open, _) => Decision.AlreadySo,
-        _ when Times.Starts is null => ActivityRefusals.NeedsTimes,
-        _ when Schedule.NextStart(now) is null => ActivityRefusals.AlreadyBegun,
-        _ => new RegistrationOpened(now),
-    };
-
-    public Decision<ActivityEvent> Hold(Caller by, long? basedOn, DateTimeOffset now, HeadCount? counted = null, bool asksParticipants = false) =>
+    public Decision<ActivityEvent> Open(Caller by, long? basedOn, DateTimeOffset now) =>
         (ForOrganisers(by) ?? Stale(basedOn), Phase, Halt) switch
-    {
-        ({ } refusal, _, _) => refusal,
-        (_, ActivityPhase.Proposed, _) => ActivityRefusals.NotConfirmed,
-        (_, ActivityPhase.Held or ActivityPhase.Reported, _) when counted is null || counted == Counted => Decision.AlreadySo,
-        (_, < ActivityPhase.Held, not ActivityHalt.None) => ActivityRefusals.IsHalted,
-        (_, < ActivityPhase.Held, _) when !Schedule.HasBegun(now) => ActivityRefusals.NotYetOver,
-        _ when (counted?.Physical is not null && Seats.Physical is null) || (counted?.Digital is not null && Seats.Digital is null) =>
-            ActivityRefusals.NoSuchMode,
-        (_, < ActivityPhase.Held, _) when Schedule.NextStart(now) is not null =>
-            counted is null ? Decision.AlreadySo : Count(counted, now),
-        _ => new ActivityHeld(now) { Counted = counted, AsksParticipants = asksParticipants },
-    };
+        {
+            ({ } refusal, _, _) => refusal,
+            (_, ActivityPhase.Proposed, _) => ActivityRefusals.NotConfirmed,
+            (_, not (ActivityPhase.Confirmed or ActivityPhase.Open), _) => ActivityRefusals.IsOver,
+            (_, _, not ActivityHalt.None) => ActivityRefusals.IsHalted,
+            (_, ActivityPhase.Open, _) => Decision.AlreadySo,
+            _ when Times.Starts is null => ActivityRefusals.NeedsTimes,
+            _ when Schedule.NextStart(now) is null => ActivityRefusals.AlreadyBegun,
+            _ => new RegistrationOpened(now),
+        };
 
-    public Decision<ActivityEvent> Report(Caller by, long? basedOn, DateTimeOffset now) => (ForOrganisers(by) ?? Stale(basedOn), Phase) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, ActivityPhase.Reported) => Decision.AlreadySo,
-        (_, not ActivityPhase.Held) => ActivityRefusals.NotHeld,
-        _ => new ActivityReported(now),
-    };
+    public Decision<ActivityEvent> Hold(
+        Caller by,
+        long? basedOn,
+        DateTimeOffset now,
+        HeadCount? counted = null,
+        bool asksParticipants = false
+    ) =>
+        (ForOrganisers(by) ?? Stale(basedOn), Phase, Halt) switch
+        {
+            ({ } refusal, _, _) => refusal,
+            (_, ActivityPhase.Proposed, _) => ActivityRefusals.NotConfirmed,
+            (_, ActivityPhase.Held or ActivityPhase.Reported, _) when counted is null || counted == Counted =>
+                Decision.AlreadySo,
+            (_, < ActivityPhase.Held, not ActivityHalt.None) => ActivityRefusals.IsHalted,
+            (_, < ActivityPhase.Held, _) when !Schedule.HasBegun(now) => ActivityRefusals.NotYetOver,
+            _ when (counted?.Physical is not null && Seats.Physical is null)
+                    || (counted?.Digital is not null && Seats.Digital is null) => ActivityRefusals.NoSuchMode,
+            (_, < ActivityPhase.Held, _) when Schedule.NextStart(now) is not null => counted is null
+                ? Decision.AlreadySo
+                : Count(counted, now),
+            _ => new ActivityHeld(now) { Counted = counted, AsksParticipants = asksParticipants },
+        };
+
+    public Decision<ActivityEvent> Report(Caller by, long? basedOn, DateTimeOffset now) =>
+        (ForOrganisers(by) ?? Stale(basedOn), Phase) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, ActivityPhase.Reported) => Decision.AlreadySo,
+            (_, not ActivityPhase.Held) => ActivityRefusals.NotHeld,
+            _ => new ActivityReported(now),
+        };
 
     /// <summary>Withdraws closed co-organisers before the events of a decision, so that they never see who signs up.</summary>
-    public Decision<ActivityEvent> WithoutClosed(Decision<ActivityEvent> decision, ImmutableArray<OrganisationId> closed) =>
-        decision.Events.IsDefaultOrEmpty ? decision
-            : decision with { Events = [.. Others.Accepted.Intersect(closed).SelectMany(it => Leave(Caller.System, it).Events), .. decision.Events] };
+    public Decision<ActivityEvent> WithoutClosed(
+        Decision<ActivityEvent> decision,
+        ImmutableArray<OrganisationId> closed
+    ) =>
+        decision.Events.IsDefaultOrEmpty
+            ? decision
+            : decision with
+            {
+                Events =
+                [
+                    .. Others.Accepted.Intersect(closed).SelectMany(it => Leave(Caller.System, it).Events),
+                    .. decision.Events,
+                ],
+            };
 
     /// <summary>The organisations that begin or join something with an event. A partner that gets another role joins anew.</summary>
-    public IEnumerable<OrganisationId> Joining(ActivityEvent change) => change switch
-    {
-        ActivityProposed it => it.Facts.Profile.Partners.Select(partner => partner.Id).Append(it.Owner),
-        ActivityChanged it => it.Facts.Profile.Partners.Except(Facts!.Profile.Partners).Select(partner => partner.Id),
-        OrganisersInvited it => it.Centres,
-        OrganiserAccepted it => [it.Centre],
-        ActivityConfirmed or RegistrationOpened or ActivityReshaped { To: not (ActivityShape.Cancelled or ActivityShape.Postponed) } => [Owner],
-        _ => [],
-    };
+    public IEnumerable<OrganisationId> Joining(ActivityEvent change) =>
+        change switch
+        {
+            ActivityProposed it => it.Facts.Profile.Partners.Select(partner => partner.Id).Append(it.Owner),
+            ActivityChanged it => it
+                .Facts.Profile.Partners.Except(Facts!.Profile.Partners)
+                .Select(partner => partner.Id),
+            OrganisersInvited it => it.Centres,
+            OrganiserAccepted it => [it.Centre],
+            ActivityConfirmed
+            or RegistrationOpened
+            or ActivityReshaped { To: not (ActivityShape.Cancelled or ActivityShape.Postponed) } => [Owner],
+            _ => [],
+        };
 
     private Decision<ActivityEvent> Count(HeadCount counted, DateTimeOffset now)
     {
@@ -216,13 +269,14 @@ internal sealed partial record Activity
         return isKnown ? Decision.AlreadySo : count;
     }
 
-    private Decision<ActivityEvent> Advance(Caller by, ActivityStep step, DateTimeOffset now) => (step, Phase) switch
-    {
-        (ActivityStep.Confirm or ActivityStep.Open, ActivityPhase.Proposed) =>
-            Confirm(by, basedOn: null, now).Then(events => With(events).Advance(by, step, now)),
-        (ActivityStep.Open, _) => Open(by, basedOn: null, now),
-        _ => Decision.AlreadySo,
-    };
+    private Decision<ActivityEvent> Advance(Caller by, ActivityStep step, DateTimeOffset now) =>
+        (step, Phase) switch
+        {
+            (ActivityStep.Confirm or ActivityStep.Open, ActivityPhase.Proposed) => Confirm(by, basedOn: null, now)
+                .Then(events => With(events).Advance(by, step, now)),
+            (ActivityStep.Open, _) => Open(by, basedOn: null, now),
+            _ => Decision.AlreadySo,
+        };
 
     private PlannedSeats Planned => new(Seats.Physical?.Plan, Seats.Digital?.Plan, SharesUntil);
 
@@ -232,11 +286,14 @@ internal sealed partial record Activity
 
     private ConsentState? ConsentOf(OrganisationId centre) => OrganiserList.ConsentOf(centre);
 
-    private Refusal? Stale(long? basedOn) => basedOn is { } revision && revision != Revision ? ActivityRefusals.Stale(Revision) : null;
+    private Refusal? Stale(long? basedOn) =>
+        basedOn is { } revision && revision != Revision ? ActivityRefusals.Stale(Revision) : null;
 
     /// <summary>An invited centre may answer again, also after it declined and can no longer see the activity.</summary>
-    private Refusal? ForAnswering(Caller by, OrganisationId centre) => (by.MayReadFor(centre) && ConsentOf(centre) is not null ? null : Hidden(by))
-        ?? ForEditorsOf(by, centre) ?? (ConsentOf(centre) is null ? ActivityRefusals.NotInvited : null);
+    private Refusal? ForAnswering(Caller by, OrganisationId centre) =>
+        (by.MayReadFor(centre) && ConsentOf(centre) is not null ? null : Hidden(by))
+        ?? ForEditorsOf(by, centre)
+        ?? (ConsentOf(centre) is null ? ActivityRefusals.NotInvited : null);
 
     private static Refusal? ForEditorsOf(Caller by, OrganisationId organisation) =>
         by.Organisation != organisation && !by.IsOperator ? ActivityRefusals.NotYourCentre
@@ -250,7 +307,11 @@ internal sealed partial record Activity
 /// <param name="NotCentres">The named organisers that are not centres.</param>
 /// <param name="NotOrganisations">The named partners and speakers that are neither centres nor members.</param>
 /// <param name="HasNetwork">False if the named network does not exist.</param>
-internal sealed record ActivityContext(ImmutableArray<OrganisationId> NotCentres, ImmutableArray<OrganisationId> NotOrganisations, bool HasNetwork)
+internal sealed record ActivityContext(
+    ImmutableArray<OrganisationId> NotCentres,
+    ImmutableArray<OrganisationId> NotOrganisations,
+    bool HasNetwork
+)
 {
     public static ActivityContext Nothing { get; } = new([], [], true);
 
@@ -259,7 +320,8 @@ internal sealed record ActivityContext(ImmutableArray<OrganisationId> NotCentres
 
     public Surroundings Surroundings { get; init; } = Surroundings.None;
 
-    public Refusal? Check() => !NotCentres.IsEmpty ? ActivityRefusals.NotCentres(string.Join(", ", NotCentres))
+    public Refusal? Check() =>
+        !NotCentres.IsEmpty ? ActivityRefusals.NotCentres(string.Join(", ", NotCentres))
         : !NotOrganisations.IsEmpty ? ActivityRefusals.NotOrganisations(string.Join(", ", NotOrganisations))
         : !HasNetwork ? ActivityRefusals.NoSuchNetwork
         : null;

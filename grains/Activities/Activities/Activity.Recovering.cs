@@ -29,7 +29,10 @@ internal sealed partial record Activity
     /// <param name="renewed">The ends of the times that began again before. These run out.</param>
     /// <param name="now">The current time.</param>
     public Decision<ActivityEvent> RenewAnswers(
-        DateTimeOffset resumed, IReadOnlyCollection<(RegistrationId, DateTimeOffset?)> renewed, DateTimeOffset now)
+        DateTimeOffset resumed,
+        IReadOnlyCollection<(RegistrationId, DateTimeOffset?)> renewed,
+        DateTimeOffset now
+    )
     {
         if (!IsTaking(now))
         {
@@ -37,13 +40,17 @@ internal sealed partial record Activity
         }
 
         var given = SeatAllocation.Nothing(Seats);
-        foreach (var who in Seats.EndedBy(resumed).Where(it => !renewed.Contains((it.Id, it.OfferUntil ?? it.ChooseUntil))))
+        foreach (
+            var who in Seats.EndedBy(resumed).Where(it => !renewed.Contains((it.Id, it.OfferUntil ?? it.ChooseUntil)))
+        )
         {
-            given = given.Put(who with
-            {
-                OfferUntil = who.OfferUntil <= resumed ? Giving(now).OfferUntil ?? ChooseBy(now) : who.OfferUntil,
-                ChooseUntil = who.ChooseUntil <= resumed ? ChooseBy(now) : who.ChooseUntil,
-            });
+            given = given.Put(
+                who with
+                {
+                    OfferUntil = who.OfferUntil <= resumed ? Giving(now).OfferUntil ?? ChooseBy(now) : who.OfferUntil,
+                    ChooseUntil = who.ChooseUntil <= resumed ? ChooseBy(now) : who.ChooseUntil,
+                }
+            );
         }
 
         return Recorded(given);
@@ -94,7 +101,8 @@ internal sealed partial record Activity
     private static bool HasTimeAndPlace(ShapeChange change)
     {
         var hasTime = change is not { Starts: null, Ends: null } || change.Days.Any(it => it.Starts is not null);
-        var hasPlace = change is { To: ActivityShape.Digital } or { Place.Length: > 0 } or { Location.Centre: not null };
+        var hasPlace =
+            change is { To: ActivityShape.Digital } or { Place.Length: > 0 } or { Location.Centre: not null };
         return hasTime && hasPlace;
     }
 }

@@ -18,7 +18,9 @@ internal sealed partial record Activity
     public DateTimeOffset? NextDue =>
         new[]
         {
-            IsRegistrationOpen ? Seats.NextEnd : null, Halt == ActivityHalt.None && Phase < ActivityPhase.Held ? SharesUntil : null, ForgetAt,
+            IsRegistrationOpen ? Seats.NextEnd : null,
+            Halt == ActivityHalt.None && Phase < ActivityPhase.Held ? SharesUntil : null,
+            ForgetAt,
             IsForgotten ? null : Seats.NextForgotten,
             HasRepeatsToConvert && Phase < ActivityPhase.Held ? Created : null,
         }.Min();
@@ -28,25 +30,29 @@ internal sealed partial record Activity
     /// postponement if that is later than the end.
     /// </summary>
     [JsonIgnore]
-    public DateTimeOffset? ForgetAt => IsForgotten || Seats.All.IsEmpty || Times.Ends is not { } ends ? null
-        : (Halt == ActivityHalt.Postponed && Changed > ends ? Changed : ends).AddDays(Rules.RetentionDays);
+    public DateTimeOffset? ForgetAt =>
+        IsForgotten || Seats.All.IsEmpty || Times.Ends is not { } ends
+            ? null
+            : (Halt == ActivityHalt.Postponed && Changed > ends ? Changed : ends).AddDays(Rules.RetentionDays);
 
     /// <summary>When the details of one registrant are erased; null if that has happened, or if the activity has no end yet.</summary>
     public DateTimeOffset? ForgetsAt(Registration who) =>
         IsForgotten || who.Cause == SeatCause.Erased ? null
-            : who.ForgetAt is { } own && !(ForgetAt < own) ? own : ForgetAt;
+        : who.ForgetAt is { } own && !(ForgetAt < own) ? own
+        : ForgetAt;
 
     /// <summary>
     /// Cancels a registration before the last day starts; afterwards it counts as attendance data and stays. For organisers and the registrant; the grain
     /// checks which of them calls.
     /// </summary>
-    public Decision<ActivityEvent> Cancel(RegistrationId id, bool isOwn, DateTimeOffset now) => Seats.Find(id) switch
-    {
-        null => ActivityRefusals.NoRegistration,
-        { State: RegistrationState.Cancelled } => Decision.AlreadySo,
-        _ when TookPlace(now) => ActivityRefusals.CountsStay,
-        { } who => Ended(who, isOwn ? SeatCause.Withdrawal : SeatCause.Removal, now),
-    };
+    public Decision<ActivityEvent> Cancel(RegistrationId id, bool isOwn, DateTimeOffset now) =>
+        Seats.Find(id) switch
+        {
+            null => ActivityRefusals.NoRegistration,
+            { State: RegistrationState.Cancelled } => Decision.AlreadySo,
+            _ when TookPlace(now) => ActivityRefusals.CountsStay,
+            { } who => Ended(who, isOwn ? SeatCause.Withdrawal : SeatCause.Removal, now),
+        };
 
     /// <summary>Ends the registrations of erased people, and gives their seats to the waiting list. From the last day on they stay in the counts.</summary>
     public Decision<ActivityEvent> Release(ImmutableArray<RegistrationId> erased, DateTimeOffset now)
@@ -56,22 +62,32 @@ internal sealed partial record Activity
             return Decision.AlreadySo;
         }
 
-        var given = erased.Select(Seats.Find).OfType<Registration>().Where(it => IsExpected(it, now))
+        var given = erased
+            .Select(Seats.Find)
+            .OfType<Registration>()
+            .Where(it => IsExpected(it, now))
             .Aggregate(SeatAllocation.Nothing(Seats), (so, who) => so.Put(Erased(who)));
-        return Recorded(IsTaking(now) && !given.Changed.IsEmpty ? Giving(now).FillFreeSeats(given, SeatCause.Withdrawal) : given);
+        return Recorded(
+            IsTaking(now) && !given.Changed.IsEmpty ? Giving(now).FillFreeSeats(given, SeatCause.Withdrawal) : given
+        );
     }
 
     /// <summary>Accepts the offered seats.</summary>
-    public Decision<ActivityEvent> AcceptOffer(RegistrationId id, DateTimeOffset now) => Seats.Find(id) switch
-    {
-        null => ActivityRefusals.NoRegistration,
-        { State: RegistrationState.Registered or RegistrationState.Attended } => Decision.AlreadySo,
-        { State: RegistrationState.Cancelled, Cause: SeatCause.OfferExpired } => ActivityRefusals.OfferExpired,
-        { State: not RegistrationState.Offered } => ActivityRefusals.NothingOffered,
-        { OfferUntil: { } until } when until <= now => ActivityRefusals.OfferExpired,
-        // Accepting a seat after a format or schedule change also answers the question about attendance.
-        { } who => Recorded(SeatAllocation.Nothing(Seats).Put(who with { State = RegistrationState.Registered, OfferUntil = null, ChooseUntil = null })),
-    };
+    public Decision<ActivityEvent> AcceptOffer(RegistrationId id, DateTimeOffset now) =>
+        Seats.Find(id) switch
+        {
+            null => ActivityRefusals.NoRegistration,
+            { State: RegistrationState.Registered or RegistrationState.Attended } => Decision.AlreadySo,
+            { State: RegistrationState.Cancelled, Cause: SeatCause.OfferExpired } => ActivityRefusals.OfferExpired,
+            { State: not RegistrationState.Offered } => ActivityRefusals.NothingOffered,
+            { OfferUntil: { } until } when until <= now => ActivityRefusals.OfferExpired,
+            // Accepting a seat after a format or schedule change also answers the question about attendance.
+            { } who => Recorded(
+                SeatAllocation
+                    .Nothing(Seats)
+                    .Put(who with { State = RegistrationState.Registered, OfferUntil = null, ChooseUntil = null })
+            ),
+        };
 
     /// <summary>
     /// Changes the number of people. Whoever has a seat keeps it: a larger group needs free seats. On the waiting list the place stays the same.
@@ -116,7 +132,8 @@ internal sealed partial record Activity
 
     /// <summary>A repeat that the pool does not count has no seats to give back. It is told the same as if it had.</summary>
     private bool HasRoomToGrow(Pool pool, Registration who, Registration then) =>
-        who.RepeatOf is null ? pool.Leave(who).HasRoomFor(then, Rules.MostPasses)
+        who.RepeatOf is null
+            ? pool.Leave(who).HasRoomFor(then, Rules.MostPasses)
             : pool.HasRoomFor(then with { Party = then.Party - who.Party }, Rules.MostPasses);
 
     /// <summary>Confirms the mode of attendance after a format or schedule change, or switches to the other mode.</summary>
@@ -127,8 +144,11 @@ internal sealed partial record Activity
             return ActivityRefusals.NoRegistration;
         }
 
-        var refusal = !IsExpected(who, now) ? ActivityRefusals.RegistrationOver : !IsTaking(now) ? ActivityRefusals.NotOpen : Seats.Of(mode) is null
-            ? ActivityRefusals.NoSuchMode : null;
+        var refusal =
+            !IsExpected(who, now) ? ActivityRefusals.RegistrationOver
+            : !IsTaking(now) ? ActivityRefusals.NotOpen
+            : Seats.Of(mode) is null ? ActivityRefusals.NoSuchMode
+            : null;
         if (refusal is not null)
         {
             return refusal;
@@ -136,71 +156,114 @@ internal sealed partial record Activity
 
         if (who.Mode == mode)
         {
-            return who.ChooseUntil is null ? Decision.AlreadySo : Recorded(SeatAllocation.Nothing(Seats).Put(who with { ChooseUntil = null }));
+            return who.ChooseUntil is null
+                ? Decision.AlreadySo
+                : Recorded(SeatAllocation.Nothing(Seats).Put(who with { ChooseUntil = null }));
         }
 
         // A registration that switches modes goes to the end of the order there.
-        var there = who with { Order = Seats.NextOrder, Mode = mode, OfferUntil = null, ChooseUntil = null, Cause = SeatCause.Switched };
+        var there = who with
+        {
+            Order = Seats.NextOrder,
+            Mode = mode,
+            OfferUntil = null,
+            ChooseUntil = null,
+            Cause = SeatCause.Switched,
+        };
         var hasRoom = Seats.Of(mode)!.HasRoomFor(there, Rules.MostPasses);
         var seated = who.State == RegistrationState.Attended ? who.State : RegistrationState.Registered;
         return !Seats.Of(mode)!.CanEverFit(there) ? ActivityRefusals.PartyTooLarge
             : who.HasSeats && !hasRoom ? ActivityRefusals.ModeFull
-            : Recorded(Giving(now).FillFreeSeats(
-                SeatAllocation.Nothing(Seats).Put(there with { State = hasRoom ? seated : RegistrationState.Waitlisted }),
-                SeatCause.Switched));
+            : Recorded(
+                Giving(now)
+                    .FillFreeSeats(
+                        SeatAllocation
+                            .Nothing(Seats)
+                            .Put(there with { State = hasRoom ? seated : RegistrationState.Waitlisted }),
+                        SeatCause.Switched
+                    )
+            );
     }
 
     /// <summary>
     /// Records that a registrant attended, of an activity over several days on the given one or the one that it is. Somebody from the waiting list who came
     /// anyway counts, even if the seats are full.
     /// </summary>
-    public Decision<ActivityEvent> Attend(Caller by, RegistrationId id, DateTimeOffset now, DateOnly? day = null) => (ForOrganisers(by), Seats.Find(id)) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, null) => ActivityRefusals.NoRegistration,
-        _ when !IsOn(day) => ActivityRefusals.NotADay,
-        (_, { State: RegistrationState.Attended } who) when DayOf(day, now) is not { } on || DaysOf(who).Contains(on) => Decision.AlreadySo,
-        (_, { State: RegistrationState.Cancelled }) => ActivityRefusals.WasCancelled,
-        _ when Halt != ActivityHalt.None => ActivityRefusals.IsHalted,
-        _ when !Schedule.HasBegun(now + DoorsOpenBefore) || day > Oslo.DayOf(now + DoorsOpenBefore) =>
-            ActivityRefusals.NotYetOver,
-        (_, { } who) => Recorded(SeatAllocation.Nothing(Seats).Put(who with
+    public Decision<ActivityEvent> Attend(Caller by, RegistrationId id, DateTimeOffset now, DateOnly? day = null) =>
+        (ForOrganisers(by), Seats.Find(id)) switch
         {
-            State = RegistrationState.Attended, OfferUntil = null, ChooseUntil = null, Cause = who.Waits ? SeatCause.CameAnyway : who.Cause,
-            Days = DayOf(day, now) is { } on ? [.. DaysOf(who).Append(on).Order()] : who.Days,
-        })),
-    };
+            ({ } refusal, _) => refusal,
+            (_, null) => ActivityRefusals.NoRegistration,
+            _ when !IsOn(day) => ActivityRefusals.NotADay,
+            (_, { State: RegistrationState.Attended } who)
+                when DayOf(day, now) is not { } on || DaysOf(who).Contains(on) => Decision.AlreadySo,
+            (_, { State: RegistrationState.Cancelled }) => ActivityRefusals.WasCancelled,
+            _ when Halt != ActivityHalt.None => ActivityRefusals.IsHalted,
+            _ when !Schedule.HasBegun(now + DoorsOpenBefore) || day > Oslo.DayOf(now + DoorsOpenBefore) =>
+                ActivityRefusals.NotYetOver,
+            (_, { } who) => Recorded(
+                SeatAllocation
+                    .Nothing(Seats)
+                    .Put(
+                        who with
+                        {
+                            State = RegistrationState.Attended,
+                            OfferUntil = null,
+                            ChooseUntil = null,
+                            Cause = who.Waits ? SeatCause.CameAnyway : who.Cause,
+                            Days = DayOf(day, now) is { } on ? [.. DaysOf(who).Append(on).Order()] : who.Days,
+                        }
+                    )
+            ),
+        };
 
     /// <summary>
     /// Reverts a recorded attendance, for example after a tick at the wrong name; of several days the given one, or the last. Nobody is notified, because no
     /// seat was given or taken.
     /// </summary>
-    public Decision<ActivityEvent> TakeBackAttendance(Caller by, RegistrationId id, DateOnly? day = null) => (ForOrganisers(by), Seats.Find(id)) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, null) => ActivityRefusals.NoRegistration,
-        _ when !IsOn(day) => ActivityRefusals.NotADay,
-        (_, { State: not RegistrationState.Attended }) => Decision.AlreadySo,
-        (_, { } who) when day is { } one && DaysOf(who) is { IsEmpty: false } days && !days.Contains(one) => Decision.AlreadySo,
-        _ when Phase == ActivityPhase.Reported => ActivityRefusals.IsOver,
-        (_, { } who) when DaysOf(who) is { Length: > 1 } days =>
-            Recorded(SeatAllocation.Nothing(Seats).Put(who with { Days = days.Remove(day ?? days[^1]) })),
-        (_, { } who) => Recorded(SeatAllocation.Nothing(Seats).Put(who with
+    public Decision<ActivityEvent> TakeBackAttendance(Caller by, RegistrationId id, DateOnly? day = null) =>
+        (ForOrganisers(by), Seats.Find(id)) switch
         {
-            State = who.Cause == SeatCause.CameAnyway ? RegistrationState.Waitlisted : RegistrationState.Registered, Cause = SeatCause.Free,
-            Days = who.Days is null ? null : [],
-        })),
-    };
+            ({ } refusal, _) => refusal,
+            (_, null) => ActivityRefusals.NoRegistration,
+            _ when !IsOn(day) => ActivityRefusals.NotADay,
+            (_, { State: not RegistrationState.Attended }) => Decision.AlreadySo,
+            (_, { } who) when day is { } one && DaysOf(who) is { IsEmpty: false } days && !days.Contains(one) =>
+                Decision.AlreadySo,
+            _ when Phase == ActivityPhase.Reported => ActivityRefusals.IsOver,
+            (_, { } who) when DaysOf(who) is { Length: > 1 } days => Recorded(
+                SeatAllocation.Nothing(Seats).Put(who with { Days = days.Remove(day ?? days[^1]) })
+            ),
+            (_, { } who) => Recorded(
+                SeatAllocation
+                    .Nothing(Seats)
+                    .Put(
+                        who with
+                        {
+                            State =
+                                who.Cause == SeatCause.CameAnyway
+                                    ? RegistrationState.Waitlisted
+                                    : RegistrationState.Registered,
+                            Cause = SeatCause.Free,
+                            Days = who.Days is null ? null : [],
+                        }
+                    )
+            ),
+        };
 
     /// <summary>Why no certificate can be issued for a registration; null if one can.</summary>
-    public Refusal? CannotCertify(RegistrationId id) => Seats.Find(id) switch
-    {
-        null => ActivityRefusals.NoRegistration,
-        ({ State: RegistrationState.Attended } or { LeftAfterAttending: true }) and var who =>
-            CertificateAfter is { } needed && DaysOf(who) is { IsEmpty: false } days && days.Length < needed
-            ? ActivityRefusals.TooFewDays(days.Length, Days.Length, needed) : null,
-        _ => ActivityRefusals.NotAttended,
-    };
+    public Refusal? CannotCertify(RegistrationId id) =>
+        Seats.Find(id) switch
+        {
+            null => ActivityRefusals.NoRegistration,
+            ({ State: RegistrationState.Attended } or { LeftAfterAttending: true }) and var who => CertificateAfter
+                is { } needed
+            && DaysOf(who) is { IsEmpty: false } days
+            && days.Length < needed
+                ? ActivityRefusals.TooFewDays(days.Length, Days.Length, needed)
+                : null,
+            _ => ActivityRefusals.NotAttended,
+        };
 
     /// <summary>
     /// Applies all changes that are due: expires offers and choices, releases the shares, and deletes the link between registrations and persons, for those
@@ -237,7 +300,9 @@ internal sealed partial record Activity
 
         if (ForgetAt <= now)
         {
-            Add(Halt == ActivityHalt.None ? [] : Changes(it.Seats, WithoutRegistrants(SeatAllocation.Nothing(it.Seats))));
+            Add(
+                Halt == ActivityHalt.None ? [] : Changes(it.Seats, WithoutRegistrants(SeatAllocation.Nothing(it.Seats)))
+            );
             Add([new RegistrantsForgotten()]);
         }
         else if (!it.IsForgotten)
@@ -253,8 +318,24 @@ internal sealed partial record Activity
         IsTaking(now) ? Changes(Seats, Giving(now).FillFreeSeats(SeatAllocation.Nothing(Seats), cause)) : [];
 
     /// <summary>True if the public sees a free seat.</summary>
-    private bool HasSeat => Enum.GetValues<AttendanceMode>().Select(Seats.Of).OfType<Pool>().Any(pool =>
-        pool.HasRoomFor(new(default, Seats.NextOrder, AttendanceMode.Physical, 1, null, RegistrationState.Registered, SeatCause.Free), Rules.MostPasses));
+    private bool HasSeat =>
+        Enum.GetValues<AttendanceMode>()
+            .Select(Seats.Of)
+            .OfType<Pool>()
+            .Any(pool =>
+                pool.HasRoomFor(
+                    new(
+                        default,
+                        Seats.NextOrder,
+                        AttendanceMode.Physical,
+                        1,
+                        null,
+                        RegistrationState.Registered,
+                        SeatCause.Free
+                    ),
+                    Rules.MostPasses
+                )
+            );
 
     /// <summary>True from the start of the last day on, unless the activity was postponed or cancelled.</summary>
     private bool TookPlace(DateTimeOffset now) =>
@@ -279,7 +360,10 @@ internal sealed partial record Activity
 
     /// <summary>The allocator with the activity's rules. An offer never lasts beyond the start of the next day.</summary>
     private SeatAllocator Giving(DateTimeOffset now) =>
-        new(Rules.MostPasses, Rules.OfferHours == 0 ? null : Earlier(now.AddHours(Rules.OfferHours), Schedule.NextStart(now)));
+        new(
+            Rules.MostPasses,
+            Rules.OfferHours == 0 ? null : Earlier(now.AddHours(Rules.OfferHours), Schedule.NextStart(now))
+        );
 
     private DateTimeOffset ChooseBy(DateTimeOffset now) =>
         Earlier(now.AddDays(Rules.ChoiceDays), Schedule.NextStart(now) ?? Times.Ends);
@@ -292,12 +376,20 @@ internal sealed partial record Activity
         var given = SeatAllocation.Nothing(Seats);
         foreach (var who in Seats.EndedBy(now).Select(it => given.Seats.Find(it.Id)!).Where(it => it.IsActive))
         {
-            given = who.State == RegistrationState.Offered || Unanswered == Unanswered.Release
-                ? Without(given, who, who.State == RegistrationState.Offered ? SeatCause.OfferExpired : SeatCause.NotChosen, now)
-                : given.Put(who with { ChooseUntil = null });
+            given =
+                who.State == RegistrationState.Offered || Unanswered == Unanswered.Release
+                    ? Without(
+                        given,
+                        who,
+                        who.State == RegistrationState.Offered ? SeatCause.OfferExpired : SeatCause.NotChosen,
+                        now
+                    )
+                    : given.Put(who with { ChooseUntil = null });
         }
 
-        var cause = given.Changed.Any(it => it.Cause == SeatCause.OfferExpired) ? SeatCause.OfferExpired : SeatCause.NotChosen;
+        var cause = given.Changed.Any(it => it.Cause == SeatCause.OfferExpired)
+            ? SeatCause.OfferExpired
+            : SeatCause.NotChosen;
         return Changes(Seats, IsTaking(now) ? Giving(now).FillFreeSeats(given, cause) : given);
     }
 
@@ -306,10 +398,19 @@ internal sealed partial record Activity
         given.Seats.All.Values.Where(it => it.IsActive).Aggregate(given, (so, who) => so.Put(Erased(who)));
 
     private static Registration Erased(Registration who) =>
-        who with { State = RegistrationState.Cancelled, OfferUntil = null, ChooseUntil = null, Cause = SeatCause.Erased };
+        who with
+        {
+            State = RegistrationState.Cancelled,
+            OfferUntil = null,
+            ChooseUntil = null,
+            Cause = SeatCause.Erased,
+        };
 
     private static SeatAllocation Forgetting(SeatAllocation given, DateTimeOffset now) =>
-        given.Seats.ForgottenBy(now).ToArray().Aggregate(given, (so, who) => so.Put(who with { Cause = SeatCause.Erased }));
+        given
+            .Seats.ForgottenBy(now)
+            .ToArray()
+            .Aggregate(given, (so, who) => so.Put(who with { Cause = SeatCause.Erased }));
 
     private Decision<ActivityEvent> Ended(Registration who, SeatCause cause, DateTimeOffset now)
     {
@@ -319,9 +420,29 @@ internal sealed partial record Activity
     }
 
     /// <summary>Cancels a registration and its repeats.</summary>
-    private static SeatAllocation Without(SeatAllocation given, Registration who, SeatCause cause, DateTimeOffset now) =>
-        given.Seats.RepeatsOf(who.Id).Where(it => it.IsActive).Prepend(who).ToArray().Aggregate(
-            given, (so, it) => so.Put(it with { State = RegistrationState.Cancelled, OfferUntil = null, ChooseUntil = null, Cause = cause, Left = now }));
+    private static SeatAllocation Without(
+        SeatAllocation given,
+        Registration who,
+        SeatCause cause,
+        DateTimeOffset now
+    ) =>
+        given
+            .Seats.RepeatsOf(who.Id)
+            .Where(it => it.IsActive)
+            .Prepend(who)
+            .ToArray()
+            .Aggregate(given, (so, it) =>
+                so.Put(
+                    it with
+                    {
+                        State = RegistrationState.Cancelled,
+                        OfferUntil = null,
+                        ChooseUntil = null,
+                        Cause = cause,
+                        Left = now,
+                    }
+                )
+            );
 
     private Decision<ActivityEvent> Recorded(SeatAllocation given) => Changes(Seats, given);
 
@@ -330,12 +451,21 @@ internal sealed partial record Activity
         HashSet<long> gone = [];
         return
         [
-            .. given.Changed
-                .Select(it => new SeatChange(
-                    it.Id, it.State, it.Mode, it.Cause, it.OfferUntil, it.ChooseUntil, Goes: before.Find(it.Id)!.Order != it.Order && gone.Add(it.Order),
-                    Left: it.Left, Party: before.Find(it.Id)!.Party == it.Party ? null : it.Party,
-                    Days: before.Find(it.Id)!.Days == it.Days ? null : it.Days))
-                .Chunk(MostInOneEvent).Select(it => new SeatsChanged([.. it])),
+            .. given
+                .Changed.Select(it => new SeatChange(
+                    it.Id,
+                    it.State,
+                    it.Mode,
+                    it.Cause,
+                    it.OfferUntil,
+                    it.ChooseUntil,
+                    Goes: before.Find(it.Id)!.Order != it.Order && gone.Add(it.Order),
+                    Left: it.Left,
+                    Party: before.Find(it.Id)!.Party == it.Party ? null : it.Party,
+                    Days: before.Find(it.Id)!.Days == it.Days ? null : it.Days
+                ))
+                .Chunk(MostInOneEvent)
+                .Select(it => new SeatsChanged([.. it])),
         ];
     }
 }

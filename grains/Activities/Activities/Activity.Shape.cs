@@ -26,7 +26,13 @@ internal sealed partial record Activity
     /// <param name="now">The current time.</param>
     /// <param name="surroundings">The houses, if the place may change.</param>
     public Decision<ActivityEvent> Reshape(
-        Caller by, long? basedOn, ShapeChange change, string reasonHash, DateTimeOffset now, Surroundings? surroundings = null)
+        Caller by,
+        long? basedOn,
+        ShapeChange change,
+        string reasonHash,
+        DateTimeOffset now,
+        Surroundings? surroundings = null
+    )
     {
         if ((ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(change)) is { } refused)
         {
@@ -43,16 +49,23 @@ internal sealed partial record Activity
         var edit = ActivityChange.None with { Profile = profile, Meeting = change.Meeting };
         var context = ActivityContext.Nothing with { Surroundings = surroundings ?? Surroundings.None };
         var edited = hasOtherPlace || hasOtherMeeting ? Change(by, basedOn, edit, context, now) : Decision.AlreadySo;
-        var reshaped = !hasOtherPlace && IsOnlyReason(change) && reasonHash != ReasonHash
-            ? edited.Then(_ => CorrectReason(reasonHash, now))
-            : edited.Then(events => With(events).ChangeShapeWithReason(by, change, reasonHash, hasOtherPlace, now));
+        var reshaped =
+            !hasOtherPlace && IsOnlyReason(change) && reasonHash != ReasonHash
+                ? edited.Then(_ => CorrectReason(reasonHash, now))
+                : edited.Then(events => With(events).ChangeShapeWithReason(by, change, reasonHash, hasOtherPlace, now));
         return reshaped.Then(_ => ConfirmSchedule(HasTimeAndPlace(change), now));
     }
 
     /// <summary>An edit together with the format, state and schedule: all of it is recorded, or nothing.</summary>
     public Decision<ActivityEvent> Save(
-        Caller by, long? basedOn, ActivityChange change, ShapeChange shape, string reasonHash, ActivityContext context,
-        DateTimeOffset now)
+        Caller by,
+        long? basedOn,
+        ActivityChange change,
+        ShapeChange shape,
+        string reasonHash,
+        ActivityContext context,
+        DateTimeOffset now
+    )
     {
         if ((ForOrganisers(by) ?? Stale(basedOn) ?? CheckInput(shape)) is { } refusal)
         {
@@ -66,7 +79,8 @@ internal sealed partial record Activity
         }
 
         var profile = change.ProfileFrom(Facts!.Profile) ?? Facts.Profile;
-        var hasOtherPlace = !change.IsPlaceCorrection
+        var hasOtherPlace =
+            !change.IsPlaceCorrection
             && (profile.Place, profile.Location) != (Facts.Profile.Place, Facts.Profile.Location);
         var seats = change.Pools is { } pools ? ActivityDraft.SeatsOf(pools, Planned, change.KeptShares).Seats : null;
 
@@ -78,7 +92,8 @@ internal sealed partial record Activity
 
         var needsComingDay = Phase == ActivityPhase.Open && shape.To != Shape;
         var schedule = ScheduleWith(shape, change.Time is null ? change.Programme : null, needsComingDay, now);
-        var hasOtherDays = schedule.Value is { } facts
+        var hasOtherDays =
+            schedule.Value is { } facts
             && !PlannedDays.Meetings(facts.Times, facts.Programme).SequenceEqual(Schedule.Meetings);
         var isExplained = shape.Reason.Length > 0 && Phase < ActivityPhase.Held && Halt == ActivityHalt.None;
         var isExplainedMove = isExplained && (hasOtherPlace || hasOtherDays);
@@ -120,13 +135,18 @@ internal sealed partial record Activity
     /// <summary>It stays open for those who have signed up, because seats and offers move only while it is.</summary>
     private Decision<ActivityEvent> CloseUnneededRegistration(DateTimeOffset now)
     {
-        var isNeeded = Facts!.Profile.Access is null or OfferingAccess.SignUp
+        var isNeeded =
+            Facts!.Profile.Access is null or OfferingAccess.SignUp
             || Seats.All.Values.Any(it => it.State != RegistrationState.Cancelled);
         return Phase == ActivityPhase.Open && !isNeeded ? new RegistrationClosed(now) : Decision.AlreadySo;
     }
 
     private Decision<ActivityEvent> ChangeAfterShape(
-        Caller by, ActivityChange change, ActivityContext context, DateTimeOffset now)
+        Caller by,
+        ActivityChange change,
+        ActivityContext context,
+        DateTimeOffset now
+    )
     {
         var rest = change with { Pools = null, Programme = change.Time is null ? null : change.Programme };
         var edited = Change(by, basedOn: null, rest, context, now);
@@ -141,7 +161,11 @@ internal sealed partial record Activity
 
     /// <summary>A new programme has to fit the new times, and the old one need not.</summary>
     private Outcome<ActivityFacts> ScheduleWith(
-        ShapeChange shape, ImmutableArray<ProgrammeSession>? programme, bool needsComingDay, DateTimeOffset now)
+        ShapeChange shape,
+        ImmutableArray<ProgrammeSession>? programme,
+        bool needsComingDay,
+        DateTimeOffset now
+    )
     {
         if (programme is null)
         {
@@ -151,7 +175,10 @@ internal sealed partial record Activity
         if (Schedule.Meetings.Length > 1 && shape is { Starts: null, Ends: null })
         {
             var course = Schedule.Replanned(programme.Value, shape, needsComingDay, now);
-            return course.Refusal ?? Schedule.DropsAttendedDay(course.Value!, now) ?? CheckLimits(course.Value!) ?? course;
+            return course.Refusal
+                ?? Schedule.DropsAttendedDay(course.Value!, now)
+                ?? CheckLimits(course.Value!)
+                ?? course;
         }
 
         var withoutProgramme = Schedule with { Facts = Facts! with { Programme = [] } };
@@ -168,7 +195,12 @@ internal sealed partial record Activity
     }
 
     private Decision<ActivityEvent> ChangeShapeWithReason(
-        Caller by, ShapeChange change, string reasonHash, bool hasOtherPlace, DateTimeOffset now)
+        Caller by,
+        ShapeChange change,
+        string reasonHash,
+        bool hasOtherPlace,
+        DateTimeOffset now
+    )
     {
         if (Phase < ActivityPhase.Held && string.IsNullOrWhiteSpace(change.Reason))
         {
@@ -180,17 +212,32 @@ internal sealed partial record Activity
     }
 
     private Decision<ActivityEvent> ChangeShape(
-        Caller by, ShapeChange change, Outcome<ActivityFacts> schedule, string reasonHash, bool hasOtherPlace,
-        DateTimeOffset now, DateTimeOffset? newSharesUntil = null)
+        Caller by,
+        ShapeChange change,
+        Outcome<ActivityFacts> schedule,
+        string reasonHash,
+        bool hasOtherPlace,
+        DateTimeOffset now,
+        DateTimeOffset? newSharesUntil = null
+    )
     {
         var halts = change.To is ActivityShape.Postponed or ActivityShape.Cancelled;
         var times = schedule.Value?.Times;
-        var format = change.To switch { ActivityShape.Physical => ActivityFormat.Physical, ActivityShape.Digital => ActivityFormat.Digital,
-            ActivityShape.Hybrid => ActivityFormat.Hybrid, _ => Format };
+        var format = change.To switch
+        {
+            ActivityShape.Physical => ActivityFormat.Physical,
+            ActivityShape.Digital => ActivityFormat.Digital,
+            ActivityShape.Hybrid => ActivityFormat.Hybrid,
+            _ => Format,
+        };
         var (seats, unplanned) = NewSeats(change, format, halts, SharesEnd(times, now) ?? newSharesUntil);
-        var refusal = Phase >= ActivityPhase.Held ? ActivityRefusals.IsOver
-            : schedule.Refusal ?? unplanned ?? UnseatsWhoAttended(seats!)
-                ?? (halts ? null : ActivityDraft.Check(seats!, format, [.. Organisers, .. Sharers], times!));
+        var refusal =
+            Phase >= ActivityPhase.Held
+                ? ActivityRefusals.IsOver
+                : schedule.Refusal
+                    ?? unplanned
+                    ?? UnseatsWhoAttended(seats!)
+                    ?? (halts ? null : ActivityDraft.Check(seats!, format, [.. Organisers, .. Sharers], times!));
         if (refusal is not null)
         {
             return refusal;
@@ -198,7 +245,15 @@ internal sealed partial record Activity
 
         var isRescheduled = !schedule.Value!.Equals(Facts);
         var moved = isRescheduled && Schedule.IsWhollyMovedBy(change, now);
-        ActivityReshaped reshaped = new(change.To, format, times!, schedule.Value.Programme, change.Unanswered, reasonHash, now)
+        ActivityReshaped reshaped = new(
+            change.To,
+            format,
+            times!,
+            schedule.Value.Programme,
+            change.Unanswered,
+            reasonHash,
+            now
+        )
         {
             HasOtherPlace = hasOtherPlace,
             SignUpUntil = schedule.Value.SignUpUntil,
@@ -214,10 +269,17 @@ internal sealed partial record Activity
     }
 
     private ImmutableArray<OrganisationId>? OrganisersBesides(Caller by) =>
-        NamedOrganisers.Where(it => it != by.Organisation).ToImmutableArray() is { IsEmpty: false } others ? others : null;
+        NamedOrganisers.Where(it => it != by.Organisation).ToImmutableArray() is { IsEmpty: false } others
+            ? others
+            : null;
 
     /// <summary>The events that follow from the change. Registrations that keep their state are not included.</summary>
-    private IEnumerable<ActivityEvent> Consequences(Activity reshaped, PlannedSeats seats, bool moved, DateTimeOffset now)
+    private IEnumerable<ActivityEvent> Consequences(
+        Activity reshaped,
+        PlannedSeats seats,
+        bool moved,
+        DateTimeOffset now
+    )
     {
         if (seats != Planned)
         {
@@ -227,9 +289,18 @@ internal sealed partial record Activity
         }
 
         // An activity that was not postponed in time has kept its seats for the attendance counts. They are released once it is resumed.
-        var known = reshaped.IsForgotten ? WithoutRegistrants(SeatAllocation.Nothing(reshaped.Seats)) : SeatAllocation.Nothing(reshaped.Seats);
-        var given = reshaped.Halt != ActivityHalt.None ? Halted(known)
-            : reshaped.Rehoused(known, moved, asksAgain: Unanswered == Unanswered.Keep && reshaped.Unanswered == Unanswered.Release, now);
+        var known = reshaped.IsForgotten
+            ? WithoutRegistrants(SeatAllocation.Nothing(reshaped.Seats))
+            : SeatAllocation.Nothing(reshaped.Seats);
+        var given =
+            reshaped.Halt != ActivityHalt.None
+                ? Halted(known)
+                : reshaped.Rehoused(
+                    known,
+                    moved,
+                    asksAgain: Unanswered == Unanswered.Keep && reshaped.Unanswered == Unanswered.Release,
+                    now
+                );
         foreach (var change in Changes(reshaped.Seats, given))
         {
             yield return change;
@@ -244,13 +315,24 @@ internal sealed partial record Activity
 
     /// <summary>Puts offered seats back on the waiting list and ends all pending choices.</summary>
     private static SeatAllocation Halted(SeatAllocation given) =>
-        given.Seats.All.Values.Where(it => it.State == RegistrationState.Offered || (it.IsActive && it.ChooseUntil is not null)).Aggregate(
-        given,
-        (so, who) => so.Put(who with
-        {
-            State = who.HasSeats && who.State != RegistrationState.Offered ? who.State : RegistrationState.Waitlisted, OfferUntil = null, ChooseUntil = null,
-            Cause = SeatCause.Reshaped,
-        }));
+        given
+            .Seats.All.Values.Where(it =>
+                it.State == RegistrationState.Offered || (it.IsActive && it.ChooseUntil is not null)
+            )
+            .Aggregate(given, (so, who) =>
+                so.Put(
+                    who with
+                    {
+                        State =
+                            who.HasSeats && who.State != RegistrationState.Offered
+                                ? who.State
+                                : RegistrationState.Waitlisted,
+                        OfferUntil = null,
+                        ChooseUntil = null,
+                        Cause = SeatCause.Reshaped,
+                    }
+                )
+            );
 
     /// <summary>
     /// Moves registrations out of a removed mode into the other one, takes back seats from the last to arrive where there are fewer, and gives the free seats
@@ -263,7 +345,9 @@ internal sealed partial record Activity
     private SeatAllocation Rehoused(SeatAllocation given, bool moved, bool asksAgain, DateTimeOffset now)
     {
         var (giving, until) = (Giving(now), ChooseBy(now));
-        var attended = given.Seats.All.Values.Where(it => it.State == RegistrationState.Attended || it.LeftAfterAttending);
+        var attended = given.Seats.All.Values.Where(it =>
+            it.State == RegistrationState.Attended || it.LeftAfterAttending
+        );
         foreach (var who in attended.Where(it => Seats.Of(it.Mode) is null))
         {
             var cause = who.Cause == SeatCause.Erased ? who.Cause : SeatCause.Reshaped;
@@ -272,19 +356,39 @@ internal sealed partial record Activity
 
         foreach (var who in given.Seats.All.Values.Where(it => it.IsActive && Seats.Of(it.Mode) is null))
         {
-            given = giving.Come(given, who with { Mode = OtherThan(who.Mode), OfferUntil = null, ChooseUntil = until, Cause = SeatCause.Reshaped });
+            given = giving.Come(
+                given,
+                who with
+                {
+                    Mode = OtherThan(who.Mode),
+                    OfferUntil = null,
+                    ChooseUntil = until,
+                    Cause = SeatCause.Reshaped,
+                }
+            );
         }
 
-        var displaced = Enum.GetValues<AttendanceMode>().Aggregate(given, (so, mode) => Seating.SeatAllocator.TakeBack(so, mode, SeatCause.Reshaped));
-        var asked = displaced.Changed[given.Changed.Length..].Aggregate(displaced, (so, who) => so.Put(who with { ChooseUntil = until }));
-        var reminded = moved ? Reminded(asked, until, it => true) : asksAgain ? Reminded(asked, until, it => it.ChooseUntil is not null) : asked;
+        var displaced = Enum.GetValues<AttendanceMode>()
+            .Aggregate(given, (so, mode) => Seating.SeatAllocator.TakeBack(so, mode, SeatCause.Reshaped));
+        var asked = displaced
+            .Changed[given.Changed.Length..]
+            .Aggregate(displaced, (so, who) => so.Put(who with { ChooseUntil = until }));
+        var reminded =
+            moved ? Reminded(asked, until, it => true)
+            : asksAgain ? Reminded(asked, until, it => it.ChooseUntil is not null)
+            : asked;
         reminded = WithOffersUntilNextDay(reminded, now);
         return IsTaking(now) ? giving.FillFreeSeats(reminded, SeatCause.Reshaped) : reminded;
     }
 
     /// <summary>Asks the matching registrants to choose until the given time.</summary>
-    private static SeatAllocation Reminded(SeatAllocation given, DateTimeOffset until, Func<Registration, bool> isIncluded) =>
-        given.Seats.All.Values.Where(it => it.IsActive && isIncluded(it) && it.ChooseUntil != until)
+    private static SeatAllocation Reminded(
+        SeatAllocation given,
+        DateTimeOffset until,
+        Func<Registration, bool> isIncluded
+    ) =>
+        given
+            .Seats.All.Values.Where(it => it.IsActive && isIncluded(it) && it.ChooseUntil != until)
             .Aggregate(given, (so, who) => so.Put(who with { ChooseUntil = until, Cause = SeatCause.Reshaped }));
 
     private static AttendanceMode OtherThan(AttendanceMode mode) =>
@@ -293,7 +397,8 @@ internal sealed partial record Activity
     private Refusal? UnseatsWhoAttended(PlannedSeats seats)
     {
         PoolPlan? PlanOf(AttendanceMode mode) => mode == AttendanceMode.Physical ? seats.Physical : seats.Digital;
-        var byMode = Seats.All.Values.Where(it => it is { State: RegistrationState.Attended, HoldsSeats: true })
+        var byMode = Seats
+            .All.Values.Where(it => it is { State: RegistrationState.Attended, HoldsSeats: true })
             .GroupBy(it => PlanOf(it.Mode) is null ? OtherThan(it.Mode) : it.Mode, it => it.Party);
         var isTooFew = seats != Planned && byMode.Any(it => it.Sum() > PlanOf(it.Key)?.Capacity);
         return isTooFew ? ActivityRefusals.FewerSeatsThanAttend : null;
@@ -313,15 +418,25 @@ internal sealed partial record Activity
         return moved > now ? moved : now.AddSeconds(Math.Floor((to - now).TotalSeconds / 2));
     }
 
-    private (PlannedSeats? Seats, Refusal? Refusal) NewSeats(ShapeChange change, ActivityFormat format, bool halts, DateTimeOffset? sharesEnd)
+    private (PlannedSeats? Seats, Refusal? Refusal) NewSeats(
+        ShapeChange change,
+        ActivityFormat format,
+        bool halts,
+        DateTimeOffset? sharesEnd
+    )
     {
         var (physical, digital) = (Seats.Physical?.Plan, Seats.Digital?.Plan);
         if (halts)
         {
-            return change is { Physical: null, Digital: null } ? (Planned, null) : (null, ActivityRefusals.SeatsOfNothing);
+            return change is { Physical: null, Digital: null }
+                ? (Planned, null)
+                : (null, ActivityRefusals.SeatsOfNothing);
         }
 
-        if ((format == ActivityFormat.Digital && change.Physical is not null) || (format == ActivityFormat.Physical && change.Digital is not null))
+        if (
+            (format == ActivityFormat.Digital && change.Physical is not null)
+            || (format == ActivityFormat.Physical && change.Digital is not null)
+        )
         {
             return (null, ActivityRefusals.SeatsOfNothing);
         }
@@ -331,9 +446,13 @@ internal sealed partial record Activity
             return (null, ActivityRefusals.NoSeatsForMode);
         }
 
-        return (new(
-            format == ActivityFormat.Digital ? null : change.Physical ?? physical,
-            format == ActivityFormat.Physical ? null : change.Digital ?? digital ?? PoolPlan.Unlimited,
-            sharesEnd), null);
+        return (
+            new(
+                format == ActivityFormat.Digital ? null : change.Physical ?? physical,
+                format == ActivityFormat.Physical ? null : change.Digital ?? digital ?? PoolPlan.Unlimited,
+                sharesEnd
+            ),
+            null
+        );
     }
 }

@@ -18,11 +18,23 @@ internal sealed partial record Activity
     /// <param name="now">The current time.</param>
     /// <param name="repeats">The registration that the same person has already, if that is no reason to refuse this one.</param>
     public Decision<ActivityEvent> Register(
-        Caller by, RegistrationId id, NewRegistration registration, ImmutableArray<RegistrationId> earlier, DateTimeOffset now,
-        FirstRegistration? repeats = null)
+        Caller by,
+        RegistrationId id,
+        NewRegistration registration,
+        ImmutableArray<RegistrationId> earlier,
+        DateTimeOffset now,
+        FirstRegistration? repeats = null
+    )
     {
         Registration requested = new(
-            id, Seats.NextOrder, registration.Mode, registration.Party, registration.ShareOf, RegistrationState.Registered, SeatCause.Free);
+            id,
+            Seats.NextOrder,
+            registration.Mode,
+            registration.Party,
+            registration.ShareOf,
+            RegistrationState.Registered,
+            SeatCause.Free
+        );
         var refusal = Hidden(by)
             ?? CheckWhoRegisters(by, registration)
             ?? CheckNotRegistered(earlier, now)
@@ -114,7 +126,8 @@ internal sealed partial record Activity
         return mayUseShare ? null : ActivityRefusals.ShareOfOthers;
     }
 
-    private bool IsPartyTooLarge(Pool pool, Registration registration) => registration.Party > Rules.LargestParty || !pool.CanEverFit(registration);
+    private bool IsPartyTooLarge(Pool pool, Registration registration) =>
+        registration.Party > Rules.LargestParty || !pool.CanEverFit(registration);
 
     private bool EditsForOrganiser(Caller by) => ForOrganisers(by) is null;
 

@@ -130,17 +130,18 @@ internal sealed partial record Activity
     public bool IsForgotten { get; init; }
 
     [JsonIgnore]
-    public ActivityState State => (Phase, Halt) switch
-    {
-        (ActivityPhase.Unknown, _) => ActivityState.Unknown,
-        (_, ActivityHalt.Postponed) => ActivityState.Postponed,
-        (_, ActivityHalt.Cancelled) => ActivityState.Cancelled,
-        (ActivityPhase.Proposed, _) => ActivityState.Proposed,
-        (ActivityPhase.Confirmed, _) => ActivityState.Confirmed,
-        (ActivityPhase.Open, _) => HasSeat ? ActivityState.Open : ActivityState.Full,
-        (ActivityPhase.Held, _) => ActivityState.Held,
-        _ => ActivityState.Reported,
-    };
+    public ActivityState State =>
+        (Phase, Halt) switch
+        {
+            (ActivityPhase.Unknown, _) => ActivityState.Unknown,
+            (_, ActivityHalt.Postponed) => ActivityState.Postponed,
+            (_, ActivityHalt.Cancelled) => ActivityState.Cancelled,
+            (ActivityPhase.Proposed, _) => ActivityState.Proposed,
+            (ActivityPhase.Confirmed, _) => ActivityState.Confirmed,
+            (ActivityPhase.Open, _) => HasSeat ? ActivityState.Open : ActivityState.Full,
+            (ActivityPhase.Held, _) => ActivityState.Held,
+            _ => ActivityState.Reported,
+        };
 
     /// <summary>True once confirmed, also after a cancellation: the page stays and says what happened.</summary>
     [JsonIgnore]
@@ -173,138 +174,240 @@ internal sealed partial record Activity
 
     /// <summary>Why the caller may not manage the activity; null if they may.</summary>
     public Refusal? ForOrganisers(Caller by) =>
-        Hidden(by) ?? (Organisers.Any(by.MayEditFor) ? null : Organisers.Any(by.MayReadFor) ? CommonRefusals.NotAnEditor : ActivityRefusals.NotAnOrganiser);
+        Hidden(by)
+        ?? (
+            Organisers.Any(by.MayEditFor) ? null
+            : Organisers.Any(by.MayReadFor) ? CommonRefusals.NotAnEditor
+            : ActivityRefusals.NotAnOrganiser
+        );
 
     /// <summary>True for editors of a partner that co-organises the activity.</summary>
-    public bool IsCoOrganiser(Caller by) => Facts?.Profile.Partners.Any(it => it.Role == PartnerRole.CoOrganiser && by.MayEditFor(it.Id)) == true;
+    public bool IsCoOrganiser(Caller by) =>
+        Facts?.Profile.Partners.Any(it => it.Role == PartnerRole.CoOrganiser && by.MayEditFor(it.Id)) == true;
 
     /// <summary>The activity's state as the caller sees it, given their registrations.</summary>
     public ActivityStanding StandingOf(Caller by, IEnumerable<RegistrationId> registrations, DateTimeOffset now)
     {
-        var seat = IsCommissioner(by) ? null
-            : registrations.Select(Seats.Find).FirstOrDefault(it =>
-                it is { State: RegistrationState.Registered or RegistrationState.Attended } or { LeftAfterAttending: true })?.Id;
+        var seat = IsCommissioner(by)
+            ? null
+            : registrations
+                .Select(Seats.Find)
+                .FirstOrDefault(it =>
+                    it
+                        is { State: RegistrationState.Registered or RegistrationState.Attended }
+                            or { LeftAfterAttending: true }
+                )
+                ?.Id;
         return new(
-            State, Halt == ActivityHalt.None && Schedule.HasBegun(now), Organisers.Any(by.MayReadFor), ForOrganisers(by), seat, Facts!.Profile.Language,
-            ActivityRows.Dated(Times), IsPublic)
+            State,
+            Halt == ActivityHalt.None && Schedule.HasBegun(now),
+            Organisers.Any(by.MayReadFor),
+            ForOrganisers(by),
+            seat,
+            Facts!.Profile.Language,
+            ActivityRows.Dated(Times),
+            IsPublic
+        )
         {
             IsUnlisted = Facts.IsUnlisted,
             IsCommissioned = Commissioners.Any(),
-            OtherSignUps = seat is { } own ? [.. Seats.OfSamePerson(own).Select(it => it.Id).Where(it => it != own)] : [],
+            OtherSignUps = seat is { } own
+                ? [.. Seats.OfSamePerson(own).Select(it => it.Id).Where(it => it != own)]
+                : [],
         };
     }
 
     /// <summary>Records a message to the participants. Each one is new, also with the same text.</summary>
     public Decision<ActivityEvent> SendMessage(Caller by, string text, string textHash, DateTimeOffset now) =>
-        (ForOrganisers(by) ?? (!IsPublic ? ActivityRefusals.NotConfirmed : string.IsNullOrWhiteSpace(text) ? ActivityRefusals.NoMessage : null)) is { } refusal
-            ? refusal : new ActivityMessageSent(textHash, now);
+        (
+            ForOrganisers(by)
+            ?? (
+                !IsPublic ? ActivityRefusals.NotConfirmed
+                : string.IsNullOrWhiteSpace(text) ? ActivityRefusals.NoMessage
+                : null
+            )
+        )
+            is { } refusal
+            ? refusal
+            : new ActivityMessageSent(textHash, now);
 
     /// <summary>Records that an organiser sees a seat link, each time.</summary>
-    public Decision<ActivityEvent> ShowPrivateLink(Caller by, RegistrationId id) => ForOrganisers(by) is { } refusal ? refusal : new PrivateLinkShown(id);
+    public Decision<ActivityEvent> ShowPrivateLink(Caller by, RegistrationId id) =>
+        ForOrganisers(by) is { } refusal ? refusal : new PrivateLinkShown(id);
 
-    public Activity With(ActivityEvent change) => change switch
-    {
-        ActivityProposed it => None with
+    public Activity With(ActivityEvent change) =>
+        change switch
         {
-            Phase = ActivityPhase.Proposed, Owner = it.Owner,
-            IsOfMember = it.OfMember is true, Facts = it.Facts, Format = it.Format, Rules = it.Rules, SharesUntil = it.Seats.SharesUntil,
-            Seats = Seats.None.Planned(it.Seats.Physical, it.Seats.Digital), Created = it.At, Changed = it.At, Revision = 1,
-        },
-        ActivityChanged it => (Revised(it.At) with
-        {
-            Facts = it.Facts, Rules = it.Rules, Sequence = IsPublic && Moves(it.Facts) ? Sequence + 1 : Sequence,
-            InvitedMembers = OrganiserList.MembersWith(it.Facts.Profile),
-            TimesUnlisted = IsAnnounced && IsListed && it.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
-            History = Schedule.HistoryAfter(it.Facts.Times, it.Facts.Programme, Format, it.At),
-        }).Announced(it.At),
-        OrganisersInvited it => this with { Others = Others.Invite(it.Centres), Revision = Revision + 1 },
-        MembersInvited it => this with { InvitedMembers = InvitedMembers.Invite(it.Members, areMembers: true), Revision = Revision + 1 },
-        MemberAnswered it => After(it),
-        OrganisationsNamed it => this with { Mentions = Mentions.Told(it.Organisations, it.Change) },
-        OrganisersTold it => this with { Unaware = [.. Unaware.Union(it.Organisers)] },
-        MentionAnswered it => After(it),
-        ActivityNetworkRemoved it => After(it),
-        RemovalSeen => this with { HasUnreadRemoval = false },
-        OrganiserAccepted it => Answered(it.Centre, ConsentState.Accepted),
-        OrganiserDeclined it => Answered(it.Centre, ConsentState.Declined),
-        OrganiserWithdrew it => Answered(it.Centre, ConsentState.Withdrawn),
-        DatesOffered it => this with { Dates = After(it), Revision = Revision + 1 },
-        DatesAnswered it => this with { Dates = After(it), Revision = Revision + 1 },
-        ActivityConfirmed it => (Revised(it.At) with { Phase = ActivityPhase.Confirmed, IsQuiet = it.IsQuiet }).Announced(it.At),
-        RegistrationOpened it => Revised(it.At) with { Phase = ActivityPhase.Open },
-        RegistrationClosed it => Revised(it.At) with { Phase = ActivityPhase.Confirmed },
-        ActivityHeld it => Revised(it.At) with
-        {
-            Phase = Phase == ActivityPhase.Reported ? Phase : ActivityPhase.Held, Counted = it.Counted ?? Counted,
-            AsksParticipants = AsksParticipants || it.AsksParticipants,
-        },
-        ActivityCounted it => Revised(it.At) with
-        {
-            Counted = it.Counted,
-            CountedDays = it.Counted is { Physical: > 0 } or { Digital: > 0 }
-                ? [.. CountedDays.Union([it.Day])]
-                : CountedDays.Remove(it.Day),
-        },
-        ClosingOverruled { GoesOn: true } it =>
-            Revised(it.At, Doubts with { Overruled = Doubts.Overruled.Add(it.Closing) }),
-        ClosingOverruled it => Revised(it.At, Doubts with { Overruled = Doubts.Overruled.Remove(it.Closing) }),
-        ScheduleLost it => Revised(it.At, Doubts with { IsScheduleLost = true }),
-        ScheduleConfirmed it => Revised(it.At, Doubts with { IsScheduleLost = false }),
-        ActivityReported it => Revised(it.At) with { Phase = ActivityPhase.Reported },
-        ActivityReshaped it => (Revised(it.At) with
-        {
-            Halt = it.To switch { ActivityShape.Postponed => ActivityHalt.Postponed, ActivityShape.Cancelled => ActivityHalt.Cancelled,
-                _ => ActivityHalt.None },
-            Format = it.Format, ReasonHash = it.ReasonHash,
-            Facts = Facts! with
+            ActivityProposed it => None with
             {
-                Times = it.Times, Programme = it.Programme, MovedFrom = Schedule.MovedFromAfter(it.Times, it.Programme),
-                SignUpUntil = it.SignUpUntil ?? Facts.SignUpUntil,
+                Phase = ActivityPhase.Proposed,
+                Owner = it.Owner,
+                IsOfMember = it.OfMember is true,
+                Facts = it.Facts,
+                Format = it.Format,
+                Rules = it.Rules,
+                SharesUntil = it.Seats.SharesUntil,
+                Seats = Seats.None.Planned(it.Seats.Physical, it.Seats.Digital),
+                Created = it.At,
+                Changed = it.At,
+                Revision = 1,
             },
-            Sequence = IsPublic ? Sequence + 1 : Sequence, Unanswered = it.Unanswered,
-            Shapes = IsPublic ? Shapes.Add(new(it.To, it.At, it.ReasonHash)) : Shapes, Reshaping = IsPublic ? Reshaping.Of(this, it) : null,
-            Unaware = it.Told ?? Unaware,
-            History = Schedule.HistoryAfter(it.Times, it.Programme, Format, it.At),
-        }).Announced(it.At),
-        ActivityReasonCorrected it => Revised(it.At) with
-        {
-            ReasonHash = it.ReasonHash,
-            Shapes = Shapes is [.. var earlier, var last] ? [.. earlier, last with { ReasonHash = it.ReasonHash }] : Shapes,
-        },
-        ActivityRedacted { Network: { } network } => WithoutReasonOf(network),
-        ActivityRedacted => this with { Redactions = Redactions + 1, Removals = [.. Removals.Select(it => it with { Reason = null })] },
-        ReshapingSeen it => this with { Unaware = Unaware.Remove(it.Centre) },
-        SeatsPlanned it => Revised(it.At) with { Seats = Seats.Planned(it.Seats.Physical, it.Seats.Digital), SharesUntil = it.Seats.SharesUntil },
-        SharesReleased =>
-            this with { Seats = Seats.Planned(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital)), SharesUntil = null, Revision = Revision + 1 },
-        Registered it => this with
-        {
-            IsForgotten = false,
-            HasRepeatsToConvert = HasRepeatsToConvert || it.IsConcealed,
-            Seats = Seats.Put(new(
-                it.Registration, Seats.NextOrder, it.Mode, it.Party, it.ShareOf, it.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered,
-                SeatCause.Free)
+            ActivityChanged it => (
+                Revised(it.At) with
+                {
+                    Facts = it.Facts,
+                    Rules = it.Rules,
+                    Sequence = IsPublic && Moves(it.Facts) ? Sequence + 1 : Sequence,
+                    InvitedMembers = OrganiserList.MembersWith(it.Facts.Profile),
+                    TimesUnlisted = IsAnnounced && IsListed && it.Facts.IsUnlisted ? TimesUnlisted + 1 : TimesUnlisted,
+                    History = Schedule.HistoryAfter(it.Facts.Times, it.Facts.Programme, Format, it.At),
+                }
+            ).Announced(it.At),
+            OrganisersInvited it => this with { Others = Others.Invite(it.Centres), Revision = Revision + 1 },
+            MembersInvited it => this with
             {
-                RepeatOf = it.RepeatOf,
-                IsConcealed = it.IsConcealed,
-                EnteredWith = it.EnteredWith,
-                DuplicateOf = it.DuplicateOf is { } same ? Seats.Find(same)?.DuplicateOf ?? same : null,
-            }),
-        },
-        SeatsChanged it => this with { Seats = it.Changes.Aggregate(Seats, After) },
-        ScheduleChanged it =>
-            this with { Unaware = [.. Unaware.Union(it.Told)], Revision = it.Revision, Sequence = it.Sequence, Changed = it.At },
-        ParticipantsNotified it => this with { Seats = it.Registrations.Aggregate(Seats, (seats, id) => Notified(seats, id, it)) },
-        RepeatsConverted it => this with
-        {
-            Seats = it.Repeats.Aggregate(Seats, (seats, repeat) => Converted(seats, repeat, it.At)),
-            HasRepeatsToConvert = false,
-        },
-        RegistrantsForgotten => this with { IsForgotten = true },
-        DoorLinkMade it => this with { Door = it.Key },
-        DoorLinkWithdrawn => this with { Door = null },
-        _ => this,
-    };
+                InvitedMembers = InvitedMembers.Invite(it.Members, areMembers: true),
+                Revision = Revision + 1,
+            },
+            MemberAnswered it => After(it),
+            OrganisationsNamed it => this with { Mentions = Mentions.Told(it.Organisations, it.Change) },
+            OrganisersTold it => this with { Unaware = [.. Unaware.Union(it.Organisers)] },
+            MentionAnswered it => After(it),
+            ActivityNetworkRemoved it => After(it),
+            RemovalSeen => this with { HasUnreadRemoval = false },
+            OrganiserAccepted it => Answered(it.Centre, ConsentState.Accepted),
+            OrganiserDeclined it => Answered(it.Centre, ConsentState.Declined),
+            OrganiserWithdrew it => Answered(it.Centre, ConsentState.Withdrawn),
+            DatesOffered it => this with { Dates = After(it), Revision = Revision + 1 },
+            DatesAnswered it => this with { Dates = After(it), Revision = Revision + 1 },
+            ActivityConfirmed it => (
+                Revised(it.At) with
+                {
+                    Phase = ActivityPhase.Confirmed,
+                    IsQuiet = it.IsQuiet,
+                }
+            ).Announced(it.At),
+            RegistrationOpened it => Revised(it.At) with { Phase = ActivityPhase.Open },
+            RegistrationClosed it => Revised(it.At) with { Phase = ActivityPhase.Confirmed },
+            ActivityHeld it => Revised(it.At) with
+            {
+                Phase = Phase == ActivityPhase.Reported ? Phase : ActivityPhase.Held,
+                Counted = it.Counted ?? Counted,
+                AsksParticipants = AsksParticipants || it.AsksParticipants,
+            },
+            ActivityCounted it => Revised(it.At) with
+            {
+                Counted = it.Counted,
+                CountedDays = it.Counted is { Physical: > 0 } or { Digital: > 0 }
+                    ? [.. CountedDays.Union([it.Day])]
+                    : CountedDays.Remove(it.Day),
+            },
+            ClosingOverruled { GoesOn: true } it => Revised(
+                it.At,
+                Doubts with
+                {
+                    Overruled = Doubts.Overruled.Add(it.Closing),
+                }
+            ),
+            ClosingOverruled it => Revised(it.At, Doubts with { Overruled = Doubts.Overruled.Remove(it.Closing) }),
+            ScheduleLost it => Revised(it.At, Doubts with { IsScheduleLost = true }),
+            ScheduleConfirmed it => Revised(it.At, Doubts with { IsScheduleLost = false }),
+            ActivityReported it => Revised(it.At) with { Phase = ActivityPhase.Reported },
+            ActivityReshaped it => (
+                Revised(it.At) with
+                {
+                    Halt = it.To switch
+                    {
+                        ActivityShape.Postponed => ActivityHalt.Postponed,
+                        ActivityShape.Cancelled => ActivityHalt.Cancelled,
+                        _ => ActivityHalt.None,
+                    },
+                    Format = it.Format,
+                    ReasonHash = it.ReasonHash,
+                    Facts = Facts! with
+                    {
+                        Times = it.Times,
+                        Programme = it.Programme,
+                        MovedFrom = Schedule.MovedFromAfter(it.Times, it.Programme),
+                        SignUpUntil = it.SignUpUntil ?? Facts.SignUpUntil,
+                    },
+                    Sequence = IsPublic ? Sequence + 1 : Sequence,
+                    Unanswered = it.Unanswered,
+                    Shapes = IsPublic ? Shapes.Add(new(it.To, it.At, it.ReasonHash)) : Shapes,
+                    Reshaping = IsPublic ? Reshaping.Of(this, it) : null,
+                    Unaware = it.Told ?? Unaware,
+                    History = Schedule.HistoryAfter(it.Times, it.Programme, Format, it.At),
+                }
+            ).Announced(it.At),
+            ActivityReasonCorrected it => Revised(it.At) with
+            {
+                ReasonHash = it.ReasonHash,
+                Shapes = Shapes is [.. var earlier, var last]
+                    ? [.. earlier, last with { ReasonHash = it.ReasonHash }]
+                    : Shapes,
+            },
+            ActivityRedacted { Network: { } network } => WithoutReasonOf(network),
+            ActivityRedacted => this with
+            {
+                Redactions = Redactions + 1,
+                Removals = [.. Removals.Select(it => it with { Reason = null })],
+            },
+            ReshapingSeen it => this with { Unaware = Unaware.Remove(it.Centre) },
+            SeatsPlanned it => Revised(it.At) with
+            {
+                Seats = Seats.Planned(it.Seats.Physical, it.Seats.Digital),
+                SharesUntil = it.Seats.SharesUntil,
+            },
+            SharesReleased => this with
+            {
+                Seats = Seats.Planned(WithoutShares(Seats.Physical), WithoutShares(Seats.Digital)),
+                SharesUntil = null,
+                Revision = Revision + 1,
+            },
+            Registered it => this with
+            {
+                IsForgotten = false,
+                HasRepeatsToConvert = HasRepeatsToConvert || it.IsConcealed,
+                Seats = Seats.Put(
+                    new(
+                        it.Registration,
+                        Seats.NextOrder,
+                        it.Mode,
+                        it.Party,
+                        it.ShareOf,
+                        it.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered,
+                        SeatCause.Free
+                    )
+                    {
+                        RepeatOf = it.RepeatOf,
+                        IsConcealed = it.IsConcealed,
+                        EnteredWith = it.EnteredWith,
+                        DuplicateOf = it.DuplicateOf is { } same ? Seats.Find(same)?.DuplicateOf ?? same : null,
+                    }
+                ),
+            },
+            SeatsChanged it => this with { Seats = it.Changes.Aggregate(Seats, After) },
+            ScheduleChanged it => this with
+            {
+                Unaware = [.. Unaware.Union(it.Told)],
+                Revision = it.Revision,
+                Sequence = it.Sequence,
+                Changed = it.At,
+            },
+            ParticipantsNotified it => this with
+            {
+                Seats = it.Registrations.Aggregate(Seats, (seats, id) => Notified(seats, id, it)),
+            },
+            RepeatsConverted it => this with
+            {
+                Seats = it.Repeats.Aggregate(Seats, (seats, repeat) => Converted(seats, repeat, it.At)),
+                HasRepeatsToConvert = false,
+            },
+            RegistrantsForgotten => this with { IsForgotten = true },
+            DoorLinkMade it => this with { Door = it.Key },
+            DoorLinkWithdrawn => this with { Door = null },
+            _ => this,
+        };
 
     private Activity After(MemberAnswered answer)
     {
@@ -332,12 +435,20 @@ internal sealed partial record Activity
     private static Seats After(Seats seats, SeatChange change)
     {
         var before = seats.Find(change.Registration)!;
-        return seats.Put(before with
-        {
-            Order = change.Goes ? seats.NextOrder : before.Order,
-            State = change.State, Mode = change.Mode, Cause = change.Cause, OfferUntil = change.OfferUntil, ChooseUntil = change.ChooseUntil,
-            Left = change.Left, Party = change.Party ?? before.Party, Days = change.Days ?? before.Days,
-        });
+        return seats.Put(
+            before with
+            {
+                Order = change.Goes ? seats.NextOrder : before.Order,
+                State = change.State,
+                Mode = change.Mode,
+                Cause = change.Cause,
+                OfferUntil = change.OfferUntil,
+                ChooseUntil = change.ChooseUntil,
+                Left = change.Left,
+                Party = change.Party ?? before.Party,
+                Days = change.Days ?? before.Days,
+            }
+        );
     }
 
     private static PoolPlan? WithoutShares(Pool? pool) => pool is null ? null : pool.Plan with { Shares = [] };
@@ -350,10 +461,19 @@ internal sealed partial record Activity
     private Activity Revised(DateTimeOffset at) => this with { Revision = Revision + 1, Changed = at };
 
     private Activity Revised(DateTimeOffset at, ActivityDoubts doubts) =>
-        Revised(at) with { Doubts = doubts, Sequence = IsPublic ? Sequence + 1 : Sequence };
+        Revised(at) with
+        {
+            Doubts = doubts,
+            Sequence = IsPublic ? Sequence + 1 : Sequence,
+        };
 
     private Activity Answered(OrganisationId centre, ConsentState consent) =>
-        this with { Others = Others.Answer(centre, consent), Unaware = Unaware.Remove(centre), Revision = Revision + 1 };
+        this with
+        {
+            Others = Others.Answer(centre, consent),
+            Unaware = Unaware.Remove(centre),
+            Revision = Revision + 1,
+        };
 }
 
 /// <summary>A format or schedule change.</summary>
@@ -369,10 +489,14 @@ internal sealed record PastFormatChange(ActivityShape To, DateTimeOffset At, str
 /// <param name="HasOtherPlace">The place changed.</param>
 internal sealed record Reshaping(bool IsResumed, bool HasOtherFormat, bool IsMoved, bool HasOtherPlace = false)
 {
-    public static Reshaping Of(Activity before, ActivityReshaped change) => new(
-        IsResumed: before.Halt != ActivityHalt.None,
-        HasOtherFormat: change.Format != before.Format,
-        IsMoved: change.Times != before.Times
-            || !change.Programme.Select(it => it.Starts).SequenceEqual(before.Facts!.Programme.Select(it => it.Starts)),
-        change.HasOtherPlace);
+    public static Reshaping Of(Activity before, ActivityReshaped change) =>
+        new(
+            IsResumed: before.Halt != ActivityHalt.None,
+            HasOtherFormat: change.Format != before.Format,
+            IsMoved: change.Times != before.Times
+                || !change
+                    .Programme.Select(it => it.Starts)
+                    .SequenceEqual(before.Facts!.Programme.Select(it => it.Starts)),
+            change.HasOtherPlace
+        );
 }

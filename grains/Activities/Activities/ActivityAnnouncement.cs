@@ -14,7 +14,9 @@ internal static partial class ActivityAnnouncement
 
     /// <summary>The id of the activity's announcement, after it was unlisted a number of times.</summary>
     public static UpdateId IdFor(ActivityId id, int timesUnlisted = 0) =>
-        new($"upd-{Digest.Of($"announcement of {id}", DigestLength)}{(timesUnlisted == 0 ? "" : timesUnlisted.ToString(CultureInfo.InvariantCulture))}");
+        new(
+            $"upd-{Digest.Of($"announcement of {id}", DigestLength)}{(timesUnlisted == 0 ? "" : timesUnlisted.ToString(CultureInfo.InvariantCulture))}"
+        );
 
     /// <summary>The ids of all announcements that an activity can have had, the current one last.</summary>
     public static IEnumerable<UpdateId> IdsFor(ActivityId id, Activity activity) =>
@@ -26,11 +28,17 @@ internal static partial class ActivityAnnouncement
     /// <param name="house">The name of the centre in whose house it is.</param>
     /// <param name="inDoubt">The coming days on which people should ring first.</param>
     public static UpdateText Of(
-        Activity of, IReadOnlyList<string> organisers, string? reason, string? house = null, DateOnly[]? inDoubt = null)
+        Activity of,
+        IReadOnlyList<string> organisers,
+        string? reason,
+        string? house = null,
+        DateOnly[]? inDoubt = null
+    )
     {
         var profile = of.Facts!.Profile;
         AnnouncementWords words = new(profile.Language);
-        var place = house is not null && profile.Place is not null ? $"{house}, {profile.Place}" : house ?? profile.Place;
+        var place =
+            house is not null && profile.Place is not null ? $"{house}, {profile.Place}" : house ?? profile.Place;
         var heading = of.Halt switch
         {
             ActivityHalt.Cancelled => $"{words.Cancelled}: {profile.Title}",
@@ -57,23 +65,33 @@ internal static partial class ActivityAnnouncement
             .. summary,
             link,
         ];
-        return new(profile.Language, WrittenText.Title(heading), $"{string.Join("\n\n", paragraphs.Where(it => !string.IsNullOrEmpty(it)))}\n");
+        return new(
+            profile.Language,
+            WrittenText.Title(heading),
+            $"{string.Join("\n\n", paragraphs.Where(it => !string.IsNullOrEmpty(it)))}\n"
+        );
     }
 
-    private static string? Different(Activity of, AnnouncementWords words) => of switch
-    {
-        { Reshaping: null } => null,
-        { Halt: ActivityHalt.Cancelled } => words.IsCancelled,
-        { Halt: ActivityHalt.Postponed } => words.IsPostponed,
-        { Reshaping: var it } => string.Join(" ", new[]
+    private static string? Different(Activity of, AnnouncementWords words) =>
+        of switch
         {
-            it.IsResumed ? words.IsResumed : null,
-            it.HasOtherFormat ? words.Became(of.Format) : null,
-            it.IsMoved ? words.IsMoved : null,
-            it.HasOtherPlace ? words.HasOtherPlace : null,
-            it is { IsResumed: false, HasOtherFormat: false, IsMoved: false, HasOtherPlace: false } ? words.HasOtherSeats : null,
-        }.OfType<string>()),
-    };
+            { Reshaping: null } => null,
+            { Halt: ActivityHalt.Cancelled } => words.IsCancelled,
+            { Halt: ActivityHalt.Postponed } => words.IsPostponed,
+            { Reshaping: var it } => string.Join(
+                " ",
+                new[]
+                {
+                    it.IsResumed ? words.IsResumed : null,
+                    it.HasOtherFormat ? words.Became(of.Format) : null,
+                    it.IsMoved ? words.IsMoved : null,
+                    it.HasOtherPlace ? words.HasOtherPlace : null,
+                    it is { IsResumed: false, HasOtherFormat: false, IsMoved: false, HasOtherPlace: false }
+                        ? words.HasOtherSeats
+                        : null,
+                }.OfType<string>()
+            ),
+        };
 
     /// <summary>A course's start and end stay the same if a day between them moves.</summary>
     private static string? DaysOf(Activity of, AnnouncementWords words)
@@ -87,17 +105,19 @@ internal static partial class ActivityAnnouncement
         return string.Join("; ", days.Select(it => words.TimeOf(new(it.Starts, it.Ends, Period: null))));
     }
 
-    private static string? Place(ActivityFormat format, string? place, AnnouncementWords words) => format switch
-    {
-        ActivityFormat.Digital => words.Online,
-        ActivityFormat.Hybrid => place is null ? words.Both : words.Enumerate([place, words.Online]),
-        _ => place,
-    };
+    private static string? Place(ActivityFormat format, string? place, AnnouncementWords words) =>
+        format switch
+        {
+            ActivityFormat.Digital => words.Online,
+            ActivityFormat.Hybrid => place is null ? words.Both : words.Enumerate([place, words.Online]),
+            _ => place,
+        };
 
     /// <summary>One line of text, escaped for Markdown, that ends with a punctuation mark.</summary>
     private static string? Labelled(string label, string? text) =>
-        string.IsNullOrWhiteSpace(text) ? null : Spaces().Replace(text, " ").Trim() is var line && line[^1] is '.' or '!' or '?' ? Line($"{label}: {line}")
-            : Line($"{label}: {line}.");
+        string.IsNullOrWhiteSpace(text) ? null
+        : Spaces().Replace(text, " ").Trim() is var line && line[^1] is '.' or '!' or '?' ? Line($"{label}: {line}")
+        : Line($"{label}: {line}.");
 
     private static string Line(string text) => string.Join('\n', MarkdownInlines.Lines([new Words(text)]));
 

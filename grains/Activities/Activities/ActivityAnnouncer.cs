@@ -9,12 +9,20 @@ namespace NetworkBackend.Activities;
 
 /// <summary>Gathers what an activity asks of its announcement, and sends that as one command.</summary>
 internal sealed class ActivityAnnouncer(
-    IGrainFactory grains, IEventStore store, AgendaSourcesCopy agenda, AnnouncementLog log, TimeProvider clock)
-    : ISingleton
+    IGrainFactory grains,
+    IEventStore store,
+    AgendaSourcesCopy agenda,
+    AnnouncementLog log,
+    TimeProvider clock
+) : ISingleton
 {
     /// <summary>Delivers the message of a version, with the activity as it is now.</summary>
     public async Task Announce(
-        ActivityId id, IJournal<Activity, ActivityEvent> journal, long version, AnnounceActivity message)
+        ActivityId id,
+        IJournal<Activity, ActivityEvent> journal,
+        long version,
+        AnnounceActivity message
+    )
     {
         var activity = journal.Durable.State;
         var text = await TextOf(journal.Stream, activity, await DaysInDoubt(id, activity));

@@ -27,19 +27,32 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     public Activity Empty => Activity.None;
 
     public ImmutableArray<string> Tables { get; } =
-        ["activity_row", "activity_label", "activity_notice", "registration_notice", AttendanceRows.Table, "change", Deadlines.Table, SearchDocument.Table,
-            PictureUses.Table, FollowUpRows.Table, Mentions.Table, RemovedNetworks.Table];
+    [
+        "activity_row",
+        "activity_label",
+        "activity_notice",
+        "registration_notice",
+        AttendanceRows.Table,
+        "change",
+        Deadlines.Table,
+        SearchDocument.Table,
+        PictureUses.Table,
+        FollowUpRows.Table,
+        Mentions.Table,
+        RemovedNetworks.Table,
+    ];
 
-    public ImmutableArray<string> Writing { get; } = ["activity.proposed", "activity.changed", "activity.seats_planned", "activity.reshaped"];
+    public ImmutableArray<string> Writing { get; } =
+    ["activity.proposed", "activity.changed", "activity.seats_planned", "activity.reshaped"];
 
     /// <summary>The place and the times stay in the event log: whether a change moves the activity depends on them, also when events are replayed.</summary>
-    public EventTexts Texts { get; } = EventTexts.At(
-    [
-        .. NewActivityFields.All.ErasablePaths("facts"),
-        .. ShownSessionFields.All.ErasablePaths("facts.programme"),
-        .. ShownSessionFields.All.ErasablePaths("programme"),
-        "reason",
-    ]);
+    public EventTexts Texts { get; } =
+        EventTexts.At([
+            .. NewActivityFields.All.ErasablePaths("facts"),
+            .. ShownSessionFields.All.ErasablePaths("facts.programme"),
+            .. ShownSessionFields.All.ErasablePaths("programme"),
+            "reason",
+        ]);
 
     public int SnapshotForm => 6;
 
@@ -48,65 +61,66 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     /// <summary>A snapshot holds all registrations, so the interval grows with their number.</summary>
     public int EventsBetweenSnapshots(Activity state) => Math.Max(100, state.Seats.All.Count / 10);
 
-    public string Act(string id, ActivityEvent change) => change switch
-    {
-        ActivityProposed it => $"proposed the activity {id} for {it.Owner}",
-        ActivityChanged => $"changed the details of the activity {id}",
-        OrganisersInvited it => $"invited {Actor.And(it.Centres)} to co-organise the activity {id}",
-        OrganiserAccepted it => $"accepted for {it.Centre} to co-organise the activity {id}",
-        OrganiserDeclined it => $"declined for {it.Centre} to co-organise the activity {id}",
-        OrganiserWithdrew it => $"withdrew {it.Centre} as organiser of the activity {id}",
-        MembersInvited it => $"invited {Actor.And(it.Members)} to co-organise the activity {id} as partners",
-        MemberAnswered { Consent: ConsentState.Accepted } it => Act(id, new OrganiserAccepted(it.Member)),
-        MemberAnswered { Consent: ConsentState.Declined } it => Act(id, new OrganiserDeclined(it.Member)),
-        MemberAnswered it => $"withdrew {it.Member} as partner of the activity {id}",
-        ActivityNetworkRemoved it => $"removed the activity {id} from the network {it.Network}",
-        RemovalSeen => $"read why the activity {id} was removed from its network",
-        OrganisersTold it => $"told {Actor.And(it.Organisers)} of a change to the activity {id}",
-        OrganisationsNamed { Change: not null } it =>
-            $"told {Actor.And(it.Organisations)} of a change to the activity {id} in its house",
-        OrganisationsNamed it => $"named {Actor.And(it.Organisations)} as partner or host of the activity {id}",
-        MentionAnswered { Agrees: true } it => $"agreed for {it.Organisation} to be named by the activity {id}",
-        MentionAnswered it => $"declined for {it.Organisation} to be named by the activity {id}",
-        DatesOffered => $"offered dates for the activity {id}",
-        DatesAnswered it => $"answered for {it.Centre} about the dates of the activity {id}",
-        ActivityConfirmed => $"confirmed the activity {id}",
-        RegistrationOpened => $"opened the registration for the activity {id}",
-        RegistrationClosed => $"closed the registration for the activity {id}",
-        ActivityHeld => $"marked the activity {id} as held",
-        ActivityCounted => $"counted who came to the activity {id}",
-        ClosingOverruled { GoesOn: true } => $"let a day of the activity {id} take place in a closed house",
-        ClosingOverruled => $"let a closing apply again to a day of the activity {id}",
-        ScheduleLost => $"marked the time and place of the activity {id} as uncertain after a restore",
-        ScheduleConfirmed => $"entered the time and place of the activity {id} again",
-        ActivityReported => $"reported the activity {id}",
-        ActivityReshaped { To: ActivityShape.Postponed } => $"postponed the activity {id}",
-        ActivityReshaped { To: ActivityShape.Cancelled } => $"cancelled the activity {id}",
-        ActivityReshaped it => $"made the activity {id} {it.To.Word()}",
-        ActivityReasonCorrected => $"corrected the reason for the last change of the activity {id}",
-        ReshapingSeen it => $"saw for {it.Centre} that the format or schedule of the activity {id} has changed",
-        SeatsPlanned => $"changed the seats of the activity {id}",
-        SharesReleased => $"released the reserved shares of seats of the activity {id}",
-        Registered { Waits: true } it => $"put {it.Registration} on the waiting list of the activity {id}",
-        Registered it => $"registered {it.Registration} for the activity {id}",
-        SeatsChanged { Door: { } door, Changes: [var it] } =>
-            $"{(it.State == RegistrationState.Attended ? "recorded" : "took back")} the attendance of {it.Registration} at the activity {id}, with the link for the door that {door.MadeBy} made",
-        SeatsChanged { Changes: [var it] } => $"changed the registration {it.Registration} for the activity {id}",
-        SeatsChanged it => $"changed {it.Changes.Length} registrations for the activity {id}",
-        RegistrantsForgotten => $"erased the names of the participants of the activity {id}",
-        ActivityRedacted { Network: { } network } => $"read why the network {network} removed the activity {id}",
-        ActivityRedacted => $"erased earlier texts of the activity {id}",
-        ActivityMessageSent => $"sent a message to the participants of the activity {id}",
-        DoorLinkMade => $"made a link for the door of the activity {id}",
-        DoorLinkWithdrawn => $"withdrew the link for the door of the activity {id}",
-        PrivateLinkShown it => $"saw the private link of {it.Registration} for the activity {id}",
-        PrivateLinkReplaced it => $"replaced the private link of {it.Registration} for the activity {id}",
-        ScheduleChanged => $"changed what applies to the coming days of the activity {id}",
-        ParticipantsNotified it => $"notified {it.Registrations.Length} of the participants of the activity {id}",
-        ParticipantContacted => $"contacted a participant of the activity {id}",
-        RepeatsConverted => $"made the repeated sign-ups for the activity {id} registrations of their own",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, ActivityEvent change) =>
+        change switch
+        {
+            ActivityProposed it => $"proposed the activity {id} for {it.Owner}",
+            ActivityChanged => $"changed the details of the activity {id}",
+            OrganisersInvited it => $"invited {Actor.And(it.Centres)} to co-organise the activity {id}",
+            OrganiserAccepted it => $"accepted for {it.Centre} to co-organise the activity {id}",
+            OrganiserDeclined it => $"declined for {it.Centre} to co-organise the activity {id}",
+            OrganiserWithdrew it => $"withdrew {it.Centre} as organiser of the activity {id}",
+            MembersInvited it => $"invited {Actor.And(it.Members)} to co-organise the activity {id} as partners",
+            MemberAnswered { Consent: ConsentState.Accepted } it => Act(id, new OrganiserAccepted(it.Member)),
+            MemberAnswered { Consent: ConsentState.Declined } it => Act(id, new OrganiserDeclined(it.Member)),
+            MemberAnswered it => $"withdrew {it.Member} as partner of the activity {id}",
+            ActivityNetworkRemoved it => $"removed the activity {id} from the network {it.Network}",
+            RemovalSeen => $"read why the activity {id} was removed from its network",
+            OrganisersTold it => $"told {Actor.And(it.Organisers)} of a change to the activity {id}",
+            OrganisationsNamed { Change: not null } it =>
+                $"told {Actor.And(it.Organisations)} of a change to the activity {id} in its house",
+            OrganisationsNamed it => $"named {Actor.And(it.Organisations)} as partner or host of the activity {id}",
+            MentionAnswered { Agrees: true } it => $"agreed for {it.Organisation} to be named by the activity {id}",
+            MentionAnswered it => $"declined for {it.Organisation} to be named by the activity {id}",
+            DatesOffered => $"offered dates for the activity {id}",
+            DatesAnswered it => $"answered for {it.Centre} about the dates of the activity {id}",
+            ActivityConfirmed => $"confirmed the activity {id}",
+            RegistrationOpened => $"opened the registration for the activity {id}",
+            RegistrationClosed => $"closed the registration for the activity {id}",
+            ActivityHeld => $"marked the activity {id} as held",
+            ActivityCounted => $"counted who came to the activity {id}",
+            ClosingOverruled { GoesOn: true } => $"let a day of the activity {id} take place in a closed house",
+            ClosingOverruled => $"let a closing apply again to a day of the activity {id}",
+            ScheduleLost => $"marked the time and place of the activity {id} as uncertain after a restore",
+            ScheduleConfirmed => $"entered the time and place of the activity {id} again",
+            ActivityReported => $"reported the activity {id}",
+            ActivityReshaped { To: ActivityShape.Postponed } => $"postponed the activity {id}",
+            ActivityReshaped { To: ActivityShape.Cancelled } => $"cancelled the activity {id}",
+            ActivityReshaped it => $"made the activity {id} {it.To.Word()}",
+            ActivityReasonCorrected => $"corrected the reason for the last change of the activity {id}",
+            ReshapingSeen it => $"saw for {it.Centre} that the format or schedule of the activity {id} has changed",
+            SeatsPlanned => $"changed the seats of the activity {id}",
+            SharesReleased => $"released the reserved shares of seats of the activity {id}",
+            Registered { Waits: true } it => $"put {it.Registration} on the waiting list of the activity {id}",
+            Registered it => $"registered {it.Registration} for the activity {id}",
+            SeatsChanged { Door: { } door, Changes: [var it] } =>
+                $"{(it.State == RegistrationState.Attended ? "recorded" : "took back")} the attendance of {it.Registration} at the activity {id}, with the link for the door that {door.MadeBy} made",
+            SeatsChanged { Changes: [var it] } => $"changed the registration {it.Registration} for the activity {id}",
+            SeatsChanged it => $"changed {it.Changes.Length} registrations for the activity {id}",
+            RegistrantsForgotten => $"erased the names of the participants of the activity {id}",
+            ActivityRedacted { Network: { } network } => $"read why the network {network} removed the activity {id}",
+            ActivityRedacted => $"erased earlier texts of the activity {id}",
+            ActivityMessageSent => $"sent a message to the participants of the activity {id}",
+            DoorLinkMade => $"made a link for the door of the activity {id}",
+            DoorLinkWithdrawn => $"withdrew the link for the door of the activity {id}",
+            PrivateLinkShown it => $"saw the private link of {it.Registration} for the activity {id}",
+            PrivateLinkReplaced it => $"replaced the private link of {it.Registration} for the activity {id}",
+            ScheduleChanged => $"changed what applies to the coming days of the activity {id}",
+            ParticipantsNotified it => $"notified {it.Registrations.Length} of the participants of the activity {id}",
+            ParticipantContacted => $"contacted a participant of the activity {id}",
+            RepeatsConverted => $"made the repeated sign-ups for the activity {id} registrations of their own",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     /// <summary>If the current description is among the texts, because its correction came after the backup, a placeholder takes its place.</summary>
     public IEnumerable<ActivityEvent> ErasedAgain(RepeatedErasure<Activity, ActivityEvent> erased)
@@ -116,7 +130,9 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
         {
             facts = facts with
             {
-                Profile = ActivityProfileFields.All.Erase(profile) with { Title = ErasedTexts.Untitled }, Meeting = null, Welcome = null,
+                Profile = ActivityProfileFields.All.Erase(profile) with { Title = ErasedTexts.Untitled },
+                Meeting = null,
+                Welcome = null,
                 Programme = facts.Programme.RemoveAll(it => it.Title.Length == 0),
             };
             yield return new ActivityChanged(facts, now.Rules, erased.At);
@@ -124,38 +140,51 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
     }
 
     /// <summary>Whoever opens the meeting sees who attends, so only the activity itself gives its link out.</summary>
-    public ActivityEvent Shown(ActivityEvent change) => change switch
-    {
-        ActivityProposed it => it with { Facts = it.Facts with { Meeting = null } },
-        ActivityChanged it => it with { Facts = it.Facts with { Meeting = null } },
-        _ => change,
-    };
+    public ActivityEvent Shown(ActivityEvent change) =>
+        change switch
+        {
+            ActivityProposed it => it with { Facts = it.Facts with { Meeting = null } },
+            ActivityChanged it => it with { Facts = it.Facts with { Meeting = null } },
+            _ => change,
+        };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Activity, ActivityEvent> happened) => happened.Change switch
-    {
-        OrganiserDeclined it => happened.After.Parties.Append(it.Centre),
-        OrganiserWithdrew it => happened.After.Parties.Append(it.Centre),
-        Registered or SeatsChanged or DoorLinkMade or DoorLinkWithdrawn or PrivateLinkShown or PrivateLinkReplaced => happened.After.Organisers,
-        ParticipantsNotified or ParticipantContacted or RepeatsConverted => happened.After.Organisers,
-        MemberAnswered it => happened.After.Parties.Union([it.Member]),
-        ActivityNetworkRemoved or ActivityRedacted { Network: not null } => [happened.After.Owner],
-        _ => happened.After.Parties,
-    };
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Activity, ActivityEvent> happened) =>
+        happened.Change switch
+        {
+            OrganiserDeclined it => happened.After.Parties.Append(it.Centre),
+            OrganiserWithdrew it => happened.After.Parties.Append(it.Centre),
+            Registered
+            or SeatsChanged
+            or DoorLinkMade
+            or DoorLinkWithdrawn
+            or PrivateLinkShown
+            or PrivateLinkReplaced => happened.After.Organisers,
+            ParticipantsNotified or ParticipantContacted or RepeatsConverted => happened.After.Organisers,
+            MemberAnswered it => happened.After.Parties.Union([it.Member]),
+            ActivityNetworkRemoved or ActivityRedacted { Network: not null } => [happened.After.Owner],
+            _ => happened.After.Parties,
+        };
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Activity, ActivityEvent> happened) =>
-    [
-        .. ActivityRows.Of(happened),
-        .. ActivityRows.Notices(happened),
-        .. AttendanceRows.Of(happened),
-        .. happened.After.RemovalTasks().Rows(
-            $"activity/a:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
-        .. FollowUpRows.Of(happened),
-        .. ActivityNotices.Of(happened),
-        .. Change(happened),
-        .. PictureUses.Rows(Name, happened.Id, PictureOf(happened.Before), PictureOf(happened.After)),
-        .. SearchDocument.Rows($"activity/a:{happened.Id}", happened.Id, Sheet(happened.Before), Sheet(happened.After)),
-        .. Deadlines.Of($"activity/a:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
-    ];
+        [
+            .. ActivityRows.Of(happened),
+            .. ActivityRows.Notices(happened),
+            .. AttendanceRows.Of(happened),
+            .. happened
+                .After.RemovalTasks()
+                .Rows($"activity/a:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
+            .. FollowUpRows.Of(happened),
+            .. ActivityNotices.Of(happened),
+            .. Change(happened),
+            .. PictureUses.Rows(Name, happened.Id, PictureOf(happened.Before), PictureOf(happened.After)),
+            .. SearchDocument.Rows(
+                $"activity/a:{happened.Id}",
+                happened.Id,
+                Sheet(happened.Before),
+                Sheet(happened.After)
+            ),
+            .. Deadlines.Of($"activity/a:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
+        ];
 
     /// <summary>Sign-ups come by the thousand, and must not depend on other gateways.</summary>
     public bool WaitsForGateways(Caller by, ImmutableArray<ActivityEvent> changes)
@@ -168,24 +197,27 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
 
     public string? MessageFor(Activity before, Activity after) => ActivityOutbox.MessageFor(before, after);
 
-    private static SearchDocument? Sheet(Activity of) => !of.IsListed || of.Facts is not { Profile: var profile } ? null : new()
-    {
-        Kind = ThingKind.Activity,
-        Dated = of.Times.Starts,
-        Known = of.Created,
-        Texts = [new(profile.Language, null, profile.Title, string.Join(" · ", SearchedTexts(of.Facts)))],
-        Centres = [.. of.Centres],
-        Members = [.. of.MemberConsents.Members],
-        Networks = profile.Network is { } network ? [network] : [],
-        Topics = profile.Topics,
-        Tags = profile.Tags ?? [],
-    };
+    private static SearchDocument? Sheet(Activity of) =>
+        !of.IsListed || of.Facts is not { Profile: var profile }
+            ? null
+            : new()
+            {
+                Kind = ThingKind.Activity,
+                Dated = of.Times.Starts,
+                Known = of.Created,
+                Texts = [new(profile.Language, null, profile.Title, string.Join(" · ", SearchedTexts(of.Facts)))],
+                Centres = [.. of.Centres],
+                Members = [.. of.MemberConsents.Members],
+                Networks = profile.Network is { } network ? [network] : [],
+                Topics = profile.Topics,
+                Tags = profile.Tags ?? [],
+            };
 
     private static IEnumerable<string> SearchedTexts(ActivityFacts facts) =>
-    [
-        .. ActivityProfileFields.All.Searched(facts.Profile, ActivityProfileFields.Title),
-        .. facts.Programme.SelectMany(it => ShownSessionFields.All.Searched(it)),
-    ];
+        [
+            .. ActivityProfileFields.All.Searched(facts.Profile, ActivityProfileFields.Title),
+            .. facts.Programme.SelectMany(it => ShownSessionFields.All.Searched(it)),
+        ];
 
     /// <summary>The public change events: what the activity is, its state, and whether it is full. Never that somebody registered.</summary>
     private static IEnumerable<Statement> Change(AppliedEvent<Activity, ActivityEvent> it)
@@ -202,7 +234,12 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             ActivityHeld => "activity.held",
             ActivityReported => "activity.reported",
             ActivityReshaped => "activity.reshaped",
-            ActivityChanged or ActivityReasonCorrected or SeatsPlanned or SharesReleased or OrganiserAccepted or OrganiserWithdrew => "activity.changed",
+            ActivityChanged
+            or ActivityReasonCorrected
+            or SeatsPlanned
+            or SharesReleased
+            or OrganiserAccepted
+            or OrganiserWithdrew => "activity.changed",
             ScheduleChanged or RegistrationClosed => "activity.changed",
             MentionAnswered when it.Before.Revision != it.After.Revision => "activity.changed",
             ActivityCounted or ClosingOverruled or ScheduleLost or ScheduleConfirmed => "activity.changed",
@@ -210,7 +247,9 @@ internal sealed class ActivityDefinition : IAggregateDefinition<Activity, Activi
             _ when it.Before.State != it.After.State => "activity.changed",
             _ => null,
         };
-        return type is null || !it.After.IsListed ? [] : [PublicChanges.Of(type, "activity", it.Id, it.After.Revision, it.At)];
+        return type is null || !it.After.IsListed
+            ? []
+            : [PublicChanges.Of(type, "activity", it.Id, it.After.Revision, it.At)];
     }
 
     private static (PictureId?, PictureAudience) PictureOf(Activity activity) =>

@@ -61,8 +61,14 @@ internal abstract record ActivityEvent;
 /// <param name="At">The time of the proposal.</param>
 /// <param name="OfMember">True if the owner is a member organisation.</param>
 internal sealed record ActivityProposed(
-    OrganisationId Owner, ActivityFacts Facts, ActivityFormat Format, PlannedSeats Seats, SeatRules Rules, DateTimeOffset At,
-    bool? OfMember = null) : ActivityEvent;
+    OrganisationId Owner,
+    ActivityFacts Facts,
+    ActivityFormat Format,
+    PlannedSeats Seats,
+    SeatRules Rules,
+    DateTimeOffset At,
+    bool? OfMember = null
+) : ActivityEvent;
 
 /// <summary>The description was changed. The time can change here only until the activity is public.</summary>
 internal sealed record ActivityChanged(ActivityFacts Facts, SeatRules Rules, DateTimeOffset At) : ActivityEvent;
@@ -146,8 +152,14 @@ internal sealed record ActivityReported(DateTimeOffset At) : ActivityEvent;
 /// <param name="ReasonHash">The hash of the reason's text.</param>
 /// <param name="At">The time of the change.</param>
 internal sealed record ActivityReshaped(
-    ActivityShape To, ActivityFormat Format, PlannedTime Times, ImmutableArray<ShownSession> Programme, Unanswered Unanswered, string ReasonHash,
-    DateTimeOffset At) : ActivityEvent
+    ActivityShape To,
+    ActivityFormat Format,
+    PlannedTime Times,
+    ImmutableArray<ShownSession> Programme,
+    Unanswered Unanswered,
+    string ReasonHash,
+    DateTimeOffset At
+) : ActivityEvent
 {
     /// <summary>The organisers that get a task about it: all but the one that made the change. Null if there are none, or if only the seats changed.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -173,8 +185,12 @@ internal sealed record ActivityReshaped(
 /// <param name="At">The time of the change.</param>
 /// <param name="IsCorrection">True if only calendars need to know.</param>
 internal sealed record ScheduleChanged(
-    ImmutableArray<OrganisationId> Told, int Revision, int Sequence, DateTimeOffset At,
-    bool IsCorrection = false) : ActivityEvent
+    ImmutableArray<OrganisationId> Told,
+    int Revision,
+    int Sequence,
+    DateTimeOffset At,
+    bool IsCorrection = false
+) : ActivityEvent
 {
     /// <summary>True if people have to go somewhere else.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -183,8 +199,11 @@ internal sealed record ScheduleChanged(
 
 /// <summary>Something differs for these participants, who get an e-mail or a call.</summary>
 internal sealed record ParticipantsNotified(
-    ImmutableArray<RegistrationId> Registrations, ScheduleAspects Aspects, bool HasReason,
-    DateTimeOffset At) : ActivityEvent
+    ImmutableArray<RegistrationId> Registrations,
+    ScheduleAspects Aspects,
+    bool HasReason,
+    DateTimeOffset At
+) : ActivityEvent
 {
     /// <summary>The days that differ; null in events of releases before 0.7.0.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -219,8 +238,13 @@ internal sealed record SharesReleased : ActivityEvent;
 /// <param name="Waits">True if it is on the waiting list.</param>
 /// <param name="RepeatOf">The registration that the same person has already; null for everybody else.</param>
 internal sealed record Registered(
-    RegistrationId Registration, AttendanceMode Mode, int Party, OrganisationId? ShareOf, bool Waits,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RegistrationId? RepeatOf = null) : ActivityEvent
+    RegistrationId Registration,
+    AttendanceMode Mode,
+    int Party,
+    OrganisationId? ShareOf,
+    bool Waits,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] RegistrationId? RepeatOf = null
+) : ActivityEvent
 {
     /// <inheritdoc cref="Seating.Registration.IsConcealed"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -288,9 +312,17 @@ internal sealed record PrivateLinkReplaced(RegistrationId Registration) : Activi
 /// <param name="Party">The new number of people; null if it did not change.</param>
 /// <param name="Days">The days on which they were there, of an activity over several; null if they did not change.</param>
 internal sealed record SeatChange(
-    RegistrationId Registration, RegistrationState State, AttendanceMode Mode, SeatCause Cause, DateTimeOffset? OfferUntil, DateTimeOffset? ChooseUntil,
-    bool Goes = false, DateTimeOffset? Left = null, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Party = null,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DateOnly>? Days = null);
+    RegistrationId Registration,
+    RegistrationState State,
+    AttendanceMode Mode,
+    SeatCause Cause,
+    DateTimeOffset? OfferUntil,
+    DateTimeOffset? ChooseUntil,
+    bool Goes = false,
+    DateTimeOffset? Left = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Party = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] ImmutableArray<DateOnly>? Days = null
+);
 
 /// <summary>The times as instants, or the period if no dates are set.</summary>
 internal sealed record PlannedTime(DateTimeOffset? Starts, DateTimeOffset? Ends, string? Period);
@@ -325,9 +357,19 @@ internal sealed record ActivityFacts(ActivityProfile Profile, PlannedTime Times,
     public DateOnly? SignUpUntil { get; init; }
 
     public bool Equals(ActivityFacts? other) =>
-        other is not null && Profile == other.Profile && Times == other.Times && Programme.SequenceEqual(other.Programme)
+        other is not null
+        && Profile == other.Profile
+        && Times == other.Times
+        && Programme.SequenceEqual(other.Programme)
         && (Meeting, IsUnlisted, CertificateAfter, Welcome, MovedFrom, SignUpUntil)
-            == (other.Meeting, other.IsUnlisted, other.CertificateAfter, other.Welcome, other.MovedFrom, other.SignUpUntil);
+            == (
+                other.Meeting,
+                other.IsUnlisted,
+                other.CertificateAfter,
+                other.Welcome,
+                other.MovedFrom,
+                other.SignUpUntil
+            );
 
     public override int GetHashCode() => HashCode.Combine(Profile, Times, Programme.Length);
 }

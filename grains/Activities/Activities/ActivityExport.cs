@@ -5,12 +5,23 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Activities;
 
 /// <summary>The activities in exports. One without a title had it erased after the position: the change log has the correction.</summary>
-internal sealed class ActivityExport(HistoricalStates<Activity, ActivityEvent> activities, IEventStore store) : IExported<ActivityView>
+internal sealed class ActivityExport(HistoricalStates<Activity, ActivityEvent> activities, IEventStore store)
+    : IExported<ActivityView>
 {
-    public Task<ExportSlice<ActivityView>> Read(ExportRange range, CancellationToken cancellation) => activities.Slice(
-        range, it => it.IsListed && it.Facts is not { Profile.Title: "" },
-        async it => ActivityViews.Of(
-            new(it.Id), it.Then, it.Then.ReasonHash is { } reason
-                ? (await store.ReadTexts(it.Stream, [reason], cancellation)).GetValueOrDefault(reason)?.Body : null, Caller.Public),
-        _ => 0, cancellation);
+    public Task<ExportSlice<ActivityView>> Read(ExportRange range, CancellationToken cancellation) =>
+        activities.Slice(
+            range,
+            it => it.IsListed && it.Facts is not { Profile.Title: "" },
+            async it =>
+                ActivityViews.Of(
+                    new(it.Id),
+                    it.Then,
+                    it.Then.ReasonHash is { } reason
+                        ? (await store.ReadTexts(it.Stream, [reason], cancellation)).GetValueOrDefault(reason)?.Body
+                        : null,
+                    Caller.Public
+                ),
+            _ => 0,
+            cancellation
+        );
 }

@@ -7,16 +7,21 @@ namespace NetworkBackend.Activities;
 internal static class ActivityFiles
 {
     /// <summary>Renders the file on the thread pool, so that the calling grain can serve others meanwhile.</summary>
-    public static async Task<ActivityFile> Of(DocumentModel sheet, ActivityFileFormat format, CancellationToken cancellation)
+    public static async Task<ActivityFile> Of(
+        DocumentModel sheet,
+        ActivityFileFormat format,
+        CancellationToken cancellation
+    )
     {
         var content = await Task.Run(() => ExportFile.Of(sheet, Word(format)), cancellation);
         return new(format, ImmutableCollectionsMarshal.AsImmutableArray(content));
     }
 
-    private static ExportFormat Word(ActivityFileFormat format) => format switch
-    {
-        ActivityFileFormat.Markdown => ExportFormat.Markdown,
-        ActivityFileFormat.Html => ExportFormat.Html,
-        _ => ExportFormat.Docx,
-    };
+    private static ExportFormat Word(ActivityFileFormat format) =>
+        format switch
+        {
+            ActivityFileFormat.Markdown => ExportFormat.Markdown,
+            ActivityFileFormat.Html => ExportFormat.Html,
+            _ => ExportFormat.Docx,
+        };
 }

@@ -18,7 +18,10 @@ internal sealed partial class ActivityGrain
         }
 
         var closed = await GrainFactory.ClosedAmong(plan.Profile.Partners.Select(it => it.Id), by, cancellation);
-        plan = plan with { Profile = plan.Profile with { Partners = plan.Profile.Partners.RemoveAll(it => closed.Contains(it.Id)) } };
+        plan = plan with
+        {
+            Profile = plan.Profile with { Partners = plan.Profile.Partners.RemoveAll(it => closed.Contains(it.Id)) },
+        };
 
         if (plan.Profile.Network is { } network && !await GrainFactory.MayName(by, plan.Owner, [network], cancellation))
         {
@@ -26,8 +29,13 @@ internal sealed partial class ActivityGrain
         }
 
         // Pictures belong to a centre, which may have deleted it.
-        return plan.Profile.Picture is { Value.Length: > 0 } picture
+        return
+            plan.Profile.Picture is { Value.Length: > 0 } picture
             && (await GrainFactory.Picture(picture).Get(cancellation)).Value?.Owner != plan.Owner
-            ? plan with { Profile = plan.Profile with { Picture = null } } : plan;
+            ? plan with
+            {
+                Profile = plan.Profile with { Picture = null },
+            }
+            : plan;
     }
 }

@@ -13,13 +13,26 @@ namespace NetworkBackend.Activities;
 internal sealed partial class ActivityGrain
 {
     public Task<Outcome<ActivityView>> Change(
-        Command command, long? basedOn, ActivityChange change, CancellationToken cancellation) =>
+        Command command,
+        long? basedOn,
+        ActivityChange change,
+        CancellationToken cancellation
+    ) =>
         RecordEdit(
-            command, change, (it, edit, context, _) => it.Change(command.By, basedOn, edit, context, Clock.Now()),
-            AppendExtras.None, cancellation);
+            command,
+            change,
+            (it, edit, context, _) => it.Change(command.By, basedOn, edit, context, Clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
 
     public async Task<Outcome<ActivityView>> Save(
-        Command command, long? basedOn, ActivityChange change, ShapeChange shape, CancellationToken cancellation)
+        Command command,
+        long? basedOn,
+        ActivityChange change,
+        ShapeChange shape,
+        CancellationToken cancellation
+    )
     {
         var (written, refusal) = NormalisedText.Of(shape.Reason);
         if (written is null)
@@ -37,7 +50,11 @@ internal sealed partial class ActivityGrain
         return await saved.Then(async it => it with { Told = await AffectedIn(recorded, cancellation) });
 
         Decision<ActivityEvent> Decide(
-            Activity activity, ActivityChange edit, ActivityContext context, CommandChecks checks)
+            Activity activity,
+            ActivityChange edit,
+            ActivityContext context,
+            CommandChecks checks
+        )
         {
             var decision = activity.Save(command.By, basedOn, edit, shape, reason.Hash, context, Clock.Now());
             recorded = checks.Apply(activity, decision, Clock.Now()).Events;
@@ -47,12 +64,22 @@ internal sealed partial class ActivityGrain
 
     /// <summary>Looks up what an edit names, and records it with its invitations, picture and erasure.</summary>
     private async Task<Outcome<ActivityView>> RecordEdit(
-        Command command, ActivityChange change,
+        Command command,
+        ActivityChange change,
         Func<Activity, ActivityChange, ActivityContext, CommandChecks, Decision<ActivityEvent>> decide,
-        AppendExtras extras, CancellationToken cancellation)
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
-        if (await Missing(
-            command.By, change.Fields?.Picture ?? change.Profile?.Picture, change.Fields?.Offering ?? change.Profile?.Offering, cancellation) is { } missing)
+        if (
+            await Missing(
+                command.By,
+                change.Fields?.Picture ?? change.Profile?.Picture,
+                change.Fields?.Offering ?? change.Profile?.Offering,
+                cancellation
+            ) is
+            { } missing
+        )
         {
             return missing;
         }
@@ -62,11 +89,20 @@ internal sealed partial class ActivityGrain
         {
             change = change with
             {
-                Profile = profile with { Picture = PictureOf(profile.Picture ?? now?.Picture), Questions = profile.QuestionsAfter(now?.Questions) },
+                Profile = profile with
+                {
+                    Picture = PictureOf(profile.Picture ?? now?.Picture),
+                    Questions = profile.QuestionsAfter(now?.Questions),
+                },
             };
         }
 
-        var context = await ContextFor(change.ProfileFrom(now), change.Organisers ?? [], change.Programme ?? [], cancellation);
+        var context = await ContextFor(
+            change.ProfileFrom(now),
+            change.Organisers ?? [],
+            change.Programme ?? [],
+            cancellation
+        );
         var partners = (change.ProfileFrom(now)?.Partners ?? []).Select(it => it.Id);
         var checks = await ChecksFor(command.By, [.. change.Organisers ?? [], .. partners], cancellation);
         checks = checks with { IsPlaceCorrection = change.IsPlaceCorrection };
@@ -90,22 +126,37 @@ internal sealed partial class ActivityGrain
     }
 
     private async Task<ActivityContext> ContextFor(
-        ActivityProfile? profile, IReadOnlyCollection<OrganisationId> centres, IReadOnlyCollection<ProgrammeSession> programme, CancellationToken cancellation)
+        ActivityProfile? profile,
+        IReadOnlyCollection<OrganisationId> centres,
+        IReadOnlyCollection<ProgrammeSession> programme,
+        CancellationToken cancellation
+    )
     {
-        OrganisationId[] named = [
-            .. (profile?.Partners ?? []).Select(it => it.Id).Concat(
-                programme.SelectMany(it => it.Speakers).Select(it => it.Organisation).OfType<OrganisationId>()).Distinct()];
+        OrganisationId[] named =
+        [
+            .. (profile?.Partners ?? [])
+                .Select(it => it.Id)
+                .Concat(programme.SelectMany(it => it.Speakers).Select(it => it.Organisation).OfType<OrganisationId>())
+                .Distinct(),
+        ];
         return new(
             centres.Count == 0 ? [] : await GrainFactory.CentreQueries.Missing([.. centres.Distinct()], cancellation),
             named.Length == 0 ? [] : await GrainFactory.MemberQueries.Missing([.. named], cancellation),
-            profile?.Network is not { } network || (await GrainFactory.NetworkQueries.Missing([network], cancellation)).IsEmpty);
+            profile?.Network is not { } network
+                || (await GrainFactory.NetworkQueries.Missing([network], cancellation)).IsEmpty
+        );
     }
 
     /// <summary>An empty id removes the picture.</summary>
     private static PictureId? PictureOf(PictureId? picture) => picture is { Value.Length: > 0 } ? picture : null;
 
     /// <summary>Says which new picture or offering does not exist, or is not for the caller.</summary>
-    private async Task<Refusal?> Missing(Caller by, PictureId? picture, OfferingId? offering, CancellationToken cancellation)
+    private async Task<Refusal?> Missing(
+        Caller by,
+        PictureId? picture,
+        OfferingId? offering,
+        CancellationToken cancellation
+    )
     {
         if (PictureOf(picture) is { } pictureId && pictureId != Journal.Durable.State.Facts?.Profile.Picture)
         {

@@ -9,14 +9,22 @@ namespace NetworkBackend.Activities;
 
 internal sealed partial class ActivityGrain
 {
-    public async Task<Outcome<NetworkRemoval>> RemoveNetwork(Command command, NetworkRemoval removal, CancellationToken cancellation)
+    public async Task<Outcome<NetworkRemoval>> RemoveNetwork(
+        Command command,
+        NetworkRemoval removal,
+        CancellationToken cancellation
+    )
     {
         return await GrainFactory.RemoveFromNetwork(command.By, removal, _ => Remove(), cancellation);
 
         async Task<Outcome<Versioned<Activity>>> Remove()
         {
             var outcome = await Record(
-                command, it => it.RemoveNetwork(removal, Clock.Now()), AppendExtras.None, cancellation);
+                command,
+                it => it.RemoveNetwork(removal, Clock.Now()),
+                AppendExtras.None,
+                cancellation
+            );
             await DispatchSoon(outcome, cancellation);
             return outcome;
         }
@@ -26,8 +34,11 @@ internal sealed partial class ActivityGrain
     {
         ImmutableArray<string> hashes = [.. await RemovalReasons(network, cancellation)];
         var outcome = await Record(
-            command, it => it.AcknowledgeRemoval(command.By, network, hashes),
-            ErasedTexts.Of(Journal.Stream, hashes), cancellation);
+            command,
+            it => it.AcknowledgeRemoval(command.By, network, hashes),
+            ErasedTexts.Of(Journal.Stream, hashes),
+            cancellation
+        );
         return outcome.Refusal;
     }
 
@@ -58,7 +69,8 @@ internal sealed partial class ActivityGrain
         List<string> hashes = [];
         await foreach (var (recorded, after) in Journal.History(cancellation))
         {
-            var isMeant = recorded.Type == "activity.network_removed"
+            var isMeant =
+                recorded.Type == "activity.network_removed"
                 && (network is null || after.Removals[^1].Network == network);
             if (isMeant && EventTexts.HashOf(recorded.Payload) is { } hash)
             {

@@ -10,7 +10,11 @@ namespace NetworkBackend.Activities;
 internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<ShapeOutcome>> PreviewSave(
-        Caller by, ActivityChange change, ShapeChange? shape, CancellationToken cancellation)
+        Caller by,
+        ActivityChange change,
+        ShapeChange? shape,
+        CancellationToken cancellation
+    )
     {
         ForgetIfUnknown();
         var checks = await ChecksFor(by, [], cancellation) with { IsPlaceCorrection = change.IsPlaceCorrection };
@@ -30,13 +34,20 @@ internal sealed partial class ActivityGrain
     }
 
     public async Task<ImmutableArray<AffectedParticipant>> AffectedBy(
-        Caller by, ActivityChange change, CancellationToken cancellation) =>
-        (await PreviewSave(by, change, shape: null, cancellation)).Value?.Affected ?? [];
+        Caller by,
+        ActivityChange change,
+        CancellationToken cancellation
+    ) => (await PreviewSave(by, change, shape: null, cancellation)).Value?.Affected ?? [];
 
     public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
     {
         var surroundings = await CurrentSurroundings(cancellation);
-        var outcome = await Record(command, it => it.Follow(change, surroundings, Clock.Now()), AppendExtras.Silent, cancellation);
+        var outcome = await Record(
+            command,
+            it => it.Follow(change, surroundings, Clock.Now()),
+            AppendExtras.Silent,
+            cancellation
+        );
         await DispatchSoon(outcome, cancellation);
     }
 
@@ -51,19 +62,22 @@ internal sealed partial class ActivityGrain
     }
 
     private async Task<ImmutableArray<AffectedParticipant>> AffectedIn(
-        ImmutableArray<ActivityEvent> events, CancellationToken cancellation)
+        ImmutableArray<ActivityEvent> events,
+        CancellationToken cancellation
+    )
     {
         var notices = events.OfType<ParticipantsNotified>().ToArray();
         HashSet<RegistrationId> withEmail = notices.Length == 0 ? [] : [.. await followUps.WithEmail(Id, cancellation)];
         return
         [
             .. from notice in notices
-               from id in notice.Registrations
-               select new AffectedParticipant(id, notice.Aspects) { HasEmail = withEmail.Contains(id) },
+            from id in notice.Registrations
+            select new AffectedParticipant(id, notice.Aspects) { HasEmail = withEmail.Contains(id) },
         ];
     }
 
-    private async Task<Surroundings> CurrentSurroundings(CancellationToken cancellation) => (await agenda.Current(cancellation)).Surroundings;
+    private async Task<Surroundings> CurrentSurroundings(CancellationToken cancellation) =>
+        (await agenda.Current(cancellation)).Surroundings;
 
     /// <summary>Refuses a newly named house that does not exist.</summary>
     private async Task<Refusal?> MissingHouse(Location? location, CancellationToken cancellation)
@@ -74,7 +88,9 @@ internal sealed partial class ActivityGrain
         }
 
         var surroundings = await CurrentSurroundings(cancellation);
-        return location.Centre is { } centre && surroundings.House(centre) is not null ? null : ActivityRefusals.NoSuchHouse;
+        return location.Centre is { } centre && surroundings.House(centre) is not null
+            ? null
+            : ActivityRefusals.NoSuchHouse;
     }
 
     /// <summary>If this call is lost, the mailer's next round sends it.</summary>

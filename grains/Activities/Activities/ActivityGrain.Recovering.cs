@@ -14,7 +14,12 @@ internal sealed partial class ActivityGrain
     public async Task ExtendOffer(MailedOffer offer, CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"{Id}:mailed:{offer.Registration}@{offer.Until.UtcTicks}", "");
-        var outcome = await Record(command, it => it.ExtendOffer(offer, Clock.Now()), AppendExtras.Silent, cancellation);
+        var outcome = await Record(
+            command,
+            it => it.ExtendOffer(offer, Clock.Now()),
+            AppendExtras.Silent,
+            cancellation
+        );
         if (!outcome.Succeeded)
         {
             throw StorageException.Contended();
@@ -36,8 +41,11 @@ internal sealed partial class ActivityGrain
         {
             var decision = activity.RenewAnswers(resumed, renewed, Clock.Now());
             var changes = decision.Events.OfType<SeatsChanged>().SelectMany(it => it.Changes).ToArray();
-            var marks = changes.Select(it => Statement.Of(
-                $"UPDATE registrant SET renewed_until = {it.OfferUntil ?? it.ChooseUntil} WHERE registration = {it.Registration.Value}"));
+            var marks = changes.Select(it =>
+                Statement.Of(
+                    $"UPDATE registrant SET renewed_until = {it.OfferUntil ?? it.ChooseUntil} WHERE registration = {it.Registration.Value}"
+                )
+            );
 
             // Other changes of a seat send their own notice.
             var asked = changes.Where(it => it.State != RegistrationState.Offered || it.Cause == SeatCause.Reshaped);

@@ -12,21 +12,42 @@ internal sealed partial class ActivityGrain
 {
     public async Task<Outcome<ActivityView>> Redact(Command command, string reason, CancellationToken cancellation) =>
         await EraseEarlier(
-        command, await ChecksFor(command.By, [], cancellation),
-        it => (it.ForOrganisers(command.By) ?? CommandTextFields.RedactionReason.Check(reason)) is { } refusal ? refusal : Decision.AlreadySo,
-        reason, cancellation);
+            command,
+            await ChecksFor(command.By, [], cancellation),
+            it =>
+                (it.ForOrganisers(command.By) ?? CommandTextFields.RedactionReason.Check(reason)) is { } refusal
+                    ? refusal
+                    : Decision.AlreadySo,
+            reason,
+            cancellation
+        );
 
     private async Task<Outcome<ActivityView>> EraseEarlier(
-        Command command, CommandChecks checks, Func<Activity, Decision<ActivityEvent>> decide, string reason,
-        CancellationToken cancellation, params ImmutableArray<StoredText> newTexts)
+        Command command,
+        CommandChecks checks,
+        Func<Activity, Decision<ActivityEvent>> decide,
+        string reason,
+        CancellationToken cancellation,
+        params ImmutableArray<StoredText> newTexts
+    )
     {
         var outcome = await RecordAndErase(
-            command, it => checks.Apply(it, decide(it), Clock.Now()), Plan, it => it.Revision, cancellation);
+            command,
+            it => checks.Apply(it, decide(it), Clock.Now()),
+            Plan,
+            it => it.Revision,
+            cancellation
+        );
         return await Shown(outcome, command.By, cancellation);
 
         async Task<ErasurePlan<ActivityEvent>> Plan(Activity before, ImmutableArray<ActivityEvent> events)
         {
-            var replaced = await ErasedTexts.Replaced(Journal, events, it => it is ActivityProposed or ActivityChanged, cancellation);
+            var replaced = await ErasedTexts.Replaced(
+                Journal,
+                events,
+                it => it is ActivityProposed or ActivityChanged,
+                cancellation
+            );
             replaced = before.Removals.IsEmpty
                 ? replaced
                 : [.. replaced.Union(await RemovalReasons(network: null, cancellation))];
@@ -38,8 +59,14 @@ internal sealed partial class ActivityGrain
 
             // Earlier releases erased descriptions and left them in the announcement, so that is always looked at.
             return new(
-                replaced.IsEmpty && loose.IsEmpty && !await outbox.HasEarlierTexts(Id, before) ? Decision.AlreadySo : new ActivityRedacted(replaced, reason),
-                extras with { Personal = [.. extras.Personal, .. loose.Keys.Select(DeleteUnlessQueued)] });
+                replaced.IsEmpty && loose.IsEmpty && !await outbox.HasEarlierTexts(Id, before)
+                    ? Decision.AlreadySo
+                    : new ActivityRedacted(replaced, reason),
+                extras with
+                {
+                    Personal = [.. extras.Personal, .. loose.Keys.Select(DeleteUnlessQueued)],
+                }
+            );
         }
     }
 
@@ -51,17 +78,27 @@ internal sealed partial class ActivityGrain
     }
 
     /// <summary>A message that is still to be sent stays: it may say that people must not come.</summary>
-    private Statement DeleteUnlessQueued(string hash) => Statement.Of($"""
-        DELETE FROM content WHERE stream = {Journal.Stream} AND hash = {hash}
-          AND NOT EXISTS (
-            SELECT 1 FROM mail m JOIN registrant r ON r.registration = m.recipient
-            WHERE r.activity = {Id.Value} AND m.type = {ParticipantMail.MessageWith(hash)} AND m.next IS NOT NULL)
-        """) with { Erases = true, ErasesText = it => it == hash };
+    private Statement DeleteUnlessQueued(string hash) =>
+        Statement.Of(
+            $"""
+            DELETE FROM content WHERE stream = {Journal.Stream} AND hash = {hash}
+              AND NOT EXISTS (
+                SELECT 1 FROM mail m JOIN registrant r ON r.registration = m.recipient
+                WHERE r.activity = {Id.Value} AND m.type = {ParticipantMail.MessageWith(hash)} AND m.next IS NOT NULL)
+            """
+        ) with
+        {
+            Erases = true,
+            ErasesText = it => it == hash,
+        };
 
     /// <summary>The hashes of the texts that are no part of a description.</summary>
-    private async Task<(HashSet<string> Reasons, HashSet<string> Messages)> ReasonsAndMessages(CancellationToken cancellation)
+    private async Task<(HashSet<string> Reasons, HashSet<string> Messages)> ReasonsAndMessages(
+        CancellationToken cancellation
+    )
     {
-        HashSet<string> reasons = [], messages = [];
+        HashSet<string> reasons = [],
+            messages = [];
         await foreach (var (recorded, after) in Journal.History(cancellation))
         {
             if (EventJson<ActivityEvent>.Read(recorded.Type, recorded.Payload) is ActivityMessageSent sent)

@@ -18,15 +18,28 @@ internal sealed partial class ActivityGrain
         }
 
         var message = WrittenText.Of("", written.Text.Trim());
-        AppendExtras extras = new([message], ParticipantMail.Tell(With(RegistrationState.Registered, RegistrationState.Attended),
-            ParticipantMail.MessageWith(message.Hash), Clock.Now()));
+        AppendExtras extras = new(
+            [message],
+            ParticipantMail.Tell(
+                With(RegistrationState.Registered, RegistrationState.Attended),
+                ParticipantMail.MessageWith(message.Hash),
+                Clock.Now()
+            )
+        );
         var outcome = await RecordChecked(
-            command, await ChecksFor(command.By, [], cancellation),
-            it => it.SendMessage(command.By, message.Body, message.Hash, Clock.Now()).Unless(CommandTextFields.Message.Check(text)),
-            extras, cancellation);
+            command,
+            await ChecksFor(command.By, [], cancellation),
+            it =>
+                it.SendMessage(command.By, message.Body, message.Hash, Clock.Now())
+                    .Unless(CommandTextFields.Message.Check(text)),
+            extras,
+            cancellation
+        );
         return await Shown(outcome, command.By, cancellation);
     }
 
     private IEnumerable<RegistrationId> With(params RegistrationState[] states) =>
-        Journal.Durable.State.Seats.All.Values.Where(it => it.TakesPart && states.Contains(it.State)).Select(it => it.Id);
+        Journal
+            .Durable.State.Seats.All.Values.Where(it => it.TakesPart && states.Contains(it.State))
+            .Select(it => it.Id);
 }

@@ -17,9 +17,14 @@ namespace NetworkBackend.Activities;
 /// <summary>Reentrant, so that registrations that arrive during a commit join the next one. Each decision is one synchronous step on immutable state.</summary>
 [GrainType("activity"), Reentrant]
 internal sealed partial class ActivityGrain(
-    IJournal<Activity, ActivityEvent> journal, IEventStore store, Registrants registrants, ActivityOutbox outbox,
-    AgendaSourcesCopy agenda, FollowUpRows followUps, TimeProvider clock)
-    : ScheduledGrain<Activity, ActivityEvent>(journal, clock), IActivityGrain
+    IJournal<Activity, ActivityEvent> journal,
+    IEventStore store,
+    Registrants registrants,
+    ActivityOutbox outbox,
+    AgendaSourcesCopy agenda,
+    FollowUpRows followUps,
+    TimeProvider clock
+) : ScheduledGrain<Activity, ActivityEvent>(journal, clock), IActivityGrain
 {
     private StoredText? _reason;
 
@@ -27,7 +32,11 @@ internal sealed partial class ActivityGrain(
 
     protected override DateTimeOffset? NextDue => Journal.Durable.State.NextDue;
 
-    public async Task<Outcome<ActivityView>> Propose(Command command, NewActivity activity, CancellationToken cancellation)
+    public async Task<Outcome<ActivityView>> Propose(
+        Command command,
+        NewActivity activity,
+        CancellationToken cancellation
+    )
     {
         if (await Missing(command.By, activity.Profile.Picture, activity.Profile.Offering, cancellation) is { } missing)
         {
@@ -36,16 +45,39 @@ internal sealed partial class ActivityGrain(
 
         activity = activity with
         {
-            Profile = activity.Profile with { Picture = PictureOf(activity.Profile.Picture), Questions = activity.Profile.QuestionsAfter(null) },
+            Profile = activity.Profile with
+            {
+                Picture = PictureOf(activity.Profile.Picture),
+                Questions = activity.Profile.QuestionsAfter(null),
+            },
         };
-        var context = await ContextFor(activity.Profile, [.. activity.Organisers, activity.Owner], activity.Programme, cancellation);
+        var context = await ContextFor(
+            activity.Profile,
+            [.. activity.Organisers, activity.Owner],
+            activity.Programme,
+            cancellation
+        );
         var members = await GrainFactory.MembersAmong([activity.Owner, .. activity.InviteMembers], cancellation);
-        context = context with { NotCentres = context.NotCentres.RemoveAll(it => it == activity.Owner && members.Contains(it)) };
+        context = context with
+        {
+            NotCentres = context.NotCentres.RemoveAll(it => it == activity.Owner && members.Contains(it)),
+        };
         context = context with { IsOfMember = members.Contains(activity.Owner) };
         var open = await GrainFactory.NetworkQueries.OpenTo(activity.Owner, cancellation);
-        var alt = await AltTextChange.Find(GrainFactory, command.By, activity.Profile.Picture, activity.PictureAlt, cancellation);
+        var alt = await AltTextChange.Find(
+            GrainFactory,
+            command.By,
+            activity.Profile.Picture,
+            activity.PictureAlt,
+            cancellation
+        );
         var noHouse = await MissingHouse(activity.Profile.Location, cancellation);
-        OrganisationId[] named = [activity.Owner, .. activity.Organisers, .. activity.Profile.Partners.Select(it => it.Id)];
+        OrganisationId[] named =
+        [
+            activity.Owner,
+            .. activity.Organisers,
+            .. activity.Profile.Partners.Select(it => it.Id),
+        ];
         var checks = await ChecksFor(command.By, named, cancellation) with { OpenNetworks = open };
         var outcome = await Organise(command, checks, Decide, cancellation);
         await alt.Announce(outcome.Succeeded);
@@ -76,34 +108,63 @@ internal sealed partial class ActivityGrain(
             return hidden;
         }
 
-        var reasons = it.Shapes.IsEmpty ? ImmutableDictionary<string, StoredText>.Empty
-            : await store.ReadTexts(Journal.Stream, [.. it.Shapes.Select(shape => shape.ReasonHash).Distinct()], cancellation);
+        var reasons = it.Shapes.IsEmpty
+            ? ImmutableDictionary<string, StoredText>.Empty
+            : await store.ReadTexts(
+                Journal.Stream,
+                [.. it.Shapes.Select(shape => shape.ReasonHash).Distinct()],
+                cancellation
+            );
         return new ActivityAccount(
             ActivityViews.Of(Id, it, await Reason(it, cancellation), by),
-            [.. it.Shapes.Select(shape => new PastShape(shape.To, shape.At, reasons.GetValueOrDefault(shape.ReasonHash)?.Body))]);
+            [
+                .. it.Shapes.Select(shape => new PastShape(
+                    shape.To,
+                    shape.At,
+                    reasons.GetValueOrDefault(shape.ReasonHash)?.Body
+                )),
+            ]
+        );
     }
 
     public Task<Outcome<ActivityView>> Accept(Command command, OrganisationId centre, CancellationToken cancellation) =>
         Answer(command, centre, agrees: true, cancellation);
 
-    public Task<Outcome<ActivityView>> Acknowledge(Command command, OrganisationId centre, long revision, CancellationToken cancellation) =>
-        Organise(command, it => it.Acknowledge(command.By, centre, revision), cancellation);
+    public Task<Outcome<ActivityView>> Acknowledge(
+        Command command,
+        OrganisationId centre,
+        long revision,
+        CancellationToken cancellation
+    ) => Organise(command, it => it.Acknowledge(command.By, centre, revision), cancellation);
 
     public Task<Outcome<ActivityView>> AddDate(Command command, ActivityTime time, CancellationToken cancellation) =>
         Organise(command, it => it.AddDate(command.By, time), cancellation);
 
-    public Task<Outcome<ActivityView>> ChooseDate(Command command, DateTimeOffset starts, CancellationToken cancellation) =>
-        Organise(command, it => it.ChooseDate(command.By, starts, Clock.Now()), cancellation);
+    public Task<Outcome<ActivityView>> ChooseDate(
+        Command command,
+        DateTimeOffset starts,
+        CancellationToken cancellation
+    ) => Organise(command, it => it.ChooseDate(command.By, starts, Clock.Now()), cancellation);
 
     public Task<Outcome<ActivityView>> AnswerDates(
-        Command command, OrganisationId centre, ImmutableArray<DateTimeOffset> suiting, CancellationToken cancellation) =>
-        Organise(command, it => it.AnswerDates(command.By, centre, suiting), cancellation);
+        Command command,
+        OrganisationId centre,
+        ImmutableArray<DateTimeOffset> suiting,
+        CancellationToken cancellation
+    ) => Organise(command, it => it.AnswerDates(command.By, centre, suiting), cancellation);
 
     public Task<Outcome<ActivityView>> Leave(Command command, OrganisationId centre, CancellationToken cancellation) =>
         Answer(command, centre, agrees: false, cancellation);
 
-    public async Task<Refusal?> AnswerMention(Command command, OrganisationId organisation, bool agrees, CancellationToken cancellation) =>
-        (await Organise(command, it => it.AnswerMention(command.By, organisation, agrees, Clock.Now()), cancellation)).Refusal;
+    public async Task<Refusal?> AnswerMention(
+        Command command,
+        OrganisationId organisation,
+        bool agrees,
+        CancellationToken cancellation
+    ) =>
+        (
+            await Organise(command, it => it.AnswerMention(command.By, organisation, agrees, Clock.Now()), cancellation)
+        ).Refusal;
 
     public Task<Outcome<ActivityView>> Confirm(Command command, long? basedOn, CancellationToken cancellation) =>
         Organise(command, it => it.Confirm(command.By, basedOn, Clock.Now()), cancellation);
@@ -114,26 +175,54 @@ internal sealed partial class ActivityGrain(
     public Task<Outcome<ActivityView>> Open(Command command, long? basedOn, CancellationToken cancellation) =>
         Organise(command, it => it.Open(command.By, basedOn, Clock.Now()), cancellation);
 
-    public async Task<Outcome<ActivityView>> GoOn(Command command, DateOnly day, bool goesOn, CancellationToken cancellation)
+    public async Task<Outcome<ActivityView>> GoOn(
+        Command command,
+        DateOnly day,
+        bool goesOn,
+        CancellationToken cancellation
+    )
     {
         var checks = await ChecksFor(command.By, [], cancellation);
         return await Organise(
-            command, checks, it => it.GoOn(command.By, day, goesOn, checks.Surroundings, Clock.Now()), cancellation);
+            command,
+            checks,
+            it => it.GoOn(command.By, day, goesOn, checks.Surroundings, Clock.Now()),
+            cancellation
+        );
     }
 
     public Task<Outcome<ActivityView>> Hold(Command command, long? basedOn, CancellationToken cancellation) =>
         Organise(command, it => it.Hold(command.By, basedOn, Clock.Now()), cancellation);
 
-    public Task<Outcome<ActivityView>> HoldCounted(Command command, long? basedOn, HeadCount counted, CancellationToken cancellation) =>
-        Organise(command, it => it.Hold(command.By, basedOn, Clock.Now(), counted), cancellation);
+    public Task<Outcome<ActivityView>> HoldCounted(
+        Command command,
+        long? basedOn,
+        HeadCount counted,
+        CancellationToken cancellation
+    ) => Organise(command, it => it.Hold(command.By, basedOn, Clock.Now(), counted), cancellation);
 
-    public Task<Outcome<ActivityView>> HoldAndAsk(Command command, long? basedOn, HeadCount? counted, CancellationToken cancellation) =>
-        Organise(command, it => it.Hold(command.By, basedOn, Clock.Now(), counted, asksParticipants: true), cancellation);
+    public Task<Outcome<ActivityView>> HoldAndAsk(
+        Command command,
+        long? basedOn,
+        HeadCount? counted,
+        CancellationToken cancellation
+    ) =>
+        Organise(
+            command,
+            it => it.Hold(command.By, basedOn, Clock.Now(), counted, asksParticipants: true),
+            cancellation
+        );
 
     public Task<Outcome<ActivityView>> Report(Command command, long? basedOn, CancellationToken cancellation) =>
         Organise(command, it => it.Report(command.By, basedOn, Clock.Now()), cancellation);
 
-    public async Task<Outcome<ShapeOutcome>> Reshape(Command command, long? basedOn, ShapeChange change, bool isDryRun, CancellationToken cancellation)
+    public async Task<Outcome<ShapeOutcome>> Reshape(
+        Command command,
+        long? basedOn,
+        ShapeChange change,
+        bool isDryRun,
+        CancellationToken cancellation
+    )
     {
         var (written, refusal) = NormalisedText.Of(change.Reason);
         if (written is null)
@@ -158,14 +247,27 @@ internal sealed partial class ActivityGrain(
             return preview with { Affected = await AffectedIn(decision.Events, cancellation) };
         }
 
-        var outcome = await RecordChecked(command, checks, Decide, AppendExtras.None with { Texts = [reason] }, cancellation);
+        var outcome = await RecordChecked(
+            command,
+            checks,
+            Decide,
+            AppendExtras.None with
+            {
+                Texts = [reason],
+            },
+            cancellation
+        );
         await DispatchSoon(outcome, cancellation);
-        return outcome.Select(it => Outcome(outcome.Replayed ? it.State : was, it.State, reason.Body, command.By, false));
+        return outcome.Select(it =>
+            Outcome(outcome.Replayed ? it.State : was, it.State, reason.Body, command.By, false)
+        );
 
         Decision<ActivityEvent> Decide(Activity activity)
         {
             was = activity;
-            return activity.Reshape(command.By, basedOn, change, reason.Hash, Clock.Now(), checks.Surroundings).Unless(noHouse);
+            return activity
+                .Reshape(command.By, basedOn, change, reason.Hash, Clock.Now(), checks.Surroundings)
+                .Unless(noHouse);
         }
     }
 
@@ -180,8 +282,11 @@ internal sealed partial class ActivityGrain(
 
         // A change since the check can have moved a deadline. Then the next call handles it.
         await Record(
-            command, it => it.Due(now) is var due && RegistrantErasure.Of(due).IsSameAs(erased) ? due : Decision.AlreadySo,
-            new([], [.. erased.Statements(Id), .. messages], true), cancellation);
+            command,
+            it => it.Due(now) is var due && RegistrantErasure.Of(due).IsSameAs(erased) ? due : Decision.AlreadySo,
+            new([], [.. erased.Statements(Id), .. messages], true),
+            cancellation
+        );
     }
 
     /// <summary>Also releases the seats of people who were erased since the last call: their erasure sets a deadline of the activity.</summary>
@@ -195,10 +300,16 @@ internal sealed partial class ActivityGrain(
 
         // First the registrations, then the people: whoever registers meanwhile is in neither list.
         var (activity, version) = Journal.Durable;
-        var registered = activity.Seats.All.Values.Where(it => it.State != RegistrationState.Cancelled).Select(it => it.Id);
+        var registered = activity
+            .Seats.All.Values.Where(it => it.State != RegistrationState.Cancelled)
+            .Select(it => it.Id);
         ImmutableArray<RegistrationId> erased = [.. registered.Except(await registrants.Known(Id, cancellation))];
         await Record(
-            new(Caller.System, $"{Id}:erased@{version}", ""), it => it.Release(erased, Clock.Now()), AppendExtras.Silent, cancellation);
+            new(Caller.System, $"{Id}:erased@{version}", ""),
+            it => it.Release(erased, Clock.Now()),
+            AppendExtras.Silent,
+            cancellation
+        );
         await store.Write(Registrants.Released(Journal.Stream, NextDue), Clock.Now(), cancellation);
     }
 
@@ -211,41 +322,76 @@ internal sealed partial class ActivityGrain(
 
     private ShapeOutcome Outcome(Activity before, Activity after, string reason, Caller by, bool isDryRun)
     {
-        var concerned = before.Seats.All.Values.Where(it => it.TakesPart)
-            .Select(it => (Was: it, Is: after.Seats.Find(it.Id)!)).ToArray();
-        var changed = concerned.Where(it => (it.Was.State, it.Was.Mode) != (it.Is.State, it.Is.Mode)
-            || (it.Is.ChooseUntil is not null && it.Is.ChooseUntil != it.Was.ChooseUntil)).ToArray();
+        var concerned = before
+            .Seats.All.Values.Where(it => it.TakesPart)
+            .Select(it => (Was: it, Is: after.Seats.Find(it.Id)!))
+            .ToArray();
+        var changed = concerned
+            .Where(it =>
+                (it.Was.State, it.Was.Mode) != (it.Is.State, it.Is.Mode)
+                || (it.Is.ChooseUntil is not null && it.Is.ChooseUntil != it.Was.ChooseUntil)
+            )
+            .ToArray();
         return new(
-            ActivityViews.Of(Id, after, reason, by), concerned.Length - changed.Length, changed.Count(it => it.Is.ChooseUntil is not null),
+            ActivityViews.Of(Id, after, reason, by),
+            concerned.Length - changed.Length,
+            changed.Count(it => it.Is.ChooseUntil is not null),
             changed.Select(it => it.Is.ChooseUntil).Max(),
-            [.. changed.Select(it => new ShapeConsequence(it.Is.Id, it.Was.State, it.Was.Mode, it.Is.State, it.Is.Mode, it.Is.ChooseUntil is not null))],
-            isDryRun);
+            [
+                .. changed.Select(it => new ShapeConsequence(
+                    it.Is.Id,
+                    it.Was.State,
+                    it.Was.Mode,
+                    it.Is.State,
+                    it.Is.Mode,
+                    it.Is.ChooseUntil is not null
+                )),
+            ],
+            isDryRun
+        );
     }
 
     private async Task<Outcome<ActivityView>> Answer(
-        Command command, OrganisationId organisation, bool agrees, CancellationToken cancellation)
+        Command command,
+        OrganisationId organisation,
+        bool agrees,
+        CancellationToken cancellation
+    )
     {
         var checks = await ChecksFor(command.By, [], cancellation);
         return await Organise(
-            command, checks, it => it.Answer(command.By, organisation, agrees, checks.Surroundings, Clock.Now()), cancellation);
+            command,
+            checks,
+            it => it.Answer(command.By, organisation, agrees, checks.Surroundings, Clock.Now()),
+            cancellation
+        );
     }
 
     /// <summary>The path of organisers' commands. Sign-ups have their own, which looks nothing up.</summary>
     private async Task<Outcome<ActivityView>> Organise(
-        Command command, Func<Activity, Decision<ActivityEvent>> decide, CancellationToken cancellation) =>
-        await Organise(command, await ChecksFor(command.By, [], cancellation), decide, cancellation);
+        Command command,
+        Func<Activity, Decision<ActivityEvent>> decide,
+        CancellationToken cancellation
+    ) => await Organise(command, await ChecksFor(command.By, [], cancellation), decide, cancellation);
 
     private async Task<Outcome<ActivityView>> Organise(
-        Command command, CommandChecks checks, Func<Activity, Decision<ActivityEvent>> decide, CancellationToken cancellation)
+        Command command,
+        CommandChecks checks,
+        Func<Activity, Decision<ActivityEvent>> decide,
+        CancellationToken cancellation
+    )
     {
         var outcome = await RecordChecked(command, checks, decide, AppendExtras.None, cancellation);
         return await Shown(outcome, command.By, cancellation);
     }
 
     private Task<Outcome<Versioned<Activity>>> RecordChecked(
-        Command command, CommandChecks checks, Func<Activity, Decision<ActivityEvent>> decide, AppendExtras extras,
-        CancellationToken cancellation) =>
-        Record(command, it => checks.Apply(it, decide(it), Clock.Now()), extras, cancellation);
+        Command command,
+        CommandChecks checks,
+        Func<Activity, Decision<ActivityEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    ) => Record(command, it => checks.Apply(it, decide(it), Clock.Now()), extras, cancellation);
 
     /// <summary>Reads what the checks need of other grains, also about organisations that a command names.</summary>
     private async Task<CommandChecks> ChecksFor(Caller by, OrganisationId[] named, CancellationToken cancellation)
@@ -256,7 +402,11 @@ internal sealed partial class ActivityGrain(
         return new(by, closed, await OpenNetworks(by, cancellation), await CurrentSurroundings(cancellation));
     }
 
-    private async Task<Outcome<ActivityView>> Shown(Outcome<Versioned<Activity>> outcome, Caller by, CancellationToken cancellation)
+    private async Task<Outcome<ActivityView>> Shown(
+        Outcome<Versioned<Activity>> outcome,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
         await DispatchSoon(outcome, cancellation);
         var reason = outcome.Succeeded ? await Reason(outcome.Value.State, cancellation) : null;

@@ -8,7 +8,11 @@ namespace NetworkBackend.Activities;
 
 /// <summary>Keeps an activity's announcement up to date, and opens its evaluation. One per activation.</summary>
 internal sealed partial class ActivityOutbox(
-    ActivityAnnouncer announcer, IGrainFactory grains, TimeProvider clock, ILogger<ActivityOutbox> log) : IScoped
+    ActivityAnnouncer announcer,
+    IGrainFactory grains,
+    TimeProvider clock,
+    ILogger<ActivityOutbox> log
+) : IScoped
 {
     private const string AskParticipants = """{"asksParticipants":true}""";
     private const string DaysChanged = """{"daysChanged":true}""";
@@ -33,19 +37,31 @@ internal sealed partial class ActivityOutbox(
     }
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>
-    public Task DispatchSoon(ActivityId id, IJournal<Activity, ActivityEvent> journal, CancellationToken cancellation) =>
-        _dispatcher.DispatchSoon(journal, Deliver(id, journal), e => DeliveryFailed(e, id), cancellation);
+    public Task DispatchSoon(
+        ActivityId id,
+        IJournal<Activity, ActivityEvent> journal,
+        CancellationToken cancellation
+    ) => _dispatcher.DispatchSoon(journal, Deliver(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
-    public Task<bool> DispatchAll(ActivityId id, IJournal<Activity, ActivityEvent> journal, CancellationToken cancellation) =>
-        _dispatcher.DispatchAll(journal, Deliver(id, journal), e => DeliveryFailed(e, id), cancellation);
+    public Task<bool> DispatchAll(
+        ActivityId id,
+        IJournal<Activity, ActivityEvent> journal,
+        CancellationToken cancellation
+    ) => _dispatcher.DispatchAll(journal, Deliver(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>True if an announcement of the activity has texts that it no longer shows.</summary>
     public async Task<bool> HasEarlierTexts(ActivityId id, Activity of)
     {
         foreach (var update in ActivityAnnouncement.IdsFor(id, of))
         {
-            var versions = await grains.VersionQueries.OfDraft(Caller.System, update, long.MaxValue, int.MaxValue, CancellationToken.None);
+            var versions = await grains.VersionQueries.OfDraft(
+                Caller.System,
+                update,
+                long.MaxValue,
+                int.MaxValue,
+                CancellationToken.None
+            );
             if (versions.Succeeded && versions.Value.SelectMany(it => it.Texts).Except(versions.Value[0].Texts).Any())
             {
                 return true;
@@ -57,7 +73,10 @@ internal sealed partial class ActivityOutbox(
 
     /// <inheritdoc cref="IActivityGrain.RefreshAnnouncement"/>
     public async Task<bool> Refresh(
-        ActivityId id, IJournal<Activity, ActivityEvent> journal, CancellationToken cancellation)
+        ActivityId id,
+        IJournal<Activity, ActivityEvent> journal,
+        CancellationToken cancellation
+    )
     {
         await InTurn(() => announcer.Reword(id, journal, haveDaysChanged: false)).WaitAsync(cancellation);
         return true;
@@ -65,7 +84,11 @@ internal sealed partial class ActivityOutbox(
 
     /// <inheritdoc cref="IActivityGrain.Announcements"/>
     public async Task<ImmutableArray<UpdateView>> Announcements(
-        ActivityId id, Activity activity, Caller by, CancellationToken cancellation)
+        ActivityId id,
+        Activity activity,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
         List<UpdateView> found = [];
         foreach (var update in ActivityAnnouncement.IdsFor(id, activity))
@@ -85,12 +108,15 @@ internal sealed partial class ActivityOutbox(
         || (after.Revision != before.Revision && !after.Schedule.Meetings.SequenceEqual(before.Schedule.Meetings));
 
     private Func<long, string, Task> Deliver(ActivityId id, IJournal<Activity, ActivityEvent> journal) =>
-        (version, message) => message switch
-        {
-            AskParticipants => OpenEvaluation(id, journal.Durable.State),
-            DaysChanged => InTurn(() => announcer.Reword(id, journal, haveDaysChanged: true)),
-            _ => InTurn(() => announcer.Announce(id, journal, version, JournalJson.Read<AnnounceActivity>(message))),
-        };
+        (version, message) =>
+            message switch
+            {
+                AskParticipants => OpenEvaluation(id, journal.Durable.State),
+                DaysChanged => InTurn(() => announcer.Reword(id, journal, haveDaysChanged: true)),
+                _ => InTurn(() =>
+                    announcer.Announce(id, journal, version, JournalJson.Read<AnnounceActivity>(message))
+                ),
+            };
 
     /// <summary>One at a time, or a renaming could bring back the text from before a cancellation.</summary>
     private async Task InTurn(Func<Task> announce)
@@ -99,7 +125,8 @@ internal sealed partial class ActivityOutbox(
         {
             // Its own caller hears of a failure.
             await _announcing.ConfigureAwait(
-                ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+                ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing
+            );
         }
 
         _announcing = announce();

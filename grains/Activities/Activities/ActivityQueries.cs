@@ -12,9 +12,21 @@ namespace NetworkBackend.Activities;
 [GrainType("activity-queries"), StatelessWorker, Reentrant]
 internal sealed class ActivityQueries(IReadModel readModel, Selector selector) : Grain, IActivityQueries
 {
-    public async Task<ImmutableArray<ActivityView>> List(Caller by, ActivityFilter filter, ActivityCursor? before, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<ActivityView>> List(
+        Caller by,
+        ActivityFilter filter,
+        ActivityCursor? before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
-        ActivityListQuery query = new(by, filter, await selector.Criteria(filter.Selection, cancellation), before, limit);
+        ActivityListQuery query = new(
+            by,
+            filter,
+            await selector.Criteria(filter.Selection, cancellation),
+            before,
+            limit
+        );
         return await readModel.Query(query.Statement, row => View(row, by), cancellation);
     }
 
@@ -24,7 +36,10 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
     public static ActivityView View(IRow row, Caller by)
     {
         OrganisationId owner = new(row.Text("owner"));
-        var (facts, others) = (JournalJson.Read<ActivityFacts>(row.Text("facts")), JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others")));
+        var (facts, others) = (
+            JournalJson.Read<ActivityFacts>(row.Text("facts")),
+            JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"))
+        );
         var members = JournalJson.Read<ImmutableArray<CentreConsent>>(row.TextOrNull("members") ?? "[]");
         var isFull = by.MayReadFor(owner) || others.Parties.Concat(members.Parties).Any(by.MayReadFor);
         return new(
@@ -46,7 +61,8 @@ internal sealed class ActivityQueries(IReadModel readModel, Selector selector) :
             Changed: row.Time("changed"),
             Sequence: (int)row.Long("sequence"),
             Dated: ActivityRows.Dated(facts.Times),
-            IsFull: isFull)
+            IsFull: isFull
+        )
         {
             Members = members.Visible(isFull),
             IsUnlisted = facts.IsUnlisted,
@@ -79,20 +95,35 @@ internal sealed class ActivityListQuery
         a.doubts AS doubts, a.declined AS declined
         """;
 
-    public const string WithReason = "LEFT JOIN content c ON c.stream = 'activity/a:' || a.id AND c.hash = a.reason_hash AND NOT c.redacted";
+    public const string WithReason =
+        "LEFT JOIN content c ON c.stream = 'activity/a:' || a.id AND c.hash = a.reason_hash AND NOT c.redacted";
 
-    public ActivityListQuery(Caller by, ActivityFilter filter, ImmutableArray<Criterion> selected, ActivityCursor? beyond, int limit)
+    public ActivityListQuery(
+        Caller by,
+        ActivityFilter filter,
+        ImmutableArray<Criterion> selected,
+        ActivityCursor? beyond,
+        int limit
+    )
     {
         var (order, isBeyond) = filter.IsSoonestFirst ? ("ASC", ">") : ("DESC", "<");
-        var centres = filter.Centre is { } centre ? [centre] : filter.Selection.Centres.AddRange(filter.Selection.Members);
+        var centres = filter.Centre is { } centre
+            ? [centre]
+            : filter.Selection.Centres.AddRange(filter.Selection.Members);
         var seesMore = by.IsOperator || (!centres.IsEmpty && centres.All(by.MayReadFor));
         Criterion[] labels =
         [
             .. Criterion.ForEach(
-                ("offering", filter.Offering?.Value), ("series", filter.Series), ("network", filter.Network?.Value), ("centre", filter.Centre?.Value)),
+                ("offering", filter.Offering?.Value),
+                ("series", filter.Series),
+                ("network", filter.Network?.Value),
+                ("centre", filter.Centre?.Value)
+            ),
             .. selected,
             .. Criterion.ForEach(("state", filter.State?.Word()), ("kind", filter.Kind?.Word())),
-            .. filter.States.IsDefaultOrEmpty ? [] : new Criterion[] { new("state", [.. filter.States.Select(it => it.Word())]) },
+            .. filter.States.IsDefaultOrEmpty
+                ? []
+                : new Criterion[] { new("state", [.. filter.States.Select(it => it.Word())]) },
         ];
         Conditions where = new();
         foreach (var (i, label) in labels.DefaultIfEmpty(new("all", "")).Index())
@@ -103,14 +134,18 @@ internal sealed class ActivityListQuery
                 (true, _) => $"any.{label.Kind}",
                 _ => label.Kind,
             };
-            where.Add(i == 0
-                ? $"l.kind = {where.Value(kind)} AND {label.In("l.value", where)}"
-                : (label with { Kind = kind }).IsAmong("activity_label m WHERE m.activity = l.activity", where));
+            where.Add(
+                i == 0
+                    ? $"l.kind = {where.Value(kind)} AND {label.In("l.value", where)}"
+                    : (label with { Kind = kind }).IsAmong("activity_label m WHERE m.activity = l.activity", where)
+            );
         }
 
         if (!seesMore && !labels.Any(it => it.AdmitsMembers))
         {
-            where.Add($"(SELECT 1 FROM activity_label m WHERE m.activity = l.activity AND m.kind = '{Criterion.Centre}' LIMIT 1) IS NOT NULL");
+            where.Add(
+                $"(SELECT 1 FROM activity_label m WHERE m.activity = l.activity AND m.kind = '{Criterion.Centre}' LIMIT 1) IS NOT NULL"
+            );
         }
 
         where.When("l.dated >=", filter.From ?? filter.Selection.From);
@@ -122,11 +157,14 @@ internal sealed class ActivityListQuery
         Statement = where.Of(
             $"""
             SELECT {Columns}
-            FROM (SELECT {distinct}l.dated, l.activity FROM activity_label l WHERE {where} ORDER BY l.dated {order}, l.activity {order} LIMIT {where.Value((long)limit)}) p
+            FROM (SELECT {distinct}l.dated, l.activity FROM activity_label l WHERE {where} ORDER BY l.dated {order}, l.activity {order} LIMIT {where.Value(
+                (long)limit
+            )}) p
             JOIN activity_row a ON a.id = p.activity
             {WithReason}
             ORDER BY p.dated {order}, p.activity {order}
-            """);
+            """
+        );
     }
 
     public Statement Statement { get; }

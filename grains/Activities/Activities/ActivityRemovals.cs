@@ -44,9 +44,17 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
             .. Removal.Regained(OrganiserLeft, before.Others.Accepted, after.Others.Accepted),
             .. Removal.Lost(OrganiserLeft, before.InvitedMembers.Parties, after.InvitedMembers.Parties),
             .. Removal.Regained(OrganiserLeft, before.InvitedMembers.Accepted, after.InvitedMembers.Accepted),
-            .. Removal.OfList(PartnerRemoved, before.Facts.Profile.Partners.Select(NameOf), after.Facts.Profile.Partners.Select(NameOf)),
+            .. Removal.OfList(
+                PartnerRemoved,
+                before.Facts.Profile.Partners.Select(NameOf),
+                after.Facts.Profile.Partners.Select(NameOf)
+            ),
             .. before.Door is { } door && door != after.Door ? [new(DoorLinkEnded, door.Id)] : Array.Empty<Removal>(),
-            .. Removal.Lost(RemovedNetworks.Step, after.Removals.Select(it => it.Network), before.Removals.Select(it => it.Network)),
+            .. Removal.Lost(
+                RemovedNetworks.Step,
+                after.Removals.Select(it => it.Network),
+                before.Removals.Select(it => it.Network)
+            ),
             .. Removal.OfList(NetworkRemoved, Networks(before.Facts), Networks(after.Facts)),
             .. CancelledDays(before.Facts, after.Facts),
             .. Removal.When(Moved, wasInForce: false, HasMoved(change)),
@@ -64,20 +72,33 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         {
             Cancelled when state.Halt != ActivityHalt.Cancelled => Halt(state, ActivityShape.Cancelled, context.Now),
             Postponed when state.Halt != ActivityHalt.Postponed => Halt(state, ActivityShape.Postponed, context.Now),
-            Mentions.Step when !state.Mentions.Declined.Contains(new(removal.Subject)) =>
-                new MentionAnswered(new(removal.Subject), Agrees: false, context.Now),
+            Mentions.Step when !state.Mentions.Declined.Contains(new(removal.Subject)) => new MentionAnswered(
+                new(removal.Subject),
+                Agrees: false,
+                context.Now
+            ),
             Moved => state.LoseSchedule(context.Now),
             ClosingApplies => state.GoOn(Caller.System, DayOf(removal), goesOn: false, Surroundings.None, context.Now),
             Unlisted => Write(facts with { IsUnlisted = true }),
             PartnerRemoved => Write(facts with { Profile = facts.Profile with { Partners = partners } }),
             OrganiserLeft => state.LeaveAgain(new(removal.Subject), context.Now),
             DayCancelled => state.CancelDayAgain(DayOf(removal), context.Now),
-            NetworkRemoved when Networks(facts).Contains(removal.Subject) =>
-                Write(facts with { Profile = facts.Profile with { Network = null } }),
-            RemovedNetworks.Step =>
-                state.RemoveNetwork(new(new(removal.Subject), RemovalContext.Reason.Body), context.Now),
+            NetworkRemoved when Networks(facts).Contains(removal.Subject) => Write(
+                facts with
+                {
+                    Profile = facts.Profile with { Network = null },
+                }
+            ),
+            RemovedNetworks.Step => state.RemoveNetwork(
+                new(new(removal.Subject), RemovalContext.Reason.Body),
+                context.Now
+            ),
             DoorLinkEnded when state.Door?.Id == removal.Subject => new DoorLinkWithdrawn(),
-            RegistrationCancelled => state.CancelAgain(new(removal.Parts[0]), Enum.Parse<SeatCause>(removal.Parts[1], true), context.Now),
+            RegistrationCancelled => state.CancelAgain(
+                new(removal.Parts[0]),
+                Enum.Parse<SeatCause>(removal.Parts[1], true),
+                context.Now
+            ),
             _ => ContactRemovals.Repeat(state, removal, context),
         };
 
@@ -98,8 +119,9 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
         }
 
         var losesMode = before.Format != after.Format && after.Format != ActivityFormat.Hybrid;
-        var hasOtherPlace = change.Events.Any(
-            it => it is ActivityReshaped { HasOtherPlace: true } or ScheduleChanged { HasOtherPlace: true });
+        var hasOtherPlace = change.Events.Any(it =>
+            it is ActivityReshaped { HasOtherPlace: true } or ScheduleChanged { HasOtherPlace: true }
+        );
         return losesMode || hasOtherPlace || after.Schedule.IsMovedFrom(before.Schedule);
     }
 
@@ -124,7 +146,8 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private static string[] Days(ActivityFacts facts) =>
         [.. PlannedDays.Meetings(facts.Times, facts.Programme).Select(it => $"{it.Day:O}")];
 
-    private static string[] Networks(ActivityFacts facts) => facts.Profile.Network is { } network ? [network.Value] : [];
+    private static string[] Networks(ActivityFacts facts) =>
+        facts.Profile.Network is { } network ? [network.Value] : [];
 
     private static string NameOf(ActivityPartner partner) => $"{partner.Id},{partner.Role.Word()}";
 
@@ -132,8 +155,19 @@ internal sealed class ActivityRemovals : IRemovals<Activity, ActivityEvent>
     private static Decision<ActivityEvent> Halt(Activity activity, ActivityShape to, DateTimeOffset now)
     {
         var reason = RemovalContext.Reason;
-        ShapeChange change = new(to, Reason: reason.Body, Starts: null, Ends: null, Physical: null, Digital: null, Unanswered: activity.Unanswered);
+        ShapeChange change = new(
+            to,
+            Reason: reason.Body,
+            Starts: null,
+            Ends: null,
+            Physical: null,
+            Digital: null,
+            Unanswered: activity.Unanswered
+        );
         var decision = activity.Reshape(Caller.System, basedOn: null, change, reason.Hash, now);
-        return decision with { Events = [.. decision.Events.Select(it => it is ActivityReshaped told ? told with { Told = null } : it)] };
+        return decision with
+        {
+            Events = [.. decision.Events.Select(it => it is ActivityReshaped told ? told with { Told = null } : it)],
+        };
     }
 }

@@ -40,7 +40,10 @@ internal sealed record AnnounceActivity(ImmutableArray<OrganisationId> Joined, I
         }
 
         OrganisationId[] was = before.IsAnnounced ? [.. before.NamedOrganisers] : [after.Owner];
-        AnnounceActivity announcement = new([.. after.NamedOrganisers.Except(was)], [.. was.Except(after.NamedOrganisers)])
+        AnnounceActivity announcement = new(
+            [.. after.NamedOrganisers.Except(was)],
+            [.. was.Except(after.NamedOrganisers)]
+        )
         {
             ErasesEarlier = erases,
             Dropped = LabelsOf(before).Except(LabelsOf(after)),
@@ -54,17 +57,52 @@ internal sealed record AnnounceActivity(ImmutableArray<OrganisationId> Joined, I
     /// place does not count: like the time, the format and the organisers it always reaches the announcement, so that nobody comes to the wrong one.
     /// </summary>
     public static Refusal? OutOfScope(Caller by, Activity before, ActivityFacts after) =>
-        before.IsAnnounced && !by.MayPublishUpdates()
-            && (WordsOf(before.Facts!.Profile) != WordsOf(after.Profile) || (before.Facts.IsUnlisted && !after.IsUnlisted))
-            ? UpdateRefusals.PublishOutOfScope : null;
+        before.IsAnnounced
+        && !by.MayPublishUpdates()
+        && (WordsOf(before.Facts!.Profile) != WordsOf(after.Profile) || (before.Facts.IsUnlisted && !after.IsUnlisted))
+            ? UpdateRefusals.PublishOutOfScope
+            : null;
 
-    private static (string, string?, string, ActivityKind, string?, string?, NetworkId?, string) WordsOf(ActivityProfile it) =>
-        (it.Title, it.Summary, it.Language, it.Kind, it.Url, it.Price, it.Network, string.Join(' ', it.Topics.AddRange(it.Tags ?? [])));
+    private static (string, string?, string, ActivityKind, string?, string?, NetworkId?, string) WordsOf(
+        ActivityProfile it
+    ) =>
+        (
+            it.Title,
+            it.Summary,
+            it.Language,
+            it.Kind,
+            it.Url,
+            it.Price,
+            it.Network,
+            string.Join(' ', it.Topics.AddRange(it.Tags ?? []))
+        );
 
     /// <summary>The end of registration needs no new text: the announcement already says that it closes at the start.</summary>
     private static bool LooksTheSame(Activity before, Activity after) =>
-        (before.Facts!.Profile with { Questions = null }, before.Times, before.Format, before.Halt, before.Reshaping, before.ReasonHash, before.IsListed)
-            == (after.Facts!.Profile with { Questions = null }, after.Times, after.Format, after.Halt, after.Reshaping, after.ReasonHash, after.IsListed)
+        (
+            before.Facts!.Profile with
+            {
+                Questions = null,
+            },
+            before.Times,
+            before.Format,
+            before.Halt,
+            before.Reshaping,
+            before.ReasonHash,
+            before.IsListed
+        )
+            == (
+                after.Facts!.Profile with
+                {
+                    Questions = null,
+                },
+                after.Times,
+                after.Format,
+                after.Halt,
+                after.Reshaping,
+                after.ReasonHash,
+                after.IsListed
+            )
         && before.Facts.SignUpUntil == after.Facts.SignUpUntil
         && (after.Phase >= ActivityPhase.Held || before.IsRegistrationOpen == after.IsRegistrationOpen);
 }

@@ -14,8 +14,17 @@ internal sealed class AttendanceQuery
     {
         var (from, to) = (filter.Selection.From, filter.Selection.To);
         Conditions where = new(
-            ("year >=", YearOf(from)), ("year <=", YearOf(to)), ("year =", (long?)filter.Year), ("dated >=", from), ("dated <", to));
-        foreach (var criterion in Criterion.NamedBy(filter.Selection).Where(it => it.Kind is Criterion.Centre or Criterion.OfKind))
+            ("year >=", YearOf(from)),
+            ("year <=", YearOf(to)),
+            ("year =", (long?)filter.Year),
+            ("dated >=", from),
+            ("dated <", to)
+        );
+        foreach (
+            var criterion in Criterion
+                .NamedBy(filter.Selection)
+                .Where(it => it.Kind is Criterion.Centre or Criterion.OfKind)
+        )
         {
             where.Add(criterion.In(column: criterion.Kind, where));
         }
@@ -25,24 +34,31 @@ internal sealed class AttendanceQuery
             SELECT e.centre AS centre, c.profile AS profile, e.year AS year, e.kind AS kind, e.activities AS activities, e.joint AS joint,
               e.taken_physical AS taken_physical, e.taken_digital AS taken_digital, e.attended_physical AS attended_physical, e.attended_digital AS attended_digital
             FROM (
-              SELECT centre, year, kind, COUNT(*) AS activities, {Sum("joint")}, {Sum("taken_physical")}, {Sum("taken_digital")}, {Sum("attended_physical")}, {Sum("attended_digital")}
+              SELECT centre, year, kind, COUNT(*) AS activities, {Sum("joint")}, {Sum("taken_physical")}, {Sum(
+                "taken_digital"
+            )}, {Sum("attended_physical")}, {Sum("attended_digital")}
               FROM attendance WHERE {where} GROUP BY centre, year, kind) e
             LEFT JOIN centre_row c ON c.id = e.centre
             ORDER BY e.centre, e.year, e.kind
-            """);
+            """
+        );
     }
 
     public Statement Statement { get; }
 
-    public static AttendanceCount View(IRow row) => new(
-        new(row.Text("centre")),
-        row.TextOrNull("profile") is { } profile ? JournalJson.Read<CentreProfile>(profile).Name : row.Text("centre"),
-        (int)row.Long("year"),
-        row.Value<ActivityKind>("kind"),
-        row.Long("activities"),
-        row.Long("joint"),
-        new(row.Long("taken_physical"), row.Long("taken_digital")),
-        new(row.Long("attended_physical"), row.Long("attended_digital")));
+    public static AttendanceCount View(IRow row) =>
+        new(
+            new(row.Text("centre")),
+            row.TextOrNull("profile") is { } profile
+                ? JournalJson.Read<CentreProfile>(profile).Name
+                : row.Text("centre"),
+            (int)row.Long("year"),
+            row.Value<ActivityKind>("kind"),
+            row.Long("activities"),
+            row.Long("joint"),
+            new(row.Long("taken_physical"), row.Long("taken_digital")),
+            new(row.Long("attended_physical"), row.Long("attended_digital"))
+        );
 
     /// <summary>PostgreSQL returns the sum of bigint values as numeric, hence the cast.</summary>
     private static string Sum(string column) => $"CAST(SUM({column}) AS bigint) AS {column}";

@@ -17,34 +17,53 @@ internal static class AttendanceRows
         OrganisationId[] organisers = it.After.Phase >= ActivityPhase.Held ? [.. it.After.Centres] : [];
         var had = it.Before.Phase >= ActivityPhase.Held ? it.Before.Centres : [];
         return !organisers.SequenceEqual(had)
-            ? [Statement.Of($"DELETE FROM attendance WHERE activity = {it.Id}"),
-            .. organisers.Select(centre => Row(it.Id, it.After, centre, organisers.Length > 1))]
-            : organisers.Length > 0 && Counts.Of(it.After) is var counts && counts != Counts.Of(it.Before) ? [Update(it.Id, counts)]
+                ?
+                [
+                    Statement.Of($"DELETE FROM attendance WHERE activity = {it.Id}"),
+                    .. organisers.Select(centre => Row(it.Id, it.After, centre, organisers.Length > 1)),
+                ]
+            : organisers.Length > 0 && Counts.Of(it.After) is var counts && counts != Counts.Of(it.Before)
+                ? [Update(it.Id, counts)]
             : [];
     }
 
     private static Statement Row(string id, Activity of, OrganisationId centre, bool isJoint)
     {
         var (dated, counts) = (ActivityRows.Dated(of.Times), Counts.Of(of));
-        return Statement.Of($"""
+        return Statement.Of(
+            $"""
             INSERT INTO attendance (centre, year, kind, activity, dated, joint, taken_physical, taken_digital, attended_physical, attended_digital)
-            VALUES ({centre.Value}, {(long)Oslo.DayOf(dated).Year}, {of.Facts!.Profile.Kind.Word()}, {id}, {dated}, {(isJoint ? 1L : 0L)},
+            VALUES ({centre.Value}, {(long)Oslo.DayOf(dated).Year}, {of.Facts!.Profile.Kind.Word()}, {id}, {dated}, {(
+                isJoint ? 1L : 0L
+            )},
               {counts.TakenPhysical}, {counts.TakenDigital}, {counts.AttendedPhysical}, {counts.AttendedDigital})
-            """);
+            """
+        );
     }
 
-    private static Statement Update(string id, Counts to) => Statement.Of($"""
-        UPDATE attendance SET taken_physical = {to.TakenPhysical}, taken_digital = {to.TakenDigital}, attended_physical = {to.AttendedPhysical}, attended_digital = {to.AttendedDigital}
-        WHERE activity = {id}
-        """);
+    private static Statement Update(string id, Counts to) =>
+        Statement.Of(
+            $"""
+            UPDATE attendance SET taken_physical = {to.TakenPhysical}, taken_digital = {to.TakenDigital}, attended_physical = {to.AttendedPhysical}, attended_digital = {to.AttendedDigital}
+            WHERE activity = {id}
+            """
+        );
 
-    private readonly record struct Counts(long TakenPhysical, long TakenDigital, long AttendedPhysical, long AttendedDigital)
+    private readonly record struct Counts(
+        long TakenPhysical,
+        long TakenDigital,
+        long AttendedPhysical,
+        long AttendedDigital
+    )
     {
         /// <summary>The figures are public, so they must agree with the activity's public numbers.</summary>
         public static Counts Of(Activity of)
         {
             var pools = PoolViews.Of(of).ToDictionary(it => it.Mode);
-            var (physical, digital) = (pools.GetValueOrDefault(AttendanceMode.Physical), pools.GetValueOrDefault(AttendanceMode.Digital));
+            var (physical, digital) = (
+                pools.GetValueOrDefault(AttendanceMode.Physical),
+                pools.GetValueOrDefault(AttendanceMode.Digital)
+            );
             return new(physical?.Taken ?? 0, digital?.Taken ?? 0, physical?.Attended ?? 0, digital?.Attended ?? 0);
         }
     }

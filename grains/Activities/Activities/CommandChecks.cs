@@ -14,7 +14,11 @@ namespace NetworkBackend.Activities;
 /// <param name="OpenNetworks">The networks that the caller may name for the activity.</param>
 /// <param name="Surroundings">The houses and offerings.</param>
 internal sealed record CommandChecks(
-    Caller By, ImmutableArray<OrganisationId> Closed, ImmutableArray<NetworkId> OpenNetworks, Surroundings Surroundings)
+    Caller By,
+    ImmutableArray<OrganisationId> Closed,
+    ImmutableArray<NetworkId> OpenNetworks,
+    Surroundings Surroundings
+)
 {
     /// <summary>True if staff have said that the place only has a new spelling.</summary>
     public bool IsPlaceCorrection { get; init; }
@@ -81,15 +85,19 @@ internal sealed record CommandChecks(
 
     /// <summary>Thanks those who attended, when the activity is marked as held for the first time.</summary>
     private static Decision<ActivityEvent> WithThanks(
-        Activity activity, Decision<ActivityEvent> decision, DateTimeOffset now)
+        Activity activity,
+        Decision<ActivityEvent> decision,
+        DateTimeOffset now
+    )
     {
         if (activity.Phase >= ActivityPhase.Held || !decision.Events.Any(it => it is ActivityHeld))
         {
             return decision;
         }
 
-        var attended = activity.Seats.All.Values.Where(
-            it => it is { TakesPart: true, State: RegistrationState.Attended });
+        var attended = activity.Seats.All.Values.Where(it =>
+            it is { TakesPart: true, State: RegistrationState.Attended }
+        );
         var thanks = ParticipantMail.Tell(attended.Select(it => it.Id), ParticipantMail.Thanks, now);
         return decision with { Personal = [.. decision.Personal ?? [], .. thanks] };
     }

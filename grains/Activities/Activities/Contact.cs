@@ -17,7 +17,8 @@ internal static class Contact
     ];
 
     /// <summary>The words of a name.</summary>
-    public static IReadOnlySet<string> Words(string? name) => Fingerprint.Words(name ?? "").ToHashSet(StringComparer.Ordinal);
+    public static IReadOnlySet<string> Words(string? name) =>
+        Fingerprint.Words(name ?? "").ToHashSet(StringComparer.Ordinal);
 
     /// <summary>
     /// True if two names can be two spellings of one, as "Tor Hansen" and "Thor Hanssen". First names must sound the same, because "Ola" and "Olga" can be a
@@ -25,7 +26,8 @@ internal static class Contact
     /// </summary>
     public static bool IsRespelled(string one, string other)
     {
-        string[] first = [.. Fingerprint.Words(one).Select(Sound)], second = [.. Fingerprint.Words(other).Select(Sound)];
+        string[] first = [.. Fingerprint.Words(one).Select(Sound)],
+            second = [.. Fingerprint.Words(other).Select(Sound)];
         return (first.Except(second).ToArray(), second.Except(first).ToArray()) switch
         {
             ([], []) => true,
@@ -36,7 +38,8 @@ internal static class Contact
     }
 
     /// <summary>True if two names begin with the same word.</summary>
-    public static bool HasSameFirstName(string one, string other) => Fingerprint.Words(one).FirstOrDefault() == Fingerprint.Words(other).FirstOrDefault();
+    public static bool HasSameFirstName(string one, string other) =>
+        Fingerprint.Words(one).FirstOrDefault() == Fingerprint.Words(other).FirstOrDefault();
 
     /// <summary>An e-mail address in one form, however it was typed.</summary>
     public static string Address(string email) => email.Trim().ToLowerInvariant();
@@ -46,25 +49,31 @@ internal static class Contact
     {
         var typed = string.Concat(phone.Where(char.IsAsciiDigit));
         var digits = typed.StartsWith("00", StringComparison.Ordinal) ? typed[2..] : typed;
-        return digits.Length == Norway.Length + NorwegianDigits && digits.StartsWith(Norway, StringComparison.Ordinal) ? digits[Norway.Length..] : digits;
+        return digits.Length == Norway.Length + NorwegianDigits && digits.StartsWith(Norway, StringComparison.Ordinal)
+            ? digits[Norway.Length..]
+            : digits;
     }
 
     /// <summary>The same details, however a spreadsheet program has formatted them.</summary>
-    public static RegistrantDetails InOneForm(RegistrantDetails it) => it with
-    {
-        Email = it.Email is null ? null : Address(it.Email),
-        Phone = it.Phone is null || Digits(it.Phone).Length == 0 ? it.Phone : Digits(it.Phone),
-        Note = it.Note?.Trim().ReplaceLineEndings("\n"),
-    };
+    public static RegistrantDetails InOneForm(RegistrantDetails it) =>
+        it with
+        {
+            Email = it.Email is null ? null : Address(it.Email),
+            Phone = it.Phone is null || Digits(it.Phone).Length == 0 ? it.Phone : Digits(it.Phone),
+            Note = it.Note?.Trim().ReplaceLineEndings("\n"),
+        };
 
     /// <summary>True if the e-mail address is another one, or was added or removed.</summary>
-    public static bool HasOtherAddress(RegistrantDetails was, RegistrantDetails now) => Address(was.Email ?? "") != Address(now.Email ?? "");
+    public static bool HasOtherAddress(RegistrantDetails was, RegistrantDetails now) =>
+        Address(was.Email ?? "") != Address(now.Email ?? "");
 
     /// <summary>True if a telephone number was replaced or removed. Nothing can have been sent to one that was missing.</summary>
-    public static bool HasOtherNumber(RegistrantDetails was, RegistrantDetails now) => was.Phone is { } phone && Digits(phone) != Digits(now.Phone ?? "");
+    public static bool HasOtherNumber(RegistrantDetails was, RegistrantDetails now) =>
+        was.Phone is { } phone && Digits(phone) != Digits(now.Phone ?? "");
 
     /// <summary>The address or number in one form, however it was typed.</summary>
-    public static string Normal(RegistrantDetails details) => details.Email is { } email ? Address(email) : Digits(details.Phone ?? "");
+    public static string Normal(RegistrantDetails details) =>
+        details.Email is { } email ? Address(email) : Digits(details.Phone ?? "");
 
     /// <summary>
     /// Couples share an address, and parents sign their children up with their own. "Kari" and "Kari Hansen" with one
@@ -78,12 +87,15 @@ internal static class Contact
 
     private static string Sound(string word)
     {
-        var sound = spellings.Aggregate(word, (it, one) => it.Replace(one.Written, one.Sound, StringComparison.Ordinal));
+        var sound = spellings.Aggregate(word, (it, one) =>
+            it.Replace(one.Written, one.Sound, StringComparison.Ordinal)
+        );
         return string.Concat(sound.Where((letter, i) => i == 0 || letter != sound[i - 1]));
     }
 
     /// <summary>True if one letter is missing, too many or wrong.</summary>
-    private static bool IsOneLetter(string one, string other) => Different(one, other) is ({ Length: <= 1 }, { Length: <= 1 });
+    private static bool IsOneLetter(string one, string other) =>
+        Different(one, other) is ({ Length: <= 1 }, { Length: <= 1 });
 
     /// <summary>True if two neighbouring letters have changed places.</summary>
     private static bool IsSwapped(string one, string other) =>

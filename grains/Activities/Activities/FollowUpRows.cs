@@ -14,38 +14,62 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
         return happened.Change switch
         {
             ParticipantsNotified it => it.Registrations.Select(id => Add(id, FollowUpKind.Change)),
-            Registered { DuplicateOf: { } first } it => [Add(first, FollowUpKind.Duplicate), Add(it.Registration, FollowUpKind.Duplicate)],
+            Registered { DuplicateOf: { } first } it =>
+            [
+                Add(first, FollowUpKind.Duplicate),
+                Add(it.Registration, FollowUpKind.Duplicate),
+            ],
             RepeatsConverted it => it.Repeats.Select(repeat => Add(repeat.Registration, FollowUpKind.Converted)),
             ParticipantContacted it =>
             [
-                Statement.Of($"DELETE FROM follow_up WHERE activity = {happened.Id} AND registration = {it.Registration.Value} AND kind = {it.Kind.Word()}"),
+                Statement.Of(
+                    $"DELETE FROM follow_up WHERE activity = {happened.Id} AND registration = {it.Registration.Value} AND kind = {it.Kind.Word()}"
+                ),
             ],
             RegistrantsForgotten => [Statement.Of($"DELETE FROM follow_up WHERE activity = {happened.Id}")],
             _ => [],
         };
 
-        Statement Add(RegistrationId id, FollowUpKind kind) => Statement.Of($"""
-            INSERT INTO follow_up (activity, registration, kind) VALUES ({happened.Id}, {id.Value}, {kind.Word()})
-            ON CONFLICT (activity, registration, kind) DO NOTHING
-            """);
+        Statement Add(RegistrationId id, FollowUpKind kind) =>
+            Statement.Of(
+                $"""
+                INSERT INTO follow_up (activity, registration, kind) VALUES ({happened.Id}, {id.Value}, {kind.Word()})
+                ON CONFLICT (activity, registration, kind) DO NOTHING
+                """
+            );
     }
 
     /// <summary>Leaves out people who were erased, and changes that an e-mail tells of.</summary>
-    public Task<ImmutableArray<ParticipantFollowUp>> Of(ActivityId activity, bool hasMail, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT f.registration AS registration, f.kind AS kind FROM follow_up f JOIN registrant r ON r.registration = f.registration
-        WHERE f.activity = {activity.Value} AND (f.kind <> {FollowUpKind.Change.Word()} OR r.email IS NULL OR {(hasMail ? 1L : 0L)} = 0)
-        """,
-        row => new ParticipantFollowUp(new(row.Text("registration")), row.Value<FollowUpKind>("kind")), cancellation);
+    public Task<ImmutableArray<ParticipantFollowUp>> Of(
+        ActivityId activity,
+        bool hasMail,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT f.registration AS registration, f.kind AS kind FROM follow_up f JOIN registrant r ON r.registration = f.registration
+            WHERE f.activity = {activity.Value} AND (f.kind <> {FollowUpKind.Change.Word()} OR r.email IS NULL OR {(
+                hasMail ? 1L : 0L
+            )} = 0)
+            """,
+            row => new ParticipantFollowUp(new(row.Text("registration")), row.Value<FollowUpKind>("kind")),
+            cancellation
+        );
 
     /// <summary>The participants of an activity who gave an e-mail address.</summary>
     public Task<ImmutableArray<RegistrationId>> WithEmail(ActivityId activity, CancellationToken cancellation) =>
         readModel.Query(
             $"SELECT registration FROM registrant WHERE activity = {activity.Value} AND email IS NOT NULL",
-            row => new RegistrationId(row.Text("registration")), cancellation);
+            row => new RegistrationId(row.Text("registration")),
+            cancellation
+        );
 
     /// <summary>The unfinished activities of an organiser that have rows.</summary>
-    public Task<ImmutableArray<ActivityId>> Activities(OrganisationId organiser, DateTimeOffset now, CancellationToken cancellation) =>
+    public Task<ImmutableArray<ActivityId>> Activities(
+        OrganisationId organiser,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"""
             SELECT a.id AS id FROM activity_label l JOIN activity_row a ON a.id = l.activity
@@ -53,5 +77,7 @@ internal sealed class FollowUpRows(IReadModel readModel) : ISingleton
               AND (a.ends > {now} OR a.state IN ({ActivityState.Postponed.Word()}, {ActivityState.Cancelled.Word()}))
               AND EXISTS (SELECT 1 FROM follow_up f WHERE f.activity = a.id)
             """,
-            row => new ActivityId(row.Text("id")), cancellation);
+            row => new ActivityId(row.Text("id")),
+            cancellation
+        );
 }

@@ -18,7 +18,8 @@ internal sealed record OrganiserList(
     ImmutableArray<CentreConsent> InvitedCentres,
     ImmutableArray<CentreConsent> InvitedMembers,
     ImmutableArray<ActivityPartner> Partners,
-    ActivityPhase Phase)
+    ActivityPhase Phase
+)
 {
     /// <summary>The organisers, and those with a pending invitation.</summary>
     public IEnumerable<OrganisationId> Parties => InvitedCentres.Parties.Prepend(Owner).Concat(InvitedMembers.Parties);
@@ -47,25 +48,29 @@ internal sealed record OrganiserList(
     public ImmutableArray<ActivityPartner> PartnersAfter(MentionAnswered answer) =>
         Partners.RemoveAll(it => !answer.Agrees && it.Id == answer.Organisation && it.Role != PartnerRole.Commissioner);
 
-    public Decision<ActivityEvent> Accept(OrganisationId invited) => ConsentOf(invited) switch
-    {
-        ConsentState.Owner or ConsentState.Accepted => Decision.AlreadySo,
-        _ when Phase >= ActivityPhase.Held => ActivityRefusals.IsOver,
-        ConsentState.Withdrawn when IsPublic => ActivityRefusals.HasLeft,
-        _ when Commissioners.Contains(invited) => ActivityRefusals.CommissionerSeesNoNames,
-        _ => new OrganiserAccepted(invited),
-    };
+    public Decision<ActivityEvent> Accept(OrganisationId invited) =>
+        ConsentOf(invited) switch
+        {
+            ConsentState.Owner or ConsentState.Accepted => Decision.AlreadySo,
+            _ when Phase >= ActivityPhase.Held => ActivityRefusals.IsOver,
+            ConsentState.Withdrawn when IsPublic => ActivityRefusals.HasLeft,
+            _ when Commissioners.Contains(invited) => ActivityRefusals.CommissionerSeesNoNames,
+            _ => new OrganiserAccepted(invited),
+        };
 
     /// <summary>Leaving ends the link for the door, because every organiser may have seen it.</summary>
-    public Decision<ActivityEvent> Leave(OrganisationId invited, bool hasDoorLink) => ConsentOf(invited) switch
-    {
-        ConsentState.Owner => ActivityRefusals.OwnerInvited,
-        ConsentState.Declined or ConsentState.Withdrawn => Decision.AlreadySo,
-        ConsentState.Accepted when hasDoorLink =>
-            ImmutableArray.Create<ActivityEvent>(new DoorLinkWithdrawn(), new OrganiserWithdrew(invited)),
-        ConsentState.Accepted => new OrganiserWithdrew(invited),
-        _ => new OrganiserDeclined(invited),
-    };
+    public Decision<ActivityEvent> Leave(OrganisationId invited, bool hasDoorLink) =>
+        ConsentOf(invited) switch
+        {
+            ConsentState.Owner => ActivityRefusals.OwnerInvited,
+            ConsentState.Declined or ConsentState.Withdrawn => Decision.AlreadySo,
+            ConsentState.Accepted when hasDoorLink => ImmutableArray.Create<ActivityEvent>(
+                new DoorLinkWithdrawn(),
+                new OrganiserWithdrew(invited)
+            ),
+            ConsentState.Accepted => new OrganiserWithdrew(invited),
+            _ => new OrganiserDeclined(invited),
+        };
 
     /// <summary>
     /// A member's answer, by the rules for centres. Any other organisation's decision stays as it is.
@@ -91,7 +96,9 @@ internal sealed record OrganiserList(
     }
 
     public Decision<ActivityEvent> Invite(
-        ImmutableArray<OrganisationId> invited, ImmutableArray<OrganisationId> members)
+        ImmutableArray<OrganisationId> invited,
+        ImmutableArray<OrganisationId> members
+    )
     {
         ImmutableArray<OrganisationId> added = [.. invited.Except(InvitedMembers.Parties)];
         return added.Except(members).Any() ? MemberRefusals.NotInvitable
@@ -104,6 +111,7 @@ internal sealed record OrganiserList(
 
     /// <summary>A member that is no longer among the partners no longer co-organises.</summary>
     public ImmutableArray<CentreConsent> MembersWith(ActivityProfile profile) =>
-        InvitedMembers.Accepted.Where(it => !profile.Partners.Contains(new(it, PartnerRole.CoOrganiser)))
+        InvitedMembers
+            .Accepted.Where(it => !profile.Partners.Contains(new(it, PartnerRole.CoOrganiser)))
             .Aggregate(InvitedMembers, (all, removed) => all.Answer(removed, ConsentState.Withdrawn));
 }

@@ -34,38 +34,58 @@ internal static class ParticipantMail
     public static string MessageWith(string hash) => $"{Message}{hash}";
 
     /// <summary>The hash of the text of an organisers' message; null for all other types.</summary>
-    public static string? TextOf(string type) => type.StartsWith(Message, StringComparison.Ordinal) ? type[Message.Length..] : null;
+    public static string? TextOf(string type) =>
+        type.StartsWith(Message, StringComparison.Ordinal) ? type[Message.Length..] : null;
 
     /// <summary>Queues a message, in place of an unsent one of the same type.</summary>
-    public static Statement Add(RegistrationId recipient, string type, DateTimeOffset now) => Statement.Of($"""
-        INSERT INTO mail (recipient, type, at, attempts, next) VALUES ({recipient.Value}, {type}, {now}, 0, {now})
-        ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
-        """);
+    public static Statement Add(RegistrationId recipient, string type, DateTimeOffset now) =>
+        Statement.Of(
+            $"""
+            INSERT INTO mail (recipient, type, at, attempts, next) VALUES ({recipient.Value}, {type}, {now}, 0, {now})
+            ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
+            """
+        );
 
     /// <summary>Queues a message to those of several participants who have an e-mail address.</summary>
-    public static ImmutableArray<Statement> Tell(IEnumerable<RegistrationId> recipients, string type, DateTimeOffset now) =>
-    [
-        .. recipients.Chunk(AtOnce).Select(some => Statements.In(
-            """
-            INSERT INTO mail (recipient, type, at, attempts, next) SELECT r.registration, @p0, @p1, 0, @p1 FROM registrant r
-            WHERE r.email IS NOT NULL AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = r.registration AND m.type = @p0) AND r.registration IN
-            """, some.Select(it => it.Value), type, now)),
-    ];
+    public static ImmutableArray<Statement> Tell(
+        IEnumerable<RegistrationId> recipients,
+        string type,
+        DateTimeOffset now
+    ) =>
+        [
+            .. recipients
+                .Chunk(AtOnce)
+                .Select(some =>
+                    Statements.In(
+                        """
+                        INSERT INTO mail (recipient, type, at, attempts, next) SELECT r.registration, @p0, @p1, 0, @p1 FROM registrant r
+                        WHERE r.email IS NOT NULL AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = r.registration AND m.type = @p0) AND r.registration IN
+                        """,
+                        some.Select(it => it.Value),
+                        type,
+                        now
+                    )
+                ),
+        ];
 
     /// <summary>
     /// Queues one message for the sign-ups of a mailbox. Fails if that was done in the last 24 hours.
     /// </summary>
     public static ImmutableArray<Statement> Resend(RegistrationId[] signUps, DateTimeOffset now) =>
-    [
-        .. signUps.Select(recipient => Statement.Of(
-            $"""
-            UPDATE registrant SET link_resent = {now}
-            WHERE registration = {recipient.Value} AND (link_resent IS NULL OR link_resent <= {now.AddDays(-1)})
-            """,
-            "mail.resent")),
-        Add(signUps[0], LostLink, now),
-    ];
+        [
+            .. signUps.Select(recipient =>
+                Statement.Of(
+                    $"""
+                    UPDATE registrant SET link_resent = {now}
+                    WHERE registration = {recipient.Value} AND (link_resent IS NULL OR link_resent <= {now.AddDays(-1)})
+                    """,
+                    "mail.resent"
+                )
+            ),
+            Add(signUps[0], LostLink, now),
+        ];
 
     /// <summary>Removes all messages to a participant.</summary>
-    public static Statement Forget(RegistrationId recipient) => Statement.Of($"DELETE FROM mail WHERE recipient = {recipient.Value}");
+    public static Statement Forget(RegistrationId recipient) =>
+        Statement.Of($"DELETE FROM mail WHERE recipient = {recipient.Value}");
 }

@@ -48,9 +48,9 @@ internal static class PlannedDays
         ImmutableArray<ActivityDay> days =
         [
             .. from day in programme.GroupBy(it => Of(it.Starts, starts))
-               orderby day.Key
-               let first = day.Min(it => it.Starts)
-               select new ActivityDay(Oslo.DayOf(first), first, day.Max(it => it.Ends)),
+            orderby day.Key
+            let first = day.Min(it => it.Starts)
+            select new ActivityDay(Oslo.DayOf(first), first, day.Max(it => it.Ends)),
         ];
         var isCourse = days.Length > 1 && days.DistinctBy(it => it.Day).Count() == days.Length;
         return isCourse ? WithOwnTimes(days, starts, ends) : [new(Oslo.DayOf(starts), starts, ends)];
@@ -80,9 +80,10 @@ internal static class PlannedDays
         }
 
         var meetings = Meetings(facts.Times, facts.Programme);
-        var all = meetings.Length > 1
-            ? meetings.Select(it => it.Starts)
-            : Of(facts.Times, facts.Programme).Select(it => Oslo.InstantAt(it.ToDateTime(Oslo.TimeOf(first))));
+        var all =
+            meetings.Length > 1
+                ? meetings.Select(it => it.Starts)
+                : Of(facts.Times, facts.Programme).Select(it => Oslo.InstantAt(it.ToDateTime(Oslo.TimeOf(first))));
         return [first, .. all.Skip(1).Where(it => it <= facts.Times.Ends)];
     }
 
@@ -103,7 +104,10 @@ internal static class PlannedDays
     /// sessions only make room for more: its last evening must not invite people for a week.
     /// </summary>
     private static ImmutableArray<ActivityDay> WithOwnTimes(
-        ImmutableArray<ActivityDay> days, DateTimeOffset starts, DateTimeOffset ends)
+        ImmutableArray<ActivityDay> days,
+        DateTimeOffset starts,
+        DateTimeOffset ends
+    )
     {
         var first = days[0];
         if (starts < first.Starts && !IsRoom(starts, first.Starts))

@@ -85,7 +85,10 @@ internal sealed record ProgrammeDay(DateTimeOffset Starts, DateTimeOffset Ends, 
     }
 
     private ProgrammeDay FilledFromStart() =>
-        this with { Sessions = Sessions.SetItem(0, Sessions[0] with { Starts = Starts }) };
+        this with
+        {
+            Sessions = Sessions.SetItem(0, Sessions[0] with { Starts = Starts }),
+        };
 
     private ProgrammeDay FilledToEnd()
     {

@@ -18,5 +18,6 @@ internal static class RegistrantDigests
 
     public static string? OfPhone(string? phone) => Of(phone, Contact.Digits);
 
-    private static string? Of(string? text, Func<string, string> normal) => text is null ? null : Digest.Of(normal(text), Digits);
+    private static string? Of(string? text, Func<string, string> normal) =>
+        text is null ? null : Digest.Of(normal(text), Digits);
 }

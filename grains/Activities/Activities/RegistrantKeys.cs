@@ -12,7 +12,12 @@ namespace NetworkBackend.Activities;
 /// <param name="Since">When the oldest of them was issued, or a token's identity was linked. Null if that is unknown.</param>
 internal sealed record RegistrantKeys(IReadOnlySet<KeyId> Keys, DateTimeOffset? Since)
 {
-    public static async Task<RegistrantKeys> Of(IReadModel readModel, KeyId key, PersonId person, CancellationToken cancellation)
+    public static async Task<RegistrantKeys> Of(
+        IReadModel readModel,
+        KeyId key,
+        PersonId person,
+        CancellationToken cancellation
+    )
     {
         var known = (await KeyQueries.Of(readModel, person, cancellation)).ToDictionary(it => it.Id);
         if (!known.TryGetValue(key, out var oldest))
@@ -22,7 +27,11 @@ internal sealed record RegistrantKeys(IReadOnlySet<KeyId> Keys, DateTimeOffset? 
 
         // A leader can replace a colleague's key too. Then somebody else issued the new one, and it shows nothing of the old one.
         HashSet<KeyId> keys = [key];
-        while (oldest.IssuedBy == person && known.Values.FirstOrDefault(it => it.Successor == oldest.Id) is { } replaced && keys.Add(replaced.Id))
+        while (
+            oldest.IssuedBy == person
+            && known.Values.FirstOrDefault(it => it.Successor == oldest.Id) is { } replaced
+            && keys.Add(replaced.Id)
+        )
         {
             oldest = replaced;
         }
@@ -37,8 +46,16 @@ internal sealed record RegistrantKeys(IReadOnlySet<KeyId> Keys, DateTimeOffset? 
         madeWith is null ? Since <= registered : KeyId.TryFrom(madeWith, out var key) && Keys.Contains(key);
 
     /// <summary>When a person's sign-in identities were linked; the latest counts, because a token does not say which one it is of.</summary>
-    private static async Task<DateTimeOffset?> Linked(IReadModel readModel, PersonId person, CancellationToken cancellation) =>
-        (await readModel.Query(
-            $"SELECT MAX(at) AS at FROM journal WHERE stream = {$"person/p:{person}"} AND type = 'person.identity_linked'", row => row.TimeOrNull("at"),
-            cancellation)).SingleOrDefault();
+    private static async Task<DateTimeOffset?> Linked(
+        IReadModel readModel,
+        PersonId person,
+        CancellationToken cancellation
+    ) =>
+        (
+            await readModel.Query(
+                $"SELECT MAX(at) AS at FROM journal WHERE stream = {$"person/p:{person}"} AND type = 'person.identity_linked'",
+                row => row.TimeOrNull("at"),
+                cancellation
+            )
+        ).SingleOrDefault();
 }

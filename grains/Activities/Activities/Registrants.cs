@@ -43,16 +43,17 @@ internal sealed record Registrant(RegistrationId Registration, PersonId Person, 
     public bool IsMerged { get; init; }
 
     /// <summary>The private link that the caller has; null for none that works.</summary>
-    public LinkKind? LinkOf(Caller by) => by switch
-    {
-        not { Key: null, Person: not null } => null,
-        _ when by.Person == Links.Seat.Person => LinkKind.Seat,
-        _ when by.Person == Links.Own.Person => LinkKind.Own,
+    public LinkKind? LinkOf(Caller by) =>
+        by switch
+        {
+            not { Key: null, Person: not null } => null,
+            _ when by.Person == Links.Seat.Person => LinkKind.Seat,
+            _ when by.Person == Links.Own.Person => LinkKind.Own,
 
-        // Whoever signs up on the site has the person id of their first link.
-        _ when by.Person == Person && (!IsEntered || Links.Own.Salt.Length == 0) => LinkKind.Own,
-        _ => null,
-    };
+            // Whoever signs up on the site has the person id of their first link.
+            _ when by.Person == Person && (!IsEntered || Links.Own.Salt.Length == 0) => LinkKind.Own,
+            _ => null,
+        };
 }
 
 /// <summary>A participant who cancelled and whose details are erased.</summary>
@@ -75,13 +76,15 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
 
     private const string Yes = "yes";
 
-    private const string Columns = "registration, person, organisation, name, email, phone, note, food, overnight, transport, external, sent, "
+    private const string Columns =
+        "registration, person, organisation, name, email, phone, note, food, overnight, transport, external, sent, "
         + "link, link_salt, seat_link, seat_salt, mails_seat_link, merged, language";
 
     public PrivateLinks Links => field ??= new(Digest);
 
     /// <summary>The anonymous form of a command. Only this table links the registration to the caller.</summary>
-    public Command Nobodys(Command command) => new(Caller.Public, Digest($"command\n{command.Id}"), command.Fingerprint);
+    public Command Nobodys(Command command) =>
+        new(Caller.Public, Digest($"command\n{command.Id}"), command.Fingerprint);
 
     /// <summary>The registration's id, derived from the command, so that a repeated request returns the same registration.</summary>
     public RegistrationId Made(Command command) => new($"reg-{Digest($"registration\n{command.Id}")[..32]}");
@@ -96,14 +99,24 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
     public string DoorCode(ActivityId activity, DoorKey door) => Digest($"door\n{activity}\n{door.Id}")[..32];
 
     /// <summary>The same command with a digest as fingerprint, so that the journal holds no names.</summary>
-    public Command WithoutNames(Command command) => command with { Fingerprint = Digest($"fingerprint\n{command.Fingerprint}") };
+    public Command WithoutNames(Command command) =>
+        command with
+        {
+            Fingerprint = Digest($"fingerprint\n{command.Fingerprint}"),
+        };
 
     /// <summary>What an organisation sent about a participant, for comparison when it sends them again.</summary>
     public SentParticipant Sent(NewRegistration it) => SentParticipant.Of(it, Digest);
 
     /// <summary>What the own link shows. Anybody can have signed up in the person's name, so it leaves out what an organiser's list has added.</summary>
-    public Registrant ForOwnLink(Registrant who) => who is { IsMerged: true, Sent: { } sent, Details: { } details }
-        ? who with { Details = sent.Without(details, Sent(new(default, 1, null, null, null, details))), Organisation = null } : who;
+    public Registrant ForOwnLink(Registrant who) =>
+        who is { IsMerged: true, Sent: { } sent, Details: { } details }
+            ? who with
+            {
+                Details = sent.Without(details, Sent(new(default, 1, null, null, null, details))),
+                Organisation = null,
+            }
+            : who;
 
     /// <summary>A digest of the name.</summary>
     public string NameOf(string name) => SentParticipant.NameOf(name, Digest);
@@ -113,112 +126,230 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
         who.Sent?.Name == NameOf(name) || (who.Details?.Name is { } now && NameOf(now) == NameOf(name));
 
     /// <summary>The registrations of a participant who cancelled and whose details are erased.</summary>
-    public Task<ImmutableArray<LeftParticipant>> Left(ActivityId activity, PersonId person, CancellationToken cancellation) => readModel.Query(
-        $"SELECT registration, name FROM left_registrant WHERE activity = {activity.Value} AND person = {person.Value} ORDER BY registration",
-        row => new LeftParticipant(new(row.Text("registration")), row.TextOrNull("name")), cancellation);
+    public Task<ImmutableArray<LeftParticipant>> Left(
+        ActivityId activity,
+        PersonId person,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"SELECT registration, name FROM left_registrant WHERE activity = {activity.Value} AND person = {person.Value} ORDER BY registration",
+            row => new LeftParticipant(new(row.Text("registration")), row.TextOrNull("name")),
+            cancellation
+        );
 
     /// <summary>The participants who were entered by name.</summary>
-    public Task<ImmutableArray<Registrant>> Entered(ActivityId activity, CancellationToken cancellation) => readModel.Query(
-        new Statement($"SELECT {Columns} FROM registrant WHERE activity = @p0 AND name IS NOT NULL ORDER BY registration", [activity.Value]), View, cancellation);
+    public Task<ImmutableArray<Registrant>> Entered(ActivityId activity, CancellationToken cancellation) =>
+        readModel.Query(
+            new Statement(
+                $"SELECT {Columns} FROM registrant WHERE activity = @p0 AND name IS NOT NULL ORDER BY registration",
+                [activity.Value]
+            ),
+            View,
+            cancellation
+        );
 
     /// <summary>The participants of whom <see cref="IsNamed"/> is true.</summary>
-    public async Task<IEnumerable<Registrant>> Named(ActivityId activity, string name, CancellationToken cancellation) => (await readModel.Query(
-        new Statement(
-            $"""
-            SELECT {Columns} FROM registrant WHERE name_digest IN (@p0, @p1) AND activity || '' = @p0
-            UNION SELECT {Columns} FROM registrant WHERE {SentParticipant.NameIn("sent")} = @p2 AND activity || '' = @p0 AND name IS NOT NULL
-            ORDER BY registration
-            """,
-            [activity.Value, RegistrantDigests.OfName(name), NameOf(name)]),
-        View, cancellation)).Where(it => IsNamed(it, name));
+    public async Task<IEnumerable<Registrant>> Named(
+        ActivityId activity,
+        string name,
+        CancellationToken cancellation
+    ) =>
+        (
+            await readModel.Query(
+                new Statement(
+                    $"""
+                    SELECT {Columns} FROM registrant WHERE name_digest IN (@p0, @p1) AND activity || '' = @p0
+                    UNION SELECT {Columns} FROM registrant WHERE {SentParticipant.NameIn(
+                        "sent"
+                    )} = @p2 AND activity || '' = @p0 AND name IS NOT NULL
+                    ORDER BY registration
+                    """,
+                    [activity.Value, RegistrantDigests.OfName(name), NameOf(name)]
+                ),
+                View,
+                cancellation
+            )
+        ).Where(it => IsNamed(it, name));
 
     /// <summary>True if the caller's organisation registered the person with an external id.</summary>
     public bool IsBy(Caller by, Registrant who) => who.Details?.ExternalId is { } id && who.Person == External(by, id);
 
     /// <summary>Stands for whoever has an e-mail address or telephone number, to handle their registrations one after the other.</summary>
-    public PersonId Reached(RegistrantDetails details) => new($"per-{Digest($"reached\n{Contact.Normal(details)}")[..32]}");
+    public PersonId Reached(RegistrantDetails details) =>
+        new($"per-{Digest($"reached\n{Contact.Normal(details)}")[..32]}");
 
     /// <summary>The registrants of an activity with the same e-mail address, or the same telephone number if no address is given.</summary>
-    public async Task<ImmutableArray<Registrant>> ReachedBy(ActivityId activity, RegistrantDetails details, CancellationToken cancellation)
+    public async Task<ImmutableArray<Registrant>> ReachedBy(
+        ActivityId activity,
+        RegistrantDetails details,
+        CancellationToken cancellation
+    )
     {
-        var (column, digest) = details.Email is null ? ("phone_digest", RegistrantDigests.OfPhone(details.Phone))
+        var (column, digest) = details.Email is null
+            ? ("phone_digest", RegistrantDigests.OfPhone(details.Phone))
             : ("email_digest", RegistrantDigests.OfEmail(details.Email));
         var found = await readModel.Query(
-            new Statement($"SELECT {Columns} FROM registrant WHERE {column} IN (@p0, @p1) AND activity || '' = @p0", [activity.Value, digest]),
-            View, cancellation);
-        bool IsSame(RegistrantDetails it) => Contact.Normal(details.Email is null ? it with { Email = null } : it) == Contact.Normal(details);
-        return [.. found.Where(it => it.Details is { } there && IsSame(there)).OrderBy(it => it.Registration.Value, StringComparer.Ordinal)];
+            new Statement(
+                $"SELECT {Columns} FROM registrant WHERE {column} IN (@p0, @p1) AND activity || '' = @p0",
+                [activity.Value, digest]
+            ),
+            View,
+            cancellation
+        );
+        bool IsSame(RegistrantDetails it) =>
+            Contact.Normal(details.Email is null ? it with { Email = null } : it) == Contact.Normal(details);
+        return
+        [
+            .. found
+                .Where(it => it.Details is { } there && IsSame(there))
+                .OrderBy(it => it.Registration.Value, StringComparer.Ordinal),
+        ];
     }
 
     /// <summary>The caller's own registrations for an activity: those made with the same credential, or the one of a private link.</summary>
-    public async Task<ImmutableArray<RegistrationId>> MadeBy(ActivityId activity, Caller by, CancellationToken cancellation) =>
-        by.Person is not { } person ? []
-            : [.. (await MadeWith(readModel, by, person, cancellation)).Where(it => it.Activity == activity).Select(it => it.Registration)];
+    public async Task<ImmutableArray<RegistrationId>> MadeBy(
+        ActivityId activity,
+        Caller by,
+        CancellationToken cancellation
+    ) =>
+        by.Person is not { } person
+            ? []
+            :
+            [
+                .. (await MadeWith(readModel, by, person, cancellation))
+                    .Where(it => it.Activity == activity)
+                    .Select(it => it.Registration),
+            ];
 
     /// <summary>Those of the registrations that the caller's key made.</summary>
-    public Task<ImmutableArray<RegistrationId>> EnteredBy(Caller by, string activityStream, Registration[] among, CancellationToken cancellation) =>
-        EnteredByKey.Among(among, readModel, by, activityStream, cancellation);
+    public Task<ImmutableArray<RegistrationId>> EnteredBy(
+        Caller by,
+        string activityStream,
+        Registration[] among,
+        CancellationToken cancellation
+    ) => EnteredByKey.Among(among, readModel, by, activityStream, cancellation);
 
     /// <summary>The registrant whose seat link a command made; null if it made none, or that link was replaced since.</summary>
-    public async Task<Registrant?> LinkedBy(ActivityId activity, Command command, CancellationToken cancellation) => (await readModel.Query(
-        new Statement($"SELECT {Columns} FROM registrant WHERE activity = @p0 AND seat_salt = @p1", [activity.Value, Links.SaltOf(command)]),
-        View, cancellation)).FirstOrDefault();
+    public async Task<Registrant?> LinkedBy(ActivityId activity, Command command, CancellationToken cancellation) =>
+        (
+            await readModel.Query(
+                new Statement(
+                    $"SELECT {Columns} FROM registrant WHERE activity = @p0 AND seat_salt = @p1",
+                    [activity.Value, Links.SaltOf(command)]
+                ),
+                View,
+                cancellation
+            )
+        ).FirstOrDefault();
 
     /// <summary>A person's registrations for an activity, whoever made them and however.</summary>
-    public Task<ImmutableArray<RegistrationId>> Of(ActivityId activity, PersonId person, CancellationToken cancellation) => readModel.Query(
-        $"SELECT registration FROM registrant WHERE person = {person.Value} AND activity || '' = {activity.Value} ORDER BY activity, registration",
-        row => new RegistrationId(row.Text("registration")), cancellation);
+    public Task<ImmutableArray<RegistrationId>> Of(
+        ActivityId activity,
+        PersonId person,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"SELECT registration FROM registrant WHERE person = {person.Value} AND activity || '' = {activity.Value} ORDER BY activity, registration",
+            row => new RegistrationId(row.Text("registration")),
+            cancellation
+        );
 
     /// <summary>The registrant; null if unknown or erased.</summary>
     public async Task<Registrant?> Of(RegistrationId registration, CancellationToken cancellation) =>
-        (await readModel.Query(
-            Statements.In($"SELECT {Columns} FROM registrant WHERE registration IN", [registration.Value]), View, cancellation)).SingleOrDefault();
+        (
+            await readModel.Query(
+                Statements.In($"SELECT {Columns} FROM registrant WHERE registration IN", [registration.Value]),
+                View,
+                cancellation
+            )
+        ).SingleOrDefault();
 
     /// <summary>The registrants of several registrations.</summary>
-    public async Task<ImmutableDictionary<RegistrationId, Registrant>> Of(IReadOnlyCollection<RegistrationId> registrations, CancellationToken cancellation) =>
-        registrations.Count == 0 ? ImmutableDictionary<RegistrationId, Registrant>.Empty
-        : (await readModel.Query(
-            Statements.In($"SELECT {Columns} FROM registrant WHERE registration IN", registrations.Select(it => it.Value)), View, cancellation))
-            .ToImmutableDictionary(it => it.Registration);
+    public async Task<ImmutableDictionary<RegistrationId, Registrant>> Of(
+        IReadOnlyCollection<RegistrationId> registrations,
+        CancellationToken cancellation
+    ) =>
+        registrations.Count == 0
+            ? ImmutableDictionary<RegistrationId, Registrant>.Empty
+            : (
+                await readModel.Query(
+                    Statements.In(
+                        $"SELECT {Columns} FROM registrant WHERE registration IN",
+                        registrations.Select(it => it.Value)
+                    ),
+                    View,
+                    cancellation
+                )
+            ).ToImmutableDictionary(it => it.Registration);
 
     /// <summary>The organisations of an activity's registrants.</summary>
-    public Task<ImmutableArray<(RegistrationId Registration, OrganisationId? Organisation)>> Origins(ActivityId activity, CancellationToken cancellation) =>
+    public Task<ImmutableArray<(RegistrationId Registration, OrganisationId? Organisation)>> Origins(
+        ActivityId activity,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
-        $"SELECT registration, organisation FROM registrant WHERE activity = {activity.Value}",
-        row => (new RegistrationId(row.Text("registration")),
-            row.IdOrNull<OrganisationId>("organisation")), cancellation);
+            $"SELECT registration, organisation FROM registrant WHERE activity = {activity.Value}",
+            row => (new RegistrationId(row.Text("registration")), row.IdOrNull<OrganisationId>("organisation")),
+            cancellation
+        );
 
     /// <summary>
     /// Adds the names of people with an account who registered themselves. Organisers can register any person's id, and must not learn from it who that is.
     /// What people do with their own registration is recorded anonymously; that tells it from the others where an earlier release stored no key.
     /// </summary>
     public async Task<ImmutableDictionary<RegistrationId, Registrant>> WithNames(
-        ImmutableDictionary<RegistrationId, Registrant> known, CancellationToken cancellation)
+        ImmutableDictionary<RegistrationId, Registrant> known,
+        CancellationToken cancellation
+    )
     {
         var unnamed = known.Values.Where(it => !it.IsEntered).Select(it => it.Registration.Value).ToArray();
-        var names = unnamed.Length == 0 ? [] : await readModel.Query(
-            Statements.In(
-                """
-                SELECT r.registration AS registration, p.name AS name, p.email AS email FROM registrant r JOIN person p ON p.id = r.person
-                WHERE p.name IS NOT NULL AND (r.made_with <> '' OR EXISTS (
-                  SELECT 1 FROM journal j WHERE j.stream = 'activity/a:' || r.activity AND j.type = 'activity.registered' AND j.role = 'none'
-                    AND j.payload LIKE '%"' || r.registration || '"%')) AND r.registration IN
-                """, unnamed),
-            row => (Id: new RegistrationId(row.Text("registration")),
-                Details: new RegistrantDetails(row.Text("name"), row.TextOrNull("email"), null, null, null)), cancellation);
-        return known.SetItems(names.Select(it => KeyValuePair.Create(it.Id, known[it.Id] with { Details = it.Details })));
+        var names =
+            unnamed.Length == 0
+                ? []
+                : await readModel.Query(
+                    Statements.In(
+                        """
+                        SELECT r.registration AS registration, p.name AS name, p.email AS email FROM registrant r JOIN person p ON p.id = r.person
+                        WHERE p.name IS NOT NULL AND (r.made_with <> '' OR EXISTS (
+                          SELECT 1 FROM journal j WHERE j.stream = 'activity/a:' || r.activity AND j.type = 'activity.registered' AND j.role = 'none'
+                            AND j.payload LIKE '%"' || r.registration || '"%')) AND r.registration IN
+                        """,
+                        unnamed
+                    ),
+                    row =>
+                        (
+                            Id: new RegistrationId(row.Text("registration")),
+                            Details: new RegistrantDetails(row.Text("name"), row.TextOrNull("email"), null, null, null)
+                        ),
+                    cancellation
+                );
+        return known.SetItems(
+            names.Select(it => KeyValuePair.Create(it.Id, known[it.Id] with { Details = it.Details }))
+        );
     }
 
     /// <summary>All registrations of a person.</summary>
-    public static Task<ImmutableArray<PersonRegistration>> Of(IReadModel readModel, PersonId person, CancellationToken cancellation) => readModel.Query(
-        $"SELECT activity, registration, organisation FROM registrant WHERE person = {person.Value} ORDER BY activity, registration",
-        OfPerson, cancellation);
+    public static Task<ImmutableArray<PersonRegistration>> Of(
+        IReadModel readModel,
+        PersonId person,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"SELECT activity, registration, organisation FROM registrant WHERE person = {person.Value} ORDER BY activity, registration",
+            OfPerson,
+            cancellation
+        );
 
     /// <summary>
     /// The registrations of a person that the caller's credential may show: those that were made with it, or with a key that the person replaced by it.
     /// Operators see all.
     /// </summary>
-    public static async Task<ImmutableArray<PersonRegistration>> MadeWith(IReadModel readModel, Caller by, PersonId person, CancellationToken cancellation)
+    public static async Task<ImmutableArray<PersonRegistration>> MadeWith(
+        IReadModel readModel,
+        Caller by,
+        PersonId person,
+        CancellationToken cancellation
+    )
     {
         if (by.IsOperator)
         {
@@ -240,7 +371,9 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
                 UNION SELECT activity, registration, organisation FROM registrant WHERE person = {person.Value} AND (name IS NULL OR link_salt = '')
                 ORDER BY activity, registration
                 """,
-                OfPerson, cancellation);
+                OfPerson,
+                cancellation
+            );
         }
 
         var keys = await RegistrantKeys.Of(readModel, key, person, cancellation);
@@ -252,147 +385,244 @@ internal sealed class Registrants(IReadModel readModel, IRegistrationsKey key) :
                 WHERE j.stream = 'activity/a:' || r.activity AND j.type = 'activity.registered' AND j.payload LIKE '%"' || r.registration || '"%') END AS at
             FROM registrant r WHERE r.person = {person.Value} ORDER BY r.activity, r.registration
             """,
-            row => (Registration: OfPerson(row), IsMade: keys.Made(row.TextOrNull("made_with"), row.TimeOrNull("at"))), cancellation);
+            row => (Registration: OfPerson(row), IsMade: keys.Made(row.TextOrNull("made_with"), row.TimeOrNull("at"))),
+            cancellation
+        );
         return [.. all.Where(it => it.IsMade).Select(it => it.Registration)];
     }
 
     /// <summary>The registrations before a centre joined as organiser. Their registrants were not told that it sees their details.</summary>
-    public async Task<ImmutableHashSet<RegistrationId>> Before(OrganisationId joined, string activityStream, CancellationToken cancellation)
+    public async Task<ImmutableHashSet<RegistrationId>> Before(
+        OrganisationId joined,
+        string activityStream,
+        CancellationToken cancellation
+    )
     {
         var accepted = await readModel.Query(
             $"SELECT version, type, payload FROM journal WHERE stream = {activityStream} AND type = 'activity.organiser_accepted' ORDER BY version",
-            row => (Version: row.Long("version"), Event: EventJson<ActivityEvent>.Read(row.Text("type"), row.Text("payload"))), cancellation);
-        var since = accepted.LastOrDefault(it => it.Event is OrganiserAccepted { Centre: var centre } && centre == joined).Version;
+            row =>
+                (
+                    Version: row.Long("version"),
+                    Event: EventJson<ActivityEvent>.Read(row.Text("type"), row.Text("payload"))
+                ),
+            cancellation
+        );
+        var since = accepted
+            .LastOrDefault(it => it.Event is OrganiserAccepted { Centre: var centre } && centre == joined)
+            .Version;
         var earlier = await readModel.Query(
             $"SELECT type, payload FROM journal WHERE stream = {activityStream} AND version < {since} AND type = 'activity.registered'",
-            row => EventJson<ActivityEvent>.Read(row.Text("type"), row.Text("payload")), cancellation);
+            row => EventJson<ActivityEvent>.Read(row.Text("type"), row.Text("payload")),
+            cancellation
+        );
         return [.. earlier.OfType<Registered>().Select(it => it.Registration)];
     }
 
     /// <summary>The notifications of a registration after a position in the event log, oldest first.</summary>
-    public Task<ImmutableArray<RegistrationNotice>> Notices(RegistrationId registration, long after, int limit, CancellationToken cancellation) =>
+    public Task<ImmutableArray<RegistrationNotice>> Notices(
+        RegistrationId registration,
+        long after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
-        $"SELECT seq, type, at FROM registration_notice WHERE registration = {registration.Value} AND seq > {after} ORDER BY seq LIMIT {(long)limit}",
-        row => new RegistrationNotice(row.Long("seq"), row.Text("type"), row.Time("at")), cancellation);
+            $"SELECT seq, type, at FROM registration_notice WHERE registration = {registration.Value} AND seq > {after} ORDER BY seq LIMIT {(long)limit}",
+            row => new RegistrationNotice(row.Long("seq"), row.Text("type"), row.Time("at")),
+            cancellation
+        );
 
     /// <summary>Stores the registrant. Fails if the same person's number of registrations for the activity is no longer <paramref name="times"/>.</summary>
-    public static Statement Remember(ActivityId activity, Registrant who, int times) => Statement.Of(
-        $"""
-        INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, sent,
-          link, seat_link, name_digest, email_digest, phone_digest, language)
-        SELECT {who.Registration.Value}, {activity.Value}, {who.Person.Value}, {who.Organisation?.Value}, {who.Details?.Name}, {who.Details?.Email}, {who.Details?.Phone},
-          {who.Details?.Note}, {who.Details?.Answers?.Food}, {Word(who.Details?.Answers?.Overnight)}, {who.Details?.Answers?.Transport}, {who.Details?.ExternalId},
-          {who.MadeWith?.Value ?? ""}, {who.Sent?.ToString()}, {who.Links.Own.Person?.Value}, {who.Links.Seat.Person?.Value},
-          {RegistrantDigests.OfName(who.Details?.Name)}, {RegistrantDigests.OfEmail(who.Details?.Email)}, {RegistrantDigests.OfPhone(who.Details?.Phone)},
-          {who.Language}
-        WHERE (SELECT COUNT(*) FROM registrant WHERE person = {who.Person.Value} AND activity || '' = {activity.Value}) = {times}
-        """,
-        ActivityRefusals.ComingMeanwhile.Code);
+    public static Statement Remember(ActivityId activity, Registrant who, int times) =>
+        Statement.Of(
+            $"""
+            INSERT INTO registrant (registration, activity, person, organisation, name, email, phone, note, food, overnight, transport, external, made_with, sent,
+              link, seat_link, name_digest, email_digest, phone_digest, language)
+            SELECT {who.Registration.Value}, {activity.Value}, {who.Person.Value}, {who.Organisation?.Value}, {who.Details?.Name}, {who.Details?.Email}, {who.Details?.Phone},
+              {who.Details?.Note}, {who.Details?.Answers?.Food}, {Word(
+                who.Details?.Answers?.Overnight
+            )}, {who.Details?.Answers?.Transport}, {who.Details?.ExternalId},
+              {who.MadeWith?.Value
+                ?? ""}, {who.Sent?.ToString()}, {who.Links.Own.Person?.Value}, {who.Links.Seat.Person?.Value},
+              {RegistrantDigests.OfName(who.Details?.Name)}, {RegistrantDigests.OfEmail(
+                who.Details?.Email
+            )}, {RegistrantDigests.OfPhone(who.Details?.Phone)},
+              {who.Language}
+            WHERE (SELECT COUNT(*) FROM registrant WHERE person = {who.Person.Value} AND activity || '' = {activity.Value}) = {times}
+            """,
+            ActivityRefusals.ComingMeanwhile.Code
+        );
 
     /// <summary>
     /// Replaces the details of a registrant without an API key. Fails if the links were replaced since <paramref name="who"/> was read: a wrong address would
     /// come back, and get the new link.
     /// </summary>
-    public static Statement Correct(Registrant who, RegistrantDetails to) => Statement.Of(
-        $"""
-        UPDATE registrant SET name = {to.Name}, email = {to.Email}, phone = {to.Phone}, note = {to.Note},
-          food = {to.Answers?.Food}, overnight = {Word(to.Answers?.Overnight)}, transport = {to.Answers?.Transport},
-          name_digest = {RegistrantDigests.OfName(to.Name)}, email_digest = {RegistrantDigests.OfEmail(to.Email)},
-          phone_digest = {RegistrantDigests.OfPhone(to.Phone)}
-        WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.Own.Salt}
-        """,
-        ActivityRefusals.ComingMeanwhile.Code) with { Erases = true };
+    public static Statement Correct(Registrant who, RegistrantDetails to) =>
+        Statement.Of(
+            $"""
+            UPDATE registrant SET name = {to.Name}, email = {to.Email}, phone = {to.Phone}, note = {to.Note},
+              food = {to.Answers?.Food}, overnight = {Word(to.Answers?.Overnight)}, transport = {to.Answers?.Transport},
+              name_digest = {RegistrantDigests.OfName(to.Name)}, email_digest = {RegistrantDigests.OfEmail(to.Email)},
+              phone_digest = {RegistrantDigests.OfPhone(to.Phone)}
+            WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.Own.Salt}
+            """,
+            ActivityRefusals.ComingMeanwhile.Code
+        ) with
+        {
+            Erases = true,
+        };
 
     /// <summary>Remembers what an organisation sent again.</summary>
-    public static Statement Resent(RegistrationId registration, OrganisationId? organisation, SentParticipant sent) => Statement.Of(
-        $"UPDATE registrant SET organisation = {organisation?.Value}, sent = {sent.ToString()} WHERE registration = {registration.Value}");
+    public static Statement Resent(RegistrationId registration, OrganisationId? organisation, SentParticipant sent) =>
+        Statement.Of(
+            $"UPDATE registrant SET organisation = {organisation?.Value}, sent = {sent.ToString()} WHERE registration = {registration.Value}"
+        );
 
     /// <summary>Gives an external id to a registrant without one. The private link stays valid, also where only the person id stood for it.</summary>
     public ImmutableArray<Statement> Identify(Registrant who, PersonId person, string externalId, bool isMerged) =>
-    [
-        .. Links.Activate(who, LinkKind.Own),
-        Statement.Of(
-            $"UPDATE registrant SET person = {person.Value}, external = {externalId}, merged = {isMerged} WHERE registration = {who.Registration.Value}"),
-    ];
+        [
+            .. Links.Activate(who, LinkKind.Own),
+            Statement.Of(
+                $"UPDATE registrant SET person = {person.Value}, external = {externalId}, merged = {isMerged} WHERE registration = {who.Registration.Value}"
+            ),
+        ];
 
     /// <summary>Erases the registrants of several registrations. Digests stay, so that the same list does not register them again.</summary>
     public static ImmutableArray<Statement> Forget(IReadOnlyCollection<RegistrationId> registrations) =>
-    [
-        Statements.In(
-            $"INSERT INTO left_registrant (registration, activity, person, name) SELECT registration, activity, person, {SentParticipant.NameIn("sent")} "
-            + "FROM registrant WHERE external IS NOT NULL AND registration IN", registrations.Select(it => it.Value)),
-        Statements.In("DELETE FROM registrant WHERE registration IN", registrations.Select(it => it.Value)) with { Erases = true },
-    ];
+        [
+            Statements.In(
+                $"INSERT INTO left_registrant (registration, activity, person, name) SELECT registration, activity, person, {SentParticipant.NameIn("sent")} "
+                    + "FROM registrant WHERE external IS NOT NULL AND registration IN",
+                registrations.Select(it => it.Value)
+            ),
+            Statements.In("DELETE FROM registrant WHERE registration IN", registrations.Select(it => it.Value)) with
+            {
+                Erases = true,
+            },
+        ];
 
     /// <summary>Erases the notes and answers of several registrants, which are often about their health.</summary>
-    public static Statement ForgetNotes(IEnumerable<RegistrationId> registrations) => Statements.In(
-        "UPDATE registrant SET note = NULL, food = NULL, overnight = NULL, transport = NULL WHERE registration IN", registrations.Select(it => it.Value))
-        with { Erases = true };
+    public static Statement ForgetNotes(IEnumerable<RegistrationId> registrations) =>
+        Statements.In(
+            "UPDATE registrant SET note = NULL, food = NULL, overnight = NULL, transport = NULL WHERE registration IN",
+            registrations.Select(it => it.Value)
+        ) with
+        {
+            Erases = true,
+        };
 
     /// <summary>Erases all registrants of an activity.</summary>
     public static ImmutableArray<Statement> Forget(ActivityId activity) =>
-    [
-        Statement.Of($"DELETE FROM registrant WHERE activity = {activity.Value}") with { Erases = true },
-        Statement.Of($"DELETE FROM left_registrant WHERE activity = {activity.Value}") with { Erases = true },
-    ];
+        [
+            Statement.Of($"DELETE FROM registrant WHERE activity = {activity.Value}") with
+            {
+                Erases = true,
+            },
+            Statement.Of($"DELETE FROM left_registrant WHERE activity = {activity.Value}") with
+            {
+                Erases = true,
+            },
+        ];
 
     /// <summary>Erases a person from all registrations, and wakes the activities, which give the seats to others.</summary>
     public static ImmutableArray<Statement> Forget(PersonId person) =>
-    [
-        Statement.Of($"""
-            INSERT INTO due (stream, at) SELECT DISTINCT 'activity/a:' || activity, {erased} FROM registrant WHERE person = {person.Value}
-            ON CONFLICT (stream) DO UPDATE SET at = excluded.at
-            """),
-        Statement.Of($"DELETE FROM registrant WHERE person = {person.Value}") with { Erases = true },
-    ];
+        [
+            Statement.Of(
+                $"""
+                INSERT INTO due (stream, at) SELECT DISTINCT 'activity/a:' || activity, {erased} FROM registrant WHERE person = {person.Value}
+                ON CONFLICT (stream) DO UPDATE SET at = excluded.at
+                """
+            ),
+            Statement.Of($"DELETE FROM registrant WHERE person = {person.Value}") with
+            {
+                Erases = true,
+            },
+        ];
 
     /// <summary>True if a person was erased from the activity since the last <see cref="Released"/>.</summary>
     public async Task<bool> HasErased(string activityStream, CancellationToken cancellation) =>
-        (await readModel.Query($"SELECT at FROM due WHERE stream = {activityStream} AND at = {erased}", row => row.Time("at"), cancellation)).Length > 0;
+        (
+            await readModel.Query(
+                $"SELECT at FROM due WHERE stream = {activityStream} AND at = {erased}",
+                row => row.Time("at"),
+                cancellation
+            )
+        ).Length > 0;
 
     /// <summary>Restores the activity's own deadline after the seats of erased people are released.</summary>
-    public static ImmutableArray<Statement> Released(string activityStream, DateTimeOffset? nextDue) => Deadlines.Of(activityStream, erased, nextDue);
+    public static ImmutableArray<Statement> Released(string activityStream, DateTimeOffset? nextDue) =>
+        Deadlines.Of(activityStream, erased, nextDue);
 
     /// <summary>The times to answer that began again after downtime, by their ends.</summary>
-    public Task<ImmutableArray<(RegistrationId, DateTimeOffset?)>> Renewed(ActivityId activity, CancellationToken cancellation) =>
+    public Task<ImmutableArray<(RegistrationId, DateTimeOffset?)>> Renewed(
+        ActivityId activity,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"SELECT registration, renewed_until FROM registrant WHERE activity = {activity.Value} AND renewed_until IS NOT NULL",
-            row => (new RegistrationId(row.Text("registration")), row.TimeOrNull("renewed_until")), cancellation);
+            row => (new RegistrationId(row.Text("registration")), row.TimeOrNull("renewed_until")),
+            cancellation
+        );
 
     /// <summary>The registrations of an activity whose registrants are known.</summary>
     public Task<ImmutableArray<RegistrationId>> Known(ActivityId activity, CancellationToken cancellation) =>
         readModel.Query(
-            $"SELECT registration FROM registrant WHERE activity = {activity.Value}", row => new RegistrationId(row.Text("registration")), cancellation);
+            $"SELECT registration FROM registrant WHERE activity = {activity.Value}",
+            row => new RegistrationId(row.Text("registration")),
+            cancellation
+        );
 
-    private static Registrant View(IRow row) => new(
-        new(row.Text("registration")), new(row.Text("person")),
-        row.IdOrNull<OrganisationId>("organisation"))
-    {
-        IsEntered = row.TextOrNull("name") is not null,
-        IsMerged = row.Bool("merged"),
-        Language = row.TextOrNull("language"),
-        Links = new(
-            Own: new(row.IdOrNull<PersonId>("link"), row.Text("link_salt")),
-            Seat: new(row.IdOrNull<PersonId>("seat_link"), row.Text("seat_salt")),
-            Mailed: row.Bool("mails_seat_link") ? LinkKind.Seat : LinkKind.Own),
-        Sent = SentParticipant.Parse(row.TextOrNull("sent")),
-        Details = row.TextOrNull("name") is { } name
-            ? new(name, row.TextOrNull("email"), row.TextOrNull("phone"), row.TextOrNull("note"), row.TextOrNull("external")) { Answers = Answers(row) } : null,
-    };
+    private static Registrant View(IRow row) =>
+        new(new(row.Text("registration")), new(row.Text("person")), row.IdOrNull<OrganisationId>("organisation"))
+        {
+            IsEntered = row.TextOrNull("name") is not null,
+            IsMerged = row.Bool("merged"),
+            Language = row.TextOrNull("language"),
+            Links = new(
+                Own: new(row.IdOrNull<PersonId>("link"), row.Text("link_salt")),
+                Seat: new(row.IdOrNull<PersonId>("seat_link"), row.Text("seat_salt")),
+                Mailed: row.Bool("mails_seat_link") ? LinkKind.Seat : LinkKind.Own
+            ),
+            Sent = SentParticipant.Parse(row.TextOrNull("sent")),
+            Details = row.TextOrNull("name") is { } name
+                ? new(
+                    name,
+                    row.TextOrNull("email"),
+                    row.TextOrNull("phone"),
+                    row.TextOrNull("note"),
+                    row.TextOrNull("external")
+                )
+                {
+                    Answers = Answers(row),
+                }
+                : null,
+        };
 
     private static SignUpAnswers? Answers(IRow row)
     {
-        var (food, overnight, transport) = (row.TextOrNull("food"), row.TextOrNull("overnight"), row.TextOrNull("transport"));
-        return (food ?? overnight ?? transport) is null ? null : new(food, overnight is null ? null : overnight == Yes, transport);
+        var (food, overnight, transport) = (
+            row.TextOrNull("food"),
+            row.TextOrNull("overnight"),
+            row.TextOrNull("transport")
+        );
+        return (food ?? overnight ?? transport) is null
+            ? null
+            : new(food, overnight is null ? null : overnight == Yes, transport);
     }
 
-    private static string? Word(bool? answer) => answer switch { true => Yes, false => "no", null => null };
+    private static string? Word(bool? answer) =>
+        answer switch
+        {
+            true => Yes,
+            false => "no",
+            null => null,
+        };
 
-    private static PersonRegistration OfPerson(IRow row) => new(
-        new(row.Text("activity")), new(row.Text("registration")),
-        row.IdOrNull<OrganisationId>("organisation"));
+    private static PersonRegistration OfPerson(IRow row) =>
+        new(new(row.Text("activity")), new(row.Text("registration")), row.IdOrNull<OrganisationId>("organisation"));
 
-    private PersonId External(Caller by, string externalId) => new($"per-{Digest($"external\n{by.Organisation}\n{externalId}")[..32]}");
+    private PersonId External(Caller by, string externalId) =>
+        new($"per-{Digest($"external\n{by.Organisation}\n{externalId}")[..32]}");
 
-    private string Digest(string text) => Convert.ToHexStringLower(HMACSHA256.HashData(key.OfRegistrations, Encoding.UTF8.GetBytes(text)));
+    private string Digest(string text) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(key.OfRegistrations, Encoding.UTF8.GetBytes(text)));
 }

@@ -13,7 +13,12 @@ namespace NetworkBackend.Activities;
 /// <param name="IsHalted">True while it is postponed or cancelled.</param>
 /// <param name="Attended">The days with recorded attendance. Enumerated only when a past day changes.</param>
 internal sealed record Schedule(
-    ActivityFacts Facts, CourseHistory? History, bool IsPublic, bool IsHalted, IEnumerable<DateOnly> Attended)
+    ActivityFacts Facts,
+    CourseHistory? History,
+    bool IsPublic,
+    bool IsHalted,
+    IEnumerable<DateOnly> Attended
+)
 {
     /// <summary>One for each day of a course, and otherwise one. Empty without exact times.</summary>
     public ImmutableArray<ActivityDay> Meetings => PlannedDays.Meetings(Times, Facts.Programme);
@@ -25,20 +30,21 @@ internal sealed record Schedule(
 
     private ImmutableArray<DateOnly> Days => PlannedDays.Of(Times, Facts.Programme);
 
-    public bool HasBegun(DateTimeOffset now) => Times.Starts is { } starts
-        ? starts <= now
-        : Period.TryParse(Times.Period, out var period) && period.Begins <= now;
+    public bool HasBegun(DateTimeOffset now) =>
+        Times.Starts is { } starts
+            ? starts <= now
+            : Period.TryParse(Times.Period, out var period) && period.Begins <= now;
 
-    public bool IsPast(DateTimeOffset now) => Times.Ends is { } ends
-        ? ends <= now
-        : Period.TryParse(Times.Period, out var period) && period.Ends <= now;
+    public bool IsPast(DateTimeOffset now) =>
+        Times.Ends is { } ends ? ends <= now : Period.TryParse(Times.Period, out var period) && period.Ends <= now;
 
     /// <summary>The start of the next day that has not begun; null if none remains.</summary>
     public DateTimeOffset? NextStart(DateTimeOffset now) =>
         now < Times.Starts ? Times.Starts : PlannedDays.Starts(Facts).FirstOrDefault(it => it > now);
 
     /// <summary>True on a day without the course, while it goes on later. Nobody stands at the door then.</summary>
-    public bool IsBetweenDays(DateTimeOffset now) => NextStart(now) is not null && !Days.IsEmpty && !Days.Contains(Oslo.DayOf(now));
+    public bool IsBetweenDays(DateTimeOffset now) =>
+        NextStart(now) is not null && !Days.IsEmpty && !Days.Contains(Oslo.DayOf(now));
 
     public Refusal? DropsAttendedDay(ActivityFacts facts, DateTimeOffset now)
     {
@@ -48,7 +54,11 @@ internal sealed record Schedule(
     }
 
     public CourseHistory? HistoryAfter(
-        PlannedTime times, ImmutableArray<ShownSession> programme, ActivityFormat heldAs, DateTimeOffset at)
+        PlannedTime times,
+        ImmutableArray<ShownSession> programme,
+        ActivityFormat heldAs,
+        DateTimeOffset at
+    )
     {
         if (!IsPublic)
         {
@@ -57,7 +67,8 @@ internal sealed record Schedule(
 
         var profile = Facts.Profile;
         var days = PlannedDays.Meetings(times, programme).Select(it => it.Day).ToHashSet();
-        var held = HeldDays(at).Where(it => it.Ends <= at)
+        var held = HeldDays(at)
+            .Where(it => it.Ends <= at)
             .Select(it => new HeldDay(it.Starts, heldAs, profile.Place, profile.Location));
 
         var droppedFirstDay = History?.DroppedFirstDay;
@@ -69,12 +80,18 @@ internal sealed record Schedule(
         // Of days that move, feeds have shown only the next. The first one has the activity's own id, which moves with it.
         var next = Meetings.Where(it => it.Ends > at).Take(1).Except(droppedFirstDay is null ? Meetings.Take(1) : []);
         var announced = days.Count < Meetings.Length ? Meetings : next;
-        var dropped = announced.Select(it => new DroppedDate(it.Day, it.Starts, it.Ends)).Concat(History?.Dropped ?? []);
+        var dropped = announced
+            .Select(it => new DroppedDate(it.Day, it.Starts, it.Ends))
+            .Concat(History?.Dropped ?? []);
         CourseHistory history = new(
-            [.. (History?.Held ?? []).UnionBy(held, it => Oslo.DayOf(it.Starts))
-                .Where(it => days.Contains(Oslo.DayOf(it.Starts)))],
+            [
+                .. (History?.Held ?? [])
+                    .UnionBy(held, it => Oslo.DayOf(it.Starts))
+                    .Where(it => days.Contains(Oslo.DayOf(it.Starts))),
+            ],
             [.. dropped.Where(it => it.Ends > at && !days.Contains(it.Day)).OrderBy(it => it.Starts)],
-            droppedFirstDay);
+            droppedFirstDay
+        );
         return history is { Held: [], Dropped: [], DroppedFirstDay: null } ? null : history;
     }
 
@@ -139,7 +156,11 @@ internal sealed record Schedule(
 
     /// <summary>The same for a course that also gets a new programme. Its start and end follow its days.</summary>
     public Outcome<ActivityFacts> Replanned(
-        ImmutableArray<ProgrammeSession> programme, ShapeChange change, bool needsComingDay, DateTimeOffset now)
+        ImmutableArray<ProgrammeSession> programme,
+        ShapeChange change,
+        bool needsComingDay,
+        DateTimeOffset now
+    )
     {
         var (sessions, refusal) = ActivityDraft.SessionsOf(programme);
         if (refusal is not null || (sessions.IsEmpty && PlannedDays.HasBreaks(Meetings)))
@@ -222,9 +243,17 @@ internal sealed record Schedule(
         Times.Period != earlier.Times.Period || Meetings.Except(earlier.Meetings).Any();
 
     public static IEnumerable<ShownSession> Moved(
-        IEnumerable<ShownSession> sessions, DateTimeOffset from, DateTimeOffset to) =>
-        sessions.Select(
-            it => it with { Starts = Oslo.Moved(it.Starts, from, to), Ends = Oslo.Moved(it.Ends, from, to) });
+        IEnumerable<ShownSession> sessions,
+        DateTimeOffset from,
+        DateTimeOffset to
+    ) =>
+        sessions.Select(it =>
+            it with
+            {
+                Starts = Oslo.Moved(it.Starts, from, to),
+                Ends = Oslo.Moved(it.Ends, from, to),
+            }
+        );
 
     /// <summary>
     /// The days that have begun, of a course under way. Days that passed while it was postponed were not held.
@@ -259,14 +288,17 @@ internal sealed record Schedule(
         var last = kept.Max(it => it.Ends);
         var isCut = kept.Length < facts.Programme.Length;
         var isExtended = !isCut && ends > facts.Times.Ends && Oslo.DayOf(last) == Oslo.DayOf(ends);
-        var sessions = kept.Select(it => it.Ends > ends || (isExtended && it.Ends == last) ? it with { Ends = ends } : it);
+        var sessions = kept.Select(it =>
+            it.Ends > ends || (isExtended && it.Ends == last) ? it with { Ends = ends } : it
+        );
         return WithEnd(facts with { Programme = [.. sessions] }, isCut && last < ends ? last : ends);
     }
 
     private static Outcome<ActivityFacts> WithEnd(ActivityFacts facts, DateTimeOffset? ends)
     {
         var times = facts.Times with { Ends = ends };
-        var refusal = times.Starts is null || ends is null ? ActivityRefusals.NoTime
+        var refusal =
+            times.Starts is null || ends is null ? ActivityRefusals.NoTime
             : ends <= times.Starts ? ActivityRefusals.EndsBefore
             : ActivityDraft.Check(times, facts.Programme);
         return refusal is null ? facts with { Times = times } : refusal;
@@ -284,12 +316,18 @@ internal sealed record Schedule(
         }
 
         var remaining = Meetings.RemoveRange(held);
-        var moves = remaining.Select(it => new DayMove(it.Day, new(Oslo.Moved(it.Starts, remaining[0].Starts, starts), null)));
+        var moves = remaining.Select(it => new DayMove(
+            it.Day,
+            new(Oslo.Moved(it.Starts, remaining[0].Starts, starts), null)
+        ));
         return WithDaysMoved([.. moves], now);
     }
 
     private Outcome<ActivityFacts> WithDaysMoved(
-        ImmutableArray<DayMove> moves, DateTimeOffset now, ProgrammeSession? added = null)
+        ImmutableArray<DayMove> moves,
+        DateTimeOffset now,
+        ProgrammeSession? added = null
+    )
     {
         var before = ProgrammeDay.AllOf(Facts);
         var days = before.Where(day => !moves.Any(it => day.IsOn(it.Day))).ToList();
@@ -380,9 +418,13 @@ internal sealed record Schedule(
         var first = sessions[0].Starts;
         var last = sessions.Max(it => it.Ends);
         var hasBreaks = PlannedDays.HasBreaks(Meetings);
-        var movesStart = first < Times.Starts || (hasBreaks && first > days[0].Ends)
+        var movesStart =
+            first < Times.Starts
+            || (hasBreaks && first > days[0].Ends)
             || (days[0].IsOneSession && first != days[0].Starts);
-        var movesEnd = last > Times.Ends || (hasBreaks && last < days[^1].Starts)
+        var movesEnd =
+            last > Times.Ends
+            || (hasBreaks && last < days[^1].Starts)
             || (days[^1].IsOneSession && last != days[^1].Ends);
         return new(movesStart ? first : Times.Starts, movesEnd ? last : Times.Ends, Period: null);
     }

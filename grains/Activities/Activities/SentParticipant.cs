@@ -8,8 +8,18 @@ namespace NetworkBackend.Activities;
 /// that a list does not undo what the participant has changed.
 /// </summary>
 internal sealed record SentParticipant(
-    string Name, string Email, string Phone, string Note, string Organisation, string Mode, string Party, string ShareOf,
-    string Food = SentParticipant.Nothing, string Overnight = SentParticipant.Nothing, string Transport = SentParticipant.Nothing)
+    string Name,
+    string Email,
+    string Phone,
+    string Note,
+    string Organisation,
+    string Mode,
+    string Party,
+    string ShareOf,
+    string Food = SentParticipant.Nothing,
+    string Overnight = SentParticipant.Nothing,
+    string Transport = SentParticipant.Nothing
+)
 {
     private const string Nothing = "-";
 
@@ -21,26 +31,38 @@ internal sealed record SentParticipant(
 
     public static SentParticipant Of(NewRegistration it, Func<string, string> digest)
     {
-        string Part(string field, string? value) => string.IsNullOrWhiteSpace(value) ? Nothing : digest($"sent {field}\n{value}")[..Digits];
+        string Part(string field, string? value) =>
+            string.IsNullOrWhiteSpace(value) ? Nothing : digest($"sent {field}\n{value}")[..Digits];
         it = it with { Details = Contact.InOneForm(it.Details!) };
         return new(
-            NameOf(it.Details!.Name!, digest), Part("email", it.Details.Email), Part("phone", it.Details.Phone), Part("note", it.Details.Note),
-            Part("organisation", it.Organisation?.Value), Part("mode", it.Mode.ToString()), Part("party", it.Party.ToString(CultureInfo.InvariantCulture)),
-            Part("share", it.ShareOf?.Value), Part("food", it.Details.Answers?.Food), Part("overnight", it.Details.Answers?.Overnight?.ToString()),
-            Part("transport", it.Details.Answers?.Transport));
+            NameOf(it.Details!.Name!, digest),
+            Part("email", it.Details.Email),
+            Part("phone", it.Details.Phone),
+            Part("note", it.Details.Note),
+            Part("organisation", it.Organisation?.Value),
+            Part("mode", it.Mode.ToString()),
+            Part("party", it.Party.ToString(CultureInfo.InvariantCulture)),
+            Part("share", it.ShareOf?.Value),
+            Part("food", it.Details.Answers?.Food),
+            Part("overnight", it.Details.Answers?.Overnight?.ToString()),
+            Part("transport", it.Details.Answers?.Transport)
+        );
     }
 
     /// <summary>The same with what was sent before, where the organisation leaves out a field now.</summary>
-    public SentParticipant After(SentParticipant? before, NewRegistration now) => before is null ? this : this with
-    {
-        Email = now.Details!.Email is null ? before.Email : Email,
-        Phone = now.Details.Phone is null ? before.Phone : Phone,
-        Note = now.Details.Note is null ? before.Note : Note,
-        Organisation = now.Organisation is null ? before.Organisation : Organisation,
-        Food = now.Details.Answers?.Food is null ? before.Food : Food,
-        Overnight = now.Details.Answers?.Overnight is null ? before.Overnight : Overnight,
-        Transport = now.Details.Answers?.Transport is null ? before.Transport : Transport,
-    };
+    public SentParticipant After(SentParticipant? before, NewRegistration now) =>
+        before is null
+            ? this
+            : this with
+            {
+                Email = now.Details!.Email is null ? before.Email : Email,
+                Phone = now.Details.Phone is null ? before.Phone : Phone,
+                Note = now.Details.Note is null ? before.Note : Note,
+                Organisation = now.Organisation is null ? before.Organisation : Organisation,
+                Food = now.Details.Answers?.Food is null ? before.Food : Food,
+                Overnight = now.Details.Answers?.Overnight is null ? before.Overnight : Overnight,
+                Transport = now.Details.Answers?.Transport is null ? before.Transport : Transport,
+            };
 
     /// <summary>True with the same e-mail address or telephone number.</summary>
     public bool IsReachedLike(SentParticipant other) =>
@@ -49,37 +71,74 @@ internal sealed record SentParticipant(
     /// <summary>Those of the current details that are still as they were sent.</summary>
     /// <param name="details">The current details.</param>
     /// <param name="now">Their digests.</param>
-    public RegistrantDetails Unchanged(RegistrantDetails details, SentParticipant now) => new(
-        Name == now.Name ? details.Name : null, Email == now.Email ? details.Email : null, Phone == now.Phone ? details.Phone : null,
-        Note == now.Note ? details.Note : null, details.ExternalId)
-    {
-        Answers = details.Answers is not { } it ? null
-            : new(Food == now.Food ? it.Food : null, Overnight == now.Overnight ? it.Overnight : null, Transport == now.Transport ? it.Transport : null),
-    };
+    public RegistrantDetails Unchanged(RegistrantDetails details, SentParticipant now) =>
+        new(
+            Name == now.Name ? details.Name : null,
+            Email == now.Email ? details.Email : null,
+            Phone == now.Phone ? details.Phone : null,
+            Note == now.Note ? details.Note : null,
+            details.ExternalId
+        )
+        {
+            Answers = details.Answers is not { } it
+                ? null
+                : new(
+                    Food == now.Food ? it.Food : null,
+                    Overnight == now.Overnight ? it.Overnight : null,
+                    Transport == now.Transport ? it.Transport : null
+                ),
+        };
 
     /// <summary>The current details without what was sent. The name stays, and the address or number by which the person was recognised.</summary>
     /// <param name="details">The current details.</param>
     /// <param name="now">Their digests.</param>
-    public RegistrantDetails Without(RegistrantDetails details, SentParticipant now) => new(
-        details.Name, details.Email, Phone == now.Phone && details.Email is not null ? null : details.Phone, Note == now.Note ? null : details.Note, null)
-    {
-        Answers = details.Answers is not { } it ? null
-            : new(Food == now.Food ? null : it.Food, Overnight == now.Overnight ? null : it.Overnight, Transport == now.Transport ? null : it.Transport),
-    };
+    public RegistrantDetails Without(RegistrantDetails details, SentParticipant now) =>
+        new(
+            details.Name,
+            details.Email,
+            Phone == now.Phone && details.Email is not null ? null : details.Phone,
+            Note == now.Note ? null : details.Note,
+            null
+        )
+        {
+            Answers = details.Answers is not { } it
+                ? null
+                : new(
+                    Food == now.Food ? null : it.Food,
+                    Overnight == now.Overnight ? null : it.Overnight,
+                    Transport == now.Transport ? null : it.Transport
+                ),
+        };
 
     /// <summary>The same for names that differ only in capital letters, spaces and hyphens.</summary>
-    public static string NameOf(string name, Func<string, string> digest) => digest($"sent name\n{Fingerprint.Normal(name)}")[..Digits];
+    public static string NameOf(string name, Func<string, string> digest) =>
+        digest($"sent name\n{Fingerprint.Normal(name)}")[..Digits];
 
     /// <summary>The digest of the name in a column with the text of a participant, as SQL.</summary>
-    public static string NameIn(string column) => string.Create(CultureInfo.InvariantCulture, $"SUBSTR({column}, 1, {Digits})");
+    public static string NameIn(string column) =>
+        string.Create(CultureInfo.InvariantCulture, $"SUBSTR({column}, 1, {Digits})");
 
     /// <summary>Reads what <see cref="ToString"/> wrote; null for participants of releases before 0.4.0.</summary>
-    public static SentParticipant? Parse(string? text) => text?.Split(' ') switch
-    {
-        { Length: Fields } it => new(it[0], it[1], it[2], it[3], it[4], it[5], it[6], it[7]),
-        { Length: Fields + 3 } it => new(it[0], it[1], it[2], it[3], it[4], it[5], it[6], it[7], it[8], it[9], it[10]),
-        _ => null,
-    };
+    public static SentParticipant? Parse(string? text) =>
+        text?.Split(' ') switch
+        {
+            { Length: Fields } it => new(it[0], it[1], it[2], it[3], it[4], it[5], it[6], it[7]),
+            { Length: Fields + 3 } it => new(
+                it[0],
+                it[1],
+                it[2],
+                it[3],
+                it[4],
+                it[5],
+                it[6],
+                it[7],
+                it[8],
+                it[9],
+                it[10]
+            ),
+            _ => null,
+        };
 
-    public override string ToString() => string.Join(' ', Name, Email, Phone, Note, Organisation, Mode, Party, ShareOf, Food, Overnight, Transport);
+    public override string ToString() =>
+        string.Join(' ', Name, Email, Phone, Note, Organisation, Mode, Party, ShareOf, Food, Overnight, Transport);
 }

@@ -32,11 +32,12 @@ internal sealed class AccessFilter(Selection selection)
     }
 
     /// <summary>Not the way of a date: a cancelled one would leave the partner's list instead of being marked there.</summary>
-    private static WayToJoin UsualWayTo(ActivityView activity) => activity.Profile.Access switch
-    {
-        OfferingAccess.Referral => WayToJoin.Referral,
-        OfferingAccess.ContactFirst => WayToJoin.ContactFirst,
-        OfferingAccess.WalkIn when activity.Format != ActivityFormat.Digital => WayToJoin.WalkIn,
-        _ => WayToJoin.SignUp,
-    };
+    private static WayToJoin UsualWayTo(ActivityView activity) =>
+        activity.Profile.Access switch
+        {
+            OfferingAccess.Referral => WayToJoin.Referral,
+            OfferingAccess.ContactFirst => WayToJoin.ContactFirst,
+            OfferingAccess.WalkIn when activity.Format != ActivityFormat.Digital => WayToJoin.WalkIn,
+            _ => WayToJoin.SignUp,
+        };
 }

@@ -20,14 +20,25 @@ internal sealed class PlacedActivity
     public PlacedActivity(ActivityView view, Func<OrganisationId, House?> houses, OfferingView? offering)
     {
         View = view;
-        Centres = [.. view.Organisers.Where(it => it.Consent == ConsentState.Accepted).Select(it => it.Id).Prepend(view.Owner).Distinct()];
+        Centres =
+        [
+            .. view
+                .Organisers.Where(it => it.Consent == ConsentState.Accepted)
+                .Select(it => it.Id)
+                .Prepend(view.Owner)
+                .Distinct(),
+        ];
         Offering = offering is not null && Centres.Contains(offering.Owner) ? offering : null;
 
         // An address in the place still means the house of a centre that has said no.
         var hosts = Centres.AddRange(view.Declined);
         (Place, Host, OnMap) = ActivityPlace.Of(view.Format, view.Profile.Place, view.Profile.Location, hosts, houses);
-        HeldAt = (view.History?.Held ?? []).DistinctBy(it => Oslo.DayOf(it.Starts)).ToImmutableDictionary(
-            it => Oslo.DayOf(it.Starts), it => ActivityPlace.Of(it.Format, it.Place, it.Location, Centres, houses).Shown);
+        HeldAt = (view.History?.Held ?? [])
+            .DistinctBy(it => Oslo.DayOf(it.Starts))
+            .ToImmutableDictionary(
+                it => Oslo.DayOf(it.Starts),
+                it => ActivityPlace.Of(it.Format, it.Place, it.Location, Centres, houses).Shown
+            );
         (Precision, Days) = ActivityOccurrences.DaysOf(view);
         (Starts, Ends) = (Days.Min(it => it.Starts), Days.Max(it => it.Ends));
     }
@@ -70,14 +81,16 @@ internal sealed class PlacedActivity
             var profile = View.Profile;
             var isGuessed = profile.Location is null && Place.House is null && (Host is not null || OnMap is null);
             var mayBeWalkIn = profile is { Access: null, SignUpUrl: null } && View.Pools.All(it => it.Capacity is null);
-            var isMisplaced = profile.Location is { } location
+            var isMisplaced =
+                profile.Location is { } location
                 && ActivityPlace.DoubtOf(location, profile.Place, Host) is PlaceDoubt.NoTown or PlaceDoubt.OutsideHouse;
             return View.Format != ActivityFormat.Digital && (isGuessed || isMisplaced || mayBeWalkIn);
         }
     }
 
     /// <summary>True if it is in a house, and its own line has that house's address.</summary>
-    public bool HasAddressOf(House? house) => house is not null && Place.House == house.Id && Premises.HasAddress(house, Place.Venue);
+    public bool HasAddressOf(House? house) =>
+        house is not null && Place.House == house.Id && Premises.HasAddress(house, Place.Venue);
 
     /// <summary>False if only member organisations stand behind it.</summary>
     public bool HasCentre => Centres.Length > 1 || View.Members.All(it => it.Id != View.Owner);
@@ -95,7 +108,10 @@ internal static class ActivityOccurrences
         if (activity is not { Starts: { } starts, Ends: { } ends })
         {
             return Period.TryParse(activity.Period, out var period)
-                ? (activity.Period!.Length >= "yyyy-MM-dd".Length ? TimePrecision.Days : TimePrecision.Rough, [new(period.First, period.Begins, period.Ends)])
+                ? (
+                    activity.Period!.Length >= "yyyy-MM-dd".Length ? TimePrecision.Days : TimePrecision.Rough,
+                    [new(period.First, period.Begins, period.Ends)]
+                )
                 : (TimePrecision.Rough, [new(Oslo.DayOf(activity.Dated), activity.Dated, activity.Dated)]);
         }
 
@@ -132,26 +148,42 @@ internal static class ActivityOccurrences
         var view = activity.View;
         Occurrence occurrence = new(id, day.Starts, day.Ends, activity.Centres, activity.Place, WayTo(view, now))
         {
-            Activity = view, Offering = activity.Offering, Precision = activity.Precision, Day = day.Day,
+            Activity = view,
+            Offering = activity.Offering,
+            Precision = activity.Precision,
+            Day = day.Day,
             Modified = activity.Host is { } host && host.Changed > view.Changed ? host.Changed : view.Changed,
         };
         var ofOffering = activity.IsStandIn ? activity.Offering!.Facts.Times.On(day.Day).Exception : null;
         return view.State switch
         {
-            _ when day.Ends < activity.Ends && activity.HeldAt.TryGetValue(day.Day, out var place) => occurrence with { Place = place },
+            _ when day.Ends < activity.Ends && activity.HeldAt.TryGetValue(day.Day, out var place) => occurrence with
+            {
+                Place = place,
+            },
             ActivityState.Cancelled => occurrence.Cancelled(OccurrenceCause.CalledOff, view.Reason),
             ActivityState.Postponed => occurrence.Cancelled(OccurrenceCause.Postponed, view.Reason),
             ActivityState.Held or ActivityState.Reported => occurrence,
 
             _ when view.Doubts.IsScheduleLost => occurrence.InDoubt(OccurrenceCause.ScheduleLost, reason: null),
-            _ when activity.Place.House is { } house && view.Declined.Contains(house) =>
-                occurrence.InDoubt(OccurrenceCause.HostDeclined, reason: null),
+            _ when activity.Place.House is { } house && view.Declined.Contains(house) => occurrence.InDoubt(
+                OccurrenceCause.HostDeclined,
+                reason: null
+            ),
 
             // Only its organisers cancel an activity, because participants have to be told. A centre may even close in order to hold it.
-            _ when ofOffering is { IsClosing: true } => occurrence.InDoubt(OccurrenceCause.CalledOff, ofOffering.Reason),
-            _ when activity is { Place.House: not null, Host: null } => occurrence.InDoubt(OccurrenceCause.CentreClosed, reason: null),
+            _ when ofOffering is { IsClosing: true } => occurrence.InDoubt(
+                OccurrenceCause.CalledOff,
+                ofOffering.Reason
+            ),
+            _ when activity is { Place.House: not null, Host: null } => occurrence.InDoubt(
+                OccurrenceCause.CentreClosed,
+                reason: null
+            ),
             _ when ofOffering is { DespiteClosing: true } => occurrence,
-            _ => ClosingOf(activity, day, Oslo.DayOf(now)) is { } closing ? occurrence.InDoubt(closing.Cause, closing.Reason) : occurrence,
+            _ => ClosingOf(activity, day, Oslo.DayOf(now)) is { } closing
+                ? occurrence.InDoubt(closing.Cause, closing.Reason)
+                : occurrence,
         };
     }
 
@@ -173,14 +205,19 @@ internal static class ActivityOccurrences
     }
 
     /// <summary>People just come only if staff have said so. Online they need the link, so they cannot.</summary>
-    private static WayToJoin WayTo(ActivityView activity, DateTimeOffset now) => activity switch
-    {
-        { State: not (ActivityState.Confirmed or ActivityState.Open or ActivityState.Full) } => WayToJoin.NotOpen,
-        { Profile.Access: OfferingAccess.Referral } => WayToJoin.Referral,
-        { Profile.Access: OfferingAccess.ContactFirst } => WayToJoin.ContactFirst,
-        { Profile.Access: OfferingAccess.WalkIn, Format: not ActivityFormat.Digital, State: not ActivityState.Full } => WayToJoin.WalkIn,
-        _ when !activity.TakesSignUps(now) => WayToJoin.NotOpen,
-        { State: ActivityState.Full } => WayToJoin.WaitingList,
-        _ => WayToJoin.SignUp,
-    };
+    private static WayToJoin WayTo(ActivityView activity, DateTimeOffset now) =>
+        activity switch
+        {
+            { State: not (ActivityState.Confirmed or ActivityState.Open or ActivityState.Full) } => WayToJoin.NotOpen,
+            { Profile.Access: OfferingAccess.Referral } => WayToJoin.Referral,
+            { Profile.Access: OfferingAccess.ContactFirst } => WayToJoin.ContactFirst,
+            {
+                Profile.Access: OfferingAccess.WalkIn,
+                Format: not ActivityFormat.Digital,
+                State: not ActivityState.Full
+            } => WayToJoin.WalkIn,
+            _ when !activity.TakesSignUps(now) => WayToJoin.NotOpen,
+            { State: ActivityState.Full } => WayToJoin.WaitingList,
+            _ => WayToJoin.SignUp,
+        };
 }

@@ -18,7 +18,12 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
     /// <param name="organisers">The organisers, the owner first.</param>
     /// <param name="houses">Finds a centre.</param>
     public static ActivityPlace Of(
-        ActivityFormat format, string? line, Location? location, ImmutableArray<OrganisationId> organisers, Func<OrganisationId, House?> houses)
+        ActivityFormat format,
+        string? line,
+        Location? location,
+        ImmutableArray<OrganisationId> organisers,
+        Func<OrganisationId, House?> houses
+    )
     {
         OccurrencePlace written = new(Town: null, line, Address: null, IsOnline: format != ActivityFormat.Physical);
         var owner = houses(organisers[0]);
@@ -56,7 +61,13 @@ internal sealed record ActivityPlace(OccurrencePlace Shown, House? Host, Place? 
     private static ActivityPlace InHouse(OccurrencePlace written, OrganisationId centre, House? house)
     {
         var hasAddress = house is not null && Premises.HasAddress(house, written.Venue);
-        var shown = written with { Town = house?.Place?.Name, Address = hasAddress ? null : house?.Address, IsNamed = hasAddress, House = centre };
+        var shown = written with
+        {
+            Town = house?.Place?.Name,
+            Address = hasAddress ? null : house?.Address,
+            IsNamed = hasAddress,
+            House = centre,
+        };
         return new(shown, house, house?.Place);
     }
 

@@ -8,7 +8,10 @@ namespace NetworkBackend.Agendas;
 
 /// <summary>Gives the hit of an activity or its announcement the remaining days, unless all of them are on.</summary>
 internal sealed class ActivitySearchWarnings(
-    AgendaSourcesCopy agenda, AnnouncementSources announcements, TimeProvider clock) : ISearchWarnings
+    AgendaSourcesCopy agenda,
+    AnnouncementSources announcements,
+    TimeProvider clock
+) : ISearchWarnings
 {
     public async Task<ImmutableArray<FoundThing>> AddTo(ImmutableArray<FoundThing> hits, CancellationToken cancellation)
     {
@@ -24,7 +27,10 @@ internal sealed class ActivitySearchWarnings(
     }
 
     private ImmutableArray<Occurrence> DaysOf(
-        FoundThing hit, AgendaSources sources, Dictionary<UpdateId, Announced> announced)
+        FoundThing hit,
+        AgendaSources sources,
+        Dictionary<UpdateId, Announced> announced
+    )
     {
         ActivityId? id = hit.Kind switch
         {

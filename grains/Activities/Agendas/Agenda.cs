@@ -6,8 +6,13 @@ namespace NetworkBackend.Agendas;
 /// <summary>The one answer to "what is on?". Pure.</summary>
 internal static class Agenda
 {
-    public static IComparer<AgendaCursor> Order { get; } = Comparer<AgendaCursor>.Create(
-        (one, other) => one.Starts == other.Starts ? string.CompareOrdinal(one.Id, other.Id) : one.Starts.CompareTo(other.Starts));
+    public static IComparer<AgendaCursor> Order { get; } =
+        Comparer<AgendaCursor>.Create(
+            (one, other) =>
+                one.Starts == other.Starts
+                    ? string.CompareOrdinal(one.Id, other.Id)
+                    : one.Starts.CompareTo(other.Starts)
+        );
 
     /// <summary>The occurrences that touch a period, by start and id. They are computed day by day, as far as the caller reads.</summary>
     /// <param name="offerings">The offerings whose dates are wanted.</param>
@@ -16,20 +21,33 @@ internal static class Agenda
     /// <param name="period">The days.</param>
     /// <param name="now">The current time.</param>
     public static IEnumerable<Occurrence> Of(
-        ImmutableArray<PlacedOffering> offerings, IEnumerable<PlacedActivity> activities, StandIns standIns, Period period, DateTimeOffset now)
+        ImmutableArray<PlacedOffering> offerings,
+        IEnumerable<PlacedActivity> activities,
+        StandIns standIns,
+        Period period,
+        DateTimeOffset now
+    )
     {
         var (begins, ends) = (period.Begins, period.Ends);
-        var days = activities.Where(it => it.Starts < ends && it.Ends >= begins).SelectMany(it => ActivityOccurrences.Of(it, now))
+        var days = activities
+            .Where(it => it.Starts < ends && it.Ends >= begins)
+            .SelectMany(it => ActivityOccurrences.Of(it, now))
             .OrderBy(it => it.Cursor, Order);
         return Merged(DatesOf(offerings, standIns, period, Oslo.DayOf(now)), days)
-            .TakeWhile(it => it.Starts < ends).Where(it => it.Ends > begins || it.Starts >= begins);
+            .TakeWhile(it => it.Starts < ends)
+            .Where(it => it.Ends > begins || it.Starts >= begins);
     }
 
     /// <summary>Begins a day early, because a date can last past midnight. Skips years in which nothing can be on.</summary>
-    private static IEnumerable<Occurrence> DatesOf(ImmutableArray<PlacedOffering> offerings, StandIns standIns, Period period, DateOnly today)
+    private static IEnumerable<Occurrence> DatesOf(
+        ImmutableArray<PlacedOffering> offerings,
+        StandIns standIns,
+        Period period,
+        DateOnly today
+    )
     {
         var begins = period.Begins;
-        for (var day = period.First.AddDays(-1); day <= period.Last;)
+        for (var day = period.First.AddDays(-1); day <= period.Last; )
         {
             List<Occurrence> dates = [];
             foreach (var offering in offerings)
@@ -40,7 +58,9 @@ internal static class Agenda
                 }
             }
 
-            foreach (var date in dates.Where(it => it.Ends >= begins || it.Starts >= begins).OrderBy(it => it.Cursor, Order))
+            foreach (
+                var date in dates.Where(it => it.Ends >= begins || it.Starts >= begins).OrderBy(it => it.Cursor, Order)
+            )
             {
                 yield return date;
             }
@@ -57,7 +77,11 @@ internal static class Agenda
         var hasOther = others.MoveNext();
         foreach (var occurrence in first)
         {
-            for (; hasOther && Order.Compare(others.Current.Cursor, occurrence.Cursor) < 0; hasOther = others.MoveNext())
+            for (
+                ;
+                hasOther && Order.Compare(others.Current.Cursor, occurrence.Cursor) < 0;
+                hasOther = others.MoveNext()
+            )
             {
                 yield return others.Current;
             }

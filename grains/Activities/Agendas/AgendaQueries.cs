@@ -10,40 +10,65 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Agendas;
 
 [GrainType("agenda-queries"), StatelessWorker, Reentrant]
-internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selector, AgendaRows rows, WatchedRows watched, TimeProvider clock)
-    : Grain, IAgendaQueries
+internal sealed class AgendaQueries(
+    AgendaSourcesCopy copy,
+    AgendaSelector selector,
+    AgendaRows rows,
+    WatchedRows watched,
+    TimeProvider clock
+) : Grain, IAgendaQueries
 {
     private const int ActivitiesAtOnce = 200;
 
-    public async Task<AgendaPage> Read(AgendaSelection selection, AgendaCursor? after, int limit, CancellationToken cancellation)
+    public async Task<AgendaPage> Read(
+        AgendaSelection selection,
+        AgendaCursor? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var page = (await selector.Of(selection, cancellation)).Page(after, limit);
         return page with { Items = await rows.WithCurrentSeats(page.Items, cancellation) };
     }
 
-    public async Task<AgendaPage> Held(AgendaSelection selection, AgendaCursor? before, int limit, CancellationToken cancellation) =>
-        (await selector.Of(selection, cancellation)).Held(before, limit);
+    public async Task<AgendaPage> Held(
+        AgendaSelection selection,
+        AgendaCursor? before,
+        int limit,
+        CancellationToken cancellation
+    ) => (await selector.Of(selection, cancellation)).Held(before, limit);
 
     public async Task<ImmutableArray<string>> Venues(CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
         return
         [
-            .. (await copy.Current(cancellation)).Activities
-                .Where(it => it.HasCentre && it.Ends > now && it.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full)
-                .Select(it => it.View.Profile.Place).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase).Order(StringComparer.Ordinal),
+            .. (await copy.Current(cancellation))
+                .Activities.Where(it =>
+                    it.HasCentre
+                    && it.Ends > now
+                    && it.View.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
+                )
+                .Select(it => it.View.Profile.Place)
+                .OfType<string>()
+                .Distinct(StringComparer.OrdinalIgnoreCase)
+                .Order(StringComparer.Ordinal),
         ];
     }
 
     public async Task<Outcome<ImmutableArray<Occurrence>>> OfActivity(ActivityId id, CancellationToken cancellation) =>
-        await (await GrainFactory.Activity(id).Get(Caller.Public, cancellation)).Then(
-            async it => ActivityOccurrences.Of((await copy.Current(cancellation)).Placed(it), clock.GetUtcNow()).ToImmutableArray());
+        await (await GrainFactory.Activity(id).Get(Caller.Public, cancellation)).Then(async it =>
+            ActivityOccurrences.Of((await copy.Current(cancellation)).Placed(it), clock.GetUtcNow()).ToImmutableArray()
+        );
 
     public async Task<ImmutableArray<Occurrence>> InDoubt(
-        ImmutableArray<ActivityView> activities, CancellationToken cancellation)
+        ImmutableArray<ActivityView> activities,
+        CancellationToken cancellation
+    )
     {
-        var expected = activities.RemoveAll(
-            it => it.State is not (ActivityState.Confirmed or ActivityState.Open or ActivityState.Full));
+        var expected = activities.RemoveAll(it =>
+            it.State is not (ActivityState.Confirmed or ActivityState.Open or ActivityState.Full)
+        );
         if (expected.IsEmpty)
         {
             return [];
@@ -54,18 +79,35 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
         return [.. expected.SelectMany(it => ActivityOccurrences.InDoubt(sources.Placed(it), now))];
     }
 
-    public async Task<ImmutableArray<Occurrence>> OfStaff(Caller by, OrganisationId centre, DateOnly from, DateOnly until, CancellationToken cancellation)
+    public async Task<ImmutableArray<Occurrence>> OfStaff(
+        Caller by,
+        OrganisationId centre,
+        DateOnly from,
+        DateOnly until,
+        CancellationToken cancellation
+    )
     {
         if (!by.MayReadFor(centre))
         {
             return [];
         }
 
-        var offerings = (await GrainFactory.OfferingQueries.DaysOf(by, centre, clock.GetUtcNow(), days: 0, limit: 0, cancellation)).Offerings;
+        var offerings = (
+            await GrainFactory.OfferingQueries.DaysOf(by, centre, clock.GetUtcNow(), days: 0, limit: 0, cancellation)
+        ).Offerings;
         var planned = await Planned(by, centre, cancellation);
         var sources = await copy.Current(cancellation);
         PlacedActivity[] activities = [.. planned.Select(sources.Placed).Where(it => it.Centres.Contains(centre))];
-        return [.. Agenda.Of([.. offerings.Select(sources.Placed)], activities, sources.StandIns, new(from, until), clock.GetUtcNow())];
+        return
+        [
+            .. Agenda.Of(
+                [.. offerings.Select(sources.Placed)],
+                activities,
+                sources.StandIns,
+                new(from, until),
+                clock.GetUtcNow()
+            ),
+        ];
     }
 
     public async Task<ImmutableArray<OfferingCalendar>> Calendar(OrganisationId centre, CancellationToken cancellation)
@@ -73,7 +115,10 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
         var (sources, now) = (await copy.Current(cancellation), clock.GetUtcNow());
         return
         [
-            .. sources.OfferingsOf[centre].Where(it => !it.IsInDoubt(Oslo.DayOf(now))).OrderBy(it => it.View.Id.Value, StringComparer.Ordinal)
+            .. sources
+                .OfferingsOf[centre]
+                .Where(it => !it.IsInDoubt(Oslo.DayOf(now)))
+                .OrderBy(it => it.View.Id.Value, StringComparer.Ordinal)
                 .Select(it => CalendarSeries.Of(it, sources.ActivitiesOf[centre], now)),
         ];
     }
@@ -101,7 +146,9 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
 
         var now = clock.GetUtcNow();
         var sources = await copy.Current(cancellation);
-        var own = (await Planned(by, centre, cancellation)).Where(it => it.Owner == centre).Select(sources.Placed)
+        var own = (await Planned(by, centre, cancellation))
+            .Where(it => it.Owner == centre)
+            .Select(sources.Placed)
             .ToArray();
 
         // A lost date may be still to come, although the one that the restore brought back has passed.
@@ -109,13 +156,23 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
             .SelectMany(it => ActivityOccurrences.InDoubt(it, now));
         return new(
             [.. own.Where(it => it.Ends > now && it.IsUnclear).OrderBy(it => it.Starts).Select(it => it.View)],
-            [.. sources.OfferingsOf[centre].Where(it => it.IsUnclear && it.PossibleFrom(Oslo.DayOf(now)) is not null).Select(it => it.View)])
+            [
+                .. sources
+                    .OfferingsOf[centre]
+                    .Where(it => it.IsUnclear && it.PossibleFrom(Oslo.DayOf(now)) is not null)
+                    .Select(it => it.View),
+            ]
+        )
         {
             InDoubt = [.. inDoubt.DistinctBy(it => it.Activity!.Id)],
         };
     }
 
-    public async Task<ImmutableArray<AffectedActivity>> AffectedBy(Caller by, PlannedChange planned, CancellationToken cancellation)
+    public async Task<ImmutableArray<AffectedActivity>> AffectedBy(
+        Caller by,
+        PlannedChange planned,
+        CancellationToken cancellation
+    )
     {
         var change = PlannedChanges.Resolve(planned, await copy.Current(cancellation), Oslo.DayOf(clock.GetUtcNow()));
         if (!by.MayEditFor(planned.Centre) || change is null || change.Before == change.After)
@@ -143,10 +200,15 @@ internal sealed class AgendaQueries(AgendaSourcesCopy copy, AgendaSelector selec
         ImmutableArray<ActivityView> page;
         do
         {
-            page = await GrainFactory.ActivityQueries.List(by, filter, all is [.., var last] ? new(last.Dated, last.Id) : null, ActivitiesAtOnce, cancellation);
+            page = await GrainFactory.ActivityQueries.List(
+                by,
+                filter,
+                all is [.., var last] ? new(last.Dated, last.Id) : null,
+                ActivitiesAtOnce,
+                cancellation
+            );
             all.AddRange(page);
-        }
-        while (page.Length == ActivitiesAtOnce);
+        } while (page.Length == ActivitiesAtOnce);
         return all;
     }
 }

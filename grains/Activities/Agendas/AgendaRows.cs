@@ -28,51 +28,102 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
             """;
         var found = await readModel.Query(
             Of(Query, "c.id", ids),
-            row => (Id: row.Text("id"), Profile: row.Text("profile"), Hours: row.TextOrNull("hours"), Changed: row.TimeOrNull("changed"), Text: TextOf(row)),
-            cancellation);
+            row =>
+                (
+                    Id: row.Text("id"),
+                    Profile: row.Text("profile"),
+                    Hours: row.TextOrNull("hours"),
+                    Changed: row.TimeOrNull("changed"),
+                    Text: TextOf(row)
+                ),
+            cancellation
+        );
         return
         [
             .. from rows in found.GroupBy(it => it.Id)
-               let row = rows.First()
-               let hours = row.Hours is null ? null : HoursTexts.Whole(JournalJson.Read<CentreHours>(row.Hours), Among(rows.Select(it => it.Text)))
-               select new House(new(row.Id), JournalJson.Read<CentreProfile>(row.Profile), hours) { Changed = row.Changed ?? default },
+            let row = rows.First()
+            let hours = row.Hours is null
+                ? null
+                : HoursTexts.Whole(JournalJson.Read<CentreHours>(row.Hours), Among(rows.Select(it => it.Text)))
+            select new House(new(row.Id), JournalJson.Read<CentreProfile>(row.Profile), hours)
+            {
+                Changed = row.Changed ?? default,
+            },
         ];
     }
 
-    public Task<ImmutableArray<OfferingView>> Offerings(IReadOnlyCollection<string>? ids, CancellationToken cancellation) =>
-        Offerings(Of($"{PublicOfferings} AND o.state = 'Published'", "o.id", ids), cancellation);
+    public Task<ImmutableArray<OfferingView>> Offerings(
+        IReadOnlyCollection<string>? ids,
+        CancellationToken cancellation
+    ) => Offerings(Of($"{PublicOfferings} AND o.state = 'Published'", "o.id", ids), cancellation);
 
     /// <summary>The offerings with dropped dates that have not passed, in any state.</summary>
-    public async Task<ImmutableArray<PlacedOffering>> WithDroppedDates(DateTimeOffset now, AgendaSources sources, CancellationToken cancellation)
+    public async Task<ImmutableArray<PlacedOffering>> WithDroppedDates(
+        DateTimeOffset now,
+        AgendaSources sources,
+        CancellationToken cancellation
+    )
     {
         var found = await readModel.Query(
             $"SELECT id, dropped FROM offering_row WHERE dropped_until > {now}",
-            row => (row.Text("id"), JournalJson.Read<ImmutableArray<DroppedDate>>(row.Text("dropped"))), cancellation);
+            row => (row.Text("id"), JournalJson.Read<ImmutableArray<DroppedDate>>(row.Text("dropped"))),
+            cancellation
+        );
         var dates = found.ToDictionary();
         var offerings = found.IsEmpty ? [] : await Offerings(Of(PublicOfferings, "o.id", dates.Keys), cancellation);
-        return [.. offerings.Select(it => new PlacedOffering(it, sources.Placed(it).House) { Dropped = dates[it.Id.Value] })];
+        return
+        [
+            .. offerings.Select(it => new PlacedOffering(it, sources.Placed(it).House)
+            {
+                Dropped = dates[it.Id.Value],
+            }),
+        ];
     }
 
     private async Task<ImmutableArray<OfferingView>> Offerings(Statement query, CancellationToken cancellation)
     {
         var found = await readModel.Query(
             query,
-            row => (Id: row.Text("id"), Version: row.Long("version"), Owner: row.Text("owner"), Facts: row.Text("facts"), Changed: row.Time("changed"),
-                IsHouseDeclined: row.TextOrNull("declined_house") is not null, Text: TextOf(row)),
-            cancellation);
+            row =>
+                (
+                    Id: row.Text("id"),
+                    Version: row.Long("version"),
+                    Owner: row.Text("owner"),
+                    Facts: row.Text("facts"),
+                    Changed: row.Time("changed"),
+                    IsHouseDeclined: row.TextOrNull("declined_house") is not null,
+                    Text: TextOf(row)
+                ),
+            cancellation
+        );
         return
         [
             .. from rows in found.GroupBy(it => it.Id)
-               let row = rows.First()
-               let facts = OfferingTexts.Whole(JournalJson.Read<OfferingFacts>(row.Facts), Among(rows.Select(it => it.Text)))
-               select new OfferingView(new(row.Id), row.Version, new(row.Owner), OfferingState.Published, facts, row.Changed, Years: [], Counts: [])
-               {
-                   IsHouseDeclined = row.IsHouseDeclined,
-               },
+            let row = rows.First()
+            let facts = OfferingTexts.Whole(
+                JournalJson.Read<OfferingFacts>(row.Facts),
+                Among(rows.Select(it => it.Text))
+            )
+            select new OfferingView(
+                new(row.Id),
+                row.Version,
+                new(row.Owner),
+                OfferingState.Published,
+                facts,
+                row.Changed,
+                Years: [],
+                Counts: []
+            )
+            {
+                IsHouseDeclined = row.IsHouseDeclined,
+            },
         ];
     }
 
-    public Task<ImmutableArray<ActivityView>> Activities(IReadOnlyCollection<string>? ids, CancellationToken cancellation)
+    public Task<ImmutableArray<ActivityView>> Activities(
+        IReadOnlyCollection<string>? ids,
+        CancellationToken cancellation
+    )
     {
         const string Query = $"""
             SELECT {ActivityListQuery.Columns} FROM activity_row a {ActivityListQuery.WithReason}
@@ -84,12 +135,19 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
     /// <summary>
     /// The same occurrences with the seats and the reasons of now. Neither a registration nor the erasure of a reason is a public change.
     /// </summary>
-    public async Task<ImmutableArray<Occurrence>> WithCurrentSeats(ImmutableArray<Occurrence> occurrences, CancellationToken cancellation)
+    public async Task<ImmutableArray<Occurrence>> WithCurrentSeats(
+        ImmutableArray<Occurrence> occurrences,
+        CancellationToken cancellation
+    )
     {
         string[] ids =
         [
-            .. occurrences.Select(it => it.Activity).OfType<ActivityView>()
-                .Where(it => it.Reason is not null || it.State == ActivityState.Open).Select(it => it.Id.Value).Distinct(),
+            .. occurrences
+                .Select(it => it.Activity)
+                .OfType<ActivityView>()
+                .Where(it => it.Reason is not null || it.State == ActivityState.Open)
+                .Select(it => it.Id.Value)
+                .Distinct(),
         ];
         if (ids.Length == 0)
         {
@@ -97,25 +155,39 @@ internal sealed class AgendaRows(IReadModel readModel) : ISingleton
         }
 
         var found = await readModel.Query(
-            Statements.In($"SELECT a.id AS id, a.pools AS pools, c.body AS reason FROM activity_row a {ActivityListQuery.WithReason} WHERE a.id IN", ids),
-            row => (Id: row.Text("id"), Pools: JournalJson.Read<ImmutableArray<PoolView>>(row.Text("pools")), Reason: row.TextOrNull("reason")), cancellation);
+            Statements.In(
+                $"SELECT a.id AS id, a.pools AS pools, c.body AS reason FROM activity_row a {ActivityListQuery.WithReason} WHERE a.id IN",
+                ids
+            ),
+            row =>
+                (
+                    Id: row.Text("id"),
+                    Pools: JournalJson.Read<ImmutableArray<PoolView>>(row.Text("pools")),
+                    Reason: row.TextOrNull("reason")
+                ),
+            cancellation
+        );
         var current = found.ToDictionary(it => it.Id);
         return
         [
-            .. occurrences.Select(it => it.Activity is { } activity && current.TryGetValue(activity.Id.Value, out var row)
-                ? it with
-                {
-                    Activity = activity with { Pools = row.Pools, Reason = row.Reason },
-                    Reason = it is { IsCancelled: true, Reason: not null } ? row.Reason : it.Reason,
-                }
-                : it),
+            .. occurrences.Select(it =>
+                it.Activity is { } activity && current.TryGetValue(activity.Id.Value, out var row)
+                    ? it with
+                    {
+                        Activity = activity with { Pools = row.Pools, Reason = row.Reason },
+                        Reason = it is { IsCancelled: true, Reason: not null } ? row.Reason : it.Reason,
+                    }
+                    : it
+            ),
         ];
     }
 
     private static Statement Of(string query, string key, IReadOnlyCollection<string>? ids) =>
         ids is null ? new(query, []) : Statements.In($"{query} AND {key} IN", ids);
 
-    private static StoredText? TextOf(IRow row) => row.TextOrNull("hash") is { } hash ? new(hash, row.Text("title"), "", row.Text("body")) : null;
+    private static StoredText? TextOf(IRow row) =>
+        row.TextOrNull("hash") is { } hash ? new(hash, row.Text("title"), "", row.Text("body")) : null;
 
-    private static Func<string, StoredText?> Among(IEnumerable<StoredText?> texts) => texts.OfType<StoredText>().ToDictionary(it => it.Hash).GetValueOrDefault;
+    private static Func<string, StoredText?> Among(IEnumerable<StoredText?> texts) =>
+        texts.OfType<StoredText>().ToDictionary(it => it.Hash).GetValueOrDefault;
 }

@@ -16,26 +16,42 @@ internal sealed class AgendaSources
     /// <param name="offerings">The published offerings that everybody may see.</param>
     /// <param name="activities">The activities that are in lists.</param>
     /// <param name="earlier">Earlier sources, whose entries are used again where nothing has changed.</param>
-    public AgendaSources(IEnumerable<House> houses, IEnumerable<OfferingView> offerings, IEnumerable<ActivityView> activities, AgendaSources? earlier = null)
+    public AgendaSources(
+        IEnumerable<House> houses,
+        IEnumerable<OfferingView> offerings,
+        IEnumerable<ActivityView> activities,
+        AgendaSources? earlier = null
+    )
     {
         Directory = new(houses, now => WalkIns.At(this, now));
-        var (knownOfferings, knownActivities) = (earlier?.Offerings.ToDictionary(it => it.View.Id), earlier?.Activities.ToDictionary(it => it.View.Id));
-        bool IsSame(OrganisationId centre) => ReferenceEquals(Houses.GetValueOrDefault(centre), earlier?.Houses.GetValueOrDefault(centre));
+        var (knownOfferings, knownActivities) = (
+            earlier?.Offerings.ToDictionary(it => it.View.Id),
+            earlier?.Activities.ToDictionary(it => it.View.Id)
+        );
+        bool IsSame(OrganisationId centre) =>
+            ReferenceEquals(Houses.GetValueOrDefault(centre), earlier?.Houses.GetValueOrDefault(centre));
         Offerings =
         [
             .. from view in offerings
-               let known = knownOfferings?.GetValueOrDefault(view.Id)
-               select ReferenceEquals(known?.View, view) && IsSame(HouseOf(view)) ? known : Placed(view),
+            let known = knownOfferings?.GetValueOrDefault(view.Id)
+            select ReferenceEquals(known?.View, view) && IsSame(HouseOf(view)) ? known : Placed(view),
         ];
         OfferingsOf = Offerings.ToLookup(it => it.View.Owner);
         Activities =
         [
             .. from view in activities
-               let known = knownActivities?.GetValueOrDefault(view.Id)
-               let house = view.Profile.Location?.Centre ?? view.Owner
-               select ReferenceEquals(known?.View, view) && view.Profile.Offering is null && IsSame(house) && known.Centres.All(IsSame) ? known : Placed(view),
+            let known = knownActivities?.GetValueOrDefault(view.Id)
+            let house = view.Profile.Location?.Centre ?? view.Owner
+            select ReferenceEquals(known?.View, view)
+            && view.Profile.Offering is null
+            && IsSame(house)
+            && known.Centres.All(IsSame)
+                ? known
+                : Placed(view),
         ];
-        ActivitiesOf = Activities.SelectMany(it => it.Centres, (activity, centre) => (activity, centre)).ToLookup(it => it.centre, it => it.activity);
+        ActivitiesOf = Activities
+            .SelectMany(it => it.Centres, (activity, centre) => (activity, centre))
+            .ToLookup(it => it.centre, it => it.activity);
         StandIns = new(Activities);
         byId = new(() => Activities.ToDictionary(it => it.View.Id));
     }
@@ -72,7 +88,8 @@ internal sealed class AgendaSources
     public static OrganisationId HouseOf(OfferingView offering) =>
         offering.Facts.Place.Location?.Centre ?? offering.Owner;
 
-    private OfferingView? OfferingOf(ActivityView activity) => activity.Profile.Offering is { } id
-        ? activity.Organisers.SelectMany(it => OfferingsOf[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View
-        : null;
+    private OfferingView? OfferingOf(ActivityView activity) =>
+        activity.Profile.Offering is { } id
+            ? activity.Organisers.SelectMany(it => OfferingsOf[it.Id]).FirstOrDefault(it => it.View.Id == id)?.View
+            : null;
 }

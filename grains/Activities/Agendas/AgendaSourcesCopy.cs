@@ -11,7 +11,10 @@ namespace NetworkBackend.Agendas;
 /// one renews the copy, and the others use its result. Public responses of one version share that question (<see
 /// cref="VersionCheck"/>).
 /// </summary>
-internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, TimeProvider clock) : IHouseSource, ISingleton, IDisposable
+internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, TimeProvider clock)
+    : IHouseSource,
+        ISingleton,
+        IDisposable
 {
     /// <summary>After more changes than these, everything is read again.</summary>
     private const int MostChanges = 500;
@@ -40,7 +43,8 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
         return Volatile.Read(ref copy)!.Sources;
     }
 
-    async Task<HouseDirectory> IHouseSource.Current(CancellationToken cancellation) => (await Current(cancellation)).Directory;
+    async Task<HouseDirectory> IHouseSource.Current(CancellationToken cancellation) =>
+        (await Current(cancellation)).Directory;
 
     public void Dispose() => renewing.Dispose();
 
@@ -56,7 +60,10 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
                 return known.Sources;
             }
 
-            var changes = known is not null && clock.GetElapsedTime(known.Loaded) < longest ? await ChangesAfter(known, cancellation) : null;
+            var changes =
+                known is not null && clock.GetElapsedTime(known.Loaded) < longest
+                    ? await ChangesAfter(known, cancellation)
+                    : null;
             if (changes is [])
             {
                 return known!.Sources;
@@ -81,8 +88,14 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
                 return null;
             }
 
-            var renewed = known is null || changes is null ? await Load(cancellation)
-                : new(await Changed(known.Sources, changes.ToLookup(it => it.Resource, it => it.Id), cancellation), changes[^1].Position, known.Loaded);
+            var renewed =
+                known is null || changes is null
+                    ? await Load(cancellation)
+                    : new(
+                        await Changed(known.Sources, changes.ToLookup(it => it.Resource, it => it.Id), cancellation),
+                        changes[^1].Position,
+                        known.Loaded
+                    );
             Volatile.Write(ref copy, renewed);
             return renewed;
         }
@@ -96,8 +109,16 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     private async Task<Copy> Load(CancellationToken cancellation)
     {
         var started = clock.GetTimestamp();
-        var last = await readModel.Query($"SELECT seq FROM change ORDER BY seq DESC LIMIT 1", row => row.Long("seq"), cancellation);
-        AgendaSources sources = new(await rows.Houses(null, cancellation), await rows.Offerings(null, cancellation), await rows.Activities(null, cancellation));
+        var last = await readModel.Query(
+            $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
+            row => row.Long("seq"),
+            cancellation
+        );
+        AgendaSources sources = new(
+            await rows.Houses(null, cancellation),
+            await rows.Offerings(null, cancellation),
+            await rows.Activities(null, cancellation)
+        );
         return new(sources, last.SingleOrDefault(), started);
     }
 
@@ -106,11 +127,17 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
     {
         var changes = await readModel.Query(
             $"SELECT seq, resource, id FROM change WHERE seq > {known.Position} ORDER BY seq LIMIT {MostChanges + 1L}",
-            row => new Entry(row.Long("seq"), row.Text("resource"), row.Text("id")), cancellation);
+            row => new Entry(row.Long("seq"), row.Text("resource"), row.Text("id")),
+            cancellation
+        );
         return changes.Length > MostChanges ? null : changes;
     }
 
-    private async Task<AgendaSources> Changed(AgendaSources sources, ILookup<string, string> changed, CancellationToken cancellation)
+    private async Task<AgendaSources> Changed(
+        AgendaSources sources,
+        ILookup<string, string> changed,
+        CancellationToken cancellation
+    )
     {
         if (!changed.Contains("centre") && !changed.Contains("offering") && !changed.Contains("activity"))
         {
@@ -118,16 +145,35 @@ internal sealed class AgendaSourcesCopy(IReadModel readModel, AgendaRows rows, T
         }
 
         return new(
-            await Replaced(sources.Houses.Values, it => it.Id.Value, [.. changed["centre"]], ids => rows.Houses(ids, cancellation)),
-            await Replaced(sources.Offerings.Select(it => it.View), it => it.Id.Value, [.. changed["offering"]], ids => rows.Offerings(ids, cancellation)),
-            await Replaced(sources.Activities.Select(it => it.View), it => it.Id.Value, [.. changed["activity"]], ids => rows.Activities(ids, cancellation)),
-            sources);
+            await Replaced(
+                sources.Houses.Values,
+                it => it.Id.Value,
+                [.. changed["centre"]],
+                ids => rows.Houses(ids, cancellation)
+            ),
+            await Replaced(
+                sources.Offerings.Select(it => it.View),
+                it => it.Id.Value,
+                [.. changed["offering"]],
+                ids => rows.Offerings(ids, cancellation)
+            ),
+            await Replaced(
+                sources.Activities.Select(it => it.View),
+                it => it.Id.Value,
+                [.. changed["activity"]],
+                ids => rows.Activities(ids, cancellation)
+            ),
+            sources
+        );
     }
 
     /// <summary>What is no longer public is not read again, and so leaves.</summary>
     private static async Task<IEnumerable<T>> Replaced<T>(
-        IEnumerable<T> known, Func<T, string> idOf, HashSet<string> changed, Func<IReadOnlyCollection<string>, Task<ImmutableArray<T>>> read) =>
-        changed.Count == 0 ? known : known.Where(it => !changed.Contains(idOf(it))).Concat(await read(changed));
+        IEnumerable<T> known,
+        Func<T, string> idOf,
+        HashSet<string> changed,
+        Func<IReadOnlyCollection<string>, Task<ImmutableArray<T>>> read
+    ) => changed.Count == 0 ? known : known.Where(it => !changed.Contains(idOf(it))).Concat(await read(changed));
 
     /// <summary>An entry of the change log.</summary>
     private sealed record Entry(long Position, string Resource, string Id);

@@ -16,7 +16,11 @@ internal static class CalendarSeries
     /// <param name="offering">The offering.</param>
     /// <param name="activities">The activities of its centre, some of which may give seats to its dates.</param>
     /// <param name="now">The current time.</param>
-    public static OfferingCalendar Of(PlacedOffering offering, IEnumerable<PlacedActivity> activities, DateTimeOffset now)
+    public static OfferingCalendar Of(
+        PlacedOffering offering,
+        IEnumerable<PlacedActivity> activities,
+        DateTimeOffset now
+    )
     {
         var (view, today) = (offering.View, Oslo.DayOf(now));
         var state = offering.IsInDoubt(today) || view.IsHouseDeclined ? OccurrenceState.RingFirst : OccurrenceState.On;
@@ -27,11 +31,24 @@ internal static class CalendarSeries
 
         PlacedActivity[] standIns = [.. activities.Where(it => it.IsStandIn && it.Offering!.Id == view.Id)];
         var period = PeriodOf(view, today);
-        var unwritten = Agenda.Of([offering], standIns, new(standIns), period, now)
-            .Where(it => it.Day >= period.First).DistinctBy(it => it.Starts).ToDictionary(it => (it.Starts, it.Ends));
+        var unwritten = Agenda
+            .Of([offering], standIns, new(standIns), period, now)
+            .Where(it => it.Day >= period.First)
+            .DistinctBy(it => it.Starts)
+            .ToDictionary(it => (it.Starts, it.Ends));
         ImmutableArray<OfferingSeries> series =
-            [.. view.Facts.Times.Times.Select((_, number) => Series(view.Facts.Times, number, period, state, unwritten)).OfType<OfferingSeries>()];
-        return new(view, state, series, [.. unwritten.Values.OrderBy(it => it.Starts)], Modified(offering, standIns, today));
+        [
+            .. view
+                .Facts.Times.Times.Select((_, number) => Series(view.Facts.Times, number, period, state, unwritten))
+                .OfType<OfferingSeries>(),
+        ];
+        return new(
+            view,
+            state,
+            series,
+            [.. unwritten.Values.OrderBy(it => it.Starts)],
+            Modified(offering, standIns, today)
+        );
     }
 
     /// <summary>
@@ -43,13 +60,22 @@ internal static class CalendarSeries
         var times = offering.Facts.Times;
         var changed = new[] { Oslo.DayOf(offering.Changed), today }.Min();
         var week = changed.AddDays(-(int)changed.DayOfWeek);
-        var first = times.Exceptions.Where(it => !it.Times.IsEmpty).Select(it => it.Date).Concat([week, times.From ?? week]).Min();
+        var first = times
+            .Exceptions.Where(it => !it.Times.IsEmpty)
+            .Select(it => it.Date)
+            .Concat([week, times.From ?? week])
+            .Min();
         return new(new[] { first, AgendaSelection.Earliest }.Max(), today.AddDays(DaysAhead));
     }
 
     /// <summary>The rule of one time; null if it has no date. The occurrences that it gives are removed from <paramref name="unwritten"/>.</summary>
     private static OfferingSeries? Series(
-        WeeklyTimes times, int number, Period period, OccurrenceState state, Dictionary<(DateTimeOffset, DateTimeOffset), Occurrence> unwritten)
+        WeeklyTimes times,
+        int number,
+        Period period,
+        OccurrenceState state,
+        Dictionary<(DateTimeOffset, DateTimeOffset), Occurrence> unwritten
+    )
     {
         var time = times.Times[number];
         DateOnly[] days = [.. period.Days.Where(it => times.Applies(it) && time.Falls(it, times.From))];
@@ -58,7 +84,10 @@ internal static class CalendarSeries
             return null;
         }
 
-        var (without, differing) = (ImmutableArray.CreateBuilder<DateTimeOffset>(), ImmutableArray.CreateBuilder<Occurrence>());
+        var (without, differing) = (
+            ImmutableArray.CreateBuilder<DateTimeOffset>(),
+            ImmutableArray.CreateBuilder<Occurrence>()
+        );
         var dates = Array.ConvertAll(days, it => WeeklyDates.InstantsOf(it, time.TimeOfDay));
         foreach (var date in dates)
         {
@@ -77,12 +106,20 @@ internal static class CalendarSeries
     }
 
     /// <summary>The doubt begins at a midnight, and a check ends it. So a check counts from a second after the midnight of its day.</summary>
-    private static DateTimeOffset Modified(PlacedOffering offering, IEnumerable<PlacedActivity> standIns, DateOnly today)
+    private static DateTimeOffset Modified(
+        PlacedOffering offering,
+        IEnumerable<PlacedActivity> standIns,
+        DateOnly today
+    )
     {
         var view = offering.View;
-        var trustChanged = view.Facts.Checked is not { Year: > 2000 } day ? default
+        var trustChanged =
+            view.Facts.Checked is not { Year: > 2000 } day ? default
             : offering.IsInDoubt(today) ? Oslo.EndOf(day.AddDays(OfferingView.DaysUntilDoubt))
             : Oslo.EndOf(day.AddDays(-1)).AddSeconds(1);
-        return standIns.Select(it => it.View.Changed).Concat([view.Changed, trustChanged, offering.House?.Changed ?? default]).Max();
+        return standIns
+            .Select(it => it.View.Changed)
+            .Concat([view.Changed, trustChanged, offering.House?.Changed ?? default])
+            .Max();
     }
 }

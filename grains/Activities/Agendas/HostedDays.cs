@@ -12,7 +12,12 @@ internal static class HostedDays
     private const int DaysAhead = 400;
 
     public static ImmutableArray<HostedDay> OfActivity(
-        ActivityFacts facts, ActivityDoubts doubts, OrganisationId house, bool isHalted, DateTimeOffset now)
+        ActivityFacts facts,
+        ActivityDoubts doubts,
+        OrganisationId house,
+        bool isHalted,
+        DateTimeOffset now
+    )
     {
         var days = PlannedDays.Meetings(facts.Times, facts.Programme);
         if (facts.Times.Starts is null && Period.TryParse(facts.Times.Period, out var period))
@@ -23,8 +28,8 @@ internal static class HostedDays
         return
         [
             .. from day in days
-               where day.Ends > now
-               select new HostedDay(day.Starts, day.Ends, isHalted, doubts.Overruled.Contains(new(house, day.Day))),
+            where day.Ends > now
+            select new HostedDay(day.Starts, day.Ends, isHalted, doubts.Overruled.Contains(new(house, day.Day))),
         ];
     }
 

@@ -15,7 +15,8 @@ namespace NetworkBackend.Agendas;
 /// </summary>
 [GrainType("house-watch"), Reentrant]
 internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clock, ILogger<HouseWatchGrain> log)
-    : PollingGrain(clock), IHouseWatchGrain
+    : PollingGrain(clock),
+        IHouseWatchGrain
 {
     private const int AtOnce = 500;
 
@@ -38,7 +39,12 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
 
     public Task CatchUp(CancellationToken cancellation) => Poll(cancellation);
 
-    public async Task MarkCorrection(Caller by, PlannedChange planned, bool isCorrection, CancellationToken cancellation)
+    public async Task MarkCorrection(
+        Caller by,
+        PlannedChange planned,
+        bool isCorrection,
+        CancellationToken cancellation
+    )
     {
         if (!by.MayEditFor(planned.Centre) || planned.Profile is not { } profile)
         {
@@ -221,6 +227,9 @@ internal sealed partial class HouseWatchGrain(WatchedRows rows, TimeProvider clo
         return passedOn;
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A change to a house, name or offering was not passed on ({Cause}); it is tried again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A change to a house, name or offering was not passed on ({Cause}); it is tried again"
+    )]
     private partial void NotPassedOn(string cause);
 }

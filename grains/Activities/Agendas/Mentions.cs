@@ -49,8 +49,9 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
 
     /// <summary>Who has to hear of a change.</summary>
     public ImmutableArray<OrganisationId> ToTell(
-        IEnumerable<NamedOrganisation> before, IEnumerable<NamedOrganisation> after) =>
-        [.. after.Except(before).Select(it => it.Id).Except(Declined)];
+        IEnumerable<NamedOrganisation> before,
+        IEnumerable<NamedOrganisation> after
+    ) => [.. after.Except(before).Select(it => it.Id).Except(Declined)];
 
     /// <summary>What a host has to hear; null for nothing. After a no, it is asked only about new days.</summary>
     /// <param name="host">The centre whose house was named before the change.</param>
@@ -59,8 +60,12 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
     /// <param name="hasLeft">True if the house is no longer named.</param>
     /// <param name="isGivenUp">True if the item was on hold, so had no days to lose, and will not come back.</param>
     public HostChange? ChangeFor(
-        OrganisationId host, ImmutableArray<HostedDay> before, ImmutableArray<HostedDay> after, bool hasLeft,
-        bool isGivenUp)
+        OrganisationId host,
+        ImmutableArray<HostedDay> before,
+        ImmutableArray<HostedDay> after,
+        bool hasLeft,
+        bool isGivenUp
+    )
     {
         if (!hasLeft && HostedDays.AsksForMore(before, after))
         {
@@ -101,18 +106,20 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
     /// <summary>False for a first yes, of which readers see nothing.</summary>
     public bool IsChangedBy(OrganisationId organisation, bool agrees) => agrees == Declined.Contains(organisation);
 
-    public Mentions Answer(OrganisationId organisation, bool agrees) => this with
-    {
-        Unanswered = Unanswered.Remove(organisation),
-        Declined = agrees ? Declined.Remove(organisation) : [.. Declined.Union([organisation])],
-        FormerHosts = FormerHosts.Remove(organisation),
-    };
+    public Mentions Answer(OrganisationId organisation, bool agrees) =>
+        this with
+        {
+            Unanswered = Unanswered.Remove(organisation),
+            Declined = agrees ? Declined.Remove(organisation) : [.. Declined.Union([organisation])],
+            FormerHosts = FormerHosts.Remove(organisation),
+        };
 
     /// <summary>Replaces the rows of an item. Of an organisation's roles, the first counts.</summary>
     public IEnumerable<Statement> Rows(string item, OrganisationId owner, IEnumerable<NamedOrganisation> named)
     {
         yield return Statement.Of($"DELETE FROM mention WHERE item = {item}");
-        var roles = FormerHosts.Select(it => (Id: it, Role: FormerHostRole))
+        var roles = FormerHosts
+            .Select(it => (Id: it, Role: FormerHostRole))
             .Concat(named.Select(it => (it.Id, Role: it.IsHost ? HostRole : "partner")));
         foreach (var (id, role) in roles.DistinctBy(it => it.Id))
         {
@@ -120,10 +127,12 @@ internal sealed record Mentions(ImmutableArray<OrganisationId> Unanswered, Immut
 
             // A new question about the house ends when the house is no longer named.
             var state = role != HostRole && Declined.Contains(id) ? MentionState.Declined : StateOf(id);
-            yield return Statement.Of($"""
+            yield return Statement.Of(
+                $"""
                 INSERT INTO mention (item, organisation, owner, role, state, changes)
                 VALUES ({item}, {id.Value}, {owner.Value}, {role}, {state.Word()}, {changes})
-                """);
+                """
+            );
         }
     }
 

@@ -16,7 +16,11 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
     private const int KeyLength = 20;
 
     public async Task<ImmutableArray<Mention>> List(
-        Caller by, OrganisationId organisation, MentionState? state, CancellationToken cancellation)
+        Caller by,
+        OrganisationId organisation,
+        MentionState? state,
+        CancellationToken cancellation
+    )
     {
         if (!by.MayReadFor(organisation))
         {
@@ -27,27 +31,42 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
         foreach (var (item, mention) in await Read(organisation, state, cancellation))
         {
             mentions.Add(
-                OfferingId.TryFrom(item, out var id) ? await WithOffering(mention, id, cancellation) : mention);
+                OfferingId.TryFrom(item, out var id) ? await WithOffering(mention, id, cancellation) : mention
+            );
         }
 
         return
         [
-            .. mentions.OrderBy(it => it.State != MentionState.Unanswered)
+            .. mentions
+                .OrderBy(it => it.State != MentionState.Unanswered)
                 .ThenByDescending(it => it.Starts ?? DateTimeOffset.MaxValue),
         ];
     }
 
     public Task<Refusal?> Answer(
-        Command command, OrganisationId organisation, string key, bool agrees, CancellationToken cancellation) =>
-        Record(command, organisation, key, agrees, changesSeen: null, cancellation);
+        Command command,
+        OrganisationId organisation,
+        string key,
+        bool agrees,
+        CancellationToken cancellation
+    ) => Record(command, organisation, key, agrees, changesSeen: null, cancellation);
 
     public Task<Refusal?> Agree(
-        Command command, OrganisationId organisation, string key, int changesSeen, CancellationToken cancellation) =>
-        Record(command, organisation, key, agrees: true, changesSeen, cancellation);
+        Command command,
+        OrganisationId organisation,
+        string key,
+        int changesSeen,
+        CancellationToken cancellation
+    ) => Record(command, organisation, key, agrees: true, changesSeen, cancellation);
 
     private async Task<Refusal?> Record(
-        Command command, OrganisationId organisation, string key, bool agrees, int? changesSeen,
-        CancellationToken cancellation)
+        Command command,
+        OrganisationId organisation,
+        string key,
+        bool agrees,
+        int? changesSeen,
+        CancellationToken cancellation
+    )
     {
         if (!command.By.MayEditFor(organisation))
         {
@@ -67,7 +86,9 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
 
         if (OfferingId.TryFrom(item, out var offering))
         {
-            var outcome = await GrainFactory.Offering(offering).AnswerAsHost(command, organisation, agrees, cancellation);
+            var outcome = await GrainFactory
+                .Offering(offering)
+                .AnswerAsHost(command, organisation, agrees, cancellation);
             return outcome.Refusal;
         }
 
@@ -77,15 +98,20 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
     }
 
     private Task<ImmutableArray<(string Item, Mention Mention)>> Read(
-        OrganisationId organisation, MentionState? state, CancellationToken cancellation)
+        OrganisationId organisation,
+        MentionState? state,
+        CancellationToken cancellation
+    )
     {
         Conditions where = new(("m.organisation =", organisation.Value), ("m.state =", state?.Word()));
-        var query = where.Of($"""
+        var query = where.Of(
+            $"""
             SELECT m.item AS item, m.owner AS owner, m.role AS role, m.state AS state, a.facts AS facts,
               a.state AS activity_state, a.ends AS ends, m.changes AS changes, a.doubts AS doubts,
               a.declined AS declined, a.history AS history
             FROM mention m LEFT JOIN activity_row a ON a.id = m.item WHERE {where} ORDER BY m.item
-            """);
+            """
+        );
         return readModel.Query(query, row => (row.Text("item"), View(row, organisation)), cancellation);
     }
 
@@ -97,7 +123,8 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
             Key: Digest.Of($"mention in {item}", KeyLength),
             Owner: new(row.Text("owner")),
             IsHost: role is Mentions.HostRole or Mentions.FormerHostRole,
-            row.Value<MentionState>("state"))
+            row.Value<MentionState>("state")
+        )
         {
             HasLeft = role == Mentions.FormerHostRole,
             Changes = (int)row.Long("changes"),
@@ -164,6 +191,6 @@ internal sealed class MentionsGrain(IReadModel readModel, TimeProvider clock) : 
         };
     }
 
-    private static T? Json<T>(IRow row, string column) where T : class =>
-        row.TextOrNull(column) is { } json ? JournalJson.Read<T>(json) : null;
+    private static T? Json<T>(IRow row, string column)
+        where T : class => row.TextOrNull(column) is { } json ? JournalJson.Read<T>(json) : null;
 }

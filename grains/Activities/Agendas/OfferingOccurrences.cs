@@ -29,8 +29,11 @@ internal sealed class PlacedOffering
         var (place, times) = (view.Facts.Place, view.Facts.Times);
         (View, House) = (view, house);
         OnMap = place.Town is null ? null : Premises.Locate(house, place.Town, place.Address);
-        IsAtCentre = place.Location is { } said ? said.Kind == LocationKind.House : house is not null && Premises.Contain(house, place, OnMap);
-        var isElsewhere = !IsAtCentre && (place.Location is not null || (place.Address is not null && house?.Address is not null));
+        IsAtCentre = place.Location is { } said
+            ? said.Kind == LocationKind.House
+            : house is not null && Premises.Contain(house, place, OnMap);
+        var isElsewhere =
+            !IsAtCentre && (place.Location is not null || (place.Address is not null && house?.Address is not null));
         Place = new(place.Town, place.Venue, place.Address, IsOnline: place.Town is null, IsElsewhere: isElsewhere);
         if (view.State == OfferingState.Published)
         {
@@ -83,8 +86,14 @@ internal sealed class PlacedOffering
     {
         var times = View.Facts.Times;
         DateOnly? season = times.Times.IsEmpty || times.Until < day ? null : times.From ?? day;
-        var first = times.Exceptions.Where(it => !it.Times.IsEmpty && it.Last >= day).Select(it => (DateOnly?)it.Date).Append(season).Min();
-        return View.State != OfferingState.Published ? null : first < day ? day : first;
+        var first = times
+            .Exceptions.Where(it => !it.Times.IsEmpty && it.Last >= day)
+            .Select(it => (DateOnly?)it.Date)
+            .Append(season)
+            .Min();
+        return View.State != OfferingState.Published ? null
+            : first < day ? day
+            : first;
     }
 
     /// <summary>True if nobody has confirmed it for so long that it may have stopped meeting.</summary>
@@ -107,38 +116,70 @@ internal static class OfferingOccurrences
             var (starts, ends) = WeeklyDates.InstantsOf(day, time);
             Occurrence date = new(IdOf(view, day, number), starts, ends, [view.Owner], offering.Place, view.Way)
             {
-                Offering = view, Day = day, Reason = planned.Exception?.Reason,
+                Offering = view,
+                Day = day,
+                Reason = planned.Exception?.Reason,
                 Modified = offering.House?.Changed > view.Changed ? offering.House.Changed : view.Changed,
             };
-            yield return isCalledOff ? date.Cancelled(OccurrenceCause.CalledOff, date.Reason) : WithState(date, offering, planned.Exception, today);
+            yield return isCalledOff
+                ? date.Cancelled(OccurrenceCause.CalledOff, date.Reason)
+                : WithState(date, offering, planned.Exception, today);
         }
     }
 
     public static IEnumerable<Occurrence> Dropped(PlacedOffering offering) =>
         from date in offering.Dropped
         let view = offering.View
-        select new Occurrence(IdOf(view, date.Day, date.Number), date.Starts, date.Ends, [view.Owner], offering.Place, view.Way)
+        select new Occurrence(
+            IdOf(view, date.Day, date.Number),
+            date.Starts,
+            date.Ends,
+            [view.Owner],
+            offering.Place,
+            view.Way
+        )
         {
-            Offering = view, Day = date.Day, Modified = view.Changed,
+            Offering = view,
+            Day = date.Day,
+            Modified = view.Changed,
         }.Cancelled(OccurrenceCause.CalledOff, reason: null);
 
     private static string IdOf(OfferingView offering, DateOnly day, int number) =>
-        string.Create(CultureInfo.InvariantCulture, $"{offering.Id.Value}-{day:yyyyMMdd}{(number == 0 ? "" : $"-{number + 1}")}");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{offering.Id.Value}-{day:yyyyMMdd}{(number == 0 ? "" : $"-{number + 1}")}"
+        );
 
     /// <summary>The strongest reason against a date decides.</summary>
-    private static Occurrence WithState(Occurrence date, PlacedOffering offering, WeeklyException? exception, DateOnly today)
+    private static Occurrence WithState(
+        Occurrence date,
+        PlacedOffering offering,
+        WeeklyException? exception,
+        DateOnly today
+    )
     {
         var week = offering.View.Facts.Times;
-        var closing = exception is { DespiteClosing: true } ? null : Closings.Of(offering.House, date.Day, date.Starts, date.Ends);
+        var closing = exception is { DespiteClosing: true }
+            ? null
+            : Closings.Of(offering.House, date.Day, date.Starts, date.Ends);
         return closing switch
         {
-            _ when offering is { IsAtCentre: true, House: null } => date.Cancelled(OccurrenceCause.CentreClosed, reason: null),
-            { Cause: OccurrenceCause.CentreClosed } when offering.IsAtCentre => date.Cancelled(closing.Cause, closing.Reason),
+            _ when offering is { IsAtCentre: true, House: null } => date.Cancelled(
+                OccurrenceCause.CentreClosed,
+                reason: null
+            ),
+            { Cause: OccurrenceCause.CentreClosed } when offering.IsAtCentre => date.Cancelled(
+                closing.Cause,
+                closing.Reason
+            ),
             _ when offering.View.IsHouseDeclined => date.InDoubt(OccurrenceCause.HostDeclined, date.Reason),
             { Cause: OccurrenceCause.CentreClosed } => date.InDoubt(closing.Cause, closing.Reason),
             not null when offering.IsAtCentre => date.InDoubt(closing.Cause, closing.Reason),
             _ when offering.IsInDoubt(today) => date.InDoubt(OccurrenceCause.Unchecked, date.Reason),
-            _ when !week.OnHolidays && DoorDays.IsLeftOpen(week, date.Day) => date.InDoubt(OccurrenceCause.Eve, date.Reason),
+            _ when !week.OnHolidays && DoorDays.IsLeftOpen(week, date.Day) => date.InDoubt(
+                OccurrenceCause.Eve,
+                date.Reason
+            ),
             _ => date,
         };
     }

@@ -20,16 +20,19 @@ internal static partial class Premises
             return Whereabouts.Of(town, address, house?.Profile.Region);
         }
 
-        return address is null && town is not null && IsNamed(house, town) ? centre : Whereabouts.Candidates(town, address, null).MinBy(centre.DistanceTo);
+        return address is null && town is not null && IsNamed(house, town)
+            ? centre
+            : Whereabouts.Candidates(town, address, null).MinBy(centre.DistanceTo);
     }
 
     /// <summary>An offering is at the centre if it has the centre's address, or none and the centre's town.</summary>
-    public static bool Contain(House house, OfferingPlace place, Place? onMap) => place switch
-    {
-        { Address: { } address } => HasAddress(house, address, onMap),
-        { Town: { } town } => IsTown(house, town, onMap),
-        _ => false,
-    };
+    public static bool Contain(House house, OfferingPlace place, Place? onMap) =>
+        place switch
+        {
+            { Address: { } address } => HasAddress(house, address, onMap),
+            { Town: { } town } => IsTown(house, town, onMap),
+            _ => false,
+        };
 
     /// <summary>
     /// An activity has one line for its place. It is at a centre if the line has the centre's address, or no address and the centre's town.
@@ -64,32 +67,43 @@ internal static partial class Premises
         var parts = line.Split(',', StringSplitOptions.TrimEntries);
         var room = parts.TakeWhile(it => !StreetsIn(it).Intersect(StreetsIn(oldAddress)).Any());
         var oneLine = address.ReplaceLineEndings(", ");
-        var moved = string.Join(", ", room.Where(it => !oldAddress.Contains(it, StringComparison.OrdinalIgnoreCase)).Append(oneLine));
+        var moved = string.Join(
+            ", ",
+            room.Where(it => !oldAddress.Contains(it, StringComparison.OrdinalIgnoreCase)).Append(oneLine)
+        );
         return moved.Length <= ActivityProfileLimits.Place ? moved : oneLine;
     }
 
     private static bool IsTown(House house, string town, Place? onMap) =>
-        (onMap, house.Place) is ({ } here, { } there) ? here == there || (IsNamed(house, town) && here.DistanceTo(there) < SameTown) : IsNamed(house, town);
+        (onMap, house.Place) is ({ } here, { } there)
+            ? here == there || (IsNamed(house, town) && here.DistanceTo(there) < SameTown)
+            : IsNamed(house, town);
 
-    private static bool IsNamed(House house, string town) => town.Trim().Equals(house.Profile.Place?.Trim(), StringComparison.OrdinalIgnoreCase);
+    private static bool IsNamed(House house, string town) =>
+        town.Trim().Equals(house.Profile.Place?.Trim(), StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Many towns have a Storgata 1. Where the centre's two stored addresses differ, either counts.</summary>
     public static bool HasAddress(House house, string address, Place? onMap) =>
         !(onMap is not null && house.Place?.DistanceTo(onMap) > SameTown)
-        && new[] { house.Address, house.Profile.Contact?.Address }.OfType<string>()
+        && new[] { house.Address, house.Profile.Contact?.Address }
+            .OfType<string>()
             .Any(own => Plain(own) == Plain(address) || StreetsIn(own).Intersect(StreetsIn(address)).Any());
 
     /// <summary>Each street with its number in one spelling: <c>Storgt. 12 B</c> and <c>storgata 12b</c> are both <c>storg12b</c>.</summary>
     private static IEnumerable<string> StreetsIn(string line) =>
         from Match found in StreetAndNumber().Matches(line.ToLowerInvariant())
         let street = Plain(found.Groups["street"].Value)
-        where street is not ("rom" or "sal" or "etasje" or "postboks" or "pb" or "inngang" or "bygg" or "møterom" or "hus")
+        where
+            street
+                is not ("rom" or "sal" or "etasje" or "postboks" or "pb" or "inngang" or "bygg" or "møterom" or "hus")
         select KindOfStreet().Replace(street, it => it.Value[..1]) + Plain(found.Groups["number"].Value);
 
     private static string Plain(string text) => string.Concat(text.ToLowerInvariant().Where(char.IsLetterOrDigit));
 
     /// <summary>The word before a house number, and the one before that if the first only says "gate" or "vei". Four digits are a postcode.</summary>
-    [GeneratedRegex(@"(?<street>\p{L}+(?:\.?\s+(?:gate|gata|gaten|gt|vei|veien|veg|vegen|vn|v|plass|allé))?)\.?\s*(?<number>\d{1,3}(?!\d)(?:\s?[a-h]\b)?)")]
+    [GeneratedRegex(
+        @"(?<street>\p{L}+(?:\.?\s+(?:gate|gata|gaten|gt|vei|veien|veg|vegen|vn|v|plass|allé))?)\.?\s*(?<number>\d{1,3}(?!\d)(?:\s?[a-h]\b)?)"
+    )]
     private static partial Regex StreetAndNumber();
 
     [GeneratedRegex("(?:gaten|gata|gate|gt|veien|vegen|vei|veg|vn)$")]

@@ -6,8 +6,11 @@ namespace NetworkBackend.Agendas;
 internal static class ScheduleComparison
 {
     public static ScheduleDifference Of(
-        PlacedActivity before, PlacedActivity after, DateTimeOffset now, bool isPlaceCorrection = false) =>
-        new(Aspects(before, after, now, isPlaceCorrection), Days(Coming(before, now), Coming(after, now)));
+        PlacedActivity before,
+        PlacedActivity after,
+        DateTimeOffset now,
+        bool isPlaceCorrection = false
+    ) => new(Aspects(before, after, now, isPlaceCorrection), Days(Coming(before, now), Coming(after, now)));
 
     private static ChangedDays Days(Occurrence[] earlier, Occurrence[] later)
     {
@@ -17,7 +20,8 @@ internal static class ScheduleComparison
         return new(
             [.. named.Select(it => it.Day).Distinct().Order()],
             [.. added.Select(it => it.Starts)],
-            AreAll: changed.Length == earlier.Length);
+            AreAll: changed.Length == earlier.Length
+        );
 
         static (DateTimeOffset, DateTimeOffset) Time(Occurrence day) => (day.Starts, day.Ends);
 
@@ -26,7 +30,11 @@ internal static class ScheduleComparison
     }
 
     private static ScheduleAspects Aspects(
-        PlacedActivity before, PlacedActivity after, DateTimeOffset now, bool isPlaceCorrection)
+        PlacedActivity before,
+        PlacedActivity after,
+        DateTimeOffset now,
+        bool isPlaceCorrection
+    )
     {
         var earlier = Coming(before, now);
         var later = Coming(after, now);
@@ -86,7 +94,8 @@ internal static class ScheduleComparison
 
         // A centre can move in two steps, by removing its address first.
         var hasNewAddress = after.Place.Address is not null;
-        var hasOtherTown = later.Place is not null && earlier.Profile.Place != later.Profile.Place && earlier.Place != later.Place;
+        var hasOtherTown =
+            later.Place is not null && earlier.Profile.Place != later.Profile.Place && earlier.Place != later.Place;
         return hasNewAddress || hasOtherTown;
 
         static bool IsKnown(PlacedActivity it) => it.Place.House is not null || it.View.Profile.Location is not null;

@@ -9,7 +9,10 @@ namespace NetworkBackend.Agendas;
 /// <param name="NewStarts">When the moved and the additional days begin.</param>
 /// <param name="AreAll">True if no coming day is as it was.</param>
 internal sealed record ChangedDays(
-    ImmutableArray<DateOnly> Dates, ImmutableArray<DateTimeOffset> NewStarts, bool AreAll);
+    ImmutableArray<DateOnly> Dates,
+    ImmutableArray<DateTimeOffset> NewStarts,
+    bool AreAll
+);
 
 /// <summary>What a change does to the coming days of an activity.</summary>
 internal sealed record ScheduleDifference(ScheduleAspects Aspects, ChangedDays Days)
@@ -23,7 +26,8 @@ internal sealed record ScheduleDifference(ScheduleAspects Aspects, ChangedDays D
         ChangedDays days = new(
             [.. Days.Dates.Union(known).Order()],
             [.. Days.NewStarts.Union(later.Days.NewStarts)],
-            Days.AreAll || later.Days.AreAll);
+            Days.AreAll || later.Days.AreAll
+        );
         return new(Aspects | later.Aspects, days);
     }
 }

@@ -5,8 +5,10 @@ namespace NetworkBackend.Agendas;
 /// <summary>The dates of offerings whose place an activity takes, because it gives them seats. Immutable.</summary>
 internal sealed class StandIns(IEnumerable<PlacedActivity> activities)
 {
-    private readonly ILookup<(OfferingId, DateOnly), DateTimeOffset> starts = activities.Where(it => it.IsStandIn)
-        .SelectMany(it => it.Days, (activity, day) => (Key: (activity.Offering!.Id, day.Day), day.Starts)).ToLookup(it => it.Key, it => it.Starts);
+    private readonly ILookup<(OfferingId, DateOnly), DateTimeOffset> starts = activities
+        .Where(it => it.IsStandIn)
+        .SelectMany(it => it.Days, (activity, day) => (Key: (activity.Offering!.Id, day.Day), day.Starts))
+        .ToLookup(it => it.Key, it => it.Starts);
 
     /// <summary>The dates of an offering on a day that are left. Of several times, an activity takes the place of the nearest.</summary>
     public IEnumerable<Occurrence> LeftOf(IEnumerable<Occurrence> dates, OfferingId offering, DateOnly day)
@@ -17,7 +19,9 @@ internal sealed class StandIns(IEnumerable<PlacedActivity> activities)
         }
 
         Occurrence[] all = [.. dates];
-        var taken = starts[(offering, day)].Select(start => all.MinBy(it => (it.Starts - start).Duration())?.Id).ToHashSet();
+        var taken = starts[(offering, day)]
+            .Select(start => all.MinBy(it => (it.Starts - start).Duration())?.Id)
+            .ToHashSet();
         return all.Where(it => !taken.Contains(it.Id));
     }
 }

@@ -30,6 +30,14 @@ internal static class WalkIns
         ImmutableArray<UpdateText> titles = date.Activity is { Profile: var profile }
             ? [new(profile.Language, profile.Title, "")]
             : [.. date.Offering!.Facts.Texts.Select(it => new UpdateText(it.Language, it.Title, ""))];
-        return new(date.Starts, date.Ends, titles, date.ForWhom(), date.Centres[0], date.Offering?.Id, date.Activity?.Id);
+        return new(
+            date.Starts,
+            date.Ends,
+            titles,
+            date.ForWhom(),
+            date.Centres[0],
+            date.Offering?.Id,
+            date.Activity?.Id
+        );
     }
 }

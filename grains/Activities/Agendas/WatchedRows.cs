@@ -13,12 +13,21 @@ namespace NetworkBackend.Agendas;
 /// <param name="Version">The number of changes that were passed on.</param>
 /// <param name="Facts">The <see cref="WatchedFacts"/> as JSON; empty for none.</param>
 /// <param name="Pending">The same after a change that is being passed on; null if there is none.</param>
-internal sealed record WatchedRow(string Resource, string Id, long Version = 0, string Facts = "", string? Pending = null);
+internal sealed record WatchedRow(
+    string Resource,
+    string Id,
+    long Version = 0,
+    string Facts = "",
+    string? Pending = null
+);
 
 /// <summary>What <see cref="HouseWatchGrain"/> reads and writes. Null instead of ids means all.</summary>
-internal sealed class WatchedRows(IReadModel readModel, IEventStore store, AgendaRows agenda, TimeProvider clock) : ISingleton
+internal sealed class WatchedRows(IReadModel readModel, IEventStore store, AgendaRows agenda, TimeProvider clock)
+    : ISingleton
 {
-    public const string Centre = "centre", Offering = "offering", Member = "member";
+    public const string Centre = "centre",
+        Offering = "offering",
+        Member = "member";
 
     /// <summary>
     /// The resource of a row with an organisation's version, and a digest of its name, which staff may erase.
@@ -29,32 +38,59 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     public const string Correction = "correction";
 
     public async Task<long> LastPosition(CancellationToken cancellation) =>
-        (await readModel.Query($"SELECT seq FROM change ORDER BY seq DESC LIMIT 1", row => row.Long("seq"), cancellation)).SingleOrDefault();
+        (
+            await readModel.Query(
+                $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
+                row => row.Long("seq"),
+                cancellation
+            )
+        ).SingleOrDefault();
 
-    public Task<ImmutableArray<string>> Changed(string resource, long after, CancellationToken cancellation) => readModel.Query(
-        $"SELECT DISTINCT id FROM change WHERE seq > {after} AND resource || '' = {resource}", row => row.Text("id"), cancellation);
+    public Task<ImmutableArray<string>> Changed(string resource, long after, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT DISTINCT id FROM change WHERE seq > {after} AND resource || '' = {resource}",
+            row => row.Text("id"),
+            cancellation
+        );
 
     public Task<ImmutableArray<WatchedRow>> Stored(string resource, string[]? ids, CancellationToken cancellation)
     {
         const string Query = "SELECT id, version, facts, pending FROM watched WHERE resource = @p0";
         return readModel.Query(
             ids is null ? new(Query, [resource]) : Statements.In($"{Query} AND id IN", ids, resource),
-            row => new WatchedRow(resource, row.Text("id"), row.Long("version"), row.Text("facts"), row.TextOrNull("pending")),
-            cancellation);
+            row => new WatchedRow(
+                resource,
+                row.Text("id"),
+                row.Long("version"),
+                row.Text("facts"),
+                row.TextOrNull("pending")
+            ),
+            cancellation
+        );
     }
 
     /// <summary>The facts of now as JSON, by id.</summary>
-    public async Task<Dictionary<string, string>> Current(string resource, string[]? ids, CancellationToken cancellation)
+    public async Task<Dictionary<string, string>> Current(
+        string resource,
+        string[]? ids,
+        CancellationToken cancellation
+    )
     {
-        var all = resource == Centre
-            ? (await agenda.Houses(ids, cancellation)).Select(it => (it.Id.Value, Facts: (WatchedFacts?)Watching.FactsOf(it)))
-            : (await agenda.Offerings(ids, cancellation)).Select(it => (it.Id.Value, Facts: Watching.FactsOf(it)));
+        var all =
+            resource == Centre
+                ? (await agenda.Houses(ids, cancellation)).Select(it =>
+                    (it.Id.Value, Facts: (WatchedFacts?)Watching.FactsOf(it))
+                )
+                : (await agenda.Offerings(ids, cancellation)).Select(it => (it.Id.Value, Facts: Watching.FactsOf(it)));
         return all.Where(it => it.Facts is not null).ToDictionary(it => it.Value, it => JournalJson.Write(it.Facts));
     }
 
     /// <summary>The names of the centres or members that have changed since their name was last passed on.</summary>
     public Task<ImmutableArray<(WatchedRow Row, bool IsNew)>> Names(
-        string resource, string[]? ids, CancellationToken cancellation)
+        string resource,
+        string[]? ids,
+        CancellationToken cancellation
+    )
     {
         var query = $"""
             SELECT o.id AS id, o.version AS version, o.profile AS profile, w.facts AS facts
@@ -71,20 +107,27 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
     /// <summary>The unfinished activities that a change may touch. Each decides for itself whether it does.</summary>
     public Task<ImmutableArray<ActivityId>> Activities(WatchedChange change, CancellationToken cancellation)
     {
-        var (kind, value) = change.Offering is { } offering ? ("any.offering", offering.Value) : ("any.party", change.Centre.Value);
+        var (kind, value) = change.Offering is { } offering
+            ? ("any.offering", offering.Value)
+            : ("any.party", change.Centre.Value);
         return readModel.Query(
             $"""
             SELECT DISTINCT a.id AS id FROM activity_label l JOIN activity_row a ON a.id = l.activity
             WHERE l.kind IN ({kind}, {ActivityRows.HouseLabel}) AND l.value = {value}
               AND (COALESCE(a.ends, a.dated) > {clock.Now()} OR a.state = {ActivityState.Postponed.Word()})
             """,
-            row => new ActivityId(row.Text("id")), cancellation);
+            row => new ActivityId(row.Text("id")),
+            cancellation
+        );
     }
 
     /// <summary>The same for offerings, which follow only a house that moves.</summary>
     public async Task<ImmutableArray<OfferingId>> Offerings(WatchedChange change, CancellationToken cancellation)
     {
-        if (change is not { Before: { } before, After: { } after } || (before.Town, before.Address) == (after.Town, after.Address))
+        if (
+            change is not { Before: { } before, After: { } after }
+            || (before.Town, before.Address) == (after.Town, after.Address)
+        )
         {
             return [];
         }
@@ -92,7 +135,9 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         var inHouse = $"%{JournalJson.Write(Location.At(change.Centre))}%";
         return await readModel.Query(
             $"SELECT id FROM offering_row WHERE state <> 'Ended' AND (owner = {change.Centre.Value} OR facts LIKE {inHouse})",
-            row => new OfferingId(row.Text("id")), cancellation);
+            row => new OfferingId(row.Text("id")),
+            cancellation
+        );
     }
 
     private static (WatchedRow Row, bool IsNew) NameOf(IRow row)
@@ -102,8 +147,11 @@ internal sealed class WatchedRows(IReadModel readModel, IEventStore store, Agend
         return (new(Name, row.Text("id"), row.Long("version"), digest), digest != row.TextOrNull("facts"));
     }
 
-    private static Statement Upsert(WatchedRow row) => Statement.Of($"""
-        INSERT INTO watched (resource, id, version, facts, pending) VALUES ({row.Resource}, {row.Id}, {row.Version}, {row.Facts}, {row.Pending})
-        ON CONFLICT (resource, id) DO UPDATE SET version = excluded.version, facts = excluded.facts, pending = excluded.pending
-        """);
+    private static Statement Upsert(WatchedRow row) =>
+        Statement.Of(
+            $"""
+            INSERT INTO watched (resource, id, version, facts, pending) VALUES ({row.Resource}, {row.Id}, {row.Version}, {row.Facts}, {row.Pending})
+            ON CONFLICT (resource, id) DO UPDATE SET version = excluded.version, facts = excluded.facts, pending = excluded.pending
+            """
+        );
 }

@@ -17,7 +17,18 @@ internal static class Watching
     public static House AsHouse(this WatchedFacts facts)
     {
         var contact = CentreContact.None with { Address = facts.Address };
-        CentreProfile profile = new(CentreKind.Local, Name: "", null, facts.Town, facts.Region, Site: null, [], [], Board: null, contact);
+        CentreProfile profile = new(
+            CentreKind.Local,
+            Name: "",
+            null,
+            facts.Town,
+            facts.Region,
+            Site: null,
+            [],
+            [],
+            Board: null,
+            contact
+        );
         return new(facts.Centre, profile, facts.Times is { } week ? new(week, Visits.WalkIn) : null);
     }
 
@@ -25,12 +36,35 @@ internal static class Watching
     {
         OfferingPlace nowhere = new(Town: null, Venue: null, Address: null, Facilities: []);
         OfferingFacts bare = new(
-            Kind: default, Texts: [], Topics: [], ForWhom: [], Languages: [], Price: null, facts.Times!, Access: default, nowhere, FirstTime: null);
-        return new(id, Version: 0, facts.Centre, OfferingState.Published, bare, Changed: default, Years: [], Counts: []);
+            Kind: default,
+            Texts: [],
+            Topics: [],
+            ForWhom: [],
+            Languages: [],
+            Price: null,
+            facts.Times!,
+            Access: default,
+            nowhere,
+            FirstTime: null
+        );
+        return new(
+            id,
+            Version: 0,
+            facts.Centre,
+            OfferingState.Published,
+            bare,
+            Changed: default,
+            Years: [],
+            Counts: []
+        );
     }
 
     /// <summary>Usual times alone put no activity in doubt. Reasons are left out, because they must stay erasable.</summary>
-    private static WeeklyTimes? IfDaysDiffer(WeeklyTimes? times) => times is { Exceptions.IsEmpty: false }
-        ? times with { Exceptions = [.. times.Exceptions.Select(it => it with { Reason = null })] }
-        : null;
+    private static WeeklyTimes? IfDaysDiffer(WeeklyTimes? times) =>
+        times is { Exceptions.IsEmpty: false }
+            ? times with
+            {
+                Exceptions = [.. times.Exceptions.Select(it => it with { Reason = null })],
+            }
+            : null;
 }

@@ -37,7 +37,8 @@ internal sealed record Evaluation
     [JsonIgnore]
     public DateTimeOffset? NextDue => Version == 0 || IsClosed ? null : Until;
 
-    public bool IsOpen(ActivityStanding standing, DateTimeOffset now) => Version > 0 && !IsClosed && now < Until && standing.HasBegun;
+    public bool IsOpen(ActivityStanding standing, DateTimeOffset now) =>
+        Version > 0 && !IsClosed && now < Until && standing.HasBegun;
 
     /// <summary>Creates or replaces the questions.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
@@ -45,9 +46,18 @@ internal sealed record Evaluation
     /// <param name="plan">The questions and their settings.</param>
     /// <param name="language">The language of the common questions.</param>
     /// <param name="now">The current time.</param>
-    public Decision<EvaluationEvent> Plan(ActivityStanding standing, int basedOn, EvaluationPlan plan, string language, DateTimeOffset now)
+    public Decision<EvaluationEvent> Plan(
+        ActivityStanding standing,
+        int basedOn,
+        EvaluationPlan plan,
+        string language,
+        DateTimeOffset now
+    )
     {
-        ImmutableArray<EvaluationQuestion> questions = [.. plan.Questions.Select(it => QuestionOf(it, language)).OfType<EvaluationQuestion>()];
+        ImmutableArray<EvaluationQuestion> questions =
+        [
+            .. plan.Questions.Select(it => QuestionOf(it, language)).OfType<EvaluationQuestion>(),
+        ];
         var (until, timeRefusal) = Oslo.InstantOf(plan.Until);
         var refusal = CheckCanBePlanned(standing, basedOn)
             ?? CheckQuestions(plan, questions)
@@ -72,16 +82,19 @@ internal sealed record Evaluation
         }
 
         var isUnchanged = keepsQuestions && until == Until && plan.HiddenBelow == HiddenBelow;
-        return isUnchanged ? Decision.AlreadySo : new EvaluationPlanned(questions, until!.Value, plan.HiddenBelow, standing.IsListed);
+        return isUnchanged
+            ? Decision.AlreadySo
+            : new EvaluationPlanned(questions, until!.Value, plan.HiddenBelow, standing.IsListed);
     }
 
-    private Refusal? CheckCanBePlanned(ActivityStanding standing, int basedOn) => standing switch
-    {
-        { NotArranging: { } refusal } => refusal,
-        _ when basedOn != Version => EvaluationRefusals.Stale(Version),
-        _ when IsClosed => EvaluationRefusals.Closed,
-        _ => null,
-    };
+    private Refusal? CheckCanBePlanned(ActivityStanding standing, int basedOn) =>
+        standing switch
+        {
+            { NotArranging: { } refusal } => refusal,
+            _ when basedOn != Version => EvaluationRefusals.Stale(Version),
+            _ when IsClosed => EvaluationRefusals.Closed,
+            _ => null,
+        };
 
     private static Refusal? CheckQuestions(EvaluationPlan plan, ImmutableArray<EvaluationQuestion> valid)
     {
@@ -90,16 +103,19 @@ internal sealed record Evaluation
         return valid.IsEmpty || hasInvalidQuestion || hasDuplicateKey ? EvaluationRefusals.NotQuestions : null;
     }
 
-    private static Refusal? CheckThreshold(ActivityStanding standing, int hiddenBelow) => hiddenBelow switch
-    {
-        < 3 or > 100 => EvaluationRefusals.OutOfReach,
-        < LeastForService when standing.IsCommissioned => EvaluationRefusals.TooFewForService,
-        _ => null,
-    };
+    private static Refusal? CheckThreshold(ActivityStanding standing, int hiddenBelow) =>
+        hiddenBelow switch
+        {
+            < 3 or > 100 => EvaluationRefusals.OutOfReach,
+            < LeastForService when standing.IsCommissioned => EvaluationRefusals.TooFewForService,
+            _ => null,
+        };
 
     /// <summary>Opens the usual evaluation, unless the organisers have one.</summary>
     public Decision<EvaluationEvent> PlanUsual(ActivityStanding standing, ActivityView activity, DateTimeOffset now) =>
-        Version > 0 ? Decision.AlreadySo : Plan(standing, basedOn: 0, UsualEvaluation.Of(activity, now), standing.Language, now);
+        Version > 0
+            ? Decision.AlreadySo
+            : Plan(standing, basedOn: 0, UsualEvaluation.Of(activity, now), standing.Language, now);
 
     /// <summary>Erases one answer, or all. Only shown answers can be named, so that nobody finds hidden ones by guessing.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
@@ -107,7 +123,11 @@ internal sealed record Evaluation
     /// <param name="reason">Why, for the audit log.</param>
     /// <param name="replacement">The hash of what is left of the answer; null if nothing is.</param>
     public Decision<EvaluationEvent> Redact(
-        ActivityStanding standing, ImmutableArray<string>? hashes, string reason, string? replacement = null)
+        ActivityStanding standing,
+        ImmutableArray<string>? hashes,
+        string reason,
+        string? replacement = null
+    )
     {
         var meant = hashes ?? [.. Tallies.Values.SelectMany(it => it.Texts)];
         ImmutableArray<string> left = [.. meant.Except(Redacted).Order(StringComparer.Ordinal)];
@@ -125,13 +145,14 @@ internal sealed record Evaluation
         };
     }
 
-    public Decision<EvaluationEvent> MakeCodes(ActivityStanding standing, int count) => standing switch
-    {
-        { NotArranging: { } refusal } => refusal,
-        _ when Version == 0 => EvaluationRefusals.NotFound,
-        _ when IsClosed => EvaluationRefusals.Closed,
-        _ => new EvaluationCodesMade(count),
-    };
+    public Decision<EvaluationEvent> MakeCodes(ActivityStanding standing, int count) =>
+        standing switch
+        {
+            { NotArranging: { } refusal } => refusal,
+            _ when Version == 0 => EvaluationRefusals.NotFound,
+            _ when IsClosed => EvaluationRefusals.Closed,
+            _ => new EvaluationCodesMade(count),
+        };
 
     /// <summary>Records an answer. The transaction checks that the same participant has not answered before.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
@@ -140,83 +161,137 @@ internal sealed record Evaluation
     /// <param name="now">The current time.</param>
     /// <param name="isRepeat">True if the person has answered with another sign-up.</param>
     public Decision<EvaluationEvent> Answer(
-        ActivityStanding standing, Refusal? noTicket, ImmutableArray<GivenAnswer> answers, DateTimeOffset now, bool isRepeat = false) => standing switch
-    {
-        _ when Version == 0 => EvaluationRefusals.NotFound,
-        _ when IsClosed || now >= Until => EvaluationRefusals.Closed,
-        { HasBegun: false } => EvaluationRefusals.NotBegun,
-        _ when noTicket is not null => noTicket,
-        _ when answers.IsEmpty || answers.DistinctBy(it => it.Key).Count() != answers.Length || !answers.All(Fits) => EvaluationRefusals.NotAnswers,
+        ActivityStanding standing,
+        Refusal? noTicket,
+        ImmutableArray<GivenAnswer> answers,
+        DateTimeOffset now,
+        bool isRepeat = false
+    ) =>
+        standing switch
+        {
+            _ when Version == 0 => EvaluationRefusals.NotFound,
+            _ when IsClosed || now >= Until => EvaluationRefusals.Closed,
+            { HasBegun: false } => EvaluationRefusals.NotBegun,
+            _ when noTicket is not null => noTicket,
+            _ when answers.IsEmpty
+                    || answers.DistinctBy(it => it.Key).Count() != answers.Length
+                    || !answers.All(Fits) => EvaluationRefusals.NotAnswers,
 
-        // A refusal would tell whoever signed up in their name that the person was there.
-        _ when isRepeat => Decision.AlreadySo,
-        _ => new EvaluationAnswered([.. answers.OrderBy(it => it.Key, StringComparer.Ordinal)]),
-    };
+            // A refusal would tell whoever signed up in their name that the person was there.
+            _ when isRepeat => Decision.AlreadySo,
+            _ => new EvaluationAnswered([.. answers.OrderBy(it => it.Key, StringComparer.Ordinal)]),
+        };
 
-    public Decision<EvaluationEvent> Close(ActivityStanding standing) => standing switch
-    {
-        { NotArranging: { } refusal } => refusal,
-        _ when Version == 0 => EvaluationRefusals.NotFound,
-        _ when IsClosed => Decision.AlreadySo,
-        _ => Closed(standing),
-    };
+    public Decision<EvaluationEvent> Close(ActivityStanding standing) =>
+        standing switch
+        {
+            { NotArranging: { } refusal } => refusal,
+            _ when Version == 0 => EvaluationRefusals.NotFound,
+            _ when IsClosed => Decision.AlreadySo,
+            _ => Closed(standing),
+        };
 
     /// <summary>Closes the evaluation automatically when its time has passed.</summary>
     public Decision<EvaluationEvent> Due(ActivityStanding standing, DateTimeOffset now) =>
         NextDue <= now ? Closed(standing) : Decision.AlreadySo;
 
     /// <summary>The minimum number of answers. A service can have asked for the activity after the questions were written.</summary>
-    public int ThresholdFor(ActivityStanding standing) => standing.IsCommissioned && !IsClosed ? Math.Max(HiddenBelow, LeastForService) : HiddenBelow;
+    public int ThresholdFor(ActivityStanding standing) =>
+        standing.IsCommissioned && !IsClosed ? Math.Max(HiddenBelow, LeastForService) : HiddenBelow;
 
     /// <summary>Why the caller cannot see the results; null if they can.</summary>
-    public Refusal? Hidden(ActivityStanding standing) => IsClosed && (standing.IsOrganiser || standing.IsReported) ? null : EvaluationRefusals.NoResults;
+    public Refusal? Hidden(ActivityStanding standing) =>
+        IsClosed && (standing.IsOrganiser || standing.IsReported) ? null : EvaluationRefusals.NoResults;
 
     /// <summary>The counted answers to a question; null if the question or the evaluation has fewer than <see cref="HiddenBelow"/>.</summary>
     public Tally? Shown(string key) =>
-        IsClosed && Answered >= HiddenBelow && Tallies.GetValueOrDefault(key) is { } tally && tally.Answered >= HiddenBelow ? tally : null;
+        IsClosed
+        && Answered >= HiddenBelow
+        && Tallies.GetValueOrDefault(key) is { } tally
+        && tally.Answered >= HiddenBelow
+            ? tally
+            : null;
 
     /// <summary>The hashes of the free-text answers that organisers see, or saw before they were erased.</summary>
     public IEnumerable<string> ShownTexts() => Questions.SelectMany(it => Shown(it.Key)?.Texts ?? []).Distinct();
 
-    public Evaluation With(EvaluationEvent change) => change switch
-    {
-        EvaluationPlanned it => this with { Questions = it.Questions, Until = it.Until, HiddenBelow = it.HiddenBelow, Version = Version + 1 },
-        EvaluationAnswered it =>
-            this with { Answered = Answered + 1,
-            Tallies = it.Answers.Aggregate(Tallies, (all, answer) => all.SetItem(answer.Key, TallyOf(answer.Key).With(answer))) },
-        EvaluationClosed it => this with { IsClosed = true, HiddenBelow = it.HiddenBelow ?? HiddenBelow, Version = Version + 1 },
-        EvaluationRedacted it => this with
+    public Evaluation With(EvaluationEvent change) =>
+        change switch
         {
-            Redacted = Redacted.AddRange(it.Hashes),
-            Shortened = it.Replacement is null ? Shortened : Shortened.AddRange(it.Hashes),
-            Tallies = Tallies.ToImmutableDictionary(tally => tally.Key, tally => tally.Value.With(it)),
-            Version = Version + 1,
-        },
-        _ => this,
-    };
+            EvaluationPlanned it => this with
+            {
+                Questions = it.Questions,
+                Until = it.Until,
+                HiddenBelow = it.HiddenBelow,
+                Version = Version + 1,
+            },
+            EvaluationAnswered it => this with
+            {
+                Answered = Answered + 1,
+                Tallies = it.Answers.Aggregate(Tallies, (all, answer) =>
+                    all.SetItem(answer.Key, TallyOf(answer.Key).With(answer))
+                ),
+            },
+            EvaluationClosed it => this with
+            {
+                IsClosed = true,
+                HiddenBelow = it.HiddenBelow ?? HiddenBelow,
+                Version = Version + 1,
+            },
+            EvaluationRedacted it => this with
+            {
+                Redacted = Redacted.AddRange(it.Hashes),
+                Shortened = it.Replacement is null ? Shortened : Shortened.AddRange(it.Hashes),
+                Tallies = Tallies.ToImmutableDictionary(tally => tally.Key, tally => tally.Value.With(it)),
+                Version = Version + 1,
+            },
+            _ => this,
+        };
 
-    public Evaluation With(ImmutableArray<EvaluationEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
+    public Evaluation With(ImmutableArray<EvaluationEvent> events) =>
+        events.Aggregate(this, (state, change) => state.With(change));
 
     private EvaluationClosed Closed(ActivityStanding standing) =>
-        new(standing.Dated, standing.IsListed, ThresholdFor(standing) is var threshold && threshold == HiddenBelow ? null : threshold);
+        new(
+            standing.Dated,
+            standing.IsListed,
+            ThresholdFor(standing) is var threshold && threshold == HiddenBelow ? null : threshold
+        );
 
-    private Tally TallyOf(string key) => Tallies.GetValueOrDefault(key) ?? Tally.Of(Questions.First(it => it.Key == key));
+    private Tally TallyOf(string key) =>
+        Tallies.GetValueOrDefault(key) ?? Tally.Of(Questions.First(it => it.Key == key));
 
-    private bool Fits(GivenAnswer answer) => Questions.FirstOrDefault(it => it.Key == answer.Key) is { } question
-        && (question.Kind == QuestionKind.Text ? answer is { Value: null, TextHash: not null } : answer.TextHash is null && answer.Value >= 1
-            && answer.Value <= question.Highest);
+    private bool Fits(GivenAnswer answer) =>
+        Questions.FirstOrDefault(it => it.Key == answer.Key) is { } question
+        && (
+            question.Kind == QuestionKind.Text
+                ? answer is { Value: null, TextHash: not null }
+                : answer.TextHash is null && answer.Value >= 1 && answer.Value <= question.Highest
+        );
 
-    private static EvaluationQuestion? QuestionOf(PlannedQuestion it, string language) => (CommonQuestions.Find(it.Key), it) switch
-    {
-        ({ } common, { Options.IsEmpty: true }) when (it.Kind ?? common.Kind) == common.Kind && (it.Text is null || it.Text == common.In(language)) =>
-            new(common.Key, common.Kind, common.In(language), [], true),
-        (null, { Kind: { } kind, Text: { } text }) when IdShape.IsSlug(it.Key) && OneLine.Is(text) && AreOptions(kind, it.Options) =>
-            new(it.Key, kind, text.Trim(), it.Options, false),
-        _ => null,
-    };
+    private static EvaluationQuestion? QuestionOf(PlannedQuestion it, string language) =>
+        (CommonQuestions.Find(it.Key), it) switch
+        {
+            ({ } common, { Options.IsEmpty: true })
+                when (it.Kind ?? common.Kind) == common.Kind && (it.Text is null || it.Text == common.In(language)) =>
+                new(common.Key, common.Kind, common.In(language), [], true),
+            (null, { Kind: { } kind, Text: { } text })
+                when IdShape.IsSlug(it.Key) && OneLine.Is(text) && AreOptions(kind, it.Options) => new(
+                it.Key,
+                kind,
+                text.Trim(),
+                it.Options,
+                false
+            ),
+            _ => null,
+        };
 
-    private static bool AreOptions(QuestionKind kind, ImmutableArray<string> options) => kind != QuestionKind.Choice ? options.IsEmpty
-        : options.Length is >= 2 and <= 20 && options.All(OneLine.Is) && options.Distinct().Count() == options.Length;
+    private static bool AreOptions(QuestionKind kind, ImmutableArray<string> options) =>
+        kind != QuestionKind.Choice
+            ? options.IsEmpty
+            : options.Length is >= 2 and <= 20
+                && options.All(OneLine.Is)
+                && options.Distinct().Count() == options.Length;
 }
 
 /// <summary>The counted answers to one question.</summary>
@@ -227,15 +302,23 @@ internal sealed record Tally(int Answered, ImmutableArray<int> Counts, Immutable
 {
     public static Tally Of(EvaluationQuestion question) => new(0, [.. Enumerable.Repeat(0, question.Highest)], []);
 
-    public Tally With(GivenAnswer answer) => new(
-        Answered + 1,
-        answer.Value is { } value ? Counts.SetItem(value - 1, Counts[value - 1] + 1) : Counts,
-        answer.TextHash is { } hash ? Texts.Insert(PlaceOf(hash), hash) : Texts);
+    public Tally With(GivenAnswer answer) =>
+        new(
+            Answered + 1,
+            answer.Value is { } value ? Counts.SetItem(value - 1, Counts[value - 1] + 1) : Counts,
+            answer.TextHash is { } hash ? Texts.Insert(PlaceOf(hash), hash) : Texts
+        );
 
     /// <summary>What is left of an answer follows the erased one, so it keeps its place in the results.</summary>
-    public Tally With(EvaluationRedacted erased) => erased.Replacement is not { } left ? this
-        : this with { Texts = [.. Texts.SelectMany(it => erased.Hashes.Contains(it) ? new[] { it, left } : [it])] };
+    public Tally With(EvaluationRedacted erased) =>
+        erased.Replacement is not { } left
+            ? this
+            : this with
+            {
+                Texts = [.. Texts.SelectMany(it => erased.Hashes.Contains(it) ? new[] { it, left } : [it])],
+            };
 
     /// <summary>The hashes are sorted already, so a binary search finds the position.</summary>
-    private int PlaceOf(string hash) => Texts.BinarySearch(hash, StringComparer.Ordinal) is var found && found < 0 ? ~found : found;
+    private int PlaceOf(string hash) =>
+        Texts.BinarySearch(hash, StringComparer.Ordinal) is var found && found < 0 ? ~found : found;
 }

@@ -26,24 +26,27 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
     /// <summary>A snapshot holds a hash for each free-text answer, so the interval grows with their number.</summary>
     public int EventsBetweenSnapshots(Evaluation state) => Math.Max(100, state.Answered / 10);
 
-    public string Act(string id, EvaluationEvent change) => change switch
-    {
-        EvaluationPlanned => $"planned the evaluation of the activity {id}",
-        EvaluationCodesMade it => $"created {it.Count} codes for the evaluation of the activity {id}",
-        EvaluationAnswered => $"answered the evaluation of the activity {id}",
-        EvaluationClosed => $"closed the evaluation of the activity {id}",
-        EvaluationRedacted { Replacement: not null } => $"erased words of an answer in the evaluation of the activity {id}",
-        EvaluationRedacted => $"erased answers in the evaluation of the activity {id}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, EvaluationEvent change) =>
+        change switch
+        {
+            EvaluationPlanned => $"planned the evaluation of the activity {id}",
+            EvaluationCodesMade it => $"created {it.Count} codes for the evaluation of the activity {id}",
+            EvaluationAnswered => $"answered the evaluation of the activity {id}",
+            EvaluationClosed => $"closed the evaluation of the activity {id}",
+            EvaluationRedacted { Replacement: not null } =>
+                $"erased words of an answer in the evaluation of the activity {id}",
+            EvaluationRedacted => $"erased answers in the evaluation of the activity {id}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     /// <summary>Hides individual answers. Only the totals are ever shown.</summary>
-    public EvaluationEvent Shown(EvaluationEvent change) => change switch
-    {
-        EvaluationAnswered => new EvaluationAnswered([]),
-        EvaluationRedacted it => it with { Hashes = [], Replacement = it.Replacement is null ? null : "" },
-        _ => change,
-    };
+    public EvaluationEvent Shown(EvaluationEvent change) =>
+        change switch
+        {
+            EvaluationAnswered => new EvaluationAnswered([]),
+            EvaluationRedacted it => it with { Hashes = [], Replacement = it.Replacement is null ? null : "" },
+            _ => change,
+        };
 
     public IEnumerable<EvaluationEvent> ErasedAgain(RepeatedErasure<Evaluation, EvaluationEvent> erased) =>
         [new EvaluationRedacted(erased.Hashes, erased.Reason.Body)];
@@ -52,19 +55,26 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Evaluation, EvaluationEvent> happened) => [];
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Evaluation, EvaluationEvent> happened) =>
-    [
-        .. happened.Change is EvaluationClosed closed ? Results(happened, closed.Dated) : [],
-        .. Change(happened),
-        .. Deadlines.Of($"evaluation/a:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
-    ];
+        [
+            .. happened.Change is EvaluationClosed closed ? Results(happened, closed.Dated) : [],
+            .. Change(happened),
+            .. Deadlines.Of($"evaluation/a:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
+        ];
 
     /// <summary>The public change events: the questions, and the end of the evaluation. Never that somebody answered.</summary>
-    private static ImmutableArray<Statement> Change(AppliedEvent<Evaluation, EvaluationEvent> it) => it.Change switch
-    {
-        EvaluationPlanned { IsPublic: true } => [PublicChanges.Of("evaluation.changed", "evaluation", it.Id, it.After.Version, it.At)],
-        EvaluationClosed { IsPublic: true } => [PublicChanges.Of("evaluation.closed", "evaluation", it.Id, it.After.Version, it.At)],
-        _ => [],
-    };
+    private static ImmutableArray<Statement> Change(AppliedEvent<Evaluation, EvaluationEvent> it) =>
+        it.Change switch
+        {
+            EvaluationPlanned { IsPublic: true } =>
+            [
+                PublicChanges.Of("evaluation.changed", "evaluation", it.Id, it.After.Version, it.At),
+            ],
+            EvaluationClosed { IsPublic: true } =>
+            [
+                PublicChanges.Of("evaluation.closed", "evaluation", it.Id, it.After.Version, it.At),
+            ],
+            _ => [],
+        };
 
     /// <summary>The results for comparisons between activities: common questions with a scale that have enough answers.</summary>
     private static IEnumerable<Statement> Results(AppliedEvent<Evaluation, EvaluationEvent> it, DateTimeOffset dated) =>
@@ -72,8 +82,10 @@ internal sealed class EvaluationDefinition : IAggregateDefinition<Evaluation, Ev
         where question is { IsCommon: true, Kind: QuestionKind.Scale }
         let tally = it.After.Shown(question.Key)
         where tally is not null
-        select Statement.Of($"""
+        select Statement.Of(
+            $"""
             INSERT INTO evaluation_result (question, dated, activity, answered, counts)
             VALUES ({question.Key}, {dated}, {it.Id}, {(long)tally.Answered}, {JournalJson.Write(tally.Counts)})
-            """);
+            """
+        );
 }

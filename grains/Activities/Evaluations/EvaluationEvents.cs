@@ -15,8 +15,12 @@ internal abstract record EvaluationEvent;
 /// <param name="Until">The end of the evaluation.</param>
 /// <param name="HiddenBelow">The minimum number of answers for results to be shown.</param>
 /// <param name="IsPublic">True if everybody found the activity at that time.</param>
-internal sealed record EvaluationPlanned(ImmutableArray<EvaluationQuestion> Questions, DateTimeOffset Until, int HiddenBelow, bool IsPublic = false)
-    : EvaluationEvent;
+internal sealed record EvaluationPlanned(
+    ImmutableArray<EvaluationQuestion> Questions,
+    DateTimeOffset Until,
+    int HiddenBelow,
+    bool IsPublic = false
+) : EvaluationEvent;
 
 /// <summary>Codes for participants were created. They are derived from a secret and stored nowhere.</summary>
 internal sealed record EvaluationCodesMade(int Count) : EvaluationEvent;
@@ -28,13 +32,15 @@ internal sealed record EvaluationAnswered(ImmutableArray<GivenAnswer> Answers) :
 /// <param name="Dated">The activity's start, for comparisons.</param>
 /// <param name="IsPublic">True if everybody found the activity at that time.</param>
 /// <param name="HiddenBelow">The minimum number of answers from now on; null if it stays.</param>
-internal sealed record EvaluationClosed(DateTimeOffset Dated, bool IsPublic = false, int? HiddenBelow = null) : EvaluationEvent;
+internal sealed record EvaluationClosed(DateTimeOffset Dated, bool IsPublic = false, int? HiddenBelow = null)
+    : EvaluationEvent;
 
 /// <summary>Free-text answers with these hashes were erased.</summary>
 /// <param name="Hashes">Their hashes.</param>
 /// <param name="Reason">Why.</param>
 /// <param name="Replacement">The hash of the text that is left, if only some words were erased.</param>
-internal sealed record EvaluationRedacted(ImmutableArray<string> Hashes, string Reason, string? Replacement = null) : EvaluationEvent;
+internal sealed record EvaluationRedacted(ImmutableArray<string> Hashes, string Reason, string? Replacement = null)
+    : EvaluationEvent;
 
 /// <summary>An answer to one question.</summary>
 /// <param name="Key">The question's key.</param>

@@ -13,15 +13,28 @@ namespace NetworkBackend.Evaluations;
 /// <summary>Answers are recorded anonymously, like registrations.</summary>
 [GrainType("evaluation")]
 internal sealed class EvaluationGrain(
-    IJournal<Evaluation, EvaluationEvent> journal, IEventStore store, EvaluationTickets tickets, TimeProvider clock)
-    : ScheduledGrain<Evaluation, EvaluationEvent>(journal, clock), IEvaluationGrain
+    IJournal<Evaluation, EvaluationEvent> journal,
+    IEventStore store,
+    EvaluationTickets tickets,
+    TimeProvider clock
+) : ScheduledGrain<Evaluation, EvaluationEvent>(journal, clock), IEvaluationGrain
 {
     private ActivityId Id => new(IdText);
 
     protected override DateTimeOffset? NextDue => Journal.Durable.State.NextDue;
 
-    public Task<Outcome<EvaluationView>> Plan(Command command, int basedOn, EvaluationPlan plan, CancellationToken cancellation) =>
-        Shown(command, (it, standing) => it.Plan(standing, basedOn, plan, standing.Language, Clock.Now()), AppendExtras.None, cancellation);
+    public Task<Outcome<EvaluationView>> Plan(
+        Command command,
+        int basedOn,
+        EvaluationPlan plan,
+        CancellationToken cancellation
+    ) =>
+        Shown(
+            command,
+            (it, standing) => it.Plan(standing, basedOn, plan, standing.Language, Clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
 
     public async Task<Outcome<EvaluationView>> Get(Caller by, CancellationToken cancellation)
     {
@@ -32,17 +45,37 @@ internal sealed class EvaluationGrain(
             : View(Journal.Durable.State, standing.Value);
     }
 
-    public async Task<Outcome<ImmutableArray<string>>> MakeCodes(Command command, int count, CancellationToken cancellation)
+    public async Task<Outcome<ImmutableArray<string>>> MakeCodes(
+        Command command,
+        int count,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await Shown(command, (it, standing) => it.MakeCodes(standing, count), AppendExtras.None, cancellation);
+        var outcome = await Shown(
+            command,
+            (it, standing) => it.MakeCodes(standing, count),
+            AppendExtras.None,
+            cancellation
+        );
         return outcome.Select(_ => tickets.Codes(Id, command, count));
     }
 
-    public async Task<Outcome<EvaluationView>> Answer(Command command, string? code, ImmutableArray<EvaluationAnswer> answers, CancellationToken cancellation)
+    public async Task<Outcome<EvaluationView>> Answer(
+        Command command,
+        string? code,
+        ImmutableArray<EvaluationAnswer> answers,
+        CancellationToken cancellation
+    )
     {
         // The hash stays in the event log. Without a salt, it would confirm a guess of a name that was removed.
-        StoredText?[] texts = [.. answers.Select(it => string.IsNullOrWhiteSpace(it.Text) ? null : WrittenText.Salted(it.Text.Trim()))];
-        ImmutableArray<GivenAnswer> given = [.. answers.Select((it, i) => new GivenAnswer(it.Key, it.Value, texts[i]?.Hash))];
+        StoredText?[] texts =
+        [
+            .. answers.Select(it => string.IsNullOrWhiteSpace(it.Text) ? null : WrittenText.Salted(it.Text.Trim())),
+        ];
+        ImmutableArray<GivenAnswer> given =
+        [
+            .. answers.Select((it, i) => new GivenAnswer(it.Key, it.Value, texts[i]?.Hash)),
+        ];
         var found = await Standing(command.By, cancellation);
         if (!found.Succeeded)
         {
@@ -50,16 +83,29 @@ internal sealed class EvaluationGrain(
         }
 
         var standing = found.Value;
-        var ticket = code is not null ? tickets.Of(Id, code) : standing.Seat is { } seat ? tickets.Of(Id, seat) : null;
-        var noTicket = ticket is not null ? null : code is null ? EvaluationRefusals.NotThere : EvaluationRefusals.NoSuchCode;
+        var ticket =
+            code is not null ? tickets.Of(Id, code)
+            : standing.Seat is { } seat ? tickets.Of(Id, seat)
+            : null;
+        var noTicket =
+            ticket is not null ? null
+            : code is null ? EvaluationRefusals.NotThere
+            : EvaluationRefusals.NoSuchCode;
         var isRepeat = code is null && await tickets.HasAnswered(Id, standing.OtherSignUps, cancellation);
-        AppendExtras extras = new([.. texts.OfType<StoredText>()], ticket is null ? [] : [EvaluationTickets.Take(Id, ticket)])
+        AppendExtras extras = new(
+            [.. texts.OfType<StoredText>()],
+            ticket is null ? [] : [EvaluationTickets.Take(Id, ticket)]
+        )
         {
             NeedsNoHistory = true,
         };
         var tooLong = EvaluationAnswerFields.All.CheckEach(answers, []);
         var outcome = await Record(
-            tickets.Nobodys(command), it => it.Answer(standing, noTicket, given, Clock.Now(), isRepeat).Unless(tooLong), extras, cancellation);
+            tickets.Nobodys(command),
+            it => it.Answer(standing, noTicket, given, Clock.Now(), isRepeat).Unless(tooLong),
+            extras,
+            cancellation
+        );
         return outcome.Select(it => View(it.State, standing));
     }
 
@@ -71,26 +117,48 @@ internal sealed class EvaluationGrain(
         await Journal.Settled(cancellation);
         var standing = await Standing(by, cancellation);
         var it = Journal.Durable.State;
-        return !standing.Succeeded ? standing.Refusal : it.Hidden(standing.Value) is { } hidden ? hidden
+        return !standing.Succeeded ? standing.Refusal
+            : it.Hidden(standing.Value) is { } hidden ? hidden
             : await Results(it, standing.Value.IsOrganiser, cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<string>>> HandOutCodes(Command command, int count, CancellationToken cancellation)
+    public async Task<Outcome<ImmutableArray<string>>> HandOutCodes(
+        Command command,
+        int count,
+        CancellationToken cancellation
+    )
     {
         var activity = await GrainFactory.Activity(Id).Get(command.By, cancellation);
-        var outcome = !activity.Succeeded ? activity.Refusal : await Shown(
-            command, (it, standing) => it.PlanUsual(standing, activity.Value, Clock.Now()).Then(events => it.With(events).MakeCodes(standing, count)),
-            AppendExtras.None, cancellation);
+        var outcome = !activity.Succeeded
+            ? activity.Refusal
+            : await Shown(
+                command,
+                (it, standing) =>
+                    it.PlanUsual(standing, activity.Value, Clock.Now())
+                        .Then(events => it.With(events).MakeCodes(standing, count)),
+                AppendExtras.None,
+                cancellation
+            );
         return outcome.Select(_ => tickets.Codes(Id, command, count));
     }
 
-    public async Task OpenUsual(Caller by, ActivityView activity, ActivityStanding standing, CancellationToken cancellation)
+    public async Task OpenUsual(
+        Caller by,
+        ActivityView activity,
+        ActivityStanding standing,
+        CancellationToken cancellation
+    )
     {
         ForgetIfUnknown();
         if (UsualEvaluation.HasEnoughParticipants(activity))
         {
             Command command = new(by, $"evaluation:{Id}:ask", "");
-            await Record(command, it => it.PlanUsual(standing, activity, Clock.Now()), AppendExtras.Silent, cancellation);
+            await Record(
+                command,
+                it => it.PlanUsual(standing, activity, Clock.Now()),
+                AppendExtras.Silent,
+                cancellation
+            );
         }
     }
 
@@ -105,24 +173,44 @@ internal sealed class EvaluationGrain(
         }
     }
 
-    public Task<Outcome<EvaluationResults>> Redact(Command command, string? text, string reason, CancellationToken cancellation) =>
-        Erase(command, text, left: null, reason, cancellation);
+    public Task<Outcome<EvaluationResults>> Redact(
+        Command command,
+        string? text,
+        string reason,
+        CancellationToken cancellation
+    ) => Erase(command, text, left: null, reason, cancellation);
 
     public async Task<Outcome<EvaluationResults>> RedactWords(
-        Command command, string text, ImmutableArray<string> words, string reason, CancellationToken cancellation)
+        Command command,
+        string text,
+        ImmutableArray<string> words,
+        string reason,
+        CancellationToken cancellation
+    )
     {
         var left = ShortenedAnswer.Of(text.Trim(), words);
-        return left.Succeeded ? await Erase(command, text, WrittenText.Salted(left.Value), reason, cancellation) : left.Refusal;
+        return left.Succeeded
+            ? await Erase(command, text, WrittenText.Salted(left.Value), reason, cancellation)
+            : left.Refusal;
     }
 
     protected override Task HandleDue(CancellationToken cancellation)
     {
         Command command = new(Caller.System, $"evaluation:{Id}:due@{Journal.Durable.Version}", "");
-        return Shown(command, (it, standing) => it.Due(standing, Clock.Now()), new([], [EvaluationTickets.Forget(Id)], true), cancellation);
+        return Shown(
+            command,
+            (it, standing) => it.Due(standing, Clock.Now()),
+            new([], [EvaluationTickets.Forget(Id)], true),
+            cancellation
+        );
     }
 
     private async Task<Outcome<EvaluationView>> Shown(
-        Command command, Func<Evaluation, ActivityStanding, Decision<EvaluationEvent>> decide, AppendExtras extras, CancellationToken cancellation)
+        Command command,
+        Func<Evaluation, ActivityStanding, Decision<EvaluationEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         var standing = await Standing(command.By, cancellation);
         if (!standing.Succeeded)
@@ -135,7 +223,12 @@ internal sealed class EvaluationGrain(
     }
 
     private async Task<Outcome<EvaluationResults>> Erase(
-        Command command, string? text, StoredText? left, string reason, CancellationToken cancellation)
+        Command command,
+        string? text,
+        StoredText? left,
+        string reason,
+        CancellationToken cancellation
+    )
     {
         var standing = await Standing(command.By, cancellation);
         if (!standing.Succeeded)
@@ -145,13 +238,20 @@ internal sealed class EvaluationGrain(
 
         ImmutableArray<string>? hashes = text is null ? null : await HashesOf(text.Trim(), cancellation);
         var outcome = await RecordAndErase(
-            command, it => it.Redact(standing.Value, hashes, reason, left?.Hash), PlanErasure, it => it.Version, cancellation);
+            command,
+            it => it.Redact(standing.Value, hashes, reason, left?.Hash),
+            PlanErasure,
+            it => it.Version,
+            cancellation
+        );
         return await outcome.Then(it => Results(it.State, standing.Value.IsOrganiser, cancellation));
 
         Task<ErasurePlan<EvaluationEvent>> PlanErasure(Evaluation _, ImmutableArray<EvaluationEvent> events)
         {
             var extras = ErasedTexts.Of(Journal.Stream, events is [EvaluationRedacted redacted] ? redacted.Hashes : []);
-            return Task.FromResult(new ErasurePlan<EvaluationEvent>(Decision.AlreadySo, extras with { Texts = left is null ? [] : [left] }));
+            return Task.FromResult(
+                new ErasurePlan<EvaluationEvent>(Decision.AlreadySo, extras with { Texts = left is null ? [] : [left] })
+            );
         }
     }
 
@@ -164,23 +264,54 @@ internal sealed class EvaluationGrain(
         return [.. same.Select(it => it.Hash).DefaultIfEmpty(WrittenText.Hash("", text))];
     }
 
-    private async Task<ImmutableDictionary<string, StoredText>> ReadTexts(string[] hashes, CancellationToken cancellation) =>
-        hashes.Length == 0 ? ImmutableDictionary<string, StoredText>.Empty : await store.ReadTexts(Journal.Stream, hashes, cancellation);
+    private async Task<ImmutableDictionary<string, StoredText>> ReadTexts(
+        string[] hashes,
+        CancellationToken cancellation
+    ) =>
+        hashes.Length == 0
+            ? ImmutableDictionary<string, StoredText>.Empty
+            : await store.ReadTexts(Journal.Stream, hashes, cancellation);
 
-    private EvaluationView View(Evaluation of, ActivityStanding standing) => new(
-        Id, of.Version, of.Questions, of.Until, of.ThresholdFor(standing), of.IsOpen(standing, Clock.Now()), of.IsClosed,
-        standing.IsOrganiser ? of.Answered : null);
+    private EvaluationView View(Evaluation of, ActivityStanding standing) =>
+        new(
+            Id,
+            of.Version,
+            of.Questions,
+            of.Until,
+            of.ThresholdFor(standing),
+            of.IsOpen(standing, Clock.Now()),
+            of.IsClosed,
+            standing.IsOrganiser ? of.Answered : null
+        );
 
     private async Task<EvaluationResults> Results(Evaluation of, bool isFull, CancellationToken cancellation)
     {
         var texts = await ReadTexts(isFull ? [.. of.ShownTexts()] : [], cancellation);
-        return of.Answered < of.HiddenBelow ? new(Id, of.Version, of.HiddenBelow, null, [], isFull)
-            : new(Id, of.Version, of.HiddenBelow, of.Answered, [.. of.Questions.Select(it => Result(it, of.Shown(it.Key), texts))], isFull);
+        return of.Answered < of.HiddenBelow
+            ? new(Id, of.Version, of.HiddenBelow, null, [], isFull)
+            : new(
+                Id,
+                of.Version,
+                of.HiddenBelow,
+                of.Answered,
+                [.. of.Questions.Select(it => Result(it, of.Shown(it.Key), texts))],
+                isFull
+            );
     }
 
-    private static QuestionResult Result(EvaluationQuestion question, Tally? tally, ImmutableDictionary<string, StoredText> texts) => tally is null
-        ? new(question, null, [], [])
-        : new(question, tally.Answered, tally.Counts, [.. tally.Texts.Select(texts.GetValueOrDefault).OfType<StoredText>().Select(it => it.Body)]);
+    private static QuestionResult Result(
+        EvaluationQuestion question,
+        Tally? tally,
+        ImmutableDictionary<string, StoredText> texts
+    ) =>
+        tally is null
+            ? new(question, null, [], [])
+            : new(
+                question,
+                tally.Answered,
+                tally.Counts,
+                [.. tally.Texts.Select(texts.GetValueOrDefault).OfType<StoredText>().Select(it => it.Body)]
+            );
 
     private async Task<Outcome<ActivityStanding>> Standing(Caller by, CancellationToken cancellation)
     {

@@ -11,8 +11,12 @@ namespace NetworkBackend.Evaluations;
 [GrainType("evaluation-queries"), StatelessWorker, Reentrant]
 internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluationQueries
 {
-    public Task<ImmutableArray<ComparedResult>> Compare(ComparisonFilter filter, ActivityCursor? before, int limit, CancellationToken cancellation) =>
-        readModel.Query(Query(filter, before, limit), View, cancellation);
+    public Task<ImmutableArray<ComparedResult>> Compare(
+        ComparisonFilter filter,
+        ActivityCursor? before,
+        int limit,
+        CancellationToken cancellation
+    ) => readModel.Query(Query(filter, before, limit), View, cancellation);
 
     /// <summary>
     /// Starts with the label that is likely to be the most selective: a centre has few activities, but most evaluated activities are reported.
@@ -24,10 +28,16 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
         labels = labels.Length == 0 ? [new("all", "")] : labels; // unlisted activities have no such label
         Conditions where = new();
         var (from, by) = isNarrow
-            ? ($"activity_label l JOIN evaluation_result r ON r.question = {where.Value(filter.Question)} AND r.dated = l.dated AND r.activity = l.activity", "l")
+            ? (
+                $"activity_label l JOIN evaluation_result r ON r.question = {where.Value(filter.Question)} AND r.dated = l.dated AND r.activity = l.activity",
+                "l"
+            )
             : ("evaluation_result r", "r");
-        where.Add(isNarrow
-            ? $"l.kind = {where.Value(labels[0].Kind)} AND {labels[0].In("l.value", where)}" : $"r.question = {where.Value(filter.Question)}");
+        where.Add(
+            isNarrow
+                ? $"l.kind = {where.Value(labels[0].Kind)} AND {labels[0].In("l.value", where)}"
+                : $"r.question = {where.Value(filter.Question)}"
+        );
         foreach (var label in labels[(isNarrow ? 1 : 0)..])
         {
             where.Add(label.IsAmong("activity_label m WHERE m.activity = r.activity", where));
@@ -42,13 +52,16 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
             SELECT r.activity AS activity, r.dated AS dated, r.answered AS answered, r.counts AS counts, a.owner AS owner, a.others AS others, a.members AS members, a.facts AS facts
             FROM {from} JOIN activity_row a ON a.id = r.activity AND {Conditions.Residual("a.state = 'reported'")}
             WHERE {where} ORDER BY {by}.dated DESC, {by}.activity DESC LIMIT {where.Value((long)limit)}
-            """);
+            """
+        );
     }
 
     private static ComparedResult View(IRow row)
     {
         var (profile, others) = (
-            JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile, JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others")));
+            JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile,
+            JournalJson.Read<ImmutableArray<CentreConsent>>(row.Text("others"))
+        );
         var members = JournalJson.Read<ImmutableArray<CentreConsent>>(row.TextOrNull("members") ?? "[]");
         return new(
             Activity: new(row.Text("activity")),
@@ -59,6 +72,7 @@ internal sealed class EvaluationQueries(IReadModel readModel) : Grain, IEvaluati
             Organisers: [.. others.Accepted.Prepend(new(row.Text("owner"))).Except(members.Members)],
             Dated: row.Time("dated"),
             Answered: (int)row.Long("answered"),
-            Counts: JournalJson.Read<ImmutableArray<int>>(row.Text("counts")));
+            Counts: JournalJson.Read<ImmutableArray<int>>(row.Text("counts"))
+        );
     }
 }

@@ -12,7 +12,8 @@ namespace NetworkBackend.Evaluations;
 /// codes and registrations are stored separately from the answers, and only until the evaluation closes
 /// (docs/design/privacy.md#evaluations).
 /// </summary>
-internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants registrants, IReadModel readModel) : ISingleton
+internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants registrants, IReadModel readModel)
+    : ISingleton
 {
     /// <summary>The alphabet of Crockford's Base32, which has no easily confused characters.</summary>
     private const string Letters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -23,19 +24,32 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
     /// The codes created by a command, the same for each repetition: four groups of four characters. The second half authenticates the first.
     /// </summary>
     public ImmutableArray<string> Codes(ActivityId activity, Command command, int count) =>
-        [.. Enumerable.Range(0, count).Select(i => Digest($"evaluation code\n{command.Id}\n{i}")[..Half]).Select(it => Grouped(it + ProofOf(activity, it)))];
+        [
+            .. Enumerable
+                .Range(0, count)
+                .Select(i => Digest($"evaluation code\n{command.Id}\n{i}")[..Half])
+                .Select(it => Grouped(it + ProofOf(activity, it))),
+        ];
 
     /// <summary>The ticket of a registration, stored once it has answered.</summary>
-    public string Of(ActivityId activity, RegistrationId registration) => Digest($"evaluation turn\n{activity}\n{registration}");
+    public string Of(ActivityId activity, RegistrationId registration) =>
+        Digest($"evaluation turn\n{activity}\n{registration}");
 
     /// <summary>
     /// The ticket of a code, stored once it is used; null if the code is not valid for this evaluation. Ignores case, separators and common typos.
     /// </summary>
     public string? Of(ActivityId activity, string code)
     {
-        var typed = string.Concat(code.ToUpperInvariant().Where(char.IsLetterOrDigit)).Replace('O', '0').Replace('I', '1').Replace('L', '1');
-        return typed.Length == 2 * Half
-            && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(typed[Half..]), Encoding.UTF8.GetBytes(ProofOf(activity, typed[..Half])))
+        var typed = string.Concat(code.ToUpperInvariant().Where(char.IsLetterOrDigit))
+            .Replace('O', '0')
+            .Replace('I', '1')
+            .Replace('L', '1');
+        return
+            typed.Length == 2 * Half
+            && CryptographicOperations.FixedTimeEquals(
+                Encoding.UTF8.GetBytes(typed[Half..]),
+                Encoding.UTF8.GetBytes(ProofOf(activity, typed[..Half]))
+            )
             ? Digest($"evaluation turn\n{activity}\n{typed}")
             : null;
     }
@@ -44,26 +58,52 @@ internal sealed class EvaluationTickets(IRegistrationsKey key, Registrants regis
     /// The anonymous form of a command. The journal keeps its fingerprint permanently. A request contains the code and has few possible answers, so the
     /// fingerprint is keyed with a secret to prevent guessing.
     /// </summary>
-    public Command Nobodys(Command command) => registrants.Nobodys(command) with { Fingerprint = Digest($"evaluation answer\n{command.Fingerprint}") };
+    public Command Nobodys(Command command) =>
+        registrants.Nobodys(command) with
+        {
+            Fingerprint = Digest($"evaluation answer\n{command.Fingerprint}"),
+        };
 
     /// <summary>True if one of the registrations has answered.</summary>
-    public async Task<bool> HasAnswered(ActivityId activity, ImmutableArray<RegistrationId> registrations, CancellationToken cancellation) =>
-        !registrations.IsDefaultOrEmpty && !(await readModel.Query(
-            Statements.In(
-                "SELECT ticket FROM evaluation_turn WHERE activity = @p0 AND ticket IN", registrations.Select(it => Of(activity, it)), activity.Value),
-            row => row.Text("ticket"), cancellation)).IsEmpty;
+    public async Task<bool> HasAnswered(
+        ActivityId activity,
+        ImmutableArray<RegistrationId> registrations,
+        CancellationToken cancellation
+    ) =>
+        !registrations.IsDefaultOrEmpty
+        && !(
+            await readModel.Query(
+                Statements.In(
+                    "SELECT ticket FROM evaluation_turn WHERE activity = @p0 AND ticket IN",
+                    registrations.Select(it => Of(activity, it)),
+                    activity.Value
+                ),
+                row => row.Text("ticket"),
+                cancellation
+            )
+        ).IsEmpty;
 
     /// <summary>Marks a ticket as used. Fails if it already was.</summary>
-    public static Statement Take(ActivityId activity, string ticket) => Statement.Of(
-        $"INSERT INTO evaluation_turn (activity, ticket) VALUES ({activity.Value}, {ticket}) ON CONFLICT (activity, ticket) DO NOTHING", "evaluation.answered");
+    public static Statement Take(ActivityId activity, string ticket) =>
+        Statement.Of(
+            $"INSERT INTO evaluation_turn (activity, ticket) VALUES ({activity.Value}, {ticket}) ON CONFLICT (activity, ticket) DO NOTHING",
+            "evaluation.answered"
+        );
 
     /// <summary>Erases all tickets of an evaluation.</summary>
     public static Statement Forget(ActivityId activity) =>
-        Statement.Of($"DELETE FROM evaluation_turn WHERE activity = {activity.Value}") with { Erases = true };
+        Statement.Of($"DELETE FROM evaluation_turn WHERE activity = {activity.Value}") with
+        {
+            Erases = true,
+        };
 
-    private string ProofOf(ActivityId activity, string nonce) => Digest($"evaluation proof\n{activity}\n{nonce}")[..Half];
+    private string ProofOf(ActivityId activity, string nonce) =>
+        Digest($"evaluation proof\n{activity}\n{nonce}")[..Half];
 
     private static string Grouped(string code) => string.Join('-', code.Chunk(4).Select(it => new string(it)));
 
-    private string Digest(string text) => string.Concat(HMACSHA256.HashData(key.OfRegistrations, Encoding.UTF8.GetBytes(text)).Select(it => Letters[it & 31]));
+    private string Digest(string text) =>
+        string.Concat(
+            HMACSHA256.HashData(key.OfRegistrations, Encoding.UTF8.GetBytes(text)).Select(it => Letters[it & 31])
+        );
 }

@@ -25,12 +25,17 @@ internal static class ShortenedAnswer
             Array.Fill(isRemoved, true, occurrence.Index, occurrence.Length);
         }
 
-        return string.Concat(answer.Select((character, index) => isRemoved[index] switch
-        {
-            false => character.ToString(),
-            true when index > 0 && isRemoved[index - 1] => "",
-            true => ErasedWords.Gap,
-        }));
+        return string.Concat(
+            answer.Select(
+                (character, index) =>
+                    isRemoved[index] switch
+                    {
+                        false => character.ToString(),
+                        true when index > 0 && isRemoved[index - 1] => "",
+                        true => ErasedWords.Gap,
+                    }
+            )
+        );
     }
 
     /// <summary>Only whole words count: without its first letter, "utrygg" would say the opposite.</summary>
@@ -39,6 +44,12 @@ internal static class ShortenedAnswer
         var words = phrase.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(Regex.Escape);
         var pattern = $"(?<!{Letter}){string.Join(@"\s+", words)}(?!{Letter})";
         return phrase.Any(char.IsLetterOrDigit)
-            ? [.. Regex.Matches(answer, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant).AsEnumerable()] : [];
+            ?
+            [
+                .. Regex
+                    .Matches(answer, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)
+                    .AsEnumerable(),
+            ]
+            : [];
     }
 }

@@ -14,13 +14,16 @@ internal static class UsualEvaluation
 
     private static readonly string[] keys = ["overall", "useful", "welcome", "best", "better"];
 
-    public static EvaluationPlan Of(ActivityView activity, DateTimeOffset now) => new(
-        [.. keys.Select(it => new PlannedQuestion(it, Kind: null, Text: null, Options: []))],
-        new((activity.Ends > now ? activity.Ends.Value : now).AddDays(DaysToAnswer), null),
-        activity.Pools.Sum(it => it.Taken) <= Small ? LowestThreshold(activity) : Threshold);
+    public static EvaluationPlan Of(ActivityView activity, DateTimeOffset now) =>
+        new(
+            [.. keys.Select(it => new PlannedQuestion(it, Kind: null, Text: null, Options: []))],
+            new((activity.Ends > now ? activity.Ends.Value : now).AddDays(DaysToAnswer), null),
+            activity.Pools.Sum(it => it.Taken) <= Small ? LowestThreshold(activity) : Threshold
+        );
 
     /// <summary>True if enough people attended for an answer to be anonymous.</summary>
-    public static bool HasEnoughParticipants(ActivityView activity) => activity.Pools.Sum(it => it.Attended) >= LowestThreshold(activity);
+    public static bool HasEnoughParticipants(ActivityView activity) =>
+        activity.Pools.Sum(it => it.Attended) >= LowestThreshold(activity);
 
     /// <summary>A service that asked for the activity may know the people who answer.</summary>
     private static int LowestThreshold(ActivityView activity) =>

@@ -24,7 +24,8 @@ internal static class DatesInClosedCentres
         }
 
         var without = times.Without(day);
-        return !goesOn && planned.Exception!.Reason is null && without.On(day).Exception is null ? without
+        return !goesOn && planned.Exception!.Reason is null && without.On(day).Exception is null
+            ? without
             : times.With(new(day, Until: null, Times: [], AsUsual: true, planned.Exception?.Reason, goesOn));
     }
 }

@@ -13,7 +13,11 @@ internal static class DroppedDates
     public static ImmutableArray<DroppedDate> After(Offering before, Offering after, DateTimeOffset at)
     {
         var yesterday = Oslo.DayOf(at).AddDays(-1);
-        var next = Enumerable.Range(0, DaysAhead).SelectMany(it => On(before, yesterday.AddDays(it))).Where(it => it.Ends > at).Take(1);
+        var next = Enumerable
+            .Range(0, DaysAhead)
+            .SelectMany(it => On(before, yesterday.AddDays(it)))
+            .Where(it => it.Ends > at)
+            .Take(1);
         return [.. before.Dropped.Concat(next).Where(it => it.Ends > at && On(after, it.Day).Count() <= it.Number)];
     }
 
@@ -27,6 +31,8 @@ internal static class DroppedDates
 
         var planned = week.On(day);
         var times = planned is { Exception.IsClosing: true, Holiday: null } ? week.Usual(day) : planned.Times;
-        return times.Select(it => WeeklyDates.InstantsOf(day, it)).Select((it, number) => new DroppedDate(day, it.Starts, it.Ends, number));
+        return times
+            .Select(it => WeeklyDates.InstantsOf(day, it))
+            .Select((it, number) => new DroppedDate(day, it.Starts, it.Ends, number));
     }
 }

@@ -11,7 +11,10 @@ internal static class DuplicateOfferings
 
     /// <summary>The same name and time in another town, in the other weeks or in another term is another offering.</summary>
     public static ImmutableArray<OfferingMatch> Find(
-        ImmutableArray<OfferingFacts> list, IEnumerable<OfferingFacts> stored, DateOnly today)
+        ImmutableArray<OfferingFacts> list,
+        IEnumerable<OfferingFacts> stored,
+        DateOnly today
+    )
     {
         Entry[] rows = [.. list.Select(it => new Entry(it))];
         Entry[] current = [.. stored.Where(it => !(it.Times.Until < today)).Select(it => new Entry(it))];
@@ -36,13 +39,21 @@ internal static class DuplicateOfferings
         string.Join(' ', title.ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
     /// <summary>Days and times in one form, because the same week can be written in several. Day number 0 is a Monday.</summary>
-    private static string ScheduleOf(WeeklyTimes times) => string.Join(';', (
-        from time in times.Times
-        from day in time.Days
-        let week = (times.From?.DayNumber ?? 0) / DaysOfWeek % Math.Max(1, time.Every)
-        select string.Create(
-            CultureInfo.InvariantCulture, $"{(int)day} {time.Starts:HHmm}-{time.Ends:HHmm} {week}/{time.Every} {time.OfMonth}"))
-        .Distinct().Order(StringComparer.Ordinal));
+    private static string ScheduleOf(WeeklyTimes times) =>
+        string.Join(
+            ';',
+            (
+                from time in times.Times
+                from day in time.Days
+                let week = (times.From?.DayNumber ?? 0) / DaysOfWeek % Math.Max(1, time.Every)
+                select string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{(int)day} {time.Starts:HHmm}-{time.Ends:HHmm} {week}/{time.Every} {time.OfMonth}"
+                )
+            )
+                .Distinct()
+                .Order(StringComparer.Ordinal)
+        );
 
     /// <summary>An offering in the form that is compared.</summary>
     private sealed class Entry(OfferingFacts facts)
@@ -56,8 +67,11 @@ internal static class DuplicateOfferings
 
         public bool IsSameAs(Entry other) => place.Address == other.place.Address && IsSameExceptAddress(other);
 
-        public bool IsSameExceptAddress(Entry other) => schedule == other.schedule && HasNameOf(other)
+        public bool IsSameExceptAddress(Entry other) =>
+            schedule == other.schedule
+            && HasNameOf(other)
             && string.Equals(place.Town, other.place.Town, StringComparison.OrdinalIgnoreCase)
-            && !(times.Until < other.times.From) && !(other.times.Until < times.From);
+            && !(times.Until < other.times.From)
+            && !(other.times.Until < times.From);
     }
 }

@@ -39,7 +39,12 @@ internal sealed record OfferingHostAnswered(OrganisationId Centre, bool Agrees, 
 /// <param name="Facts">All that is said about it, with the hashes of texts that people wrote instead of these texts; see <see cref="OfferingTexts"/>.</param>
 /// <param name="At">The current time.</param>
 /// <param name="IsErasure">True if placeholders replace texts that were erased.</param>
-internal sealed record OfferingWritten(OrganisationId Owner, OfferingFacts Facts, DateTimeOffset At, bool? IsErasure = null) : OfferingEvent;
+internal sealed record OfferingWritten(
+    OrganisationId Owner,
+    OfferingFacts Facts,
+    DateTimeOffset At,
+    bool? IsErasure = null
+) : OfferingEvent;
 
 internal sealed record OfferingMoved(OfferingState To, DateTimeOffset At) : OfferingEvent;
 
@@ -95,7 +100,10 @@ internal sealed partial record Offering
     public ImmutableArray<NetworkId> MembersOf => Facts?.MembersOf ?? [];
 
     /// <summary>The networks whose members can read it, or null for everybody; empty for a draft.</summary>
-    public IEnumerable<NetworkId?> Readers => !IsShown ? [] : MembersOf.IsEmpty ? [null] : MembersOf.Select(it => (NetworkId?)it);
+    public IEnumerable<NetworkId?> Readers =>
+        !IsShown ? []
+        : MembersOf.IsEmpty ? [null]
+        : MembersOf.Select(it => (NetworkId?)it);
 
     private bool IsShown => State is OfferingState.Published or OfferingState.Paused;
 
@@ -109,12 +117,20 @@ internal sealed partial record Offering
     /// <param name="facts">What is said about it, with hashes. <see cref="OfferingRules"/> has checked the texts.</param>
     /// <param name="publish">True to publish it at once.</param>
     /// <param name="now">The current time. Who writes an offering has checked it.</param>
-    public Decision<OfferingEvent> Create(Caller by, OrganisationId owner, OfferingFacts facts, bool publish, DateTimeOffset now) =>
+    public Decision<OfferingEvent> Create(
+        Caller by,
+        OrganisationId owner,
+        OfferingFacts facts,
+        bool publish,
+        DateTimeOffset now
+    ) =>
         !by.MayEditFor(owner) ? OfferingRefusals.NotAnEditor
         : Facts is not null ? OfferingRefusals.Exists
-        : (ImmutableArray<OfferingEvent>)[
-            new OfferingWritten(owner, facts with { Checked = facts.Checked ?? Oslo.DayOf(now) }, now),
-            .. publish ? [new OfferingMoved(OfferingState.Published, now)] : Array.Empty<OfferingEvent>()];
+        : (ImmutableArray<OfferingEvent>)
+            [
+                new OfferingWritten(owner, facts with { Checked = facts.Checked ?? Oslo.DayOf(now) }, now),
+                .. publish ? [new OfferingMoved(OfferingState.Published, now)] : Array.Empty<OfferingEvent>(),
+            ];
 
     /// <summary>Replaces what is said about it. Changing it is not checking it.</summary>
     public Decision<OfferingEvent> Change(Caller by, OfferingFacts facts, DateTimeOffset now)
@@ -133,7 +149,11 @@ internal sealed partial record Offering
     public Decision<OfferingEvent> Correct(Caller by, OfferingFacts facts, DateTimeOffset now)
     {
         var complete = facts with { Checked = facts.Checked ?? Facts?.Checked };
-        if (State != OfferingState.Ended || ForEditors(by) is not null || WithoutTexts(complete) != WithoutTexts(Facts!))
+        if (
+            State != OfferingState.Ended
+            || ForEditors(by) is not null
+            || WithoutTexts(complete) != WithoutTexts(Facts!)
+        )
         {
             return ChangeSeries(by, facts, now);
         }
@@ -165,7 +185,8 @@ internal sealed partial record Offering
     /// <param name="day">The day.</param>
     /// <param name="now">The current time.</param>
     public Decision<OfferingEvent> Restore(Caller by, OfferingFacts facts, DateOnly day, DateTimeOffset now) =>
-        Change(by, facts, now) is var changed && (changed.Refusal is not null || Counts.All(it => it.Day != day)) ? changed
+        Change(by, facts, now) is var changed && (changed.Refusal is not null || Counts.All(it => it.Day != day))
+            ? changed
             : (ImmutableArray<OfferingEvent>)[.. changed.Events, new OfferingCounted(day, null)];
 
     /// <summary>Notes how many people came, also after it has ended.</summary>
@@ -175,8 +196,10 @@ internal sealed partial record Offering
         : Counts.FirstOrDefault(it => it.Day == day)?.People == people ? Decision.AlreadySo
         : new OfferingCounted(day, people);
 
-    public Decision<OfferingEvent> Count(Caller by, ImmutableArray<OfferingCount> counts, DateOnly today) => counts.Aggregate(
-        new Decision<OfferingEvent>([], ForEditors(by)), (decided, count) => decided.Then(events => With(events).Count(by, count.Day, count.People, today)));
+    public Decision<OfferingEvent> Count(Caller by, ImmutableArray<OfferingCount> counts, DateOnly today) =>
+        counts.Aggregate(new Decision<OfferingEvent>([], ForEditors(by)), (decided, count) =>
+            decided.Then(events => With(events).Count(by, count.Day, count.People, today))
+        );
 
     /// <summary>Replaces the texts of an offering that has ended. Any change erases those of others.</summary>
     public Decision<OfferingEvent> Redact(Caller by, OfferingFacts erased, DateTimeOffset now) =>
@@ -216,51 +239,69 @@ internal sealed partial record Offering
             let hasLeft = !after.Mentioned.Contains(host)
             let isGivenUp = hasLeft && State == OfferingState.Paused
             let change = Mentions.ChangeFor(
-                host.Id, DaysFrom(after.Changed), after.DaysFrom(after.Changed), hasLeft, isGivenUp)
+                host.Id,
+                DaysFrom(after.Changed),
+                after.DaysFrom(after.Changed),
+                hasLeft,
+                isGivenUp
+            )
             where change is not null
             select new OfferingHostNamed(host.Id) { Change = change };
 
         // The change itself stays last, so that the change log names the resulting version.
-        return decision with { Events = events.InsertRange(events.Length - 1, named.Concat(changed)) };
+        return decision with
+        {
+            Events = events.InsertRange(events.Length - 1, named.Concat(changed)),
+        };
     }
 
     /// <summary>Forgets days that differed long ago.</summary>
     public Decision<OfferingEvent> Tidy(DateOnly today) =>
         Facts is null || Facts.Times.KeptOn(today) == Facts.Times ? Decision.AlreadySo : new OfferingTidied(today);
 
-    public Offering With(OfferingEvent change) => change switch
-    {
-        OfferingWritten it => WithHistory(this with { Owner = it.Owner, Facts = it.Facts, Changed = it.At }),
-        OfferingMoved it => WithHistory(this with { State = it.To, Changed = it.At }),
-        OfferingChecked it => this with { Facts = Facts! with { Checked = it.On } },
-        OfferingCounted it => this with
+    public Offering With(OfferingEvent change) =>
+        change switch
         {
-            Counts = [.. Counts.Where(one => one.Day != it.Day).Concat(it.People is { } people ? [new(it.Day, people)] : []).OrderBy(one => one.Day)],
-        },
-        OfferingHostNamed it => this with { Mentions = Mentions.Told([it.Centre], it.Change) },
-        OfferingHostAnswered it => this with
-        {
-            Mentions = Mentions.Answer(it.Centre, it.Agrees),
-            Changed = Mentions.IsChangedBy(it.Centre, it.Agrees) ? it.At : Changed,
-        },
-        OfferingTidied it => this with { Facts = Facts! with { Times = Facts.Times.KeptOn(it.On) } },
-        OfferingNetworkRemoved it => After(it),
-        OfferingRemovalSeen it => this with { RemovedFrom = RemovedFrom.WithoutReason(it.Network) },
-        _ => this,
-    };
+            OfferingWritten it => WithHistory(this with { Owner = it.Owner, Facts = it.Facts, Changed = it.At }),
+            OfferingMoved it => WithHistory(this with { State = it.To, Changed = it.At }),
+            OfferingChecked it => this with { Facts = Facts! with { Checked = it.On } },
+            OfferingCounted it => this with
+            {
+                Counts =
+                [
+                    .. Counts
+                        .Where(one => one.Day != it.Day)
+                        .Concat(it.People is { } people ? [new(it.Day, people)] : [])
+                        .OrderBy(one => one.Day),
+                ],
+            },
+            OfferingHostNamed it => this with { Mentions = Mentions.Told([it.Centre], it.Change) },
+            OfferingHostAnswered it => this with
+            {
+                Mentions = Mentions.Answer(it.Centre, it.Agrees),
+                Changed = Mentions.IsChangedBy(it.Centre, it.Agrees) ? it.At : Changed,
+            },
+            OfferingTidied it => this with { Facts = Facts! with { Times = Facts.Times.KeptOn(it.On) } },
+            OfferingNetworkRemoved it => After(it),
+            OfferingRemovalSeen it => this with { RemovedFrom = RemovedFrom.WithoutReason(it.Network) },
+            _ => this,
+        };
 
-    public Offering With(ImmutableArray<OfferingEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
+    public Offering With(ImmutableArray<OfferingEvent> events) =>
+        events.Aggregate(this, (state, change) => state.With(change));
 
     private ImmutableArray<HostedDay> DaysFrom(DateTimeOffset now) =>
         State == OfferingState.Published ? HostedDays.OfOffering(Facts!.Times, now) : [];
 
-    private Offering WithHistory(Offering after) => after with
-    {
-        Dropped = DroppedDates.After(this, after, after.Changed),
-        HasBeenPublic = HasBeenPublic || after.IsPublic,
-    };
+    private Offering WithHistory(Offering after) =>
+        after with
+        {
+            Dropped = DroppedDates.After(this, after, after.Changed),
+            HasBeenPublic = HasBeenPublic || after.IsPublic,
+        };
 
-    private Refusal? Error(Caller by) => ForEditors(by) ?? (State == OfferingState.Ended ? OfferingRefusals.Ended : null);
+    private Refusal? Error(Caller by) =>
+        ForEditors(by) ?? (State == OfferingState.Ended ? OfferingRefusals.Ended : null);
 
     private Refusal? ForEditors(Caller by) =>
         !IsSeenBy(by) ? OfferingRefusals.NotFound

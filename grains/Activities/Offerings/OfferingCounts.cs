@@ -12,15 +12,18 @@ internal static class OfferingCounts
 
     /// <summary>The sums of years that are over. That of the current year would tell, from one week to the next, how many came.</summary>
     public static ImmutableArray<OfferingYear> Years(ImmutableArray<OfferingCount> counts, DateOnly today) =>
-    [
-        .. from count in counts
-           where count.Day.Year < today.Year
-           group count by count.Day.Year into year
-           where year.Sum(it => it.People) >= FewestShown
-           select new OfferingYear(year.Key, year.Sum(it => it.People), year.Count()),
-    ];
+        [
+            .. from count in counts
+            where count.Day.Year < today.Year
+            group count by count.Day.Year into year
+            where year.Sum(it => it.People) >= FewestShown
+            select new OfferingYear(year.Key, year.Sum(it => it.People), year.Count()),
+        ];
 
     /// <summary>The number of each day, for the centre itself.</summary>
-    public static ImmutableArray<OfferingCount> For(Caller by, OrganisationId owner, ImmutableArray<OfferingCount> counts) =>
-        by.MayReadFor(owner) ? counts : [];
+    public static ImmutableArray<OfferingCount> For(
+        Caller by,
+        OrganisationId owner,
+        ImmutableArray<OfferingCount> counts
+    ) => by.MayReadFor(owner) ? counts : [];
 }

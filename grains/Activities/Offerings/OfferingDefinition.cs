@@ -21,7 +21,15 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
     public Offering Empty => Offering.None;
 
     public ImmutableArray<string> Tables { get; } =
-        ["offering_row", Mentions.Table, "change", "member_change", Deadlines.Table, SearchDocument.Table, RemovedNetworks.Table];
+    [
+        "offering_row",
+        Mentions.Table,
+        "change",
+        "member_change",
+        Deadlines.Table,
+        SearchDocument.Table,
+        RemovedNetworks.Table,
+    ];
 
     public ImmutableArray<string> Writing { get; } = ["offering.written"];
 
@@ -29,24 +37,26 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
 
     public Offering With(Offering state, OfferingEvent change) => state.With(change);
 
-    public string Act(string id, OfferingEvent change) => change switch
-    {
-        OfferingWritten { IsErasure: true } => $"erased texts of the offering {id}",
-        OfferingWritten => $"wrote the offering {id}",
-        OfferingMoved { To: OfferingState.Published } => $"published the offering {id}",
-        OfferingMoved { To: OfferingState.Paused } => $"paused the offering {id}",
-        OfferingMoved => $"ended the offering {id}",
-        OfferingChecked => $"checked the offering {id}",
-        OfferingCounted => $"counted who came to the offering {id}",
-        OfferingHostNamed { Change: not null } it => $"told {it.Centre} of a change to the offering {id} in its house",
-        OfferingHostNamed it => $"named the house of {it.Centre} for the offering {id}",
-        OfferingHostAnswered { Agrees: true } it => $"agreed for {it.Centre} to house the offering {id}",
-        OfferingHostAnswered it => $"declined for {it.Centre} to house the offering {id}",
-        OfferingTidied => $"forgot past exceptions of the offering {id}",
-        OfferingNetworkRemoved it => $"removed the offering {id} from the network {it.Network}",
-        OfferingRemovalSeen it => $"read why the network {it.Network} removed the offering {id}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, OfferingEvent change) =>
+        change switch
+        {
+            OfferingWritten { IsErasure: true } => $"erased texts of the offering {id}",
+            OfferingWritten => $"wrote the offering {id}",
+            OfferingMoved { To: OfferingState.Published } => $"published the offering {id}",
+            OfferingMoved { To: OfferingState.Paused } => $"paused the offering {id}",
+            OfferingMoved => $"ended the offering {id}",
+            OfferingChecked => $"checked the offering {id}",
+            OfferingCounted => $"counted who came to the offering {id}",
+            OfferingHostNamed { Change: not null } it =>
+                $"told {it.Centre} of a change to the offering {id} in its house",
+            OfferingHostNamed it => $"named the house of {it.Centre} for the offering {id}",
+            OfferingHostAnswered { Agrees: true } it => $"agreed for {it.Centre} to house the offering {id}",
+            OfferingHostAnswered it => $"declined for {it.Centre} to house the offering {id}",
+            OfferingTidied => $"forgot past exceptions of the offering {id}",
+            OfferingNetworkRemoved it => $"removed the offering {id} from the network {it.Network}",
+            OfferingRemovalSeen it => $"read why the network {it.Network} removed the offering {id}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Offering, OfferingEvent> it) => [it.After.Owner];
 
@@ -56,13 +66,19 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         var droppedUntil = after.Dropped.Max(date => (DateTimeOffset?)date.Ends);
         return
         [
-            Statement.Of($"""
+            Statement.Of(
+                $"""
                 INSERT INTO offering_row (id, version, owner, state, members_of, facts, counts, changed, dropped, dropped_until)
-                VALUES ({id}, {it.Version}, {after.Owner.Value}, {after.State.ToString()}, {MembersOf(after)}, {JournalJson.Write(after.Facts)},
-                  {JournalJson.Write(after.Counts)}, {after.Changed}, {JournalJson.Write(after.Dropped)}, {droppedUntil})
+                VALUES ({id}, {it.Version}, {after.Owner.Value}, {after.State.ToString()}, {MembersOf(
+                    after
+                )}, {JournalJson.Write(after.Facts)},
+                  {JournalJson.Write(after.Counts)}, {after.Changed}, {JournalJson.Write(
+                    after.Dropped
+                )}, {droppedUntil})
                 ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, members_of = excluded.members_of, facts = excluded.facts,
                 counts = excluded.counts, changed = excluded.changed, dropped = excluded.dropped, dropped_until = excluded.dropped_until
-                """),
+                """
+            ),
             .. Change(it),
             .. Host(it),
             .. after.RemovedFrom.Rows($"offering/v:{id}", id, after.Owner, after.Owner),
@@ -80,12 +96,14 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
         }
 
         var declined = after.DeclinedHouse?.Value;
-        return after.Mentions.Rows(happened.Id, after.Owner, after.Mentioned)
+        return after
+            .Mentions.Rows(happened.Id, after.Owner, after.Mentioned)
             .Append(Statement.Of($"UPDATE offering_row SET declined_house = {declined} WHERE id = {happened.Id}"));
     }
 
     /// <summary>The networks as one text, in which a query finds each; empty for everybody.</summary>
-    private static string MembersOf(Offering of) => of.MembersOf.IsEmpty ? "" : $",{string.Join(',', of.MembersOf.Select(it => it.Value))},";
+    private static string MembersOf(Offering of) =>
+        of.MembersOf.IsEmpty ? "" : $",{string.Join(',', of.MembersOf.Select(it => it.Value))},";
 
     /// <summary>What readers are told: everybody, or the members of each network. How many came is not among it.</summary>
     private static IEnumerable<Statement> Change(AppliedEvent<Offering, OfferingEvent> it)
@@ -105,19 +123,25 @@ internal sealed class OfferingDefinition : IAggregateDefinition<Offering, Offeri
                 true => "offering.changed",
                 false => "offering.published",
             };
-            yield return network is { } members ? PublicChanges.OfMembers(members.Value, type, "offering", it.Id, it.Version, it.At, isGone)
+            yield return network is { } members
+                ? PublicChanges.OfMembers(members.Value, type, "offering", it.Id, it.Version, it.At, isGone)
                 : PublicChanges.Of(type, "offering", it.Id, it.Version, it.At, isGone);
         }
     }
 
-    private static SearchDocument? Sheet(Offering of) => of is not { State: OfferingState.Published, Facts: { } facts } ? null : new()
-    {
-        Kind = ThingKind.Offering,
-        Texts = [.. facts.Texts.Select(it => new SearchDocumentText(it.Language, it.Title, null, null))],
-        Centres = [of.Owner],
-        Networks = facts.ShownIn ?? [],
-        Topics = facts.Topics,
-        Tags = facts.Tags ?? [],
-        Readers = of.IsPublic ? [SearchLabels.Public] : [.. of.MembersOf.Select(SearchLabels.MembersOf), SearchLabels.StaffOf(of.Owner)],
-    };
+    private static SearchDocument? Sheet(Offering of) =>
+        of is not { State: OfferingState.Published, Facts: { } facts }
+            ? null
+            : new()
+            {
+                Kind = ThingKind.Offering,
+                Texts = [.. facts.Texts.Select(it => new SearchDocumentText(it.Language, it.Title, null, null))],
+                Centres = [of.Owner],
+                Networks = facts.ShownIn ?? [],
+                Topics = facts.Topics,
+                Tags = facts.Tags ?? [],
+                Readers = of.IsPublic
+                    ? [SearchLabels.Public]
+                    : [.. of.MembersOf.Select(SearchLabels.MembersOf), SearchLabels.StaffOf(of.Owner)],
+            };
 }

@@ -21,11 +21,20 @@ internal sealed class OfferingEdits : IEditedTexts<Offering, OfferingEvent>
     {
         var facts = OfferingTexts.Whole(state.Facts!, texts.GetValueOrDefault);
         var rest = facts with { Texts = [], Times = WeeklyTimes.None };
-        return [.. FieldText.Of(facts.Texts), .. FieldText.Of(facts.Times.KeptOn(today)), .. FieldText.Of(erasable, rest)];
+        return
+        [
+            .. FieldText.Of(facts.Texts),
+            .. FieldText.Of(facts.Times.KeptOn(today)),
+            .. FieldText.Of(erasable, rest),
+        ];
     }
 
     public (OfferingEvent Change, ImmutableArray<StoredText> Texts) Empty(
-        Offering state, ImmutableDictionary<string, StoredText> texts, string field, DateTimeOffset now)
+        Offering state,
+        ImmutableDictionary<string, StoredText> texts,
+        string field,
+        DateTimeOffset now
+    )
     {
         var facts = OfferingTexts.Whole(state.Facts!, texts.GetValueOrDefault);
         var left = FieldText.Without(field, erasable, facts) with
@@ -34,6 +43,9 @@ internal sealed class OfferingEdits : IEditedTexts<Offering, OfferingEvent>
             Times = FieldText.Without(field, facts.Times),
             Price = field == OfferingFactsFields.Price.Path ? OfferingTexts.UnknownPrice : facts.Price,
         };
-        return (new OfferingWritten(state.Owner, OfferingTexts.Hashed(left), now, IsErasure: true), OfferingTexts.Of(left));
+        return (
+            new OfferingWritten(state.Owner, OfferingTexts.Hashed(left), now, IsErasure: true),
+            OfferingTexts.Of(left)
+        );
     }
 }

@@ -8,19 +8,34 @@ namespace NetworkBackend.Offerings;
 
 internal sealed partial class OfferingGrain
 {
-    public async Task<Outcome<NetworkRemoval>> RemoveNetwork(Command command, NetworkRemoval removal, CancellationToken cancellation)
+    public async Task<Outcome<NetworkRemoval>> RemoveNetwork(
+        Command command,
+        NetworkRemoval removal,
+        CancellationToken cancellation
+    )
     {
         return await GrainFactory.RemoveFromNetwork(command.By, removal, Remove, cancellation);
 
-        Task<Outcome<Versioned<Offering>>> Remove(StoredText reason) => Record(
-            command, it => it.RemoveNetwork(removal.Network, reason.Hash, Clock.Now()),
-            AppendExtras.Silent with { Texts = [reason] }, cancellation);
+        Task<Outcome<Versioned<Offering>>> Remove(StoredText reason) =>
+            Record(
+                command,
+                it => it.RemoveNetwork(removal.Network, reason.Hash, Clock.Now()),
+                AppendExtras.Silent with
+                {
+                    Texts = [reason],
+                },
+                cancellation
+            );
     }
 
     public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)
     {
         var outcome = await Record(
-            command, it => it.AcknowledgeRemoval(command.By, network, Journal.Stream), AppendExtras.Silent, cancellation);
+            command,
+            it => it.AcknowledgeRemoval(command.By, network, Journal.Stream),
+            AppendExtras.Silent,
+            cancellation
+        );
         return outcome.Refusal;
     }
 

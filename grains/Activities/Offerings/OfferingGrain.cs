@@ -15,38 +15,91 @@ namespace NetworkBackend.Offerings;
 
 [GrainType("offering")]
 internal sealed partial class OfferingGrain(
-    IJournal<Offering, OfferingEvent> journal, IEventStore store, AgendaRows agenda, TimeProvider clock)
-    : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
+    IJournal<Offering, OfferingEvent> journal,
+    IEventStore store,
+    AgendaRows agenda,
+    TimeProvider clock
+) : ScheduledGrain<Offering, OfferingEvent>(journal, clock), IOfferingGrain
 {
     protected override DateTimeOffset? NextDue => Journal.Durable.State.Facts?.Times.ForgetsAt;
 
     private DateOnly Today => Oslo.DayOf(Clock.GetUtcNow());
 
     public async Task<Outcome<OfferingView>> Create(
-        Command command, OrganisationId owner, OfferingFacts facts, bool publish, CancellationToken cancellation)
+        Command command,
+        OrganisationId owner,
+        OfferingFacts facts,
+        bool publish,
+        CancellationToken cancellation
+    )
     {
         if (!(await GrainFactory.CentreQueries.Missing([owner], cancellation)).IsEmpty)
         {
             return CentreRefusals.NotFound;
         }
 
-        return await GrainFactory.IsClosed(owner, cancellation) ? CentreRefusals.Closed
-            : await Write(command, owner, facts, (it, hashed) => it.Create(command.By, owner, hashed, publish, Clock.GetUtcNow()), cancellation);
+        return await GrainFactory.IsClosed(owner, cancellation)
+            ? CentreRefusals.Closed
+            : await Write(
+                command,
+                owner,
+                facts,
+                (it, hashed) => it.Create(command.By, owner, hashed, publish, Clock.GetUtcNow()),
+                cancellation
+            );
     }
 
-    public async Task<Outcome<OfferingView>> Change(Command command, OfferingFacts facts, CancellationToken cancellation) =>
-        await Current(cancellation) is not { } it ? OfferingRefusals.NotFound
-            : await Write(command, it.State.Owner, facts, (now, hashed) => now.ChangeSeries(command.By, hashed, Clock.GetUtcNow()), cancellation);
+    public async Task<Outcome<OfferingView>> Change(
+        Command command,
+        OfferingFacts facts,
+        CancellationToken cancellation
+    ) =>
+        await Current(cancellation) is not { } it
+            ? OfferingRefusals.NotFound
+            : await Write(
+                command,
+                it.State.Owner,
+                facts,
+                (now, hashed) => now.ChangeSeries(command.By, hashed, Clock.GetUtcNow()),
+                cancellation
+            );
 
-    public async Task<Outcome<OfferingView>> Correct(Command command, OfferingFacts facts, CancellationToken cancellation) =>
-        await Current(cancellation) is not { } stored ? OfferingRefusals.NotFound
-            : await Write(command, stored.State.Owner, facts, (it, hashed) => it.Correct(command.By, hashed, Clock.GetUtcNow()), cancellation);
+    public async Task<Outcome<OfferingView>> Correct(
+        Command command,
+        OfferingFacts facts,
+        CancellationToken cancellation
+    ) =>
+        await Current(cancellation) is not { } stored
+            ? OfferingRefusals.NotFound
+            : await Write(
+                command,
+                stored.State.Owner,
+                facts,
+                (it, hashed) => it.Correct(command.By, hashed, Clock.GetUtcNow()),
+                cancellation
+            );
 
-    public async Task<Outcome<OfferingView>> ChangeSeries(Command command, OfferingFacts facts, CancellationToken cancellation) =>
-        await Seen(command.By, cancellation) is not { } stored ? OfferingRefusals.NotFound
-            : await Change(command, facts with { Times = facts.Times with { Exceptions = stored.Times.Exceptions } }, cancellation);
+    public async Task<Outcome<OfferingView>> ChangeSeries(
+        Command command,
+        OfferingFacts facts,
+        CancellationToken cancellation
+    ) =>
+        await Seen(command.By, cancellation) is not { } stored
+            ? OfferingRefusals.NotFound
+            : await Change(
+                command,
+                facts with
+                {
+                    Times = facts.Times with { Exceptions = stored.Times.Exceptions },
+                },
+                cancellation
+            );
 
-    public async Task<Outcome<OfferingView>> ChangeAndPublish(Command command, OfferingFacts facts, CancellationToken cancellation)
+    public async Task<Outcome<OfferingView>> ChangeAndPublish(
+        Command command,
+        OfferingFacts facts,
+        CancellationToken cancellation
+    )
     {
         if (await Seen(command.By, cancellation) is not { } stored)
         {
@@ -54,16 +107,36 @@ internal sealed partial class OfferingGrain(
         }
 
         var (owner, now) = (Journal.Durable.State.Owner, Clock.GetUtcNow());
-        return await GrainFactory.IsClosed(owner, cancellation) ? CentreRefusals.Closed : await Write(
-            command, owner, facts with { Times = facts.Times with { Exceptions = stored.Times.Exceptions } },
-            (it, hashed) => it.ChangeSeries(command.By, hashed, now).Then(events => it.With(events).Move(command.By, OfferingState.Published, now)),
-            cancellation);
+        return await GrainFactory.IsClosed(owner, cancellation)
+            ? CentreRefusals.Closed
+            : await Write(
+                command,
+                owner,
+                facts with
+                {
+                    Times = facts.Times with { Exceptions = stored.Times.Exceptions },
+                },
+                (it, hashed) =>
+                    it.ChangeSeries(command.By, hashed, now)
+                        .Then(events => it.With(events).Move(command.By, OfferingState.Published, now)),
+                cancellation
+            );
     }
 
     public async Task<Outcome<OfferingView>> Redact(Command command, string reason, CancellationToken cancellation) =>
-        await Seen(command.By, cancellation) is not { } facts ? OfferingRefusals.NotFound : await Store(
-            command, OfferingFactsFields.All.Erase(facts) with { Texts = [new("nb", ErasedTexts.Untitled, reason)] },
-            (it, hashed) => it.Redact(command.By, hashed, Clock.GetUtcNow()).Unless(CommandTextFields.RedactionReason.Check(reason)), cancellation);
+        await Seen(command.By, cancellation) is not { } facts
+            ? OfferingRefusals.NotFound
+            : await Store(
+                command,
+                OfferingFactsFields.All.Erase(facts) with
+                {
+                    Texts = [new("nb", ErasedTexts.Untitled, reason)],
+                },
+                (it, hashed) =>
+                    it.Redact(command.By, hashed, Clock.GetUtcNow())
+                        .Unless(CommandTextFields.RedactionReason.Check(reason)),
+                cancellation
+            );
 
     public override async Task ReplaceMissingTexts(Command command, CancellationToken cancellation)
     {
@@ -74,63 +147,129 @@ internal sealed partial class OfferingGrain(
         }
     }
 
-    public async Task<Outcome<OfferingView>> AddTime(Command command, DateOnly date, TimeOfDay time, CancellationToken cancellation) =>
-        await Seen(command.By, cancellation) is not { } facts ? OfferingRefusals.NotFound
+    public async Task<Outcome<OfferingView>> AddTime(
+        Command command,
+        DateOnly date,
+        TimeOfDay time,
+        CancellationToken cancellation
+    ) =>
+        await Seen(command.By, cancellation) is not { } facts
+            ? OfferingRefusals.NotFound
             : await ChangeDate(command, facts.Times.WithTime(date, time), cancellation);
 
     public async Task<Outcome<OfferingView>> Move(Command command, OfferingState to, CancellationToken cancellation) =>
-        to == OfferingState.Published && Journal.Durable.State is { Facts: not null, Owner: var owner } && await GrainFactory.IsClosed(owner, cancellation)
+        to == OfferingState.Published
+        && Journal.Durable.State is { Facts: not null, Owner: var owner }
+        && await GrainFactory.IsClosed(owner, cancellation)
             ? CentreRefusals.Closed
-        : await Record(command, it => it.Move(command.By, to, Clock.GetUtcNow()), cancellation);
+            : await Record(command, it => it.Move(command.By, to, Clock.GetUtcNow()), cancellation);
 
-    public async Task<Outcome<OfferingView>> ChangeDate(Command command, WeeklyException date, CancellationToken cancellation)
+    public async Task<Outcome<OfferingView>> ChangeDate(
+        Command command,
+        WeeklyException date,
+        CancellationToken cancellation
+    )
     {
         if (await Seen(command.By, cancellation) is not { } facts)
         {
             return OfferingRefusals.NotFound;
         }
 
-        return date.IsClosing && !facts.Times.CanCancel(date.Date) ? OfferingRefusals.NotOnThen : await Write(
-            command, Journal.Durable.State.Owner, facts with { Times = facts.Times.With(date) },
-            (it, hashed) => it.Change(command.By, hashed, Clock.GetUtcNow()), cancellation);
+        return date.IsClosing && !facts.Times.CanCancel(date.Date)
+            ? OfferingRefusals.NotOnThen
+            : await Write(
+                command,
+                Journal.Durable.State.Owner,
+                facts with
+                {
+                    Times = facts.Times.With(date),
+                },
+                (it, hashed) => it.Change(command.By, hashed, Clock.GetUtcNow()),
+                cancellation
+            );
     }
 
-    public async Task<Outcome<OfferingView>> GoOn(Command command, ImmutableArray<DateOnly> days, bool goesOn, CancellationToken cancellation) =>
-        await Seen(command.By, cancellation) is not { } facts ? OfferingRefusals.NotFound
-            : await Change(command, facts with { Times = days.Aggregate(facts.Times, (times, day) => times.GoingOn(day, goesOn)) }, cancellation);
+    public async Task<Outcome<OfferingView>> GoOn(
+        Command command,
+        ImmutableArray<DateOnly> days,
+        bool goesOn,
+        CancellationToken cancellation
+    ) =>
+        await Seen(command.By, cancellation) is not { } facts
+            ? OfferingRefusals.NotFound
+            : await Change(
+                command,
+                facts with
+                {
+                    Times = days.Aggregate(facts.Times, (times, day) => times.GoingOn(day, goesOn)),
+                },
+                cancellation
+            );
 
-    public async Task<Outcome<OfferingView>> Count(Command command, DateOnly date, int people, CancellationToken cancellation) =>
-        await Record(command, it => it.Count(command.By, date, people, Today), cancellation);
+    public async Task<Outcome<OfferingView>> Count(
+        Command command,
+        DateOnly date,
+        int people,
+        CancellationToken cancellation
+    ) => await Record(command, it => it.Count(command.By, date, people, Today), cancellation);
 
-    public Task<Outcome<OfferingView>> CountDays(Command command, ImmutableArray<OfferingCount> counts, CancellationToken cancellation) =>
-        Record(command, it => it.Count(command.By, counts, Today), cancellation);
+    public Task<Outcome<OfferingView>> CountDays(
+        Command command,
+        ImmutableArray<OfferingCount> counts,
+        CancellationToken cancellation
+    ) => Record(command, it => it.Count(command.By, counts, Today), cancellation);
 
-    public async Task<Outcome<OfferingView>> RestoreDate(Command command, DateOnly date, CancellationToken cancellation) =>
-        await Seen(command.By, cancellation) is not { } facts ? OfferingRefusals.NotFound : await Write(
-            command, Journal.Durable.State.Owner, facts with { Times = facts.Times.Without(date) },
-            (it, hashed) => it.Restore(command.By, hashed, date, Clock.GetUtcNow()), cancellation);
+    public async Task<Outcome<OfferingView>> RestoreDate(
+        Command command,
+        DateOnly date,
+        CancellationToken cancellation
+    ) =>
+        await Seen(command.By, cancellation) is not { } facts
+            ? OfferingRefusals.NotFound
+            : await Write(
+                command,
+                Journal.Durable.State.Owner,
+                facts with
+                {
+                    Times = facts.Times.Without(date),
+                },
+                (it, hashed) => it.Restore(command.By, hashed, date, Clock.GetUtcNow()),
+                cancellation
+            );
 
     public async Task<Outcome<OfferingView>> Check(Command command, CancellationToken cancellation) =>
         await Record(command, it => it.Check(command.By, Today), cancellation);
 
     public async Task<Outcome<OfferingView>> Get(Caller by, CancellationToken cancellation) =>
-        await Current(cancellation) is { } it && (it.State.IsSeenBy(by) || it.State.IsSeenBy(by, await IsMember(it.State, by, cancellation)))
-            ? await View(it, by, cancellation) : OfferingRefusals.NotFound;
+        await Current(cancellation) is { } it
+        && (it.State.IsSeenBy(by) || it.State.IsSeenBy(by, await IsMember(it.State, by, cancellation)))
+            ? await View(it, by, cancellation)
+            : OfferingRefusals.NotFound;
 
     public async Task<bool> HasBeenPublic(CancellationToken cancellation) =>
         await Current(cancellation) is { State.HasBeenPublic: true };
 
     public async Task<Outcome<bool>> AnswerAsHost(
-        Command command, OrganisationId centre, bool agrees, CancellationToken cancellation)
+        Command command,
+        OrganisationId centre,
+        bool agrees,
+        CancellationToken cancellation
+    )
     {
         var outcome = await Record(
-            command, it => it.AnswerAsHost(command.By, centre, agrees, Clock.Now()), cancellation);
+            command,
+            it => it.AnswerAsHost(command.By, centre, agrees, Clock.Now()),
+            cancellation
+        );
         return outcome.Select(_ => agrees);
     }
 
     public async Task Follow(Command command, WatchedChange change, CancellationToken cancellation)
     {
-        if (change is not { Before: { } before, After: { } after } || await Seen(command.By, cancellation) is not { } facts)
+        if (
+            change is not { Before: { } before, After: { } after }
+            || await Seen(command.By, cancellation) is not { } facts
+        )
         {
             return;
         }
@@ -138,7 +277,15 @@ internal sealed partial class OfferingGrain(
         var place = OfferingPlaces.Follow(facts.Place, before.AsHouse(), after.AsHouse());
         if (place != facts.Place)
         {
-            await Store(command, facts with { Place = place }, (it, hashed) => it.Change(command.By, hashed, Clock.GetUtcNow()), cancellation);
+            await Store(
+                command,
+                facts with
+                {
+                    Place = place,
+                },
+                (it, hashed) => it.Change(command.By, hashed, Clock.GetUtcNow()),
+                cancellation
+            );
         }
     }
 
@@ -154,14 +301,24 @@ internal sealed partial class OfferingGrain(
         var (version, facts, today) = (Journal.Durable.Version, Journal.Durable.State.Facts!, Today);
         var kept = OfferingTexts.In(facts with { Times = facts.Times.KeptOn(today) });
         await Record(
-            new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version), it => it.Tidy(today),
-            AppendExtras.None with { Personal = [EraseOthers(kept)] }, cancellation);
+            new(Caller.System, $"offering:{IdText}:tidy@{version}", "", version),
+            it => it.Tidy(today),
+            AppendExtras.None with
+            {
+                Personal = [EraseOthers(kept)],
+            },
+            cancellation
+        );
     }
 
     /// <summary>Checks facts, and stores them.</summary>
     private async Task<Outcome<OfferingView>> Write(
-        Command command, OrganisationId owner, OfferingFacts facts, Func<Offering, OfferingFacts, Decision<OfferingEvent>> decide,
-        CancellationToken cancellation)
+        Command command,
+        OrganisationId owner,
+        OfferingFacts facts,
+        Func<Offering, OfferingFacts, Decision<OfferingEvent>> decide,
+        CancellationToken cancellation
+    )
     {
         if (facts.Error(Today) is { } wrong)
         {
@@ -170,7 +327,8 @@ internal sealed partial class OfferingGrain(
 
         var stored = await Seen(command.By, cancellation);
         var shownIn = facts.ShownIn ?? stored?.ShownIn ?? [];
-        var added = shownIn.RemoveRange(stored?.ShownIn ?? [])
+        var added = shownIn
+            .RemoveRange(stored?.ShownIn ?? [])
             .AddRange((facts.MembersOf ?? []).Except(stored?.MembersOf ?? []));
         if (!await GrainFactory.MayName(command.By, owner, added, cancellation))
         {
@@ -188,37 +346,64 @@ internal sealed partial class OfferingGrain(
 
         var times = facts.Times.KeptOn(Oslo.DayOf(ClockWatch.TrustedNow));
         facts = OfferingFactsFields.All.KeepOmitted(facts with { Place = place.Value }, stored) with { Times = times };
-        return await Store(command, facts, (it, hashed) => decide(it, hashed).Unless(OfferingFactsFields.All.Check(facts, stored)), cancellation);
+        return await Store(
+            command,
+            facts,
+            (it, hashed) => decide(it, hashed).Unless(OfferingFactsFields.All.Check(facts, stored)),
+            cancellation
+        );
     }
 
     /// <summary>Records facts with their texts, and erases all earlier texts.</summary>
     private async Task<Outcome<OfferingView>> Store(
-        Command command, OfferingFacts facts, Func<Offering, OfferingFacts, Decision<OfferingEvent>> decide, CancellationToken cancellation)
+        Command command,
+        OfferingFacts facts,
+        Func<Offering, OfferingFacts, Decision<OfferingEvent>> decide,
+        CancellationToken cancellation
+    )
     {
         var (hashed, texts) = (OfferingTexts.Hashed(facts), OfferingTexts.Of(facts));
-        AppendExtras extras = AppendExtras.None with { Texts = texts, Personal = [EraseOthers(texts.Select(it => it.Hash))] };
+        AppendExtras extras = AppendExtras.None with
+        {
+            Texts = texts,
+            Personal = [EraseOthers(texts.Select(it => it.Hash))],
+        };
         var outcome = await Record(command, it => it.WithNotice(decide(it, hashed)), extras, cancellation);
         return await outcome.Then(it => View(it, command.By, cancellation));
     }
 
-    private async Task<Outcome<OfferingView>> Record(Command command, Func<Offering, Decision<OfferingEvent>> decide, CancellationToken cancellation) =>
-        await (await Record(command, it => it.WithNotice(decide(it)), AppendExtras.None, cancellation))
-            .Then(it => View(it, command.By, cancellation));
+    private async Task<Outcome<OfferingView>> Record(
+        Command command,
+        Func<Offering, Decision<OfferingEvent>> decide,
+        CancellationToken cancellation
+    ) =>
+        await (await Record(command, it => it.WithNotice(decide(it)), AppendExtras.None, cancellation)).Then(it =>
+            View(it, command.By, cancellation)
+        );
 
     /// <summary>The current facts with their texts; null if the caller may not see them.</summary>
-    private async Task<OfferingFacts?> Seen(Caller by, CancellationToken cancellation) => (await Get(by, cancellation)).Value?.Facts;
+    private async Task<OfferingFacts?> Seen(Caller by, CancellationToken cancellation) =>
+        (await Get(by, cancellation)).Value?.Facts;
 
     private async Task<bool> IsMember(Offering it, Caller by, CancellationToken cancellation) =>
-        !it.MembersOf.IsEmpty && by is { Organisation: { } organisation, Role: >= Role.Reader }
-            && await GrainFactory.NetworkQueries.IsMember(it.MembersOf, organisation, cancellation);
+        !it.MembersOf.IsEmpty
+        && by is { Organisation: { } organisation, Role: >= Role.Reader }
+        && await GrainFactory.NetworkQueries.IsMember(it.MembersOf, organisation, cancellation);
 
     private async Task<OfferingView> View(Versioned<Offering> of, Caller by, CancellationToken cancellation)
     {
         var it = of.State;
         var texts = await store.ReadTexts(Journal.Stream, [.. OfferingTexts.In(it.Facts!)], cancellation);
         return new(
-            new(IdText), of.Version, it.Owner, it.State, OfferingTexts.Whole(it.Facts!, hash => texts.GetValueOrDefault(hash)), it.Changed,
-            OfferingCounts.Years(it.Counts, Today), OfferingCounts.For(by, it.Owner, it.Counts))
+            new(IdText),
+            of.Version,
+            it.Owner,
+            it.State,
+            OfferingTexts.Whole(it.Facts!, hash => texts.GetValueOrDefault(hash)),
+            it.Changed,
+            OfferingCounts.Years(it.Counts, Today),
+            OfferingCounts.For(by, it.Owner, it.Counts)
+        )
         {
             IsHouseDeclined = it.DeclinedHouse is not null,
         };

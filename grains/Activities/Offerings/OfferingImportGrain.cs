@@ -19,20 +19,32 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
     private OrganisationId Centre => new(GrainAccess.IdOf(this.GetPrimaryKeyString()));
 
     public Task<ImmutableArray<Outcome<OfferingView>>> Import(
-        Command command, ImmutableArray<ListedOffering> list, bool publish, CancellationToken cancellation) =>
-        CreateMissing(command.By, list, publish, id => command.Step(id.Value));
+        Command command,
+        ImmutableArray<ListedOffering> list,
+        bool publish,
+        CancellationToken cancellation
+    ) => CreateMissing(command.By, list, publish, id => command.Step(id.Value));
 
     public async Task<Outcome<OfferingView>> Add(
-        Command command, ListedOffering offering, bool publish, CancellationToken cancellation) =>
-        (await CreateMissing(command.By, [offering], publish, _ => command))[0];
+        Command command,
+        ListedOffering offering,
+        bool publish,
+        CancellationToken cancellation
+    ) => (await CreateMissing(command.By, [offering], publish, _ => command))[0];
 
     public async Task<ImmutableArray<OfferingMatch>> Compare(
-        Caller by, ImmutableArray<OfferingFacts> list, CancellationToken cancellation) =>
-        Matches(list, await Stored(by, cancellation));
+        Caller by,
+        ImmutableArray<OfferingFacts> list,
+        CancellationToken cancellation
+    ) => Matches(list, await Stored(by, cancellation));
 
     /// <summary>Cannot be cancelled: a browser that leaves must not leave half a list behind.</summary>
     private async Task<ImmutableArray<Outcome<OfferingView>>> CreateMissing(
-        Caller by, ImmutableArray<ListedOffering> list, bool publish, Func<OfferingId, Command> commandFor)
+        Caller by,
+        ImmutableArray<ListedOffering> list,
+        bool publish,
+        Func<OfferingId, Command> commandFor
+    )
     {
         // Others are refused by each offering, and learn nothing about duplicates.
         var stored = by.MayEditFor(Centre) ? await Stored(by, CancellationToken.None) : [];
@@ -49,8 +61,11 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         {
             var (id, facts) = listed;
             var isRepeatedCommand = stored.Exists(it => it.Id == id);
-            return match == OfferingMatch.Duplicate && !isRepeatedCommand ? OfferingRefusals.Duplicate
-                : await GrainFactory.Offering(id).Create(commandFor(id), Centre, facts, publish, CancellationToken.None);
+            return match == OfferingMatch.Duplicate && !isRepeatedCommand
+                ? OfferingRefusals.Duplicate
+                : await GrainFactory
+                    .Offering(id)
+                    .Create(commandFor(id), Centre, facts, publish, CancellationToken.None);
         }
     }
 
@@ -66,10 +81,15 @@ internal sealed class OfferingImportGrain(TimeProvider clock) : Grain, IOffering
         ImmutableArray<OfferingView> page;
         do
         {
-            page = await GrainFactory.OfferingQueries.List(by, Centre, all.LastOrDefault()?.Id.Value, PageSize, cancellation);
+            page = await GrainFactory.OfferingQueries.List(
+                by,
+                Centre,
+                all.LastOrDefault()?.Id.Value,
+                PageSize,
+                cancellation
+            );
             all.AddRange(page);
-        }
-        while (page.Length == PageSize);
+        } while (page.Length == PageSize);
 
         return all;
     }

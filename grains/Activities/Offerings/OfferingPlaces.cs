@@ -38,20 +38,28 @@ internal static class OfferingPlaces
     /// <summary>The place after a centre has moved. Without a location, a matching street address means its house.</summary>
     public static OfferingPlace Follow(OfferingPlace place, House before, House after)
     {
-        var isInHouse = place.Location is { } said ? said.Centre == before.Id : place.Address is not null && IsIn(before, place);
+        var isInHouse = place.Location is { } said
+            ? said.Centre == before.Id
+            : place.Address is not null && IsIn(before, place);
         return isInHouse ? In(after, place) : place;
     }
 
     /// <summary>A centre that has not said where it is contradicts no address.</summary>
-    private static bool IsIn(House house, OfferingPlace place) => place.Town is not null
-        && ((place.Location is not null && house.Address is null)
-            || Premises.Contain(house, place, Premises.Locate(house, place.Town, place.Address)));
+    private static bool IsIn(House house, OfferingPlace place) =>
+        place.Town is not null
+        && (
+            (place.Location is not null && house.Address is null)
+            || Premises.Contain(house, place, Premises.Locate(house, place.Town, place.Address))
+        );
 
     /// <summary>An address that people get on contact stays hidden.</summary>
-    private static OfferingPlace In(House house, OfferingPlace place) => place with
-    {
-        Town = new[] { house.Place?.Name, place.Town }.FirstOrDefault(it => it is not null && !PlaceNames.Find(it).IsEmpty),
-        Address = place.Address is null ? null : house.Address ?? place.Address,
-        Location = Location.At(house.Id),
-    };
+    private static OfferingPlace In(House house, OfferingPlace place) =>
+        place with
+        {
+            Town = new[] { house.Place?.Name, place.Town }.FirstOrDefault(it =>
+                it is not null && !PlaceNames.Find(it).IsEmpty
+            ),
+            Address = place.Address is null ? null : house.Address ?? place.Address,
+            Location = Location.At(house.Id),
+        };
 }

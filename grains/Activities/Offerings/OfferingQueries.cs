@@ -10,28 +10,52 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Offerings;
 
 [GrainType("offering-queries"), StatelessWorker, Reentrant]
-internal sealed class OfferingQueries(IReadModel readModel, AgendaSourcesCopy copy, Selector selector, TimeProvider clock) : Grain, IOfferingQueries
+internal sealed class OfferingQueries(
+    IReadModel readModel,
+    AgendaSourcesCopy copy,
+    Selector selector,
+    TimeProvider clock
+) : Grain, IOfferingQueries
 {
     private const int AtOnce = 500;
 
     private DateOnly Today => Oslo.DayOf(clock.GetUtcNow());
 
-    public async Task<ImmutableArray<OfferingView>> List(Caller by, OrganisationId? centre, string? after, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<OfferingView>> List(
+        Caller by,
+        OrganisationId? centre,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var reader = by is { Organisation: { } organisation, Role: >= Role.Reader } ? organisation.Value : "";
         var own = by.IsOperator ? centre?.Value ?? "" : reader;
         Conditions where = new(("o.owner =", centre?.Value), ("o.id >", after ?? ""));
-        where.Add($"""
+        where.Add(
+            $"""
             (o.owner = {where.Value(own)} OR (o.state IN ('Published', 'Paused') AND (o.members_of = '' OR EXISTS (
-              SELECT 1 FROM membership_row r WHERE r.member = {where.Value(reader)} AND r.state = 'active' AND o.members_of LIKE '%,' || r.network || ',%'))))
-            """);
+              SELECT 1 FROM membership_row r WHERE r.member = {where.Value(
+                reader
+            )} AND r.state = 'active' AND o.members_of LIKE '%,' || r.network || ',%'))))
+            """
+        );
         var found = await readModel.Query(
-            where.Of($"SELECT * FROM offering_row o WHERE {where} ORDER BY o.id LIMIT {where.Value((long)limit)}"), Row, cancellation);
+            where.Of($"SELECT * FROM offering_row o WHERE {where} ORDER BY o.id LIMIT {where.Value((long)limit)}"),
+            Row,
+            cancellation
+        );
         return await Whole(found, by, cancellation);
     }
 
     /// <remarks>The whole country has a few thousand, so they are checked one by one, by the same rule as in the agenda.</remarks>
-    public async Task<ImmutableArray<OfferingView>> Select(Caller by, Selection selection, string? after, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<OfferingView>> Select(
+        Caller by,
+        Selection selection,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var criteria = await selector.Criteria(selection, cancellation);
         OrganisationId? centre = selection.Centres is [var only] ? only : null;
@@ -50,7 +74,13 @@ internal sealed class OfferingQueries(IReadModel readModel, AgendaSourcesCopy co
     }
 
     public async Task<OfferingDays> DaysOf(
-        Caller by, OrganisationId centre, DateTimeOffset from, int days, int limit, CancellationToken cancellation)
+        Caller by,
+        OrganisationId centre,
+        DateTimeOffset from,
+        int days,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         List<OfferingView> offerings = [];
         ImmutableArray<OfferingView> page;
@@ -58,27 +88,48 @@ internal sealed class OfferingQueries(IReadModel readModel, AgendaSourcesCopy co
         {
             page = await List(by, centre, offerings.LastOrDefault()?.Id.Value, AtOnce, cancellation);
             offerings.AddRange(page);
-        }
-        while (page.Length == AtOnce);
+        } while (page.Length == AtOnce);
 
         var (sources, first, now) = (await copy.Current(cancellation), Oslo.DayOf(from), clock.GetUtcNow());
-        var dates = offerings.SelectMany(
-            it => Agenda.Of([sources.Placed(it)], sources.StandingInFor(it), sources.StandIns, new(first, first.AddDays(days)), now)
-                .Where(date => date.Ends > from).Take(limit));
+        var dates = offerings.SelectMany(it =>
+            Agenda
+                .Of(
+                    [sources.Placed(it)],
+                    sources.StandingInFor(it),
+                    sources.StandIns,
+                    new(first, first.AddDays(days)),
+                    now
+                )
+                .Where(date => date.Ends > from)
+                .Take(limit)
+        );
         return new([.. dates.OrderBy(it => it.Starts)], [.. offerings]);
     }
 
-    private static (OfferingView View, ImmutableArray<OfferingCount> Counts) Row(IRow row) => (
-        new(new(row.Text("id")), row.Long("version"), new(row.Text("owner")), Enum.Parse<OfferingState>(row.Text("state")),
-            JournalJson.Read<OfferingFacts>(row.Text("facts")), row.Time("changed"), [], [])
-        {
-            IsHouseDeclined = row.TextOrNull("declined_house") is not null,
-        },
-        JournalJson.Read<ImmutableArray<OfferingCount>>(row.Text("counts")));
+    private static (OfferingView View, ImmutableArray<OfferingCount> Counts) Row(IRow row) =>
+        (
+            new(
+                new(row.Text("id")),
+                row.Long("version"),
+                new(row.Text("owner")),
+                Enum.Parse<OfferingState>(row.Text("state")),
+                JournalJson.Read<OfferingFacts>(row.Text("facts")),
+                row.Time("changed"),
+                [],
+                []
+            )
+            {
+                IsHouseDeclined = row.TextOrNull("declined_house") is not null,
+            },
+            JournalJson.Read<ImmutableArray<OfferingCount>>(row.Text("counts"))
+        );
 
     /// <summary>The offerings with their texts, which are stored beside the event log, and with the numbers that the caller may see.</summary>
     private async Task<ImmutableArray<OfferingView>> Whole(
-        ImmutableArray<(OfferingView View, ImmutableArray<OfferingCount> Counts)> stored, Caller by, CancellationToken cancellation)
+        ImmutableArray<(OfferingView View, ImmutableArray<OfferingCount> Counts)> stored,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
         if (stored.IsEmpty)
         {
@@ -92,17 +143,26 @@ internal sealed class OfferingQueries(IReadModel readModel, AgendaSourcesCopy co
             """;
         var texts = await readModel.Query(
             Statements.In(Sql, stored.Select(it => $"offering/v:{it.View.Id}")),
-            row => (Key: (row.Text("stream"), row.Text("hash")), Text: new StoredText(row.Text("hash"), row.Text("title"), "", row.Text("body"))),
-            cancellation);
+            row =>
+                (
+                    Key: (row.Text("stream"), row.Text("hash")),
+                    Text: new StoredText(row.Text("hash"), row.Text("title"), "", row.Text("body"))
+                ),
+            cancellation
+        );
         var known = texts.ToDictionary(it => it.Key, it => it.Text);
         return
         [
-            .. stored.Select(it => it.View with
-            {
-                Facts = OfferingTexts.Whole(it.View.Facts, hash => known.GetValueOrDefault(($"offering/v:{it.View.Id}", hash))),
-                Years = OfferingCounts.Years(it.Counts, Today),
-                Counts = OfferingCounts.For(by, it.View.Owner, it.Counts),
-            }),
+            .. stored.Select(it =>
+                it.View with
+                {
+                    Facts = OfferingTexts.Whole(it.View.Facts, hash =>
+                        known.GetValueOrDefault(($"offering/v:{it.View.Id}", hash))
+                    ),
+                    Years = OfferingCounts.Years(it.Counts, Today),
+                    Counts = OfferingCounts.For(by, it.View.Owner, it.Counts),
+                }
+            ),
         ];
     }
 }

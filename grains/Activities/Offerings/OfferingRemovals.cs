@@ -36,11 +36,19 @@ internal sealed class OfferingRemovals : IRemovals<Offering, OfferingEvent>
         return removal.Kind switch
         {
             Ended => state.Move(Caller.System, OfferingState.Ended, context.Now),
-            Mentions.Step when !state.Mentions.Declined.Contains(new(removal.Subject)) =>
-                new OfferingHostAnswered(new(removal.Subject), Agrees: false, context.Now),
+            Mentions.Step when !state.Mentions.Declined.Contains(new(removal.Subject)) => new OfferingHostAnswered(
+                new(removal.Subject),
+                Agrees: false,
+                context.Now
+            ),
             Paused => state.Move(Caller.System, OfferingState.Paused, context.Now),
             MembersOnly => Write(facts with { MembersOf = [.. removal.Parts.Select(it => new NetworkId(it))] }),
-            ClosedDayRemovals.Kind => Write(facts with { Times = ClosedDayRemovals.Repeat(facts.Times, removal, context.Today) }),
+            ClosedDayRemovals.Kind => Write(
+                facts with
+                {
+                    Times = ClosedDayRemovals.Repeat(facts.Times, removal, context.Today),
+                }
+            ),
             RemovedNetworks.Step when !state.RemovedFrom.Has(new NetworkId(removal.Subject)) =>
                 new OfferingNetworkRemoved(new(removal.Subject), ReasonHash: null, context.Now),
             NetworkRemoved => Write(Without(facts, new(removal.Subject))),

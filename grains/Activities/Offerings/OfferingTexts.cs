@@ -15,40 +15,58 @@ internal static class OfferingTexts
     public const string UnknownPrice = "Spør oss om prisen";
 
     /// <summary>All erasable texts but titles and descriptions, which are stored in pairs.</summary>
-    private static readonly ImmutableArray<TextField<OfferingFacts>> lines =
-        OfferingFactsFields.All.Erasable().RemoveRange([OfferingFactsFields.TextsTitle, OfferingFactsFields.TextsBody]);
+    private static readonly ImmutableArray<TextField<OfferingFacts>> lines = OfferingFactsFields
+        .All.Erasable()
+        .RemoveRange([OfferingFactsFields.TextsTitle, OfferingFactsFields.TextsBody]);
 
     /// <summary>The texts, to be stored beside the event.</summary>
     public static ImmutableArray<StoredText> Of(OfferingFacts facts) =>
-    [
-        .. facts.Texts.Select(it => WrittenText.Searched(it.Title, it.Body))
-            .Concat(lines.Values(facts).Select(it => WrittenText.Of("", it))).DistinctBy(it => it.Hash),
-    ];
+        [
+            .. facts
+                .Texts.Select(it => WrittenText.Searched(it.Title, it.Body))
+                .Concat(lines.Values(facts).Select(it => WrittenText.Of("", it)))
+                .DistinctBy(it => it.Hash),
+        ];
 
     /// <summary>The same facts with the hash of each text. That of a title and its description takes the place of the title.</summary>
-    public static OfferingFacts Hashed(OfferingFacts facts) => lines.Map(
-        facts with { Texts = [.. facts.Texts.Select(it => it with { Title = WrittenText.Hash(it.Title, it.Body), Body = "" })] },
-        it => WrittenText.Hash("", it));
+    public static OfferingFacts Hashed(OfferingFacts facts) =>
+        lines.Map(
+            facts with
+            {
+                Texts =
+                [
+                    .. facts.Texts.Select(it => it with { Title = WrittenText.Hash(it.Title, it.Body), Body = "" }),
+                ],
+            },
+            it => WrittenText.Hash("", it)
+        );
 
     public static WeeklyException Hashed(WeeklyException date) =>
         date.Reason is { } reason ? date with { Reason = WrittenText.Hash("", reason) } : date;
 
     /// <summary>The hashes in facts from an event.</summary>
-    public static IEnumerable<string> In(OfferingFacts hashed) => hashed.Texts.Select(it => it.Title).Concat(lines.Values(hashed)).Distinct();
+    public static IEnumerable<string> In(OfferingFacts hashed) =>
+        hashed.Texts.Select(it => it.Title).Concat(lines.Values(hashed)).Distinct();
 
     /// <summary>The facts from an event with their texts. Those that were erased are missing.</summary>
-    public static OfferingFacts Whole(OfferingFacts hashed, Func<string, StoredText?> text) => lines.Map(
-        hashed with
-        {
-            Texts =
-            [
-                .. from it in hashed.Texts
-                   let stored = text(it.Title)
-                   where stored is not null
-                   select it with { Title = stored.Title, Body = stored.Body },
-            ],
-        },
-        it => text(it)?.Body);
+    public static OfferingFacts Whole(OfferingFacts hashed, Func<string, StoredText?> text) =>
+        lines.Map(
+            hashed with
+            {
+                Texts =
+                [
+                    .. from it in hashed.Texts
+                    let stored = text(it.Title)
+                    where stored is not null
+                    select it with
+                    {
+                        Title = stored.Title,
+                        Body = stored.Body,
+                    },
+                ],
+            },
+            it => text(it)?.Body
+        );
 
     /// <summary>
     /// The facts after a restore has deleted texts. They are known to be outdated, so they count as unchecked: the site asks people
@@ -59,11 +77,13 @@ internal static class OfferingTexts
     public static OfferingFacts AfterRestore(OfferingFacts hashed, OfferingFacts left)
     {
         var hasLostText = In(hashed with { Times = WeeklyTimes.None }).Except(In(Hashed(left))).Any();
-        return !hasLostText ? left : left with
-        {
-            Texts = left.Texts.IsEmpty ? [new("nb", ErasedTexts.Untitled, "")] : left.Texts,
-            Price = hashed.Price is null ? null : left.Price ?? UnknownPrice,
-            Checked = null,
-        };
+        return !hasLostText
+            ? left
+            : left with
+            {
+                Texts = left.Texts.IsEmpty ? [new("nb", ErasedTexts.Untitled, "")] : left.Texts,
+                Price = hashed.Price is null ? null : left.Price ?? UnknownPrice,
+                Checked = null,
+            };
     }
 }

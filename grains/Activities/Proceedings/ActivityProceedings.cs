@@ -16,7 +16,8 @@ internal sealed record ActivityProceedings
     public ImmutableArray<Part> Parts { get; init; } = [];
 
     /// <summary>The version of the minutes to which each registrant last agreed.</summary>
-    public ImmutableDictionary<RegistrationId, int> Agreements { get; init; } = ImmutableDictionary<RegistrationId, int>.Empty;
+    public ImmutableDictionary<RegistrationId, int> Agreements { get; init; } =
+        ImmutableDictionary<RegistrationId, int>.Empty;
 
     /// <summary>
     /// The last version of each text that was written before the report: the one that became public with it. Texts that were written later are public in all
@@ -43,28 +44,33 @@ internal sealed record ActivityProceedings
     /// The first version of a text that the caller may see. What was corrected before the report is for organisers only; participants see the current version
     /// until then.
     /// </summary>
-    public int FirstSeen(Part part, ActivityStanding standing) => standing switch
-    {
-        { IsOrganiser: true } => 1,
-        { IsReported: true } => BeforeReport.GetValueOrDefault(part.Id, 1),
-        _ => part.Version,
-    };
+    public int FirstSeen(Part part, ActivityStanding standing) =>
+        standing switch
+        {
+            { IsOrganiser: true } => 1,
+            { IsReported: true } => BeforeReport.GetValueOrDefault(part.Id, 1),
+            _ => part.Version,
+        };
 
     /// <summary>The erasure of a version; null if it was not erased.</summary>
-    public PartRedacted? RedactionOf(PartId id, int version) => Redactions.FirstOrDefault(it => it.Part == id && it.Versions.Contains(version));
+    public PartRedacted? RedactionOf(PartId id, int version) =>
+        Redactions.FirstOrDefault(it => it.Part == id && it.Versions.Contains(version));
 
     /// <summary>The questions and their tables' answers, for callers who may see them; otherwise empty.</summary>
-    public IEnumerable<Part> GroupWork(ActivityStanding standing) => MaySee(standing) ? Parts.Where(it => it.Id != PartId.Minutes) : [];
+    public IEnumerable<Part> GroupWork(ActivityStanding standing) =>
+        MaySee(standing) ? Parts.Where(it => it.Id != PartId.Minutes) : [];
 
     /// <summary>A text that the caller may quote elsewhere.</summary>
-    public (Part? Part, Refusal? Refusal) Quotable(PartId id, ActivityStanding standing) => Seen(id, standing) switch
-    {
-        ({ }, _) when !standing.IsReported && standing.NotArranging is { } refusal => (null, refusal),
-        var seen => seen,
-    };
+    public (Part? Part, Refusal? Refusal) Quotable(PartId id, ActivityStanding standing) =>
+        Seen(id, standing) switch
+        {
+            ({ }, _) when !standing.IsReported && standing.NotArranging is { } refusal => (null, refusal),
+            var seen => seen,
+        };
 
     /// <summary>Why the caller cannot get the report; null if they can.</summary>
-    public static Refusal? Unreported(ActivityStanding standing) => standing.IsOrganiser || standing.IsReported ? null : ProceedingsRefusals.NotReported;
+    public static Refusal? Unreported(ActivityStanding standing) =>
+        standing.IsOrganiser || standing.IsReported ? null : ProceedingsRefusals.NotReported;
 
     /// <summary>Creates or replaces a text, based on a version of it.</summary>
     /// <param name="standing">The activity's state as the caller sees it.</param>
@@ -77,7 +83,8 @@ internal sealed record ActivityProceedings
         {
             { NotArranging: { } refusal } => refusal,
             _ when (before?.Version ?? 0) != basedOn => ProceedingsRefusals.Stale(before?.Version ?? 0),
-            _ when written.Id is { Table: not null, Question: { } question } && Find(PartId.OfQuestion(question)) is null => ProceedingsRefusals.NoQuestion,
+            _ when written.Id is { Table: not null, Question: { } question }
+                    && Find(PartId.OfQuestion(question)) is null => ProceedingsRefusals.NoQuestion,
             _ when before?.Hash == written.Hash => Decision.AlreadySo,
             _ when Redactions.Any(it => it.Hashes.Contains(written.Stored)) => ProceedingsRefusals.TextRedacted,
             _ => new PartWritten(written with { Version = basedOn + 1 }, standing.IsReported, standing.IsUnlisted),
@@ -91,7 +98,12 @@ internal sealed record ActivityProceedings
     /// <param name="reasonHash">The hash of the stored reason.</param>
     /// <param name="now">The current time.</param>
     public Decision<ProceedingsEvent> Redact(
-        ActivityStanding standing, PartRedaction redaction, IReadOnlyCollection<Part> versions, string reasonHash, DateTimeOffset now)
+        ActivityStanding standing,
+        PartRedaction redaction,
+        IReadOnlyCollection<Part> versions,
+        string reasonHash,
+        DateTimeOffset now
+    )
     {
         if (standing.NotArranging is { } refusal)
         {
@@ -104,7 +116,9 @@ internal sealed record ActivityProceedings
         }
 
         bool Stands(Part it) => it.Version == current.Version || it.Hash == current.Hash;
-        var left = versions.Where(it => RedactionOf(it.Id, it.Version) is null && (redaction.Version is not null || !Stands(it))).ToArray();
+        var left = versions
+            .Where(it => RedactionOf(it.Id, it.Version) is null && (redaction.Version is not null || !Stands(it)))
+            .ToArray();
         return left switch
         {
             _ when string.IsNullOrWhiteSpace(redaction.Reason) => ProceedingsRefusals.NoReason,
@@ -112,8 +126,14 @@ internal sealed record ActivityProceedings
             [] => Decision.AlreadySo,
             _ when left.Any(Stands) => ProceedingsRefusals.TextStillStands,
             _ => new PartRedacted(
-                redaction.Part, [.. left.Select(it => it.Version)], [.. left.Select(it => it.Stored).Distinct().Except(Parts.Select(it => it.Stored))],
-                reasonHash, now, standing.IsReported, standing.IsUnlisted),
+                redaction.Part,
+                [.. left.Select(it => it.Version)],
+                [.. left.Select(it => it.Stored).Distinct().Except(Parts.Select(it => it.Stored))],
+                reasonHash,
+                now,
+                standing.IsReported,
+                standing.IsUnlisted
+            ),
         };
     }
 
@@ -121,29 +141,35 @@ internal sealed record ActivityProceedings
     /// <param name="by">The caller.</param>
     /// <param name="standing">The activity's state as the caller sees it.</param>
     /// <param name="hash">The hash of the version that they read.</param>
-    public Decision<ProceedingsEvent> Agree(Caller by, ActivityStanding standing, string hash) => (Seen(PartId.Minutes, standing), standing) switch
-    {
-        ({ Refusal: { } hidden }, _) => hidden,
-        _ when by.Person is null => ActivityRefusals.NeedsAPerson,
-        (_, { Seat: null }) => ProceedingsRefusals.NotThere,
-        (_, { WasHeld: false }) => ProceedingsRefusals.NotHeld,
-        _ when !Minutes!.Hash.Equals(hash, StringComparison.OrdinalIgnoreCase) => ProceedingsRefusals.Changed,
-        _ when Agreements.GetValueOrDefault(standing.Seat!.Value) == Minutes.Version => Decision.AlreadySo,
-        _ => new MinutesAgreed(standing.Seat!.Value, Minutes.Version),
-    };
-
-    public ActivityProceedings With(ProceedingsEvent change) => change switch
-    {
-        PartWritten it => this with
+    public Decision<ProceedingsEvent> Agree(Caller by, ActivityStanding standing, string hash) =>
+        (Seen(PartId.Minutes, standing), standing) switch
         {
-            Parts = [.. Parts.Where(part => part.Id != it.Part.Id).Append(it.Part).OrderBy(part => part.Order)],
-            Agreed = it.Part.Id == PartId.Minutes ? 0 : Agreed,
-            BeforeReport = it.IsPublic ? BeforeReport : BeforeReport.SetItem(it.Part.Id, it.Part.Version),
-        },
-        MinutesAgreed it => this with { Agreements = Agreements.SetItem(it.Registration, it.Version), Agreed = Agreed + 1 },
-        PartRedacted it => this with { Redactions = Redactions.Add(it) },
-        _ => this,
-    };
+            ({ Refusal: { } hidden }, _) => hidden,
+            _ when by.Person is null => ActivityRefusals.NeedsAPerson,
+            (_, { Seat: null }) => ProceedingsRefusals.NotThere,
+            (_, { WasHeld: false }) => ProceedingsRefusals.NotHeld,
+            _ when !Minutes!.Hash.Equals(hash, StringComparison.OrdinalIgnoreCase) => ProceedingsRefusals.Changed,
+            _ when Agreements.GetValueOrDefault(standing.Seat!.Value) == Minutes.Version => Decision.AlreadySo,
+            _ => new MinutesAgreed(standing.Seat!.Value, Minutes.Version),
+        };
+
+    public ActivityProceedings With(ProceedingsEvent change) =>
+        change switch
+        {
+            PartWritten it => this with
+            {
+                Parts = [.. Parts.Where(part => part.Id != it.Part.Id).Append(it.Part).OrderBy(part => part.Order)],
+                Agreed = it.Part.Id == PartId.Minutes ? 0 : Agreed,
+                BeforeReport = it.IsPublic ? BeforeReport : BeforeReport.SetItem(it.Part.Id, it.Part.Version),
+            },
+            MinutesAgreed it => this with
+            {
+                Agreements = Agreements.SetItem(it.Registration, it.Version),
+                Agreed = Agreed + 1,
+            },
+            PartRedacted it => this with { Redactions = Redactions.Add(it) },
+            _ => this,
+        };
 
     private static bool MaySee(ActivityStanding standing) => standing.SeesAll || standing.IsReported;
 }

@@ -15,7 +15,15 @@ namespace NetworkBackend.Proceedings;
 /// <param name="Stored">The hash of the stored text, by which it is found.</param>
 /// <param name="Bytes">The length of the text in bytes, as UTF-8.</param>
 /// <param name="At">The time of the edit.</param>
-internal sealed record Part(PartId Id, string Title, int Version, string Hash, string Stored, int Bytes, DateTimeOffset At)
+internal sealed record Part(
+    PartId Id,
+    string Title,
+    int Version,
+    string Hash,
+    string Stored,
+    int Bytes,
+    DateTimeOffset At
+)
 {
     public const int MostBytes = 200_000;
 
@@ -49,7 +57,8 @@ internal sealed record Part(PartId Id, string Title, int Version, string Hash, s
 
         var title = written.Title.NormalizeLeniently().Trim();
         var (stored, bytes) = (WrittenText.Of(title, text.Text), Encoding.UTF8.GetByteCount(text.Text));
-        return bytes > MostBytes ? (null, null, ProceedingsRefusals.TooLong)
+        return bytes > MostBytes
+            ? (null, null, ProceedingsRefusals.TooLong)
             : (new(id, "", 0, HashOf(title, text.Text), stored.Hash, bytes, at), stored, null);
     }
 

@@ -13,17 +13,30 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
 
     /// <summary>A text in a given version; null if there is none.</summary>
     public async Task<Part?> At(ActivityId activity, PartId part, int version, CancellationToken cancellation) =>
-        (await readModel.Query(
-            $"SELECT data FROM proceedings_part WHERE activity = {activity.Value} AND part = {part.Value} AND version = {(long)version}",
-            row => JournalJson.Read<Part>(row.Text("data")), cancellation)).SingleOrDefault();
+        (
+            await readModel.Query(
+                $"SELECT data FROM proceedings_part WHERE activity = {activity.Value} AND part = {part.Value} AND version = {(long)version}",
+                row => JournalJson.Read<Part>(row.Text("data")),
+                cancellation
+            )
+        ).SingleOrDefault();
 
     /// <summary>All versions of a text, oldest first.</summary>
-    public Task<ImmutableArray<Part>> All(ActivityId activity, PartId part, CancellationToken cancellation) => readModel.Query(
-        $"SELECT data FROM proceedings_part WHERE activity = {activity.Value} AND part = {part.Value} ORDER BY version",
-        row => JournalJson.Read<Part>(row.Text("data")), cancellation);
+    public Task<ImmutableArray<Part>> All(ActivityId activity, PartId part, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT data FROM proceedings_part WHERE activity = {activity.Value} AND part = {part.Value} ORDER BY version",
+            row => JournalJson.Read<Part>(row.Text("data")),
+            cancellation
+        );
 
     /// <summary>The versions after a given one, with their authors.</summary>
-    public Task<ImmutableArray<PartVersion>> Versions(ActivityId activity, PartId part, int after, int limit, CancellationToken cancellation) =>
+    public Task<ImmutableArray<PartVersion>> Versions(
+        ActivityId activity,
+        PartId part,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"""
             SELECT p.data AS data, j.person AS person, j.organisation AS organisation
@@ -33,29 +46,53 @@ internal sealed class PartHistory(IReadModel readModel, IEventStore store) : ISi
             row =>
             {
                 var it = JournalJson.Read<Part>(row.Text("data"));
-                return new PartVersion(it.Version, it.Hash, it.At, row.IdOrNull<PersonId>("person"), row.IdOrNull<OrganisationId>("organisation"));
+                return new PartVersion(
+                    it.Version,
+                    it.Hash,
+                    it.At,
+                    row.IdOrNull<PersonId>("person"),
+                    row.IdOrNull<OrganisationId>("organisation")
+                );
             },
-            cancellation);
+            cancellation
+        );
 
     /// <summary>The reasons of erasures, by their hashes.</summary>
-    public async Task<ImmutableDictionary<string, string>> Reasons(string stream, ImmutableArray<PartRedacted> of, CancellationToken cancellation) =>
-        of.IsEmpty ? ImmutableDictionary<string, string>.Empty
-            : (await store.ReadTexts(stream, [.. of.Select(it => it.ReasonHash).Distinct()], cancellation)).ToImmutableDictionary(
-                it => it.Key, it => it.Value.Body);
+    public async Task<ImmutableDictionary<string, string>> Reasons(
+        string stream,
+        ImmutableArray<PartRedacted> of,
+        CancellationToken cancellation
+    ) =>
+        of.IsEmpty
+            ? ImmutableDictionary<string, string>.Empty
+            : (
+                await store.ReadTexts(stream, [.. of.Select(it => it.ReasonHash).Distinct()], cancellation)
+            ).ToImmutableDictionary(it => it.Key, it => it.Value.Body);
 
     /// <summary>The bodies of several texts, by the hash of the stored text.</summary>
-    public Task<ImmutableDictionary<string, StoredText>> Texts(string stream, IEnumerable<Part> parts, CancellationToken cancellation) =>
-        store.ReadTexts(stream, [.. parts.Select(it => it.Stored).Distinct()], cancellation);
+    public Task<ImmutableDictionary<string, StoredText>> Texts(
+        string stream,
+        IEnumerable<Part> parts,
+        CancellationToken cancellation
+    ) => store.ReadTexts(stream, [.. parts.Select(it => it.Stored).Distinct()], cancellation);
 
     /// <summary>Texts with their titles, without the bodies.</summary>
-    public async Task<ImmutableArray<Part>> Titled(string stream, ImmutableArray<Part> parts, CancellationToken cancellation)
+    public async Task<ImmutableArray<Part>> Titled(
+        string stream,
+        ImmutableArray<Part> parts,
+        CancellationToken cancellation
+    )
     {
         Dictionary<string, string> titles = new(StringComparer.Ordinal);
-        foreach (var some in parts.Where(it => it.Title.Length == 0).Select(it => it.Stored).Distinct().Chunk(TitlesAtOnce))
+        foreach (
+            var some in parts.Where(it => it.Title.Length == 0).Select(it => it.Stored).Distinct().Chunk(TitlesAtOnce)
+        )
         {
             var found = await readModel.Query(
                 Statements.In("SELECT hash, title FROM content WHERE stream = @p0 AND hash IN", some, stream),
-                row => (Hash: row.Text("hash"), Title: row.Text("title")), cancellation);
+                row => (Hash: row.Text("hash"), Title: row.Text("title")),
+                cancellation
+            );
             found.ToList().ForEach(it => titles[it.Hash] = it.Title);
         }
 

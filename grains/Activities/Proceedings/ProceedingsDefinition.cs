@@ -25,27 +25,44 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
     /// <summary>A snapshot holds all agreements to the minutes, so the interval grows with their number.</summary>
     public int EventsBetweenSnapshots(ActivityProceedings state) => Math.Max(100, state.Agreements.Count / 10);
 
-    public string Act(string id, ProceedingsEvent change) => change switch
-    {
-        PartWritten it => $"wrote version {it.Part.Version} of {it.Part.Id} of the activity {id}",
-        PartRedacted it => $"erased {(it.Versions is [var one] ? $"version {one}" : $"{it.Versions.Length} versions")} of {it.Part} of the activity {id}",
-        MinutesAgreed it => $"agreed to version {it.Version} of the minutes of the activity {id} as {it.Registration}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, ProceedingsEvent change) =>
+        change switch
+        {
+            PartWritten it => $"wrote version {it.Part.Version} of {it.Part.Id} of the activity {id}",
+            PartRedacted it =>
+                $"erased {(it.Versions is [var one] ? $"version {one}" : $"{it.Versions.Length} versions")} of {it.Part} of the activity {id}",
+            MinutesAgreed it =>
+                $"agreed to version {it.Version} of the minutes of the activity {id} as {it.Registration}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     /// <summary>If a current text is among them, because its correction came after the backup, the reason takes its place.</summary>
     public IEnumerable<ProceedingsEvent> ErasedAgain(RepeatedErasure<ActivityProceedings, ProceedingsEvent> erased)
     {
-        var written = erased.History.Select(it => it.Change).OfType<PartWritten>().Where(it => erased.Hashes.Contains(it.Part.Stored));
+        var written = erased
+            .History.Select(it => it.Change)
+            .OfType<PartWritten>()
+            .Where(it => erased.Hashes.Contains(it.Part.Stored));
         foreach (var some in written.GroupBy(it => it.Part.Id))
         {
             // Followers begin anew after a restore, so it does not matter whether the texts became public only later, with the report.
             var (hashes, last) = (some.Select(it => it.Part.Stored).Distinct().ToImmutableArray(), some.Last());
             yield return new PartRedacted(
-                some.Key, [.. some.Select(it => it.Part.Version)], hashes, erased.Reason.Hash, erased.At, last.IsPublic, last.IsUnlisted);
+                some.Key,
+                [.. some.Select(it => it.Part.Version)],
+                hashes,
+                erased.Reason.Hash,
+                erased.At,
+                last.IsPublic,
+                last.IsUnlisted
+            );
             if (erased.Now.Find(some.Key) is { } current && hashes.Contains(current.Stored))
             {
-                yield return new PartWritten(current.ReplacedBy(Placeholder, erased.Reason, erased.At), last.IsPublic, last.IsUnlisted);
+                yield return new PartWritten(
+                    current.ReplacedBy(Placeholder, erased.Reason, erased.At),
+                    last.IsPublic,
+                    last.IsUnlisted
+                );
             }
         }
     }
@@ -54,14 +71,22 @@ internal sealed class ProceedingsDefinition : IAggregateDefinition<ActivityProce
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened) => [];
 
     public ImmutableArray<Statement> Rows(AppliedEvent<ActivityProceedings, ProceedingsEvent> happened) =>
-    [
-        .. happened.Change is PartWritten { Part: var part }
-            ? [Statement.Of($"""
-                INSERT INTO proceedings_part (activity, part, version, data, seq) VALUES ({happened.Id}, {part.Id.Value}, {(long)part.Version}, {JournalJson.Write(part)}, {EventPosition.OfThisEvent})
-                """)]
-            : ImmutableArray<Statement>.Empty,
-        .. happened.Change is PartWritten { IsPublic: true, IsUnlisted: false } or PartRedacted { IsPublic: true, IsUnlisted: false }
-            ? [PublicChanges.Of("proceedings.changed", "proceedings", happened.Id, happened.Version, happened.At)]
-            : ImmutableArray<Statement>.Empty,
-    ];
+        [
+            .. happened.Change is PartWritten { Part: var part }
+                ?
+                [
+                    Statement.Of(
+                        $"""
+                        INSERT INTO proceedings_part (activity, part, version, data, seq) VALUES ({happened.Id}, {part.Id.Value}, {(long)
+                            part.Version}, {JournalJson.Write(part)}, {EventPosition.OfThisEvent})
+                        """
+                    ),
+                ]
+                : ImmutableArray<Statement>.Empty,
+            .. happened.Change
+                is PartWritten { IsPublic: true, IsUnlisted: false }
+                    or PartRedacted { IsPublic: true, IsUnlisted: false }
+                ? [PublicChanges.Of("proceedings.changed", "proceedings", happened.Id, happened.Version, happened.At)]
+                : ImmutableArray<Statement>.Empty,
+        ];
 }

@@ -14,7 +14,10 @@ internal abstract record ProceedingsEvent;
 /// <param name="IsPublic">True if the proceedings were public at that time.</param>
 /// <param name="IsUnlisted">True if only people with the activity's link found it.</param>
 internal sealed record PartWritten(
-    Part Part, bool IsPublic, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsUnlisted = false) : ProceedingsEvent;
+    Part Part,
+    bool IsPublic,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsUnlisted = false
+) : ProceedingsEvent;
 
 /// <summary>A participant agreed to the minutes.</summary>
 /// <param name="Registration">The participant's registration. A table outside the journal links it to a person
@@ -31,5 +34,11 @@ internal sealed record MinutesAgreed(RegistrationId Registration, int Version) :
 /// <param name="IsPublic">True if the proceedings were public at that time.</param>
 /// <param name="IsUnlisted">True if only people with the activity's link found it.</param>
 internal sealed record PartRedacted(
-    PartId Part, ImmutableArray<int> Versions, ImmutableArray<string> Hashes, string ReasonHash, DateTimeOffset At, bool IsPublic,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsUnlisted = false) : ProceedingsEvent;
+    PartId Part,
+    ImmutableArray<int> Versions,
+    ImmutableArray<string> Hashes,
+    string ReasonHash,
+    DateTimeOffset At,
+    bool IsPublic,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool IsUnlisted = false
+) : ProceedingsEvent;

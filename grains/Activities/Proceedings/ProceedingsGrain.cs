@@ -12,12 +12,22 @@ namespace NetworkBackend.Proceedings;
 /// <summary>Gets the caller's permissions from the activity first. They apply until the request ends.</summary>
 [GrainType("proceedings")]
 internal sealed class ProceedingsGrain(
-    IJournal<ActivityProceedings, ProceedingsEvent> journal, PartHistory history, ActivityReports reports, Registrants registrants,
-    TimeProvider clock) : EventSourcedGrain<ActivityProceedings, ProceedingsEvent>(journal), IProceedingsGrain
+    IJournal<ActivityProceedings, ProceedingsEvent> journal,
+    PartHistory history,
+    ActivityReports reports,
+    Registrants registrants,
+    TimeProvider clock
+) : EventSourcedGrain<ActivityProceedings, ProceedingsEvent>(journal), IProceedingsGrain
 {
     private ActivityId Id => new(IdText);
 
-    public async Task<Outcome<PartView>> Write(Command command, PartId part, int basedOn, PartText text, CancellationToken cancellation)
+    public async Task<Outcome<PartView>> Write(
+        Command command,
+        PartId part,
+        int basedOn,
+        PartText text,
+        CancellationToken cancellation
+    )
     {
         var standing = await Standing(command.By, cancellation);
         if (!standing.Succeeded)
@@ -31,14 +41,27 @@ internal sealed class ProceedingsGrain(
             return standing.Value.NotArranging ?? invalid;
         }
 
-        Decision<ProceedingsEvent> Decide(ActivityProceedings proceedings) => proceedings.Write(standing.Value, basedOn, written!);
-        var outcome = text.ErasesEarlier && basedOn > 0
-            ? await Erase(command, Decide, [stored!], standing.Value, new(part, Version: null, ErasedTexts.AfterCorrection), cancellation)
-            : await Record(command, Decide, AppendExtras.None with { Texts = [stored!] }, cancellation);
+        Decision<ProceedingsEvent> Decide(ActivityProceedings proceedings) =>
+            proceedings.Write(standing.Value, basedOn, written!);
+        var outcome =
+            text.ErasesEarlier && basedOn > 0
+                ? await Erase(
+                    command,
+                    Decide,
+                    [stored!],
+                    standing.Value,
+                    new(part, Version: null, ErasedTexts.AfterCorrection),
+                    cancellation
+                )
+                : await Record(command, Decide, AppendExtras.None with { Texts = [stored!] }, cancellation);
         return outcome.Select(it => new PartView(it.State.Find(part)!.Titled(stored!.Title).Summary, stored.Body));
     }
 
-    public async Task<Outcome<PartView>> Redact(Command command, PartRedaction redaction, CancellationToken cancellation)
+    public async Task<Outcome<PartView>> Redact(
+        Command command,
+        PartRedaction redaction,
+        CancellationToken cancellation
+    )
     {
         var standing = await Standing(command.By, cancellation);
         if (!standing.Succeeded)
@@ -49,7 +72,9 @@ internal sealed class ProceedingsGrain(
         var outcome = await Erase(command, _ => Decision.AlreadySo, [], standing.Value, redaction, cancellation);
 
         // The current text: the one of that time may have been erased before a repeated request.
-        return await outcome.Then(async _ => (await View(Journal.Durable.State.Find(redaction.Part)!, cancellation)).Value!);
+        return await outcome.Then(async _ =>
+            (await View(Journal.Durable.State.Find(redaction.Part)!, cancellation)).Value!
+        );
     }
 
     public async Task<Outcome<PartView>> Get(Caller by, PartId part, int? version, CancellationToken cancellation)
@@ -64,7 +89,13 @@ internal sealed class ProceedingsGrain(
         return refusal is not null ? refusal : await View(found!, version, standing.Value, cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<PartVersion>>> Versions(Caller by, PartId part, int after, int limit, CancellationToken cancellation)
+    public async Task<Outcome<ImmutableArray<PartVersion>>> Versions(
+        Caller by,
+        PartId part,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var standing = await Standing(by, cancellation);
         var of = Journal.Durable.State;
@@ -78,20 +109,28 @@ internal sealed class ProceedingsGrain(
         var reasons = await history.Reasons(Journal.Stream, of.Redactions, cancellation);
 
         // As with updates, only organisers see the authors.
-        return versions.Select(it => it with
-        {
-            Person = standing.Value!.IsOrganiser ? it.Person : null,
-            Redacted = of.RedactionOf(part, it.Number) is { } redaction ? new(redaction.At, reasons.GetValueOrDefault(redaction.ReasonHash)) : null,
-        }).ToImmutableArray();
+        return versions
+            .Select(it =>
+                it with
+                {
+                    Person = standing.Value!.IsOrganiser ? it.Person : null,
+                    Redacted = of.RedactionOf(part, it.Number) is { } redaction
+                        ? new(redaction.At, reasons.GetValueOrDefault(redaction.ReasonHash))
+                        : null,
+                }
+            )
+            .ToImmutableArray();
     }
 
     public async Task<Outcome<ImmutableArray<PartSummary>>> GroupWork(Caller by, CancellationToken cancellation)
     {
         await Journal.Settled(cancellation);
         var standing = await Standing(by, cancellation);
-        return !standing.Succeeded ? standing.Refusal
-            : (await history.Titled(Journal.Stream, [.. Journal.Durable.State.GroupWork(standing.Value)], cancellation)).Select(
-                it => it.Summary).ToImmutableArray();
+        return !standing.Succeeded
+            ? standing.Refusal
+            : (await history.Titled(Journal.Stream, [.. Journal.Durable.State.GroupWork(standing.Value)], cancellation))
+                .Select(it => it.Summary)
+                .ToImmutableArray();
     }
 
     public async Task<Outcome<MinutesView>> Minutes(Caller by, CancellationToken cancellation)
@@ -112,7 +151,12 @@ internal sealed class ProceedingsGrain(
         }
 
         // Recorded anonymously, because taking part is private. The journal holds only the registration's id.
-        var outcome = await Record(registrants.Nobodys(command), it => it.Agree(command.By, standing.Value, hash), AppendExtras.None, cancellation);
+        var outcome = await Record(
+            registrants.Nobodys(command),
+            it => it.Agree(command.By, standing.Value, hash),
+            AppendExtras.None,
+            cancellation
+        );
 
         // The current minutes: those of that time may have been corrected before a repeated request.
         return await outcome.Then(_ => View(Journal.Durable.State, standing.Value, cancellation));
@@ -127,12 +171,21 @@ internal sealed class ProceedingsGrain(
         }
 
         var (found, refusal) = Journal.Durable.State.Quotable(part, standing.Value);
-        return refusal is not null ? refusal
-            : (await View(found!, version, standing.Value, cancellation)).Select(
-                it => new QuotedPart(new(Id, part, it.Part.Version, it.Part.Hash), it.Part.Title, it.Text, standing.Value.Language));
+        return refusal is not null
+            ? refusal
+            : (await View(found!, version, standing.Value, cancellation)).Select(it => new QuotedPart(
+                new(Id, part, it.Part.Version, it.Part.Hash),
+                it.Part.Title,
+                it.Text,
+                standing.Value.Language
+            ));
     }
 
-    public async Task<Outcome<ActivityFile>> Report(Caller by, ActivityFileFormat format, CancellationToken cancellation)
+    public async Task<Outcome<ActivityFile>> Report(
+        Caller by,
+        ActivityFileFormat format,
+        CancellationToken cancellation
+    )
     {
         var standing = await Standing(by, cancellation);
         return !standing.Succeeded ? standing.Refusal
@@ -140,20 +193,33 @@ internal sealed class ProceedingsGrain(
             : await reports.Of(Id, by, Journal.Stream, Journal.Durable.State, format, cancellation);
     }
 
-    private async Task<MinutesView> View(ActivityProceedings of, ActivityStanding standing, CancellationToken cancellation)
+    private async Task<MinutesView> View(
+        ActivityProceedings of,
+        ActivityStanding standing,
+        CancellationToken cancellation
+    )
     {
         var minutes = of.Minutes!;
         return new(
-            (await View(minutes, cancellation)).Value!, of.Agreed, of.Agreements.Count - of.Agreed,
-            standing.Seat is { } seat ? of.Agreements.GetValueOrDefault(seat) == minutes.Version : null);
+            (await View(minutes, cancellation)).Value!,
+            of.Agreed,
+            of.Agreements.Count - of.Agreed,
+            standing.Seat is { } seat ? of.Agreements.GetValueOrDefault(seat) == minutes.Version : null
+        );
     }
 
     /// <summary>A version that the caller may see; the newest by default.</summary>
-    private async Task<Outcome<PartView>> View(Part newest, int? version, ActivityStanding standing, CancellationToken cancellation)
+    private async Task<Outcome<PartView>> View(
+        Part newest,
+        int? version,
+        ActivityStanding standing,
+        CancellationToken cancellation
+    )
     {
         var of = Journal.Durable.State;
         return version is null || version == newest.Version ? await View(newest, cancellation)
-            : version < of.FirstSeen(newest, standing) || await history.At(Id, newest.Id, version.Value, cancellation) is not { } part
+            : version < of.FirstSeen(newest, standing)
+            || await history.At(Id, newest.Id, version.Value, cancellation) is not { } part
                 ? ProceedingsRefusals.NoVersion
             : of.RedactionOf(part.Id, part.Version) is not null ? ProceedingsRefusals.Redacted
             : await View(part, cancellation);
@@ -163,7 +229,8 @@ internal sealed class ProceedingsGrain(
     private async Task<Outcome<PartView>> View(Part part, CancellationToken cancellation) =>
         await history.View(Journal.Stream, part, cancellation) is { } view ? view : ProceedingsRefusals.Redacted;
 
-    private static ImmutableArray<string> HashesOf(Decision<ProceedingsEvent> decision) => decision.Events is [PartRedacted it] ? it.Hashes : [];
+    private static ImmutableArray<string> HashesOf(Decision<ProceedingsEvent> decision) =>
+        decision.Events is [PartRedacted it] ? it.Hashes : [];
 
     private async Task<Outcome<ActivityStanding>> Standing(Caller by, CancellationToken cancellation)
     {
@@ -174,19 +241,36 @@ internal sealed class ProceedingsGrain(
     }
 
     private Task<Outcome<Versioned<ActivityProceedings>>> Erase(
-        Command command, Func<ActivityProceedings, Decision<ProceedingsEvent>> decide, ImmutableArray<StoredText> texts, ActivityStanding standing,
-        PartRedaction redaction, CancellationToken cancellation)
+        Command command,
+        Func<ActivityProceedings, Decision<ProceedingsEvent>> decide,
+        ImmutableArray<StoredText> texts,
+        ActivityStanding standing,
+        PartRedaction redaction,
+        CancellationToken cancellation
+    )
     {
         return RecordAndErase(
-            command, decide, Plan, it => (it.Parts.Sum(part => part.Version), it.Redactions.Length), cancellation, ProceedingsRefusals.WrittenMeanwhile);
+            command,
+            decide,
+            Plan,
+            it => (it.Parts.Sum(part => part.Version), it.Redactions.Length),
+            cancellation,
+            ProceedingsRefusals.WrittenMeanwhile
+        );
 
-        async Task<ErasurePlan<ProceedingsEvent>> Plan(ActivityProceedings before, ImmutableArray<ProceedingsEvent> events)
+        async Task<ErasurePlan<ProceedingsEvent>> Plan(
+            ActivityProceedings before,
+            ImmutableArray<ProceedingsEvent> events
+        )
         {
             var reason = WrittenText.Of("", redaction.Reason);
-            var versions = redaction.Version is { } one ? [.. new[] { await history.At(Id, redaction.Part, one, cancellation) }.OfType<Part>()]
+            var versions = redaction.Version is { } one
+                ? [.. new[] { await history.At(Id, redaction.Part, one, cancellation) }.OfType<Part>()]
                 : await history.All(Id, redaction.Part, cancellation);
-            var decision = events.Aggregate(before, (state, change) => state.With(change))
-                .Redact(standing, redaction, versions, reason.Hash, clock.Now()).Unless(CommandTextFields.RedactionReason.Check(redaction.Reason));
+            var decision = events
+                .Aggregate(before, (state, change) => state.With(change))
+                .Redact(standing, redaction, versions, reason.Hash, clock.Now())
+                .Unless(CommandTextFields.RedactionReason.Check(redaction.Reason));
             return new(decision, new([.. texts, reason], ErasedTexts.Of(Journal.Stream, HashesOf(decision)).Personal));
         }
     }

@@ -13,12 +13,19 @@ internal sealed class TagQueries(NewsIndexes indexes, AgendaSourcesCopy copy) : 
     {
         var news = (await indexes.Current(FeedId.All, cancellation)).Tags;
         var sources = await copy.Current(cancellation);
-        var agenda = sources.Offerings.Select(it => it.View.Facts.Tags).Concat(sources.Activities.Select(it => it.View.Profile.Tags))
-            .SelectMany(tags => (tags ?? []).Select(SuggestedTag.KeyOf).Distinct()).CountBy(it => it).ToDictionary();
+        var agenda = sources
+            .Offerings.Select(it => it.View.Facts.Tags)
+            .Concat(sources.Activities.Select(it => it.View.Profile.Tags))
+            .SelectMany(tags => (tags ?? []).Select(SuggestedTag.KeyOf).Distinct())
+            .CountBy(it => it)
+            .ToDictionary();
         return
         [
-            .. news.Keys.Union(agenda.Keys).Where(it => string.CompareOrdinal(it, after ?? "") > 0)
-                .Order(StringComparer.Ordinal).Take(limit)
+            .. news
+                .Keys.Union(agenda.Keys)
+                .Where(it => string.CompareOrdinal(it, after ?? "") > 0)
+                .Order(StringComparer.Ordinal)
+                .Take(limit)
                 .Select(it => new TagUse(it, news.GetValueOrDefault(it), agenda.GetValueOrDefault(it))),
         ];
     }

@@ -8,29 +8,46 @@ namespace NetworkBackend.Monitoring;
 /// Counts silos and grains. The members come from this silo's memory, and each is asked by itself: Orleans' queries for the whole cluster read the database
 /// first, and fail if one silo does.
 /// </summary>
-internal sealed class ClusterCensus(IClusterMembershipService membership, IClusterManifestProvider manifests, IGrainFactory grains, StatusProbes probes)
-    : ISingleton
+internal sealed class ClusterCensus(
+    IClusterMembershipService membership,
+    IClusterManifestProvider manifests,
+    IGrainFactory grains,
+    StatusProbes probes
+) : ISingleton
 {
     /// <summary>The grain types of this program by the names of their classes, without those of Orleans.</summary>
-    private readonly FrozenDictionary<string, string> _types = manifests.LocalGrainManifest.Grains
-        .Where(it => ClassOf(it.Value).StartsWith("NetworkBackend.", StringComparison.Ordinal))
+    private readonly FrozenDictionary<string, string> _types = manifests
+        .LocalGrainManifest.Grains.Where(it =>
+            ClassOf(it.Value).StartsWith("NetworkBackend.", StringComparison.Ordinal)
+        )
         .ToFrozenDictionary(it => ClassOf(it.Value), it => it.Key.ToString()!, StringComparer.Ordinal);
 
-    public async Task<(ImmutableArray<SiloView> Silos, ImmutableArray<GrainCount> Grains)> Take(CancellationToken cancellation)
+    public async Task<(ImmutableArray<SiloView> Silos, ImmutableArray<GrainCount> Grains)> Take(
+        CancellationToken cancellation
+    )
     {
         var members = SiloRoll.Latest(membership.CurrentSnapshot.Members.Values);
         var counts = await Task.WhenAll(members.Select(it => Count(it, cancellation)));
-        var byType = counts.SelectMany(it => it ?? []).GroupBy(it => it.Type, StringComparer.Ordinal)
+        var byType = counts
+            .SelectMany(it => it ?? [])
+            .GroupBy(it => it.Type, StringComparer.Ordinal)
             .Select(type => new GrainCount(type.Key, type.Sum(it => it.Activations)))
-            .OrderByDescending(it => it.Activations).ThenBy(it => it.Type, StringComparer.Ordinal);
-        return ([.. members.Zip(counts, (member, count) => SiloRoll.View(member, count?.Sum(it => it.Activations)))], [.. byType]);
+            .OrderByDescending(it => it.Activations)
+            .ThenBy(it => it.Type, StringComparer.Ordinal);
+        return (
+            [.. members.Zip(counts, (member, count) => SiloRoll.View(member, count?.Sum(it => it.Activations)))],
+            [.. byType]
+        );
     }
 
     /// <summary>A silo has the dashboard's grain types only if it was started with the option.</summary>
-    public bool HasDashboard() => manifests.Current.Silos.Values.All(
-        silo => silo.Grains.Values.Any(it => ClassOf(it).StartsWith("Orleans.Dashboard.", StringComparison.Ordinal)));
+    public bool HasDashboard() =>
+        manifests.Current.Silos.Values.All(silo =>
+            silo.Grains.Values.Any(it => ClassOf(it).StartsWith("Orleans.Dashboard.", StringComparison.Ordinal))
+        );
 
-    private static string ClassOf(GrainProperties grain) => grain.Properties.GetValueOrDefault(WellKnownGrainTypeProperties.FullTypeName, "");
+    private static string ClassOf(GrainProperties grain) =>
+        grain.Properties.GetValueOrDefault(WellKnownGrainTypeProperties.FullTypeName, "");
 
     /// <summary>Null if the silo is not active, or does not respond.</summary>
     private async Task<GrainCount[]?> Count(ClusterMember silo, CancellationToken cancellation)
@@ -41,11 +58,15 @@ internal sealed class ClusterCensus(IClusterMembershipService membership, IClust
         }
 
         var (_, statistics) = await probes.Ask(
-            token => grains.GetGrain<IManagementGrain>(0).GetSimpleGrainStatistics([silo.SiloAddress], token), cancellation);
+            token => grains.GetGrain<IManagementGrain>(0).GetSimpleGrainStatistics([silo.SiloAddress], token),
+            cancellation
+        );
         return statistics?.Select(Named).OfType<GrainCount>().ToArray();
     }
 
     /// <summary>Orleans names the class, followed by its type arguments and its assembly.</summary>
     private GrainCount? Named(SimpleGrainStatistic statistic) =>
-        _types.TryGetValue(statistic.GrainType.Split(',', '[')[0], out var type) ? new(type, statistic.ActivationCount) : null;
+        _types.TryGetValue(statistic.GrainType.Split(',', '[')[0], out var type)
+            ? new(type, statistic.ActivationCount)
+            : null;
 }

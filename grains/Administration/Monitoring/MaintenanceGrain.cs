@@ -8,7 +8,9 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Monitoring;
 
 [GrainType("maintenance"), StatelessWorker, Reentrant]
-internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store, TimeProvider clock) : Grain, IMaintenanceGrain
+internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store, TimeProvider clock)
+    : Grain,
+        IMaintenanceGrain
 {
     /// <summary>The row of <c>installation</c> with the time of the declaration.</summary>
     public const string BackupsElsewhere = "backups-elsewhere";
@@ -24,7 +26,9 @@ internal sealed class MaintenanceGrain(ClockWatch clockWatch, IEventStore store,
         }
 
         var now = clock.Now();
-        var declaration = areElsewhere ? InstallationTimes.Set(BackupsElsewhere, now) : InstallationTimes.Clear(BackupsElsewhere);
+        var declaration = areElsewhere
+            ? InstallationTimes.Set(BackupsElsewhere, now)
+            : InstallationTimes.Clear(BackupsElsewhere);
         await store.Write([declaration], now, cancellation);
         return null;
     }

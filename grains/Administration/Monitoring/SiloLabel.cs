@@ -12,12 +12,24 @@ internal static class SiloLabel
     private const string Time = "yyyyMMdd'T'HHmmss'Z'";
 
     /// <summary>A new name for a silo of this release. Its random end tells silos apart that start in the same second.</summary>
-    public static string Of(DateTimeOffset started) => string.Join(
-        '_', typeof(SiloLabel).Assembly.GetName().Version!.ToString(3), started.UtcDateTime.ToString(Time, CultureInfo.InvariantCulture),
-        RandomNumberGenerator.GetHexString(5, lowercase: true));
+    public static string Of(DateTimeOffset started) =>
+        string.Join(
+            '_',
+            typeof(SiloLabel).Assembly.GetName().Version!.ToString(3),
+            started.UtcDateTime.ToString(Time, CultureInfo.InvariantCulture),
+            RandomNumberGenerator.GetHexString(5, lowercase: true)
+        );
 
     /// <summary>Both are null for the random names of releases before 0.5.0.</summary>
-    public static (string? Version, DateTimeOffset? Started) Read(string? name) => name?.Split('_') is [var version, var time, _]
-        && DateTimeOffset.TryParseExact(time, Time, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var started)
-            ? (version, started) : (null, null);
+    public static (string? Version, DateTimeOffset? Started) Read(string? name) =>
+        name?.Split('_') is [var version, var time, _]
+        && DateTimeOffset.TryParseExact(
+            time,
+            Time,
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal,
+            out var started
+        )
+            ? (version, started)
+            : (null, null);
 }

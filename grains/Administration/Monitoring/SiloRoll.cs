@@ -7,12 +7,13 @@ internal static class SiloRoll
 {
     /// <summary>The latest process at each address. Earlier ones were replaced, and would look like silos that are missing.</summary>
     public static ImmutableArray<ClusterMember> Latest(IEnumerable<ClusterMember> members) =>
-    [
-        .. members.GroupBy(it => it.SiloAddress.Endpoint)
-            .Select(atAddress => atAddress.MaxBy(it => (it.Status != SiloStatus.Dead, it.SiloAddress.Generation))!)
-            .OrderBy(it => it.SiloAddress.Endpoint.Address.ToString(), StringComparer.Ordinal)
-            .ThenBy(it => it.SiloAddress.Endpoint.Port),
-    ];
+        [
+            .. members
+                .GroupBy(it => it.SiloAddress.Endpoint)
+                .Select(atAddress => atAddress.MaxBy(it => (it.Status != SiloStatus.Dead, it.SiloAddress.Generation))!)
+                .OrderBy(it => it.SiloAddress.Endpoint.Address.ToString(), StringComparer.Ordinal)
+                .ThenBy(it => it.SiloAddress.Endpoint.Port),
+        ];
 
     /// <param name="member">What the cluster has agreed on, which lags behind by several seconds.</param>
     /// <param name="grains">The number of activations that the silo has just reported; null if it has not.</param>

@@ -13,7 +13,10 @@ internal sealed record StatusTimeLimit(TimeSpan Longest)
 internal sealed class StatusProbes(StatusTimeLimit limit, TimeProvider clock) : ISingleton
 {
     /// <summary>An outage is a result here. Other exceptions are bugs, and pass.</summary>
-    public async Task<(bool HasResponded, T? Value)> Ask<T>(Func<CancellationToken, Task<T>> ask, CancellationToken cancellation)
+    public async Task<(bool HasResponded, T? Value)> Ask<T>(
+        Func<CancellationToken, Task<T>> ask,
+        CancellationToken cancellation
+    )
     {
         try
         {
@@ -22,7 +25,8 @@ internal sealed class StatusProbes(StatusTimeLimit limit, TimeProvider clock) : 
             asked.Ignore();
             return (true, await asked.WaitAsync(limit.Longest, clock, cancellation));
         }
-        catch (Exception e) when (e is StorageException or OrleansException or TimeoutException or OperationCanceledException)
+        catch (Exception e)
+            when (e is StorageException or OrleansException or TimeoutException or OperationCanceledException)
         {
             cancellation.ThrowIfCancellationRequested();
             return (false, default);

@@ -15,9 +15,14 @@ namespace NetworkBackend.Monitoring;
 /// </summary>
 [GrainType("status-queries"), StatelessWorker, Reentrant]
 internal sealed class StatusQueries(
-    ClusterCensus census, IDatabaseProbe database, IMailSender post, StatusProbes probes, ClockWatch clock, LastRestore restore,
-    HearingLists hearingLists)
-    : Grain, IStatusQueries
+    ClusterCensus census,
+    IDatabaseProbe database,
+    IMailSender post,
+    StatusProbes probes,
+    ClockWatch clock,
+    LastRestore restore,
+    HearingLists hearingLists
+) : Grain, IStatusQueries
 {
     public async Task<Outcome<InstallationStatus>> Read(Caller by, CancellationToken cancellation)
     {
@@ -33,7 +38,15 @@ internal sealed class StatusQueries(
         var askedHearings = HearingFailures(cancellation);
         var (silos, grains) = await askedSilos;
         var (mail, trouble) = await askedMailer;
-        return new InstallationStatus(silos, grains, database.Engine, (await askedDatabase).Value, mail, trouble, census.HasDashboard())
+        return new InstallationStatus(
+            silos,
+            grains,
+            database.Engine,
+            (await askedDatabase).Value,
+            mail,
+            trouble,
+            census.HasDashboard()
+        )
         {
             Disk = database.Disk,
             Clock = (await askedClock).Value,
@@ -53,11 +66,13 @@ internal sealed class StatusQueries(
         return hasResponded ? failures : [];
     }
 
-    private async Task<(MailState, MailServerTrouble?)> Mail(CancellationToken cancellation) => !post.IsOpen ? (MailState.Off, null)
-        : await probes.Ask(GrainFactory.Mailer.Trouble, cancellation) switch
-        {
-            (HasResponded: false, _) => (MailState.Unknown, null),
-            (_, { } trouble) => (MailState.Failing, trouble),
-            _ => (MailState.Working, null),
-        };
+    private async Task<(MailState, MailServerTrouble?)> Mail(CancellationToken cancellation) =>
+        !post.IsOpen
+            ? (MailState.Off, null)
+            : await probes.Ask(GrainFactory.Mailer.Trouble, cancellation) switch
+            {
+                (HasResponded: false, _) => (MailState.Unknown, null),
+                (_, { } trouble) => (MailState.Failing, trouble),
+                _ => (MailState.Working, null),
+            };
 }

@@ -17,18 +17,35 @@ internal sealed class KnownContacts(IEnumerable<string> texts, IEnumerable<strin
     /// <summary>Mailboxes of organisations, in upper case like the canonical form.</summary>
     private static readonly FrozenSet<string> shared = FrozenSet.Create(
         StringComparer.Ordinal,
-        "POST", "POSTMOTTAK", "INFO", "KONTAKT", "MAIL", "EPOST", "FIRMAPOST", "RESEPSJON", "SENTRALBORD", "BOOKING", "KURS", "PAMELDING", "PÅMELDING");
+        "POST",
+        "POSTMOTTAK",
+        "INFO",
+        "KONTAKT",
+        "MAIL",
+        "EPOST",
+        "FIRMAPOST",
+        "RESEPSJON",
+        "SENTRALBORD",
+        "BOOKING",
+        "KURS",
+        "PAMELDING",
+        "PÅMELDING"
+    );
 
     private readonly HashSet<string> _known = new(texts.SelectMany(PersonalDataCheck.Contacts), StringComparer.Ordinal);
 
-    private readonly HashSet<string> _domains = new(sites.Select(Domain).OfType<string>(), StringComparer.OrdinalIgnoreCase);
+    private readonly HashSet<string> _domains = new(
+        sites.Select(Domain).OfType<string>(),
+        StringComparer.OrdinalIgnoreCase
+    );
 
     /// <summary>True for contact details that need no review.</summary>
     /// <param name="what">The canonical form of a passage.</param>
     public bool Has(string what) => _known.Contains(what) || IsServiceNumber(what) || IsWorkAddress(what);
 
     /// <summary>Only services have numbers that begin with 8.</summary>
-    private static bool IsServiceNumber(string passage) => passage.StartsWith(OfTelephone, StringComparison.Ordinal) && passage[OfTelephone.Length] == '8';
+    private static bool IsServiceNumber(string passage) =>
+        passage.StartsWith(OfTelephone, StringComparison.Ordinal) && passage[OfTelephone.Length] == '8';
 
     private bool IsWorkAddress(string passage)
     {
@@ -38,5 +55,8 @@ internal sealed class KnownContacts(IEnumerable<string> texts, IEnumerable<strin
 
     private static string? Domain(string site) =>
         Uri.TryCreate(site, UriKind.Absolute, out var address) && address.Host is { Length: > 0 } host
-            ? host.StartsWith("www.", StringComparison.OrdinalIgnoreCase) ? host["www.".Length..] : host : null;
+            ? host.StartsWith("www.", StringComparison.OrdinalIgnoreCase)
+                ? host["www.".Length..]
+                : host
+            : null;
 }

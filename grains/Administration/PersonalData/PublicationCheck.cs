@@ -23,15 +23,19 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
     public async Task<ImmutableArray<PublicationFinding>> Find(PublicationTexts texts, CancellationToken cancellation)
     {
         var secret = HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes($"{texts.Publisher}/publication"));
-        var isPublic = texts.Public.SelectMany(text => PersonalDataCheck.Passages(text, isNews: true)).Select(it => it.What).ToHashSet(StringComparer.Ordinal);
-        var found =
-            (from text in texts.Texts.Index()
-             from passage in PersonalDataCheck.Passages(text.Item, isNews: true)
-             where !isPublic.Contains(passage.What)
-             let it = passage.Passage
-             let id = PersonalDataCheck.IdOf(passage.What, secret)
-             where !texts.Confirmed.Contains(id)
-             select (passage.What, Finding: new PublicationFinding(id, it.Kind, text.Index, it.From, it.To))).ToList();
+        var isPublic = texts
+            .Public.SelectMany(text => PersonalDataCheck.Passages(text, isNews: true))
+            .Select(it => it.What)
+            .ToHashSet(StringComparer.Ordinal);
+        var found = (
+            from text in texts.Texts.Index()
+            from passage in PersonalDataCheck.Passages(text.Item, isNews: true)
+            where !isPublic.Contains(passage.What)
+            let it = passage.Passage
+            let id = PersonalDataCheck.IdOf(passage.What, secret)
+            where !texts.Confirmed.Contains(id)
+            select (passage.What, Finding: new PublicationFinding(id, it.Kind, text.Index, it.From, it.To))
+        ).ToList();
         if (found.Any(it => it.Finding.Kind is FindingKind.TelephoneNumber or FindingKind.EmailAddress))
         {
             var known = await Known(texts.Publisher, cancellation);
@@ -43,7 +47,11 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
 
     private async Task<KnownContacts> Known(OrganisationId publisher, CancellationToken cancellation)
     {
-        var centres = await readModel.Query($"SELECT profile FROM centre_row", row => JournalJson.Read<CentreProfile>(row.Text("profile")), cancellation);
+        var centres = await readModel.Query(
+            $"SELECT profile FROM centre_row",
+            row => JournalJson.Read<CentreProfile>(row.Text("profile")),
+            cancellation
+        );
         var updates = await readModel.Query(
             $"""
             SELECT c.title, c.body
@@ -52,11 +60,23 @@ internal sealed class PublicationCheck(IReadModel readModel, IFindingsKey key) :
             JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
             JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
             """,
-            row => $"{row.Text("title")}\n{row.Text("body")}", cancellation);
-        var activities = await GrainFactory.ActivityQueries.List(Caller.Public, new(publisher, null, null, null, null, null), null, Recent, cancellation);
+            row => $"{row.Text("title")}\n{row.Text("body")}",
+            cancellation
+        );
+        var activities = await GrainFactory.ActivityQueries.List(
+            Caller.Public,
+            new(publisher, null, null, null, null, null),
+            null,
+            Recent,
+            cancellation
+        );
         return new(
-            [.. centres.Select(it => $"Telefon {it.Contact?.Telephone}\n{it.Contact?.Email}"), .. updates,
-                .. activities.Select(it => it.Profile.Summary ?? "")],
-            centres.Select(it => it.Site).OfType<string>());
+            [
+                .. centres.Select(it => $"Telefon {it.Contact?.Telephone}\n{it.Contact?.Email}"),
+                .. updates,
+                .. activities.Select(it => it.Profile.Summary ?? ""),
+            ],
+            centres.Select(it => it.Site).OfType<string>()
+        );
     }
 }

@@ -21,13 +21,23 @@ internal sealed class RequestLogDefinition : IAggregateDefinition<RequestLog, Re
 
     public ImmutableArray<Statement> Rows(AppliedEvent<RequestLog, RequestEvent> happened) => [];
 
-    public string Act(string id, RequestEvent change) => change switch
-    {
-        PeopleSearched it => string.Create(CultureInfo.InvariantCulture, $"searched for somebody who asked what is stored about them, and found {it.Found}"),
-        DataShown it => string.Create(CultureInfo.InvariantCulture, $"read everything about somebody with {it.Registrations} registrations"),
-        DataErased it => string.Create(CultureInfo.InvariantCulture, $"erased everything about somebody with {it.Registrations} registrations"),
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, RequestEvent change) =>
+        change switch
+        {
+            PeopleSearched it => string.Create(
+                CultureInfo.InvariantCulture,
+                $"searched for somebody who asked what is stored about them, and found {it.Found}"
+            ),
+            DataShown it => string.Create(
+                CultureInfo.InvariantCulture,
+                $"read everything about somebody with {it.Registrations} registrations"
+            ),
+            DataErased it => string.Create(
+                CultureInfo.InvariantCulture,
+                $"erased everything about somebody with {it.Registrations} registrations"
+            ),
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<RequestLog, RequestEvent> happened) =>
         OrganisationId.TryFrom(happened.Id, out var organisation) ? [organisation] : [];

@@ -9,7 +9,8 @@ namespace NetworkBackend.Requests;
 
 [GrainType("request")]
 internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, StoredPeople people)
-    : EventSourcedGrain<RequestLog, RequestEvent>(journal), IRequestsGrain
+    : EventSourcedGrain<RequestLog, RequestEvent>(journal),
+        IRequestsGrain
 {
     private const int Most = 50;
 
@@ -24,8 +25,11 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         }
 
         SearchedPerson search = new(words, needsFullName: Asked is null);
-        var entries = search.IsEmpty ? []
-            : (await people.Participants(Asked, search, cancellation)).Concat(await people.Colleagues(Asked, search, cancellation));
+        var entries = search.IsEmpty
+            ? []
+            : (await people.Participants(Asked, search, cancellation)).Concat(
+                await people.Colleagues(Asked, search, cancellation)
+            );
         List<FoundPerson> found = [];
         foreach (var group in entries.GroupBy(IdentityOf).OrderBy(it => it.First().Name, StringComparer.CurrentCulture))
         {
@@ -47,13 +51,21 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             return refusal;
         }
 
-        var person = subject.Person is { } id ? (await GrainFactory.Person(id).Get(command.By, cancellation)).Value : null;
+        var person = subject.Person is { } id
+            ? (await GrainFactory.Person(id).Get(command.By, cancellation)).Value
+            : null;
         var registrations = await Registrations(command.By, await Complete(subject, cancellation), cancellation);
         StoredData data = new(
-            person is not null && Asked is { } own ? person with { Authorities = [.. person.Authorities.Where(it => it.Organisation == own)] } : person,
+            person is not null && Asked is { } own
+                ? person with
+                {
+                    Authorities = [.. person.Authorities.Where(it => it.Organisation == own)],
+                }
+                : person,
             registrations,
             person is null ? [] : await people.Keys(person.Id, Asked, cancellation),
-            person is null ? [] : await people.Addresses(person.Id, Asked, cancellation))
+            person is null ? [] : await people.Addresses(person.Id, Asked, cancellation)
+        )
         {
             Unsaved = person is null ? [] : await people.UnsavedTexts(person.Id, Asked, cancellation),
         };
@@ -74,7 +86,9 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         List<RegistrationPlace> left = [];
         foreach (var it in registrations)
         {
-            var erased = await GrainFactory.Activity(it.Activity).EraseEntry(Step(command, it.Id.Value), it.Id, cancellation);
+            var erased = await GrainFactory
+                .Activity(it.Activity)
+                .EraseEntry(Step(command, it.Id.Value), it.Id, cancellation);
             if (!erased.Succeeded)
             {
                 left.Add(it);
@@ -87,7 +101,12 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
             return rest; // nothing was erased, and the audit log must not say so
         }
 
-        var outcome = await Record(command, _ => new DataErased(registrations.Length - left.Count), AppendExtras.None, cancellation);
+        var outcome = await Record(
+            command,
+            _ => new DataErased(registrations.Length - left.Count),
+            AppendExtras.None,
+            cancellation
+        );
         return outcome.Select(_ => rest);
     }
 
@@ -95,8 +114,12 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
         (Asked is { } organisation ? by.MayLead(organisation) : by.IsOperator) ? null : RequestRefusals.NotALeader;
 
     private async Task<Refusal?> RefusedForLeader(Caller by, PersonId? person, CancellationToken cancellation) =>
-        person is { } id && Asked is { } organisation && !by.IsOperator && await people.IsLastLeader(id, organisation, cancellation)
-            ? RequestRefusals.LastLeader : null;
+        person is { } id
+        && Asked is { } organisation
+        && !by.IsOperator
+        && await people.IsLastLeader(id, organisation, cancellation)
+            ? RequestRefusals.LastLeader
+            : null;
 
     /// <summary>True if the person was erased. A colleague whom others know too stays, with their role.</summary>
     private async Task<bool> Erase(Command command, PersonId id, CancellationToken cancellation)
@@ -117,10 +140,15 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
 
     /// <summary>An operator also sees what was not searched for: the registrations that a person made with their account.</summary>
     private async Task<IEnumerable<RegistrationPlace>> Complete(DataSubject subject, CancellationToken cancellation) =>
-        Asked is null && subject.Person is { } person ? subject.Registrations.Union(await people.Registrations(person, cancellation)) : subject.Registrations;
+        Asked is null && subject.Person is { } person
+            ? subject.Registrations.Union(await people.Registrations(person, cancellation))
+            : subject.Registrations;
 
     private async Task<ImmutableArray<StoredRegistration>> Registrations(
-        Caller by, IEnumerable<RegistrationPlace> places, CancellationToken cancellation)
+        Caller by,
+        IEnumerable<RegistrationPlace> places,
+        CancellationToken cancellation
+    )
     {
         List<StoredRegistration> found = [];
         foreach (var it in places)
@@ -139,16 +167,35 @@ internal sealed class RequestsGrain(IJournal<RequestLog, RequestEvent> journal, 
     }
 
     /// <summary>What of somebody the caller may see; null for nothing.</summary>
-    private async Task<FoundPerson?> Visible(Caller by, SearchedPerson search, ImmutableArray<PersonEntry> entries, CancellationToken cancellation)
+    private async Task<FoundPerson?> Visible(
+        Caller by,
+        SearchedPerson search,
+        ImmutableArray<PersonEntry> entries,
+        CancellationToken cancellation
+    )
     {
-        var registrations = (await Registrations(by, entries.Select(it => it.Registration).OfType<RegistrationPlace>(), cancellation))
-            .Where(it => it.Registration.Details is { } details && search.Fits(details.Name, details.Email, details.Phone)).ToArray();
+        var registrations = (
+            await Registrations(by, entries.Select(it => it.Registration).OfType<RegistrationPlace>(), cancellation)
+        )
+            .Where(it =>
+                it.Registration.Details is { } details && search.Fits(details.Name, details.Email, details.Phone)
+            )
+            .ToArray();
         var person = entries.FirstOrDefault(it => it.Registration is null)?.Person is { } id
-            ? (await GrainFactory.Person(id).Get(by, cancellation)).Value : null;
+            ? (await GrainFactory.Person(id).Get(by, cancellation)).Value
+            : null;
         var known = registrations.FirstOrDefault()?.Registration.Details;
-        return (person?.Details?.Name ?? known?.Name) is not { } name ? null
-            : new(name, person?.Details?.Email ?? known?.Email, known?.Phone,
-                new(person?.Id, [.. registrations.Select(it => new RegistrationPlace(it.Activity.Id, it.Registration.Id))]));
+        return (person?.Details?.Name ?? known?.Name) is not { } name
+            ? null
+            : new(
+                name,
+                person?.Details?.Email ?? known?.Email,
+                known?.Phone,
+                new(
+                    person?.Id,
+                    [.. registrations.Select(it => new RegistrationPlace(it.Activity.Id, it.Registration.Id))]
+                )
+            );
     }
 
     /// <summary>

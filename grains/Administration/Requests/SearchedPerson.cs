@@ -57,7 +57,15 @@ internal sealed partial record SearchedPerson
         foreach (var letter in name.NormalizeLeniently(NormalizationForm.FormC).ToLowerInvariant().EnumerateRunes())
         {
             // These are letters of their own in Norwegian, and not an a or an o with something above it.
-            folded.Append(letter.Value switch { 'å' => "å", 'ä' => "æ", 'ö' => "ø", _ => WithoutAccent(letter) });
+            folded.Append(
+                letter.Value switch
+                {
+                    'å' => "å",
+                    'ä' => "æ",
+                    'ö' => "ø",
+                    _ => WithoutAccent(letter),
+                }
+            );
         }
 
         return string.Join(' ', folded.ToString().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
@@ -83,11 +91,16 @@ internal sealed partial record SearchedPerson
     private static string[] WordsOf(string name) =>
         Folded(name).Split((char[])[' ', ',', '.', '-', '(', ')'], StringSplitOptions.RemoveEmptyEntries);
 
-    private static bool IsSame(string? one, string other) => string.Equals(one?.Trim(), other, StringComparison.OrdinalIgnoreCase);
+    private static bool IsSame(string? one, string other) =>
+        string.Equals(one?.Trim(), other, StringComparison.OrdinalIgnoreCase);
 
     private static string WithoutAccent(Rune letter) =>
-        string.Concat(letter.ToString().NormalizeLeniently(NormalizationForm.FormD)
-            .Where(it => CharUnicodeInfo.GetUnicodeCategory(it) != UnicodeCategory.NonSpacingMark));
+        string.Concat(
+            letter
+                .ToString()
+                .NormalizeLeniently(NormalizationForm.FormD)
+                .Where(it => CharUnicodeInfo.GetUnicodeCategory(it) != UnicodeCategory.NonSpacingMark)
+        );
 
     [GeneratedRegex(@"\+?\(?\+?\d[\d\s().\-\u2010-\u2013]*", RegexOptions.CultureInvariant)]
     private static partial Regex Number();

@@ -10,7 +10,13 @@ using NetworkBackend.UnsavedTexts;
 namespace NetworkBackend.Requests;
 
 /// <summary>Somebody in a table: a participant's registration, or a person with an account.</summary>
-internal sealed record PersonEntry(string? Name, string? Email, string? Phone, PersonId? Person, RegistrationPlace? Registration);
+internal sealed record PersonEntry(
+    string? Name,
+    string? Email,
+    string? Phone,
+    PersonId? Person,
+    RegistrationPlace? Registration
+);
 
 /// <summary>Reads the tables that say who people are. What a caller may see is up to the grains of activities and persons.</summary>
 internal sealed class StoredPeople(IReadModel readModel) : ISingleton
@@ -23,31 +29,45 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
         """;
 
     /// <summary>The participants of an organisation's activities, or of all, whom the search fits.</summary>
-    public async Task<List<PersonEntry>> Participants(OrganisationId? of, SearchedPerson search, CancellationToken cancellation)
+    public async Task<List<PersonEntry>> Participants(
+        OrganisationId? of,
+        SearchedPerson search,
+        CancellationToken cancellation
+    )
     {
         List<PersonEntry> found = [];
         (string Activity, string Registration) last = ("", "");
         while (true)
         {
             Conditions where = new();
-            where.Add($"(r.activity, r.registration) > ({where.Value(last.Activity)}, {where.Value(last.Registration)})");
+            where.Add(
+                $"(r.activity, r.registration) > ({where.Value(last.Activity)}, {where.Value(last.Registration)})"
+            );
             if (of is { } organisation)
             {
-                where.Add($"r.activity IN (SELECT activity FROM activity_label WHERE kind = 'any.party' AND value = {where.Value(organisation.Value)})");
+                where.Add(
+                    $"r.activity IN (SELECT activity FROM activity_label WHERE kind = 'any.party' AND value = {where.Value(organisation.Value)})"
+                );
             }
 
             var page = await readModel.Query(
-                where.Of($"""
+                where.Of(
+                    $"""
                     SELECT r.registration AS registration, r.activity AS activity, COALESCE(r.name, p.name) AS name, COALESCE(r.email, p.email) AS email,
                       r.phone AS phone, p.id AS person
                     FROM registrant r LEFT JOIN person p ON p.id = r.person
                     WHERE {where} ORDER BY r.activity, r.registration LIMIT {where.Value((long)Page)}
-                    """),
+                    """
+                ),
                 row => new PersonEntry(
-                    row.TextOrNull("name"), row.TextOrNull("email"), row.TextOrNull("phone"),
+                    row.TextOrNull("name"),
+                    row.TextOrNull("email"),
+                    row.TextOrNull("phone"),
                     row.IdOrNull<PersonId>("person"),
-                    new(new(row.Text("activity")), new(row.Text("registration")))),
-                cancellation);
+                    new(new(row.Text("activity")), new(row.Text("registration")))
+                ),
+                cancellation
+            );
             found.AddRange(page.Where(it => search.Fits(it.Name, it.Email, it.Phone)));
             if (page.Length < Page)
             {
@@ -59,61 +79,119 @@ internal sealed class StoredPeople(IReadModel readModel) : ISingleton
     }
 
     /// <summary>The colleagues of an organisation, also former ones whom it registered, or everybody with an account.</summary>
-    public async Task<IEnumerable<PersonEntry>> Colleagues(OrganisationId? of, SearchedPerson search, CancellationToken cancellation)
+    public async Task<IEnumerable<PersonEntry>> Colleagues(
+        OrganisationId? of,
+        SearchedPerson search,
+        CancellationToken cancellation
+    )
     {
         Conditions where = new();
         where.Add("p.name IS NOT NULL");
         var own = of is { } organisation ? where.Value(organisation.Value) : null;
-        where.Add(own is null ? null : $"""
-            (p.id IN (SELECT person FROM authority_row WHERE organisation = {own})
-              OR EXISTS (SELECT 1 FROM journal j WHERE j.stream = 'person/p:' || p.id AND j.version = 1 AND j.organisation = {own}))
-            """);
+        where.Add(
+            own is null
+                ? null
+                : $"""
+                (p.id IN (SELECT person FROM authority_row WHERE organisation = {own})
+                  OR EXISTS (SELECT 1 FROM journal j WHERE j.stream = 'person/p:' || p.id AND j.version = 1 AND j.organisation = {own}))
+                """
+        );
         var people = await readModel.Query(
-            where.Of($"""
+            where.Of(
+                $"""
                 SELECT p.id AS id, p.name AS name, p.email AS email, a.address AS address
-                FROM person p LEFT JOIN {StaffAddresses} a ON a.person = p.id{(own is null ? "" : $" AND a.organisation = {own}")} WHERE {where}
-                """),
-            row => (Id: new PersonId(row.Text("id")), Name: row.Text("name"), Email: row.TextOrNull("email"), Address: row.TextOrNull("address")),
-            cancellation);
-        return people.Where(it => search.Fits(it.Name, it.Email, null) || search.Fits(null, it.Address, null))
-            .DistinctBy(it => it.Id).Select(it => new PersonEntry(it.Name, it.Email ?? it.Address, null, it.Id, null));
+                FROM person p LEFT JOIN {StaffAddresses} a ON a.person = p.id{(
+                    own is null ? "" : $" AND a.organisation = {own}"
+                )} WHERE {where}
+                """
+            ),
+            row =>
+                (
+                    Id: new PersonId(row.Text("id")),
+                    Name: row.Text("name"),
+                    Email: row.TextOrNull("email"),
+                    Address: row.TextOrNull("address")
+                ),
+            cancellation
+        );
+        return people
+            .Where(it => search.Fits(it.Name, it.Email, null) || search.Fits(null, it.Address, null))
+            .DistinctBy(it => it.Id)
+            .Select(it => new PersonEntry(it.Name, it.Email ?? it.Address, null, it.Id, null));
     }
 
     /// <summary>The addresses for notifications and for signing in, of one organisation or of all.</summary>
-    public Task<ImmutableArray<NotificationAddress>> Addresses(PersonId person, OrganisationId? of, CancellationToken cancellation) => readModel.Query(
-        new Statement(
-            $"""
-            SELECT organisation, address, signs_in FROM {StaffAddresses} a
-            WHERE person = @p0 AND organisation = COALESCE(@p1, organisation) ORDER BY organisation, signs_in, address
-            """,
-            [person.Value, of?.Value]),
-        row => new NotificationAddress(new(row.Text("organisation")), row.Text("address")) { IsForSignIn = row.Bool("signs_in") },
-        cancellation);
+    public Task<ImmutableArray<NotificationAddress>> Addresses(
+        PersonId person,
+        OrganisationId? of,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            new Statement(
+                $"""
+                SELECT organisation, address, signs_in FROM {StaffAddresses} a
+                WHERE person = @p0 AND organisation = COALESCE(@p1, organisation) ORDER BY organisation, signs_in, address
+                """,
+                [person.Value, of?.Value]
+            ),
+            row => new NotificationAddress(new(row.Text("organisation")), row.Text("address"))
+            {
+                IsForSignIn = row.Bool("signs_in"),
+            },
+            cancellation
+        );
 
     /// <summary>What a person typed at the desk and has not saved, at one organisation or at all.</summary>
-    public Task<ImmutableArray<UnsavedText>> UnsavedTexts(PersonId person, OrganisationId? of, CancellationToken cancellation) =>
-        UnsavedTextGrain.Of(readModel, person, of, cancellation);
+    public Task<ImmutableArray<UnsavedText>> UnsavedTexts(
+        PersonId person,
+        OrganisationId? of,
+        CancellationToken cancellation
+    ) => UnsavedTextGrain.Of(readModel, person, of, cancellation);
 
     /// <summary>The keys and sessions of a person, of one organisation or of all.</summary>
-    public async Task<ImmutableArray<KeyView>> Keys(PersonId person, OrganisationId? of, CancellationToken cancellation) =>
-        [.. (await KeyQueries.Of(readModel, person, cancellation)).Where(it => of is null || it.Request.Organisation == of)];
+    public async Task<ImmutableArray<KeyView>> Keys(
+        PersonId person,
+        OrganisationId? of,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. (await KeyQueries.Of(readModel, person, cancellation)).Where(it =>
+                of is null || it.Request.Organisation == of
+            ),
+        ];
 
     /// <summary>All registrations that a person made with their account.</summary>
     public async Task<IEnumerable<RegistrationPlace>> Registrations(PersonId person, CancellationToken cancellation) =>
-        (await Registrants.Of(readModel, person, cancellation)).Select(it => new RegistrationPlace(it.Activity, it.Registration));
+        (await Registrants.Of(readModel, person, cancellation)).Select(it => new RegistrationPlace(
+            it.Activity,
+            it.Registration
+        ));
 
     /// <summary>True if the organisation registered the person, nobody else has given them a role, and they have no operator key.</summary>
-    public async Task<bool> IsOnlyOf(PersonId person, OrganisationId organisation, CancellationToken cancellation) => !(await readModel.Query(
-        $"""
-        SELECT 1 AS one FROM journal j WHERE j.stream = {$"person/p:{person}"} AND j.version = 1 AND j.organisation = {organisation.Value}
-          AND NOT EXISTS (SELECT 1 FROM authority_row a WHERE a.person = {person.Value} AND a.organisation <> {organisation.Value})
-          AND NOT EXISTS (SELECT 1 FROM key_row k WHERE k.person = {person.Value} AND k.organisation IS NULL AND k.revoked IS NULL)
-        """,
-        row => row.Long("one"), cancellation)).IsEmpty;
+    public async Task<bool> IsOnlyOf(PersonId person, OrganisationId organisation, CancellationToken cancellation) =>
+        !(
+            await readModel.Query(
+                $"""
+                SELECT 1 AS one FROM journal j WHERE j.stream = {$"person/p:{person}"} AND j.version = 1 AND j.organisation = {organisation.Value}
+                  AND NOT EXISTS (SELECT 1 FROM authority_row a WHERE a.person = {person.Value} AND a.organisation <> {organisation.Value})
+                  AND NOT EXISTS (SELECT 1 FROM key_row k WHERE k.person = {person.Value} AND k.organisation IS NULL AND k.revoked IS NULL)
+                """,
+                row => row.Long("one"),
+                cancellation
+            )
+        ).IsEmpty;
 
     /// <summary>True if the person is the organisation's only leader.</summary>
-    public async Task<bool> IsLastLeader(PersonId person, OrganisationId organisation, CancellationToken cancellation) =>
+    public async Task<bool> IsLastLeader(
+        PersonId person,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) =>
         await readModel.Query(
             $"SELECT person FROM authority_row WHERE organisation = {organisation.Value} AND role = {RoleName.Of(Role.Leader)} LIMIT 2",
-            row => row.Text("person"), cancellation) is [var only] && only == person.Value;
+            row => row.Text("person"),
+            cancellation
+        )
+            is [var only]
+        && only == person.Value;
 }

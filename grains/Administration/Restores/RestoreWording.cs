@@ -12,23 +12,24 @@ internal static class RestoreWording
         $"{say["Tapt", "Lost"]}: {MailDates.Time(period.From, say)} – {MailDates.Time(period.Until, say)}";
 
     /// <summary>The name of a <see cref="FieldText.Field"/>.</summary>
-    public static string Field(string field, Phrases say) => field.Split(',') switch
-    {
-        [FieldText.Title, var language] => say["tittel", "title"] + Unless("nb", language),
-        [FieldText.Body, var language] => say["tekst", "text"] + Unless("nb", language),
-        [FieldText.Reason, var date] => $"{say["grunn", "reason"]} ({date})",
-        [FieldText.Erased] => say["det dere rettet", "det de retta", "what you corrected"],
-        ["price"] => say["pris", "price"],
-        ["place.venue"] => say["hus eller rom", "building or room"],
-        ["place.address"] => say["adresse", "address"],
-        ["firstTime" or "firstVisit"] => say["første besøk", "first visit"],
-        ["purpose"] => say["formål", "purpose"],
-        ["contact" or "recoveryContacts"] => say["kontakt", "contact"],
-        ["summary"] => say["omtale", "summary"],
-        ["site"] => say["nettside", "website"],
-        ["entries"] => say["alle ord", "all words"],
-        _ => field,
-    };
+    public static string Field(string field, Phrases say) =>
+        field.Split(',') switch
+        {
+            [FieldText.Title, var language] => say["tittel", "title"] + Unless("nb", language),
+            [FieldText.Body, var language] => say["tekst", "text"] + Unless("nb", language),
+            [FieldText.Reason, var date] => $"{say["grunn", "reason"]} ({date})",
+            [FieldText.Erased] => say["det dere rettet", "det de retta", "what you corrected"],
+            ["price"] => say["pris", "price"],
+            ["place.venue"] => say["hus eller rom", "building or room"],
+            ["place.address"] => say["adresse", "address"],
+            ["firstTime" or "firstVisit"] => say["første besøk", "first visit"],
+            ["purpose"] => say["formål", "purpose"],
+            ["contact" or "recoveryContacts"] => say["kontakt", "contact"],
+            ["summary"] => say["omtale", "summary"],
+            ["site"] => say["nettside", "website"],
+            ["entries"] => say["alle ord", "all words"],
+            _ => field,
+        };
 
     private static string Unless(string usual, string language) => language == usual ? "" : $" ({language})";
 }

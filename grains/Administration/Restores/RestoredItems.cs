@@ -17,7 +17,12 @@ namespace NetworkBackend.Restores;
 /// <param name="Owner">Its organisation.</param>
 /// <param name="Page">Its address within an organisation's desk.</param>
 /// <param name="HasEnded">True if nobody needs its texts any more.</param>
-internal sealed record RestoredItem(string Title, OrganisationId? Owner = null, string? Page = null, bool HasEnded = false);
+internal sealed record RestoredItem(
+    string Title,
+    OrganisationId? Owner = null,
+    string? Page = null,
+    bool HasEnded = false
+);
 
 /// <summary>Looks up names for the ids in <c>erased.log</c>. They are never stored, so an erasure reaches them.</summary>
 internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) : ISingleton
@@ -40,7 +45,10 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             "centre" => new(await NameOf(new(id), cancellation) ?? id, new(id), "senteret"),
             "member" => new(await NameOf(new(id), cancellation) ?? id, new(id), "organisasjonen"),
             "network" => new(await NetworkName(id, cancellation), Page: $"nettverk/{id}"),
-            "membership" when id.Split('/') is [var network, var member] => new(await NetworkName(network, cancellation), new(member)),
+            "membership" when id.Split('/') is [var network, var member] => new(
+                await NetworkName(network, cancellation),
+                new(member)
+            ),
             "hours" => new(say["Åpningstider", "Opningstider", "Opening hours"], new(id), "apningstider"),
             "help-words" => new(say["Hjelpeord", "Help words"], Page: "hjelpeord"),
             _ => null,
@@ -48,18 +56,29 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
     }
 
     /// <summary>What a step is about within its item; null if that means nothing to people. Participants are never named.</summary>
-    public async Task<string?> SubjectOf(Removal step, Phrases say, CancellationToken cancellation) => step.Kind switch
-    {
-        "role-removed" or "consent-ended" or "invitation-ended" or "organiser-left" or "partner-removed" or "party-left"
-            or "party-taken-off" or "lead-handed-over" or "signature-withdrawn" or "succeeded-by" or "mention-declined" =>
-            await NameOf(new(step.Parts[0]), cancellation),
-        "network-removed" or "removed-by-network" => await NetworkName(step.Subject, cancellation),
-        "days-closed" or "day-cancelled" or "closing-applies" =>
-            string.Join(" – ", step.Parts.Distinct().Select(it => Day(it, say))),
-        "delayed" => MailDates.Time(step.TimeAt(0), say),
-        "words-removed" => RestoreWording.Field(step.Subject, say),
-        _ => null,
-    };
+    public async Task<string?> SubjectOf(Removal step, Phrases say, CancellationToken cancellation) =>
+        step.Kind switch
+        {
+            "role-removed"
+            or "consent-ended"
+            or "invitation-ended"
+            or "organiser-left"
+            or "partner-removed"
+            or "party-left"
+            or "party-taken-off"
+            or "lead-handed-over"
+            or "signature-withdrawn"
+            or "succeeded-by"
+            or "mention-declined" => await NameOf(new(step.Parts[0]), cancellation),
+            "network-removed" or "removed-by-network" => await NetworkName(step.Subject, cancellation),
+            "days-closed" or "day-cancelled" or "closing-applies" => string.Join(
+                " – ",
+                step.Parts.Distinct().Select(it => Day(it, say))
+            ),
+            "delayed" => MailDates.Time(step.TimeAt(0), say),
+            "words-removed" => RestoreWording.Field(step.Subject, say),
+            _ => null,
+        };
 
     public async Task<string?> NameOf(OrganisationId? organisation, CancellationToken cancellation)
     {
@@ -85,7 +104,8 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             return null;
         }
 
-        var title = update.Content.Texts.Select(it => it.Title).FirstOrDefault(it => it.Length > 0) ?? ErasedTexts.Untitled;
+        var title = update.Content.Texts.Select(it => it.Title).FirstOrDefault(it => it.Length > 0)
+            ?? ErasedTexts.Untitled;
         return new(title, update.Owner, $"saker/{id}", HasEnded: update.State == UpdateState.Withdrawn);
     }
 
@@ -142,7 +162,9 @@ internal sealed class RestoredItems(IGrainFactory grains, IReadModel readModel) 
             SELECT k.organisation AS organisation, p.name AS name FROM key_row k LEFT JOIN person p ON p.id = k.person
             WHERE k.id = {id}
             """,
-            row => (row.TextOrNull("organisation"), row.TextOrNull("name")), cancellation);
+            row => (row.TextOrNull("organisation"), row.TextOrNull("name")),
+            cancellation
+        );
         var (organisation, person) = holders.FirstOrDefault();
         var title = person is null ? label : $"{person}: {label}";
         return new(title.Length > 0 ? title : id, organisation is null ? null : new(organisation));

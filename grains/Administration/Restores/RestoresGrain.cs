@@ -13,10 +13,19 @@ namespace NetworkBackend.Restores;
 
 [GrainType("restores"), StatelessWorker, Reentrant]
 internal sealed class RestoresGrain(
-    IReadModel readModel, IEventStore store, LastRestore restore, RestoredItems items, TimeProvider clock) : Grain, IRestoresGrain
+    IReadModel readModel,
+    IEventStore store,
+    LastRestore restore,
+    RestoredItems items,
+    TimeProvider clock
+) : Grain, IRestoresGrain
 {
     public async Task<ImmutableArray<RestoreNote>> Notes(
-        Caller by, OrganisationId organisation, string language, CancellationToken cancellation)
+        Caller by,
+        OrganisationId organisation,
+        string language,
+        CancellationToken cancellation
+    )
     {
         if (restore.Lost is not { } lost || !by.MayReadFor(organisation))
         {
@@ -26,23 +35,32 @@ internal sealed class RestoresGrain(
         var shared = await SharedOwner(organisation, cancellation);
         var rows = await readModel.Query(
             $"SELECT type, stream, detail FROM restore_task WHERE organisation IN ({organisation.Value}, {shared}) ORDER BY stream, detail",
-            row => (Type: row.Text("type"), Stream: row.Text("stream"), Detail: row.Text("detail")), cancellation);
+            row => (Type: row.Text("type"), Stream: row.Text("stream"), Detail: row.Text("detail")),
+            cancellation
+        );
         Phrases say = new(language);
         List<RestoreNote?> notes = [];
         foreach (var (type, stream, detail) in rows)
         {
-            notes.Add(type switch
-            {
-                RestoreTaskTypes.Check => new(type, RestoreWording.Lost(lost, say), RestoreTaskTypes.Page),
-                RestoreTaskTypes.Texts => await EmptiedField(by, stream, detail, say, cancellation),
-                _ => await Participant(by, new(GrainAccess.IdOfStream(stream)), new(detail), cancellation),
-            });
+            notes.Add(
+                type switch
+                {
+                    RestoreTaskTypes.Check => new(type, RestoreWording.Lost(lost, say), RestoreTaskTypes.Page),
+                    RestoreTaskTypes.Texts => await EmptiedField(by, stream, detail, say, cancellation),
+                    _ => await Participant(by, new(GrainAccess.IdOfStream(stream)), new(detail), cancellation),
+                }
+            );
         }
 
         return [.. notes.OfType<RestoreNote>()];
     }
 
-    public async Task<Refusal?> Answer(Caller by, OrganisationId organisation, string type, CancellationToken cancellation)
+    public async Task<Refusal?> Answer(
+        Caller by,
+        OrganisationId organisation,
+        string type,
+        CancellationToken cancellation
+    )
     {
         if (!by.MayEditFor(organisation))
         {
@@ -50,7 +68,9 @@ internal sealed class RestoresGrain(
         }
 
         var shared = await SharedOwner(organisation, cancellation);
-        var done = Statement.Of($"DELETE FROM restore_task WHERE type = {type} AND organisation IN ({organisation.Value}, {shared})");
+        var done = Statement.Of(
+            $"DELETE FROM restore_task WHERE type = {type} AND organisation IN ({organisation.Value}, {shared})"
+        );
         await store.Write([done], clock.Now(), cancellation);
         return null;
     }
@@ -71,7 +91,14 @@ internal sealed class RestoresGrain(
             var subject = await items.SubjectOf(removal, say, cancellation);
             var details = new[] { owner, subject }.OfType<string>().Except([item.Title]);
             var page = item is { Owner: not null, Page: not null } ? $"{item.Owner}/{item.Page}" : null;
-            steps.Add(new(StepWording.Of(stream.Split('/')[0], removal.Kind, say), item.Title, string.Join(" · ", details), page));
+            steps.Add(
+                new(
+                    StepWording.Of(stream.Split('/')[0], removal.Kind, say),
+                    item.Title,
+                    string.Join(" · ", details),
+                    page
+                )
+            );
         }
 
         return [.. steps];
@@ -84,14 +111,27 @@ internal sealed class RestoresGrain(
         return await GrainFactory.MayEditForAll(editor, cancellation) ? "" : organisation.Value;
     }
 
-    private async Task<RestoreNote?> Participant(Caller by, ActivityId id, RegistrationId registration, CancellationToken cancellation)
+    private async Task<RestoreNote?> Participant(
+        Caller by,
+        ActivityId id,
+        RegistrationId registration,
+        CancellationToken cancellation
+    )
     {
         var activity = (await GrainFactory.Activity(id).Get(by, cancellation)).Value;
-        return activity is null ? null : new(RestoreTaskTypes.Contacts, activity.Profile.Title, $"aktiviteter/{id}/folk", registration, id);
+        return activity is null
+            ? null
+            : new(RestoreTaskTypes.Contacts, activity.Profile.Title, $"aktiviteter/{id}/folk", registration, id);
     }
 
     /// <summary>Null if the item has ended or is gone, so that nobody needs the text.</summary>
-    private async Task<RestoreNote?> EmptiedField(Caller by, string stream, string field, Phrases say, CancellationToken cancellation) =>
+    private async Task<RestoreNote?> EmptiedField(
+        Caller by,
+        string stream,
+        string field,
+        Phrases say,
+        CancellationToken cancellation
+    ) =>
         await items.Find(by, stream, say, cancellation) is { HasEnded: false, Page: { } page } item
             ? new(RestoreTaskTypes.Texts, $"{item.Title}: {RestoreWording.Field(field, say)}", page)
             : null;

@@ -13,12 +13,18 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Versions;
 
 [GrainType("version-queries"), StatelessWorker, Reentrant]
-internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IEnumerable<IConcept> concepts) : Grain, IVersionQueries
+internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IEnumerable<IConcept> concepts)
+    : Grain,
+        IVersionQueries
 {
     private static readonly string[] updateTexts = ["update.drafted", "update.edited", "update.revised"];
 
-    public Task<ImmutableArray<DifferencePart>> Merge(string before, string mine, string theirs, CancellationToken cancellation) =>
-        Task.FromResult(SectionHistory.PartsOf(Shared.Texts.Merge.Of(before, mine, theirs).BySentences()));
+    public Task<ImmutableArray<DifferencePart>> Merge(
+        string before,
+        string mine,
+        string theirs,
+        CancellationToken cancellation
+    ) => Task.FromResult(SectionHistory.PartsOf(Shared.Texts.Merge.Of(before, mine, theirs).BySentences()));
 
     public Task<ImmutableArray<DifferenceRun>> Compare(string before, string after, CancellationToken cancellation) =>
         Task.FromResult(Difference.Runs(before, after));
@@ -31,61 +37,119 @@ internal sealed class VersionQueries(IReadModel readModel, IEventStore store, IE
         }
 
         var written = concepts.Single(it => it.Name == concept);
-        var last = TextHistory.Events("at, person, organisation", written.StreamOf(id), [.. written.Writing], long.MaxValue, 1);
+        var last = TextHistory.Events(
+            "at, person, organisation",
+            written.StreamOf(id),
+            [.. written.Writing],
+            long.MaxValue,
+            1
+        );
         return (await readModel.Query(last, Rows.Author, cancellation)).SingleOrDefault();
     }
 
     public async Task<Outcome<ImmutableArray<ActivityVersion>>> OfActivity(
-        Caller by, ActivityId activity, long before, int limit, CancellationToken cancellation)
+        Caller by,
+        ActivityId activity,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var standing = await GrainFactory.Activity(activity).Standing(by, cancellation);
-        return (standing.Refusal ?? standing.Value!.NotArranging) is { } refusal ? refusal
+        return (standing.Refusal ?? standing.Value!.NotArranging) is { } refusal
+            ? refusal
             : await Written(
-                $"activity/a:{activity}", ["activity.proposed", "activity.changed"], before, limit,
+                $"activity/a:{activity}",
+                ["activity.proposed", "activity.changed"],
+                before,
+                limit,
                 (number, author, type, payload) =>
                 {
-                    var facts = EventJson<ActivityEvent>.Read(type, payload) is ActivityChanged changed ? changed.Facts
+                    var facts = EventJson<ActivityEvent>.Read(type, payload) is ActivityChanged changed
+                        ? changed.Facts
                         : JournalJson.Read<ActivityProposed>(payload).Facts;
                     return new ActivityVersion(number, author, facts.Profile, facts.Times.Starts, facts.Programme);
                 },
-                cancellation);
+                cancellation
+            );
     }
 
     public async Task<Outcome<ImmutableArray<CentreVersion>>> OfCentre(
-        Caller by, OrganisationId centre, long before, int limit, CancellationToken cancellation) =>
-        !by.MayEditFor(centre) ? CentreRefusals.NotAnEditor
+        Caller by,
+        OrganisationId centre,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        !by.MayEditFor(centre)
+            ? CentreRefusals.NotAnEditor
             : await Written(
-                $"centre/o:{centre}", ["centre.created", "centre.changed"], before, limit,
+                $"centre/o:{centre}",
+                ["centre.created", "centre.changed"],
+                before,
+                limit,
                 (number, author, type, payload) =>
                 {
-                    var profile = EventJson<CentreEvent>.Read(type, payload) is CentreChanged changed ? changed.Profile
+                    var profile = EventJson<CentreEvent>.Read(type, payload) is CentreChanged changed
+                        ? changed.Profile
                         : JournalJson.Read<CentreCreated>(payload).Profile;
                     return new CentreVersion(number, author, string.IsNullOrEmpty(profile?.Name) ? null : profile);
                 },
-                cancellation);
+                cancellation
+            );
 
     public async Task<Outcome<ImmutableArray<TextVersion>>> OfDraft(
-        Caller by, UpdateId update, long before, int limit, CancellationToken cancellation)
+        Caller by,
+        UpdateId update,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var found = await GrainFactory.Update(update).Get(by, cancellation);
         return !found.Succeeded ? found.Refusal
             : !by.MayEditFor(found.Value.Owner) ? UpdateRefusals.NotFound
             : await new TextHistory(readModel, store).Before(
-                $"update/u:{update}", updateTexts,
-                (type, payload) => EventJson<UpdateEvent>.Read(type, payload) switch
-                {
-                    UpdateDrafted it => it.Said.Texts,
-                    UpdateEdited it => it.Said.Texts,
-                    UpdateRevised it => it.Said.Texts,
-                    _ => [],
-                },
-                before, limit, cancellation);
+                $"update/u:{update}",
+                updateTexts,
+                (type, payload) =>
+                    EventJson<UpdateEvent>.Read(type, payload) switch
+                    {
+                        UpdateDrafted it => it.Said.Texts,
+                        UpdateEdited it => it.Said.Texts,
+                        UpdateRevised it => it.Said.Texts,
+                        _ => [],
+                    },
+                before,
+                limit,
+                cancellation
+            );
     }
 
     /// <summary>Reads the versions in a stream, newest first, with the texts that stand beside their events.</summary>
     private Task<ImmutableArray<TVersion>> Written<TVersion>(
-        string stream, string[] types, long before, int limit, Func<long, Authorship, string, string, TVersion> read, CancellationToken cancellation) =>
+        string stream,
+        string[] types,
+        long before,
+        int limit,
+        Func<long, Authorship, string, string, TVersion> read,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
-            TextHistory.Events($"type, version, payload, {EventTexts.Of("journal")} AS texts, at, person, organisation", stream, types, before, limit),
-            row => read(row.Long("version"), row.Author(), row.Text("type"), EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts"))), cancellation);
+            TextHistory.Events(
+                $"type, version, payload, {EventTexts.Of("journal")} AS texts, at, person, organisation",
+                stream,
+                types,
+                before,
+                limit
+            ),
+            row =>
+                read(
+                    row.Long("version"),
+                    row.Author(),
+                    row.Text("type"),
+                    EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts"))
+                ),
+            cancellation
+        );
 }

@@ -34,51 +34,58 @@ internal sealed class AllowedActions(Consultation text, Caller by, DateTimeOffse
     public bool CanConfirm(PlacedFinding finding) =>
         !Response.Confirmed.Contains(finding.Finding.Id) && Response.CannotConfirm(by, finding, CannotWork) is null;
 
-    private bool Allows(ConsultationAction action, bool coordinates) => action switch
-    {
-        ConsultationAction.ChangeDetails => text.TakesChangesFrom(by, coordinates),
-        ConsultationAction.ChangePlan => CanChangePlan(),
-        ConsultationAction.BeginResponse => CanBegin(coordinates),
-        ConsultationAction.Close => HasEffect(text.Close(by)),
+    private bool Allows(ConsultationAction action, bool coordinates) =>
+        action switch
+        {
+            ConsultationAction.ChangeDetails => text.TakesChangesFrom(by, coordinates),
+            ConsultationAction.ChangePlan => CanChangePlan(),
+            ConsultationAction.BeginResponse => CanBegin(coordinates),
+            ConsultationAction.Close => HasEffect(text.Close(by)),
 
-        // An operator has no organisation, and can act for any.
-        ConsultationAction.Decline => HasEffect(text.Decline(by, by.Organisation ?? default)),
-        ConsultationAction.Reconsider => text.Declined.Any(it => HasEffect(text.Reconsider(by, it))),
-        _ => false,
-    };
+            // An operator has no organisation, and can act for any.
+            ConsultationAction.Decline => HasEffect(text.Decline(by, by.Organisation ?? default)),
+            ConsultationAction.Reconsider => text.Declined.Any(it => HasEffect(text.Reconsider(by, it))),
+            _ => false,
+        };
 
-    private bool Allows(ResponseAction action) => action switch
-    {
-        ResponseAction.WriteSection => WritableSections().Any(),
-        ResponseAction.AddSection => Response.CannotWrite(by, section: null, CannotWork) is null,
-        ResponseAction.ArrangeSections => Response.CannotArrange(by, CannotWork) is null,
-        ResponseAction.Discuss => CanDiscuss(text.Plan),
-        ResponseAction.DecideAmendment =>
-            Response.OpenAmendments.DistinctBy(it => it.Section).Any(CanDecide),
-        ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty && CanDiscuss(Planning.Unlimited),
-        ResponseAction.ConfirmFinding => Response.Shown(by).Any(CanConfirm),
-        ResponseAction.Freeze => HasEffect(Response.Freeze(by, CannotWork)),
-        ResponseAction.BeginSigning => CanAsk(),
-        ResponseAction.GiveVerdict =>
-            Response.CannotJudge(by, by.Organisation ?? Response.Lead, text.Plan, CannotWork, now) is null,
+    private bool Allows(ResponseAction action) =>
+        action switch
+        {
+            ResponseAction.WriteSection => WritableSections().Any(),
+            ResponseAction.AddSection => Response.CannotWrite(by, section: null, CannotWork) is null,
+            ResponseAction.ArrangeSections => Response.CannotArrange(by, CannotWork) is null,
+            ResponseAction.Discuss => CanDiscuss(text.Plan),
+            ResponseAction.DecideAmendment => Response.OpenAmendments.DistinctBy(it => it.Section).Any(CanDecide),
+            ResponseAction.RenewAmendment => !Response.OpenAmendments.IsEmpty && CanDiscuss(Planning.Unlimited),
+            ResponseAction.ConfirmFinding => Response.Shown(by).Any(CanConfirm),
+            ResponseAction.Freeze => HasEffect(Response.Freeze(by, CannotWork)),
+            ResponseAction.BeginSigning => CanAsk(),
+            ResponseAction.GiveVerdict => Response.CannotJudge(
+                by,
+                by.Organisation ?? Response.Lead,
+                text.Plan,
+                CannotWork,
+                now
+            )
+                is null,
 
-        // These two would reveal whether hidden verdicts reach the quorum.
-        ResponseAction.EndSigning => Response.ShowsVerdicts && HasEffect(Response.EndSigning(by, CannotWork, now)),
-        ResponseAction.Submit => Response.ShowsVerdicts && text.CannotSubmit(by, now) is null,
+            // These two would reveal whether hidden verdicts reach the quorum.
+            ResponseAction.EndSigning => Response.ShowsVerdicts && HasEffect(Response.EndSigning(by, CannotWork, now)),
+            ResponseAction.Submit => Response.ShowsVerdicts && text.CannotSubmit(by, now) is null,
 
-        ResponseAction.ConfirmSending =>
-            Response.FinalFile is { Facts.IsUnsent: true } && text.ConfirmSending(by, sentFile: null, now).Refusal is null,
-        ResponseAction.Reopen when Response.FixedFile is not null => HasEffect(Response.DiscardFile(by, now)),
-        ResponseAction.Reopen => HasEffect(text.Reopen(by, AnyReason, AnyReason, now)),
-        ResponseAction.Abandon => HasEffect(Response.Abandon(by, AnyReason, AnyReason)),
-        ResponseAction.ChangeSubmission => Response.CannotChangeSubmission(by) is null,
-        ResponseAction.AddParty => Response.AddParty(by, Response.Lead, text.Plan, CannotWork, now).Refusal is null,
-        ResponseAction.HandOver => Response.Centres.Length > 1 && Response.CannotChangeParties(by) is null,
-        ResponseAction.ChooseSpeakers => Response.ChooseSpeakers(by, []).Refusal is null,
-        ResponseAction.Leave => by.Organisation is { } party && Response.CannotLeave(by, party) is null,
-        ResponseAction.Redact => Response.CannotRedact(by) is null,
-        _ => false,
-    };
+            ResponseAction.ConfirmSending => Response.FinalFile is { Facts.IsUnsent: true }
+                && text.ConfirmSending(by, sentFile: null, now).Refusal is null,
+            ResponseAction.Reopen when Response.FixedFile is not null => HasEffect(Response.DiscardFile(by, now)),
+            ResponseAction.Reopen => HasEffect(text.Reopen(by, AnyReason, AnyReason, now)),
+            ResponseAction.Abandon => HasEffect(Response.Abandon(by, AnyReason, AnyReason)),
+            ResponseAction.ChangeSubmission => Response.CannotChangeSubmission(by) is null,
+            ResponseAction.AddParty => Response.AddParty(by, Response.Lead, text.Plan, CannotWork, now).Refusal is null,
+            ResponseAction.HandOver => Response.Centres.Length > 1 && Response.CannotChangeParties(by) is null,
+            ResponseAction.ChooseSpeakers => Response.ChooseSpeakers(by, []).Refusal is null,
+            ResponseAction.Leave => by.Organisation is { } party && Response.CannotLeave(by, party) is null,
+            ResponseAction.Redact => Response.CannotRedact(by) is null,
+            _ => false,
+        };
 
     private bool CanDiscuss(ConsultationPlan plan) => Response.CannotDiscuss(by, plan, CannotWork, now) is null;
 

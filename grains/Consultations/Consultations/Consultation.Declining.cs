@@ -22,7 +22,8 @@ internal sealed partial record Consultation
         : Declined.Contains(centre) ? new ConsultationReconsidered(centre)
         : Decision.AlreadySo;
 
-    private Refusal? ForCentre(Caller by, OrganisationId centre) => State == ConsultationState.Unknown ? ConsultationRefusals.NotFound
+    private Refusal? ForCentre(Caller by, OrganisationId centre) =>
+        State == ConsultationState.Unknown ? ConsultationRefusals.NotFound
         : by.MayEditFor(centre) ? null
         : by.Organisation == centre ? CommonRefusals.NotAnEditor
         : ConsultationRefusals.NotYourCentre;

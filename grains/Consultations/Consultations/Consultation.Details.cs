@@ -14,7 +14,11 @@ internal sealed partial record Consultation
     private ConsultationDetails Details => new(Profile, Deadline, Rule);
 
     public Decision<ConsultationEvent> Discover(
-        Caller by, NewConsultation request, ConsultationContext context, DateTimeOffset now)
+        Caller by,
+        NewConsultation request,
+        ConsultationContext context,
+        DateTimeOffset now
+    )
     {
         if (State != ConsultationState.Unknown)
         {
@@ -38,7 +42,12 @@ internal sealed partial record Consultation
         }
 
         return new ConsultationDiscovered(
-            request.Owner, details.Profile, details.Deadline, details.Rule, LeftToOperator: details.ReadyBy <= now);
+            request.Owner,
+            details.Profile,
+            details.Deadline,
+            details.Rule,
+            LeftToOperator: details.ReadyBy <= now
+        );
     }
 
     /// <param name="by">The caller.</param>
@@ -47,8 +56,12 @@ internal sealed partial record Consultation
     /// <param name="now">The current time.</param>
     /// <param name="coordinates">True if the caller edits for a centre that coordinates the national network.</param>
     public Decision<ConsultationEvent> Change(
-        Caller by, long? basedOn, ConsultationChange change, DateTimeOffset now, bool coordinates = false) =>
-        ChangeDetails(by, basedOn, change, now, coordinates).Then(events => With(events).ResumeIfLater(Plan, now));
+        Caller by,
+        long? basedOn,
+        ConsultationChange change,
+        DateTimeOffset now,
+        bool coordinates = false
+    ) => ChangeDetails(by, basedOn, change, now, coordinates).Then(events => With(events).ResumeIfLater(Plan, now));
 
     private Decision<ConsultationEvent> ResumeIfLater(ConsultationPlan before, DateTimeOffset now)
     {
@@ -57,7 +70,12 @@ internal sealed partial record Consultation
     }
 
     private Decision<ConsultationEvent> ChangeDetails(
-        Caller by, long? basedOn, ConsultationChange change, DateTimeOffset now, bool coordinates)
+        Caller by,
+        long? basedOn,
+        ConsultationChange change,
+        DateTimeOffset now,
+        bool coordinates
+    )
     {
         if (ForManager(by, coordinates) is { } notAllowed)
         {
@@ -137,12 +155,13 @@ internal sealed partial record Consultation
     private ConsultationChanged Corrected(ConsultationProfile profile) => new(profile, Deadline, Rule, LeftToOperator);
 
     /// <summary>The lead corrects the details for as long as it works on the text.</summary>
-    private Refusal? CannotCorrectAfterDeadline(Caller by, DateTimeOffset now) => by switch
-    {
-        { IsOperator: true } => null,
-        _ when Response.IsUnderWay && by.MayEditFor(Response.Lead) => NotOpenTo(by, now),
-        _ => ConsultationRefusals.IsClosed,
-    };
+    private Refusal? CannotCorrectAfterDeadline(Caller by, DateTimeOffset now) =>
+        by switch
+        {
+            { IsOperator: true } => null,
+            _ when Response.IsUnderWay && by.MayEditFor(Response.Lead) => NotOpenTo(by, now),
+            _ => ConsultationRefusals.IsClosed,
+        };
 
     private bool IsClosedByHandTo(Caller by) => State == ConsultationState.Closed && !IsOver && !by.IsOperator;
 

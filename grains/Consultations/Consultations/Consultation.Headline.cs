@@ -14,7 +14,8 @@ internal sealed partial record Consultation
     /// <summary>Refuses a verdict from a page that was opened before the title, issuer or reference changed.</summary>
     public Refusal? CheckHeadline(GivenVerdict verdict)
     {
-        var isCurrent = (verdict.Title ?? Profile.Title) == Profile.Title
+        var isCurrent =
+            (verdict.Title ?? Profile.Title) == Profile.Title
             && (verdict.Issuer ?? Profile.Issuer) == Profile.Issuer
             && (verdict.Reference is null || !ReplacesPrintedReference(verdict.Reference, Profile.Reference));
         return isCurrent ? null : ConsultationRefusals.HeadlineChangedSinceRead();
@@ -47,7 +48,8 @@ internal sealed partial record Consultation
 
         return ImmutableArray.Create<ConsultationEvent>(
             Corrected(Profile with { Title = ErasedTexts.Untitled }),
-            new ResponseRedacted(ResponsePart.Title, Number: null, Version: null, Centre: null, texts, reason));
+            new ResponseRedacted(ResponsePart.Title, Number: null, Version: null, Centre: null, texts, reason)
+        );
     }
 
     /// <summary>
@@ -55,7 +57,8 @@ internal sealed partial record Consultation
     /// </summary>
     private ImmutableArray<ConsultationEvent> LapsingVerdicts(ConsultationChanged change)
     {
-        var isAnotherLetter = change.Profile.Title != Profile.Title
+        var isAnotherLetter =
+            change.Profile.Title != Profile.Title
             || change.Profile.Issuer != Profile.Issuer
             || ReplacesPrintedReference(Profile.Reference, change.Profile.Reference);
         return isAnotherLetter ? [change, .. Response.LapseOnHeadline()] : [change];

@@ -17,7 +17,8 @@ internal sealed partial record Consultation
 
     /// <summary>The planned times that people are shown.</summary>
     [JsonIgnore]
-    public ConsultationPlan Milestones => Deadline == default ? new(default, default, default) : Planning.Of(ReadyBy, Rule);
+    public ConsultationPlan Milestones =>
+        Deadline == default ? new(default, default, default) : Planning.Of(ReadyBy, Rule);
 
     /// <summary>The time limits that decisions enforce.</summary>
     [JsonIgnore]
@@ -29,10 +30,12 @@ internal sealed partial record Consultation
 
     /// <summary>The organisations that have it in their own lists.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Parties => IsOpEd && Response.IsBegun ? Response.Centres : Response.Centres.Prepend(Owner);
+    public IEnumerable<OrganisationId> Parties =>
+        IsOpEd && Response.IsBegun ? Response.Centres : Response.Centres.Prepend(Owner);
 
     /// <summary>A newspaper wants a text that has not been published, so until then an op-ed does not exist for others.</summary>
-    public bool IsHiddenFrom(Caller by) => IsOpEd && Response.State != ResponseState.Submitted && !Parties.Any(by.MayReadFor);
+    public bool IsHiddenFrom(Caller by) =>
+        IsOpEd && Response.State != ResponseState.Submitted && !Parties.Any(by.MayReadFor);
 
     /// <summary>The rule for work that begins now.</summary>
     public PlanRule FittedRule(DateTimeOffset now) => IsOpEd ? Rule : Planning.Fitted(ReadyBy, Rule, now);
@@ -41,9 +44,10 @@ internal sealed partial record Consultation
 
     private bool AreNotesDueFirst => Profile.NotesDue < Milestones.SignOffStop;
 
-    private ImmutableArray<DateTimeOffset> Reminders => AreNotesDueFirst
-        ? Planning.Reminders(AnswersDue, Rule with { SignOffStopDays = 0 })
-        : Planning.Reminders(ReadyBy, Rule);
+    private ImmutableArray<DateTimeOffset> Reminders =>
+        AreNotesDueFirst
+            ? Planning.Reminders(AnswersDue, Rule with { SignOffStopDays = 0 })
+            : Planning.Reminders(ReadyBy, Rule);
 
     /// <summary>Such notes can be published after the hearing too, because they say what the speakers said.</summary>
     private bool HasAgreedNotes => IsOral && Response.State == ResponseState.Ready;
@@ -78,7 +82,10 @@ internal sealed partial record Consultation
 
     /// <summary>Nothing but the plan ends a sign-off at the very instant of its stop.</summary>
     private JointResponse ResponseAfter(SignOffEnded ended) =>
-        Response.With(ended) with { StoppedIn = ended.At == Plan.SignOffStop ? Response.State : null };
+        Response.With(ended) with
+        {
+            StoppedIn = ended.At == Plan.SignOffStop ? Response.State : null,
+        };
 
     private bool IsLate(DateTimeOffset now) => !IsOpEd && now > ReadyBy;
 

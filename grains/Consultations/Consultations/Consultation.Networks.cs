@@ -27,12 +27,14 @@ internal sealed partial record Consultation
         : new ConsultationNetworkRemoved(network, reasonHash);
 
     public Decision<ConsultationEvent> AcknowledgeRemoval(Caller by, NetworkId network, string stream) =>
-        ForManager(by) ?? RemovedFrom.Acknowledge<ConsultationEvent>(network, stream, new ConsultationRemovalSeen(network));
+        ForManager(by)
+        ?? RemovedFrom.Acknowledge<ConsultationEvent>(network, stream, new ConsultationRemovalSeen(network));
 
-    private Consultation After(ConsultationNetworkRemoved removed) => this with
-    {
-        Revision = Revision + 1,
-        Profile = Profile.Network == removed.Network ? Profile with { Network = null } : Profile,
-        RemovedFrom = RemovedFrom.Add(new(removed.Network, removed.ReasonHash)),
-    };
+    private Consultation After(ConsultationNetworkRemoved removed) =>
+        this with
+        {
+            Revision = Revision + 1,
+            Profile = Profile.Network == removed.Network ? Profile with { Network = null } : Profile,
+            RemovedFrom = RemovedFrom.Add(new(removed.Network, removed.ReasonHash)),
+        };
 }

@@ -39,7 +39,10 @@ internal sealed partial record Consultation
     /// repeats. They discard the fixed file, and a discarded file is deleted in the same transaction.
     /// </summary>
     public Decision<ConsultationEvent> DiscardingOutdatedFile(
-        Decision<ConsultationEvent> decision, string stream, DateTimeOffset now)
+        Decision<ConsultationEvent> decision,
+        string stream,
+        DateTimeOffset now
+    )
     {
         if (Response.FixedFile is not { } file || !decision.Events.Any(OutdatesFile))
         {
@@ -58,5 +61,11 @@ internal sealed partial record Consultation
         Response.Submission is null ? Response.ForLead(by) : Response.CannotChangeSubmission(by);
 
     private static bool OutdatesFile(ConsultationEvent change) =>
-        change is ResponseFileDiscarded or ResponseRedacted or ResponseAbandoned or VerdictGiven or PartyLeft or LeadChanged;
+        change
+            is ResponseFileDiscarded
+                or ResponseRedacted
+                or ResponseAbandoned
+                or VerdictGiven
+                or PartyLeft
+                or LeadChanged;
 }

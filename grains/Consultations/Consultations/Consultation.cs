@@ -38,44 +38,57 @@ internal sealed partial record Consultation
 
     /// <summary>The time of the next automatic change; null if none is due.</summary>
     [JsonIgnore]
-    public DateTimeOffset? NextDue => State == ConsultationState.Unknown ? null : Steps(null).Select(it => (DateTimeOffset?)it.At).Min();
+    public DateTimeOffset? NextDue =>
+        State == ConsultationState.Unknown ? null : Steps(null).Select(it => (DateTimeOffset?)it.At).Min();
 
     /// <summary>Opens it for a response. One that was closed by hand can be opened again, unless the centres have answered.</summary>
-    public Decision<ConsultationEvent> Open(Caller by, DateTimeOffset now, bool coordinates = false) => (ForManager(by, coordinates), State) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, ConsultationState.Open) => Decision.AlreadySo,
-        (_, ConsultationState.Closed) when !Response.IsBegun && !IsLate(now) => new ConsultationOpened(),
-        (_, ConsultationState.Closed) => ConsultationRefusals.IsClosed,
-        _ when IsLate(now) && !by.IsOperator => ConsultationRefusals.DeadlinePassed,
-        _ => new ConsultationOpened(),
-    };
+    public Decision<ConsultationEvent> Open(Caller by, DateTimeOffset now, bool coordinates = false) =>
+        (ForManager(by, coordinates), State) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, ConsultationState.Open) => Decision.AlreadySo,
+            (_, ConsultationState.Closed) when !Response.IsBegun && !IsLate(now) => new ConsultationOpened(),
+            (_, ConsultationState.Closed) => ConsultationRefusals.IsClosed,
+            _ when IsLate(now) && !by.IsOperator => ConsultationRefusals.DeadlinePassed,
+            _ => new ConsultationOpened(),
+        };
 
     public Decision<ConsultationEvent> BeginResponse(
-        Caller by, NewResponse response, ConsultationContext facts, ImmutableArray<Section> sections, DateTimeOffset now) =>
+        Caller by,
+        NewResponse response,
+        ConsultationContext facts,
+        ImmutableArray<Section> sections,
+        DateTimeOffset now
+    ) =>
         (response.OpensConsultation ? Open(by, now, facts.Coordinates) : Decision.AlreadySo)
-            .Then(events => response.Change is { } change ? With(events).Change(by, null, change, now, facts.Coordinates) : Decision.AlreadySo)
+            .Then(events =>
+                response.Change is { } change
+                    ? With(events).Change(by, null, change, now, facts.Coordinates)
+                    : Decision.AlreadySo
+            )
             .Then(events => Response.Begin(by, With(events), response, facts, sections, now))
             .Then(events => response.Asks ? With(events).Response.AskAtOnce(by, response, now) : Decision.AlreadySo)
             .Unless(SectionTextFields.All.CheckEach(response.Sections, []));
 
-    public Decision<ConsultationEvent> Close(Caller by) => (ForManager(by), State) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, ConsultationState.Closed) => Decision.AlreadySo,
-        _ when Response.IsUnderWay => ConsultationRefusals.ResponseUnderWay,
-        _ => new ConsultationClosed(false),
-    };
+    public Decision<ConsultationEvent> Close(Caller by) =>
+        (ForManager(by), State) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, ConsultationState.Closed) => Decision.AlreadySo,
+            _ when Response.IsUnderWay => ConsultationRefusals.ResponseUnderWay,
+            _ => new ConsultationClosed(false),
+        };
 
     /// <summary>
     /// It stays open, so that calendars show it as cancelled, and so that the issuer can change its mind.
     /// </summary>
-    public Decision<ConsultationEvent> SetCancelled(Caller by, bool isCancelled) => ForManager(by) switch
-    {
-        { } refusal => refusal,
-        _ when Profile.IsCancelled == isCancelled => Decision.AlreadySo,
-        _ => Corrected(Profile with { IsCancelled = isCancelled }),
-    };
+    public Decision<ConsultationEvent> SetCancelled(Caller by, bool isCancelled) =>
+        ForManager(by) switch
+        {
+            { } refusal => refusal,
+            _ when Profile.IsCancelled == isCancelled => Decision.AlreadySo,
+            _ => Corrected(Profile with { IsCancelled = isCancelled }),
+        };
 
     /// <summary>An owner that leaves passes the consultation to the lead, because an owner can move the others' deadline.</summary>
     public Decision<ConsultationEvent> Leave(Caller by, OrganisationId party) =>
@@ -89,15 +102,21 @@ internal sealed partial record Consultation
             return Leave(by, party);
         }
 
-        return Response.TakeOff(by, party, authors).Then(events => events.IsEmpty ? Decision.AlreadySo : PassOnFrom(party));
+        return Response
+            .TakeOff(by, party, authors)
+            .Then(events => events.IsEmpty ? Decision.AlreadySo : PassOnFrom(party));
     }
 
     /// <summary>An abandoned response whose sign-off is over gets a new schedule for the days that are left.</summary>
     public Decision<ConsultationEvent> Reopen(Caller by, string reason, string reasonHash, DateTimeOffset now)
     {
         var needsSchedule = Response.State == ResponseState.Abandoned && now > Plan.SignOffStop && !by.IsOperator;
-        ImmutableArray<ConsultationEvent> replanned = needsSchedule ? [new ConsultationChanged(Profile, Deadline, FittedRule(now))] : [];
-        return Response.Reopen(by, reason, reasonHash, With(replanned).Plan, NotOpenTo(by, now), now).Then(_ => replanned);
+        ImmutableArray<ConsultationEvent> replanned = needsSchedule
+            ? [new ConsultationChanged(Profile, Deadline, FittedRule(now))]
+            : [];
+        return Response
+            .Reopen(by, reason, reasonHash, With(replanned).Plan, NotOpenTo(by, now), now)
+            .Then(_ => replanned);
     }
 
     /// <summary>Why the response cannot be submitted now; null if it can.</summary>
@@ -119,7 +138,13 @@ internal sealed partial record Consultation
     /// <param name="madeOf">The state from which the file was rendered. It must be the current one.</param>
     /// <param name="made">The submission with the rendered file; null if a refusal prevented the rendering.</param>
     /// <param name="now">The current time.</param>
-    public Decision<ConsultationEvent> Submit(Caller by, NewSubmission it, Consultation madeOf, Submission? made, DateTimeOffset now) =>
+    public Decision<ConsultationEvent> Submit(
+        Caller by,
+        NewSubmission it,
+        Consultation madeOf,
+        Submission? made,
+        DateTimeOffset now
+    ) =>
         CannotSubmit(by, it, now) switch
         {
             { } refusal => refusal,
@@ -134,7 +159,10 @@ internal sealed partial record Consultation
     public Decision<ConsultationEvent> Due(DateTimeOffset now)
     {
         var (it, events) = (this, ImmutableArray.CreateBuilder<ConsultationEvent>());
-        while (it.State != ConsultationState.Unknown && it.Steps(now).Where(step => step.At <= now).OrderBy(step => step.At).FirstOrDefault() is { } step)
+        while (
+            it.State != ConsultationState.Unknown
+            && it.Steps(now).Where(step => step.At <= now).OrderBy(step => step.At).FirstOrDefault() is { } step
+        )
         {
             var next = step.Events();
             events.AddRange(next);
@@ -144,50 +172,79 @@ internal sealed partial record Consultation
         return events.ToImmutable();
     }
 
-    public Consultation With(ConsultationEvent change) => change switch
-    {
-        ConsultationDiscovered it =>
-            this with { Revision = Revision + 1, State = ConsultationState.Discovered, Owner = it.Owner, Profile = it.Profile, Deadline = it.Deadline,
-            Rule = it.Rule, LeftToOperator = it.LeftToOperator, Response = Response with { Kind = it.Profile.Kind } },
-        ConsultationChanged it => this with
+    public Consultation With(ConsultationEvent change) =>
+        change switch
         {
-            Revision = Revision + 1, Profile = it.Profile, Deadline = it.Deadline, Rule = it.Rule, LeftToOperator = it.LeftToOperator,
-            Response = ResponseAfter(it),
-            IsTitleErased = IsTitleErased && it.Profile.Title == Profile.Title,
-        },
-        ConsultationOpened => this with { Revision = Revision + 1, State = ConsultationState.Open, IsOver = false },
-        ConsultationTaken it => this with { Revision = Revision + 1, Owner = it.Owner },
-        ConsultationNetworkRemoved it => After(it),
-        ConsultationRemovalSeen it => this with { RemovedFrom = RemovedFrom.WithoutReason(it.Network) },
-        ConsultationDeclined it => this with { Declined = Declined.Add(it.Centre) },
-        ConsultationReconsidered it => this with { Declined = Declined.Remove(it.Centre) },
-        ConsultationClosed it => this with
-        {
-            Revision = Revision + 1, State = ConsultationState.Closed, IsOver = it.AtDeadline,
-            Response = Response.AfterDeadline(),
-        },
-        SignOffEnded it => this with { Response = ResponseAfter(it) },
-        ResponseSubmitted or SubmissionChanged or OutcomeRecorded => this with { Revision = Revision + 1, Response = Response.With(change) },
-        ResponseRedacted { Part: ResponsePart.Title } =>
-            this with { Revision = Revision + 1, Response = Response.With(change), IsTitleErased = true },
-        ResponseRedacted when Response.State == ResponseState.Submitted => this with { Revision = Revision + 1, Response = Response.With(change) },
-        _ => this with { Response = Response.With(change) },
-    };
+            ConsultationDiscovered it => this with
+            {
+                Revision = Revision + 1,
+                State = ConsultationState.Discovered,
+                Owner = it.Owner,
+                Profile = it.Profile,
+                Deadline = it.Deadline,
+                Rule = it.Rule,
+                LeftToOperator = it.LeftToOperator,
+                Response = Response with { Kind = it.Profile.Kind },
+            },
+            ConsultationChanged it => this with
+            {
+                Revision = Revision + 1,
+                Profile = it.Profile,
+                Deadline = it.Deadline,
+                Rule = it.Rule,
+                LeftToOperator = it.LeftToOperator,
+                Response = ResponseAfter(it),
+                IsTitleErased = IsTitleErased && it.Profile.Title == Profile.Title,
+            },
+            ConsultationOpened => this with { Revision = Revision + 1, State = ConsultationState.Open, IsOver = false },
+            ConsultationTaken it => this with { Revision = Revision + 1, Owner = it.Owner },
+            ConsultationNetworkRemoved it => After(it),
+            ConsultationRemovalSeen it => this with { RemovedFrom = RemovedFrom.WithoutReason(it.Network) },
+            ConsultationDeclined it => this with { Declined = Declined.Add(it.Centre) },
+            ConsultationReconsidered it => this with { Declined = Declined.Remove(it.Centre) },
+            ConsultationClosed it => this with
+            {
+                Revision = Revision + 1,
+                State = ConsultationState.Closed,
+                IsOver = it.AtDeadline,
+                Response = Response.AfterDeadline(),
+            },
+            SignOffEnded it => this with { Response = ResponseAfter(it) },
+            ResponseSubmitted or SubmissionChanged or OutcomeRecorded => this with
+            {
+                Revision = Revision + 1,
+                Response = Response.With(change),
+            },
+            ResponseRedacted { Part: ResponsePart.Title } => this with
+            {
+                Revision = Revision + 1,
+                Response = Response.With(change),
+                IsTitleErased = true,
+            },
+            ResponseRedacted when Response.State == ResponseState.Submitted => this with
+            {
+                Revision = Revision + 1,
+                Response = Response.With(change),
+            },
+            _ => this with { Response = Response.With(change) },
+        };
 
-    public Consultation With(ImmutableArray<ConsultationEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
+    public Consultation With(ImmutableArray<ConsultationEvent> events) =>
+        events.Aggregate(this, (state, change) => state.With(change));
 
     /// <summary>Why the consultation accepts no work on its response from this caller; null if it does. Operators can import past work.</summary>
-    public Refusal? NotOpenTo(Caller by, DateTimeOffset now) => State switch
-    {
-        ConsultationState.Unknown => ConsultationRefusals.NotFound,
-        _ when Response.FixedFile is not null && Response.Concerns(by) => ConsultationRefusals.FileIsFixed,
-        _ when by.IsOperator => null,
-        _ when Response.Rules.OutlastsDeadline && (State == ConsultationState.Open || IsOver) => null,
-        ConsultationState.Discovered => ConsultationRefusals.NotOpen,
-        ConsultationState.Closed => ConsultationRefusals.IsClosed,
-        _ when IsLate(now) => ConsultationRefusals.DeadlinePassed,
-        _ => null,
-    };
+    public Refusal? NotOpenTo(Caller by, DateTimeOffset now) =>
+        State switch
+        {
+            ConsultationState.Unknown => ConsultationRefusals.NotFound,
+            _ when Response.FixedFile is not null && Response.Concerns(by) => ConsultationRefusals.FileIsFixed,
+            _ when by.IsOperator => null,
+            _ when Response.Rules.OutlastsDeadline && (State == ConsultationState.Open || IsOver) => null,
+            ConsultationState.Discovered => ConsultationRefusals.NotOpen,
+            ConsultationState.Closed => ConsultationRefusals.IsClosed,
+            _ when IsLate(now) => ConsultationRefusals.DeadlinePassed,
+            _ => null,
+        };
 
     /// <summary>The automatic changes to come, each with its time.</summary>
     private IEnumerable<DueStep> Steps(DateTimeOffset? now)
@@ -224,11 +281,13 @@ internal sealed partial record Consultation
     /// Why the caller may not manage the consultation; null for staff of the centre that registered it. Until a response is begun, every centre that
     /// coordinates the national network may.
     /// </summary>
-    public Refusal? ForOwner(Caller by, bool coordinates = false) => State == ConsultationState.Unknown ? ConsultationRefusals.NotFound
+    public Refusal? ForOwner(Caller by, bool coordinates = false) =>
+        State == ConsultationState.Unknown ? ConsultationRefusals.NotFound
         : coordinates && !Response.IsBegun ? null
         : ForOwner(by, Owner);
 
-    private static Refusal? ForOwner(Caller by, OrganisationId owner) => by.MayEditFor(owner) ? null
+    private static Refusal? ForOwner(Caller by, OrganisationId owner) =>
+        by.MayEditFor(owner) ? null
         : by.Organisation == owner ? CommonRefusals.NotAnEditor
         : ConsultationRefusals.NotTheOwner;
 
@@ -246,5 +305,6 @@ internal sealed record DueStep(DateTimeOffset At, Func<ImmutableArray<Consultati
 /// <param name="Coordinates">True if the caller edits for a centre that coordinates the national network.</param>
 internal sealed record ConsultationContext(ImmutableArray<OrganisationId> NotCentres, bool Coordinates = false)
 {
-    public Refusal? Check() => NotCentres.IsEmpty ? null : ConsultationRefusals.NotCentres(string.Join(", ", NotCentres));
+    public Refusal? Check() =>
+        NotCentres.IsEmpty ? null : ConsultationRefusals.NotCentres(string.Join(", ", NotCentres));
 }

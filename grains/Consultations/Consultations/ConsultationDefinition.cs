@@ -21,10 +21,22 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public Consultation Empty => Consultation.None;
 
-    public ImmutableArray<string> Tables { get; } = [
-        "consultation_row", "consultation_party", "consultation_declined", "response_section", "response_amendment", "response_comment",
-        "response_submission", "consultation_label", "notice", "change",
-        Deadlines.Table, SearchDocument.Table, RemovedNetworks.Table];
+    public ImmutableArray<string> Tables { get; } =
+    [
+        "consultation_row",
+        "consultation_party",
+        "consultation_declined",
+        "response_section",
+        "response_amendment",
+        "response_comment",
+        "response_submission",
+        "consultation_label",
+        "notice",
+        "change",
+        Deadlines.Table,
+        SearchDocument.Table,
+        RemovedNetworks.Table,
+    ];
 
     public ImmutableArray<string> Writing { get; } = ["consultation.discovered", "consultation.changed"];
 
@@ -35,56 +47,62 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
 
     public Consultation With(Consultation state, ConsultationEvent change) => state.With(change);
 
-    public string Act(string id, ConsultationEvent change) => change switch
-    {
-        ConsultationDiscovered it => $"created the consultation {id} for {it.Owner}",
-        ConsultationChanged => $"changed the details of the consultation {id}",
-        HeadlineChanged => $"asked for new verdicts on the text {id}, which has another title, issuer or reference",
-        ConsultationOpened => $"opened the consultation {id}",
-        ConsultationClosed { AtDeadline: true } => $"closed the consultation {id} at its deadline",
-        ConsultationClosed => $"closed the consultation {id}",
-        ConsultationDeclined it => $"declined for {it.Centre} to answer the consultation {id}",
-        ConsultationReconsidered it => $"took back that {it.Centre} does not answer the consultation {id}",
-        ConsultationTaken it => $"took over the consultation {id} for {it.Owner}",
-        ConsultationNetworkRemoved it => $"removed the consultation {id} from the network {it.Network}",
-        ConsultationRemovalSeen it => $"read why the network {it.Network} removed the consultation {id}",
-        ResponseBegun it => $"began the response of {Actor.And(it.Centres)} to the consultation {id}",
-        PartyAdded it => $"added {it.Party} to the parties of the response to {id}",
-        PartyLeft { IsTakenOff: true } it => $"took {it.Party} off the parties of the response to {id}",
-        PartyLeft it => $"left the response to {id} for {it.Party}",
-        LeadChanged it => $"made {it.Lead} the lead of the response to {id}",
-        PartyChangesSeen it => $"noted for {it.Party} that the parties of the response to {id} have changed",
-        SpeakersChosen => $"chose who speaks at the oral hearing {id}",
-        SectionWritten { Section: var it } => $"wrote version {it.Version} of section {it.Number} of the response to {id}",
-        SectionsArranged it => $"arranged the sections of the response to {id}: {string.Join(", ", it.Numbers)}",
-        AmendmentProposed { Amendment: var it } => $"proposed amendment {it.Id} to section {it.Section} of the response to {id}",
-        AmendmentAccepted it => $"accepted amendment {it.Id} to the response to {id}",
-        AmendmentRejected it => $"rejected amendment {it.Id} to the response to {id}",
-        Commented it => $"commented on section {it.Section} of the response to {id}",
-        ThreadResolved it => $"resolved the thread {it.Id} on the response to {id}",
-        ResponseFrozen { AsPlanned: true } => $"froze the response to {id}, as planned",
-        ResponseFrozen => $"froze the response to {id}",
-        SigningBegun => $"began the signing of the response to {id}",
-        ResponseReopened => $"reopened the response to {id}",
-        ResponseAbandoned { ReasonHash: null } => $"abandoned the response to {id}, by its quorum rule",
-        ResponseAbandoned => $"abandoned the response to {id}",
-        VerdictGiven { Verdict: var it } => $"gave the verdict of {it.Centre} on the response to {id}",
-        CentresReminded => $"reminded the centres that had not answered of the response to {id}",
-        SignOffEnded it => $"ended the sign-off of the response to {id}: {WordOf(it.Outcome)}",
-        SignOffResumed => $"resumed the work on the response to {id} with a later date",
-        ResponseReady => $"marked the response to {id} as ready",
-        ResponseNotReady => $"marked the response to {id} as no longer ready",
-        FindingConfirmed => $"confirmed that a finding in the response to {id} may be published",
-        ResponseFileFixed it => $"fixed the file of the response to {id} as {it.File.Hash}",
-        ResponseFileDiscarded => $"discarded the fixed file of the response to {id}",
-        ResponseSubmitted it => $"submitted the response to {id} as {it.Submission.Hash}",
-        SubmissionChanged => $"changed how the response to {id} was sent and received",
-        OutcomeRecorded => $"recorded the outcome of the response to {id}",
-        ResponseRedacted it => $"erased texts of the response to {id}: {it.Part.Word()}{(it.Number is { } number ? $" {number}" : "")}",
-        TextReplaced it => $"chose another text than that of {it.Of} in section {it.Section} of the response to {id}",
-        ReplacementSeen it => $"noted for {it.Of} that its text in section {it.Section} of the response to {id} was replaced",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, ConsultationEvent change) =>
+        change switch
+        {
+            ConsultationDiscovered it => $"created the consultation {id} for {it.Owner}",
+            ConsultationChanged => $"changed the details of the consultation {id}",
+            HeadlineChanged => $"asked for new verdicts on the text {id}, which has another title, issuer or reference",
+            ConsultationOpened => $"opened the consultation {id}",
+            ConsultationClosed { AtDeadline: true } => $"closed the consultation {id} at its deadline",
+            ConsultationClosed => $"closed the consultation {id}",
+            ConsultationDeclined it => $"declined for {it.Centre} to answer the consultation {id}",
+            ConsultationReconsidered it => $"took back that {it.Centre} does not answer the consultation {id}",
+            ConsultationTaken it => $"took over the consultation {id} for {it.Owner}",
+            ConsultationNetworkRemoved it => $"removed the consultation {id} from the network {it.Network}",
+            ConsultationRemovalSeen it => $"read why the network {it.Network} removed the consultation {id}",
+            ResponseBegun it => $"began the response of {Actor.And(it.Centres)} to the consultation {id}",
+            PartyAdded it => $"added {it.Party} to the parties of the response to {id}",
+            PartyLeft { IsTakenOff: true } it => $"took {it.Party} off the parties of the response to {id}",
+            PartyLeft it => $"left the response to {id} for {it.Party}",
+            LeadChanged it => $"made {it.Lead} the lead of the response to {id}",
+            PartyChangesSeen it => $"noted for {it.Party} that the parties of the response to {id} have changed",
+            SpeakersChosen => $"chose who speaks at the oral hearing {id}",
+            SectionWritten { Section: var it } =>
+                $"wrote version {it.Version} of section {it.Number} of the response to {id}",
+            SectionsArranged it => $"arranged the sections of the response to {id}: {string.Join(", ", it.Numbers)}",
+            AmendmentProposed { Amendment: var it } =>
+                $"proposed amendment {it.Id} to section {it.Section} of the response to {id}",
+            AmendmentAccepted it => $"accepted amendment {it.Id} to the response to {id}",
+            AmendmentRejected it => $"rejected amendment {it.Id} to the response to {id}",
+            Commented it => $"commented on section {it.Section} of the response to {id}",
+            ThreadResolved it => $"resolved the thread {it.Id} on the response to {id}",
+            ResponseFrozen { AsPlanned: true } => $"froze the response to {id}, as planned",
+            ResponseFrozen => $"froze the response to {id}",
+            SigningBegun => $"began the signing of the response to {id}",
+            ResponseReopened => $"reopened the response to {id}",
+            ResponseAbandoned { ReasonHash: null } => $"abandoned the response to {id}, by its quorum rule",
+            ResponseAbandoned => $"abandoned the response to {id}",
+            VerdictGiven { Verdict: var it } => $"gave the verdict of {it.Centre} on the response to {id}",
+            CentresReminded => $"reminded the centres that had not answered of the response to {id}",
+            SignOffEnded it => $"ended the sign-off of the response to {id}: {WordOf(it.Outcome)}",
+            SignOffResumed => $"resumed the work on the response to {id} with a later date",
+            ResponseReady => $"marked the response to {id} as ready",
+            ResponseNotReady => $"marked the response to {id} as no longer ready",
+            FindingConfirmed => $"confirmed that a finding in the response to {id} may be published",
+            ResponseFileFixed it => $"fixed the file of the response to {id} as {it.File.Hash}",
+            ResponseFileDiscarded => $"discarded the fixed file of the response to {id}",
+            ResponseSubmitted it => $"submitted the response to {id} as {it.Submission.Hash}",
+            SubmissionChanged => $"changed how the response to {id} was sent and received",
+            OutcomeRecorded => $"recorded the outcome of the response to {id}",
+            ResponseRedacted it =>
+                $"erased texts of the response to {id}: {it.Part.Word()}{(it.Number is { } number ? $" {number}" : "")}",
+            TextReplaced it =>
+                $"chose another text than that of {it.Of} in section {it.Section} of the response to {id}",
+            ReplacementSeen it =>
+                $"noted for {it.Of} that its text in section {it.Section} of the response to {id} was replaced",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     public IEnumerable<ConsultationEvent> ErasedAgain(RepeatedErasure<Consultation, ConsultationEvent> erased)
     {
@@ -92,13 +110,27 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
         var texts = recorded.Where(it => it.Part is not null).IntersectBy(erased.Hashes, it => it.Hash).ToArray();
         foreach (var text in texts)
         {
-            yield return new ResponseRedacted(text.Part!.Value, text.Number, text.Version, text.Party, [text.Hash], erased.Reason.Body);
+            yield return new ResponseRedacted(
+                text.Part!.Value,
+                text.Number,
+                text.Version,
+                text.Party,
+                [text.Hash],
+                erased.Reason.Body
+            );
         }
 
         var titles = erased.Hashes.RemoveAll(hash => texts.Any(it => it.Hash == hash));
         if (!titles.IsEmpty)
         {
-            yield return new ResponseRedacted(ResponsePart.Section, Number: null, Version: null, Centre: null, titles, erased.Reason.Body);
+            yield return new ResponseRedacted(
+                ResponsePart.Section,
+                Number: null,
+                Version: null,
+                Centre: null,
+                titles,
+                erased.Reason.Body
+            );
         }
     }
 
@@ -116,111 +148,184 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             _ => after.Response.Centres,
         };
 
-        OrganisationId? AuthorOfStatement(FindingId id) => after.Response.Findings.First(it => it.Finding.Id == id).Centre;
+        OrganisationId? AuthorOfStatement(FindingId id) =>
+            after.Response.Findings.First(it => it.Finding.Id == id).Centre;
     }
 
     private static bool IsOfHearing(ConsultationEvent change) =>
-        change is ConsultationDiscovered or ConsultationChanged or ConsultationOpened or ConsultationClosed or ConsultationTaken
-            or ConsultationNetworkRemoved;
+        change
+            is ConsultationDiscovered
+                or ConsultationChanged
+                or ConsultationOpened
+                or ConsultationClosed
+                or ConsultationTaken
+                or ConsultationNetworkRemoved;
 
     /// <summary>Hides verdicts, which can be secret until all centres have answered. The response shows them to callers who may see them.</summary>
     /// <remarks>The headline of an op-ed stays in its events when it is erased, so it is never shown.</remarks>
-    public ConsultationEvent Shown(ConsultationEvent change) => change switch
-    {
-        VerdictGiven { Verdict: var it } => new VerdictGiven(it with { Verdict = Verdict.None, Except = [], TextHash = null, Read = [], Findings = [] }),
-        ConsultationDiscovered { Profile.Kind: JointTextKind.OpEd } it =>
-            it with { Profile = it.Profile with { Title = "" } },
-        ConsultationChanged { Profile.Kind: JointTextKind.OpEd } it =>
-            it with { Profile = it.Profile with { Title = "" } },
-        FindingConfirmed => new FindingConfirmed(default),
-        CentresReminded it => it with { Centres = [] },
-        _ => change,
-    };
+    public ConsultationEvent Shown(ConsultationEvent change) =>
+        change switch
+        {
+            VerdictGiven { Verdict: var it } => new VerdictGiven(
+                it with
+                {
+                    Verdict = Verdict.None,
+                    Except = [],
+                    TextHash = null,
+                    Read = [],
+                    Findings = [],
+                }
+            ),
+            ConsultationDiscovered { Profile.Kind: JointTextKind.OpEd } it => it with
+            {
+                Profile = it.Profile with { Title = "" },
+            },
+            ConsultationChanged { Profile.Kind: JointTextKind.OpEd } it => it with
+            {
+                Profile = it.Profile with { Title = "" },
+            },
+            FindingConfirmed => new FindingConfirmed(default),
+            CentresReminded it => it with { Centres = [] },
+            _ => change,
+        };
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Consultation, ConsultationEvent> happened) =>
-    [
-        .. Row(happened),
-        .. Parties(happened),
-        .. ConsultationLabels.Rows(happened),
-        .. Declined(happened),
-        .. happened.After.RemovedFrom.Rows(
-            $"consultation/h:{happened.Id}", happened.Id, happened.Before.Responsible, happened.After.Responsible),
-        .. DiscussionRows.Of(happened),
-        .. Notices.Of(happened),
-        .. FixedFile(happened),
-        .. Submission(happened),
-        .. Change(happened),
-        .. SearchDocument.Rows($"consultation/h:{happened.Id}", happened.Id, Sheet(happened.Before), Sheet(happened.After)),
-        .. Deadlines.Of($"consultation/h:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
-    ];
+        [
+            .. Row(happened),
+            .. Parties(happened),
+            .. ConsultationLabels.Rows(happened),
+            .. Declined(happened),
+            .. happened.After.RemovedFrom.Rows(
+                $"consultation/h:{happened.Id}",
+                happened.Id,
+                happened.Before.Responsible,
+                happened.After.Responsible
+            ),
+            .. DiscussionRows.Of(happened),
+            .. Notices.Of(happened),
+            .. FixedFile(happened),
+            .. Submission(happened),
+            .. Change(happened),
+            .. SearchDocument.Rows(
+                $"consultation/h:{happened.Id}",
+                happened.Id,
+                Sheet(happened.Before),
+                Sheet(happened.After)
+            ),
+            .. Deadlines.Of($"consultation/h:{happened.Id}", happened.Before.NextDue, happened.After.NextDue),
+        ];
 
     public bool HasOutbox => true;
 
     public string? MessageFor(Consultation before, Consultation after) => SubmissionOutbox.MessageFor(before, after);
 
-    private static string WordOf(SignOffOutcome outcome) => outcome switch
-    {
-        SignOffOutcome.Met => "enough have signed",
-        SignOffOutcome.SignersOnly => "it is submitted for those who signed",
-        _ => "it is not submitted",
-    };
+    private static string WordOf(SignOffOutcome outcome) =>
+        outcome switch
+        {
+            SignOffOutcome.Met => "enough have signed",
+            SignOffOutcome.SignersOnly => "it is submitted for those who signed",
+            _ => "it is not submitted",
+        };
 
     /// <summary>The search document. It does not depend on the response, so edits of the response do not rewrite it.</summary>
-    private static SearchDocument? Sheet(Consultation of) => of.State == ConsultationState.Unknown || of.IsHiddenFrom(Caller.Public) ? null : new()
-    {
-        Kind = ThingKind.Consultation,
-        Dated = of.Deadline,
-        Texts =
-        [
-            new(null, null, of.Profile!.Title,
-                string.Join(" · ", ConsultationProfileFields.All.Searched(of.Profile, ConsultationProfileFields.Title))),
-        ],
-        Centres = [of.Owner],
-        Networks = of.Profile.Network is { } network ? [network] : [],
-        Topics = of.Profile.Topics,
+    private static SearchDocument? Sheet(Consultation of) =>
+        of.State == ConsultationState.Unknown || of.IsHiddenFrom(Caller.Public)
+            ? null
+            : new()
+            {
+                Kind = ThingKind.Consultation,
+                Dated = of.Deadline,
+                Texts =
+                [
+                    new(
+                        null,
+                        null,
+                        of.Profile!.Title,
+                        string.Join(
+                            " · ",
+                            ConsultationProfileFields.All.Searched(of.Profile, ConsultationProfileFields.Title)
+                        )
+                    ),
+                ],
+                Centres = [of.Owner],
+                Networks = of.Profile.Network is { } network ? [network] : [],
+                Topics = of.Profile.Topics,
 
-        // The search finds an op-ed by its announcement. This document only serves `q` in the lists that ask for op-eds.
-        Readers = of.IsOpEd ? [] : [SearchLabels.Public],
-    };
+                // The search finds an op-ed by its announcement. This document only serves `q` in the lists that ask for op-eds.
+                Readers = of.IsOpEd ? [] : [SearchLabels.Public],
+            };
 
-    private static ImmutableArray<Statement> Row(AppliedEvent<Consultation, ConsultationEvent> it) => !IsOfHearing(it.Change)
-        ? (it.Before.Response.State, it.Before.Revision) == (it.After.Response.State, it.After.Revision) ? []
-            : [Statement.Of($"""
-                UPDATE consultation_row SET response = {it.After.Response.State.Word()}, revision = {it.After.Revision},
-                  changed = CASE WHEN revision = {it.After.Revision} THEN changed ELSE {it.At} END
-                WHERE id = {it.Id}
-                """)]
-        : [Statement.Of($"""
-        INSERT INTO consultation_row (id, revision, state, owner, profile, deadline, rule, response, kind, ready_by, registered, changed)
-        VALUES ({it.Id}, {it.After.Revision}, {it.After.State.Word()}, {it.After.Owner.Value}, {JournalJson.Write(it.After.Profile)}, {it.After.Deadline},
-          {JournalJson.Write(it.After.Rule)}, {it.After.Response.State.Word()}, {it.After.Profile.Kind.Word()}, {it.After.ReadyBy}, {it.At}, {it.At})
-        ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, owner = excluded.owner,
-          profile = excluded.profile, deadline = excluded.deadline, rule = excluded.rule, ready_by = excluded.ready_by, changed = excluded.changed
-        """)];
+    private static ImmutableArray<Statement> Row(AppliedEvent<Consultation, ConsultationEvent> it) =>
+        !IsOfHearing(it.Change)
+            ? (it.Before.Response.State, it.Before.Revision) == (it.After.Response.State, it.After.Revision)
+                ? []
+                :
+                [
+                    Statement.Of(
+                        $"""
+                        UPDATE consultation_row SET response = {it.After.Response.State.Word()}, revision = {it.After.Revision},
+                          changed = CASE WHEN revision = {it.After.Revision} THEN changed ELSE {it.At} END
+                        WHERE id = {it.Id}
+                        """
+                    ),
+                ]
+            :
+            [
+                Statement.Of(
+                    $"""
+                    INSERT INTO consultation_row (id, revision, state, owner, profile, deadline, rule, response, kind, ready_by, registered, changed)
+                    VALUES ({it.Id}, {it.After.Revision}, {it.After.State.Word()}, {it.After.Owner.Value}, {JournalJson.Write(
+                        it.After.Profile
+                    )}, {it.After.Deadline},
+                      {JournalJson.Write(
+                        it.After.Rule
+                    )}, {it.After.Response.State.Word()}, {it.After.Profile.Kind.Word()}, {it.After.ReadyBy}, {it.At}, {it.At})
+                    ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, state = excluded.state, owner = excluded.owner,
+                      profile = excluded.profile, deadline = excluded.deadline, rule = excluded.rule, ready_by = excluded.ready_by, changed = excluded.changed
+                    """
+                ),
+            ];
 
     /// <summary>The owner and the participants, for lists by centre in the order of deadlines.</summary>
     private static IEnumerable<Statement> Parties(AppliedEvent<Consultation, ConsultationEvent> it)
     {
         var (was, now) = (PartiesOf(it.Before), PartiesOf(it.After));
-        return was.SetEquals(now) ? [] :
-        [
-            Statement.Of($"DELETE FROM consultation_party WHERE consultation = {it.Id}"),
-            .. now.Select(party => Statement.Of(
-                $"INSERT INTO consultation_party (centre, state, deadline, consultation) VALUES ({party.Centre}, {party.State}, {party.Deadline}, {it.Id})")),
-        ];
+        return was.SetEquals(now)
+            ? []
+            :
+            [
+                Statement.Of($"DELETE FROM consultation_party WHERE consultation = {it.Id}"),
+                .. now.Select(party =>
+                    Statement.Of(
+                        $"INSERT INTO consultation_party (centre, state, deadline, consultation) VALUES ({party.Centre}, {party.State}, {party.Deadline}, {it.Id})"
+                    )
+                ),
+            ];
     }
 
-    private static HashSet<(string Centre, string State, DateTimeOffset Deadline)> PartiesOf(Consultation of) => of.State == ConsultationState.Unknown ? [] :
-        [.. of.Parties.Select(it => (it.Value, of.State.Word(), of.Deadline))];
+    private static HashSet<(string Centre, string State, DateTimeOffset Deadline)> PartiesOf(Consultation of) =>
+        of.State == ConsultationState.Unknown
+            ? []
+            : [.. of.Parties.Select(it => (it.Value, of.State.Word(), of.Deadline))];
 
     /// <summary>The centres that are not asked any more.</summary>
-    private static ImmutableArray<Statement> Declined(AppliedEvent<Consultation, ConsultationEvent> happened) => happened.Change switch
-    {
-        ConsultationDeclined it => [Statement.Of($"INSERT INTO consultation_declined (consultation, centre) VALUES ({happened.Id}, {it.Centre.Value})")],
-        ConsultationReconsidered it =>
-            [Statement.Of($"DELETE FROM consultation_declined WHERE consultation = {happened.Id} AND centre = {it.Centre.Value}")],
-        _ => [],
-    };
+    private static ImmutableArray<Statement> Declined(AppliedEvent<Consultation, ConsultationEvent> happened) =>
+        happened.Change switch
+        {
+            ConsultationDeclined it =>
+            [
+                Statement.Of(
+                    $"INSERT INTO consultation_declined (consultation, centre) VALUES ({happened.Id}, {it.Centre.Value})"
+                ),
+            ],
+            ConsultationReconsidered it =>
+            [
+                Statement.Of(
+                    $"DELETE FROM consultation_declined WHERE consultation = {happened.Id} AND centre = {it.Centre.Value}"
+                ),
+            ],
+            _ => [],
+        };
 
     /// <summary>The lead's task to send the file is found by this, however old the consultation is.</summary>
     private static IEnumerable<Statement> FixedFile(AppliedEvent<Consultation, ConsultationEvent> happened)
@@ -238,13 +343,19 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
     {
         if (happened.Change is ResponseSubmitted { Submission: var submission })
         {
-            var signed = JournalJson.Write(happened.After.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre));
-            var reserving = happened.After.Response.Named.Where(it => it.Verdict == Verdict.SignExcept).Select(it => it.Centre);
-            yield return Statement.Of($"""
+            var signed = JournalJson.Write(
+                happened.After.Response.Named.Where(it => it.IsSignature).Select(it => it.Centre)
+            );
+            var reserving = happened
+                .After.Response.Named.Where(it => it.Verdict == Verdict.SignExcept)
+                .Select(it => it.Centre);
+            yield return Statement.Of(
+                $"""
                 INSERT INTO response_submission (hash, consultation, seq, at, signed, with_reservation)
                 VALUES ({submission.Hash.Value}, {happened.Id}, {EventPosition.OfThisEvent}, {submission.At}, {signed},
                   {JournalJson.Write(reserving)})
-                """);
+                """
+            );
         }
     }
 
@@ -259,9 +370,12 @@ internal sealed class ConsultationDefinition : IAggregateDefinition<Consultation
             ConsultationClosed => "consultation.closed",
             ResponseSubmitted => "consultation.submitted",
             SubmissionChanged or OutcomeRecorded => "consultation.submission_changed",
-            ResponseRedacted when it.After.Response.State == ResponseState.Submitted => "consultation.submission_changed",
+            ResponseRedacted when it.After.Response.State == ResponseState.Submitted =>
+                "consultation.submission_changed",
             _ => null,
         };
-        return type is null || it.After.IsOpEd ? [] : [PublicChanges.Of(type, "consultation", it.Id, it.After.Revision, it.At)];
+        return type is null || it.After.IsOpEd
+            ? []
+            : [PublicChanges.Of(type, "consultation", it.Id, it.After.Revision, it.At)];
     }
 }

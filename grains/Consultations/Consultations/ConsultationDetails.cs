@@ -13,7 +13,8 @@ internal sealed record ConsultationDetails(ConsultationProfile Profile, DateTime
     public static Refusal? CheckMoments(params Moment?[] moments) =>
         moments.OfType<Moment>().Select(it => Oslo.InstantOf(it).Refusal).OfType<Refusal>().FirstOrDefault();
 
-    public static DateTimeOffset? InstantOf(Moment? moment) => moment is { } given ? Oslo.InstantOf(given).Instant : null;
+    public static DateTimeOffset? InstantOf(Moment? moment) =>
+        moment is { } given ? Oslo.InstantOf(given).Instant : null;
 
     public bool EqualsExceptNetwork(ConsultationDetails other) =>
         other == this with { Profile = Profile with { Network = other.Profile.Network } };

@@ -51,11 +51,20 @@ internal abstract record ConsultationEvent;
 
 /// <summary><c>LeftToOperator</c> is set for an import after the deadline, which does not close automatically.</summary>
 internal sealed record ConsultationDiscovered(
-    OrganisationId Owner, ConsultationProfile Profile, DateTimeOffset Deadline, PlanRule Rule, bool LeftToOperator = false) : ConsultationEvent;
+    OrganisationId Owner,
+    ConsultationProfile Profile,
+    DateTimeOffset Deadline,
+    PlanRule Rule,
+    bool LeftToOperator = false
+) : ConsultationEvent;
 
 /// <summary><c>LeftToOperator</c> is set if the deadline had passed before the change and still has.</summary>
-internal sealed record ConsultationChanged(ConsultationProfile Profile, DateTimeOffset Deadline, PlanRule Rule, bool LeftToOperator = false)
-    : ConsultationEvent;
+internal sealed record ConsultationChanged(
+    ConsultationProfile Profile,
+    DateTimeOffset Deadline,
+    PlanRule Rule,
+    bool LeftToOperator = false
+) : ConsultationEvent;
 
 /// <summary>
 /// A text got another title, issuer or reference, so the verdicts that were given until now no longer count.
@@ -78,8 +87,14 @@ internal sealed record ConsultationTaken(OrganisationId Owner) : ConsultationEve
 
 /// <summary><c>LeftToOperator</c> is set for an import after the deadline, to which no automatic changes apply.</summary>
 internal sealed record ResponseBegun(
-    OrganisationId Lead, ImmutableArray<OrganisationId> Centres, string Language, Quorum Quorum, bool HidesVerdicts, DateTimeOffset At,
-    bool LeftToOperator = false) : ConsultationEvent
+    OrganisationId Lead,
+    ImmutableArray<OrganisationId> Centres,
+    string Language,
+    Quorum Quorum,
+    bool HidesVerdicts,
+    DateTimeOffset At,
+    bool LeftToOperator = false
+) : ConsultationEvent
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LeadFinishes { get; init; }
@@ -120,7 +135,8 @@ internal sealed record ResponseFrozen(bool AsPlanned) : ConsultationEvent;
 internal sealed record SigningBegun(DateTimeOffset At) : ConsultationEvent;
 
 /// <summary>The response is being drafted again. The reason is personal text, so the event holds only its hash.</summary>
-internal sealed record ResponseReopened(string ReasonHash, DateTimeOffset At, bool LeftToOperator = false) : ConsultationEvent;
+internal sealed record ResponseReopened(string ReasonHash, DateTimeOffset At, bool LeftToOperator = false)
+    : ConsultationEvent;
 
 /// <param name="ReasonHash">The hash of the reason's text; null if the quorum rule abandoned the response.</param>
 internal sealed record ResponseAbandoned(string? ReasonHash) : ConsultationEvent
@@ -180,14 +196,21 @@ internal sealed record OutcomeRecorded(ImmutableArray<StoredPoint> Points) : Con
 /// <param name="Hashes">Their hashes.</param>
 /// <param name="Reason">Why. It must not repeat what was erased.</param>
 internal sealed record ResponseRedacted(
-    ResponsePart Part, int? Number, int? Version, OrganisationId? Centre, ImmutableArray<string> Hashes, string Reason) : ConsultationEvent;
+    ResponsePart Part,
+    int? Number,
+    int? Version,
+    OrganisationId? Centre,
+    ImmutableArray<string> Hashes,
+    string Reason
+) : ConsultationEvent;
 
 /// <summary>Somebody chose their own text instead of one that another organisation had saved at the same time.</summary>
 /// <param name="Section">The section's number.</param>
 /// <param name="Version">The version that has the replaced text.</param>
 /// <param name="Of">The organisation that wrote it.</param>
 /// <param name="By">The organisation that replaced it; null for the operator.</param>
-internal sealed record TextReplaced(int Section, int Version, OrganisationId Of, OrganisationId? By) : ConsultationEvent;
+internal sealed record TextReplaced(int Section, int Version, OrganisationId Of, OrganisationId? By)
+    : ConsultationEvent;
 
 /// <summary>An organisation knows that its text was replaced, or has written the section again.</summary>
 internal sealed record ReplacementSeen(int Section, OrganisationId Of) : ConsultationEvent;

@@ -11,7 +11,12 @@ namespace NetworkBackend.Consultations;
 /// <summary>Comments on a response, and proposed amendments.</summary>
 internal sealed partial class ConsultationGrain
 {
-    public async Task<Outcome<AmendmentShown>> Propose(Command command, int section, ProposedAmendment amendment, CancellationToken cancellation)
+    public async Task<Outcome<AmendmentShown>> Propose(
+        Command command,
+        int section,
+        ProposedAmendment amendment,
+        CancellationToken cancellation
+    )
     {
         if ((Hidden(command.By) ?? Missing(section)) is { } refusal)
         {
@@ -26,9 +31,16 @@ internal sealed partial class ConsultationGrain
 
         OpenAmendment open = new(0, section, amendment.BasedOn, amendment.From, amendment.To, stored!.Hash);
         var outcome = await Record(
-            command, it => it.Response.Propose(command.By, open, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now())
-                .Unless(ProposedAmendmentFields.All.Check(amendment)),
-            AppendExtras.None with { Texts = [stored] }, cancellation);
+            command,
+            it =>
+                it.Response.Propose(command.By, open, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now())
+                    .Unless(ProposedAmendmentFields.All.Check(amendment)),
+            AppendExtras.None with
+            {
+                Texts = [stored],
+            },
+            cancellation
+        );
         return await Shown(outcome, it => it.Response.Amendments, cancellation);
     }
 
@@ -36,11 +48,19 @@ internal sealed partial class ConsultationGrain
         AcceptPreviewedAmendment(command, id, version: null, cancellation);
 
     public Task<Outcome<AmendmentShown>> AcceptPreviewedAmendment(
-        Command command, int id, int? version, CancellationToken cancellation) =>
-        AcceptReviewedAmendment(command, id, version, confirmed: [], cancellation);
+        Command command,
+        int id,
+        int? version,
+        CancellationToken cancellation
+    ) => AcceptReviewedAmendment(command, id, version, confirmed: [], cancellation);
 
     public async Task<Outcome<AmendmentShown>> AcceptReviewedAmendment(
-        Command command, int id, int? version, ImmutableArray<FindingId> confirmed, CancellationToken cancellation)
+        Command command,
+        int id,
+        int? version,
+        ImmutableArray<FindingId> confirmed,
+        CancellationToken cancellation
+    )
     {
         var outcome = await OptimisticWrite.Retry(async () =>
         {
@@ -51,12 +71,19 @@ internal sealed partial class ConsultationGrain
     }
 
     private async Task<Outcome<Versioned<Consultation>>> MergeAndAccept(
-        Command command, int id, int? version, ImmutableArray<FindingId> confirmed, CancellationToken cancellation)
+        Command command,
+        int id,
+        int? version,
+        ImmutableArray<FindingId> confirmed,
+        CancellationToken cancellation
+    )
     {
         var before = Journal.Durable.State;
         var mayDecide = before.Response.CannotDecide(command.By, id, before.NotOpenTo(command.By, Clock.Now())) is null;
         var open = mayDecide ? before.Response.OpenAmendments.First(it => it.Id == id) : null;
-        var carried = open is null ? null : await discussion.Carry(Id, open, before.Response.Sections[open.Section - 1], cancellation);
+        var carried = open is null
+            ? null
+            : await discussion.Carry(Id, open, before.Response.Sections[open.Section - 1], cancellation);
         if (carried is { Collision: not null } or { Refusal: not null })
         {
             return carried.Refusal ?? ConsultationRefusals.AmendmentConflict;
@@ -67,15 +94,31 @@ internal sealed partial class ConsultationGrain
             return ConsultationRefusals.ChangedSinceRead($"{open!.Section}");
         }
 
-        var written = carried is { Written: { } section, Text: { } made } ? await findings.In(Id, section, made.Body) : null;
+        var written = carried is { Written: { } section, Text: { } made }
+            ? await findings.In(Id, section, made.Body)
+            : null;
         return await Record(
             command,
-            it => it.Response.Accept(command.By, id, carried?.Version ?? 0, written, it.NotOpenTo(command.By, Clock.Now()), confirmed),
+            it =>
+                it.Response.Accept(
+                    command.By,
+                    id,
+                    carried?.Version ?? 0,
+                    written,
+                    it.NotOpenTo(command.By, Clock.Now()),
+                    confirmed
+                ),
             carried?.Text is { } text ? AppendExtras.None with { Texts = [text] } : AppendExtras.None,
-            cancellation);
+            cancellation
+        );
     }
 
-    public async Task<Outcome<AmendmentShown>> RenewAmendment(Command command, int id, int basedOn, CancellationToken cancellation)
+    public async Task<Outcome<AmendmentShown>> RenewAmendment(
+        Command command,
+        int id,
+        int basedOn,
+        CancellationToken cancellation
+    )
     {
         if (Hidden(command.By) is { } hidden)
         {
@@ -94,23 +137,60 @@ internal sealed partial class ConsultationGrain
 
         var renewal = await discussion.Renewal(Id, Journal.Durable.State.Response, old, version, cancellation);
         var stored = WrittenText.Salted(renewal?.Text ?? "");
-        OpenAmendment? renewed = renewal is { } range ? new(0, old.Section, basedOn, range.From, range.To, stored.Hash) : null;
+        OpenAmendment? renewed = renewal is { } range
+            ? new(0, old.Section, basedOn, range.From, range.To, stored.Hash)
+            : null;
         var outcome = await Record(
-            command, it => it.Response.Renew(command.By, old, renewed, it.Plan, it.NotOpenTo(command.By, Clock.Now()), Clock.Now()),
-            AppendExtras.None with { Texts = [stored] }, cancellation);
+            command,
+            it =>
+                it.Response.Renew(
+                    command.By,
+                    old,
+                    renewed,
+                    it.Plan,
+                    it.NotOpenTo(command.By, Clock.Now()),
+                    Clock.Now()
+                ),
+            AppendExtras.None with
+            {
+                Texts = [stored],
+            },
+            cancellation
+        );
         return await Shown(outcome, it => it.Response.Amendments, cancellation);
     }
 
-    public async Task<Outcome<AmendmentShown>> RejectAmendment(Command command, int id, string reason, CancellationToken cancellation)
+    public async Task<Outcome<AmendmentShown>> RejectAmendment(
+        Command command,
+        int id,
+        string reason,
+        CancellationToken cancellation
+    )
     {
         var (_, stored, refusal) = ResponseTexts.Words(reason);
-        return refusal is not null ? refusal : await Shown(
-            await Record(
-                command, it => it.Response.Reject(command.By, id, reason, stored[0].Hash, it.NotOpenTo(command.By, Clock.Now()))
-                    .Unless(CommandTextFields.ResponseReason.Check(reason)),
-                AppendExtras.None with { Texts = stored }, cancellation),
-            _ => id,
-            cancellation);
+        return refusal is not null
+            ? refusal
+            : await Shown(
+                await Record(
+                    command,
+                    it =>
+                        it.Response.Reject(
+                                command.By,
+                                id,
+                                reason,
+                                stored[0].Hash,
+                                it.NotOpenTo(command.By, Clock.Now())
+                            )
+                            .Unless(CommandTextFields.ResponseReason.Check(reason)),
+                    AppendExtras.None with
+                    {
+                        Texts = stored,
+                    },
+                    cancellation
+                ),
+                _ => id,
+                cancellation
+            );
     }
 
     public async Task<Outcome<AmendmentShown>> Amendment(Caller by, int id, CancellationToken cancellation) =>
@@ -119,27 +199,82 @@ internal sealed partial class ConsultationGrain
         : ConsultationRefusals.NoAmendment;
 
     public async Task<Outcome<ImmutableArray<AmendmentView>>> Amendments(
-        Caller by, AmendmentState? state, int after, int limit, CancellationToken cancellation) =>
-        Hidden(by) is { } hidden ? hidden : await discussion.Amendments(Id, state, after, limit, cancellation);
+        Caller by,
+        AmendmentState? state,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    ) => Hidden(by) is { } hidden ? hidden : await discussion.Amendments(Id, state, after, limit, cancellation);
 
-    public Task<Outcome<CommentView>> Comment(Command command, int section, int? thread, string text, CancellationToken cancellation) =>
-        Comment(command, section, thread, text, _ => Decision.AlreadySo, cancellation);
+    public Task<Outcome<CommentView>> Comment(
+        Command command,
+        int section,
+        int? thread,
+        string text,
+        CancellationToken cancellation
+    ) => Comment(command, section, thread, text, _ => Decision.AlreadySo, cancellation);
 
-    public Task<Outcome<CommentView>> ConcludeThread(Command command, int section, int thread, string text, CancellationToken cancellation) =>
-        Comment(command, section, thread, text, it => it.Response.Resolve(command.By, thread, it.NotOpenTo(command.By, Clock.Now())), cancellation);
+    public Task<Outcome<CommentView>> ConcludeThread(
+        Command command,
+        int section,
+        int thread,
+        string text,
+        CancellationToken cancellation
+    ) =>
+        Comment(
+            command,
+            section,
+            thread,
+            text,
+            it => it.Response.Resolve(command.By, thread, it.NotOpenTo(command.By, Clock.Now())),
+            cancellation
+        );
 
-    public async Task<Outcome<ImmutableArray<CommentView>>> Comments(Caller by, int section, int after, int limit, CancellationToken cancellation) =>
-        (Hidden(by) ?? Missing(section)) is { } refusal ? refusal : await discussion.Comments(Id, section, after, limit, cancellation);
+    public async Task<Outcome<ImmutableArray<CommentView>>> Comments(
+        Caller by,
+        int section,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        (Hidden(by) ?? Missing(section)) is { } refusal
+            ? refusal
+            : await discussion.Comments(Id, section, after, limit, cancellation);
 
-    public async Task<Outcome<CommentView>> ResolveThread(Command command, int comment, CancellationToken cancellation) =>
+    public async Task<Outcome<CommentView>> ResolveThread(
+        Command command,
+        int comment,
+        CancellationToken cancellation
+    ) =>
         await Said(
-            await Record(command, it => it.Response.Resolve(command.By, comment, it.NotOpenTo(command.By, Clock.Now())), AppendExtras.None, cancellation),
-            _ => comment, cancellation);
+            await Record(
+                command,
+                it => it.Response.Resolve(command.By, comment, it.NotOpenTo(command.By, Clock.Now())),
+                AppendExtras.None,
+                cancellation
+            ),
+            _ => comment,
+            cancellation
+        );
 
-    public Task<Outcome<ResponseView>> SeeReplaced(Command command, OrganisationId organisation, int section, CancellationToken cancellation) =>
-        Answer(command, it => it.Response.SeeReplaced(command.By, organisation, section), AppendExtras.None, cancellation);
+    public Task<Outcome<ResponseView>> SeeReplaced(
+        Command command,
+        OrganisationId organisation,
+        int section,
+        CancellationToken cancellation
+    ) =>
+        Answer(
+            command,
+            it => it.Response.SeeReplaced(command.By, organisation, section),
+            AppendExtras.None,
+            cancellation
+        );
 
-    public async Task<Outcome<ResponseSteps>> WaitingFor(Caller by, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<Outcome<ResponseSteps>> WaitingFor(
+        Caller by,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         if (Hidden(by) is { } hidden)
         {
@@ -147,31 +282,66 @@ internal sealed partial class ConsultationGrain
         }
 
         var it = Journal.Durable.State;
-        var sections = (await discussion.Unanswered(Id, it.Response, organisation, cancellation)).RemoveAll(section => !it.Response.IsPart(section));
+        var sections = (await discussion.Unanswered(Id, it.Response, organisation, cancellation)).RemoveAll(section =>
+            !it.Response.IsPart(section)
+        );
         return new ResponseSteps(ResponseTasks.Of(it, organisation, !sections.IsEmpty, Clock.Now()), sections)
         {
             PartyChanges = it.Response.UnseenBy(organisation),
-            Replaced = [.. it.Response.Replaced.Where(one => one.Of == organisation).Select(one => new ReplacedText(one.Section, one.Version, one.By))],
+            Replaced =
+            [
+                .. it
+                    .Response.Replaced.Where(one => one.Of == organisation)
+                    .Select(one => new ReplacedText(one.Section, one.Version, one.By)),
+            ],
         };
     }
 
     private async Task<Outcome<CommentView>> Comment(
-        Command command, int section, int? thread, string text, Func<Consultation, Decision<ConsultationEvent>> then, CancellationToken cancellation)
+        Command command,
+        int section,
+        int? thread,
+        string text,
+        Func<Consultation, Decision<ConsultationEvent>> then,
+        CancellationToken cancellation
+    )
     {
         var (body, stored, refusal) = ResponseTexts.Words(text);
-        return refusal is not null ? refusal
-            : await Said(await Record(command, Decide, AppendExtras.None with { Texts = stored }, cancellation), it => it.Response.Comments, cancellation);
+        return refusal is not null
+            ? refusal
+            : await Said(
+                await Record(command, Decide, AppendExtras.None with { Texts = stored }, cancellation),
+                it => it.Response.Comments,
+                cancellation
+            );
 
-        Decision<ConsultationEvent> Decide(Consultation state) => state.Response
-            .Comment(command.By, section, thread, body!, stored[0].Hash, state.Plan, state.NotOpenTo(command.By, Clock.Now()), Clock.Now())
-            .Unless(CommandTextFields.Comment.Check(text))
-            .Then(events => then(state.With(events)));
+        Decision<ConsultationEvent> Decide(Consultation state) =>
+            state
+                .Response.Comment(
+                    command.By,
+                    section,
+                    thread,
+                    body!,
+                    stored[0].Hash,
+                    state.Plan,
+                    state.NotOpenTo(command.By, Clock.Now()),
+                    Clock.Now()
+                )
+                .Unless(CommandTextFields.Comment.Check(text))
+                .Then(events => then(state.With(events)));
     }
 
-    private Task<Outcome<AmendmentShown>> Shown(Outcome<Versioned<Consultation>> outcome, Func<Consultation, int> which, CancellationToken cancellation) =>
-        outcome.Then(async it => (await discussion.Show(Id, it.State.Response, which(it.State), cancellation))!);
+    private Task<Outcome<AmendmentShown>> Shown(
+        Outcome<Versioned<Consultation>> outcome,
+        Func<Consultation, int> which,
+        CancellationToken cancellation
+    ) => outcome.Then(async it => (await discussion.Show(Id, it.State.Response, which(it.State), cancellation))!);
 
-    private Task<Outcome<CommentView>> Said(Outcome<Versioned<Consultation>> outcome, Func<Consultation, int> which, CancellationToken cancellation) =>
+    private Task<Outcome<CommentView>> Said(
+        Outcome<Versioned<Consultation>> outcome,
+        Func<Consultation, int> which,
+        CancellationToken cancellation
+    ) =>
         outcome.Then(async it =>
         {
             var id = which(it.State);

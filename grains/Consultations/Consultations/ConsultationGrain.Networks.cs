@@ -7,21 +7,36 @@ namespace NetworkBackend.Consultations;
 
 internal sealed partial class ConsultationGrain
 {
-    public async Task<Outcome<NetworkRemoval>> RemoveNetwork(Command command, NetworkRemoval removal, CancellationToken cancellation)
+    public async Task<Outcome<NetworkRemoval>> RemoveNetwork(
+        Command command,
+        NetworkRemoval removal,
+        CancellationToken cancellation
+    )
     {
         var outcome = await GrainFactory.RemoveFromNetwork(command.By, removal, Remove, cancellation);
         await outbox.DispatchSoon(Id, Journal, cancellation);
         return outcome;
 
-        Task<Outcome<Versioned<Consultation>>> Remove(StoredText reason) => Record(
-            command, it => it.RemoveNetwork(removal.Network, reason.Hash),
-            AppendExtras.Silent with { Texts = [reason] }, cancellation);
+        Task<Outcome<Versioned<Consultation>>> Remove(StoredText reason) =>
+            Record(
+                command,
+                it => it.RemoveNetwork(removal.Network, reason.Hash),
+                AppendExtras.Silent with
+                {
+                    Texts = [reason],
+                },
+                cancellation
+            );
     }
 
     public async Task<Refusal?> AcknowledgeRemoval(Command command, NetworkId network, CancellationToken cancellation)
     {
         var outcome = await Record(
-            command, it => it.AcknowledgeRemoval(command.By, network, Journal.Stream), AppendExtras.Silent, cancellation);
+            command,
+            it => it.AcknowledgeRemoval(command.By, network, Journal.Stream),
+            AppendExtras.Silent,
+            cancellation
+        );
         return outcome.Refusal;
     }
 }

@@ -10,7 +10,11 @@ namespace NetworkBackend.Consultations;
 /// <summary>Who takes part, leads and speaks.</summary>
 internal sealed partial class ConsultationGrain
 {
-    public async Task<Outcome<ResponseView>> AddParty(Command command, OrganisationId party, CancellationToken cancellation)
+    public async Task<Outcome<ResponseView>> AddParty(
+        Command command,
+        OrganisationId party,
+        CancellationToken cancellation
+    )
     {
         if (Hidden(command.By) is { } hidden)
         {
@@ -23,17 +27,22 @@ internal sealed partial class ConsultationGrain
         var successor = (await GrainFactory.Centre(lead).Get(cancellation)).Value?.Closing?.Successor;
         return await Answer(command, Decide, AppendExtras.None, cancellation);
 
-        Decision<ConsultationEvent> Decide(Consultation state) => state.Response
-            .AddParty(command.By, party, state.Plan, state.NotOpenTo(command.By, Clock.Now()), Clock.Now())
-            .Then(events => party == successor ? state.With(events).Response.InheritLead(lead, party) : Decision.AlreadySo)
-            .Unless(facts.Check())
-            .UnlessClosed(closed, _ => closed);
+        Decision<ConsultationEvent> Decide(Consultation state) =>
+            state
+                .Response.AddParty(command.By, party, state.Plan, state.NotOpenTo(command.By, Clock.Now()), Clock.Now())
+                .Then(events =>
+                    party == successor ? state.With(events).Response.InheritLead(lead, party) : Decision.AlreadySo
+                )
+                .Unless(facts.Check())
+                .UnlessClosed(closed, _ => closed);
     }
 
     public async Task<Refusal?> Leave(Command command, OrganisationId party, CancellationToken cancellation)
     {
         var authors = await ResponseAuthors.Read(readModel, Id, Journal.Durable.State.Response, cancellation);
-        return (await Record(command, it => it.RemoveParty(command.By, party, authors), AppendExtras.None, cancellation)).Refusal;
+        return (
+            await Record(command, it => it.RemoveParty(command.By, party, authors), AppendExtras.None, cancellation)
+        ).Refusal;
     }
 
     public async Task<ImmutableArray<OrganisationId>> RemovableParties(Caller by, CancellationToken cancellation)
@@ -55,17 +64,25 @@ internal sealed partial class ConsultationGrain
             return unknown;
         }
 
-        var isOfCentre = by.Organisation is { } own && (await GrainFactory.CentreQueries.Missing([own], cancellation)).IsEmpty;
+        var isOfCentre =
+            by.Organisation is { } own && (await GrainFactory.CentreQueries.Missing([own], cancellation)).IsEmpty;
         return Journal.Durable.State.Response.LeadShownTo(by, isOfCentre);
     }
 
-    public async Task<Outcome<ResponseView>> HandOver(Command command, OrganisationId lead, CancellationToken cancellation)
+    public async Task<Outcome<ResponseView>> HandOver(
+        Command command,
+        OrganisationId lead,
+        CancellationToken cancellation
+    )
     {
         var facts = await Facts([lead], cancellation);
         var closed = await GrainFactory.ClosedAmong([lead], command.By, cancellation);
         return await Answer(
-            command, it => it.Response.HandOver(command.By, lead).Unless(facts.Check()).UnlessClosed(closed, _ => closed),
-            AppendExtras.None, cancellation);
+            command,
+            it => it.Response.HandOver(command.By, lead).Unless(facts.Check()).UnlessClosed(closed, _ => closed),
+            AppendExtras.None,
+            cancellation
+        );
     }
 
     public Task InheritLead(OrganisationId closed, OrganisationId successor, CancellationToken cancellation)
@@ -74,10 +91,16 @@ internal sealed partial class ConsultationGrain
         return Record(command, it => it.Response.InheritLead(closed, successor), AppendExtras.Silent, cancellation);
     }
 
-    public Task<Outcome<ResponseView>> SeePartyChanges(Command command, OrganisationId party, int count, CancellationToken cancellation) =>
-        Answer(command, it => it.Response.SeePartyChanges(command.By, party, count), AppendExtras.None, cancellation);
+    public Task<Outcome<ResponseView>> SeePartyChanges(
+        Command command,
+        OrganisationId party,
+        int count,
+        CancellationToken cancellation
+    ) => Answer(command, it => it.Response.SeePartyChanges(command.By, party, count), AppendExtras.None, cancellation);
 
     public Task<Outcome<ResponseView>> ChooseSpeakers(
-        Command command, ImmutableArray<OrganisationId> speakers, CancellationToken cancellation) =>
-        Answer(command, it => it.Response.ChooseSpeakers(command.By, speakers), AppendExtras.None, cancellation);
+        Command command,
+        ImmutableArray<OrganisationId> speakers,
+        CancellationToken cancellation
+    ) => Answer(command, it => it.Response.ChooseSpeakers(command.By, speakers), AppendExtras.None, cancellation);
 }

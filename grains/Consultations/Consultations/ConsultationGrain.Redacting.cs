@@ -15,7 +15,11 @@ internal sealed partial class ConsultationGrain
     public async Task<ImmutableArray<TextPart>> Parts(Caller by, string words, CancellationToken cancellation) =>
         Unknown(by) is null ? await textParts.With(by, words, cancellation) : [];
 
-    public async Task<Outcome<ResponseView>> Redact(Command command, ResponseRedaction redaction, CancellationToken cancellation)
+    public async Task<Outcome<ResponseView>> Redact(
+        Command command,
+        ResponseRedaction redaction,
+        CancellationToken cancellation
+    )
     {
         var response = Journal.Durable.State.Response;
         if ((Hidden(command.By) ?? response.CannotRedact(command.By)) is { } refusal)
@@ -26,8 +30,13 @@ internal sealed partial class ConsultationGrain
         var inventory = await textParts.Inventory(cancellation);
         var hashes = inventory.HashesFor(redaction);
         var outcome = await Answer(
-            command, it => it.Redact(command.By, redaction, hashes).Unless(CommandTextFields.RedactionReason.Check(redaction.Reason)),
-            ErasedTexts.Of(Journal.Stream, hashes.RemoveAll(response.Redacted.Contains)), cancellation);
+            command,
+            it =>
+                it.Redact(command.By, redaction, hashes)
+                    .Unless(CommandTextFields.RedactionReason.Check(redaction.Reason)),
+            ErasedTexts.Of(Journal.Stream, hashes.RemoveAll(response.Redacted.Contains)),
+            cancellation
+        );
         await outbox.DispatchSoon(Id, Journal, cancellation);
         return outcome;
     }

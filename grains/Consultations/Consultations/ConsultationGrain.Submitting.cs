@@ -11,7 +11,13 @@ namespace NetworkBackend.Consultations;
 /// <summary>The review for personal data, the export and the submission of a response.</summary>
 internal sealed partial class ConsultationGrain
 {
-    public async Task<Outcome<ImmutableArray<FindingView>>> Findings(Caller by, bool? confirmed, int after, int limit, CancellationToken cancellation)
+    public async Task<Outcome<ImmutableArray<FindingView>>> Findings(
+        Caller by,
+        bool? confirmed,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         if (Hidden(by) is { } hidden)
         {
@@ -20,14 +26,19 @@ internal sealed partial class ConsultationGrain
 
         var it = Journal.Durable.State.Response;
         var page = it.Shown(by)
-            .Index().Skip(after)
+            .Index()
+            .Skip(after)
             .Where(one => confirmed is null || it.Confirmed.Contains(one.Item.Finding.Id) == confirmed)
             .Take(limit);
         return await Views(Journal.Durable.State, by, [.. page.Select(one => (one.Index + 1, one.Item))], cancellation);
     }
 
     public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInSection(
-        Caller by, int number, SectionText text, CancellationToken cancellation)
+        Caller by,
+        int number,
+        SectionText text,
+        CancellationToken cancellation
+    )
     {
         var coordinates = await Coordinates(by, cancellation);
         var state = Journal.Durable.State;
@@ -43,7 +54,11 @@ internal sealed partial class ConsultationGrain
     }
 
     public async Task<Outcome<ImmutableArray<FindingView>>> FindingsInStatement(
-        Caller by, OrganisationId party, string statement, CancellationToken cancellation)
+        Caller by,
+        OrganisationId party,
+        string statement,
+        CancellationToken cancellation
+    )
     {
         var notAllowed = Hidden(by) ?? (by.MayLead(party) ? null : ConsultationRefusals.NotALeader);
         var (words, _, invalid) = ResponseTexts.Words(statement);
@@ -55,21 +70,43 @@ internal sealed partial class ConsultationGrain
         return Unconfirmed(by, await findings.Preview(Id, party, words!), section: null, party);
     }
 
-    public async Task<Outcome<FindingView>> ConfirmFinding(Command command, FindingId finding, CancellationToken cancellation)
+    public async Task<Outcome<FindingView>> ConfirmFinding(
+        Command command,
+        FindingId finding,
+        CancellationToken cancellation
+    )
     {
         var outcome = await Record(
-            command, it => it.Response.Confirm(command.By, finding, it.NotOpenTo(command.By, Clock.Now())), AppendExtras.None, cancellation);
+            command,
+            it => it.Response.Confirm(command.By, finding, it.NotOpenTo(command.By, Clock.Now())),
+            AppendExtras.None,
+            cancellation
+        );
         return await outcome.Then(async of =>
-            (await Views(of.State, command.By, [.. of.State.Response.Findings.Where(it => it.Finding.Id == finding).Select(it => (0, it))], cancellation))[0]);
+            (
+                await Views(
+                    of.State,
+                    command.By,
+                    [.. of.State.Response.Findings.Where(it => it.Finding.Id == finding).Select(it => (0, it))],
+                    cancellation
+                )
+            )[0]
+        );
     }
 
     public async Task<Outcome<ResponseFile>> Export(Caller by, ResponseFormat format, CancellationToken cancellation)
     {
         var it = Journal.Durable.State;
-        return it.Response.Submission is null && Hidden(by) is { } hidden ? hidden : await files.Current(it, format, cancellation);
+        return it.Response.Submission is null && Hidden(by) is { } hidden
+            ? hidden
+            : await files.Current(it, format, cancellation);
     }
 
-    public async Task<Outcome<SubmissionView>> Submit(Command command, NewSubmission submission, CancellationToken cancellation)
+    public async Task<Outcome<SubmissionView>> Submit(
+        Command command,
+        NewSubmission submission,
+        CancellationToken cancellation
+    )
     {
         if (Backdated(command.By, submission.At) is { } backdated)
         {
@@ -88,10 +125,15 @@ internal sealed partial class ConsultationGrain
         {
             var before = Journal.Durable.State;
             var at = submission.At?.ToUniversalTime() ?? Clock.Now();
-            var sent = before.CannotSubmit(command.By, submission, Clock.Now()) is null ? await Made(before, submission, at, cancellation) : null;
+            var sent = before.CannotSubmit(command.By, submission, Clock.Now()) is null
+                ? await Made(before, submission, at, cancellation)
+                : null;
             var recorded = await Record(
-                command, it => it.Submit(command.By, submission, before, sent?.Submission, Clock.Now()),
-                sent is null ? AppendExtras.None : AppendExtras.None with { Texts = sent.Stored }, cancellation);
+                command,
+                it => it.Submit(command.By, submission, before, sent?.Submission, Clock.Now()),
+                sent is null ? AppendExtras.None : AppendExtras.None with { Texts = sent.Stored },
+                cancellation
+            );
             return recorded.OutdatedIf(ConsultationRefusals.ChangedMeanwhile);
         }
     }
@@ -120,7 +162,12 @@ internal sealed partial class ConsultationGrain
         : await files.Submitted(Journal.Durable.State, cancellation) is { } file ? file
         : ConsultationRefusals.FileRedacted;
 
-    public async Task<Outcome<SubmissionView>> ChangeSubmission(Command command, long? basedOn, SubmissionChange change, CancellationToken cancellation)
+    public async Task<Outcome<SubmissionView>> ChangeSubmission(
+        Command command,
+        long? basedOn,
+        SubmissionChange change,
+        CancellationToken cancellation
+    )
     {
         var (facts, lines) = ResponseTexts.Lines(change);
         var (points, words, refusal) = ResponseTexts.Points(change.Outcome ?? []);
@@ -130,102 +177,168 @@ internal sealed partial class ConsultationGrain
         }
 
         var extras = AppendExtras.None with { Texts = [.. lines.Concat(words).DistinctBy(it => it.Hash)] };
-        var outcome = change.ErasesEarlier ? await RecordAndErase(command, Decide, Plan, it => it.Revision, cancellation)
+        var outcome = change.ErasesEarlier
+            ? await RecordAndErase(command, Decide, Plan, it => it.Revision, cancellation)
             : await Record(command, Decide, extras, cancellation);
         await outbox.DispatchSoon(Id, Journal, cancellation);
         return await Sent(outcome, command.By, cancellation);
 
         Decision<ConsultationEvent> Decide(Consultation state)
         {
-            var sending = change.SentAt is null ? Decision.AlreadySo : state.ConfirmSending(command.By, change.SentFile, Clock.Now());
+            var sending = change.SentAt is null
+                ? Decision.AlreadySo
+                : state.ConfirmSending(command.By, change.SentFile, Clock.Now());
             var sent = state.With(sending.Events).Response;
             return sending
                 .Then(_ => sent.ChangeSubmission(command.By, basedOn, state.Revision, change, facts))
-                .Then(_ => change.Outcome is null ? Decision.AlreadySo : sent.RecordOutcome(command.By, basedOn, state.Revision, points));
+                .Then(_ =>
+                    change.Outcome is null
+                        ? Decision.AlreadySo
+                        : sent.RecordOutcome(command.By, basedOn, state.Revision, points)
+                );
         }
 
         async Task<ErasurePlan<ConsultationEvent>> Plan(Consultation before, ImmutableArray<ConsultationEvent> events)
         {
-            var ever = await Journal.History(cancellation).SelectMany(it => it.After.Response.FinalFile?.Texts() ?? []).ToListAsync(cancellation);
+            var ever = await Journal
+                .History(cancellation)
+                .SelectMany(it => it.After.Response.FinalFile?.Texts() ?? [])
+                .ToListAsync(cancellation);
             var replaced = ever.Except(before.With(events).Response.Submission!.Texts());
             return new(Decision.AlreadySo, extras with { Personal = ErasedTexts.Delete(Journal.Stream, replaced) });
         }
     }
 
-    public Task<Outcome<SubmissionView>> RecordOutcome(Command command, long? basedOn, ImmutableArray<OutcomePoint> points, CancellationToken cancellation) =>
-        ChangeSubmission(command, basedOn, new(Channel: null, Receipt: null, Reference: null, PublishedUrl: null) { Outcome = points }, cancellation);
+    public Task<Outcome<SubmissionView>> RecordOutcome(
+        Command command,
+        long? basedOn,
+        ImmutableArray<OutcomePoint> points,
+        CancellationToken cancellation
+    ) =>
+        ChangeSubmission(
+            command,
+            basedOn,
+            new(Channel: null, Receipt: null, Reference: null, PublishedUrl: null) { Outcome = points },
+            cancellation
+        );
 
     public Task<bool> Tell(CancellationToken cancellation) => outbox.DispatchAll(Id, Journal, cancellation);
 
     /// <summary>Why the caller may not set this time; null if they may.</summary>
-    private Refusal? Backdated(Caller by, DateTimeOffset? at) => at is null ? null
+    private Refusal? Backdated(Caller by, DateTimeOffset? at) =>
+        at is null ? null
         : !by.IsOperator ? ConsultationRefusals.BackdatingNotAllowed
         : at > Clock.GetUtcNow() ? ConsultationRefusals.NotYet
         : null;
 
     private sealed record RenderedSubmission(Submission Submission, ImmutableArray<StoredText> Stored);
 
-    private async Task<RenderedSubmission> Made(Consultation of, NewSubmission it, DateTimeOffset at, CancellationToken cancellation)
+    private async Task<RenderedSubmission> Made(
+        Consultation of,
+        NewSubmission it,
+        DateTimeOffset at,
+        CancellationToken cancellation
+    )
     {
         var (file, names, sender) = await files.Final(of, it, at, cancellation);
         var stored = ResponseFiles.ToStore(file);
-        var (facts, lines) = ResponseTexts.Lines(new(it.Channel, it.Receipt, it.Reference, it.PublishedUrl), isSalted: it.OnlyFixesFile);
+        var (facts, lines) = ResponseTexts.Lines(
+            new(it.Channel, it.Receipt, it.Reference, it.PublishedUrl),
+            isSalted: it.OnlyFixesFile
+        );
         return new(
-            new(it.Format, file.Hash, file.Content.Length, stored.Hash, at, names,
-                new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash) { IsUnsent = it.IsUnsent || it.OnlyFixesFile }),
-            [stored, sender, .. lines]);
+            new(
+                it.Format,
+                file.Hash,
+                file.Content.Length,
+                stored.Hash,
+                at,
+                names,
+                new(facts.Channel!, facts.Receipt, facts.Reference, facts.PublishedUrl, sender.Hash)
+                {
+                    IsUnsent = it.IsUnsent || it.OnlyFixesFile,
+                }
+            ),
+            [stored, sender, .. lines]
+        );
     }
 
-    private Task<Outcome<SubmissionView>> Sent(Outcome<Versioned<Consultation>> outcome, Caller by, CancellationToken cancellation) =>
-        outcome.Then(it => views.View(Id, it.State, by, cancellation));
+    private Task<Outcome<SubmissionView>> Sent(
+        Outcome<Versioned<Consultation>> outcome,
+        Caller by,
+        CancellationToken cancellation
+    ) => outcome.Then(it => views.View(Id, it.State, by, cancellation));
 
     private Refusal? NothingSent(Caller by) =>
         Unknown(by) ?? (Journal.Durable.State.Response.Submission is null ? ConsultationRefusals.NotSubmitted : null);
 
     /// <summary>The findings with the passages found. Each text is scanned once.</summary>
     private async Task<ImmutableArray<FindingView>> Views(
-        Consultation text, Caller by, ImmutableArray<(int Number, PlacedFinding It)> page, CancellationToken cancellation)
+        Consultation text,
+        Caller by,
+        ImmutableArray<(int Number, PlacedFinding It)> page,
+        CancellationToken cancellation
+    )
     {
         AllowedActions allowed = new(text, by, Clock.Now());
         var found = ImmutableArray.CreateBuilder<FindingView>();
         foreach (var (place, some) in page.GroupBy(one => (one.It.Section, one.It.Centre)).Select(it => (it.Key, it)))
         {
             var parts = await Parts(text.Response, place.Section, place.Centre, cancellation);
-            found.AddRange(some.Select(one => new FindingView(
-                one.Number, one.It.Finding.Id, one.It.Finding.Kind, place.Section, place.Centre, parts.GetValueOrDefault(one.It.Finding.Id),
-                text.Response.Confirmed.Contains(one.It.Finding.Id))
-            {
-                CanBeConfirmed = allowed.CanConfirm(one.It),
-            }));
+            found.AddRange(
+                some.Select(one => new FindingView(
+                    one.Number,
+                    one.It.Finding.Id,
+                    one.It.Finding.Kind,
+                    place.Section,
+                    place.Centre,
+                    parts.GetValueOrDefault(one.It.Finding.Id),
+                    text.Response.Confirmed.Contains(one.It.Finding.Id)
+                )
+                {
+                    CanBeConfirmed = allowed.CanConfirm(one.It),
+                })
+            );
         }
 
         return found.ToImmutable();
     }
 
-    private async Task<Dictionary<FindingId, FoundPart>> Parts(JointResponse of, int? number, OrganisationId? centre, CancellationToken cancellation)
+    private async Task<Dictionary<FindingId, FoundPart>> Parts(
+        JointResponse of,
+        int? number,
+        OrganisationId? centre,
+        CancellationToken cancellation
+    )
     {
         if (number is { } which)
         {
             var section = of.Sections[which - 1];
-            return findings.Of(Id, which, section.Title, await texts.Body(section.Stored, cancellation))
+            return findings
+                .Of(Id, which, section.Title, await texts.Body(section.Stored, cancellation))
                 .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PartOf(it, section.Title));
         }
 
         var words = await texts.Body(of.Verdicts.First(it => it.Centre == centre).TextHash!, cancellation);
-        return findings.Of(Id, centre!.Value, words)
+        return findings
+            .Of(Id, centre!.Value, words)
             .ToDictionary(ResponseFindings.IdOf, it => ResponseFindings.PartOf(it, title: null));
     }
 
     private ImmutableArray<FindingView> Unconfirmed(
-        Caller caller, ImmutableArray<Finding> found, Section? section, OrganisationId? party) =>
-    [
-        .. from finding in found.Take(ResponseFindings.Most)
-           let id = ResponseFindings.IdOf(finding)
-           where !Journal.Durable.State.Response.Confirmed.Contains(id)
-           let part = ResponseFindings.PartOf(finding, section?.Title)
-           select new FindingView(Number: 0, id, finding.Kind, section?.Number, party, part, IsConfirmed: false)
-           {
-               CanBeConfirmed = JointResponse.MayConfirmFindings(caller),
-           },
-    ];
+        Caller caller,
+        ImmutableArray<Finding> found,
+        Section? section,
+        OrganisationId? party
+    ) =>
+        [
+            .. from finding in found.Take(ResponseFindings.Most)
+            let id = ResponseFindings.IdOf(finding)
+            where !Journal.Durable.State.Response.Confirmed.Contains(id)
+            let part = ResponseFindings.PartOf(finding, section?.Title)
+            select new FindingView(Number: 0, id, finding.Kind, section?.Number, party, part, IsConfirmed: false)
+            {
+                CanBeConfirmed = JointResponse.MayConfirmFindings(caller),
+            },
+        ];
 }

@@ -30,10 +30,14 @@ internal static class ConsultationLabels
     public static void Select(Selection selection, Conditions where)
     {
         var kinds = Enum.GetValues<JointTextKind>().Where(it => selection.Kinds.Contains(SelectionRules.NameOf(it)));
-        where.Add(selection.Kinds.IsEmpty
-            ? $"c.kind <> {where.Value(JointTextKind.OpEd.Word())}"
-            : new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.Word())]).In("c.kind", where));
-        foreach (var criterion in Criterion.NamedBy(selection).Where(it => it.Kind is Criterion.Network or Criterion.Topic))
+        where.Add(
+            selection.Kinds.IsEmpty
+                ? $"c.kind <> {where.Value(JointTextKind.OpEd.Word())}"
+                : new Criterion(Criterion.OfKind, [.. kinds.Select(it => it.Word())]).In("c.kind", where)
+        );
+        foreach (
+            var criterion in Criterion.NamedBy(selection).Where(it => it.Kind is Criterion.Network or Criterion.Topic)
+        )
         {
             var matches = $"l.kind = {where.Value(criterion.Kind)} AND {criterion.In("l.value", where)}";
             where.Add($"EXISTS (SELECT 1 FROM consultation_label l WHERE l.consultation = c.id AND {matches})");
@@ -41,5 +45,7 @@ internal static class ConsultationLabels
     }
 
     private static Statement Insert(string consultation, string kind, string value) =>
-        Statement.Of($"INSERT INTO consultation_label (consultation, kind, value) VALUES ({consultation}, {kind}, {value})");
+        Statement.Of(
+            $"INSERT INTO consultation_label (consultation, kind, value) VALUES ({consultation}, {kind}, {value})"
+        );
 }

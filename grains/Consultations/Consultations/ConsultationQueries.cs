@@ -9,8 +9,12 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Consultations;
 
 [GrainType("consultation-queries"), StatelessWorker, Reentrant]
-internal sealed class ConsultationQueries(IReadModel readModel, SubmittedResponses submitted, CurrentConsultations open, TimeProvider clock)
-    : Grain, IConsultationQueries
+internal sealed class ConsultationQueries(
+    IReadModel readModel,
+    SubmittedResponses submitted,
+    CurrentConsultations open,
+    TimeProvider clock
+) : Grain, IConsultationQueries
 {
     /// <summary>Many more than are open at any time.</summary>
     private const long MostCurrent = 1000;
@@ -19,17 +23,38 @@ internal sealed class ConsultationQueries(IReadModel readModel, SubmittedRespons
         "c.id AS id, c.revision AS revision, c.state AS state, c.owner AS owner, c.profile AS profile, c.deadline AS deadline, c.rule AS rule, c.response AS response";
 
     public Task<ImmutableArray<ConsultationView>> List(
-        Caller by, ConsultationState? state, OrganisationId? centre, ConsultationCursor? before, int limit, CancellationToken cancellation) =>
-        Select(by, state, new() { Centres = centre is { } one ? [one] : [] }, before, limit, cancellation);
+        Caller by,
+        ConsultationState? state,
+        OrganisationId? centre,
+        ConsultationCursor? before,
+        int limit,
+        CancellationToken cancellation
+    ) => Select(by, state, new() { Centres = centre is { } one ? [one] : [] }, before, limit, cancellation);
 
     public Task<ImmutableArray<ConsultationView>> Select(
-        Caller by, ConsultationState? state, Selection selection, ConsultationCursor? before, int limit, CancellationToken cancellation)
+        Caller by,
+        ConsultationState? state,
+        Selection selection,
+        ConsultationCursor? before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
-        var (from, table, id) = selection.Centres is [var party] && by.MayReadFor(party)
-            ? ("consultation_party p JOIN consultation_row c ON c.id = p.consultation", "p", "p.consultation") : ("consultation_row c", "c", "c.id");
+        var (from, table, id) =
+            selection.Centres is [var party] && by.MayReadFor(party)
+                ? ("consultation_party p JOIN consultation_row c ON c.id = p.consultation", "p", "p.consultation")
+                : ("consultation_row c", "c", "c.id");
         Conditions where = new(
-            ($"{table}.state =", state?.Word()), ($"{table}.deadline >=", selection.From), ($"{table}.deadline <", selection.To));
-        where.Add(Criterion.NamedBy(selection).FirstOrDefault(it => it.Kind == Criterion.Centre)?.In(table == "p" ? "p.centre" : "c.owner", where));
+            ($"{table}.state =", state?.Word()),
+            ($"{table}.deadline >=", selection.From),
+            ($"{table}.deadline <", selection.To)
+        );
+        where.Add(
+            Criterion
+                .NamedBy(selection)
+                .FirstOrDefault(it => it.Kind == Criterion.Centre)
+                ?.In(table == "p" ? "p.centre" : "c.owner", where)
+        );
         ConsultationLabels.Select(selection, where);
         if (!selection.Kinds.IsEmpty && !by.IsOperator)
         {
@@ -39,15 +64,26 @@ internal sealed class ConsultationQueries(IReadModel readModel, SubmittedRespons
         where.When($"({table}.deadline, {id}) <", before?.Deadline, before?.Id.Value);
 
         return readModel.Query(
-            where.Of($"SELECT {Columns} FROM {from} WHERE {where} ORDER BY {table}.deadline DESC, {id} DESC LIMIT {where.Value((long)limit)}"),
-            View, cancellation);
+            where.Of(
+                $"SELECT {Columns} FROM {from} WHERE {where} ORDER BY {table}.deadline DESC, {id} DESC LIMIT {where.Value((long)limit)}"
+            ),
+            View,
+            cancellation
+        );
     }
 
     public async Task<ImmutableArray<SubmittedResponse>> Submitted(
-        Selection selection, ResponseCursor? before, int limit, CancellationToken cancellation) =>
-        [.. await submitted.Of(selection, before, cancellation).Take(limit).ToListAsync(cancellation)];
+        Selection selection,
+        ResponseCursor? before,
+        int limit,
+        CancellationToken cancellation
+    ) => [.. await submitted.Of(selection, before, cancellation).Take(limit).ToListAsync(cancellation)];
 
-    public async Task<ImmutableArray<ConsultationView>> Same(string? url, string? reference, CancellationToken cancellation)
+    public async Task<ImmutableArray<ConsultationView>> Same(
+        string? url,
+        string? reference,
+        CancellationToken cancellation
+    )
     {
         var current = await readModel.Query(
             $"""
@@ -56,26 +92,41 @@ internal sealed class ConsultationQueries(IReadModel readModel, SubmittedRespons
             FROM consultation_row c WHERE c.deadline > {clock.GetUtcNow()} AND (c.state <> 'closed' OR c.response = 'submitted')
             ORDER BY c.deadline DESC, c.id DESC LIMIT {MostCurrent}
             """,
-            View, cancellation);
-        return [.. current.Where(it => it.Profile.Kind != JointTextKind.OpEd && SameHearing.Is(it.Profile, url, reference))];
+            View,
+            cancellation
+        );
+        return
+        [
+            .. current.Where(it => it.Profile.Kind != JointTextKind.OpEd && SameHearing.Is(it.Profile, url, reference)),
+        ];
     }
 
     public async Task<ImmutableArray<CurrentConsultation>> Current(
-        Selection selection, ConsultationCursor? after, int limit, CancellationToken cancellation) =>
-        [.. (await open.Of(selection, after, cancellation)).Take(limit)];
+        Selection selection,
+        ConsultationCursor? after,
+        int limit,
+        CancellationToken cancellation
+    ) => [.. (await open.Of(selection, after, cancellation)).Take(limit)];
 
-    public Task<ImmutableArray<ConsultationId>> Unsubmitted(OrganisationId centre, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT c.id AS id FROM consultation_party p JOIN consultation_row c ON c.id = p.consultation
-        WHERE p.centre = {centre.Value} AND c.response NOT IN ('none', 'submitted')
-        """,
-        row => new ConsultationId(row.Text("id")), cancellation);
+    public Task<ImmutableArray<ConsultationId>> Unsubmitted(OrganisationId centre, CancellationToken cancellation) =>
+        readModel.Query(
+            $"""
+            SELECT c.id AS id FROM consultation_party p JOIN consultation_row c ON c.id = p.consultation
+            WHERE p.centre = {centre.Value} AND c.response NOT IN ('none', 'submitted')
+            """,
+            row => new ConsultationId(row.Text("id")),
+            cancellation
+        );
 
     public async Task<Outcome<ConsultationId>> OfFile(FileHash hash, CancellationToken cancellation) =>
         await readModel.Query(
             $"SELECT consultation FROM response_submission WHERE hash = {hash.Value} ORDER BY consultation LIMIT 1",
-            row => new ConsultationId(row.Text("consultation")), cancellation)
-            is [var first, ..] ? first : ConsultationRefusals.UnknownFile;
+            row => new ConsultationId(row.Text("consultation")),
+            cancellation
+        )
+            is [var first, ..]
+            ? first
+            : ConsultationRefusals.UnknownFile;
 
     /// <summary>The condition for those that are not <see cref="Consultation.IsHiddenFrom"/> the caller.</summary>
     private static string VisibleTo(Caller by, Conditions where)
@@ -83,7 +134,8 @@ internal sealed class ConsultationQueries(IReadModel readModel, SubmittedRespons
         var visible = $"c.kind <> {where.Value(JointTextKind.OpEd.Word())} OR c.response = 'submitted'";
         if (by.Organisation is { } own && by.MayReadFor(own))
         {
-            visible += $" OR EXISTS (SELECT 1 FROM consultation_party o WHERE o.consultation = c.id AND o.centre = {where.Value(own.Value)})";
+            visible +=
+                $" OR EXISTS (SELECT 1 FROM consultation_party o WHERE o.consultation = c.id AND o.centre = {where.Value(own.Value)})";
         }
 
         return $"({visible})";
@@ -104,6 +156,7 @@ internal sealed class ConsultationQueries(IReadModel readModel, SubmittedRespons
             Rule: rule,
             Plan: Planning.Of(profile.ReadyBy(deadline), rule),
             Response: row.Text("response") == "submitted" ? ResponseState.Submitted : null,
-            Forecast: null);
+            Forecast: null
+        );
     }
 }

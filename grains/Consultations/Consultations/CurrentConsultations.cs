@@ -10,12 +10,17 @@ namespace NetworkBackend.Consultations;
 internal sealed class CurrentConsultations(IReadModel readModel, ISearchIndex search, TimeProvider clock) : ISingleton
 {
     /// <summary>All of them after a cursor, earliest deadline first.</summary>
-    public async Task<ImmutableArray<CurrentConsultation>> Of(Selection selection, ConsultationCursor? after, CancellationToken cancellation)
+    public async Task<ImmutableArray<CurrentConsultation>> Of(
+        Selection selection,
+        ConsultationCursor? after,
+        CancellationToken cancellation
+    )
     {
         var found = await readModel.Query(
             Query(selection, after),
             row => new CurrentConsultation(ConsultationQueries.View(row), row.Time("registered"), row.Time("changed")),
-            cancellation);
+            cancellation
+        );
         if (selection.Words is not { } words)
         {
             return found;
@@ -28,14 +33,20 @@ internal sealed class CurrentConsultations(IReadModel readModel, ISearchIndex se
 
     private Statement Query(Selection selection, ConsultationCursor? after)
     {
-        Conditions where = new(("c.kind <>", JointTextKind.OpEd.Word()), ("c.deadline >=", selection.From), ("c.deadline <", selection.To));
+        Conditions where = new(
+            ("c.kind <>", JointTextKind.OpEd.Word()),
+            ("c.deadline >=", selection.From),
+            ("c.deadline <", selection.To)
+        );
         where.Add("c.state IN ('discovered', 'open')");
         where.When("c.ready_by >=", clock.GetUtcNow()); // one that was imported after its deadline never closes by itself
         where.When("(c.deadline, c.id) >", after?.Deadline, after?.Id.Value);
         ConsultationLabels.Select(selection, where);
-        return where.Of($"""
+        return where.Of(
+            $"""
             SELECT {ConsultationQueries.Columns}, c.registered AS registered, c.changed AS changed
             FROM consultation_row c WHERE {where} ORDER BY c.deadline, c.id
-            """);
+            """
+        );
     }
 }

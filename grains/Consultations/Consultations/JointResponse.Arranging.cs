@@ -36,25 +36,32 @@ internal sealed partial record JointResponse
 
     /// <summary>Deletes a section from the text. Its versions stay, and moving or writing it brings it back.</summary>
     public Decision<ConsultationEvent> Delete(Caller by, int section, Refusal? cannotWork) =>
-        CannotArrange(by, section, cannotWork) is { } refusal ? refusal : Arranged([.. Parts.Select(it => it.Number).Where(it => it != section)]);
+        CannotArrange(by, section, cannotWork) is { } refusal
+            ? refusal
+            : Arranged([.. Parts.Select(it => it.Number).Where(it => it != section)]);
 
     public Refusal? CannotArrange(Caller by, Refusal? cannotWork) =>
         ForLead(by) ?? cannotWork ?? (State == ResponseState.Drafting ? null : ConsultationRefusals.NotDrafting);
 
     /// <summary>The sections on which a signature is no longer valid: they have changed, or were deleted after the centre had read them.</summary>
     /// <remarks>A headline stands over all sections, and a new one asks also those again who did not sign.</remarks>
-    public ImmutableArray<int> LapsedOn(CentreVerdict given) => given switch
-    {
-        { IsForEarlierHeadline: true } =>
-            [.. Parts.Select(it => it.Number).Union(LapsedOn(given with { IsForEarlierHeadline = false }))],
-        { IsSignature: false } when !Rules.CorrectionLapsesEveryAnswer => [],
-        _ =>
-        [
-            .. given.LapsedOn(Parts),
-            .. given.Read.Select(it => it.Number).Union(given.Except)
-                .Where(it => !IsPart(it) && Sections[it - 1].Bytes > 0),
-        ],
-    };
+    public ImmutableArray<int> LapsedOn(CentreVerdict given) =>
+        given switch
+        {
+            { IsForEarlierHeadline: true } =>
+            [
+                .. Parts.Select(it => it.Number).Union(LapsedOn(given with { IsForEarlierHeadline = false })),
+            ],
+            { IsSignature: false } when !Rules.CorrectionLapsesEveryAnswer => [],
+            _ =>
+            [
+                .. given.LapsedOn(Parts),
+                .. given
+                    .Read.Select(it => it.Number)
+                    .Union(given.Except)
+                    .Where(it => !IsPart(it) && Sections[it - 1].Bytes > 0),
+            ],
+        };
 
     private Decision<ConsultationEvent> Arranged(ImmutableArray<int> numbers) =>
         numbers.SequenceEqual(Parts.Select(it => it.Number)) ? Decision.AlreadySo : new SectionsArranged(numbers);

@@ -45,33 +45,40 @@ internal sealed partial record JointResponse
     /// text <see cref="WaitsForReview"/>.
     /// </summary>
     public Decision<ConsultationEvent> AskAtOnce(Caller by, NewResponse request, DateTimeOffset now) =>
-        ConfirmEach(by, request.Sections.SelectMany(it => it.Confirmed)).Then(events =>
-        {
-            var reviewed = With(events);
-            var canAsk = HasText && reviewed.IsTextReviewed && by.MayEditFor(Lead);
-            if (WaitsForReview && !canAsk)
+        ConfirmEach(by, request.Sections.SelectMany(it => it.Confirmed))
+            .Then(events =>
             {
-                return Decision.AlreadySo;
-            }
+                var reviewed = With(events);
+                var canAsk = HasText && reviewed.IsTextReviewed && by.MayEditFor(Lead);
+                if (WaitsForReview && !canAsk)
+                {
+                    return Decision.AlreadySo;
+                }
 
-            return reviewed.BeginSigning(by, Planning.Unlimited, cannotWork: null, now)
-                .Unless(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
-        });
+                return reviewed
+                    .BeginSigning(by, Planning.Unlimited, cannotWork: null, now)
+                    .Unless(reviewed.IsTextReviewed ? null : ConsultationRefusals.FindingsOpen);
+            });
 
     public ImmutableArray<ConsultationEvent> LapseOnHeadline() =>
         Verdicts.IsEmpty ? [] : Advanced([new HeadlineChanged()]);
 
     public JointResponse AfterDeadline() => this with { MissedDeadline = [.. Unanswered] };
 
-    private JointResponse AfterAnswerOf(OrganisationId party) => this with
-    {
-        AnswerCounts = AnswerCounts.SetItem(party.Value, AnswerCounts.GetValueOrDefault(party.Value) + 1),
-        MissedDeadline = MissedDeadline.Remove(party),
-    };
+    private JointResponse AfterAnswerOf(OrganisationId party) =>
+        this with
+        {
+            AnswerCounts = AnswerCounts.SetItem(party.Value, AnswerCounts.GetValueOrDefault(party.Value) + 1),
+            MissedDeadline = MissedDeadline.Remove(party),
+        };
 
     /// <summary>Completes the events of a new version. If the parties are asked, it must be fit to sign.</summary>
     private Decision<ConsultationEvent> Corrected(
-        Caller by, ImmutableArray<ConsultationEvent> events, Section written, IEnumerable<FindingId> confirmed)
+        Caller by,
+        ImmutableArray<ConsultationEvent> events,
+        Section written,
+        IEnumerable<FindingId> confirmed
+    )
     {
         if (!IsAsking)
         {

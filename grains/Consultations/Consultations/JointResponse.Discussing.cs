@@ -34,7 +34,12 @@ internal sealed partial record JointResponse
     public ImmutableArray<int> Renewed { get; init; } = [];
 
     public Decision<ConsultationEvent> Propose(
-        Caller by, OpenAmendment amendment, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now) =>
+        Caller by,
+        OpenAmendment amendment,
+        ConsultationPlan plan,
+        Refusal? cannotWork,
+        DateTimeOffset now
+    ) =>
         CannotDiscuss(by, plan, cannotWork, now) switch
         {
             { } refusal => refusal,
@@ -52,7 +57,13 @@ internal sealed partial record JointResponse
     /// <param name="cannotWork">Why the consultation accepts no work; null if it does.</param>
     /// <param name="now">The current time.</param>
     public Decision<ConsultationEvent> Renew(
-        Caller by, AmendmentView old, OpenAmendment? renewed, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now)
+        Caller by,
+        AmendmentView old,
+        OpenAmendment? renewed,
+        ConsultationPlan plan,
+        Refusal? cannotWork,
+        DateTimeOffset now
+    )
     {
         var isOpen = OpenAmendments.Any(it => it.Id == old.Id);
         var isClosedMeanwhile = old.State == AmendmentState.Open && !isOpen;
@@ -60,7 +71,8 @@ internal sealed partial record JointResponse
         {
             { } refusal => refusal,
             _ when !by.IsOperator && by.Organisation != old.Organisation => ConsultationRefusals.NotTheAuthor,
-            _ when renewed is null || isClosedMeanwhile || Renewed.Contains(old.Id) => ConsultationRefusals.NothingToRenew,
+            _ when renewed is null || isClosedMeanwhile || Renewed.Contains(old.Id) =>
+                ConsultationRefusals.NothingToRenew,
             _ => Propose(by, renewed with { Renews = old.Id }, isOpen ? Planning.Unlimited : plan, cannotWork, now),
         };
     }
@@ -73,7 +85,13 @@ internal sealed partial record JointResponse
     /// <param name="cannotWork">Why the consultation accepts no work; null if it does.</param>
     /// <param name="confirmed">The findings in the resulting section that the caller confirms.</param>
     public Decision<ConsultationEvent> Accept(
-        Caller by, int id, int carriedTo, Section? written, Refusal? cannotWork, IEnumerable<FindingId>? confirmed = null)
+        Caller by,
+        int id,
+        int carriedTo,
+        Section? written,
+        Refusal? cannotWork,
+        IEnumerable<FindingId>? confirmed = null
+    )
     {
         if (CannotDecide(by, id, cannotWork) is { } refusal)
         {
@@ -87,30 +105,45 @@ internal sealed partial record JointResponse
             : Check(written, Centres) is { } tooLong ? tooLong
             : Corrected(by, [new SectionWritten(Next(written)), accepted], written, confirmed ?? []);
 
-        Section Next(Section text) => text with
-        {
-            Title = section.Title,
-            Contributors = section.Contributors,
-            Version = section.Version + 1,
-            Source = section.Source,
-        };
+        Section Next(Section text) =>
+            text with
+            {
+                Title = section.Title,
+                Contributors = section.Contributors,
+                Version = section.Version + 1,
+                Source = section.Source,
+            };
     }
 
-    public Decision<ConsultationEvent> Reject(Caller by, int id, string reason, string reasonHash, Refusal? cannotWork) =>
+    public Decision<ConsultationEvent> Reject(
+        Caller by,
+        int id,
+        string reason,
+        string reasonHash,
+        Refusal? cannotWork
+    ) =>
         CannotDecide(by, id, cannotWork) is { } refusal ? refusal
         : string.IsNullOrWhiteSpace(reason) ? ConsultationRefusals.NoReason
         : new AmendmentRejected(id, reasonHash);
 
     public Decision<ConsultationEvent> Comment(
-        Caller by, int section, int? thread, string text, string stored, ConsultationPlan plan, Refusal? cannotWork,
-        DateTimeOffset now) => CannotDiscuss(by, plan, cannotWork, now) switch
-    {
-        { } refusal => refusal,
-        _ when !IsPart(section) => ConsultationRefusals.NoSection,
-        _ when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoComment,
-        _ when thread > Comments => ConsultationRefusals.NoThread,
-        _ => new Commented(Comments + 1, section, thread, stored),
-    };
+        Caller by,
+        int section,
+        int? thread,
+        string text,
+        string stored,
+        ConsultationPlan plan,
+        Refusal? cannotWork,
+        DateTimeOffset now
+    ) =>
+        CannotDiscuss(by, plan, cannotWork, now) switch
+        {
+            { } refusal => refusal,
+            _ when !IsPart(section) => ConsultationRefusals.NoSection,
+            _ when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoComment,
+            _ when thread > Comments => ConsultationRefusals.NoThread,
+            _ => new Commented(Comments + 1, section, thread, stored),
+        };
 
     public Decision<ConsultationEvent> Resolve(Caller by, int comment, Refusal? cannotWork) =>
         (ForStaff(by) ?? cannotWork) switch
@@ -154,10 +187,11 @@ internal sealed partial record JointResponse
             _ => null,
         };
 
-    private JointResponse With(AmendmentProposed proposed) => this with
-    {
-        OpenAmendments = OpenAmendments.RemoveAll(it => it.Id == proposed.Amendment.Renews).Add(proposed.Amendment),
-        Amendments = proposed.Amendment.Id,
-        Renewed = proposed.Amendment.Renews is { } old ? Renewed.Add(old) : Renewed,
-    };
+    private JointResponse With(AmendmentProposed proposed) =>
+        this with
+        {
+            OpenAmendments = OpenAmendments.RemoveAll(it => it.Id == proposed.Amendment.Renews).Add(proposed.Amendment),
+            Amendments = proposed.Amendment.Id,
+            Renewed = proposed.Amendment.Renews is { } old ? Renewed.Add(old) : Renewed,
+        };
 }

@@ -29,18 +29,24 @@ internal sealed partial record JointResponse
     public IEnumerable<OrganisationId> NamedSpeakers =>
         ShowsVerdicts ? Speakers.Intersect(Signatures.Select(it => it.Centre)) : [];
 
-    private Refusal? IfFinished => this switch
-    {
-        { State: ResponseState.Submitted } => ConsultationRefusals.IsSubmitted,
-        { FixedFile: not null } => ConsultationRefusals.FileIsFixed,
-        _ => null,
-    };
+    private Refusal? IfFinished =>
+        this switch
+        {
+            { State: ResponseState.Submitted } => ConsultationRefusals.IsSubmitted,
+            { FixedFile: not null } => ConsultationRefusals.FileIsFixed,
+            _ => null,
+        };
 
     /// <summary>Why the caller cannot change who takes part, leads or speaks; null if they can.</summary>
     public Refusal? CannotChangeParties(Caller by) => ForLead(by) ?? IfFinished;
 
     public Decision<ConsultationEvent> AddParty(
-        Caller by, OrganisationId party, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now)
+        Caller by,
+        OrganisationId party,
+        ConsultationPlan plan,
+        Refusal? cannotWork,
+        DateTimeOffset now
+    )
     {
         var resumesSignOff = IsUnderWay && SignOff != SignOffOutcome.None && now <= plan.SignOffStop;
         return (CannotChangeParties(by) ?? cannotWork) switch
@@ -56,15 +62,16 @@ internal sealed partial record JointResponse
         CannotLeave(by, party) is { } refusal ? refusal : Advanced([new PartyLeft(party)]);
 
     /// <summary>It takes a leader, because it ends a verdict, which only leaders give.</summary>
-    public Refusal? CannotLeave(Caller by, OrganisationId party) => State switch
-    {
-        _ when !Concerns(by) => ConsultationRefusals.NoResponse,
-        _ when by.Organisation != party => ConsultationRefusals.NotYourParty,
-        _ when !by.MayLead(party) => ConsultationRefusals.NotALeader,
-        _ when IfFinished is { } finished => finished,
-        _ when party == Lead => ConsultationRefusals.LeadStays,
-        _ => null,
-    };
+    public Refusal? CannotLeave(Caller by, OrganisationId party) =>
+        State switch
+        {
+            _ when !Concerns(by) => ConsultationRefusals.NoResponse,
+            _ when by.Organisation != party => ConsultationRefusals.NotYourParty,
+            _ when !by.MayLead(party) => ConsultationRefusals.NotALeader,
+            _ when IfFinished is { } finished => finished,
+            _ when party == Lead => ConsultationRefusals.LeadStays,
+            _ => null,
+        };
 
     /// <summary>Undoes a slip of the finger. A party that has had its say stays, so that no lead can be rid of a no.</summary>
     public Decision<ConsultationEvent> TakeOff(Caller by, OrganisationId party, ResponseAuthors authors)
@@ -77,23 +84,25 @@ internal sealed partial record JointResponse
         return Centres.Contains(party) ? Advanced([new PartyLeft(party) { IsTakenOff = true }]) : Decision.AlreadySo;
     }
 
-    public Refusal? CannotTakeOff(Caller by, OrganisationId party, ResponseAuthors authors) => CannotChangeParties(by) switch
-    {
-        { } refusal => refusal,
-        _ when party == Lead => ConsultationRefusals.LeadStays,
-        _ when AnswerCounts.ContainsKey(party.Value) => ConsultationRefusals.NotYourParty,
-        _ when authors.Organisations.Contains(party) => ConsultationRefusals.NotYourParty,
-        _ when !authors.AreCurrentFor(this) => ConsultationRefusals.ContributedMeanwhile,
-        _ => null,
-    };
+    public Refusal? CannotTakeOff(Caller by, OrganisationId party, ResponseAuthors authors) =>
+        CannotChangeParties(by) switch
+        {
+            { } refusal => refusal,
+            _ when party == Lead => ConsultationRefusals.LeadStays,
+            _ when AnswerCounts.ContainsKey(party.Value) => ConsultationRefusals.NotYourParty,
+            _ when authors.Organisations.Contains(party) => ConsultationRefusals.NotYourParty,
+            _ when !authors.AreCurrentFor(this) => ConsultationRefusals.ContributedMeanwhile,
+            _ => null,
+        };
 
-    public Decision<ConsultationEvent> HandOver(Caller by, OrganisationId lead) => CannotChangeParties(by) switch
-    {
-        { } refusal => refusal,
-        _ when lead == Lead => Decision.AlreadySo,
-        _ when !Centres.Contains(lead) => ConsultationRefusals.NotAParty,
-        _ => new LeadChanged(lead, by.Organisation),
-    };
+    public Decision<ConsultationEvent> HandOver(Caller by, OrganisationId lead) =>
+        CannotChangeParties(by) switch
+        {
+            { } refusal => refusal,
+            _ when lead == Lead => Decision.AlreadySo,
+            _ when !Centres.Contains(lead) => ConsultationRefusals.NotAParty,
+            _ => new LeadChanged(lead, by.Organisation),
+        };
 
     /// <summary>A successor that does not take part inherits nothing: the parties have not shown it their text.</summary>
     public Decision<ConsultationEvent> InheritLead(OrganisationId closed, OrganisationId successor) =>
@@ -101,13 +110,14 @@ internal sealed partial record JointResponse
             ? new LeadChanged(successor, By: null)
             : Decision.AlreadySo;
 
-    public Decision<ConsultationEvent> SeePartyChanges(Caller by, OrganisationId party, int count) => ForStaff(by) switch
-    {
-        { } refusal => refusal,
-        _ when !by.MayEditFor(party) => CommonRefusals.NotAnEditor,
-        _ when count < 1 || UnseenBy(party).IsEmpty => Decision.AlreadySo,
-        _ => new PartyChangesSeen(party, count),
-    };
+    public Decision<ConsultationEvent> SeePartyChanges(Caller by, OrganisationId party, int count) =>
+        ForStaff(by) switch
+        {
+            { } refusal => refusal,
+            _ when !by.MayEditFor(party) => CommonRefusals.NotAnEditor,
+            _ when count < 1 || UnseenBy(party).IsEmpty => Decision.AlreadySo,
+            _ => new PartyChangesSeen(party, count),
+        };
 
     public Decision<ConsultationEvent> ChooseSpeakers(Caller by, ImmutableArray<OrganisationId> speakers) =>
         CannotChangeParties(by) switch
@@ -140,8 +150,9 @@ internal sealed partial record JointResponse
     public JointResponse WithHearingCancelled(bool isCancelled)
     {
         var kind = isCancelled ? PartyChangeKind.HearingCancelled : PartyChangeKind.HearingReinstated;
-        var others = Unseen.RemoveAll(
-            it => it.Change.Kind is PartyChangeKind.HearingCancelled or PartyChangeKind.HearingReinstated);
+        var others = Unseen.RemoveAll(it =>
+            it.Change.Kind is PartyChangeKind.HearingCancelled or PartyChangeKind.HearingReinstated
+        );
         return (this with { Unseen = others }).Telling(new(kind, Lead), actor: null);
     }
 
@@ -178,9 +189,13 @@ internal sealed partial record JointResponse
         };
         return after.Telling(new(PartyChangeKind.Added, added.Party), added.By);
 
-        Section Shared(Section section) => Centres.All(section.Contributors.Contains)
-            ? section with { Contributors = section.Contributors.Add(added.Party) }
-            : section;
+        Section Shared(Section section) =>
+            Centres.All(section.Contributors.Contains)
+                ? section with
+                {
+                    Contributors = section.Contributors.Add(added.Party),
+                }
+                : section;
     }
 
     private JointResponse With(PartyLeft left)
@@ -189,7 +204,15 @@ internal sealed partial record JointResponse
         var after = this with
         {
             Centres = Centres.Remove(party),
-            Sections = [.. Sections.Select(it => it with { Contributors = [.. it.Contributors.Except([party]).DefaultIfEmpty(Lead)] })],
+            Sections =
+            [
+                .. Sections.Select(it =>
+                    it with
+                    {
+                        Contributors = [.. it.Contributors.Except([party]).DefaultIfEmpty(Lead)],
+                    }
+                ),
+            ],
             Verdicts = Verdicts.RemoveAll(it => it.Centre == party),
             ChosenSpeakers = ChosenSpeakers.Remove(party),
             MissedDeadline = MissedDeadline.Remove(party),
@@ -218,22 +241,32 @@ internal sealed partial record JointResponse
         return after.Telling(new(PartyChangeKind.Leads, changed.Lead), changed.By);
     }
 
-    private JointResponse With(PartyChangesSeen seen) => this with
-    {
-        Unseen =
-        [
-            .. Unseen.Where(it => it.Recipient != seen.Party),
-            .. Unseen.Where(it => it.Recipient == seen.Party).Skip(seen.Count),
-        ],
-    };
+    private JointResponse With(PartyChangesSeen seen) =>
+        this with
+        {
+            Unseen =
+            [
+                .. Unseen.Where(it => it.Recipient != seen.Party),
+                .. Unseen.Where(it => it.Recipient == seen.Party).Skip(seen.Count),
+            ],
+        };
 
     private JointResponse TellingOfEnd(PartyChangeKind kind, OrganisationId? actor) => Telling(new(kind, Lead), actor);
 
-    private JointResponse WithoutEnding() => this with { Unseen = Unseen.RemoveAll(it => it.Change.Kind == PartyChangeKind.GivenUp) };
+    private JointResponse WithoutEnding() =>
+        this with
+        {
+            Unseen = Unseen.RemoveAll(it => it.Change.Kind == PartyChangeKind.GivenUp),
+        };
 
-    private JointResponse Telling(PartyChange change, OrganisationId? actor) => this with
-    {
-        PartyChanges = PartyChanges + 1,
-        Unseen = [.. Unseen, .. Centres.Where(it => it != actor).Select(it => new UnseenChange(it, change, PartyChanges + 1))],
-    };
+    private JointResponse Telling(PartyChange change, OrganisationId? actor) =>
+        this with
+        {
+            PartyChanges = PartyChanges + 1,
+            Unseen =
+            [
+                .. Unseen,
+                .. Centres.Where(it => it != actor).Select(it => new UnseenChange(it, change, PartyChanges + 1)),
+            ],
+        };
 }

@@ -6,7 +6,8 @@ namespace NetworkBackend.Consultations;
 /// <summary>The changes of the parties that a restore repeats.</summary>
 internal sealed partial record JointResponse
 {
-    public Decision<ConsultationEvent> HandOverAgain(OrganisationId lead) => lead == Lead ? Decision.AlreadySo : InheritLead(Lead, lead);
+    public Decision<ConsultationEvent> HandOverAgain(OrganisationId lead) =>
+        lead == Lead ? Decision.AlreadySo : InheritLead(Lead, lead);
 
     /// <summary>If the party leads in the backup, the next one takes over. The only party stays.</summary>
     public Decision<ConsultationEvent> LeaveAgain(OrganisationId party, bool isTakenOff) =>

@@ -43,16 +43,31 @@ internal sealed partial record JointResponse
     /// <summary>An open amendment that goes with its section gets an event of its own, which rejects it.</summary>
     private IEnumerable<ConsultationEvent> Erasures(ResponseRedaction redaction, ImmutableArray<string> texts)
     {
-        var amendments = OpenAmendments.Where(it => redaction.Part == ResponsePart.Section && texts.Contains(it.Stored));
+        var amendments = OpenAmendments.Where(it =>
+            redaction.Part == ResponsePart.Section && texts.Contains(it.Stored)
+        );
         foreach (var amendment in amendments)
         {
             yield return new ResponseRedacted(
-                ResponsePart.Amendment, amendment.Id, Version: null, Centre: null, [amendment.Stored], redaction.Reason);
+                ResponsePart.Amendment,
+                amendment.Id,
+                Version: null,
+                Centre: null,
+                [amendment.Stored],
+                redaction.Reason
+            );
         }
 
         if (!texts.IsEmpty)
         {
-            yield return new ResponseRedacted(redaction.Part, redaction.Number, redaction.Version, redaction.Centre, texts, redaction.Reason);
+            yield return new ResponseRedacted(
+                redaction.Part,
+                redaction.Number,
+                redaction.Version,
+                redaction.Centre,
+                texts,
+                redaction.Reason
+            );
         }
     }
 
@@ -62,7 +77,9 @@ internal sealed partial record JointResponse
         {
             Redacted = Redacted.Union(erasure.Hashes),
             Sections = [.. Sections.Select(it => IsErased(it) ? it with { Title = "" } : it)],
-            OpenAmendments = OpenAmendments.RemoveAll(it => (erasure.Part, erasure.Number) == (ResponsePart.Amendment, it.Id)),
+            OpenAmendments = OpenAmendments.RemoveAll(it =>
+                (erasure.Part, erasure.Number) == (ResponsePart.Amendment, it.Id)
+            ),
             Verdicts = Verdicts.RemoveAll(LosesLapsedReservation),
         };
 
@@ -87,8 +104,10 @@ internal sealed partial record JointResponse
         return sections.Select(it => it.Stored).Concat(verdicts.Select(it => it.TextHash).OfType<string>());
 
         bool NamesSection(Section section) =>
-            (redaction.Part, redaction.Number, redaction.Version) == (ResponsePart.Section, section.Number, section.Version);
+            (redaction.Part, redaction.Number, redaction.Version)
+            == (ResponsePart.Section, section.Number, section.Version);
 
-        bool NamesVerdict(CentreVerdict verdict) => redaction.Part == ResponsePart.Verdict && redaction.Centre == verdict.Centre;
+        bool NamesVerdict(CentreVerdict verdict) =>
+            redaction.Part == ResponsePart.Verdict && redaction.Centre == verdict.Centre;
     }
 }

@@ -15,7 +15,8 @@ internal sealed partial record JointResponse
     public Decision<ConsultationEvent> SeeReplaced(Caller by, OrganisationId organisation, int section) =>
         ForStaff(by) is { } refusal ? refusal
         : !by.MayEditFor(organisation) ? CommonRefusals.NotAnEditor
-        : Replaced.Any(it => (it.Section, it.Of) == (section, organisation)) ? new ReplacementSeen(section, organisation)
+        : Replaced.Any(it => (it.Section, it.Of) == (section, organisation))
+            ? new ReplacementSeen(section, organisation)
         : Decision.AlreadySo;
 
     /// <summary>The events of a new version of a section.</summary>
@@ -23,10 +24,16 @@ internal sealed partial record JointResponse
     /// <param name="written">The new version.</param>
     /// <param name="replaced">The organisation whose text the caller decided to replace; null if there is none.</param>
     private ImmutableArray<ConsultationEvent> Written(Caller by, Section written, OrganisationId? replaced) =>
-    [
-        new SectionWritten(written),
-        .. Replaced.Where(it => it.Section == written.Number && it.Of == by.Organisation).Select(it => new ReplacementSeen(it.Section, it.Of)),
-        .. replaced is { } of && of != by.Organisation && Centres.Contains(of) && !Replaced.Any(it => (it.Section, it.Of) == (written.Number, of))
-            ? new[] { new TextReplaced(written.Number, written.Version - 1, of, by.Organisation) } : [],
-    ];
+        [
+            new SectionWritten(written),
+            .. Replaced
+                .Where(it => it.Section == written.Number && it.Of == by.Organisation)
+                .Select(it => new ReplacementSeen(it.Section, it.Of)),
+            .. replaced is { } of
+            && of != by.Organisation
+            && Centres.Contains(of)
+            && !Replaced.Any(it => (it.Section, it.Of) == (written.Number, of))
+                ? new[] { new TextReplaced(written.Number, written.Version - 1, of, by.Organisation) }
+                : [],
+        ];
 }

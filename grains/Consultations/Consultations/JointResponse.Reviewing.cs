@@ -17,7 +17,8 @@ internal sealed partial record JointResponse
     public static bool MayConfirmFindings(Caller by) => by.Person is not null;
 
     /// <summary>Why a request that confirms nothing cannot ask the parties yet; null if it can.</summary>
-    public Refusal? CannotAskUnreviewed() => WaitsForReview && !IsTextReviewed ? ConsultationRefusals.FindingsOpen : null;
+    public Refusal? CannotAskUnreviewed() =>
+        WaitsForReview && !IsTextReviewed ? ConsultationRefusals.FindingsOpen : null;
 
     /// <summary>
     /// Ignores findings that no longer exist: a colleague can have removed a passage since it was shown.
@@ -40,15 +41,23 @@ internal sealed partial record JointResponse
     /// Confirms findings, and takes the step if none are left. A step that is impossible anyway confirms nothing.
     /// </summary>
     public Decision<ConsultationEvent> Advance(
-        Caller by, ReviewedStep review, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now)
+        Caller by,
+        ReviewedStep review,
+        ConsultationPlan plan,
+        Refusal? cannotWork,
+        DateTimeOffset now
+    )
     {
         var step = StepFrom(this);
         var decision = step.Refusal ?? ConfirmEach(by, review.Confirmed);
         var reviewed = With(decision.Events);
-        return reviewed.IsTextReviewed || step.Events.IsEmpty ? decision.Then(_ => StepFrom(reviewed))
+        return reviewed.IsTextReviewed || step.Events.IsEmpty
+            ? decision.Then(_ => StepFrom(reviewed))
             : decision.Unless(decision.Events.IsEmpty ? ConsultationRefusals.FindingsOpen : null);
 
         Decision<ConsultationEvent> StepFrom(JointResponse state) =>
-            review.Step == LockingStep.Freeze ? state.Freeze(by, cannotWork) : state.BeginSigning(by, plan, cannotWork, now);
+            review.Step == LockingStep.Freeze
+                ? state.Freeze(by, cannotWork)
+                : state.BeginSigning(by, plan, cannotWork, now);
     }
 }

@@ -18,15 +18,17 @@ internal sealed partial record JointResponse
 
     /// <summary>An op-ed has no last day on which the rule for a missed quorum applies, so its lead says when.</summary>
     [JsonIgnore]
-    public bool CanEndSigning => HasQuorum || (Kind == JointTextKind.OpEd && QuorumOutcome == SignOffOutcome.SignersOnly);
+    public bool CanEndSigning =>
+        HasQuorum || (Kind == JointTextKind.OpEd && QuorumOutcome == SignOffOutcome.SignersOnly);
 
     /// <summary>What the quorum rule makes of the current signatures.</summary>
-    private SignOffOutcome QuorumOutcome => Quorum.IfMissed switch
-    {
-        _ when HasQuorum => SignOffOutcome.Met,
-        IfMissed.SubmitForSigners when Signatures.Any() => SignOffOutcome.SignersOnly,
-        _ => SignOffOutcome.NotSubmitted,
-    };
+    private SignOffOutcome QuorumOutcome =>
+        Quorum.IfMissed switch
+        {
+            _ when HasQuorum => SignOffOutcome.Met,
+            IfMissed.SubmitForSigners when Signatures.Any() => SignOffOutcome.SignersOnly,
+            _ => SignOffOutcome.NotSubmitted,
+        };
 
     /// <summary>Records a centre's verdict on the text that it read. A later verdict replaces it. Verdicts are still collected after a dissent.</summary>
     /// <remarks>
@@ -35,7 +37,13 @@ internal sealed partial record JointResponse
     /// <paramref name="cannotWork"/> is the result of <see cref="Consultation.NotOpenTo"/>.
     /// </remarks>
     public Decision<ConsultationEvent> Judge(
-        Caller by, CentreVerdict given, string? text, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now)
+        Caller by,
+        CentreVerdict given,
+        string? text,
+        ConsultationPlan plan,
+        Refusal? cannotWork,
+        DateTimeOffset now
+    )
     {
         if (CannotJudge(by, given.Centre, plan, cannotWork, now) is { } refusal)
         {
@@ -57,19 +65,24 @@ internal sealed partial record JointResponse
 
     /// <summary>Why the caller cannot give the party's verdict now; null if they can.</summary>
     public Refusal? CannotJudge(
-        Caller by, OrganisationId party, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now) =>
-        CheckSigner(by, party) ?? cannotWork ?? CheckSigningIsOpen(plan, now);
+        Caller by,
+        OrganisationId party,
+        ConsultationPlan plan,
+        Refusal? cannotWork,
+        DateTimeOffset now
+    ) => CheckSigner(by, party) ?? cannotWork ?? CheckSigningIsOpen(plan, now);
 
     /// <summary>Ends the sign-off as soon as enough have signed, without waiting for the others.</summary>
-    public Decision<ConsultationEvent> EndSigning(Caller by, Refusal? cannotWork, DateTimeOffset now) => (ForLead(by) ?? cannotWork, State) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, ResponseState.Ready) => Decision.AlreadySo,
-        (_, not ResponseState.Signing) => ConsultationRefusals.NotReady,
-        _ when SignOff != SignOffOutcome.None => Decision.AlreadySo,
-        _ when !CanEndSigning => ConsultationRefusals.NotReady,
-        _ => Advanced([new SignOffEnded(QuorumOutcome, now)]),
-    };
+    public Decision<ConsultationEvent> EndSigning(Caller by, Refusal? cannotWork, DateTimeOffset now) =>
+        (ForLead(by) ?? cannotWork, State) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, ResponseState.Ready) => Decision.AlreadySo,
+            (_, not ResponseState.Signing) => ConsultationRefusals.NotReady,
+            _ when SignOff != SignOffOutcome.None => Decision.AlreadySo,
+            _ when !CanEndSigning => ConsultationRefusals.NotReady,
+            _ => Advanced([new SignOffEnded(QuorumOutcome, now)]),
+        };
 
     public ImmutableArray<ConsultationEvent> ResumeSignOff() =>
         IsStoppedByClock ? Advanced([new SignOffResumed(StoppedIn!.Value)]) : [];
@@ -77,22 +90,30 @@ internal sealed partial record JointResponse
     /// <summary>True if a new plan would end at once what the centres are doing, and the old one would not.</summary>
     public bool IsCutShort(ConsultationPlan before, ConsultationPlan after, DateTimeOffset now)
     {
-        return !LeftToOperator && Rules.HasStops && SignOff == SignOffOutcome.None
-            && Current(before) > now && Current(after) <= now;
+        return !LeftToOperator
+            && Rules.HasStops
+            && SignOff == SignOffOutcome.None
+            && Current(before) > now
+            && Current(after) <= now;
 
-        DateTimeOffset Current(ConsultationPlan plan) => State switch
-        {
-            ResponseState.Drafting => plan.DraftFreeze,
-            ResponseState.Frozen => plan.CommentStop,
-            _ => plan.SignOffStop,
-        };
+        DateTimeOffset Current(ConsultationPlan plan) =>
+            State switch
+            {
+                ResponseState.Drafting => plan.DraftFreeze,
+                ResponseState.Frozen => plan.CommentStop,
+                _ => plan.SignOffStop,
+            };
     }
 
     /// <summary>The automatic changes to come, each with its time.</summary>
     /// <param name="plan">The planned times.</param>
     /// <param name="reminders">The times of the reminders to those without a verdict.</param>
     /// <param name="now">The current time: of several missed reminders, only the last is sent. Null to get the next change only.</param>
-    public IEnumerable<DueStep> Steps(ConsultationPlan plan, ImmutableArray<DateTimeOffset> reminders, DateTimeOffset? now)
+    public IEnumerable<DueStep> Steps(
+        ConsultationPlan plan,
+        ImmutableArray<DateTimeOffset> reminders,
+        DateTimeOffset? now
+    )
     {
         if (LeftToOperator || FixedFile is not null)
         {
@@ -104,8 +125,11 @@ internal sealed partial record JointResponse
             yield return new(plan.DraftFreeze, () => [new ResponseFrozen(true)]);
         }
 
-        if (State == ResponseState.Signing && reminders.Where(it => it > SigningSince && !(it <= RemindedFor)).ToArray() is [var first, ..] pending
-            && Unanswered.Any())
+        if (
+            State == ResponseState.Signing
+            && reminders.Where(it => it > SigningSince && !(it <= RemindedFor)).ToArray() is [var first, ..] pending
+            && Unanswered.Any()
+        )
         {
             var next = pending.LastOrDefault(it => it <= now, first);
             yield return new(next, () => [new CentresReminded([.. Unanswered], next)]);
@@ -114,19 +138,22 @@ internal sealed partial record JointResponse
         if (IsUnderWay && SignOff == SignOffOutcome.None && Rules.HasStops)
         {
             // One microsecond later, because a verdict at the stop itself is still in time.
-            yield return new(plan.SignOffStop.AddTicks(TimeSpan.TicksPerMicrosecond), () => EndOfSignOff(plan.SignOffStop));
+            yield return new(plan.SignOffStop.AddTicks(TimeSpan.TicksPerMicrosecond), () =>
+                EndOfSignOff(plan.SignOffStop)
+            );
         }
     }
 
-    private Refusal? CheckSigner(Caller by, OrganisationId party) => by switch
-    {
-        _ when !Concerns(by) => ConsultationRefusals.NoResponse,
-        _ when !Centres.Contains(party) => ConsultationRefusals.NotTakingPart,
-        { IsOperator: true } => null,
-        _ when by.Organisation != party => ConsultationRefusals.NotYourCentre,
-        _ when !by.MayLead(party) => ConsultationRefusals.NotALeader,
-        _ => null,
-    };
+    private Refusal? CheckSigner(Caller by, OrganisationId party) =>
+        by switch
+        {
+            _ when !Concerns(by) => ConsultationRefusals.NoResponse,
+            _ when !Centres.Contains(party) => ConsultationRefusals.NotTakingPart,
+            { IsOperator: true } => null,
+            _ when by.Organisation != party => ConsultationRefusals.NotYourCentre,
+            _ when !by.MayLead(party) => ConsultationRefusals.NotALeader,
+            _ => null,
+        };
 
     private Refusal? CheckSigningIsOpen(ConsultationPlan plan, DateTimeOffset now)
     {
@@ -155,7 +182,9 @@ internal sealed partial record JointResponse
         var isSigning = State is ResponseState.Signing or ResponseState.Ready;
         var outcome = isSigning ? QuorumOutcome : SignOffOutcome.NotSubmitted;
         SignOffEnded ended = new(outcome, stop);
-        return outcome == SignOffOutcome.NotSubmitted ? [ended, new ResponseAbandoned(null) { TellsParties = true }] : Advanced([ended]);
+        return outcome == SignOffOutcome.NotSubmitted
+            ? [ended, new ResponseAbandoned(null) { TellsParties = true }]
+            : Advanced([ended]);
     }
 
     private JointResponse With(SignOffResumed resumed)
@@ -180,28 +209,41 @@ internal sealed partial record JointResponse
     private bool IsComplete => IsSigned && !OpenFindings.Any();
 
     /// <summary>True if the quorum is reached and no verdict is pending, or the sign-off ended with enough signatures.</summary>
-    private bool IsSigned => SignOff is SignOffOutcome.Met or SignOffOutcome.SignersOnly || (HasQuorum && !Unanswered.Any());
+    private bool IsSigned =>
+        SignOff is SignOffOutcome.Met or SignOffOutcome.SignersOnly || (HasQuorum && !Unanswered.Any());
 
-    private Refusal? CheckWords(CentreVerdict given, string? text) => given.Verdict switch
-    {
-        Verdict.None => ConsultationRefusals.NoVerdict,
-        Verdict.SignExcept when given.Except.IsEmpty && string.IsNullOrWhiteSpace(text) =>
-            ConsultationRefusals.NoException,
-        Verdict.SignExcept when given.Except.Any(it => !IsPart(it)) => ConsultationRefusals.NoSection,
-        Verdict.SignExcept when given.Except.Distinct().Count() == Parts.Length => ConsultationRefusals.AllExcepted,
-        not Verdict.SignExcept when !given.Except.IsEmpty => ConsultationRefusals.ExceptionsOfNothing,
-        Verdict.Dissent when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoDissentText,
-        Verdict.Sign or Verdict.Abstain or Verdict.NoComment when text is not null => ConsultationRefusals.WordsOfNothing,
-        _ => null,
-    };
+    private Refusal? CheckWords(CentreVerdict given, string? text) =>
+        given.Verdict switch
+        {
+            Verdict.None => ConsultationRefusals.NoVerdict,
+            Verdict.SignExcept when given.Except.IsEmpty && string.IsNullOrWhiteSpace(text) =>
+                ConsultationRefusals.NoException,
+            Verdict.SignExcept when given.Except.Any(it => !IsPart(it)) => ConsultationRefusals.NoSection,
+            Verdict.SignExcept when given.Except.Distinct().Count() == Parts.Length => ConsultationRefusals.AllExcepted,
+            not Verdict.SignExcept when !given.Except.IsEmpty => ConsultationRefusals.ExceptionsOfNothing,
+            Verdict.Dissent when string.IsNullOrWhiteSpace(text) => ConsultationRefusals.NoDissentText,
+            Verdict.Sign or Verdict.Abstain or Verdict.NoComment when text is not null =>
+                ConsultationRefusals.WordsOfNothing,
+            _ => null,
+        };
 
     /// <summary>A signature must name the current hash of each section that it covers. Hashes given with other verdicts must be current too.</summary>
     private Refusal? CheckRead(CentreVerdict given)
     {
         int[] missing = given.IsSignature
-            ? [.. Parts.Where(it => !given.Except.Contains(it.Number) && given.Read.All(read => read.Number != it.Number)).Select(it => it.Number)]
+            ?
+            [
+                .. Parts
+                    .Where(it => !given.Except.Contains(it.Number) && given.Read.All(read => read.Number != it.Number))
+                    .Select(it => it.Number),
+            ]
             : [];
-        int[] other = [.. given.Read.Where(read => Parts.All(it => it.Number != read.Number || it.Hash != read.Hash)).Select(read => read.Number)];
+        int[] other =
+        [
+            .. given
+                .Read.Where(read => Parts.All(it => it.Number != read.Number || it.Hash != read.Hash))
+                .Select(read => read.Number),
+        ];
         return missing is not [] ? ConsultationRefusals.NotRead(string.Join(", ", missing))
             : other is not [] ? ConsultationRefusals.ChangedSinceRead(string.Join(", ", other))
             : null;

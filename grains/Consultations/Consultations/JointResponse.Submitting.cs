@@ -33,28 +33,32 @@ internal sealed partial record JointResponse
     /// <summary>The findings that a person must review, first by section and then by verdict.</summary>
     [JsonIgnore]
     public IEnumerable<PlacedFinding> Findings =>
-    [
-        .. Parts.SelectMany(section => section.Findings.Select(it => new PlacedFinding(it, section.Number, null))),
-        .. Verdicts.SelectMany(verdict => verdict.Findings.Select(it => new PlacedFinding(it, null, verdict.Centre))),
-    ];
+        [
+            .. Parts.SelectMany(section => section.Findings.Select(it => new PlacedFinding(it, section.Number, null))),
+            .. Verdicts.SelectMany(verdict =>
+                verdict.Findings.Select(it => new PlacedFinding(it, null, verdict.Centre))
+            ),
+        ];
 
     /// <summary>
     /// The verdicts named in the final text: the current signatures, and unless <see cref="NamesSignersOnly"/>, each
     /// no. A no to an earlier draft is named as that.
     /// </summary>
     [JsonIgnore]
-    public IEnumerable<CentreVerdict> Named => Centres
-        .Select(centre => Verdicts.FirstOrDefault(it => it.Centre == centre))
-        .OfType<CentreVerdict>()
-        .Where(it => it.IsSignature ? LapsedOn(it).IsEmpty : !NamesSignersOnly);
+    public IEnumerable<CentreVerdict> Named =>
+        Centres
+            .Select(centre => Verdicts.FirstOrDefault(it => it.Centre == centre))
+            .OfType<CentreVerdict>()
+            .Where(it => it.IsSignature ? LapsedOn(it).IsEmpty : !NamesSignersOnly);
 
     [JsonIgnore]
-    public bool NamesSignersOnly => Rules.PrintsNo switch
-    {
-        PrintedNo.Never => true,
-        PrintedNo.WithQuorum => ForSignersOnly,
-        _ => false,
-    };
+    public bool NamesSignersOnly =>
+        Rules.PrintsNo switch
+        {
+            PrintedNo.Never => true,
+            PrintedNo.WithQuorum => ForSignersOnly,
+            _ => false,
+        };
 
     /// <summary>True if the letter has the lead's name and address at its head.</summary>
     [JsonIgnore]
@@ -66,7 +70,17 @@ internal sealed partial record JointResponse
     /// <summary>Changes with all that the lead reads before it finishes the text.</summary>
     [JsonIgnore]
     public string PreviewDigest =>
-        Digest.Of(JournalJson.Write(new { Centres, Verdicts, OpenAmendments, Text = Parts.Select(it => it.Hash) }));
+        Digest.Of(
+            JournalJson.Write(
+                new
+                {
+                    Centres,
+                    Verdicts,
+                    OpenAmendments,
+                    Text = Parts.Select(it => it.Hash),
+                }
+            )
+        );
 
     /// <summary>The findings that a caller may see. Findings in a hidden verdict are hidden too.</summary>
     public IEnumerable<PlacedFinding> Shown(Caller by)
@@ -111,13 +125,14 @@ internal sealed partial record JointResponse
         CannotSubmit(by, cannotWork) ?? Check(request);
 
     /// <summary>The work goes on where it was, with all its answers.</summary>
-    public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) => ForLead(by) switch
-    {
-        { } refusal => refusal,
-        _ when State == ResponseState.Submitted => ConsultationRefusals.IsSubmitted,
-        _ when FixedFile is null => Decision.AlreadySo,
-        _ => new ResponseFileDiscarded(now),
-    };
+    public Decision<ConsultationEvent> DiscardFile(Caller by, DateTimeOffset now) =>
+        ForLead(by) switch
+        {
+            { } refusal => refusal,
+            _ when State == ResponseState.Submitted => ConsultationRefusals.IsSubmitted,
+            _ when FixedFile is null => Decision.AlreadySo,
+            _ => new ResponseFileDiscarded(now),
+        };
 
     /// <param name="by">The caller.</param>
     /// <param name="basedOn">The revision that the change is based on; null for any.</param>
@@ -125,7 +140,12 @@ internal sealed partial record JointResponse
     /// <param name="change">The requested change.</param>
     /// <param name="stored">The same change, with hashes in place of its texts.</param>
     public Decision<ConsultationEvent> ChangeSubmission(
-        Caller by, long? basedOn, int revision, SubmissionChange change, SubmissionChange stored)
+        Caller by,
+        long? basedOn,
+        int revision,
+        SubmissionChange change,
+        SubmissionChange stored
+    )
     {
         if ((CannotChangeSubmission(by) ?? Check(change)) is { } refusal)
         {
@@ -142,34 +162,41 @@ internal sealed partial record JointResponse
     }
 
     public Decision<ConsultationEvent> RecordOutcome(
-        Caller by, long? basedOn, int revision, ImmutableArray<StoredPoint> points) => CannotChangeSubmission(by) switch
-    {
-        { } refusal => refusal,
-        _ when points.Any(it => it.Outcome == OutcomeOfPoint.None) => ConsultationRefusals.NoOutcome,
-        _ when basedOn is not null && basedOn != revision => ConsultationRefusals.Stale(revision),
-        _ when points.SequenceEqual(Submission!.Outcome) => Decision.AlreadySo,
-        _ => new OutcomeRecorded(points),
-    };
+        Caller by,
+        long? basedOn,
+        int revision,
+        ImmutableArray<StoredPoint> points
+    ) =>
+        CannotChangeSubmission(by) switch
+        {
+            { } refusal => refusal,
+            _ when points.Any(it => it.Outcome == OutcomeOfPoint.None) => ConsultationRefusals.NoOutcome,
+            _ when basedOn is not null && basedOn != revision => ConsultationRefusals.Stale(revision),
+            _ when points.SequenceEqual(Submission!.Outcome) => Decision.AlreadySo,
+            _ => new OutcomeRecorded(points),
+        };
 
     /// <summary>A submission is public, so the refusal may reveal that it exists.</summary>
-    public Refusal? CannotChangeSubmission(Caller by) => Submission switch
-    {
-        null => ForLead(by) ?? ConsultationRefusals.NotSubmitted,
-        _ when by.MayEditFor(Lead) => null,
-        _ when by.Organisation == Lead => CommonRefusals.NotAnEditor,
-        _ => ConsultationRefusals.NotTheLead,
-    };
+    public Refusal? CannotChangeSubmission(Caller by) =>
+        Submission switch
+        {
+            null => ForLead(by) ?? ConsultationRefusals.NotSubmitted,
+            _ when by.MayEditFor(Lead) => null,
+            _ when by.Organisation == Lead => CommonRefusals.NotAnEditor,
+            _ => ConsultationRefusals.NotTheLead,
+        };
 
     /// <summary>The next step that is missing before the response can be submitted; null if none is.</summary>
-    private Refusal? CannotFinish => State switch
-    {
-        ResponseState.Ready => null,
-        not ResponseState.Signing => ConsultationRefusals.NotReady,
-        _ when IsSigned => ConsultationRefusals.FindingsOpen,
-        _ when !IsAsking || QuorumOutcome == SignOffOutcome.NotSubmitted => ConsultationRefusals.NotReady,
-        _ when OpenFindings.Any() => ConsultationRefusals.FindingsOpen,
-        _ => null,
-    };
+    private Refusal? CannotFinish =>
+        State switch
+        {
+            ResponseState.Ready => null,
+            not ResponseState.Signing => ConsultationRefusals.NotReady,
+            _ when IsSigned => ConsultationRefusals.FindingsOpen,
+            _ when !IsAsking || QuorumOutcome == SignOffOutcome.NotSubmitted => ConsultationRefusals.NotReady,
+            _ when OpenFindings.Any() => ConsultationRefusals.FindingsOpen,
+            _ => null,
+        };
 
     /// <summary>The unconfirmed findings in texts that will be published. Others do not delay the submission.</summary>
     private IEnumerable<PlacedFinding> OpenFindings
@@ -177,14 +204,25 @@ internal sealed partial record JointResponse
         get
         {
             var named = Verdicts.Any(it => !it.Findings.IsEmpty) ? Named.Select(it => it.Centre).ToHashSet() : [];
-            return Findings.Where(it => (it.Centre is null || named.Contains(it.Centre.Value)) && !Confirmed.Contains(it.Finding.Id));
+            return Findings.Where(it =>
+                (it.Centre is null || named.Contains(it.Centre.Value)) && !Confirmed.Contains(it.Finding.Id)
+            );
         }
     }
 
     /// <summary>The organisations that must review findings, if the response waits only for that.</summary>
     [JsonIgnore]
-    public ImmutableArray<OrganisationId> BlockedBy => State != ResponseState.Signing || !IsSigned ? [] :
-        [.. OpenFindings.SelectMany(it => it.Centre is { } centre ? [centre] : Sections[it.Section!.Value - 1].Contributors.Prepend(Lead)).Distinct()];
+    public ImmutableArray<OrganisationId> BlockedBy =>
+        State != ResponseState.Signing || !IsSigned
+            ? []
+            :
+            [
+                .. OpenFindings
+                    .SelectMany(it =>
+                        it.Centre is { } centre ? [centre] : Sections[it.Section!.Value - 1].Contributors.Prepend(Lead)
+                    )
+                    .Distinct(),
+            ];
 
     /// <summary>
     /// Only a person may confirm a finding. A centre reviews the text of its own verdict. After the sign-off the lead may do so too, so that an inactive centre
@@ -213,9 +251,16 @@ internal sealed partial record JointResponse
         return IsSentNoticePending ? after.TellingOnceSent() : after;
     }
 
-    private JointResponse TellingOnceSent() => Submission!.Facts.IsUnsent
-        ? this with { IsSentNoticePending = true }
-        : TellingOfEnd(PartyChangeKind.Sent, Lead) with { IsSentNoticePending = false };
+    private JointResponse TellingOnceSent() =>
+        Submission!.Facts.IsUnsent
+            ? this with
+            {
+                IsSentNoticePending = true,
+            }
+            : TellingOfEnd(PartyChangeKind.Sent, Lead) with
+            {
+                IsSentNoticePending = false,
+            };
 
     private Refusal? Check(NewSubmission request)
     {
@@ -223,7 +268,8 @@ internal sealed partial record JointResponse
         return Check(details) switch
         {
             { } invalid => invalid,
-            _ when (request.IsUnsent || request.OnlyFixesFile) && Kind == JointTextKind.OpEd => ConsultationRefusals.NotPrinted,
+            _ when (request.IsUnsent || request.OnlyFixesFile) && Kind == JointTextKind.OpEd =>
+                ConsultationRefusals.NotPrinted,
             _ when request.Contact is { } contact => ResponseContactFields.All.Check(contact),
             _ => null,
         };

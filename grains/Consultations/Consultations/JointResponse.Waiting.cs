@@ -11,7 +11,12 @@ internal sealed partial record JointResponse
     /// <param name="plan">The time limits of the steps.</param>
     /// <param name="deadline">The consultation's deadline.</param>
     /// <param name="isAsked">True if comments or amendments wait for the organisation's answer.</param>
-    public IEnumerable<ResponseStep> StepsFor(OrganisationId organisation, ConsultationPlan plan, DateTimeOffset deadline, bool isAsked)
+    public IEnumerable<ResponseStep> StepsFor(
+        OrganisationId organisation,
+        ConsultationPlan plan,
+        DateTimeOffset deadline,
+        bool isAsked
+    )
     {
         OrganisationId? asker = organisation == Lead ? null : Lead;
         if (State == ResponseState.Drafting && Parts.Any(it => it.Bytes == 0 && it.Contributors.Contains(organisation)))
@@ -19,7 +24,10 @@ internal sealed partial record JointResponse
             yield return new(WaitingTypes.Section, plan.DraftFreeze, By: asker);
         }
 
-        if (State == ResponseState.Drafting && Replaced.FirstOrDefault(it => it.Of == organisation && IsPart(it.Section)) is { } replaced)
+        if (
+            State == ResponseState.Drafting
+            && Replaced.FirstOrDefault(it => it.Of == organisation && IsPart(it.Section)) is { } replaced
+        )
         {
             yield return new(WaitingTypes.Replaced, plan.DraftFreeze) { Section = replaced.Section, By = replaced.By };
         }
@@ -64,5 +72,10 @@ internal sealed partial record JointResponse
 
     /// <summary>True for those who answer comments on a section first: the lead, and the section's contributors unless all participants are.</summary>
     public bool AnswersFor(OrganisationId organisation, int section) =>
-        organisation == Lead || (Sections[section - 1].Contributors is var writers && writers.Length < Centres.Length && writers.Contains(organisation));
+        organisation == Lead
+        || (
+            Sections[section - 1].Contributors is var writers
+            && writers.Length < Centres.Length
+            && writers.Contains(organisation)
+        );
 }

@@ -67,7 +67,8 @@ internal sealed partial record JointResponse
     public bool IsBegun => State != ResponseState.None;
 
     [JsonIgnore]
-    public bool IsUnderWay => State is ResponseState.Drafting or ResponseState.Frozen or ResponseState.Signing or ResponseState.Ready;
+    public bool IsUnderWay =>
+        State is ResponseState.Drafting or ResponseState.Frozen or ResponseState.Signing or ResponseState.Ready;
 
     /// <summary>The signatures that are valid for the current text.</summary>
     [JsonIgnore]
@@ -75,18 +76,22 @@ internal sealed partial record JointResponse
 
     /// <summary>The participants whose verdict is pending: they gave none, or the text that they signed has changed.</summary>
     [JsonIgnore]
-    public IEnumerable<OrganisationId> Unanswered => Centres.Where(centre => Verdicts.All(it => it.Centre != centre || !LapsedOn(it).IsEmpty));
+    public IEnumerable<OrganisationId> Unanswered =>
+        Centres.Where(centre => Verdicts.All(it => it.Centre != centre || !LapsedOn(it).IsEmpty));
 
     [JsonIgnore]
-    public bool HasQuorum => Signatures.Count() >= Quorum.AtLeast && Quorum.MustSign.All(it => Signatures.Any(one => one.Centre == it));
+    public bool HasQuorum =>
+        Signatures.Count() >= Quorum.AtLeast && Quorum.MustSign.All(it => Signatures.Any(one => one.Centre == it));
 
     /// <summary>True if all participants may see each other's verdicts.</summary>
     [JsonIgnore]
-    public bool ShowsVerdicts => !HidesVerdicts || SignOff != SignOffOutcome.None || !Unanswered.Any() || State == ResponseState.Submitted;
+    public bool ShowsVerdicts =>
+        !HidesVerdicts || SignOff != SignOffOutcome.None || !Unanswered.Any() || State == ResponseState.Submitted;
 
     [JsonIgnore]
     public bool ForSignersOnly =>
-        SignOff == SignOffOutcome.SignersOnly || (Rules.FinishesWhileAsking && QuorumOutcome == SignOffOutcome.SignersOnly);
+        SignOff == SignOffOutcome.SignersOnly
+        || (Rules.FinishesWhileAsking && QuorumOutcome == SignOffOutcome.SignersOnly);
 
     /// <summary>True if the caller may see the response before its submission.</summary>
     public bool Concerns(Caller by) => IsBegun && Centres.Any(by.MayReadFor);
@@ -96,8 +101,13 @@ internal sealed partial record JointResponse
     /// lead it.
     /// </summary>
     public Decision<ConsultationEvent> Begin(
-        Caller by, Consultation consultation, NewResponse request, ConsultationContext context,
-        ImmutableArray<Section> sections, DateTimeOffset now)
+        Caller by,
+        Consultation consultation,
+        NewResponse request,
+        ConsultationContext context,
+        ImmutableArray<Section> sections,
+        DateTimeOffset now
+    )
     {
         if (CannotBegin(by, consultation, context.Coordinates, now) is { } refusal)
         {
@@ -123,8 +133,11 @@ internal sealed partial record JointResponse
             LeadFinishes = request.LeadFinishes,
             WaitsForReview = request.WaitsForReview,
         };
-        return ImmutableArray.Create(
-            [.. TakeOverAndReplan(by, consultation, rule), begun, .. FirstVersions(sections, centres)]);
+        return ImmutableArray.Create([
+            .. TakeOverAndReplan(by, consultation, rule),
+            begun,
+            .. FirstVersions(sections, centres),
+        ]);
     }
 
     public Refusal? CannotBegin(Caller by, Consultation consultation, bool coordinates, DateTimeOffset now) =>
@@ -134,8 +147,13 @@ internal sealed partial record JointResponse
 
     /// <summary>Creates or replaces a section, based on one of its versions; 0 for a new section.</summary>
     public Decision<ConsultationEvent> Write(
-        Caller by, int basedOn, Section written, Refusal? cannotWork, OrganisationId? replaced = null,
-        IEnumerable<FindingId>? confirmed = null)
+        Caller by,
+        int basedOn,
+        Section written,
+        Refusal? cannotWork,
+        OrganisationId? replaced = null,
+        IEnumerable<FindingId>? confirmed = null
+    )
     {
         var current = Sections.FirstOrDefault(it => it.Number == written.Number);
         if (CannotWrite(by, current, cannotWork) is { } refusal)
@@ -175,123 +193,159 @@ internal sealed partial record JointResponse
             _ => ForContributor(by, section),
         };
 
-    public Decision<ConsultationEvent> Freeze(Caller by, Refusal? cannotWork) => (ForLead(by) ?? cannotWork, State) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, ResponseState.Frozen) => Decision.AlreadySo,
-        (_, not ResponseState.Drafting) => ConsultationRefusals.NotDrafting,
-        _ when Parts.IsEmpty => ConsultationRefusals.NothingWritten,
-        _ => new ResponseFrozen(false),
-    };
-
-    public Decision<ConsultationEvent> BeginSigning(Caller by, ConsultationPlan plan, Refusal? cannotWork, DateTimeOffset now) =>
+    public Decision<ConsultationEvent> Freeze(Caller by, Refusal? cannotWork) =>
         (ForLead(by) ?? cannotWork, State) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, ResponseState.Signing or ResponseState.Ready) => Decision.AlreadySo,
-        _ when Rules.CorrectsWhileAsking && IsUnderWay && HasText => Advanced([new SigningBegun(now)]),
-        (_, ResponseState.Drafting) when Rules.CorrectsWhileAsking => ConsultationRefusals.NothingWritten,
-        (_, not ResponseState.Frozen) => ConsultationRefusals.NotFrozen,
-        _ when Parts.IsEmpty => ConsultationRefusals.NothingWritten,
-        _ when OpenAmendments.Any(it => IsPart(it.Section)) => ConsultationRefusals.AmendmentsOpen,
-        _ when now > plan.SignOffStop && !by.IsOperator => ConsultationRefusals.SignOffOver,
-        _ => Advanced([new SigningBegun(now)]),
-    };
+        {
+            ({ } refusal, _) => refusal,
+            (_, ResponseState.Frozen) => Decision.AlreadySo,
+            (_, not ResponseState.Drafting) => ConsultationRefusals.NotDrafting,
+            _ when Parts.IsEmpty => ConsultationRefusals.NothingWritten,
+            _ => new ResponseFrozen(false),
+        };
+
+    public Decision<ConsultationEvent> BeginSigning(
+        Caller by,
+        ConsultationPlan plan,
+        Refusal? cannotWork,
+        DateTimeOffset now
+    ) =>
+        (ForLead(by) ?? cannotWork, State) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, ResponseState.Signing or ResponseState.Ready) => Decision.AlreadySo,
+            _ when Rules.CorrectsWhileAsking && IsUnderWay && HasText => Advanced([new SigningBegun(now)]),
+            (_, ResponseState.Drafting) when Rules.CorrectsWhileAsking => ConsultationRefusals.NothingWritten,
+            (_, not ResponseState.Frozen) => ConsultationRefusals.NotFrozen,
+            _ when Parts.IsEmpty => ConsultationRefusals.NothingWritten,
+            _ when OpenAmendments.Any(it => IsPart(it.Section)) => ConsultationRefusals.AmendmentsOpen,
+            _ when now > plan.SignOffStop && !by.IsOperator => ConsultationRefusals.SignOffOver,
+            _ => Advanced([new SigningBegun(now)]),
+        };
 
     public Decision<ConsultationEvent> Reopen(
-        Caller by, string reason, string reasonHash, ConsultationPlan plan, Refusal? cannotWork,
-        DateTimeOffset now) => (ForLead(by) ?? cannotWork, State) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, ResponseState.Drafting) => Decision.AlreadySo,
-        (_, ResponseState.Submitted) => ConsultationRefusals.IsSubmitted,
-        _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
-        _ when now > plan.SignOffStop && !by.IsOperator => ConsultationRefusals.SignOffOver,
-        _ => new ResponseReopened(reasonHash, now, now > plan.SignOffStop),
-    };
-
-    public Decision<ConsultationEvent> Abandon(Caller by, string reason, string reasonHash) => (ForLead(by), State) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, ResponseState.Abandoned) => Decision.AlreadySo,
-        (_, ResponseState.Submitted) => ConsultationRefusals.IsSubmitted,
-        _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
-        _ => new ResponseAbandoned(reasonHash) { TellsParties = !LeftToOperator },
-    };
-
-    public JointResponse With(ConsultationEvent change) => change switch
-    {
-        ResponseBegun it => this with
+        Caller by,
+        string reason,
+        string reasonHash,
+        ConsultationPlan plan,
+        Refusal? cannotWork,
+        DateTimeOffset now
+    ) =>
+        (ForLead(by) ?? cannotWork, State) switch
         {
-            State = ResponseState.Drafting, Lead = it.Lead, Centres = it.Centres, Language = it.Language, Quorum = it.Quorum, HidesVerdicts = it.HidesVerdicts,
-            DraftingSince = it.At,
-            LeftToOperator = it.LeftToOperator,
-            LeadFinishes = it.LeadFinishes,
-            WaitsForReview = it.WaitsForReview,
-        },
-        SectionWritten it => this with
-        {
-            Sections = it.Section.Number > Sections.Length ? Sections.Add(it.Section) : Sections.SetItem(it.Section.Number - 1, it.Section),
-            Order = Order is { } order && !order.Contains(it.Section.Number) ? order.Add(it.Section.Number) : Order,
-        },
-        SectionsArranged it => this with { Order = it.Numbers },
-        AmendmentProposed it => With(it),
-        AmendmentAccepted it => this with { OpenAmendments = [.. OpenAmendments.Where(open => open.Id != it.Id)] },
-        AmendmentRejected it => this with { OpenAmendments = [.. OpenAmendments.Where(open => open.Id != it.Id)] },
-        Commented it => this with { Comments = it.Id },
-        ResponseFrozen => this with { State = ResponseState.Frozen },
-        SigningBegun it => this with { State = ResponseState.Signing, SigningSince = it.At },
-        ResponseReopened it => WithoutEnding().With(it),
-        ResponseAbandoned { TellsParties: true } it => With(it with { TellsParties = false })
-            .TellingOfEnd(PartyChangeKind.GivenUp, actor: it.ReasonHash is null ? null : Lead),
-        ResponseAbandoned { ReasonHash: null } => this with { State = ResponseState.Abandoned },
-        ResponseAbandoned it =>
-            this with { State = ResponseState.Abandoned, ReasonHash = it.ReasonHash, StoppedIn = null },
-        VerdictGiven it => AfterAnswerOf(it.Verdict.Centre) with { Verdicts = With(it.Verdict) },
-        HeadlineChanged => this with { Verdicts = [.. Verdicts.Select(it => it with { IsForEarlierHeadline = true })] },
-        CentresReminded it => this with { RemindedFor = it.For, Reminders = Reminders + 1 },
-        SignOffEnded it => this with { SignOff = it.Outcome },
-        SignOffResumed it => WithoutEnding().With(it),
-        ResponseReady => this with { State = ResponseState.Ready },
-        ResponseNotReady => this with { State = ResponseState.Signing },
-        FindingConfirmed it => this with { Confirmed = Confirmed.Add(it.Id) },
-        ResponseFileFixed it => this with { FixedFile = it.File },
+            ({ } refusal, _) => refusal,
+            (_, ResponseState.Drafting) => Decision.AlreadySo,
+            (_, ResponseState.Submitted) => ConsultationRefusals.IsSubmitted,
+            _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
+            _ when now > plan.SignOffStop && !by.IsOperator => ConsultationRefusals.SignOffOver,
+            _ => new ResponseReopened(reasonHash, now, now > plan.SignOffStop),
+        };
 
-        // The reminders that fell due meanwhile are not made up for.
-        ResponseFileDiscarded it => this with { FixedFile = null, RemindedFor = it.At },
-        ResponseSubmitted { TellsParties: true } it => With(it with { TellsParties = false }).TellingOnceSent(),
-        ResponseSubmitted it => this with
+    public Decision<ConsultationEvent> Abandon(Caller by, string reason, string reasonHash) =>
+        (ForLead(by), State) switch
         {
-            State = ResponseState.Submitted,
-            Submission = it.Submission,
-            FixedFile = null,
-            Unseen = Unseen.RemoveAll(unseen => !unseen.IsAboutHearing()),
-        },
-        SubmissionChanged it => With(it),
-        OutcomeRecorded it => this with { Submission = Submission! with { Outcome = it.Points } },
-        ResponseRedacted it => With(it),
-        PartyAdded it => With(it),
-        PartyLeft it => With(it),
-        LeadChanged it => With(it),
-        PartyChangesSeen it => With(it),
-        SpeakersChosen it => this with { ChosenSpeakers = it.Speakers },
-        TextReplaced it => this with { Replaced = Replaced.Add(it) },
-        ReplacementSeen it => this with { Replaced = Replaced.RemoveAll(one => (one.Section, one.Of) == (it.Section, it.Of)) },
-        _ => this,
-    };
+            ({ } refusal, _) => refusal,
+            (_, ResponseState.Abandoned) => Decision.AlreadySo,
+            (_, ResponseState.Submitted) => ConsultationRefusals.IsSubmitted,
+            _ when string.IsNullOrWhiteSpace(reason) => ConsultationRefusals.NoReason,
+            _ => new ResponseAbandoned(reasonHash) { TellsParties = !LeftToOperator },
+        };
+
+    public JointResponse With(ConsultationEvent change) =>
+        change switch
+        {
+            ResponseBegun it => this with
+            {
+                State = ResponseState.Drafting,
+                Lead = it.Lead,
+                Centres = it.Centres,
+                Language = it.Language,
+                Quorum = it.Quorum,
+                HidesVerdicts = it.HidesVerdicts,
+                DraftingSince = it.At,
+                LeftToOperator = it.LeftToOperator,
+                LeadFinishes = it.LeadFinishes,
+                WaitsForReview = it.WaitsForReview,
+            },
+            SectionWritten it => this with
+            {
+                Sections =
+                    it.Section.Number > Sections.Length
+                        ? Sections.Add(it.Section)
+                        : Sections.SetItem(it.Section.Number - 1, it.Section),
+                Order = Order is { } order && !order.Contains(it.Section.Number) ? order.Add(it.Section.Number) : Order,
+            },
+            SectionsArranged it => this with { Order = it.Numbers },
+            AmendmentProposed it => With(it),
+            AmendmentAccepted it => this with { OpenAmendments = [.. OpenAmendments.Where(open => open.Id != it.Id)] },
+            AmendmentRejected it => this with { OpenAmendments = [.. OpenAmendments.Where(open => open.Id != it.Id)] },
+            Commented it => this with { Comments = it.Id },
+            ResponseFrozen => this with { State = ResponseState.Frozen },
+            SigningBegun it => this with { State = ResponseState.Signing, SigningSince = it.At },
+            ResponseReopened it => WithoutEnding().With(it),
+            ResponseAbandoned { TellsParties: true } it => With(it with { TellsParties = false })
+                .TellingOfEnd(PartyChangeKind.GivenUp, actor: it.ReasonHash is null ? null : Lead),
+            ResponseAbandoned { ReasonHash: null } => this with { State = ResponseState.Abandoned },
+            ResponseAbandoned it => this with
+            {
+                State = ResponseState.Abandoned,
+                ReasonHash = it.ReasonHash,
+                StoppedIn = null,
+            },
+            VerdictGiven it => AfterAnswerOf(it.Verdict.Centre) with { Verdicts = With(it.Verdict) },
+            HeadlineChanged => this with
+            {
+                Verdicts = [.. Verdicts.Select(it => it with { IsForEarlierHeadline = true })],
+            },
+            CentresReminded it => this with { RemindedFor = it.For, Reminders = Reminders + 1 },
+            SignOffEnded it => this with { SignOff = it.Outcome },
+            SignOffResumed it => WithoutEnding().With(it),
+            ResponseReady => this with { State = ResponseState.Ready },
+            ResponseNotReady => this with { State = ResponseState.Signing },
+            FindingConfirmed it => this with { Confirmed = Confirmed.Add(it.Id) },
+            ResponseFileFixed it => this with { FixedFile = it.File },
+
+            // The reminders that fell due meanwhile are not made up for.
+            ResponseFileDiscarded it => this with { FixedFile = null, RemindedFor = it.At },
+            ResponseSubmitted { TellsParties: true } it => With(it with { TellsParties = false }).TellingOnceSent(),
+            ResponseSubmitted it => this with
+            {
+                State = ResponseState.Submitted,
+                Submission = it.Submission,
+                FixedFile = null,
+                Unseen = Unseen.RemoveAll(unseen => !unseen.IsAboutHearing()),
+            },
+            SubmissionChanged it => With(it),
+            OutcomeRecorded it => this with { Submission = Submission! with { Outcome = it.Points } },
+            ResponseRedacted it => With(it),
+            PartyAdded it => With(it),
+            PartyLeft it => With(it),
+            LeadChanged it => With(it),
+            PartyChangesSeen it => With(it),
+            SpeakersChosen it => this with { ChosenSpeakers = it.Speakers },
+            TextReplaced it => this with { Replaced = Replaced.Add(it) },
+            ReplacementSeen it => this with
+            {
+                Replaced = Replaced.RemoveAll(one => (one.Section, one.Of) == (it.Section, it.Of)),
+            },
+            _ => this,
+        };
 
     private JointResponse With(ImmutableArray<ConsultationEvent> events) =>
         events.Aggregate(this, (state, change) => state.With(change));
 
     private ImmutableArray<CentreVerdict> With(CentreVerdict verdict) =>
-        Verdicts.Any(it => it.Centre == verdict.Centre) ? [.. Verdicts.Select(it => it.Centre == verdict.Centre ? verdict : it)] : Verdicts.Add(verdict);
+        Verdicts.Any(it => it.Centre == verdict.Centre)
+            ? [.. Verdicts.Select(it => it.Centre == verdict.Centre ? verdict : it)]
+            : Verdicts.Add(verdict);
 
     /// <summary>Why the caller may not work on the response. To outsiders it does not exist.</summary>
-    private Refusal? ForStaff(Caller by) => !Concerns(by) ? ConsultationRefusals.NoResponse
+    private Refusal? ForStaff(Caller by) =>
+        !Concerns(by) ? ConsultationRefusals.NoResponse
         : Centres.Any(by.MayEditFor) ? null
         : CommonRefusals.NotAnEditor;
 
-    public Refusal? ForLead(Caller by) => ForStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
+    public Refusal? ForLead(Caller by) =>
+        ForStaff(by) ?? (by.MayEditFor(Lead) ? null : ConsultationRefusals.NotTheLead);
 
     public Refusal? ForContributor(Caller by, Section section) =>
         by.MayEditFor(Lead) || section.Contributors.Any(by.MayEditFor) ? null : ConsultationRefusals.NotAContributor;
@@ -322,20 +376,28 @@ internal sealed partial record JointResponse
     }
 
     private static IEnumerable<ConsultationEvent> FirstVersions(
-        ImmutableArray<Section> sections, ImmutableArray<OrganisationId> centres) =>
-        sections.Select((section, index) => new SectionWritten(section with
-        {
-            Number = index + 1,
-            Version = 1,
-            Contributors = section.Contributors.IsEmpty ? centres : section.Contributors,
-        }));
+        ImmutableArray<Section> sections,
+        ImmutableArray<OrganisationId> centres
+    ) =>
+        sections.Select(
+            (section, index) =>
+                new SectionWritten(
+                    section with
+                    {
+                        Number = index + 1,
+                        Version = 1,
+                        Contributors = section.Contributors.IsEmpty ? centres : section.Contributors,
+                    }
+                )
+        );
 
-    private Section NextVersion(Section? current, Section written) => written with
-    {
-        Contributors = written.Contributors.IsEmpty ? current?.Contributors ?? Centres : written.Contributors,
-        Version = (current?.Version ?? 0) + 1,
-        Source = written.Source ?? current?.Source,
-    };
+    private Section NextVersion(Section? current, Section written) =>
+        written with
+        {
+            Contributors = written.Contributors.IsEmpty ? current?.Contributors ?? Centres : written.Contributors,
+            Version = (current?.Version ?? 0) + 1,
+            Source = written.Source ?? current?.Source,
+        };
 
     /// <summary>The same words are a change if they bring back an erased or deleted section.</summary>
     private bool IsUnchanged(Section current, Section next)
@@ -344,20 +406,22 @@ internal sealed partial record JointResponse
         return isInText && next.Equals(current with { Version = next.Version });
     }
 
-    private Refusal? CheckNewSection(int number, int basedOn) => basedOn switch
-    {
-        > 0 => ConsultationRefusals.NoSection,
-        _ when number != Sections.Length + 1 => ConsultationRefusals.NotTheNextSection(Sections.Length + 1),
-        _ when Sections.Length == MostSections => ConsultationRefusals.TooManySections,
-        _ => null,
-    };
+    private Refusal? CheckNewSection(int number, int basedOn) =>
+        basedOn switch
+        {
+            > 0 => ConsultationRefusals.NoSection,
+            _ when number != Sections.Length + 1 => ConsultationRefusals.NotTheNextSection(Sections.Length + 1),
+            _ when Sections.Length == MostSections => ConsultationRefusals.TooManySections,
+            _ => null,
+        };
 
-    private static Refusal? CheckVersion(Section current, int basedOn) => basedOn switch
-    {
-        0 => CommonRefusals.Exists(current.Version),
-        _ when basedOn != current.Version => CommonRefusals.Stale(current.Version),
-        _ => null,
-    };
+    private static Refusal? CheckVersion(Section current, int basedOn) =>
+        basedOn switch
+        {
+            0 => CommonRefusals.Exists(current.Version),
+            _ when basedOn != current.Version => CommonRefusals.Stale(current.Version),
+            _ => null,
+        };
 
     private static Refusal? Check(ImmutableArray<Section> sections, ImmutableArray<OrganisationId> centres)
     {
@@ -365,22 +429,25 @@ internal sealed partial record JointResponse
         return invalid ?? (sections.Length > MostSections ? ConsultationRefusals.TooManySections : null);
     }
 
-    private static Refusal? Check(Section section, ImmutableArray<OrganisationId> centres) => section switch
-    {
-        _ when !OneLine.Is(section.Title) => ConsultationRefusals.NoSectionTitle,
-        { Bytes: > MostBytes } => ConsultationRefusals.SectionTooLong,
-        { Findings.Length: > ResponseFindings.Most } => ConsultationRefusals.TooManyFindings,
-        _ when !section.Contributors.All(centres.Contains) => ConsultationRefusals.ContributorNotThere,
-        _ => null,
-    };
+    private static Refusal? Check(Section section, ImmutableArray<OrganisationId> centres) =>
+        section switch
+        {
+            _ when !OneLine.Is(section.Title) => ConsultationRefusals.NoSectionTitle,
+            { Bytes: > MostBytes } => ConsultationRefusals.SectionTooLong,
+            { Findings.Length: > ResponseFindings.Most } => ConsultationRefusals.TooManyFindings,
+            _ when !section.Contributors.All(centres.Contains) => ConsultationRefusals.ContributorNotThere,
+            _ => null,
+        };
 
-    private static Refusal? Check(NewResponse request, ImmutableArray<OrganisationId> centres) => request.Quorum switch
-    {
-        _ when !Languages.Contains(request.Language) => ConsultationRefusals.UnknownLanguage,
-        _ when request is { LeadFinishes: true, HidesVerdicts: true } => ConsultationRefusals.VerdictsCannotBeHidden,
-        { AtLeast: var needed } when needed < 1 || needed > centres.Length => ConsultationRefusals.QuorumOutOfReach,
-        { MustSign: var required } when !required.All(centres.Contains) => ConsultationRefusals.MustSignNotThere,
-        { IfMissed: IfMissed.None } => ConsultationRefusals.NoIfMissed,
-        _ => null,
-    };
+    private static Refusal? Check(NewResponse request, ImmutableArray<OrganisationId> centres) =>
+        request.Quorum switch
+        {
+            _ when !Languages.Contains(request.Language) => ConsultationRefusals.UnknownLanguage,
+            _ when request is { LeadFinishes: true, HidesVerdicts: true } =>
+                ConsultationRefusals.VerdictsCannotBeHidden,
+            { AtLeast: var needed } when needed < 1 || needed > centres.Length => ConsultationRefusals.QuorumOutOfReach,
+            { MustSign: var required } when !required.All(centres.Contains) => ConsultationRefusals.MustSignNotThere,
+            { IfMissed: IfMissed.None } => ConsultationRefusals.NoIfMissed,
+            _ => null,
+        };
 }

@@ -42,9 +42,11 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
         return [.. found.OrderBy(it => it.Kind).ThenBy(it => it.Number)];
     }
 
-    private static bool HasAll(string[] searched, string words) => words.NormalizeLeniently()
-        .Split([' ', '-'], StringSplitOptions.RemoveEmptyEntries)
-        .All(word => searched.Any(text => text.Contains(word, StringComparison.OrdinalIgnoreCase)));
+    private static bool HasAll(string[] searched, string words) =>
+        words
+            .NormalizeLeniently()
+            .Split([' ', '-'], StringSplitOptions.RemoveEmptyEntries)
+            .All(word => searched.Any(text => text.Contains(word, StringComparison.OrdinalIgnoreCase)));
 
     private async Task<List<ReadPart>> Read(Caller by, CancellationToken cancellation)
     {
@@ -74,7 +76,10 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
     }
 
     /// <summary>Reads past the grain's cache, which can still have a receipt that a correction has erased.</summary>
-    private async Task<ImmutableDictionary<string, StoredText>> Bodies(IEnumerable<RecordedText> all, CancellationToken cancellation)
+    private async Task<ImmutableDictionary<string, StoredText>> Bodies(
+        IEnumerable<RecordedText> all,
+        CancellationToken cancellation
+    )
     {
         var bodies = ImmutableDictionary<string, StoredText>.Empty;
         var hashes = all.Where(it => it.Title is null).Select(it => it.Hash).Distinct();
@@ -86,9 +91,17 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
         return bodies;
     }
 
-    private static ReadPart Description(ConsultationProfile profile) => new(
-        new(TextPartKind.Description),
-        [profile.Title, profile.Issuer, profile.Reference ?? "", .. profile.Questions, .. profile.Documents.Select(it => it.Title)]);
+    private static ReadPart Description(ConsultationProfile profile) =>
+        new(
+            new(TextPartKind.Description),
+            [
+                profile.Title,
+                profile.Issuer,
+                profile.Reference ?? "",
+                .. profile.Questions,
+                .. profile.Documents.Select(it => it.Title),
+            ]
+        );
 
     private static string WordsOf(RecordedText text, ImmutableDictionary<string, StoredText> bodies)
     {
@@ -104,17 +117,23 @@ internal sealed class JointTextParts(IJournal<Consultation, ConsultationEvent> j
         return $"{sender.Contact} {number} {sender.Email} {sender.Address}";
     }
 
-    private static string ExcerptOf(TextPart part, string[] written, JointResponse response) => part.Kind switch
-    {
-        TextPartKind.Section or TextPartKind.EarlierVersions => response.Sections.FirstOrDefault(it => it.Number == part.Number)?.Title ?? "",
-        TextPartKind.Comment or TextPartKind.Amendment => Beginning(string.Join(' ', written)),
-        _ => "",
-    };
+    private static string ExcerptOf(TextPart part, string[] written, JointResponse response) =>
+        part.Kind switch
+        {
+            TextPartKind.Section or TextPartKind.EarlierVersions => response
+                .Sections.FirstOrDefault(it => it.Number == part.Number)
+                ?.Title
+                ?? "",
+            TextPartKind.Comment or TextPartKind.Amendment => Beginning(string.Join(' ', written)),
+            _ => "",
+        };
 
     private static string Beginning(string text)
     {
         StringInfo line = new(text.ReplaceLineEndings(" ").Trim());
-        return line.LengthInTextElements <= ExcerptLength ? line.String : $"{line.SubstringByTextElements(0, ExcerptLength)}…";
+        return line.LengthInTextElements <= ExcerptLength
+            ? line.String
+            : $"{line.SubstringByTextElements(0, ExcerptLength)}…";
     }
 
     private sealed record ReadPart(TextPart Part, string[] Texts);

@@ -13,10 +13,17 @@ internal static class Notices
         var centres = it.After.Response.Centres;
         return it.Change switch
         {
-            ConsultationChanged when it.After.Milestones != it.Before.Milestones => Notify("consultation.plan_moved", centres),
+            ConsultationChanged when it.After.Milestones != it.Before.Milestones => Notify(
+                "consultation.plan_moved",
+                centres
+            ),
             ResponseBegun => Notify("response.begun", centres),
             PartyAdded => Notify("response.party_added", centres),
-            PartyLeft => [.. Notify("response.party_left", it.Before.Response.Centres), .. Notify("response.findings_open", HeldUp())],
+            PartyLeft =>
+            [
+                .. Notify("response.party_left", it.Before.Response.Centres),
+                .. Notify("response.findings_open", HeldUp()),
+            ],
             LeadChanged => Notify("response.lead_changed", centres),
             ResponseFrozen => Notify("response.frozen", centres),
             SigningBegun => [.. Notify("response.signing", centres), .. Notify("response.findings_open", HeldUp())],
@@ -30,25 +37,42 @@ internal static class Notices
             ResponseSubmitted => Notify("response.submitted", centres),
             OutcomeRecorded => Notify("response.outcome", centres),
             CentresReminded reminded => Notify("response.reminder", reminded.Centres),
-            SectionWritten written => Notify("response.signature_lapsed", LapsedBy(it), JournalJson.Write(ImmutableArray.Create(written.Section.Number))),
+            SectionWritten written => Notify(
+                "response.signature_lapsed",
+                LapsedBy(it),
+                JournalJson.Write(ImmutableArray.Create(written.Section.Number))
+            ),
             HeadlineChanged => Notify(
-                "response.signature_lapsed", LapsedBy(it), JournalJson.Write(it.After.Response.Parts.Select(part => part.Number))),
+                "response.signature_lapsed",
+                LapsedBy(it),
+                JournalJson.Write(it.After.Response.Parts.Select(part => part.Number))
+            ),
             SectionsArranged arranged => Notify(
-                "response.signature_lapsed", LapsedBy(it), JournalJson.Write(it.Before.Response.Parts.Select(part => part.Number).Except(arranged.Numbers))),
+                "response.signature_lapsed",
+                LapsedBy(it),
+                JournalJson.Write(it.Before.Response.Parts.Select(part => part.Number).Except(arranged.Numbers))
+            ),
             _ => [],
         };
 
         IEnumerable<OrganisationId> HeldUp() => it.After.Response.BlockedBy.Except(it.Before.Response.BlockedBy);
 
-        IEnumerable<Statement> Notify(string type, IEnumerable<OrganisationId> recipients, string? sections = null) => recipients.Select(centre => Statement.Of($"""
-            INSERT INTO notice (centre, seq, type, consultation, at, sections)
-            VALUES ({centre.Value}, {EventPosition.OfThisEvent}, {type}, {it.Id}, {it.At}, {sections})
-            """));
+        IEnumerable<Statement> Notify(string type, IEnumerable<OrganisationId> recipients, string? sections = null) =>
+            recipients.Select(centre =>
+                Statement.Of(
+                    $"""
+                    INSERT INTO notice (centre, seq, type, consultation, at, sections)
+                    VALUES ({centre.Value}, {EventPosition.OfThisEvent}, {type}, {it.Id}, {it.At}, {sections})
+                    """
+                )
+            );
     }
 
     /// <summary>The organisations whose signature on a section became invalid by the change.</summary>
     private static IEnumerable<OrganisationId> LapsedBy(AppliedEvent<Consultation, ConsultationEvent> it) =>
-        it.After.Response.Verdicts
-            .Where(verdict => it.After.Response.LapsedOn(verdict).Except(it.Before.Response.LapsedOn(verdict)).Any())
+        it
+            .After.Response.Verdicts.Where(verdict =>
+                it.After.Response.LapsedOn(verdict).Except(it.Before.Response.LapsedOn(verdict)).Any()
+            )
             .Select(verdict => verdict.Centre);
 }

@@ -12,13 +12,18 @@ internal static class Planning
     public static PlanRule ByHand { get; } = new(0, 0, 0, []);
 
     /// <summary>A plan in which nothing is ever too late.</summary>
-    public static ConsultationPlan Unlimited { get; } = new(DateTimeOffset.MaxValue, DateTimeOffset.MaxValue, DateTimeOffset.MaxValue);
+    public static ConsultationPlan Unlimited { get; } =
+        new(DateTimeOffset.MaxValue, DateTimeOffset.MaxValue, DateTimeOffset.MaxValue);
 
     /// <summary>Keeps only the reminders, which then count from the deadline.</summary>
     public static PlanRule WithoutStops(PlanRule rule) => ByHand with { ReminderDays = rule.ReminderDays };
 
-    public static ConsultationPlan Of(DateTimeOffset deadline, PlanRule rule) => new(
-        Oslo.DaysBefore(deadline, rule.DraftFreezeDays), Oslo.DaysBefore(deadline, rule.CommentStopDays), Oslo.DaysBefore(deadline, rule.SignOffStopDays));
+    public static ConsultationPlan Of(DateTimeOffset deadline, PlanRule rule) =>
+        new(
+            Oslo.DaysBefore(deadline, rule.DraftFreezeDays),
+            Oslo.DaysBefore(deadline, rule.CommentStopDays),
+            Oslo.DaysBefore(deadline, rule.SignOffStopDays)
+        );
 
     /// <summary>
     /// The rule for work that begins now. If the usual time for writing is over or ends within a day, the steps share the days that are left: more than half of
@@ -37,9 +42,22 @@ internal static class Planning
             return WithoutStops(rule);
         }
 
-        var signOff = Math.Min(rule.SignOffStopDays, days switch { >= 14 => 3, >= 3 => 1, _ => 0 });
+        var signOff = Math.Min(
+            rule.SignOffStopDays,
+            days switch
+            {
+                >= 14 => 3,
+                >= 3 => 1,
+                _ => 0,
+            }
+        );
         var comments = Math.Min(rule.CommentStopDays, Math.Max(signOff + 1, days * 2 / 5));
-        return rule with { DraftFreezeDays = Math.Max(comments, days * 3 / 5), CommentStopDays = comments, SignOffStopDays = signOff };
+        return rule with
+        {
+            DraftFreezeDays = Math.Max(comments, days * 3 / 5),
+            CommentStopDays = comments,
+            SignOffStopDays = signOff,
+        };
     }
 
     /// <summary>The times of the reminders to those without a verdict, earliest first.</summary>
@@ -48,8 +66,10 @@ internal static class Planning
 
     /// <summary>True if the steps are in their order: draft freeze, comment stop, sign-off stop.</summary>
     public static bool IsInOrder(PlanRule rule) =>
-        rule.DraftFreezeDays >= rule.CommentStopDays && rule.CommentStopDays >= rule.SignOffStopDays && rule.SignOffStopDays >= 0
-            && rule.DraftFreezeDays <= MostDays;
+        rule.DraftFreezeDays >= rule.CommentStopDays
+        && rule.CommentStopDays >= rule.SignOffStopDays
+        && rule.SignOffStopDays >= 0
+        && rule.DraftFreezeDays <= MostDays;
 
     /// <summary>True if each reminder is at least a day before the sign-off stop.</summary>
     public static bool CanRemind(PlanRule rule) => rule.ReminderDays.All(it => it is >= 1 and <= MostDays);

@@ -23,40 +23,52 @@ internal sealed record RecordedText(TextRole Role, string Hash)
     public OpenAmendment? Proposal { get; init; }
 
     /// <summary>The part that a redaction names; null for a text that a correction erases instead.</summary>
-    public ResponsePart? Part => Role switch
-    {
-        TextRole.Section => ResponsePart.Section,
-        TextRole.Comment => ResponsePart.Comment,
-        TextRole.Amendment => ResponsePart.Amendment,
-        TextRole.Statement => ResponsePart.Verdict,
-        TextRole.Reason => ResponsePart.Reason,
-        TextRole.File or TextRole.Contact => ResponsePart.File,
-        _ => null,
-    };
+    public ResponsePart? Part =>
+        Role switch
+        {
+            TextRole.Section => ResponsePart.Section,
+            TextRole.Comment => ResponsePart.Comment,
+            TextRole.Amendment => ResponsePart.Amendment,
+            TextRole.Statement => ResponsePart.Verdict,
+            TextRole.Reason => ResponsePart.Reason,
+            TextRole.File or TextRole.Contact => ResponsePart.File,
+            _ => null,
+        };
 
     /// <param name="change">The event.</param>
     /// <param name="titleHash">The hash of the event's own texts; null to leave out the title of a section.</param>
-    public static IEnumerable<RecordedText> In(ConsultationEvent change, string? titleHash) => change switch
-    {
-        SectionWritten it => OfSection(it.Section, titleHash),
-        Commented it => [new(TextRole.Comment, it.Stored) { Number = it.Id }],
-        AmendmentProposed { Amendment: var it } => [new(TextRole.Amendment, it.Stored) { Number = it.Id, Proposal = it }],
-        AmendmentRejected it => [new(TextRole.Amendment, it.ReasonHash) { Number = it.Id }],
-        VerdictGiven { Verdict: { TextHash: { } hash } it } => [new(TextRole.Statement, hash) { Party = it.Centre }],
-        ResponseReopened it => Of(TextRole.Reason, it.ReasonHash),
-        ResponseAbandoned it => Of(TextRole.Reason, it.ReasonHash),
-        ResponseSubmitted { Submission: var it } => [new(TextRole.File, it.Stored), .. OfDispatch(it.Facts)],
+    public static IEnumerable<RecordedText> In(ConsultationEvent change, string? titleHash) =>
+        change switch
+        {
+            SectionWritten it => OfSection(it.Section, titleHash),
+            Commented it => [new(TextRole.Comment, it.Stored) { Number = it.Id }],
+            AmendmentProposed { Amendment: var it } =>
+            [
+                new(TextRole.Amendment, it.Stored) { Number = it.Id, Proposal = it },
+            ],
+            AmendmentRejected it => [new(TextRole.Amendment, it.ReasonHash) { Number = it.Id }],
+            VerdictGiven { Verdict: { TextHash: { } hash } it } =>
+            [
+                new(TextRole.Statement, hash) { Party = it.Centre },
+            ],
+            ResponseReopened it => Of(TextRole.Reason, it.ReasonHash),
+            ResponseAbandoned it => Of(TextRole.Reason, it.ReasonHash),
+            ResponseSubmitted { Submission: var it } => [new(TextRole.File, it.Stored), .. OfDispatch(it.Facts)],
 
-        // An unsent file is not listed as erased: any erasure discards it, and the same bytes can be made again.
-        ResponseFileFixed it => OfDispatch(it.File.Facts),
-        SubmissionChanged it => OfDispatch(it.Facts),
-        OutcomeRecorded it => it.Points.SelectMany(point => Of(TextRole.Receipt, point.Asked, point.Note)),
-        _ => [],
-    };
+            // An unsent file is not listed as erased: any erasure discards it, and the same bytes can be made again.
+            ResponseFileFixed it => OfDispatch(it.File.Facts),
+            SubmissionChanged it => OfDispatch(it.Facts),
+            OutcomeRecorded it => it.Points.SelectMany(point => Of(TextRole.Receipt, point.Asked, point.Note)),
+            _ => [],
+        };
 
     private static IEnumerable<RecordedText> OfSection(Section section, string? titleHash)
     {
-        RecordedText body = new(TextRole.Section, section.Stored) { Number = section.Number, Version = section.Version };
+        RecordedText body = new(TextRole.Section, section.Stored)
+        {
+            Number = section.Number,
+            Version = section.Version,
+        };
         return titleHash is null ? [body] : [body, body with { Hash = titleHash, Title = section.Title }];
     }
 

@@ -9,7 +9,12 @@ namespace NetworkBackend.Consultations;
 /// <param name="ReadAt">The stored response, as it was before they were read.</param>
 internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisations, JointResponse ReadAt)
 {
-    public static async Task<ResponseAuthors> Read(IReadModel readModel, ConsultationId id, JointResponse stored, CancellationToken cancellation)
+    public static async Task<ResponseAuthors> Read(
+        IReadModel readModel,
+        ConsultationId id,
+        JointResponse stored,
+        CancellationToken cancellation
+    )
     {
         var authors = await readModel.Query(
             $"""
@@ -19,7 +24,9 @@ internal sealed record ResponseAuthors(ImmutableArray<OrganisationId> Organisati
                 UNION ALL SELECT seq FROM response_amendment WHERE consultation = {id.Value}
                 UNION ALL SELECT seq FROM response_comment WHERE consultation = {id.Value})
             """,
-            row => row.IdOrNull<OrganisationId>("organisation"), cancellation);
+            row => row.IdOrNull<OrganisationId>("organisation"),
+            cancellation
+        );
         return new([.. authors.OfType<OrganisationId>()], stored);
     }
 

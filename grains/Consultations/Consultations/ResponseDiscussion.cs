@@ -12,14 +12,24 @@ namespace NetworkBackend.Consultations;
 /// <param name="Text">The resulting text, to be stored.</param>
 /// <param name="Collision">The conflicting edit; null if there is none.</param>
 /// <param name="Refusal">Why the resulting text is invalid; null if it is valid.</param>
-internal sealed record RebasedAmendment(int Version, Section? Written, StoredText? Text, AmendmentCollision? Collision, Refusal? Refusal);
+internal sealed record RebasedAmendment(
+    int Version,
+    Section? Written,
+    StoredText? Text,
+    AmendmentCollision? Collision,
+    Refusal? Refusal
+);
 
 /// <summary>Reads and merges amendments and comments. One instance per activation.</summary>
 internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts texts) : IScoped
 {
     /// <summary>Validates an amendment against the version that it is based on, and returns its text to store.</summary>
     public async Task<(StoredText? Stored, Refusal? Refusal)> Check(
-        ConsultationId id, int section, ProposedAmendment it, CancellationToken cancellation)
+        ConsultationId id,
+        int section,
+        ProposedAmendment it,
+        CancellationToken cancellation
+    )
     {
         if (await SectionHistory.At(readModel, id, section, it.BasedOn, cancellation) is not { } basedOn)
         {
@@ -27,11 +37,18 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         }
 
         var body = await texts.Body(basedOn.Stored, cancellation);
-        return new Replacement(it.From, it.To, it.Text).Check(body) is { } refusal ? (null, refusal) : (WrittenText.Salted(it.Text), null);
+        return new Replacement(it.From, it.To, it.Text).Check(body) is { } refusal
+            ? (null, refusal)
+            : (WrittenText.Salted(it.Text), null);
     }
 
     /// <summary>Merges an open amendment with all edits made since.</summary>
-    public async Task<RebasedAmendment> Carry(ConsultationId id, OpenAmendment amendment, Section now, CancellationToken cancellation)
+    public async Task<RebasedAmendment> Carry(
+        ConsultationId id,
+        OpenAmendment amendment,
+        Section now,
+        CancellationToken cancellation
+    )
     {
         RebasedAmendment unchanged = new(now.Version, Written: null, Text: null, Collision: null, Refusal: null);
         var current = await texts.Body(now.Stored, cancellation);
@@ -42,12 +59,24 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         }
 
         var (section, stored, refusal) = ResponseTexts.Section(now.Number, new(now.Title, merged.Text, null));
-        return stored?.Body == current ? unchanged : unchanged with { Written = section, Text = stored, Refusal = refusal };
+        return stored?.Body == current
+            ? unchanged
+            : unchanged with
+            {
+                Written = section,
+                Text = stored,
+                Refusal = refusal,
+            };
     }
 
     /// <summary>An amendment's changes as a replacement in a version that it collides with; null if there is none to propose.</summary>
     public async Task<Replacement?> Renewal(
-        ConsultationId id, JointResponse response, AmendmentView amendment, Section version, CancellationToken cancellation)
+        ConsultationId id,
+        JointResponse response,
+        AmendmentView amendment,
+        Section version,
+        CancellationToken cancellation
+    )
     {
         var text = await texts.Body(version.Stored, cancellation);
         var merged = await MergedIfPending(id, response, amendment, text, cancellation);
@@ -58,10 +87,19 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         (await Amendments(id, null, amendment - 1, 1, cancellation)).FirstOrDefault(it => it.Id == amendment);
 
     /// <summary>An amendment with its differences to the text, and the conflicting edit if it is open and has one.</summary>
-    public async Task<AmendmentShown?> Show(ConsultationId id, JointResponse response, int amendment, CancellationToken cancellation)
+    public async Task<AmendmentShown?> Show(
+        ConsultationId id,
+        JointResponse response,
+        int amendment,
+        CancellationToken cancellation
+    )
     {
         var found = await Find(id, amendment, cancellation);
-        if (found is null || await SectionHistory.At(readModel, id, found.Section, found.Amendment.BasedOn, cancellation) is not { } basedOn)
+        if (
+            found is null
+            || await SectionHistory.At(readModel, id, found.Section, found.Amendment.BasedOn, cancellation)
+                is not { } basedOn
+        )
         {
             return null;
         }
@@ -82,37 +120,65 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
     }
 
     public async Task<ImmutableArray<AmendmentView>> Amendments(
-        ConsultationId id, AmendmentState? state, int after, int limit, CancellationToken cancellation)
+        ConsultationId id,
+        AmendmentState? state,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
-        Conditions where = new(
-            ("a.consultation =", id.Value), ("a.id >", (long)after), ("a.state =", state?.Word()));
+        Conditions where = new(("a.consultation =", id.Value), ("a.id >", (long)after), ("a.state =", state?.Word()));
         var rows = await readModel.Query(
-            where.Of($"""
+            where.Of(
+                $"""
                 SELECT a.amendment AS amendment, a.state AS state, a.reason_hash AS reason_hash, j.at AS at, j.person AS person, j.organisation AS organisation
-                FROM response_amendment a JOIN journal j ON j.position = a.seq WHERE {where} ORDER BY a.id LIMIT {where.Value((long)limit)}
-                """),
-            row => (
-                Amendment: JournalJson.Read<OpenAmendment>(row.Text("amendment")), State: row.Value<AmendmentState>("state"),
-                Reason: row.TextOrNull("reason_hash"), By: row.Author()),
-            cancellation);
+                FROM response_amendment a JOIN journal j ON j.position = a.seq WHERE {where} ORDER BY a.id LIMIT {where.Value(
+                    (long)limit
+                )}
+                """
+            ),
+            row =>
+                (
+                    Amendment: JournalJson.Read<OpenAmendment>(row.Text("amendment")),
+                    State: row.Value<AmendmentState>("state"),
+                    Reason: row.TextOrNull("reason_hash"),
+                    By: row.Author()
+                ),
+            cancellation
+        );
         var hashes = rows.Select(it => it.Amendment.Stored).Union(rows.Select(it => it.Reason).OfType<string>());
         var read = await texts.Bodies([.. hashes], cancellation);
         var amendments = ImmutableArray.CreateBuilder<AmendmentView>();
         foreach (var it in rows)
         {
             var text = read[it.Amendment.Stored];
-            amendments.Add(new(
-                it.Amendment.Id, it.Amendment.Section, new(it.Amendment.BasedOn, it.Amendment.From, it.Amendment.To, text),
-                it.State, it.By.At, it.By.Person, it.By.Organisation, it.Reason is null ? null : read[it.Reason])
-            {
-                Renews = it.Amendment.Renews,
-            });
+            amendments.Add(
+                new(
+                    it.Amendment.Id,
+                    it.Amendment.Section,
+                    new(it.Amendment.BasedOn, it.Amendment.From, it.Amendment.To, text),
+                    it.State,
+                    it.By.At,
+                    it.By.Person,
+                    it.By.Organisation,
+                    it.Reason is null ? null : read[it.Reason]
+                )
+                {
+                    Renews = it.Amendment.Renews,
+                }
+            );
         }
 
         return amendments.ToImmutable();
     }
 
-    public async Task<ImmutableArray<CommentView>> Comments(ConsultationId id, int section, int after, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<CommentView>> Comments(
+        ConsultationId id,
+        int section,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var rows = await readModel.Query(
             $"""
@@ -120,19 +186,41 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             FROM response_comment c JOIN journal j ON j.position = c.seq
             WHERE c.consultation = {id.Value} AND c.section = {(long)section} AND c.id > {(long)after} ORDER BY c.id LIMIT {(long)limit}
             """,
-            row => (
-                Id: (int)row.Long("id"), Thread: (int?)row.LongOrNull("thread"), Stored: row.Text("stored"), Resolved: row.TimeOrNull("resolved"),
-                By: row.Author()),
-            cancellation);
+            row =>
+                (
+                    Id: (int)row.Long("id"),
+                    Thread: (int?)row.LongOrNull("thread"),
+                    Stored: row.Text("stored"),
+                    Resolved: row.TimeOrNull("resolved"),
+                    By: row.Author()
+                ),
+            cancellation
+        );
         var read = await texts.Bodies([.. rows.Select(it => it.Stored).Distinct()], cancellation);
-        return [.. rows.Select(it => new CommentView(it.Id, it.Thread, read[it.Stored], it.By.At, it.By.Person, it.By.Organisation, it.Resolved))];
+        return
+        [
+            .. rows.Select(it => new CommentView(
+                it.Id,
+                it.Thread,
+                read[it.Stored],
+                it.By.At,
+                it.By.Person,
+                it.By.Organisation,
+                it.Resolved
+            )),
+        ];
     }
 
     /// <summary>
     /// The sections with comments or amendments that wait for an organisation's answer. New threads first wait for those who answer for the section. Everybody
     /// who wrote in a thread is notified again when somebody else replies. An amendment that collides also waits for its author.
     /// </summary>
-    public async Task<ImmutableArray<int>> Unanswered(ConsultationId id, JointResponse response, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<ImmutableArray<int>> Unanswered(
+        ConsultationId id,
+        JointResponse response,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         if (response is { Comments: 0, OpenAmendments: [] })
         {
@@ -144,41 +232,70 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
             SELECT a.id AS id, a.section AS section, j.organisation AS organisation FROM response_amendment a JOIN journal j ON j.position = a.seq
             WHERE a.consultation = {id.Value} AND a.state = {"open"}
             """,
-            row => (Id: (int)row.Long("id"), Section: (int)row.Long("section"), By: row.IdOrNull<OrganisationId>("organisation")), cancellation);
+            row =>
+                (
+                    Id: (int)row.Long("id"),
+                    Section: (int)row.Long("section"),
+                    By: row.IdOrNull<OrganisationId>("organisation")
+                ),
+            cancellation
+        );
         var said = await readModel.Query(
             $"""
             SELECT c.section AS section, c.id AS id, c.thread AS thread, c.resolved AS resolved, j.organisation AS organisation
             FROM response_comment c JOIN journal j ON j.position = c.seq WHERE c.consultation = {id.Value} ORDER BY c.id
             """,
-            row => (Section: (int)row.Long("section"), Thread: row.LongOrNull("thread") ?? row.Long("id"), IsSettled: row.TimeOrNull("resolved") is not null,
-                By: row.IdOrNull<OrganisationId>("organisation")),
-            cancellation);
+            row =>
+                (
+                    Section: (int)row.Long("section"),
+                    Thread: row.LongOrNull("thread") ?? row.Long("id"),
+                    IsSettled: row.TimeOrNull("resolved") is not null,
+                    By: row.IdOrNull<OrganisationId>("organisation")
+                ),
+            cancellation
+        );
         var asking =
             from thread in said.GroupBy(it => it.Thread)
             let first = thread.First()
             where !first.IsSettled && thread.Last().By != organisation
-            where thread.Any(it => it.By == organisation) || (thread.All(it => it.By == first.By) && response.AnswersFor(organisation, first.Section))
+            where
+                thread.Any(it => it.By == organisation)
+                || (thread.All(it => it.By == first.By) && response.AnswersFor(organisation, first.Section))
             select first.Section;
         var toDecide = suggested.Where(it => it.By != organisation && response.AnswersFor(organisation, it.Section));
-        var own = response.OpenAmendments.IntersectBy(suggested.Where(it => it.By == organisation).Select(it => it.Id), it => it.Id);
+        var own = response.OpenAmendments.IntersectBy(
+            suggested.Where(it => it.By == organisation).Select(it => it.Id),
+            it => it.Id
+        );
         var toRenew = await SectionsWithCollisions(id, response, own, cancellation);
         return [.. toDecide.Select(it => it.Section).Union(asking).Union(toRenew).Order()];
     }
 
     /// <summary>The number of a comment's section; null if there is no such comment.</summary>
     public async Task<int?> SectionOf(ConsultationId id, int comment, CancellationToken cancellation) =>
-        (await readModel.Query(
-            $"SELECT section FROM response_comment WHERE consultation = {id.Value} AND id = {(long)comment}", row => (int?)row.Long("section"),
-            cancellation)).SingleOrDefault();
+        (
+            await readModel.Query(
+                $"SELECT section FROM response_comment WHERE consultation = {id.Value} AND id = {(long)comment}",
+                row => (int?)row.Long("section"),
+                cancellation
+            )
+        ).SingleOrDefault();
 
     private async Task<HashSet<int>> SectionsWithCollisions(
-        ConsultationId id, JointResponse response, IEnumerable<OpenAmendment> amendments, CancellationToken cancellation)
+        ConsultationId id,
+        JointResponse response,
+        IEnumerable<OpenAmendment> amendments,
+        CancellationToken cancellation
+    )
     {
         HashSet<int> sections = [];
         foreach (var amendment in amendments.Where(it => it.BasedOn < response.Sections[it.Section - 1].Version))
         {
             var current = await texts.Body(response.Sections[amendment.Section - 1].Stored, cancellation);
-            if (!sections.Contains(amendment.Section) && await Merged(id, amendment, current, cancellation) is { Conflict: not null })
+            if (
+                !sections.Contains(amendment.Section)
+                && await Merged(id, amendment, current, cancellation) is { Conflict: not null }
+            )
             {
                 sections.Add(amendment.Section);
             }
@@ -187,16 +304,22 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
         return sections;
     }
 
-    private static AmendmentCollision? CollisionOf(MergedAmendment? merged) => merged switch
-    {
-        null => new("", "", 0, 0), // the text that it replaces was redacted
-        { Conflict: { } it } => new(it.Wanted, it.Now, it.From, it.From + it.Now.Length),
-        _ => null,
-    };
+    private static AmendmentCollision? CollisionOf(MergedAmendment? merged) =>
+        merged switch
+        {
+            null => new("", "", 0, 0), // the text that it replaces was redacted
+            { Conflict: { } it } => new(it.Wanted, it.Now, it.From, it.From + it.Now.Length),
+            _ => null,
+        };
 
     /// <summary>Null also for an amendment that was accepted, erased or proposed again.</summary>
     private async Task<MergedAmendment?> MergedIfPending(
-        ConsultationId id, JointResponse response, AmendmentView amendment, string current, CancellationToken cancellation)
+        ConsultationId id,
+        JointResponse response,
+        AmendmentView amendment,
+        string current,
+        CancellationToken cancellation
+    )
     {
         if (amendment.State == AmendmentState.Accepted || response.Renewed.Contains(amendment.Id))
         {
@@ -205,15 +328,24 @@ internal sealed class ResponseDiscussion(IReadModel readModel, ResponseTexts tex
 
         var rows = await readModel.Query(
             $"SELECT amendment FROM response_amendment WHERE consultation = {id.Value} AND id = {(long)amendment.Id}",
-            row => JournalJson.Read<OpenAmendment>(row.Text("amendment")), cancellation);
+            row => JournalJson.Read<OpenAmendment>(row.Text("amendment")),
+            cancellation
+        );
         return response.Redacted.Contains(rows[0].Stored) ? null : await Merged(id, rows[0], current, cancellation);
     }
 
     /// <summary>Null if the version that the amendment is based on was erased.</summary>
-    private async Task<MergedAmendment?> Merged(ConsultationId id, OpenAmendment amendment, string current, CancellationToken cancellation)
+    private async Task<MergedAmendment?> Merged(
+        ConsultationId id,
+        OpenAmendment amendment,
+        string current,
+        CancellationToken cancellation
+    )
     {
         var version = await SectionHistory.At(readModel, id, amendment.Section, amendment.BasedOn, cancellation)
-            ?? throw new InvalidDataException($"Version {amendment.BasedOn} of section {amendment.Section} of {id} is missing.");
+            ?? throw new InvalidDataException(
+                $"Version {amendment.BasedOn} of section {amendment.Section} of {id} is missing."
+            );
         var basedOn = await texts.Body(version.Stored, cancellation);
         if (basedOn.Length == 0 && version.Bytes > 0)
         {

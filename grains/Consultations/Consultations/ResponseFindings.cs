@@ -33,13 +33,16 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
         Task.Run(() => section with { Findings = Known(Of(id, section.Number, section.Title, text)) });
 
     /// <summary>The findings in the text of a centre's verdict.</summary>
-    public Task<ImmutableArray<KnownFinding>> In(ConsultationId id, OrganisationId centre, string words) => Task.Run(() => Known(Of(id, centre, words)));
+    public Task<ImmutableArray<KnownFinding>> In(ConsultationId id, OrganisationId centre, string words) =>
+        Task.Run(() => Known(Of(id, centre, words)));
 
     /// <summary>The findings in a section. Positions count from the start of its title, which is followed by an empty line.</summary>
-    public ImmutableArray<Finding> Of(ConsultationId id, int number, string title, string text) => Run($"{title}\n\n{text}", $"{id}/section/{number}");
+    public ImmutableArray<Finding> Of(ConsultationId id, int number, string title, string text) =>
+        Run($"{title}\n\n{text}", $"{id}/section/{number}");
 
     /// <summary>The findings in the text of a centre's verdict, with their excerpts.</summary>
-    public ImmutableArray<Finding> Of(ConsultationId id, OrganisationId centre, string words) => Run(words, $"{id}/words/{centre}");
+    public ImmutableArray<Finding> Of(ConsultationId id, OrganisationId centre, string words) =>
+        Run(words, $"{id}/words/{centre}");
 
     /// <summary>The findings in a section that is not saved yet.</summary>
     public Task<ImmutableArray<Finding>> Preview(ConsultationId id, Section section, string text) =>
@@ -55,7 +58,12 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
         if (title is not null && finding.From < title.Length)
         {
             return new(
-                IsTitle: true, finding.From, Math.Min(finding.To, title.Length), finding.Excerpt, finding.Reason);
+                IsTitle: true,
+                finding.From,
+                Math.Min(finding.To, title.Length),
+                finding.Excerpt,
+                finding.Reason
+            );
         }
 
         var before = title is null ? 0 : title.Length + 2;
@@ -68,5 +76,6 @@ internal sealed class ResponseFindings(IFindingsKey key) : ISingleton
     private ImmutableArray<Finding> Run(string text, string place) =>
         PersonalDataCheck.Run(text, HMACSHA256.HashData(key.Bytes, Encoding.UTF8.GetBytes(place)));
 
-    private static ImmutableArray<KnownFinding> Known(ImmutableArray<Finding> findings) => [.. findings.Select(it => new KnownFinding(IdOf(it), it.Kind))];
+    private static ImmutableArray<KnownFinding> Known(ImmutableArray<Finding> findings) =>
+        [.. findings.Select(it => new KnownFinding(IdOf(it), it.Kind))];
 }

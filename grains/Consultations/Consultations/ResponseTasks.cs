@@ -12,7 +12,11 @@ internal static class ResponseTasks
     /// <param name="isAsked">True if comments or amendments wait for the party's answer.</param>
     /// <param name="now">The current time.</param>
     public static ImmutableArray<ResponseStep> Of(
-        Consultation text, OrganisationId party, bool isAsked, DateTimeOffset now)
+        Consultation text,
+        OrganisationId party,
+        bool isAsked,
+        DateTimeOffset now
+    )
     {
         var steps = text.Response.StepsFor(party, text.Milestones, text.ReadyBy, isAsked).ToImmutableArray();
         var endings = steps.Where(IsEnding);
@@ -28,7 +32,11 @@ internal static class ResponseTasks
     public static bool IsEnding(ResponseStep step) => step.Type is WaitingTypes.Sent or WaitingTypes.GivenUp;
 
     private static ImmutableArray<ResponseStep> Work(
-        Consultation text, OrganisationId party, ImmutableArray<ResponseStep> steps, DateTimeOffset now)
+        Consultation text,
+        OrganisationId party,
+        ImmutableArray<ResponseStep> steps,
+        DateTimeOffset now
+    )
     {
         // The other parties keep their tasks, so that e-mail does not ask them anew if the text is opened again.
         if (text.Response.FixedFile is not null && party == text.Response.Lead)
@@ -56,7 +64,10 @@ internal static class ResponseTasks
     }
 
     private static ImmutableArray<ResponseStep> AfterDeadline(
-        Consultation text, OrganisationId party, ImmutableArray<ResponseStep> steps)
+        Consultation text,
+        OrganisationId party,
+        ImmutableArray<ResponseStep> steps
+    )
     {
         var response = text.Response;
         if (!response.Rules.OutlastsDeadline || text.Profile.IsCancelled)
@@ -102,7 +113,11 @@ internal static class ResponseTasks
 
     /// <summary>A reminder or a correction makes the question a new task, which e-mail then tells of.</summary>
     private static ResponseStep ForThisRound(
-        ResponseStep step, Consultation text, OrganisationId party, DateTimeOffset now)
+        ResponseStep step,
+        Consultation text,
+        OrganisationId party,
+        DateTimeOffset now
+    )
     {
         var response = text.Response;
         if (step.Type == WaitingTypes.Signature && response.Rules.CorrectsWhileAsking)
@@ -110,9 +125,17 @@ internal static class ResponseTasks
             step = step with { Change = response.Reminders + response.AnswerCounts.GetValueOrDefault(party.Value) };
         }
 
-        var isForNotes = step.Type is WaitingTypes.Signature or WaitingTypes.Finishing or WaitingTypes.Submission
-            or WaitingTypes.Section or WaitingTypes.Reading or WaitingTypes.Discussion or WaitingTypes.Signing
-            or WaitingTypes.Findings or WaitingTypes.Sending;
+        var isForNotes =
+            step.Type
+            is WaitingTypes.Signature
+                or WaitingTypes.Finishing
+                or WaitingTypes.Submission
+                or WaitingTypes.Section
+                or WaitingTypes.Reading
+                or WaitingTypes.Discussion
+                or WaitingTypes.Signing
+                or WaitingTypes.Findings
+                or WaitingTypes.Sending;
         if (!isForNotes || text.Profile.Kind != JointTextKind.OralHearing)
         {
             return step;

@@ -13,7 +13,11 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     private readonly TextCache _texts = new(store);
 
     /// <summary>Creates a section from the given or quoted text, and the text to store.</summary>
-    public static (Section? Section, StoredText? Text, Refusal? Refusal) Section(int number, SectionText written, QuotedPart? source = null)
+    public static (Section? Section, StoredText? Text, Refusal? Refusal) Section(
+        int number,
+        SectionText written,
+        QuotedPart? source = null
+    )
     {
         if ((written.Text ?? source?.Text) is not { } words)
         {
@@ -35,7 +39,14 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
         var stored = WrittenText.Salted(text.Text);
         var bytes = Encoding.UTF8.GetByteCount(text.Text);
         var line = title.Text.Trim();
-        return (new(number, line, written.Contributors ?? [], 0, HashOf(line, text.Text), stored.Hash, bytes) { Source = source?.Source }, stored, null);
+        return (
+            new(number, line, written.Contributors ?? [], 0, HashOf(line, text.Text), stored.Hash, bytes)
+            {
+                Source = source?.Source,
+            },
+            stored,
+            null
+        );
     }
 
     /// <summary>The hash that a signature covers: SHA-256 of the title, two line feeds and the text.</summary>
@@ -58,34 +69,65 @@ internal sealed class ResponseTexts(IEventStore store, IJournal<Consultation, Co
     /// <summary>Replaces the texts by their hashes, and returns the texts to store.</summary>
     /// <param name="it">The details of a submission.</param>
     /// <param name="isSalted">True for those of a fixed file, which must share no text with a discarded one.</param>
-    public static (SubmissionChange Facts, ImmutableArray<StoredText> Stored) Lines(SubmissionChange it, bool isSalted = false)
+    public static (SubmissionChange Facts, ImmutableArray<StoredText> Stored) Lines(
+        SubmissionChange it,
+        bool isSalted = false
+    )
     {
-        var stored = new[] { it.Channel, it.Receipt, it.Reference }.Select(line => line is null ? null : ToStore(line)).ToArray();
-        return (it with { Channel = stored[0]?.Hash, Receipt = stored[1]?.Hash, Reference = stored[2]?.Hash },
-            [.. stored.OfType<StoredText>().DistinctBy(text => text.Hash)]);
+        var stored = new[] { it.Channel, it.Receipt, it.Reference }
+            .Select(line => line is null ? null : ToStore(line))
+            .ToArray();
+        return (
+            it with
+            {
+                Channel = stored[0]?.Hash,
+                Receipt = stored[1]?.Hash,
+                Reference = stored[2]?.Hash,
+            },
+            [.. stored.OfType<StoredText>().DistinctBy(text => text.Hash)]
+        );
 
         StoredText ToStore(string line) => isSalted ? WrittenText.Salted(line) : WrittenText.Of("", line);
     }
 
     /// <summary>The same for the outcome of a response.</summary>
-    public static (ImmutableArray<StoredPoint> Points, ImmutableArray<StoredText> Stored, Refusal? Refusal) Points(ImmutableArray<OutcomePoint> points)
+    public static (ImmutableArray<StoredPoint> Points, ImmutableArray<StoredText> Stored, Refusal? Refusal) Points(
+        ImmutableArray<OutcomePoint> points
+    )
     {
-        var words = points.Select(it => (it.Outcome, Asked: ComparedWords(it.Asked), Note: ComparedWords(it.Note))).ToArray();
-        var refusal = points.Any(it => string.IsNullOrWhiteSpace(it.Asked)) ? ConsultationRefusals.NothingAsked
+        var words = points
+            .Select(it => (it.Outcome, Asked: ComparedWords(it.Asked), Note: ComparedWords(it.Note)))
+            .ToArray();
+        var refusal = points.Any(it => string.IsNullOrWhiteSpace(it.Asked))
+            ? ConsultationRefusals.NothingAsked
             : words.Select(it => it.Asked.Refusal ?? it.Note.Refusal).FirstOrDefault(it => it is not null);
-        return refusal is not null ? ([], [], refusal) : (
-            [.. words.Select(it => new StoredPoint(it.Asked.Stored[0].Hash, it.Outcome, it.Note.Stored.FirstOrDefault()?.Hash))],
-            [.. words.SelectMany(it => it.Asked.Stored.AddRange(it.Note.Stored))], null);
+        return refusal is not null
+            ? ([], [], refusal)
+            : (
+                [
+                    .. words.Select(it => new StoredPoint(
+                        it.Asked.Stored[0].Hash,
+                        it.Outcome,
+                        it.Note.Stored.FirstOrDefault()?.Hash
+                    )),
+                ],
+                [.. words.SelectMany(it => it.Asked.Stored.AddRange(it.Note.Stored))],
+                null
+            );
     }
 
     /// <inheritdoc cref="TextCache.Keep"/>
     public void Keep(ImmutableArray<StoredText> texts) => _texts.Keep(texts);
 
     /// <summary>A text; empty if it was redacted.</summary>
-    public async Task<string> Body(string stored, CancellationToken cancellation) => (await Bodies([stored], cancellation))[stored];
+    public async Task<string> Body(string stored, CancellationToken cancellation) =>
+        (await Bodies([stored], cancellation))[stored];
 
     /// <summary>Several texts; redacted ones are empty.</summary>
-    public async Task<ImmutableDictionary<string, string>> Bodies(ImmutableArray<string> stored, CancellationToken cancellation)
+    public async Task<ImmutableDictionary<string, string>> Bodies(
+        ImmutableArray<string> stored,
+        CancellationToken cancellation
+    )
     {
         // Gateways render pages again before the command that redacts has returned.
         _texts.Forget(journal.Durable.State.Response.Redacted);

@@ -23,15 +23,23 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Deadline: it.Deadline,
             Rule: it.Rule,
             Plan: it.Milestones,
-            Response: it.Response.Concerns(by) || it.Response.State == ResponseState.Submitted ? it.Response.State : null,
-            Forecast: it.Response.Concerns(by) ? Forecast(it) : null)
+            Response: it.Response.Concerns(by) || it.Response.State == ResponseState.Submitted
+                ? it.Response.State
+                : null,
+            Forecast: it.Response.Concerns(by) ? Forecast(it) : null
+        )
         {
             Declined = by.IsOperator || by.Organisation is not null ? it.Declined : [],
             Actions = new AllowedActions(it, by, clock.GetUtcNow()).OnConsultation(coordinates),
         };
     }
 
-    public async Task<ResponseView> View(ConsultationId id, Versioned<Consultation> of, Caller by, CancellationToken cancellation)
+    public async Task<ResponseView> View(
+        ConsultationId id,
+        Versioned<Consultation> of,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
         var it = of.State.Response;
         var isOpen = of.State.NotOpenTo(by, clock.GetUtcNow()) is null;
@@ -42,12 +50,14 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             var given = it.Verdicts.FirstOrDefault(one => one.Centre == centre);
             var shows = given is not null && (it.ShowsVerdicts || by.Organisation == centre);
             var words = shows && given?.TextHash is { } hash ? await texts.Body(hash, cancellation) : null;
-            verdicts.Add(shows
-                ? new(centre, given!.Verdict, true, given.At, given.Except, words, it.LapsedOn(given))
-                {
-                    IsForEarlierHeadline = given.IsForEarlierHeadline,
-                }
-                : new(centre, Verdict.None, given is { IsForEarlierHeadline: false }, given?.At, [], null, []));
+            verdicts.Add(
+                shows
+                    ? new(centre, given!.Verdict, true, given.At, given.Except, words, it.LapsedOn(given))
+                    {
+                        IsForEarlierHeadline = given.IsForEarlierHeadline,
+                    }
+                    : new(centre, Verdict.None, given is { IsForEarlierHeadline: false }, given?.At, [], null, [])
+            );
         }
 
         return new(
@@ -63,7 +73,8 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Verdicts: verdicts.ToImmutable(),
             OpenFindings: it.Shown(by).Count(finding => !it.Confirmed.Contains(finding.Finding.Id)),
             ForSignersOnly: it.ForSignersOnly,
-            Reason: it.ReasonHash is { } reason ? await texts.Body(reason, cancellation) : null)
+            Reason: it.ReasonHash is { } reason ? await texts.Body(reason, cancellation) : null
+        )
         {
             Deleted = [.. it.Deleted.Select(section => section.Summary)],
             Kind = it.Kind,
@@ -86,7 +97,12 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
     }
 
     /// <summary>The submission. Its receipt is shown to participants only.</summary>
-    public async Task<SubmissionView> View(ConsultationId id, Consultation of, Caller by, CancellationToken cancellation)
+    public async Task<SubmissionView> View(
+        ConsultationId id,
+        Consultation of,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
         var (it, isFull) = (of.Response.FinalFile!, of.Response.Concerns(by));
         var facts = it.Facts;
@@ -107,8 +123,16 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             Sections: [.. of.Response.Parts.Select(section => section.Summary)],
             Signatories: [.. of.Response.Named.Select(SignatoryOf)],
             Update: SubmissionAnnouncement.IdFor(id),
-            Outcome: [.. it.Outcome.Select(point => new OutcomePoint(words[point.Asked], point.Outcome, point.Note is { } note ? words[note] : null))],
-            IsFull: isFull)
+            Outcome:
+            [
+                .. it.Outcome.Select(point => new OutcomePoint(
+                    words[point.Asked],
+                    point.Outcome,
+                    point.Note is { } note ? words[note] : null
+                )),
+            ],
+            IsFull: isFull
+        )
         {
             Speakers = [.. of.Response.NamedSpeakers],
             IsTitleErased = of.IsTitleErased,
@@ -126,18 +150,23 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
             };
     }
 
-    private static FinishPreview Preview(JointResponse response) => new(
-        Signers: [.. response.Named.Where(it => it.IsSignature).Select(it => it.Centre)],
-        LeftOut: [.. response.Centres.Except(response.Named.Select(it => it.Centre))],
-        response.HasQuorum,
-        response.PreviewDigest,
-        response.IsLeadSender);
+    private static FinishPreview Preview(JointResponse response) =>
+        new(
+            Signers: [.. response.Named.Where(it => it.IsSignature).Select(it => it.Centre)],
+            LeftOut: [.. response.Centres.Except(response.Named.Select(it => it.Centre))],
+            response.HasQuorum,
+            response.PreviewDigest,
+            response.IsLeadSender
+        );
 
     /// <summary>An op-ed prints reservations, but no reasons for excepting a section. Erased statements are left out.</summary>
-    private async Task<Dictionary<OrganisationId, string>> PrintedStatements(Consultation text, CancellationToken cancellation)
+    private async Task<Dictionary<OrganisationId, string>> PrintedStatements(
+        Consultation text,
+        CancellationToken cancellation
+    )
     {
-        var printed = text.Response.Named
-            .Where(it => it.TextHash is not null)
+        var printed = text
+            .Response.Named.Where(it => it.TextHash is not null)
             .Where(it => it.IsReservation || !text.IsOpEd)
             .ToDictionary(it => it.Centre, it => it.TextHash!);
         var bodies = await texts.Bodies([.. printed.Values.Distinct()], cancellation);
@@ -148,15 +177,20 @@ internal sealed class ResponseViews(ResponseTexts texts, TimeProvider clock) : I
     {
         var parts = response.Parts.RemoveAll(it => it.Bytes == 0);
         var bodies = await texts.Bodies([.. parts.Select(it => it.Stored).Distinct()], cancellation);
-        return OpEdDocumentModel.Characters([.. parts.Select(it => new ResponseSection(it.Number, it.Title, bodies[it.Stored]))]);
+        return OpEdDocumentModel.Characters([
+            .. parts.Select(it => new ResponseSection(it.Number, it.Title, bodies[it.Stored])),
+        ]);
     }
 
     private Forecast Forecast(Consultation of)
     {
         var it = of.Response;
         return new(
-            it.ShowsVerdicts ? it.Signatures.Count() : null, it.Quorum.AtLeast,
-            it.ShowsVerdicts ? it.Centres.Length - it.Unanswered.Count() : it.Verdicts.Length, it.Centres.Length,
-            Oslo.DaysBetween(clock.GetUtcNow(), of.Milestones.SignOffStop));
+            it.ShowsVerdicts ? it.Signatures.Count() : null,
+            it.Quorum.AtLeast,
+            it.ShowsVerdicts ? it.Centres.Length - it.Unanswered.Count() : it.Verdicts.Length,
+            it.Centres.Length,
+            Oslo.DaysBetween(clock.GetUtcNow(), of.Milestones.SignOffStop)
+        );
     }
 }

@@ -21,14 +21,19 @@ internal static partial class SameHearing
         }
 
         var host = it.IdnHost.StartsWith("www.", StringComparison.Ordinal) ? it.IdnHost["www.".Length..] : it.IdnHost;
-        var query = it.Query.TrimStart('?').Split('&', StringSplitOptions.RemoveEmptyEntries)
-            .Where(part => host != "regjeringen.no" && !Tracking().IsMatch(part)).Order(StringComparer.Ordinal);
+        var query = it
+            .Query.TrimStart('?')
+            .Split('&', StringSplitOptions.RemoveEmptyEntries)
+            .Where(part => host != "regjeringen.no" && !Tracking().IsMatch(part))
+            .Order(StringComparer.Ordinal);
         return $"{host}{(it.IsDefaultPort ? "" : $":{it.Port}")}{it.AbsolutePath.TrimEnd('/')}?{string.Join('&', query)}".ToLowerInvariant();
     }
 
     /// <summary>The number of the case, without that of the document: 26/4711 for 26/4711-3.</summary>
     private static string? CaseOf(string? reference) =>
-        reference is null ? null : Document().Replace(string.Concat(reference.Where(it => !char.IsWhiteSpace(it))), "").ToLowerInvariant();
+        reference is null
+            ? null
+            : Document().Replace(string.Concat(reference.Where(it => !char.IsWhiteSpace(it))), "").ToLowerInvariant();
 
     [GeneratedRegex("^(utm_|fbclid|gclid|mc_)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Tracking();

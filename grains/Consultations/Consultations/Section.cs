@@ -14,7 +14,14 @@ namespace NetworkBackend.Consultations;
 /// <param name="Stored">The hash of the stored text.</param>
 /// <param name="Bytes">The length of the text in bytes, as UTF-8.</param>
 internal sealed record Section(
-    int Number, string Title, ImmutableArray<OrganisationId> Contributors, int Version, string Hash, string Stored, int Bytes)
+    int Number,
+    string Title,
+    ImmutableArray<OrganisationId> Contributors,
+    int Version,
+    string Hash,
+    string Stored,
+    int Bytes
+)
 {
     /// <summary>The passages that a person must review before publication.</summary>
     public ImmutableArray<KnownFinding> Findings { get; init; } = [];
@@ -26,8 +33,10 @@ internal sealed record Section(
     public SectionSummary Summary => new(Number, Title, Contributors, Version, Hash, Bytes, Source);
 
     /// <summary>The hash covers title and text. Where the text is stored is no difference.</summary>
-    public bool Equals(Section? other) => other is not null
-        && (Number, Title, Version, Hash, Bytes, Source) == (other.Number, other.Title, other.Version, other.Hash, other.Bytes, other.Source)
+    public bool Equals(Section? other) =>
+        other is not null
+        && (Number, Title, Version, Hash, Bytes, Source)
+            == (other.Number, other.Title, other.Version, other.Hash, other.Bytes, other.Source)
         && Contributors.SequenceEqual(other.Contributors);
 
     public override int GetHashCode() => HashCode.Combine(Number, Version, Hash);
@@ -47,7 +56,13 @@ internal sealed record SignedSection(int Number, int Version, string Hash);
 /// <param name="Read">The sections that it read.</param>
 /// <param name="At">The time of the verdict.</param>
 internal sealed record CentreVerdict(
-    OrganisationId Centre, Verdict Verdict, ImmutableArray<int> Except, string? TextHash, ImmutableArray<SignedSection> Read, DateTimeOffset At)
+    OrganisationId Centre,
+    Verdict Verdict,
+    ImmutableArray<int> Except,
+    string? TextHash,
+    ImmutableArray<SignedSection> Read,
+    DateTimeOffset At
+)
 {
     /// <summary>True if the caller set the time, for an import of a past verdict.</summary>
     [JsonIgnore]
@@ -69,13 +84,21 @@ internal sealed record CentreVerdict(
 
     /// <summary>The sections that it covers, and that have changed since.</summary>
     public ImmutableArray<int> LapsedOn(ImmutableArray<Section> sections) =>
-        [.. sections.Where(it => !Except.Contains(it.Number) && Read.FirstOrDefault(read => read.Number == it.Number)?.Hash != it.Hash)
-            .Select(it => it.Number)];
+        [
+            .. sections
+                .Where(it =>
+                    !Except.Contains(it.Number)
+                    && Read.FirstOrDefault(read => read.Number == it.Number)?.Hash != it.Hash
+                )
+                .Select(it => it.Number),
+        ];
 
     /// <summary>True if both are equal except for their time.</summary>
-    public bool EqualsExceptTime(CentreVerdict other) => (Centre, Verdict, TextHash) == (other.Centre, other.Verdict, other.TextHash)
+    public bool EqualsExceptTime(CentreVerdict other) =>
+        (Centre, Verdict, TextHash) == (other.Centre, other.Verdict, other.TextHash)
         && IsForEarlierHeadline == other.IsForEarlierHeadline
-        && Except.SequenceEqual(other.Except) && Read.SequenceEqual(other.Read);
+        && Except.SequenceEqual(other.Except)
+        && Read.SequenceEqual(other.Read);
 }
 
 /// <summary>The result of the quorum rule at the end of the sign-off.</summary>

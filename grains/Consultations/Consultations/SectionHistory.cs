@@ -9,20 +9,36 @@ namespace NetworkBackend.Consultations;
 internal static class SectionHistory
 {
     private static readonly string events = $"""
-        SELECT j.type AS type, j.payload AS payload, {EventTexts.Of("j")} AS texts FROM response_section s JOIN journal j ON j.position = s.seq
+        SELECT j.type AS type, j.payload AS payload, {EventTexts.Of(
+            "j"
+        )} AS texts FROM response_section s JOIN journal j ON j.position = s.seq
         WHERE s.consultation = @p0 AND s.number = @p1
         """;
 
     private static readonly string one = $"{events} AND s.version = @p2";
 
-
     /// <summary>A section in a given version; null if there is none.</summary>
-    public static async Task<Section?> At(IReadModel readModel, ConsultationId id, int number, int version, CancellationToken cancellation) =>
-        (await readModel.Query(new Statement(one, [id.Value, (long)number, (long)version]), Written, cancellation)).SingleOrDefault()?.Section;
+    public static async Task<Section?> At(
+        IReadModel readModel,
+        ConsultationId id,
+        int number,
+        int version,
+        CancellationToken cancellation
+    ) =>
+        (await readModel.Query(new Statement(one, [id.Value, (long)number, (long)version]), Written, cancellation))
+            .SingleOrDefault()
+            ?.Section;
 
     /// <summary>The versions after a given one, with their authors.</summary>
     public static Task<ImmutableArray<SectionVersion>> Versions(
-        IReadModel readModel, ConsultationId id, int number, int after, int limit, ImmutableHashSet<string> erased, CancellationToken cancellation) =>
+        IReadModel readModel,
+        ConsultationId id,
+        int number,
+        int after,
+        int limit,
+        ImmutableHashSet<string> erased,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"""
             SELECT s.section AS section, j.at AS at, j.person AS person, j.organisation AS organisation
@@ -32,28 +48,39 @@ internal static class SectionHistory
             row =>
             {
                 var (section, by) = (JournalJson.Read<Section>(row.Text("section")), row.Author());
-                return new SectionVersion(section.Version, section.Hash, by.At, by.Person, by.Organisation) { IsErased = erased.Contains(section.Stored) };
+                return new SectionVersion(section.Version, section.Hash, by.At, by.Person, by.Organisation)
+                {
+                    IsErased = erased.Contains(section.Stored),
+                };
             },
-            cancellation);
+            cancellation
+        );
 
     /// <summary>The three-way comparison of a refused edit, the current text and their common base.</summary>
     public static ImmutableArray<DifferencePart> Compared(string basedOn, string mine, string theirs) =>
         PartsOf(Merge.Of(basedOn, mine, theirs));
 
     public static ImmutableArray<DifferencePart> PartsOf(Merge merge) =>
-    [
-        .. merge.Parts.Select(it => new DifferencePart(
-            it.Kind switch
-            {
-                PartKind.Unchanged => DifferenceKind.Unchanged,
-                PartKind.OnlyMine => DifferenceKind.Yours,
-                PartKind.OnlyTheirs => DifferenceKind.Theirs,
-                PartKind.BothTheSame => DifferenceKind.Same,
-                _ => DifferenceKind.Conflict,
-            },
-            it.Base, it.Mine, it.Theirs)),
-    ];
+        [
+            .. merge.Parts.Select(it => new DifferencePart(
+                it.Kind switch
+                {
+                    PartKind.Unchanged => DifferenceKind.Unchanged,
+                    PartKind.OnlyMine => DifferenceKind.Yours,
+                    PartKind.OnlyTheirs => DifferenceKind.Theirs,
+                    PartKind.BothTheSame => DifferenceKind.Same,
+                    _ => DifferenceKind.Conflict,
+                },
+                it.Base,
+                it.Mine,
+                it.Theirs
+            )),
+        ];
 
     private static SectionWritten Written(IRow row) =>
-        (SectionWritten)EventJson<ConsultationEvent>.Read(row.Text("type"), EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts")));
+        (SectionWritten)
+            EventJson<ConsultationEvent>.Read(
+                row.Text("type"),
+                EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts"))
+            );
 }

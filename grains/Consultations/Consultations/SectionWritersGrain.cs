@@ -11,7 +11,11 @@ internal sealed class SectionWritersGrain(TimeProvider clock) : Grain, ISectionW
 
     private readonly Dictionary<(OrganisationId Organisation, KeyId? Session), long> here = [];
 
-    public Task<ImmutableArray<OrganisationId>> Come(OrganisationId organisation, KeyId? session, CancellationToken cancellation)
+    public Task<ImmutableArray<OrganisationId>> Come(
+        OrganisationId organisation,
+        KeyId? session,
+        CancellationToken cancellation
+    )
     {
         foreach (var (gone, _) in here.Where(it => clock.GetElapsedTime(it.Value) > recently).ToArray())
         {
@@ -19,7 +23,8 @@ internal sealed class SectionWritersGrain(TimeProvider clock) : Grain, ISectionW
         }
 
         here[(organisation, session)] = clock.GetTimestamp();
-        return Task.FromResult<ImmutableArray<OrganisationId>>(
-            [.. here.Keys.Where(it => it != (organisation, session)).Select(it => it.Organisation).Distinct()]);
+        return Task.FromResult<ImmutableArray<OrganisationId>>([
+            .. here.Keys.Where(it => it != (organisation, session)).Select(it => it.Organisation).Distinct(),
+        ]);
     }
 }

@@ -13,7 +13,14 @@ namespace NetworkBackend.Consultations;
 /// <param name="Names">The organisations' names at that time, the lead's first.</param>
 /// <param name="Facts">The details of dispatch and receipt.</param>
 internal sealed record Submission(
-    ResponseFormat Format, FileHash Hash, long Bytes, string Stored, DateTimeOffset At, ImmutableArray<NamedCentre> Names, SendingFacts Facts)
+    ResponseFormat Format,
+    FileHash Hash,
+    long Bytes,
+    string Stored,
+    DateTimeOffset At,
+    ImmutableArray<NamedCentre> Names,
+    SendingFacts Facts
+)
 {
     /// <summary>The outcome of each request in the response; empty until it is recorded.</summary>
     public ImmutableArray<StoredPoint> Outcome { get; init; } = [];
@@ -27,7 +34,11 @@ internal sealed record Submission(
 
     /// <summary>The hashes of the texts that can change after the submission.</summary>
     public IEnumerable<string> Texts() =>
-        Outcome.SelectMany(it => new[] { it.Asked, it.Note }).Concat([Facts.Channel, Facts.Receipt, Facts.Reference]).OfType<string>().Distinct();
+        Outcome
+            .SelectMany(it => new[] { it.Asked, it.Note })
+            .Concat([Facts.Channel, Facts.Receipt, Facts.Reference])
+            .OfType<string>()
+            .Distinct();
 }
 
 /// <summary>An organisation and its name at the time.</summary>
@@ -39,7 +50,13 @@ internal sealed record NamedCentre(OrganisationId Id, string Name);
 /// <param name="Reference">The issuer's reference for the response.</param>
 /// <param name="PublishedUrl">The URL of the publication.</param>
 /// <param name="Sender">The contact details in the letter; null in submissions of earlier releases.</param>
-internal sealed record SendingFacts(string Channel, string? Receipt, string? Reference, string? PublishedUrl, string? Sender = null)
+internal sealed record SendingFacts(
+    string Channel,
+    string? Receipt,
+    string? Reference,
+    string? PublishedUrl,
+    string? Sender = null
+)
 {
     /// <summary>True while the file is made and nobody has sent it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -51,8 +68,15 @@ internal sealed record SendingFacts(string Channel, string? Receipt, string? Ref
 
     /// <summary>Applies a change, whose texts are given as hashes too.</summary>
     public SendingFacts With(SubmissionChange stored) =>
-        new(stored.Channel ?? Channel, stored.Receipt ?? Receipt, stored.Reference ?? Reference,
-            stored.PublishedUrl is null ? PublishedUrl : stored.PublishedUrl.Length == 0 ? null : stored.PublishedUrl, Sender)
+        new(
+            stored.Channel ?? Channel,
+            stored.Receipt ?? Receipt,
+            stored.Reference ?? Reference,
+            stored.PublishedUrl is null ? PublishedUrl
+                : stored.PublishedUrl.Length == 0 ? null
+                : stored.PublishedUrl,
+            Sender
+        )
         {
             IsUnsent = IsUnsent && stored.SentAt is null,
             SentAt = IsUnsent ? stored.SentAt : SentAt,

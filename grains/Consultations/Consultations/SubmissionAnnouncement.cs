@@ -9,16 +9,16 @@ namespace NetworkBackend.Consultations;
 internal static class SubmissionAnnouncement
 {
     /// <summary>The id of the consultation's only announcement.</summary>
-    public static UpdateId IdFor(ConsultationId id) =>
-        new($"upd-{Digest.Of($"announcement of {id}", 20)}");
+    public static UpdateId IdFor(ConsultationId id) => new($"upd-{Digest.Of($"announcement of {id}", 20)}");
 
     public static UpdateText Of(Consultation of, Submission submission)
     {
         var names = submission.Names.ToDictionary(it => it.Id, it => MarkdownEscapes.Of(it.Name));
         var signatures = of.Response.Named.Where(it => it.IsSignature).ToArray();
         Wording wording = new(of.Response.Language);
-        var signed = wording.Enumerate(
-            [.. signatures.Select(it => it.IsReservation ? wording.Reserving(names[it.Centre]) : names[it.Centre])]);
+        var signed = wording.Enumerate([
+            .. signatures.Select(it => it.IsReservation ? wording.Reserving(names[it.Centre]) : names[it.Centre]),
+        ]);
         var (issuer, title) = (MarkdownEscapes.Of(of.Profile.Issuer), MarkdownEscapes.Of(of.Profile.Title));
         Phrases say = new(of.Response.Language);
         var (label, sentence) = of.Profile.Kind switch
@@ -28,25 +28,33 @@ internal static class SubmissionAnnouncement
                 say[
                     $"{signed} har skrevet kronikken *{title}* i {issuer}.",
                     $"{signed} har skrive kronikken *{title}* i {issuer}.",
-                    $"{signed} wrote the op-ed *{title}* in {issuer}."]),
+                    $"{signed} wrote the op-ed *{title}* in {issuer}."
+                ]
+            ),
             JointTextKind.OralHearing => (
                 say["Muntlig høring", "Munnleg høyring", "Oral hearing"],
                 say[
                     $"{signed} står bak et notat til den muntlige høringen *{title}* hos {issuer}.",
                     $"{signed} står bak eit notat til den munnlege høyringa *{title}* hos {issuer}.",
-                    $"{signed} agreed on notes for the oral hearing *{title}* at {issuer}."]),
+                    $"{signed} agreed on notes for the oral hearing *{title}* at {issuer}."
+                ]
+            ),
             _ when signatures.Length == 1 => (
                 say["Høringssvar", "Høyringssvar", "Consultation response"],
                 say[
                     $"{signed} har svart på høringen *{title}* fra {issuer}.",
                     $"{signed} har svara på høyringa *{title}* frå {issuer}.",
-                    $"{signed} answered *{title}*, to {issuer}."]),
+                    $"{signed} answered *{title}*, to {issuer}."
+                ]
+            ),
             _ => (
                 say["Felles høringssvar", "Felles høyringssvar", "Joint consultation response"],
                 say[
                     $"{signed} har svart sammen på høringen *{title}* fra {issuer}.",
                     $"{signed} har svara saman på høyringa *{title}* frå {issuer}.",
-                    $"{signed} answered *{title}* together, to {issuer}."]),
+                    $"{signed} answered *{title}* together, to {issuer}."
+                ]
+            ),
         };
         return new(of.Response.Language, WrittenText.Title($"{label}: {of.Profile.Title}"), $"{sentence}\n");
     }

@@ -11,10 +11,14 @@ namespace NetworkBackend.Consultations;
 /// <param name="Dropped">The labels that the text has given up.</param>
 /// <param name="ErasesEarlier">True if its title was erased.</param>
 internal sealed record AnnounceSubmission(
-    FileHash? Hash = null, SourceLabels? Dropped = null, bool ErasesEarlier = false);
+    FileHash? Hash = null,
+    SourceLabels? Dropped = null,
+    bool ErasesEarlier = false
+);
 
 /// <summary>Keeps the joint update that announces a submission up to date. One instance per activation.</summary>
-internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvider clock, ILogger<SubmissionOutbox> log) : IScoped
+internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvider clock, ILogger<SubmissionOutbox> log)
+    : IScoped
 {
     private readonly OutboxDispatcher _dispatcher = new(clock);
 
@@ -31,7 +35,8 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
             return JournalJson.Write(new AnnounceSubmission(submission.Hash));
         }
 
-        var isSame = (before.Profile.Title, before.Profile.Network) == (after.Profile.Title, after.Profile.Network)
+        var isSame =
+            (before.Profile.Title, before.Profile.Network) == (after.Profile.Title, after.Profile.Network)
             && before.RemovedFrom.Length == after.RemovedFrom.Length;
         var erases = after.IsTitleErased && !before.IsTitleErased;
         AnnounceSubmission message = new(Dropped: LabelsOf(before).Except(LabelsOf(after)), ErasesEarlier: erases);
@@ -39,14 +44,23 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
     }
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest.</summary>
-    public Task DispatchSoon(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal, CancellationToken cancellation) =>
-        _dispatcher.DispatchSoon(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
+    public Task DispatchSoon(
+        ConsultationId id,
+        IJournal<Consultation, ConsultationEvent> journal,
+        CancellationToken cancellation
+    ) => _dispatcher.DispatchSoon(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
 
     /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
-    public Task<bool> DispatchAll(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal, CancellationToken cancellation) =>
-        _dispatcher.DispatchAll(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
+    public Task<bool> DispatchAll(
+        ConsultationId id,
+        IJournal<Consultation, ConsultationEvent> journal,
+        CancellationToken cancellation
+    ) => _dispatcher.DispatchAll(journal, DeliveryFor(id, journal), e => DeliveryFailed(e, id), cancellation);
 
-    private Func<long, string, Task> DeliveryFor(ConsultationId id, IJournal<Consultation, ConsultationEvent> journal) =>
+    private Func<long, string, Task> DeliveryFor(
+        ConsultationId id,
+        IJournal<Consultation, ConsultationEvent> journal
+    ) =>
         (version, message) =>
             Deliver(id, journal.Durable.State, version, JournalJson.Read<AnnounceSubmission>(message));
 
@@ -84,14 +98,16 @@ internal sealed partial class SubmissionOutbox(IGrainFactory grains, TimeProvide
             Owner = centres.IsEmpty || centres.Contains(lead) ? lead : centres[0],
 
             // These texts name only their signers. A lead that is none of them decides whether to publish the draft.
-            State = text.Response.Rules.SenderMustSign && centres.IsEmpty
-                ? UpdateState.Draft : UpdateState.Published,
+            State = text.Response.Rules.SenderMustSign && centres.IsEmpty ? UpdateState.Draft : UpdateState.Published,
             FirstPublished = text.Response.Submission!.At,
             Parties = [.. centres, .. signers.Intersect(members)],
             Members = [.. members],
         };
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The joint update on the response to {Consultation} is not published yet; it is tried again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The joint update on the response to {Consultation} is not published yet; it is tried again"
+    )]
     private partial void DeliveryFailed(Exception error, ConsultationId consultation);
 }

@@ -15,10 +15,15 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
 
     /// <summary>The responses after a cursor, latest first, as far as the caller reads. Their centres are those that signed.</summary>
     public async IAsyncEnumerable<SubmittedResponse> Of(
-        Selection selection, ResponseCursor? before, [EnumeratorCancellation] CancellationToken cancellation)
+        Selection selection,
+        ResponseCursor? before,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
         var criteria = await selector.Criteria(selection with { Networks = [], Topics = [], Kinds = [] }, cancellation);
-        var withWords = selection.Words is { } words ? await new WordFilter(search, ThingKind.Consultation, words).All(cancellation) : null;
+        var withWords = selection.Words is { } words
+            ? await new WordFilter(search, ThingKind.Consultation, words).All(cancellation)
+            : null;
         ImmutableArray<SubmittedResponse> page;
         do
         {
@@ -26,14 +31,15 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
             foreach (var response in page)
             {
                 before = new(response.Submitted, response.Consultation);
-                var isSigned = criteria.All(criterion => response.Centres.Any(it => criterion.Values.Contains(it.Value)));
+                var isSigned = criteria.All(criterion =>
+                    response.Centres.Any(it => criterion.Values.Contains(it.Value))
+                );
                 if (isSigned && withWords?.Contains(response.Consultation.Value) != false)
                 {
                     yield return response;
                 }
             }
-        }
-        while (page.Length == AtOnce);
+        } while (page.Length == AtOnce);
     }
 
     private static Statement Query(Selection selection, ResponseCursor? before)
@@ -41,20 +47,27 @@ internal sealed class SubmittedResponses(IReadModel readModel, Selector selector
         Conditions where = new(("s.at >=", selection.From), ("s.at <", selection.To));
         where.When("(s.at, s.consultation) <", before?.Submitted, before?.Id.Value);
         ConsultationLabels.Select(selection, where);
-        return where.Of($"""
+        return where.Of(
+            $"""
             SELECT c.id AS id, c.profile AS profile, s.at AS at, s.signed AS signed, c.changed AS changed,
               s.with_reservation AS with_reservation
             FROM response_submission s JOIN consultation_row c ON c.id = s.consultation
             WHERE {where} ORDER BY s.at DESC, s.consultation DESC LIMIT {where.Value(AtOnce)}
-            """);
+            """
+        );
     }
 
     private static SubmittedResponse View(IRow row)
     {
         var profile = JournalJson.Read<ConsultationProfile>(row.Text("profile"));
         return new(
-            new(row.Text("id")), profile.Title, profile.Issuer, row.Time("at"), row.Time("changed"),
-            JournalJson.Read<ImmutableArray<OrganisationId>>(row.Text("signed")))
+            new(row.Text("id")),
+            profile.Title,
+            profile.Issuer,
+            row.Time("at"),
+            row.Time("changed"),
+            JournalJson.Read<ImmutableArray<OrganisationId>>(row.Text("signed"))
+        )
         {
             Kind = profile.Kind,
             Network = profile.Network,

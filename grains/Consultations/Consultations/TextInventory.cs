@@ -57,13 +57,14 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
     private bool IsKeptStatement(RecordedText text, ResponseRedaction redaction) =>
         LastVerdictWith(text) is { } verdict && (redaction.KeepsLastStatement || response.StillCounts(verdict));
 
-    private bool IsInFile(ResponseRedaction redaction) => redaction.Part switch
-    {
-        ResponsePart.Title => true,
-        ResponsePart.Verdict => !redaction.KeepsLastStatement,
-        ResponsePart.Section => IsLastVersion(redaction.Number, redaction.Version),
-        _ => false,
-    };
+    private bool IsInFile(ResponseRedaction redaction) =>
+        redaction.Part switch
+        {
+            ResponsePart.Title => true,
+            ResponsePart.Verdict => !redaction.KeepsLastStatement,
+            ResponsePart.Section => IsLastVersion(redaction.Number, redaction.Version),
+            _ => false,
+        };
 
     /// <summary>An amendment repeats the words of its section.</summary>
     private IEnumerable<string> AmendmentsErasedWith(ResponseRedaction redaction)
@@ -73,9 +74,14 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
             return [];
         }
 
-        var proposals = texts.Select(it => it.Proposal).OfType<OpenAmendment>().Where(it => it.Section == redaction.Number);
+        var proposals = texts
+            .Select(it => it.Proposal)
+            .OfType<OpenAmendment>()
+            .Where(it => it.Section == redaction.Number);
         var erased = proposals.Where(it => GoesWithSection(it, redaction)).Select(it => (int?)it.Id).ToHashSet();
-        var hashes = texts.Where(it => it.Role == TextRole.Amendment && erased.Contains(it.Number)).Select(it => it.Hash);
+        var hashes = texts
+            .Where(it => it.Role == TextRole.Amendment && erased.Contains(it.Number))
+            .Select(it => it.Hash);
 
         // Early releases stored equal texts once, so an amendment can be the very text of a section that stays.
         return hashes.Except(texts.Where(it => it.Role != TextRole.Amendment).Select(it => it.Hash));
@@ -107,19 +113,20 @@ internal sealed class TextInventory(JointResponse response, ImmutableArray<Recor
 
     private TextPart PartOf(RecordedText text) => new(KindOf(text), text.Number, text.Party);
 
-    private TextPartKind KindOf(RecordedText text) => text.Role switch
-    {
-        TextRole.Section when IsLastVersion(text.Number, text.Version) => TextPartKind.Section,
-        TextRole.Section => TextPartKind.EarlierVersions,
-        TextRole.Statement when LastVerdictWith(text) is null => TextPartKind.EarlierStatements,
-        TextRole.Statement => TextPartKind.Statement,
-        TextRole.Comment => TextPartKind.Comment,
-        TextRole.Amendment => TextPartKind.Amendment,
-        TextRole.Reason => TextPartKind.Reasons,
-        TextRole.Contact => TextPartKind.Contact,
-        TextRole.Receipt => TextPartKind.Receipt,
-        _ => throw new InvalidOperationException($"{text.Role} is no part of its own"),
-    };
+    private TextPartKind KindOf(RecordedText text) =>
+        text.Role switch
+        {
+            TextRole.Section when IsLastVersion(text.Number, text.Version) => TextPartKind.Section,
+            TextRole.Section => TextPartKind.EarlierVersions,
+            TextRole.Statement when LastVerdictWith(text) is null => TextPartKind.EarlierStatements,
+            TextRole.Statement => TextPartKind.Statement,
+            TextRole.Comment => TextPartKind.Comment,
+            TextRole.Amendment => TextPartKind.Amendment,
+            TextRole.Reason => TextPartKind.Reasons,
+            TextRole.Contact => TextPartKind.Contact,
+            TextRole.Receipt => TextPartKind.Receipt,
+            _ => throw new InvalidOperationException($"{text.Role} is no part of its own"),
+        };
 
     private bool IsLastVersion(int? section, int? version) =>
         response.Sections.Any(it => it.Number == section && it.Version == version);

@@ -8,14 +8,15 @@ internal sealed record UnseenChange(OrganisationId Recipient, PartyChange Change
 {
     public bool IsAboutHearing() => Change.Kind is PartyChangeKind.HearingMoved or PartyChangeKind.HearingCancelled;
 
-    public string TaskType() => Change.Kind switch
-    {
-        PartyChangeKind.Added when Change.Party == Recipient => WaitingTypes.Joined,
-        PartyChangeKind.Resumed or PartyChangeKind.HearingReinstated => WaitingTypes.Resumed,
-        PartyChangeKind.HearingMoved => WaitingTypes.HearingMoved,
-        PartyChangeKind.HearingCancelled => WaitingTypes.HearingCancelled,
-        PartyChangeKind.Sent => WaitingTypes.Sent,
-        PartyChangeKind.GivenUp => WaitingTypes.GivenUp,
-        _ => WaitingTypes.Parties,
-    };
+    public string TaskType() =>
+        Change.Kind switch
+        {
+            PartyChangeKind.Added when Change.Party == Recipient => WaitingTypes.Joined,
+            PartyChangeKind.Resumed or PartyChangeKind.HearingReinstated => WaitingTypes.Resumed,
+            PartyChangeKind.HearingMoved => WaitingTypes.HearingMoved,
+            PartyChangeKind.HearingCancelled => WaitingTypes.HearingCancelled,
+            PartyChangeKind.Sent => WaitingTypes.Sent,
+            PartyChangeKind.GivenUp => WaitingTypes.GivenUp,
+            _ => WaitingTypes.Parties,
+        };
 }

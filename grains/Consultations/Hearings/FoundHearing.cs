@@ -23,8 +23,11 @@ internal sealed record HearingLists(ImmutableArray<Uri> Addresses)
     public IEnumerable<Uri> ToRead(DateTimeOffset now)
     {
         var today = Oslo.DayOf(now);
-        return today.Month != September ? Addresses
-            : Addresses.SelectMany(it => IsOfCurrentSession(it) ? [it, InSession(it, $"{today.Year}-{today.Year + 1}")] : new[] { it });
+        return today.Month != September
+            ? Addresses
+            : Addresses.SelectMany(it =>
+                IsOfCurrentSession(it) ? [it, InSession(it, $"{today.Year}-{today.Year + 1}")] : new[] { it }
+            );
     }
 
     private static bool IsOfCurrentSession(Uri list) =>
@@ -41,7 +44,13 @@ internal sealed record HearingLists(ImmutableArray<Uri> Addresses)
 /// <param name="Issuer">The name of the issuer.</param>
 /// <param name="Reference">The issuer's case number; null if unknown.</param>
 /// <param name="Deadline">The deadline; null if only the hearing's page has it.</param>
-internal sealed record FoundHearing(Uri Address, string Title, string Issuer, string? Reference, DateTimeOffset? Deadline)
+internal sealed record FoundHearing(
+    Uri Address,
+    string Title,
+    string Issuer,
+    string? Reference,
+    DateTimeOffset? Deadline
+)
 {
     /// <summary>Everything that the list says about its subject: all titles, the summary and the committee.</summary>
     public string Subject { get; init; } = Title;
@@ -92,13 +101,15 @@ internal static partial class HearingReader
         return
         [
             .. from item in feed.Items
-               let address = Links.Clean(item.Address)
-               where item.Title is { Length: > 0 } && address is not null
-               let author = item.Authors.FirstOrDefault(it => !string.IsNullOrWhiteSpace(it))
-               select new FoundHearing(new(address), item.Title!, author ?? UnknownIssuer(content.At), null, null)
-               {
-                   Subject = $"{item.Title} {Tag().Replace(item.Summary ?? "", " ")}", Listed = new(item.Address!), IsIssuerUnknown = author is null,
-               },
+            let address = Links.Clean(item.Address)
+            where item.Title is { Length: > 0 } && address is not null
+            let author = item.Authors.FirstOrDefault(it => !string.IsNullOrWhiteSpace(it))
+            select new FoundHearing(new(address), item.Title!, author ?? UnknownIssuer(content.At), null, null)
+            {
+                Subject = $"{item.Title} {Tag().Replace(item.Summary ?? "", " ")}",
+                Listed = new(item.Address!),
+                IsIssuerUnknown = author is null,
+            },
         ];
     }
 
@@ -107,12 +118,20 @@ internal static partial class HearingReader
     /// </summary>
     public static string? IssuerOf(string html)
     {
-        var named = Authority().Matches(Blanks().Replace(Tag().Replace(html, " "), " ")).CountBy(it => it.Value).OrderByDescending(it => it.Value).ToArray();
-        return named is [var only] ? only.Key : named is [var first, var second, ..] && first.Value > second.Value ? first.Key : null;
+        var named = Authority()
+            .Matches(Blanks().Replace(Tag().Replace(html, " "), " "))
+            .CountBy(it => it.Value)
+            .OrderByDescending(it => it.Value)
+            .ToArray();
+        return named is [var only] ? only.Key
+            : named is [var first, var second, ..] && first.Value > second.Value ? first.Key
+            : null;
     }
 
     private static string UnknownIssuer(Uri list) =>
-        list.IdnHost.EndsWith("regjeringen.no", StringComparison.Ordinal) ? "Regjeringen" : "Avsenderen står i høringen";
+        list.IdnHost.EndsWith("regjeringen.no", StringComparison.Ordinal)
+            ? "Regjeringen"
+            : "Avsenderen står i høringen";
 
     /// <summary>The deadline on a hearing's page, as 23:59 local time on that day; null if the page has none.</summary>
     public static DateTime? DeadlineOf(string html)
@@ -120,29 +139,55 @@ internal static partial class HearingReader
         var words = Blanks().Replace(Tag().Replace(html, " "), " ");
         return Deadline().Match(words) is not { Success: true } found ? null
             : found.Groups["month"] is { Success: true, Value: var name }
-                ? Day(found.Groups["day"].Value, Months.IndexOf(name.ToLowerInvariant()) + 1, found.Groups["year"].Value)
-            : Day(found.Groups["day"].Value, int.Parse(found.Groups["number"].ValueSpan, CultureInfo.InvariantCulture), found.Groups["year"].Value);
+                ? Day(
+                    found.Groups["day"].Value,
+                    Months.IndexOf(name.ToLowerInvariant()) + 1,
+                    found.Groups["year"].Value
+                )
+            : Day(
+                found.Groups["day"].Value,
+                int.Parse(found.Groups["number"].ValueSpan, CultureInfo.InvariantCulture),
+                found.Groups["year"].Value
+            );
     }
 
     /// <summary>The case number on a hearing's page; null if there is none.</summary>
     public static string? ReferenceOf(string html) =>
-        Reference().Match(Blanks().Replace(Tag().Replace(html, " "), " ")) is { Success: true } found ? found.Groups[1].Value : null;
+        Reference().Match(Blanks().Replace(Tag().Replace(html, " "), " ")) is { Success: true } found
+            ? found.Groups[1].Value
+            : null;
 
     // csharpier-ignore
     private static ImmutableArray<string> Months { get; } = [
         "januar", "februar", "mars", "april", "mai", "juni", "juli", "august", "september", "oktober", "november", "desember"];
 
     private static DateTime? Day(string day, int month, string year) =>
-        DateTime.TryParseExact($"{day}.{month}.{year}", "d.M.yyyy", CultureInfo.InvariantCulture, DateTimeStyles.None, out var at)
-            ? at.AddHours(23).AddMinutes(59) : null;
+        DateTime.TryParseExact(
+            $"{day}.{month}.{year}",
+            "d.M.yyyy",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var at
+        )
+            ? at.AddHours(23).AddMinutes(59)
+            : null;
 
     private static ImmutableArray<FoundHearing>? OfStortinget(string json)
     {
         try
         {
             using var document = JsonDocument.Parse(json);
-            return !document.RootElement.TryGetProperty("horinger_liste", out var list) || list.ValueKind != JsonValueKind.Array ? null
-                : [.. list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object).Select(OfStortinget).OfType<FoundHearing>()];
+            return
+                !document.RootElement.TryGetProperty("horinger_liste", out var list)
+                || list.ValueKind != JsonValueKind.Array
+                ? null
+                :
+                [
+                    .. list.EnumerateArray()
+                        .Where(it => it.ValueKind == JsonValueKind.Object)
+                        .Select(OfStortinget)
+                        .OfType<FoundHearing>(),
+                ];
         }
         catch (JsonException)
         {
@@ -152,10 +197,18 @@ internal static partial class HearingReader
 
     private static FoundHearing? OfStortinget(JsonElement hearing)
     {
-        var cases = hearing.TryGetProperty("horing_sak_info_liste", out var list) && list.ValueKind == JsonValueKind.Array
-            ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object).ToArray() : [];
-        string[] titles = [.. cases.SelectMany(it => new[] { Text(it, "sak_korttittel"), Text(it, "sak_tittel") }).OfType<string>()];
-        var committee = hearing.TryGetProperty("komite", out var its) && its.ValueKind == JsonValueKind.Object ? Text(its, "navn") : null;
+        var cases =
+            hearing.TryGetProperty("horing_sak_info_liste", out var list) && list.ValueKind == JsonValueKind.Array
+                ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object).ToArray()
+                : [];
+        string[] titles =
+        [
+            .. cases.SelectMany(it => new[] { Text(it, "sak_korttittel"), Text(it, "sak_tittel") }).OfType<string>(),
+        ];
+        var committee =
+            hearing.TryGetProperty("komite", out var its) && its.ValueKind == JsonValueKind.Object
+                ? Text(its, "navn")
+                : null;
         var isWritten = hearing.TryGetProperty("skriftlig", out var written) && written.ValueKind == JsonValueKind.True;
         var toTakePart = isWritten ? null : Time(Text(hearing, "anmodningsfrist_dato_tid"));
         var forNotes = Time(Text(hearing, "innspillsfrist"));
@@ -163,11 +216,19 @@ internal static partial class HearingReader
         var status = Text(hearing, "horing_status");
         var isCancelled = string.Equals(status, "Avlyst", StringComparison.OrdinalIgnoreCase);
         var isComing = deadline is not null && status != "Avholdt";
-        return Text(hearing, "id") is not { } id || titles is not [var title, ..] || !(isComing || isCancelled) ? null
-            : new(new($"{Stortinget}{Uri.EscapeDataString(id)}"), title, committee is null ? "Stortinget" : $"Stortinget, {committee}",
-                cases.Select(it => Text(it, "sak_henvisning")).FirstOrDefault(it => it is not null), deadline)
+        return Text(hearing, "id") is not { } id || titles is not [var title, ..] || !(isComing || isCancelled)
+            ? null
+            : new(
+                new($"{Stortinget}{Uri.EscapeDataString(id)}"),
+                title,
+                committee is null ? "Stortinget" : $"Stortinget, {committee}",
+                cases.Select(it => Text(it, "sak_henvisning")).FirstOrDefault(it => it is not null),
+                deadline
+            )
             {
-                Subject = string.Join(' ', [.. titles, committee]), IsOral = toTakePart is not null, NotesDeadline = toTakePart is null ? null : forNotes,
+                Subject = string.Join(' ', [.. titles, committee]),
+                IsOral = toTakePart is not null,
+                NotesDeadline = toTakePart is null ? null : forNotes,
                 HeldAt = toTakePart is null ? null : FirstSitting(hearing),
                 IsCancelled = isCancelled,
                 HasOwnId = true,
@@ -176,25 +237,47 @@ internal static partial class HearingReader
 
     private static DateTimeOffset? FirstSitting(JsonElement hearing)
     {
-        var hasSittings = hearing.TryGetProperty("horingstidspunkt_liste", out var list) && list.ValueKind == JsonValueKind.Array;
+        var hasSittings =
+            hearing.TryGetProperty("horingstidspunkt_liste", out var list) && list.ValueKind == JsonValueKind.Array;
         var sittings = hasSittings ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object) : [];
         return sittings.Min(it => Time(Text(it, "tidspunkt"))) ?? Time(Text(hearing, "start_dato"));
     }
 
-    private static string? Text(JsonElement of, string name) => !of.TryGetProperty(name, out var value) ? null
-        : (value.ValueKind switch { JsonValueKind.String => value.GetString(), JsonValueKind.Number => value.GetRawText(),
-            _ => null })?.Trim() is { Length: > 0 } text ? text : null;
+    private static string? Text(JsonElement of, string name) =>
+        !of.TryGetProperty(name, out var value) ? null
+        : (
+            value.ValueKind switch
+            {
+                JsonValueKind.String => value.GetString(),
+                JsonValueKind.Number => value.GetRawText(),
+                _ => null,
+            }
+        )?.Trim()
+            is { Length: > 0 } text
+            ? text
+        : null;
 
     /// <summary>Parses a date in .NET's old JSON format, <c>/Date(1760565600000+0200)/</c>. The year 1 means that there is none.</summary>
     private static DateTimeOffset? Time(string? text) =>
-        text is not null && DotNetDate().Match(text) is { Success: true } found
-            && long.TryParse(found.Groups[1].ValueSpan, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds)
-            && milliseconds < 4_102_444_800_000 ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds) : null;
+        text is not null
+        && DotNetDate().Match(text) is { Success: true } found
+        && long.TryParse(
+            found.Groups[1].ValueSpan,
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var milliseconds
+        )
+        && milliseconds < 4_102_444_800_000
+            ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds)
+            : null;
 
     [GeneratedRegex(@"^/Date\((\d{1,13})(?:[+-]\d{4})?\)/$")]
     private static partial Regex DotNetDate();
 
-    [GeneratedRegex(@"\b[A-ZÆØÅ][a-zæøå]{2,30}(?:-(?:, [a-zæøå]{2,30}-)? og [a-zæøå]{2,30})?(?:departementet|direktoratet)\b", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\b[A-ZÆØÅ][a-zæøå]{2,30}(?:-(?:, [a-zæøå]{2,30}-)? og [a-zæøå]{2,30})?(?:departementet|direktoratet)\b",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex Authority();
 
     [GeneratedRegex("<[^>]{0,2000}>")]
@@ -205,10 +288,13 @@ internal static partial class HearingReader
 
     [GeneratedRegex(
         @"h(?:ø|Ø|&oslash;|øy|ØY)rings?frist(?:en)?\s?(?::|er|(?=\d))\s?(?:mandag|tirsdag|onsdag|torsdag|fredag|lørdag|søndag)?\s?(?<day>\d{1,2})\.\s?(?:(?<month>januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember)\s|(?<number>\d{1,2})\.\s?)(?<year>20\d\d)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Deadline();
 
-    [GeneratedRegex(@"(?:Vår ref|Saksnummer|Saksnr|Referanse)\.?\s?:?\s?(\d{2,4}/\d{1,6}(?:-\d{1,4})?)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"(?:Vår ref|Saksnummer|Saksnr|Referanse)\.?\s?:?\s?(\d{2,4}/\d{1,6}(?:-\d{1,4})?)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Reference();
 }

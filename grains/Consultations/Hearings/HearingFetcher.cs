@@ -11,7 +11,8 @@ namespace NetworkBackend.Hearings;
 /// Fetches the lists and pages of hearings, and remembers which could not be read. Memory is enough for that, because
 /// each pass tries them again, also the first one after a start.
 /// </summary>
-internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider clock, ILogger<HearingFetcher> log) : IScoped
+internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider clock, ILogger<HearingFetcher> log)
+    : IScoped
 {
     private Dictionary<Uri, HearingFailure> _earlier = [];
     private Dictionary<Uri, HearingFailure> _ofThisPass = [];
@@ -22,7 +23,11 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
     /// <summary>Empty if the list cannot be read.</summary>
     public async Task<ImmutableArray<FoundHearing>> List(Uri address, CancellationToken cancellation)
     {
-        var content = await Fetch(address, "application/rss+xml, application/json, application/xml;q=0.9", cancellation);
+        var content = await Fetch(
+            address,
+            "application/rss+xml, application/json, application/xml;q=0.9",
+            cancellation
+        );
         if (content is null)
         {
             return [];
@@ -87,10 +92,16 @@ internal sealed partial class HearingFetcher(SourceFetcher fetcher, TimeProvider
         NotRead(withoutPassword, code);
     }
 
-    [GeneratedRegex("h(?:ø|&oslash;|&#248;|&#xf8;)y?ring|frist", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        "h(?:ø|&oslash;|&#248;|&#xf8;)y?ring|frist",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex HearingOrDeadline();
 
-    [LoggerMessage(LogLevel.Warning, "Hearings or their deadlines may be missing, because {Address} could not be read "
-        + "({Code}); it is tried again in an hour")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "Hearings or their deadlines may be missing, because {Address} could not be read "
+            + "({Code}); it is tried again in an hour"
+    )]
     private partial void NotRead(string address, string code);
 }

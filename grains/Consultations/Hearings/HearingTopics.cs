@@ -11,16 +11,18 @@ internal static partial class HearingTopics
     /// True if the text, in Bokmål or Nynorsk, mentions one of the topics, or the part of the state budget that the centres' grants are in.
     /// </summary>
     /// <param name="subject">What the list says about the hearing.</param>
-    public static bool Concern(string subject) => Words().IsMatch(subject) || (Budget().IsMatch(subject) && HealthCommittee().IsMatch(subject));
+    public static bool Concern(string subject) =>
+        Words().IsMatch(subject) || (Budget().IsMatch(subject) && HealthCommittee().IsMatch(subject));
 
     [GeneratedRegex(
         """
-        psyki|(?<!\w)rus(?!s|t)|avhengig(?:e?het)|selvmord|sjølvmord|selvskad|sjølvskad|overdose|narkotika|legalisering|avrusning|ettervern|
-        (?<!\w)tvang|brukermedvirk|brukarmedverk|brukerstyr|brukarstyr|erfaringskonsulent|erfaringskompetanse|likeperson|pårørende|pårørande|
-        pasient-?\ og\ brukerrettig|pasient-?\ og\ brukarrett|sosiale\ tjenester|sosiale\ tenester|helse-?\ og\ omsorgstjeneste|helse-?\ og\ omsorgsteneste|
-        folkehelse|ensomhet|einsemd|bostedsløs|bustadlaus|fattigdom|arbeidsavklaring|uføretrygd|uføre|arbeidsinkluder|barnevern|vold\ i\ nære|recovery
-        """,
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace)]
+            psyki|(?<!\w)rus(?!s|t)|avhengig(?:e?het)|selvmord|sjølvmord|selvskad|sjølvskad|overdose|narkotika|legalisering|avrusning|ettervern|
+            (?<!\w)tvang|brukermedvirk|brukarmedverk|brukerstyr|brukarstyr|erfaringskonsulent|erfaringskompetanse|likeperson|pårørende|pårørande|
+            pasient-?\ og\ brukerrettig|pasient-?\ og\ brukarrett|sosiale\ tjenester|sosiale\ tenester|helse-?\ og\ omsorgstjeneste|helse-?\ og\ omsorgsteneste|
+            folkehelse|ensomhet|einsemd|bostedsløs|bustadlaus|fattigdom|arbeidsavklaring|uføretrygd|uføre|arbeidsinkluder|barnevern|vold\ i\ nære|recovery
+            """,
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Words();
 
     [GeneratedRegex("budsjett", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]

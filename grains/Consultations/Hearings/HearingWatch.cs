@@ -18,8 +18,12 @@ namespace NetworkBackend.Hearings;
 /// </summary>
 [GrainType("hearing-watch")]
 internal sealed partial class HearingWatch(
-    HearingLists lists, HearingFetcher fetcher, SeenHearings seenHearings, TimeProvider clock, ILogger<HearingWatch> log)
-    : PollingGrain(clock), IHearingWatchGrain
+    HearingLists lists,
+    HearingFetcher fetcher,
+    SeenHearings seenHearings,
+    TimeProvider clock,
+    ILogger<HearingWatch> log
+) : PollingGrain(clock), IHearingWatchGrain
 {
     private static readonly TimeSpan betweenReadings = TimeSpan.FromHours(1);
 
@@ -28,13 +32,18 @@ internal sealed partial class HearingWatch(
     /// <summary>The reminder polls often enough.</summary>
     protected override TimeSpan? Rest => null;
 
-    public Task<ImmutableArray<HearingFailure>> Failures(CancellationToken cancellation) => Task.FromResult(fetcher.Failures);
+    public Task<ImmutableArray<HearingFailure>> Failures(CancellationToken cancellation) =>
+        Task.FromResult(fetcher.Failures);
 
     /// <summary>Never throws, because the next pass tries again.</summary>
     protected override async Task Poll(CancellationToken cancellation)
     {
         // With a wrong clock, each new hearing would be marked as over for good.
-        if (lists.Addresses.IsEmpty || ClockWatch.IsDoubted || (read is { } last && Clock.GetElapsedTime(last) < betweenReadings))
+        if (
+            lists.Addresses.IsEmpty
+            || ClockWatch.IsDoubted
+            || (read is { } last && Clock.GetElapsedTime(last) < betweenReadings)
+        )
         {
             return;
         }
@@ -96,7 +105,10 @@ internal sealed partial class HearingWatch(
 
     /// <summary>Without a consultation nothing is stored, because a centre can still register one.</summary>
     private async Task<SeenHearing?> Discover(
-        FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
+        FoundHearing hearing,
+        OrganisationId owner,
+        CancellationToken cancellation
+    )
     {
         var id = await seenHearings.RegisteredFor(hearing, cancellation);
         if (id is null && !hearing.IsCancelled && HearingTopics.Concern(hearing.Subject))
@@ -136,7 +148,10 @@ internal sealed partial class HearingWatch(
 
     /// <summary>Returns null if the hearing is over, or cannot be a consultation.</summary>
     private async Task<ConsultationId?> Register(
-        FoundHearing hearing, OrganisationId owner, CancellationToken cancellation)
+        FoundHearing hearing,
+        OrganisationId owner,
+        CancellationToken cancellation
+    )
     {
         // After the last day to ask for a seat at an oral hearing, centres can still send a note.
         var canTakePart = hearing.IsOral && hearing.Deadline > Clock.Now();
@@ -238,13 +253,23 @@ internal sealed partial class HearingWatch(
     /// <summary>The first centre that coordinates the national network; null if there is none.</summary>
     private async Task<OrganisationId?> Coordinator(CancellationToken cancellation) =>
         await GrainFactory.National(cancellation) is [var national, ..]
-            && await GrainFactory.NetworkQueries.Members(national.Id, new(MembershipState.Active, "coordinator"), null, 1, cancellation) is [var first]
-                ? first.Member : null;
+        && await GrainFactory.NetworkQueries.Members(
+            national.Id,
+            new(MembershipState.Active, "coordinator"),
+            null,
+            1,
+            cancellation
+        )
+            is [var first]
+            ? first.Member
+            : null;
 
     /// <summary>Derives the id from the URL, so that a hearing is registered only once, also after a crash.</summary>
-    private static ConsultationId IdOf(Uri address) =>
-        new($"con-{Digest.Of(address.AbsoluteUri, 24)}");
+    private static ConsultationId IdOf(Uri address) => new($"con-{Digest.Of(address.AbsoluteUri, 24)}");
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The list of public hearings could not be read ({What}); it is tried again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The list of public hearings could not be read ({What}); it is tried again"
+    )]
     private partial void NotRead(string what);
 }

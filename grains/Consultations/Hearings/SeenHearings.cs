@@ -29,7 +29,9 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
             SELECT address, consultation, deadline, held_at, notes_due FROM hearing_seen
             WHERE address IN ({address}, {listed})
             """,
-            View, cancellation);
+            View,
+            cancellation
+        );
         if (rows is [var only] && only.Address != address)
         {
             var rename = Statement.Of($"UPDATE hearing_seen SET address = {address} WHERE address = {listed}");
@@ -41,16 +43,19 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
     }
 
     /// <summary>The coming hearings whose pages were not read today. Stortinget has its dates in the list.</summary>
-    public Task<ImmutableArray<SeenHearing>> ToRecheck(CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT s.address AS address, s.consultation AS consultation, s.deadline AS deadline, s.held_at AS held_at,
-          s.notes_due AS notes_due
-        FROM hearing_seen s JOIN consultation_row c ON c.id = s.consultation
-        WHERE c.deadline > {clock.Now()} AND s.looked < {clock.Now() - recheckInterval}
-          AND s.address NOT LIKE {HearingReader.Stortinget + "%"}
-        ORDER BY s.looked LIMIT {CheckedAtOnce}
-        """,
-        View, cancellation);
+    public Task<ImmutableArray<SeenHearing>> ToRecheck(CancellationToken cancellation) =>
+        readModel.Query(
+            $"""
+            SELECT s.address AS address, s.consultation AS consultation, s.deadline AS deadline, s.held_at AS held_at,
+              s.notes_due AS notes_due
+            FROM hearing_seen s JOIN consultation_row c ON c.id = s.consultation
+            WHERE c.deadline > {clock.Now()} AND s.looked < {clock.Now() - recheckInterval}
+              AND s.address NOT LIKE {HearingReader.Stortinget + "%"}
+            ORDER BY s.looked LIMIT {CheckedAtOnce}
+            """,
+            View,
+            cancellation
+        );
 
     /// <summary>The consultation that somebody has registered for a new hearing; null if there is none.</summary>
     public async Task<ConsultationId?> RegisteredFor(FoundHearing hearing, CancellationToken cancellation)
@@ -69,25 +74,31 @@ internal sealed class SeenHearings(IReadModel readModel, IEventStore store, Time
                 new(row.Text("id")),
                 JournalJson.Read<ConsultationProfile>(row.Text("profile")),
                 IsOver: row.Time("ready_by") < now,
-                IsFollowed: row.Long("followed") > 0),
-            cancellation);
+                IsFollowed: row.Long("followed") > 0
+            ),
+            cancellation
+        );
         return RegisteredHearing.Find(hearing, registered)?.Id;
     }
 
     public Task Save(SeenHearing hearing, CancellationToken cancellation)
     {
         var (deadline, heldAt, notesDue) = hearing.Dates;
-        var save = Statement.Of($"""
+        var save = Statement.Of(
+            $"""
             INSERT INTO hearing_seen (address, consultation, deadline, held_at, notes_due, looked)
             VALUES ({hearing.Address}, {hearing.Consultation?.Value}, {deadline}, {heldAt}, {notesDue}, {clock.Now()})
             ON CONFLICT (address) DO UPDATE SET deadline = excluded.deadline, held_at = excluded.held_at,
               notes_due = excluded.notes_due, looked = excluded.looked
-            """);
+            """
+        );
         return store.Write([save], clock.Now(), cancellation);
     }
 
-    private static SeenHearing View(IRow row) => new(
-        row.Text("address"),
-        row.IdOrNull<ConsultationId>("consultation"),
-        new(row.TimeOrNull("deadline"), row.TimeOrNull("held_at"), row.TimeOrNull("notes_due")));
+    private static SeenHearing View(IRow row) =>
+        new(
+            row.Text("address"),
+            row.IdOrNull<ConsultationId>("consultation"),
+            new(row.TimeOrNull("deadline"), row.TimeOrNull("held_at"), row.TimeOrNull("notes_due"))
+        );
 }

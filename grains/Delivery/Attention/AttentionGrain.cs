@@ -10,48 +10,80 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Attention;
 
 [GrainType("attention"), StatelessWorker, Reentrant]
-internal sealed class AttentionGrain(IReadModel readModel, IEventStore store, MailQueue mails, IMailSender post, TimeProvider clock) : Grain, IAttention
+internal sealed class AttentionGrain(
+    IReadModel readModel,
+    IEventStore store,
+    MailQueue mails,
+    IMailSender post,
+    TimeProvider clock
+) : Grain, IAttention
 {
-    public async Task<ImmutableArray<string>> See(Caller by, OrganisationId organisation, ImmutableArray<string> things, CancellationToken cancellation)
+    public async Task<ImmutableArray<string>> See(
+        Caller by,
+        OrganisationId organisation,
+        ImmutableArray<string> things,
+        CancellationToken cancellation
+    )
     {
         if (by.Person is not { } person)
         {
             return [];
         }
 
-        var seen = (await readModel.Query(
-            $"SELECT seen FROM attention WHERE person = {person.Value} AND organisation = {organisation.Value}", row => row.Text("seen"),
-            cancellation)).SingleOrDefault() ?? "";
+        var seen = (
+            await readModel.Query(
+                $"SELECT seen FROM attention WHERE person = {person.Value} AND organisation = {organisation.Value}",
+                row => row.Text("seen"),
+                cancellation
+            )
+        ).SingleOrDefault() ?? "";
         var now = NameColumn.Write(things);
         if (now != seen)
         {
-            var remember = Statement.Of($"""
-                INSERT INTO attention (person, organisation, seen, pace, language, told) VALUES ({person.Value}, {organisation.Value}, {now}, {MailFrequencyNames.Of(MailPace.Never)}, {""}, {""})
+            var remember = Statement.Of(
+                $"""
+                INSERT INTO attention (person, organisation, seen, pace, language, told) VALUES ({person.Value}, {organisation.Value}, {now}, {MailFrequencyNames.Of(
+                    MailPace.Never
+                )}, {""}, {""})
                 ON CONFLICT (person, organisation) DO UPDATE SET seen = excluded.seen
-                """);
+                """
+            );
             await store.Write([remember], clock.Now(), cancellation);
         }
 
         return [.. things.Except(NameColumn.Read(seen))];
     }
 
-    public async Task<string?> Language(Caller by, CancellationToken cancellation) => by.Person is not { } person ? null
-        : (await readModel.Query(
-            $"SELECT language FROM attention WHERE person = {person.Value} AND language <> '' ORDER BY organisation LIMIT 1",
-            row => row.Text("language"), cancellation)).FirstOrDefault();
+    public async Task<string?> Language(Caller by, CancellationToken cancellation) =>
+        by.Person is not { } person
+            ? null
+            : (
+                await readModel.Query(
+                    $"SELECT language FROM attention WHERE person = {person.Value} AND language <> '' ORDER BY organisation LIMIT 1",
+                    row => row.Text("language"),
+                    cancellation
+                )
+            ).FirstOrDefault();
 
     public async Task ChooseLanguage(Caller by, string language, CancellationToken cancellation)
     {
-        if (by is not { Person: { } person, Organisation: { } organisation } || await Language(by, cancellation) == language)
+        if (
+            by is not { Person: { } person, Organisation: { } organisation }
+            || await Language(by, cancellation) == language
+        )
         {
             return;
         }
 
-        var create = Statement.Of($"""
+        var create = Statement.Of(
+            $"""
             INSERT INTO attention (person, organisation, seen, pace, language, told)
-            VALUES ({person.Value}, {organisation.Value}, {""}, {MailFrequencyNames.Of(MailPace.Never)}, {language}, {""})
+            VALUES ({person.Value}, {organisation.Value}, {""}, {MailFrequencyNames.Of(
+                MailPace.Never
+            )}, {language}, {""})
             ON CONFLICT (person, organisation) DO NOTHING
-            """);
+            """
+        );
         var everywhere = Statement.Of($"UPDATE attention SET language = {language} WHERE person = {person.Value}");
         await store.Write([create, everywhere], clock.Now(), cancellation);
     }
@@ -69,19 +101,26 @@ internal sealed class AttentionGrain(IReadModel readModel, IEventStore store, Ma
             SELECT pace, address, language, confirmed FROM attention
             WHERE person = {person.Value} AND organisation = {organisation.Value}
             """,
-            row => none with
-            {
-                Pace = MailFrequencyNames.Read(row.Text("pace")),
-                Address = row.TextOrNull("address"),
-                Language = row.Text("language"),
-                IsConfirmed = row.Bool("confirmed"),
-            },
-            cancellation);
+            row =>
+                none with
+                {
+                    Pace = MailFrequencyNames.Read(row.Text("pace")),
+                    Address = row.TextOrNull("address"),
+                    Language = row.Text("language"),
+                    IsConfirmed = row.Bool("confirmed"),
+                },
+            cancellation
+        );
         var trouble = await mails.Troubles([TaskMailer.RecipientOf(organisation, person)], cancellation);
         return chosen is [var choice] ? choice with { Trouble = trouble.Values.FirstOrDefault() } : none;
     }
 
-    public async Task<Outcome<MailChoice>> ChooseMail(Caller by, OrganisationId organisation, MailChoice choice, CancellationToken cancellation)
+    public async Task<Outcome<MailChoice>> ChooseMail(
+        Caller by,
+        OrganisationId organisation,
+        MailChoice choice,
+        CancellationToken cancellation
+    )
     {
         if (by.Person is not { } person || !by.MayReadFor(organisation))
         {
@@ -95,25 +134,46 @@ internal sealed class AttentionGrain(IReadModel readModel, IEventStore store, Ma
 
         var waiting = await GrainFactory.WaitingQueries.List(by, organisation, null, TaskMailer.Most, cancellation);
         var told = NameColumn.Write(waiting.Succeeded ? waiting.Value.Select(it => it.Name) : []);
-        var remember = Statement.Of($"""
+        var remember = Statement.Of(
+            $"""
             INSERT INTO attention (person, organisation, seen, pace, address, language, told)
-            VALUES ({person.Value}, {organisation.Value}, {""}, {MailFrequencyNames.Of(choice.Pace)}, {choice.Address}, {choice.Language}, {told})
+            VALUES ({person.Value}, {organisation.Value}, {""}, {MailFrequencyNames.Of(
+                choice.Pace
+            )}, {choice.Address}, {choice.Language}, {told})
             ON CONFLICT (person, organisation) DO UPDATE SET pace = excluded.pace, address = excluded.address,
               language = excluded.language, told = excluded.told,
               confirmed = CASE WHEN attention.address = excluded.address THEN attention.confirmed ELSE FALSE END,
               link = CASE WHEN attention.address = excluded.address THEN attention.link ELSE '' END
-            """) with { Erases = true };
+            """
+        ) with
+        {
+            Erases = true,
+        };
         var forget = MailQueue.Forget(TaskMailer.RecipientOf(organisation, person), TaskMailer.Type);
         await store.Write([remember, forget], clock.Now(), cancellation);
         return await Mail(by, organisation, cancellation);
     }
 
-    public async Task<ImmutableArray<UndeliveredMail>> Undelivered(ImmutableArray<RegistrationId> among, CancellationToken cancellation) =>
-        [.. (await mails.Troubles([.. among.Select(it => it.Value)], cancellation)).Select(it => new UndeliveredMail(new(it.Key), it.Value))];
+    public async Task<ImmutableArray<UndeliveredMail>> Undelivered(
+        ImmutableArray<RegistrationId> among,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. (await mails.Troubles([.. among.Select(it => it.Value)], cancellation)).Select(it => new UndeliveredMail(
+                new(it.Key),
+                it.Value
+            )),
+        ];
 
-    public Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation) => mails.Unheard(organiser, cancellation);
+    public Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation) =>
+        mails.Unheard(organiser, cancellation);
 
     /// <summary>Erases what is stored for somebody whose role in the organisation ends.</summary>
     public static Statement Forget(PersonId person, OrganisationId organisation) =>
-        Statement.Of($"DELETE FROM attention WHERE person = {person.Value} AND organisation = {organisation.Value}") with { Erases = true };
+        Statement.Of(
+            $"DELETE FROM attention WHERE person = {person.Value} AND organisation = {organisation.Value}"
+        ) with
+        {
+            Erases = true,
+        };
 }

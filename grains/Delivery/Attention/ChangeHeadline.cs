@@ -39,7 +39,8 @@ internal sealed record ChangeHeadline(string Subject, string Lead)
         var promise = say[
             "Vi sender en ny tid når vi har den.",
             "Vi sender ei ny tid når vi har ho.",
-            "We will send a new time when we have one."];
+            "We will send a new time when we have one."
+        ];
         return new(postponed, $"A{days[1..]} {say["er utsatt", "er utsette", "are postponed"]}. {promise}");
     }
 
@@ -113,9 +114,10 @@ internal sealed record ChangeHeadline(string Subject, string Lead)
 
         foreach (var day in others)
         {
-            var label = day.Id == schedule.Days[^1].Id
-                ? say["Siste gang er nå", "Siste gong er no", "The last session is now"]
-                : say["Nytt i planen:", "New in the plan:"];
+            var label =
+                day.Id == schedule.Days[^1].Id
+                    ? say["Siste gang er nå", "Siste gong er no", "The last session is now"]
+                    : say["Nytt i planen:", "New in the plan:"];
             yield return $"{label} {MailDates.Span(day.Starts, day.Ends, say)}";
         }
     }

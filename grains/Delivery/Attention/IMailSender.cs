@@ -46,7 +46,8 @@ internal enum MailFault
 }
 
 /// <summary>The mail server did not accept a message. Does not reveal the recipient.</summary>
-internal sealed class MailException(MailFault fault, string message, Exception? cause = null) : Exception(message, cause)
+internal sealed class MailException(MailFault fault, string message, Exception? cause = null)
+    : Exception(message, cause)
 {
     public MailFault Fault => fault;
 }

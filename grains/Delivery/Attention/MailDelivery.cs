@@ -9,8 +9,13 @@ namespace NetworkBackend.Attention;
 /// Sends the messages that are due, several at a time: while the mail server thinks about one, the others go on. The <see cref="Mailer"/> runs it on one silo.
 /// </summary>
 internal sealed partial class MailDelivery(
-    MailQueue queue, MailWriters writers, IMailSender post, TimeProvider clock, ClockWatch clockWatch, ILogger<MailDelivery> log)
-    : ISingleton
+    MailQueue queue,
+    MailWriters writers,
+    IMailSender post,
+    TimeProvider clock,
+    ClockWatch clockWatch,
+    ILogger<MailDelivery> log
+) : ISingleton
 {
     /// <summary>Large providers refuse more than three connections of one account.</summary>
     private const int Connections = 3;
@@ -27,7 +32,8 @@ internal sealed partial class MailDelivery(
     private readonly ConcurrentDictionary<string, bool> _taken = [];
 
     /// <summary>Messages that have arrived while the database did not answer.</summary>
-    private readonly ConcurrentDictionary<(string Recipient, string Type, DateTimeOffset At), WrittenMail> _arrived = [];
+    private readonly ConcurrentDictionary<(string Recipient, string Type, DateTimeOffset At), WrittenMail> _arrived =
+    [];
     private DateTimeOffset _resumes;
     private int _failures;
     private int _refusals;
@@ -67,9 +73,7 @@ internal sealed partial class MailDelivery(
         try
         {
             // Ending a connection takes a moment, in which another message can have become due.
-            while (await SendOverOneConnection())
-            {
-            }
+            while (await SendOverOneConnection()) { }
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
@@ -196,7 +200,11 @@ internal sealed partial class MailDelivery(
             case MailFault.Message when MailSchedule.AfterAttempts(mail.Attempts + 1) is { } wait:
                 await queue.TryLater(mail, now + wait, CancellationToken.None);
                 NotSent(e.Message, now + wait);
-                if (mail.Attempts == 0 && _failedSinceLastArrival.TryAdd(mail.Recipient, true) && _failedSinceLastArrival.Count >= ManyRecipients)
+                if (
+                    mail.Attempts == 0
+                    && _failedSinceLastArrival.TryAdd(mail.Recipient, true)
+                    && _failedSinceLastArrival.Count >= ManyRecipients
+                )
                 {
                     Trouble = new(Trouble?.Since ?? now, e.Message);
                 }
@@ -217,15 +225,24 @@ internal sealed partial class MailDelivery(
     [LoggerMessage(Level = LogLevel.Warning, Message = "No e-mail is sent: {Reason}. It is tried again at {Next:u}")]
     private partial void ServerFailed(string reason, DateTimeOffset next);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "An e-mail was not sent: {Reason}. It is tried again at {Next:u}, and others are sent meanwhile")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "An e-mail was not sent: {Reason}. It is tried again at {Next:u}, and others are sent meanwhile"
+    )]
     private partial void NotSent(string reason, DateTimeOffset next);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "An e-mail was not sent: {Reason}. It is not tried again. The desk says whom to call")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "An e-mail was not sent: {Reason}. It is not tried again. The desk says whom to call"
+    )]
     private partial void GivenUp(string reason);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "An e-mail of the type {Type} could not be written: {Cause}")]
     private partial void NotWritten(string type, string cause);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The e-mails that are due could not be read or recorded ({Cause}); it is tried again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The e-mails that are due could not be read or recorded ({Cause}); it is tried again"
+    )]
     private partial void QueueFailed(string cause);
 }

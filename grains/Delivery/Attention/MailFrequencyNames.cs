@@ -3,7 +3,19 @@ namespace NetworkBackend.Attention;
 /// <summary>The names of mail frequencies in the database.</summary>
 internal static class MailFrequencyNames
 {
-    public static string Of(MailPace pace) => pace switch { MailPace.Daily => "daily", MailPace.AtOnce => "at-once", _ => "never" };
+    public static string Of(MailPace pace) =>
+        pace switch
+        {
+            MailPace.Daily => "daily",
+            MailPace.AtOnce => "at-once",
+            _ => "never",
+        };
 
-    public static MailPace Read(string name) => name switch { "daily" => MailPace.Daily, "at-once" => MailPace.AtOnce, _ => MailPace.Never };
+    public static MailPace Read(string name) =>
+        name switch
+        {
+            "daily" => MailPace.Daily,
+            "at-once" => MailPace.AtOnce,
+            _ => MailPace.Never,
+        };
 }

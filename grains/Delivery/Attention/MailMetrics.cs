@@ -15,8 +15,11 @@ internal sealed class MailMetrics : IDisposable, ISingleton
         _queue = queue;
         _clock = clock;
         _meter.CreateObservableGauge(
-            "network.mail.age", () => Age.TotalSeconds,
-            "s", "Age of the oldest e-mail that is still to be sent; 0 for none.");
+            "network.mail.age",
+            () => Age.TotalSeconds,
+            "s",
+            "Age of the oldest e-mail that is still to be sent; 0 for none."
+        );
     }
 
     public TimeSpan Age { get; private set; }

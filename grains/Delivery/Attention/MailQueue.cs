@@ -17,7 +17,8 @@ internal sealed record QueuedMail(string Recipient, string Type, DateTimeOffset 
 /// The e-mails that have not arrived yet. Each has its own attempts, so that one that is not accepted never delays the others. A message is removed after the
 /// mail server has accepted it: after a crash in between it is sent again, as the same message.
 /// </summary>
-internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSender post, TimeProvider clock) : ISingleton
+internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSender post, TimeProvider clock)
+    : ISingleton
 {
     private const string Taken = "mail.taken";
     private const int AtOnce = 500;
@@ -32,10 +33,13 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     private static readonly TimeSpan soon = TimeSpan.FromDays(2);
 
     /// <summary>Queues a message, in the transaction of its reason.</summary>
-    public static Statement Add(string recipient, string type, DateTimeOffset at) => Statement.Of($"""
-        INSERT INTO mail (recipient, type, at, attempts, next) VALUES ({recipient}, {type}, {at}, 0, {at})
-        ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
-        """);
+    public static Statement Add(string recipient, string type, DateTimeOffset at) =>
+        Statement.Of(
+            $"""
+            INSERT INTO mail (recipient, type, at, attempts, next) VALUES ({recipient}, {type}, {at}, 0, {at})
+            ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
+            """
+        );
 
     /// <summary>Removes a recipient's message of one type, and those that were given up.</summary>
     public static Statement Forget(string recipient, string type) =>
@@ -53,7 +57,9 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
               AND NOT EXISTS (SELECT 1 FROM attention a WHERE a.organisation || '/' || a.person = m.recipient)
               AND NOT EXISTS (SELECT 1 FROM sign_in_address s WHERE s.id = m.recipient)
             """,
-            row => row.Text("recipient"), cancellation);
+            row => row.Text("recipient"),
+            cancellation
+        );
         foreach (var some in erased.Distinct().Chunk(AtOnce))
         {
             await store.Write([Statements.In("DELETE FROM mail WHERE recipient IN", some)], clock.Now(), cancellation);
@@ -64,65 +70,123 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     /// <param name="except">The recipients to whom something is being sent: they get their messages in order.</param>
     /// <param name="cancellation">Cancels the query.</param>
     public async Task<QueuedMail?> Next(IReadOnlyCollection<string> except, CancellationToken cancellation) =>
-        (await readModel.Query(
-            $"""
-            SELECT recipient, type, at, attempts, next FROM mail WHERE next <= {clock.Now()}
-            ORDER BY attempts, next, recipient LIMIT {(except.Count + 1L) * Types}
-            """,
-            row => new QueuedMail(row.Text("recipient"), row.Text("type"), row.Time("at"), (int)row.Long("attempts"), row.Time("next")), cancellation))
-            .FirstOrDefault(it => !except.Contains(it.Recipient));
+        (
+            await readModel.Query(
+                $"""
+                SELECT recipient, type, at, attempts, next FROM mail WHERE next <= {clock.Now()}
+                ORDER BY attempts, next, recipient LIMIT {(except.Count + 1L) * Types}
+                """,
+                row => new QueuedMail(
+                    row.Text("recipient"),
+                    row.Text("type"),
+                    row.Time("at"),
+                    (int)row.Long("attempts"),
+                    row.Time("next")
+                ),
+                cancellation
+            )
+        ).FirstOrDefault(it => !except.Contains(it.Recipient));
 
     /// <summary>Records an attempt before it is made. Returns false if another process makes it.</summary>
-    public Task<bool> Begin(QueuedMail mail, CancellationToken cancellation) => store.TryWrite(
-        [Statement.Of(
-            $"""
-            UPDATE mail SET attempts = {mail.Attempts + 1L}, next = {clock.Now() + (MailSchedule.AfterAttempts(mail.Attempts + 1) ?? MailSchedule.Longest)}
-            WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At} AND attempts = {(long)mail.Attempts}
-            """,
-            Taken)],
-        clock.Now(), cancellation);
+    public Task<bool> Begin(QueuedMail mail, CancellationToken cancellation) =>
+        store.TryWrite(
+            [
+                Statement.Of(
+                    $"""
+                    UPDATE mail SET attempts = {mail.Attempts + 1L}, next = {clock.Now()
+                        + (MailSchedule.AfterAttempts(mail.Attempts + 1) ?? MailSchedule.Longest)}
+                    WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At} AND attempts = {(long)
+                        mail.Attempts}
+                    """,
+                    Taken
+                ),
+            ],
+            clock.Now(),
+            cancellation
+        );
 
     /// <summary>Takes back an attempt that failed for a reason that has nothing to do with the message.</summary>
-    public Task TakeBack(QueuedMail mail, CancellationToken cancellation) => store.Write(
-        [Statement.Of($"""
-            UPDATE mail SET attempts = {(long)mail.Attempts}, next = {mail.Next} WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}
-            """)],
-        clock.Now(), cancellation);
+    public Task TakeBack(QueuedMail mail, CancellationToken cancellation) =>
+        store.Write(
+            [
+                Statement.Of(
+                    $"""
+                    UPDATE mail SET attempts = {(long)
+                        mail.Attempts}, next = {mail.Next} WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}
+                    """
+                ),
+            ],
+            clock.Now(),
+            cancellation
+        );
 
     /// <summary>Schedules the next attempt.</summary>
-    public Task TryLater(QueuedMail mail, DateTimeOffset next, CancellationToken cancellation) => store.Write(
-        [Statement.Of($"UPDATE mail SET next = {next} WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}")],
-        clock.Now(), cancellation);
+    public Task TryLater(QueuedMail mail, DateTimeOffset next, CancellationToken cancellation) =>
+        store.Write(
+            [
+                Statement.Of(
+                    $"UPDATE mail SET next = {next} WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}"
+                ),
+            ],
+            clock.Now(),
+            cancellation
+        );
 
     /// <summary>Keeps a message that did not arrive, so that people can be told of it.</summary>
-    public Task GiveUp(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) => store.Write(
-        [Statement.Of($"UPDATE mail SET next = NULL WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}"), .. besides],
-        clock.Now(), cancellation);
+    public Task GiveUp(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
+        store.Write(
+            [
+                Statement.Of(
+                    $"UPDATE mail SET next = NULL WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}"
+                ),
+                .. besides,
+            ],
+            clock.Now(),
+            cancellation
+        );
 
     /// <summary>Removes a message that has arrived. It says how things are now, so that earlier ones that were given up do not matter any more.</summary>
-    public Task Arrived(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) => store.Write(
-        [Statement.Of($"DELETE FROM mail WHERE recipient = {mail.Recipient} AND next IS NULL"), Without(mail), .. besides],
-        clock.Now(), cancellation);
+    public Task Arrived(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
+        store.Write(
+            [
+                Statement.Of($"DELETE FROM mail WHERE recipient = {mail.Recipient} AND next IS NULL"),
+                Without(mail),
+                .. besides,
+            ],
+            clock.Now(),
+            cancellation
+        );
 
     /// <summary>Removes a message that nobody needs any more.</summary>
     public Task Drop(QueuedMail mail, ImmutableArray<Statement> besides, CancellationToken cancellation) =>
         store.Write([Without(mail), .. besides], clock.Now(), cancellation);
 
     /// <summary>Which of the recipients may not have an e-mail. Without a mail server, nobody expects any.</summary>
-    public async Task<ImmutableDictionary<string, MailTrouble>> Troubles(IReadOnlyCollection<string> recipients, CancellationToken cancellation)
+    public async Task<ImmutableDictionary<string, MailTrouble>> Troubles(
+        IReadOnlyCollection<string> recipients,
+        CancellationToken cancellation
+    )
     {
         var troubles = ImmutableDictionary<string, MailTrouble>.Empty;
         foreach (var some in post.IsOpen ? recipients.Chunk(AtOnce) : [])
         {
             var mails = await readModel.Query(
                 Statements.In("SELECT recipient, at, next FROM mail WHERE recipient IN", some),
-                row => (Recipient: row.Text("recipient"), Trouble: row.TimeOrNull("next") is null ? MailTrouble.Failed
-                    : row.Time("at") < clock.Now() - late ? MailTrouble.Delayed : MailTrouble.None), cancellation);
+                row =>
+                    (
+                        Recipient: row.Text("recipient"),
+                        Trouble: row.TimeOrNull("next") is null ? MailTrouble.Failed
+                        : row.Time("at") < clock.Now() - late ? MailTrouble.Delayed
+                        : MailTrouble.None
+                    ),
+                cancellation
+            );
             troubles = troubles.AddRange(
                 from mail in mails
                 where mail.Trouble != MailTrouble.None
                 group mail.Trouble by mail.Recipient into mine
-                select KeyValuePair.Create(mine.Key, mine.Max()));
+                select KeyValuePair.Create(mine.Key, mine.Max())
+            );
         }
 
         return troubles;
@@ -135,24 +199,41 @@ internal sealed class MailQueue(IReadModel readModel, IEventStore store, IMailSe
     public async Task<ImmutableArray<ActivityId>> Unheard(OrganisationId organiser, CancellationToken cancellation)
     {
         var now = clock.Now();
-        return !post.IsOpen ? [] : await readModel.Query(
-            $"""
-            SELECT DISTINCT a.id FROM mail m JOIN registrant r ON r.registration = m.recipient JOIN activity_row a ON a.id = r.activity
-              JOIN activity_label l ON l.activity = a.id AND l.kind = {"any.party"} AND l.value = {organiser.Value}
-            WHERE m.type <> {ParticipantMail.LostLink} AND a.ends > {now}
-              AND (m.next IS NULL OR (m.at < {now - late} AND (a.dated < {now + soon} OR m.type = {ParticipantMail.Reshaped})))
-            ORDER BY a.id
-            """,
-            row => new ActivityId(row.Text("id")), cancellation);
+        return !post.IsOpen
+            ? []
+            : await readModel.Query(
+                $"""
+                SELECT DISTINCT a.id FROM mail m JOIN registrant r ON r.registration = m.recipient JOIN activity_row a ON a.id = r.activity
+                  JOIN activity_label l ON l.activity = a.id AND l.kind = {"any.party"} AND l.value = {organiser.Value}
+                WHERE m.type <> {ParticipantMail.LostLink} AND a.ends > {now}
+                  AND (m.next IS NULL OR (m.at < {now - late} AND (a.dated < {now
+                    + soon} OR m.type = {ParticipantMail.Reshaped})))
+                ORDER BY a.id
+                """,
+                row => new ActivityId(row.Text("id")),
+                cancellation
+            );
     }
 
     /// <summary>When the oldest message that is still tried was queued; null if there is none.</summary>
-    public async Task<DateTimeOffset?> Oldest(CancellationToken cancellation) => (await readModel.Query(
-        $"SELECT MIN(at) AS at FROM mail WHERE next IS NOT NULL", row => row.TimeOrNull("at"), cancellation)).Single();
+    public async Task<DateTimeOffset?> Oldest(CancellationToken cancellation) =>
+        (
+            await readModel.Query(
+                $"SELECT MIN(at) AS at FROM mail WHERE next IS NOT NULL",
+                row => row.TimeOrNull("at"),
+                cancellation
+            )
+        ).Single();
 
     /// <summary>True if the recipient will hear of a change anyway.</summary>
-    public async Task<bool> HasNews(string recipient, string type, CancellationToken cancellation) => !(await readModel.Query(
-        $"SELECT type FROM mail WHERE recipient = {recipient} AND type = {type} AND next IS NOT NULL", row => row.Text("type"), cancellation)).IsEmpty;
+    public async Task<bool> HasNews(string recipient, string type, CancellationToken cancellation) =>
+        !(
+            await readModel.Query(
+                $"SELECT type FROM mail WHERE recipient = {recipient} AND type = {type} AND next IS NOT NULL",
+                row => row.Text("type"),
+                cancellation
+            )
+        ).IsEmpty;
 
     private static Statement Without(QueuedMail mail) =>
         Statement.Of($"DELETE FROM mail WHERE recipient = {mail.Recipient} AND type = {mail.Type} AND at = {mail.At}");

@@ -16,13 +16,20 @@ internal static class MailSchedule
     ];
 
     /// <summary>The waits while the mail server accepts nothing. A wrong password that is tried more often can lock the account.</summary>
-    private static readonly TimeSpan[] serverWaits = [TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(15), TimeSpan.FromMinutes(30)];
+    private static readonly TimeSpan[] serverWaits =
+    [
+        TimeSpan.FromMinutes(1),
+        TimeSpan.FromMinutes(5),
+        TimeSpan.FromMinutes(15),
+        TimeSpan.FromMinutes(30),
+    ];
 
     /// <summary>The longest wait between two attempts.</summary>
     public static TimeSpan Longest => messageWaits[^1];
 
     /// <summary>How long to wait after a number of attempts for one message; null to give up.</summary>
-    public static TimeSpan? AfterAttempts(int attempts) => attempts > messageWaits.Length ? null : messageWaits[attempts - 1];
+    public static TimeSpan? AfterAttempts(int attempts) =>
+        attempts > messageWaits.Length ? null : messageWaits[attempts - 1];
 
     /// <summary>How long to send nothing after a number of failures of the mail server, without a success between them.</summary>
     public static TimeSpan AfterFailures(int failures) => serverWaits[Math.Min(failures, serverWaits.Length) - 1];

@@ -22,8 +22,14 @@ internal sealed record WrittenMail(MailMessage? Message, ImmutableArray<Statemen
 
 /// <summary>Decides who gets e-mail, and writes it: to participants, and to staff.</summary>
 internal sealed partial class MailWriters(
-    MailQueue mails, SignUpMailer signUps, TaskMailer tasks, LinkMailer links, SignInMailer signIns, RestoreMail restored,
-    ILogger<MailWriters> log) : ISingleton
+    MailQueue mails,
+    SignUpMailer signUps,
+    TaskMailer tasks,
+    LinkMailer links,
+    SignInMailer signIns,
+    RestoreMail restored,
+    ILogger<MailWriters> log
+) : ISingleton
 {
     /// <summary>Queues a message for each new reason, and removes those to people who were erased. Never throws, because the next round tries again.</summary>
     public async Task Queue(CancellationToken cancellation)
@@ -42,14 +48,21 @@ internal sealed partial class MailWriters(
     }
 
     /// <summary>Writes a queued message as things are now.</summary>
-    public async Task<WrittenMail> Write(QueuedMail mail, CancellationToken cancellation) => mail.Type switch
-    {
-        TaskMailer.Type => await tasks.Write(mail, cancellation),
-        LinkMailer.Type => await links.Write(mail, cancellation),
-        SignInMailer.Confirmation or SignInMailer.Links or SignInMailer.Replacement => await signIns.Write(mail, cancellation),
-        _ => await restored.WithWarning(mail, await signUps.Write(mail, cancellation), cancellation),
-    };
+    public async Task<WrittenMail> Write(QueuedMail mail, CancellationToken cancellation) =>
+        mail.Type switch
+        {
+            TaskMailer.Type => await tasks.Write(mail, cancellation),
+            LinkMailer.Type => await links.Write(mail, cancellation),
+            SignInMailer.Confirmation or SignInMailer.Links or SignInMailer.Replacement => await signIns.Write(
+                mail,
+                cancellation
+            ),
+            _ => await restored.WithWarning(mail, await signUps.Write(mail, cancellation), cancellation),
+        };
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The recipients of e-mails could not be read ({Cause}); it is tried again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The recipients of e-mails could not be read ({Cause}); it is tried again"
+    )]
     private partial void NotQueued(string cause);
 }

@@ -49,15 +49,25 @@ internal sealed record MailedSchedule(ImmutableArray<Occurrence> Days, DateTimeO
         }
     }
 
-    private static string Why(OccurrenceCause? cause, Phrases say) => cause switch
-    {
-        OccurrenceCause.CentreClosed => say["Huset er stengt.", "Huset er stengt.", "The building is closed."],
-        OccurrenceCause.ShorterHours =>
-            say["Huset har andre åpningstider.", "Huset har andre opningstider.", "The building has different opening hours."],
-        OccurrenceCause.ScheduleLost =>
-            say["Tid og sted kan være endret.", "Tid og stad kan vere endra.", "The time and place may have changed."],
-        OccurrenceCause.HostDeclined =>
-            say["Stedet er ikke avklart.", "Staden er ikkje avklart.", "The place is not settled."],
-        _ => say["Det kan være avlyst.", "Det kan vere avlyst.", "It may be cancelled."],
-    };
+    private static string Why(OccurrenceCause? cause, Phrases say) =>
+        cause switch
+        {
+            OccurrenceCause.CentreClosed => say["Huset er stengt.", "Huset er stengt.", "The building is closed."],
+            OccurrenceCause.ShorterHours => say[
+                "Huset har andre åpningstider.",
+                "Huset har andre opningstider.",
+                "The building has different opening hours."
+            ],
+            OccurrenceCause.ScheduleLost => say[
+                "Tid og sted kan være endret.",
+                "Tid og stad kan vere endra.",
+                "The time and place may have changed."
+            ],
+            OccurrenceCause.HostDeclined => say[
+                "Stedet er ikke avklart.",
+                "Staden er ikkje avklart.",
+                "The place is not settled."
+            ],
+            _ => say["Det kan være avlyst.", "Det kan vere avlyst.", "It may be cancelled."],
+        };
 }

@@ -5,8 +5,12 @@ namespace NetworkBackend.Attention;
 /// <summary>Queues and sends e-mail, every minute and when somebody is waiting for a message.</summary>
 [GrainType("mailer")]
 internal sealed class Mailer(
-    MailWriters writers, MailDelivery delivery, MailMetrics metrics, IMailSender post, TimeProvider clock)
-    : PollingGrain(clock), IMailerGrain
+    MailWriters writers,
+    MailDelivery delivery,
+    MailMetrics metrics,
+    IMailSender post,
+    TimeProvider clock
+) : PollingGrain(clock), IMailerGrain
 {
     /// <summary>How long a round waits for the mail server. What takes longer goes on beside the next rounds.</summary>
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(5);
@@ -46,8 +50,7 @@ internal sealed class Mailer(
                 await Wait(delivery.Run(), patience, cancellation);
                 await metrics.Measure(cancellation);
             }
-        }
-        while (_isAsked);
+        } while (_isAsked);
     }
 
     private async Task Wait(Task sending, TimeSpan longest, CancellationToken cancellation)

@@ -8,7 +8,13 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.Attention;
 
 /// <summary>What a restore changes in participants' e-mail.</summary>
-internal sealed class RestoreMail(SignUpMailer mailer, IReadModel readModel, IEventStore store, LastRestore restore, TimeProvider clock) : ISingleton
+internal sealed class RestoreMail(
+    SignUpMailer mailer,
+    IReadModel readModel,
+    IEventStore store,
+    LastRestore restore,
+    TimeProvider clock
+) : ISingleton
 {
     /// <summary>Drops the messages that repeated steps have caused. An offered seat stays: unanswered, it would be lost.</summary>
     public async Task DropRepeated(DateTimeOffset restored, CancellationToken cancellation)
@@ -22,7 +28,11 @@ internal sealed class RestoreMail(SignUpMailer mailer, IReadModel readModel, IEv
     public async Task<WrittenMail> WithWarning(QueuedMail mail, WrittenMail written, CancellationToken cancellation)
     {
         var isRecent = clock.Now() - restore.Lost?.Until < LastRestore.LongestDoubt;
-        if (!isRecent || !mail.Type.StartsWith(ParticipantMail.Tomorrow, StringComparison.Ordinal) || written.Message is not { } message)
+        if (
+            !isRecent
+            || !mail.Type.StartsWith(ParticipantMail.Tomorrow, StringComparison.Ordinal)
+            || written.Message is not { } message
+        )
         {
             return written;
         }
@@ -33,7 +43,9 @@ internal sealed class RestoreMail(SignUpMailer mailer, IReadModel readModel, IEv
               JOIN restore_task t ON t.organisation = a.owner AND t.type = {RestoreTaskTypes.Check}
             WHERE r.registration = {mail.Recipient}
             """,
-            row => row.TextOrNull("language") ?? JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile.Language, cancellation);
+            row => row.TextOrNull("language") ?? JournalJson.Read<ActivityFacts>(row.Text("facts")).Profile.Language,
+            cancellation
+        );
         if (languages is not [var language])
         {
             return written;
@@ -44,8 +56,14 @@ internal sealed class RestoreMail(SignUpMailer mailer, IReadModel readModel, IEv
         var cause = say[
             "Vi har hatt en teknisk feil, så tid og sted kan være endret.",
             "Vi har hatt ein teknisk feil, så tid og stad kan vere endra.",
-            "We have had a technical fault, so the time and place may have changed."];
-        var subject = message.Subject.Contains(advice, StringComparison.OrdinalIgnoreCase) ? message.Subject : $"{message.Subject}. {advice}";
-        return written with { Message = message with { Subject = subject, Text = $"{advice}. {cause}\n{message.Text}" } };
+            "We have had a technical fault, so the time and place may have changed."
+        ];
+        var subject = message.Subject.Contains(advice, StringComparison.OrdinalIgnoreCase)
+            ? message.Subject
+            : $"{message.Subject}. {advice}";
+        return written with
+        {
+            Message = message with { Subject = subject, Text = $"{advice}. {cause}\n{message.Text}" },
+        };
     }
 }

@@ -29,7 +29,10 @@ internal static class SignUpMail
     {
         var activity = schedule.Activity;
         var now = schedule.Now;
-        var isToCome = activity.State == ActivityState.Postponed || (activity.Ends ?? activity.Starts) is not { } end || end > now
+        var isToCome =
+            activity.State == ActivityState.Postponed
+            || (activity.Ends ?? activity.Starts) is not { } end
+            || end > now
             || (type == Reshaped && registration.Changed?.At > end);
         if (type is NewLink or LostLink)
         {
@@ -42,18 +45,21 @@ internal static class SignUpMail
         }
 
         return type == Thanks ? registration.State == RegistrationState.Attended
-            : TextOf(type) is not null ? registration.State is RegistrationState.Registered or RegistrationState.Attended
-            : isToCome && type switch
-        {
-            Tomorrow => registration.State is RegistrationState.Registered or RegistrationState.Attended
-                && activity.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
-                && schedule.Next.Starts > now && schedule.DaysAhead <= 1,
-            SignedUp or Reshaped => registration.State != RegistrationState.Cancelled,
-            Offered => registration.State == RegistrationState.Offered,
-            Seated => registration.State == RegistrationState.Registered,
-            Cancelled => registration.State == RegistrationState.Cancelled,
-            _ => false,
-        };
+            : TextOf(type) is not null
+                ? registration.State is RegistrationState.Registered or RegistrationState.Attended
+            : isToCome
+                && type switch
+                {
+                    Tomorrow => registration.State is RegistrationState.Registered or RegistrationState.Attended
+                        && activity.State is ActivityState.Confirmed or ActivityState.Open or ActivityState.Full
+                        && schedule.Next.Starts > now
+                        && schedule.DaysAhead <= 1,
+                    SignedUp or Reshaped => registration.State != RegistrationState.Cancelled,
+                    Offered => registration.State == RegistrationState.Offered,
+                    Seated => registration.State == RegistrationState.Registered,
+                    Cancelled => registration.State == RegistrationState.Cancelled,
+                    _ => false,
+                };
     }
 
     /// <summary>Returns the subject and the text.</summary>
@@ -65,12 +71,20 @@ internal static class SignUpMail
     /// <param name="message">The organisers' message, if it is one.</param>
     /// <param name="language">The language in which they signed up; null for that of the activity.</param>
     public static (string Subject, string Text) Of(
-        string type, MailedSchedule schedule, RegistrationView registration, string code, string site, string? message = null, string? language = null)
+        string type,
+        MailedSchedule schedule,
+        RegistrationView registration,
+        string code,
+        string site,
+        string? message = null,
+        string? language = null
+    )
     {
         var activity = schedule.Activity;
         Phrases say = new(language ?? activity.Profile.Language);
         var online = say["på nett", "online"];
-        var place = registration.Mode == AttendanceMode.Digital ? online : schedule.Next.Place.Line ?? schedule.Next.Place.Town;
+        var place =
+            registration.Mode == AttendanceMode.Digital ? online : schedule.Next.Place.Line ?? schedule.Next.Place.Town;
         var time = activity.Starts is null ? null : MailDates.Time(schedule.Next.Starts, say);
         var (news, lead) = What(type, schedule, registration, say);
 
@@ -85,19 +99,29 @@ internal static class SignUpMail
 
         string[] text =
         [
-            lead, Link(site, activity.Id, code, say), "", .. Facts(type, schedule, registration, time, place, say),
-            .. message is null ? [] : new[] { $"\n{FromOrganisers(say)}\n{message}" }, "",
+            lead,
+            Link(site, activity.Id, code, say),
+            "",
+            .. Facts(type, schedule, registration, time, place, say),
+            .. message is null ? [] : new[] { $"\n{FromOrganisers(say)}\n{message}" },
+            "",
         ];
         return (subject, string.Join('\n', text));
     }
 
     /// <summary>The paragraph with the link of a further sign-up of the same mailbox.</summary>
     public static string FurtherLink(
-        string site, ActivityId activity, string code, RegistrationState state, Phrases say)
+        string site,
+        ActivityId activity,
+        string code,
+        RegistrationState state,
+        Phrases say
+    )
     {
-        var label = state == RegistrationState.Cancelled
-            ? say["En avsluttet påmelding", "Ei avslutta påmelding", "A sign-up that has ended"]
-            : say["En påmelding til", "Ei påmelding til", "Another sign-up"];
+        var label =
+            state == RegistrationState.Cancelled
+                ? say["En avsluttet påmelding", "Ei avslutta påmelding", "A sign-up that has ended"]
+                : say["En påmelding til", "Ei påmelding til", "Another sign-up"];
         return $"\n{label}:\n{Link(site, activity, code, say)}\n";
     }
 
@@ -111,81 +135,155 @@ internal static class SignUpMail
         say["Beskjed fra dem som arrangerer:", "Beskjed frå dei som arrangerer:", "A message from the organisers:"];
 
     /// <summary>What happened, in a word for the subject and in the first sentence.</summary>
-    private static (string? News, string Lead) What(string type, MailedSchedule schedule, RegistrationView registration, Phrases say)
+    private static (string? News, string Lead) What(
+        string type,
+        MailedSchedule schedule,
+        RegistrationView registration,
+        Phrases say
+    )
     {
         return (type, schedule.Activity.State) switch
         {
-            _ when TextOf(type) is not null => (say["Beskjed", "Message"], say[
-                "Du har fått en beskjed om avtalen. Den står lenger nede. Her er siden din:",
-                "Du har fått ein beskjed om avtala. Han står lenger nede. Her er sida di:",
-                "You have a message about your appointment. It is further down. Here is your page:"]),
-            (NewLink, _) => (say["Ny lenke", "New link"], say[
-                "Siden din har fått en ny lenke. Den gamle virker ikke mer:",
-                "Sida di har fått ei ny lenke. Den gamle verkar ikkje meir:",
-                "Your page has a new link. The old one no longer works:"]),
-            (LostLink, _) => (say["Lenken din", "Lenka di", "Your link"], say[
-                "Noen har bedt om lenken til siden din. Bare du får den:",
-                "Nokon har bede om lenka til sida di. Berre du får ho:",
-                "Someone has asked for the link to your page. Only you get it:"]),
-            (Tomorrow, _) when schedule.Next.State == OccurrenceState.RingFirst => (say["Ring først", "Ring first"], say[
-                "Det er ikke sikkert at avtalen blir noe av. Ring før du kommer. Nummeret står her:",
-                "Det er ikkje sikkert at avtala blir noko av. Ring før du kjem. Nummeret står her:",
-                "Your appointment may not take place. Ring before you come. The number is here:"]),
-            (Tomorrow, _) when schedule.DaysAhead == 0 => (say["I dag", "Today"], say[
-                "Husk avtalen i dag. Kan du ikke komme, så si fra her:",
-                "Hugs avtala i dag. Kan du ikkje kome, så sei frå her:",
-                "Your appointment is today. If you cannot come, please tell us here:"]),
-            (Tomorrow, _) => (say["I morgen", "I morgon", "Tomorrow"], say[
-                "Husk avtalen i morgen. Kan du ikke komme, så si fra her:",
-                "Hugs avtala i morgon. Kan du ikkje kome, så sei frå her:",
-                "Your appointment is tomorrow. If you cannot come, please tell us here:"]),
-            (Thanks, _) when registration.HasTooFewDays => (say["Takk", "Thank you"], say[
-                "Takk for at du var med. Her kan du si hva du synes:",
-                "Takk for at du var med. Her kan du seie kva du synest:",
-                "Thank you for taking part. You can say what you thought here:"]),
-            (Thanks, _) => (say["Takk", "Thank you"], say[
-                "Takk for at du var med. Her kan du si hva du synes, og laste ned et bevis:",
-                "Takk for at du var med. Her kan du seie kva du synest, og laste ned eit bevis:",
-                "Thank you for taking part. Here you can say what you thought, and download a certificate:"]),
-            (SignedUp or Reshaped, ActivityState.Cancelled) => (say["Avlyst", "Cancelled"], say[
-                "Avtalen er avlyst. Du trenger ikke å komme.",
-                "Avtala er avlyst. Du treng ikkje å kome.",
-                "The appointment is cancelled. You do not need to come."]),
-            (SignedUp or Reshaped, ActivityState.Postponed) => (say["Utsatt", "Utsett", "Postponed"], say[
-                "Avtalen er utsatt. Vi sender en ny tid når vi har den.",
-                "Avtala er utsett. Vi sender ei ny tid når vi har ho.",
-                "The appointment is postponed. We will send a new time when we have one."]),
-            (Reshaped, _) => (say["Endret", "Endra", "Changed"], say[
-                "Noe er endret. Se hva som gjelder nå, og om du må velge:",
-                "Noko er endra. Sjå kva som gjeld no, og om du må velje:",
-                "Something has changed. See what applies now, and whether you need to choose:"]),
-            (Offered, _) => (say["Ledig plass", "A seat is free"], say[
-                "Det er en ledig plass til deg. Si ja eller nei her:",
-                "Det er ein ledig plass til deg. Sei ja eller nei her:",
-                "A seat is free for you. Say yes or no here:"]),
-            (Seated, _) => (say["Du har plass", "You have a seat"], say["Du har fått plass:", "You have been given a seat:"]),
-            (DuplicateEnded, _) => (say["Fortsatt påmeldt", "Framleis påmeld", "Still signed up"], say[
-                "Du var påmeldt flere ganger, og én påmelding er avsluttet. Denne gjelder fortsatt:",
-                "Du var påmeld fleire gonger, og éi påmelding er avslutta. Denne gjeld framleis:",
-                "You had signed up more than once, and one sign-up has ended. This one still applies:"]),
-            (Cancelled, _) => (say["Avsluttet", "Avslutta", "Ended"], say[
-                "Påmeldingen din er avsluttet:",
-                "Påmeldinga di er avslutta:",
-                "Your sign-up has ended:"]),
-            _ when registration.State == RegistrationState.Waitlisted => (say["Venteliste", "Waiting list"], say[
-                "Vi har fått påmeldingen din. Du står på venteliste, og får beskjed hvis det blir plass:",
-                "Vi har fått påmeldinga di. Du står på venteliste, og får beskjed om det blir plass:",
-                "We have received your sign-up. You are on the waiting list, and will hear from us if a seat is free:"]),
-            _ => (null, say[
-                "Vi har fått påmeldingen din. Her ser du om du har plass:",
-                "Vi har fått påmeldinga di. Her ser du om du har plass:",
-                "We have received your sign-up. You can see here whether you have a seat:"]),
+            _ when TextOf(type) is not null => (
+                say["Beskjed", "Message"],
+                say[
+                    "Du har fått en beskjed om avtalen. Den står lenger nede. Her er siden din:",
+                    "Du har fått ein beskjed om avtala. Han står lenger nede. Her er sida di:",
+                    "You have a message about your appointment. It is further down. Here is your page:"
+                ]
+            ),
+            (NewLink, _) => (
+                say["Ny lenke", "New link"],
+                say[
+                    "Siden din har fått en ny lenke. Den gamle virker ikke mer:",
+                    "Sida di har fått ei ny lenke. Den gamle verkar ikkje meir:",
+                    "Your page has a new link. The old one no longer works:"
+                ]
+            ),
+            (LostLink, _) => (
+                say["Lenken din", "Lenka di", "Your link"],
+                say[
+                    "Noen har bedt om lenken til siden din. Bare du får den:",
+                    "Nokon har bede om lenka til sida di. Berre du får ho:",
+                    "Someone has asked for the link to your page. Only you get it:"
+                ]
+            ),
+            (Tomorrow, _) when schedule.Next.State == OccurrenceState.RingFirst => (
+                say["Ring først", "Ring first"],
+                say[
+                    "Det er ikke sikkert at avtalen blir noe av. Ring før du kommer. Nummeret står her:",
+                    "Det er ikkje sikkert at avtala blir noko av. Ring før du kjem. Nummeret står her:",
+                    "Your appointment may not take place. Ring before you come. The number is here:"
+                ]
+            ),
+            (Tomorrow, _) when schedule.DaysAhead == 0 => (
+                say["I dag", "Today"],
+                say[
+                    "Husk avtalen i dag. Kan du ikke komme, så si fra her:",
+                    "Hugs avtala i dag. Kan du ikkje kome, så sei frå her:",
+                    "Your appointment is today. If you cannot come, please tell us here:"
+                ]
+            ),
+            (Tomorrow, _) => (
+                say["I morgen", "I morgon", "Tomorrow"],
+                say[
+                    "Husk avtalen i morgen. Kan du ikke komme, så si fra her:",
+                    "Hugs avtala i morgon. Kan du ikkje kome, så sei frå her:",
+                    "Your appointment is tomorrow. If you cannot come, please tell us here:"
+                ]
+            ),
+            (Thanks, _) when registration.HasTooFewDays => (
+                say["Takk", "Thank you"],
+                say[
+                    "Takk for at du var med. Her kan du si hva du synes:",
+                    "Takk for at du var med. Her kan du seie kva du synest:",
+                    "Thank you for taking part. You can say what you thought here:"
+                ]
+            ),
+            (Thanks, _) => (
+                say["Takk", "Thank you"],
+                say[
+                    "Takk for at du var med. Her kan du si hva du synes, og laste ned et bevis:",
+                    "Takk for at du var med. Her kan du seie kva du synest, og laste ned eit bevis:",
+                    "Thank you for taking part. Here you can say what you thought, and download a certificate:"
+                ]
+            ),
+            (SignedUp or Reshaped, ActivityState.Cancelled) => (
+                say["Avlyst", "Cancelled"],
+                say[
+                    "Avtalen er avlyst. Du trenger ikke å komme.",
+                    "Avtala er avlyst. Du treng ikkje å kome.",
+                    "The appointment is cancelled. You do not need to come."
+                ]
+            ),
+            (SignedUp or Reshaped, ActivityState.Postponed) => (
+                say["Utsatt", "Utsett", "Postponed"],
+                say[
+                    "Avtalen er utsatt. Vi sender en ny tid når vi har den.",
+                    "Avtala er utsett. Vi sender ei ny tid når vi har ho.",
+                    "The appointment is postponed. We will send a new time when we have one."
+                ]
+            ),
+            (Reshaped, _) => (
+                say["Endret", "Endra", "Changed"],
+                say[
+                    "Noe er endret. Se hva som gjelder nå, og om du må velge:",
+                    "Noko er endra. Sjå kva som gjeld no, og om du må velje:",
+                    "Something has changed. See what applies now, and whether you need to choose:"
+                ]
+            ),
+            (Offered, _) => (
+                say["Ledig plass", "A seat is free"],
+                say[
+                    "Det er en ledig plass til deg. Si ja eller nei her:",
+                    "Det er ein ledig plass til deg. Sei ja eller nei her:",
+                    "A seat is free for you. Say yes or no here:"
+                ]
+            ),
+            (Seated, _) => (
+                say["Du har plass", "You have a seat"],
+                say["Du har fått plass:", "You have been given a seat:"]
+            ),
+            (DuplicateEnded, _) => (
+                say["Fortsatt påmeldt", "Framleis påmeld", "Still signed up"],
+                say[
+                    "Du var påmeldt flere ganger, og én påmelding er avsluttet. Denne gjelder fortsatt:",
+                    "Du var påmeld fleire gonger, og éi påmelding er avslutta. Denne gjeld framleis:",
+                    "You had signed up more than once, and one sign-up has ended. This one still applies:"
+                ]
+            ),
+            (Cancelled, _) => (
+                say["Avsluttet", "Avslutta", "Ended"],
+                say["Påmeldingen din er avsluttet:", "Påmeldinga di er avslutta:", "Your sign-up has ended:"]
+            ),
+            _ when registration.State == RegistrationState.Waitlisted => (
+                say["Venteliste", "Waiting list"],
+                say[
+                    "Vi har fått påmeldingen din. Du står på venteliste, og får beskjed hvis det blir plass:",
+                    "Vi har fått påmeldinga di. Du står på venteliste, og får beskjed om det blir plass:",
+                    "We have received your sign-up. You are on the waiting list, and will hear from us if a seat is free:"
+                ]
+            ),
+            _ => (
+                null,
+                say[
+                    "Vi har fått påmeldingen din. Her ser du om du har plass:",
+                    "Vi har fått påmeldinga di. Her ser du om du har plass:",
+                    "We have received your sign-up. You can see here whether you have a seat:"
+                ]
+            ),
         };
     }
 
     /// <summary>The lines after the link.</summary>
     private static IEnumerable<string> Facts(
-        string type, MailedSchedule schedule, RegistrationView registration, string? time, string? place, Phrases say)
+        string type,
+        MailedSchedule schedule,
+        RegistrationView registration,
+        string? time,
+        string? place,
+        Phrases say
+    )
     {
         var activity = schedule.Activity;
         var isHalted = schedule.IsHalted;
@@ -196,12 +294,20 @@ internal static class SignUpMail
 
         if (type is LostLink or NewLink && registration.State == RegistrationState.Cancelled)
         {
-            yield return say["Du er ikke påmeldt lenger.", "Du er ikkje påmeld lenger.", "You are no longer signed up."];
+            yield return say[
+                "Du er ikke påmeldt lenger.",
+                "Du er ikkje påmeld lenger.",
+                "You are no longer signed up."
+            ];
         }
 
         if (type != SignedUp && !isHalted && registration.State == RegistrationState.Waitlisted)
         {
-            yield return say["Du står på venteliste nå.", "Du står på venteliste no.", "You are now on the waiting list."];
+            yield return say[
+                "Du står på venteliste nå.",
+                "Du står på venteliste no.",
+                "You are now on the waiting list."
+            ];
         }
 
         if (type == Reshaped && registration.ChooseUntil is { } choose)
@@ -216,7 +322,11 @@ internal static class SignUpMail
 
         if (time is not null && isHalted)
         {
-            var outdated = say["Tiden som ikke gjelder lenger", "Tida som ikkje gjeld lenger", "The time that no longer applies"];
+            var outdated = say[
+                "Tiden som ikke gjelder lenger",
+                "Tida som ikkje gjeld lenger",
+                "The time that no longer applies"
+            ];
             yield return $"{outdated}: {string.Join(", ", schedule.Remaining.Select(it => MailDates.Time(it.Starts, say)))}";
         }
         else if (time is not null)
@@ -242,7 +352,10 @@ internal static class SignUpMail
         }
 
         // Not among the first lines: it can name the activity.
-        if (((type == Reshaped && registration.Changed is not { HasReason: false }) || isHalted) && activity.Reason is { Length: > 0 } reason)
+        if (
+            ((type == Reshaped && registration.Changed is not { HasReason: false }) || isHalted)
+            && activity.Reason is { Length: > 0 } reason
+        )
         {
             yield return $"\n{FromOrganisers(say)}\n{reason}\n";
         }
@@ -252,7 +365,8 @@ internal static class SignUpMail
             var erased = say[
                 "Navnet ditt og det du har skrevet, slettes",
                 "Namnet ditt og det du har skrive, blir sletta",
-                "Your name and what you wrote will be erased on"];
+                "Your name and what you wrote will be erased on"
+            ];
             yield return $"{erased} {MailDates.Day(until, say)}.";
         }
     }

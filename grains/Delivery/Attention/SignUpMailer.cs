@@ -7,7 +7,14 @@ namespace NetworkBackend.Attention;
 
 /// <summary>E-mail about registrations, to people who signed up without an API key or were entered by organisers.</summary>
 internal sealed class SignUpMailer(
-    IReadModel readModel, IEventStore store, MailQueue queue, IMailSender post, Registrants registrants, IGrainFactory grains, TimeProvider clock) : ISingleton
+    IReadModel readModel,
+    IEventStore store,
+    MailQueue queue,
+    IMailSender post,
+    Registrants registrants,
+    IGrainFactory grains,
+    TimeProvider clock
+) : ISingleton
 {
     private const int AtOnce = 100;
     private const string Registrations = "registrations";
@@ -24,8 +31,16 @@ internal sealed class SignUpMailer(
     {
         var now = clock.Now();
         var today = Oslo.DayOf(now);
-        if (Oslo.TimeOf(now).Hour < Morning || (await readModel.Query(
-            $"SELECT seq FROM mail_position WHERE name = {Reminders}", row => row.Long("seq"), cancellation)).Any(it => it >= today.DayNumber))
+        if (
+            Oslo.TimeOf(now).Hour < Morning
+            || (
+                await readModel.Query(
+                    $"SELECT seq FROM mail_position WHERE name = {Reminders}",
+                    row => row.Long("seq"),
+                    cancellation
+                )
+            ).Any(it => it >= today.DayNumber)
+        )
         {
             return;
         }
@@ -33,34 +48,53 @@ internal sealed class SignUpMailer(
         var tomorrow = today.AddDays(1);
         var running = await readModel.Query(
             $"SELECT id, facts FROM activity_row WHERE ends >= {Oslo.EndOf(today)} AND dated < {Oslo.EndOf(tomorrow)}",
-            row => (Id: row.Text("id"), Facts: JournalJson.Read<ActivityFacts>(row.Text("facts"))), cancellation);
-        var meeting = running.Where(it => PlannedDays.Meetings(it.Facts.Times, it.Facts.Programme).Any(day => day.Day == tomorrow));
+            row => (Id: row.Text("id"), Facts: JournalJson.Read<ActivityFacts>(row.Text("facts"))),
+            cancellation
+        );
+        var meeting = running.Where(it =>
+            PlannedDays.Meetings(it.Facts.Times, it.Facts.Programme).Any(day => day.Day == tomorrow)
+        );
         await store.Write(
             [
-                .. meeting.Select(it => Statement.Of($"""
-                    INSERT INTO mail (recipient, type, at, attempts, next)
-                    SELECT registration, {ParticipantMail.Tomorrow}, {now}, 0, {now} FROM registrant WHERE activity = {it.Id} AND email IS NOT NULL
-                    ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
-                    """)),
-                Statement.Of($"""
-                    INSERT INTO mail_position (name, seq, registration) VALUES ({Reminders}, {(long)today.DayNumber}, {""})
+                .. meeting.Select(it =>
+                    Statement.Of(
+                        $"""
+                        INSERT INTO mail (recipient, type, at, attempts, next)
+                        SELECT registration, {ParticipantMail.Tomorrow}, {now}, 0, {now} FROM registrant WHERE activity = {it.Id} AND email IS NOT NULL
+                        ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
+                        """
+                    )
+                ),
+                Statement.Of(
+                    $"""
+                    INSERT INTO mail_position (name, seq, registration) VALUES ({Reminders}, {(long)
+                        today.DayNumber}, {""})
                     ON CONFLICT (name) DO UPDATE SET seq = excluded.seq
-                    """),
+                    """
+                ),
             ],
-            now, cancellation);
+            now,
+            cancellation
+        );
     }
 
     /// <summary>Queues a message for each new notification.</summary>
     public async Task Queue(CancellationToken cancellation)
     {
-        for (var length = AtOnce; length == AtOnce;)
+        for (var length = AtOnce; length == AtOnce; )
         {
-            var (seq, registration) = (await readModel.Query(
-                $"SELECT seq, registration FROM mail_position WHERE name = {Registrations}", row => (row.Long("seq"), row.Text("registration")), cancellation))
-                .Single();
+            var (seq, registration) = (
+                await readModel.Query(
+                    $"SELECT seq, registration FROM mail_position WHERE name = {Registrations}",
+                    row => (row.Long("seq"), row.Text("registration")),
+                    cancellation
+                )
+            ).Single();
             var next = await readModel.Query(
                 $"SELECT DISTINCT seq FROM registration_notice WHERE (seq, registration) > ({seq}, {registration}) ORDER BY seq LIMIT {(long)AtOnce}",
-                row => row.Long("seq"), cancellation);
+                row => row.Long("seq"),
+                cancellation
+            );
             length = next.Length;
             if (next is [.., var last])
             {
@@ -68,16 +102,22 @@ internal sealed class SignUpMailer(
                 // A renewed offer keeps its attempts, or a full mailbox would hold the seat for ever.
                 await store.Write(
                     [
-                        Statement.Of($"""
+                        Statement.Of(
+                            $"""
                             INSERT INTO mail (recipient, type, at, attempts, next)
                             SELECT n.registration, n.type, MAX(n.at), 0, MAX(n.at) FROM registration_notice n JOIN registrant r ON r.registration = n.registration
                             WHERE (n.seq, n.registration) > ({seq}, {registration}) AND n.seq <= {last} AND r.email IS NOT NULL GROUP BY n.registration, n.type
                             ON CONFLICT (recipient, type) DO UPDATE SET at = excluded.at, attempts = 0, next = excluded.next
                             WHERE mail.type <> {SignUpMail.Offered} OR mail.next IS NULL
-                            """),
-                        Statement.Of($"UPDATE mail_position SET seq = {last}, registration = {AfterAll} WHERE name = {Registrations}"),
+                            """
+                        ),
+                        Statement.Of(
+                            $"UPDATE mail_position SET seq = {last}, registration = {AfterAll} WHERE name = {Registrations}"
+                        ),
                     ],
-                    clock.Now(), cancellation);
+                    clock.Now(),
+                    cancellation
+                );
             }
         }
     }
@@ -87,26 +127,38 @@ internal sealed class SignUpMailer(
     {
         RegistrationId id = new(mail.Recipient);
         var activities = await readModel.Query(
-            $"SELECT activity FROM registrant WHERE registration = {id.Value}", row => new ActivityId(row.Text("activity")), cancellation);
+            $"SELECT activity FROM registrant WHERE registration = {id.Value}",
+            row => new ActivityId(row.Text("activity")),
+            cancellation
+        );
 
         // The address and the link are read together, so that a new link never goes to the address before it.
-        if (activities is not [var of] || await registrants.Of(id, cancellation) is not { Details.Email: { } email } who)
+        if (
+            activities is not [var of]
+            || await registrants.Of(id, cancellation) is not { Details.Email: { } email } who
+        )
         {
             return WrittenMail.Unneeded;
         }
 
         var days = await grains.AgendaQueries.OfActivity(of, cancellation);
         var schedule = days.Succeeded ? new MailedSchedule(days.Value, clock.GetUtcNow()) : null;
-        if (schedule is null
+        if (
+            schedule is null
             || await Open(of, who, cancellation) is not { } signUp
             || !SignUpMail.IsTrue(mail.Type, schedule, signUp.Registration)
-            || (mail.Type == ParticipantMail.SignedUp && await queue.HasNews(mail.Recipient, ParticipantMail.Reshaped, cancellation)))
+            || (
+                mail.Type == ParticipantMail.SignedUp
+                && await queue.HasNews(mail.Recipient, ParticipantMail.Reshaped, cancellation)
+            )
+        )
         {
             return WrittenMail.Unneeded;
         }
 
         var message = ParticipantMail.TextOf(mail.Type) is { } hash
-            ? (await store.ReadTexts($"activity/a:{of}", [hash], cancellation)).GetValueOrDefault(hash)?.Body : null;
+            ? (await store.ReadTexts($"activity/a:{of}", [hash], cancellation)).GetValueOrDefault(hash)?.Body
+            : null;
         if (message is null && ParticipantMail.TextOf(mail.Type) is not null)
         {
             return WrittenMail.Unneeded;
@@ -120,11 +172,20 @@ internal sealed class SignUpMailer(
 
         var (untold, told) = await Untold(mail, cancellation);
         var (subject, text) = await Compose(
-            mail.Type, schedule with { Untold = untold }, signUp, message, cancellation);
+            mail.Type,
+            schedule with
+            {
+                Untold = untold,
+            },
+            signUp,
+            message,
+            cancellation
+        );
 
         // With each message comes the private link, which is what the first one is for.
         var confirmed = Statement.Of(
-            $"DELETE FROM mail WHERE recipient = {mail.Recipient} AND type = {ParticipantMail.SignedUp} AND at <= {mail.At}");
+            $"DELETE FROM mail WHERE recipient = {mail.Recipient} AND type = {ParticipantMail.SignedUp} AND at <= {mail.At}"
+        );
         return new(new($"{mail.Recipient}/{mail.Type}/{mail.At:O}", email, subject, text), [])
         {
             WhenArrived = [confirmed, .. told],
@@ -136,7 +197,12 @@ internal sealed class SignUpMailer(
     /// The later deadline for a delayed message that can be the first news of an offer; null for other messages.
     /// It is recorded only when the message has left, so that failed attempts hold no seat.
     /// </summary>
-    private async Task<MailedOffer?> RestartedOffer(QueuedMail mail, ActivityId activity, RegistrationView registration, CancellationToken cancellation)
+    private async Task<MailedOffer?> RestartedOffer(
+        QueuedMail mail,
+        ActivityId activity,
+        RegistrationView registration,
+        CancellationToken cancellation
+    )
     {
         var tellsOfSeat = mail.Type is SignUpMail.Offered or ParticipantMail.Reshaped or ParticipantMail.SignedUp;
         if (registration.OfferExpires is null || !tellsOfSeat || !queue.IsDelayed(mail))
@@ -150,7 +216,12 @@ internal sealed class SignUpMailer(
 
     /// <summary>Other sign-ups are mentioned only to a mailbox that gets their e-mail anyway.</summary>
     private async Task<(string Subject, string Text)> Compose(
-        string type, MailedSchedule schedule, MailedSignUp signUp, string? message, CancellationToken cancellation)
+        string type,
+        MailedSchedule schedule,
+        MailedSignUp signUp,
+        string? message,
+        CancellationToken cancellation
+    )
     {
         var activity = schedule.Activity;
         var who = signUp.Who;
@@ -167,7 +238,14 @@ internal sealed class SignUpMailer(
         }
 
         var (subject, text) = SignUpMail.Of(
-            type, schedule, signUp.Registration, signUp.Code, post.Site, message, who.Language);
+            type,
+            schedule,
+            signUp.Registration,
+            signUp.Code,
+            post.Site,
+            message,
+            who.Language
+        );
         var further = type == ParticipantMail.LostLink ? await OthersOfMailbox(activity.Id, who, cancellation) : [];
         var links =
             from other in further
@@ -178,7 +256,10 @@ internal sealed class SignUpMailer(
     }
 
     private async Task<List<MailedSignUp>> OthersOfMailbox(
-        ActivityId activity, Registrant who, CancellationToken cancellation)
+        ActivityId activity,
+        Registrant who,
+        CancellationToken cancellation
+    )
     {
         List<MailedSignUp> others = [];
         foreach (var other in await registrants.ReachedBy(activity, who.Details!, cancellation))
@@ -210,25 +291,37 @@ internal sealed class SignUpMailer(
     /// told.
     /// </summary>
     private async Task<(ScheduleDifference Untold, Statement[] Told)> Untold(
-        QueuedMail mail, CancellationToken cancellation)
+        QueuedMail mail,
+        CancellationToken cancellation
+    )
     {
-        var notices = mail.Type != ParticipantMail.Reshaped ? [] : await readModel.Query(
-            $"""
-            SELECT n.seq AS seq, n.difference AS difference
-            FROM registrant r JOIN registration_notice n ON n.registration = r.registration
-            WHERE r.registration = {mail.Recipient} AND n.difference IS NOT NULL AND n.seq > COALESCE(r.told_seq, 0)
-              AND n.at <= {mail.At} AND n.seq <= (SELECT p.seq FROM mail_position p WHERE p.name = {Registrations})
-            ORDER BY n.seq
-            """,
-            row => (Seq: row.Long("seq"), Difference: JournalJson.Read<ScheduleDifference>(row.Text("difference"))),
-            cancellation);
+        var notices =
+            mail.Type != ParticipantMail.Reshaped
+                ? []
+                : await readModel.Query(
+                    $"""
+                    SELECT n.seq AS seq, n.difference AS difference
+                    FROM registrant r JOIN registration_notice n ON n.registration = r.registration
+                    WHERE r.registration = {mail.Recipient} AND n.difference IS NOT NULL AND n.seq > COALESCE(r.told_seq, 0)
+                      AND n.at <= {mail.At} AND n.seq <= (SELECT p.seq FROM mail_position p WHERE p.name = {Registrations})
+                    ORDER BY n.seq
+                    """,
+                    row =>
+                        (
+                            Seq: row.Long("seq"),
+                            Difference: JournalJson.Read<ScheduleDifference>(row.Text("difference"))
+                        ),
+                    cancellation
+                );
         if (notices.IsEmpty)
         {
             return (ScheduleDifference.None, []);
         }
 
         var untold = notices.Aggregate(ScheduleDifference.None, (all, notice) => all.Then(notice.Difference));
-        var told = Statement.Of($"UPDATE registrant SET told_seq = {notices[^1].Seq} WHERE registration = {mail.Recipient}");
+        var told = Statement.Of(
+            $"UPDATE registrant SET told_seq = {notices[^1].Seq} WHERE registration = {mail.Recipient}"
+        );
         return (untold, [told]);
     }
 

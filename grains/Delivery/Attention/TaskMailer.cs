@@ -12,7 +12,13 @@ namespace NetworkBackend.Attention;
 
 /// <summary>E-mail to staff about the new tasks of their organisations.</summary>
 internal sealed partial class TaskMailer(
-    IReadModel readModel, IEventStore store, IMailSender post, IGrainFactory grains, TimeProvider clock, ILogger<TaskMailer> log) : ISingleton
+    IReadModel readModel,
+    IEventStore store,
+    IMailSender post,
+    IGrainFactory grains,
+    TimeProvider clock,
+    ILogger<TaskMailer> log
+) : ISingleton
 {
     /// <summary>The type in the queue.</summary>
     public const string Type = "tasks";
@@ -31,17 +37,23 @@ internal sealed partial class TaskMailer(
     /// <summary>Queues a message to everybody who has new tasks and has chosen e-mail about them.</summary>
     public async Task Queue(CancellationToken cancellation)
     {
-        for (ImmutableArray<Reader> page = []; ;)
+        for (ImmutableArray<Reader> page = []; ; )
         {
-            var (organisation, person) = page is [.., var last] ? (last.Organisation.Value, last.Person.Value) : ("", "");
+            var (organisation, person) = page is [.., var last]
+                ? (last.Organisation.Value, last.Person.Value)
+                : ("", "");
             page = await readModel.Query(
                 $"""
                 SELECT person, organisation, pace, address, language, seen, told, mailed FROM attention a
-                WHERE pace <> {MailFrequencyNames.Of(MailPace.Never)} AND (organisation, person) > ({organisation}, {person})
+                WHERE pace <> {MailFrequencyNames.Of(
+                    MailPace.Never
+                )} AND (organisation, person) > ({organisation}, {person})
                   AND NOT EXISTS (SELECT 1 FROM mail m WHERE m.recipient = a.organisation || '/' || a.person AND m.next IS NOT NULL)
                 ORDER BY organisation, person LIMIT {(long)AtOnce}
                 """,
-                View, cancellation);
+                View,
+                cancellation
+            );
             foreach (var group in page.GroupBy(it => it.Organisation))
             {
                 await Queue(group.Key, [.. group], cancellation);
@@ -60,7 +72,9 @@ internal sealed partial class TaskMailer(
         var (organisation, person) = mail.Recipient.Split('/') is [var first, var second] ? (first, second) : ("", "");
         var found = await readModel.Query(
             $"SELECT person, organisation, pace, address, language, seen, told, mailed FROM attention WHERE person = {person} AND organisation = {organisation}",
-            View, cancellation);
+            View,
+            cancellation
+        );
         if (found is not [{ Pace: not MailPace.Never } reader])
         {
             return WrittenMail.Unneeded;
@@ -68,14 +82,24 @@ internal sealed partial class TaskMailer(
 
         var waiting = await Waiting(reader.Organisation, cancellation);
         var news = NewTo(reader, waiting);
-        if (news.Length == 0 || await grains.Person(reader.Person).RoleFor(reader.Organisation, cancellation) == Role.None)
+        if (
+            news.Length == 0
+            || await grains.Person(reader.Person).RoleFor(reader.Organisation, cancellation) == Role.None
+        )
         {
             return new(null, [Remember(reader, waiting, reader.Mailed)]);
         }
 
         var senders = news.Select(it => it.AskedBy).OfType<OrganisationId>();
         var names = await grains.NamesOfAny([.. senders.Union([reader.Organisation])], cancellation);
-        var (subject, text) = MailText.Of(reader.Organisation, it => names[it], news, post.Site, reader.Language, clock.Now());
+        var (subject, text) = MailText.Of(
+            reader.Organisation,
+            it => names[it],
+            news,
+            post.Site,
+            reader.Language,
+            clock.Now()
+        );
 
         // With further tasks it is another message, which mailboxes must not drop as a copy.
         var id = $"{mail.Recipient}/{mail.Type}/{mail.At:O}/{NameColumn.Write(news.Select(it => it.Name))}";
@@ -95,7 +119,11 @@ internal sealed partial class TaskMailer(
                 // The lead can finish a corrected text before the next morning.
                 if (news.Any(it => it.IsAskedAgain || IsDue(reader)))
                 {
-                    await store.Write([MailQueue.Add(RecipientOf(organisation, reader.Person), Type, clock.Now())], clock.Now(), cancellation);
+                    await store.Write(
+                        [MailQueue.Add(RecipientOf(organisation, reader.Person), Type, clock.Now())],
+                        clock.Now(),
+                        cancellation
+                    );
                 }
                 else if (news is [] && NameColumn.Write(waiting.Select(it => it.Name)) != reader.Told)
                 {
@@ -109,8 +137,19 @@ internal sealed partial class TaskMailer(
         }
     }
 
-    private async Task<ImmutableArray<WaitingTask>> Waiting(OrganisationId organisation, CancellationToken cancellation) =>
-        (await grains.WaitingQueries.List(new(null, organisation, Role.Reader, [], null), organisation, null, Most, cancellation)).Value;
+    private async Task<ImmutableArray<WaitingTask>> Waiting(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) =>
+        (
+            await grains.WaitingQueries.List(
+                new(null, organisation, Role.Reader, [], null),
+                organisation,
+                null,
+                Most,
+                cancellation
+            )
+        ).Value;
 
     /// <summary>Tasks that the reader has seen at the desk are not new. A moved comma is worth no e-mail to twenty centres.</summary>
     private static WaitingTask[] NewTo(Reader reader, ImmutableArray<WaitingTask> waiting)
@@ -118,16 +157,20 @@ internal sealed partial class TaskMailer(
         string[] known = [.. NameColumn.Read(reader.Told), .. NameColumn.Read(reader.Seen)];
 
         // Staff have caused an activity's "ring first" themselves, or have another task that tells of its cause.
-        var mailed = waiting.Where(
-            it => it is not ({ Type: WaitingTypes.Corrected } or { Type: WaitingTypes.RingFirst, Activity: not null }));
+        var mailed = waiting.Where(it =>
+            it is not ({ Type: WaitingTypes.Corrected } or { Type: WaitingTypes.RingFirst, Activity: not null })
+        );
         return [.. mailed.Where(it => !known.Contains(it.Name))];
     }
 
     /// <summary>Completed tasks are dropped from the record, so that they cause a new notification if they return.</summary>
-    private static Statement Remember(Reader reader, ImmutableArray<WaitingTask> waiting, DateTimeOffset? mailed) => Statement.Of($"""
-        UPDATE attention SET told = {NameColumn.Write(waiting.Select(it => it.Name))}, mailed = {mailed}
-        WHERE person = {reader.Person.Value} AND organisation = {reader.Organisation.Value}
-        """);
+    private static Statement Remember(Reader reader, ImmutableArray<WaitingTask> waiting, DateTimeOffset? mailed) =>
+        Statement.Of(
+            $"""
+            UPDATE attention SET told = {NameColumn.Write(waiting.Select(it => it.Name))}, mailed = {mailed}
+            WHERE person = {reader.Person.Value} AND organisation = {reader.Organisation.Value}
+            """
+        );
 
     /// <summary>A message in the night does not count as that of the day.</summary>
     private bool IsDue(Reader reader)
@@ -138,13 +181,32 @@ internal sealed partial class TaskMailer(
         return reader.Pace == MailPace.AtOnce || (now >= morning && !hasTodaysMessage);
     }
 
-    private static Reader View(IRow row) => new(
-        new(row.Text("person")), new(row.Text("organisation")), MailFrequencyNames.Read(row.Text("pace")), row.TextOrNull("address") ?? "",
-        row.Text("language"), row.Text("seen"), row.Text("told"), row.TimeOrNull("mailed"));
+    private static Reader View(IRow row) =>
+        new(
+            new(row.Text("person")),
+            new(row.Text("organisation")),
+            MailFrequencyNames.Read(row.Text("pace")),
+            row.TextOrNull("address") ?? "",
+            row.Text("language"),
+            row.Text("seen"),
+            row.Text("told"),
+            row.TimeOrNull("mailed")
+        );
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The new tasks of {Organisation} could not be read for e-mail ({Cause}); it is tried again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The new tasks of {Organisation} could not be read for e-mail ({Cause}); it is tried again"
+    )]
     private partial void NotQueued(OrganisationId organisation, string cause);
 
     private sealed record Reader(
-        PersonId Person, OrganisationId Organisation, MailPace Pace, string Address, string Language, string Seen, string Told, DateTimeOffset? Mailed);
+        PersonId Person,
+        OrganisationId Organisation,
+        MailPace Pace,
+        string Address,
+        string Language,
+        string Seen,
+        string Told,
+        DateTimeOffset? Mailed
+    );
 }

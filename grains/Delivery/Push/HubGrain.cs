@@ -11,7 +11,9 @@ namespace NetworkBackend.Push;
 /// another.
 /// </summary>
 [GrainType("hub"), Reentrant]
-internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider clock, ILogger<HubGrain> log) : PollingGrain(clock), IHubGrain
+internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider clock, ILogger<HubGrain> log)
+    : PollingGrain(clock),
+        IHubGrain
 {
     private const int MostTopics = 200;
 
@@ -65,6 +67,9 @@ internal sealed partial class HubGrain(Subscriptions subscriptions, TimeProvider
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The list of subscriptions could not be read; it is tried again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The list of subscriptions could not be read; it is tried again"
+    )]
     private partial void PollFailed(Exception error);
 }

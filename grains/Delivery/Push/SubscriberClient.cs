@@ -30,7 +30,9 @@ internal readonly record struct Delivery(bool Taken, bool IsGone = false, TimeSp
 /// subscribers and unverified requests have queues of their own, with at most two verifications per server at a time, so that they do not delay deliveries to
 /// others. One instance per process.
 /// </summary>
-internal sealed class SubscriberClient(OutboundOptions options, CheckedConnections connections, TimeProvider clock) : IDisposable, ISingleton
+internal sealed class SubscriberClient(OutboundOptions options, CheckedConnections connections, TimeProvider clock)
+    : IDisposable,
+        ISingleton
 {
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan turnTimeout = TimeSpan.FromMinutes(1);
@@ -41,26 +43,42 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
     private readonly HostLimiter _gate = new(clock);
 
     /// <summary>Verifies that the subscriber sent the request (WebSub, section 5.3).</summary>
-    public async Task<Intent> Verify(string topic, string callback, bool subscribes, TimeSpan lease, CancellationToken cancellation)
+    public async Task<Intent> Verify(
+        string topic,
+        string callback,
+        bool subscribes,
+        TimeSpan lease,
+        CancellationToken cancellation
+    )
     {
         var challenge = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32));
         var mode = subscribes ? "subscribe" : "unsubscribe";
         var seconds = subscribes ? FormattableString.Invariant($"&hub.lease_seconds={(long)lease.TotalSeconds}") : "";
-        var address = With(callback, $"hub.mode={mode}&hub.topic={Uri.EscapeDataString(topic)}&hub.challenge={challenge}{seconds}");
+        var address = With(
+            callback,
+            $"hub.mode={mode}&hub.topic={Uri.EscapeDataString(topic)}&hub.challenge={challenge}{seconds}"
+        );
         try
         {
             // Requests for the same server wait for each other. After a while they give up and are retried later.
             using var turn = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             turn.CancelAfter(turnTimeout);
             using var stay = await _gate.Enter(address.IdnHost, turn.Token);
-            return await _unknown.Call(async within =>
-            {
-                using var message = Message(HttpMethod.Get, address);
-                using var response = await _client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, within);
-                return IsBusy(response) ? Intent.Unknown
-                    : response.IsSuccessStatusCode && await Echoes(response, challenge, within) ? Intent.Confirmed
-                    : Intent.Denied;
-            }, turn.Token);
+            return await _unknown.Call(
+                async within =>
+                {
+                    using var message = Message(HttpMethod.Get, address);
+                    using var response = await _client.SendAsync(
+                        message,
+                        HttpCompletionOption.ResponseHeadersRead,
+                        within
+                    );
+                    return IsBusy(response) ? Intent.Unknown
+                        : response.IsSuccessStatusCode && await Echoes(response, challenge, within) ? Intent.Confirmed
+                        : Intent.Denied;
+                },
+                turn.Token
+            );
         }
         catch (Exception e) when (HttpStatusMeaning.IsTheirs(e, cancellation))
         {
@@ -69,26 +87,49 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
     }
 
     /// <summary>Delivers a document (WebSub, section 7), signed if the subscriber gave a secret (section 7.1).</summary>
-    public async Task<Delivery> Deliver(string topic, string callback, string? secret, TopicContent content, bool isDoubtful, CancellationToken cancellation)
+    public async Task<Delivery> Deliver(
+        string topic,
+        string callback,
+        string? secret,
+        TopicContent content,
+        bool isDoubtful,
+        CancellationToken cancellation
+    )
     {
         try
         {
-            return await (isDoubtful ? _doubtful : _sound).Call(async within =>
-            {
-                using var message = Message(HttpMethod.Post, new(callback));
-                var bytes = content.Bytes.AsMemory();
-                message.Content = new ReadOnlyMemoryContent(bytes);
-                message.Content.Headers.ContentType = MediaTypeHeaderValue.Parse(content.MediaType);
-                message.Headers.TryAddWithoutValidation("Link", $"<{content.Hub}>; rel=\"hub\", <{topic}>; rel=\"self\"");
-                if (secret is not null)
+            return await (isDoubtful ? _doubtful : _sound).Call(
+                async within =>
                 {
+                    using var message = Message(HttpMethod.Post, new(callback));
+                    var bytes = content.Bytes.AsMemory();
+                    message.Content = new ReadOnlyMemoryContent(bytes);
+                    message.Content.Headers.ContentType = MediaTypeHeaderValue.Parse(content.MediaType);
                     message.Headers.TryAddWithoutValidation(
-                        "X-Hub-Signature", $"sha256={Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(secret), bytes.Span))}");
-                }
+                        "Link",
+                        $"<{content.Hub}>; rel=\"hub\", <{topic}>; rel=\"self\""
+                    );
+                    if (secret is not null)
+                    {
+                        message.Headers.TryAddWithoutValidation(
+                            "X-Hub-Signature",
+                            $"sha256={Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(secret), bytes.Span))}"
+                        );
+                    }
 
-                using var response = await _client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, within);
-                return new Delivery(response.IsSuccessStatusCode, response.StatusCode == HttpStatusCode.Gone, response.RetryAfter(clock));
-            }, cancellation);
+                    using var response = await _client.SendAsync(
+                        message,
+                        HttpCompletionOption.ResponseHeadersRead,
+                        within
+                    );
+                    return new Delivery(
+                        response.IsSuccessStatusCode,
+                        response.StatusCode == HttpStatusCode.Gone,
+                        response.RetryAfter(clock)
+                    );
+                },
+                cancellation
+            );
         }
         catch (Exception e) when (HttpStatusMeaning.IsTheirs(e, cancellation))
         {
@@ -101,13 +142,25 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
     {
         try
         {
-            await _doubtful.Call(async within =>
-            {
-                using var message = Message(
-                    HttpMethod.Get, With(callback, $"hub.mode=denied&hub.topic={Uri.EscapeDataString(topic)}&hub.reason={Uri.EscapeDataString(reason)}"));
-                using var response = await _client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, within);
-                return true;
-            }, cancellation);
+            await _doubtful.Call(
+                async within =>
+                {
+                    using var message = Message(
+                        HttpMethod.Get,
+                        With(
+                            callback,
+                            $"hub.mode=denied&hub.topic={Uri.EscapeDataString(topic)}&hub.reason={Uri.EscapeDataString(reason)}"
+                        )
+                    );
+                    using var response = await _client.SendAsync(
+                        message,
+                        HttpCompletionOption.ResponseHeadersRead,
+                        within
+                    );
+                    return true;
+                },
+                cancellation
+            );
         }
         catch (Exception e) when (HttpStatusMeaning.IsTheirs(e, cancellation))
         {
@@ -131,10 +184,15 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
     }
 
     /// <summary>Appends parameters, and keeps the query of the callback URL (WebSub, section 5.1).</summary>
-    private static Uri With(string callback, string query) => new($"{callback}{(callback.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{query}");
+    private static Uri With(string callback, string query) =>
+        new($"{callback}{(callback.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{query}");
 
     /// <summary>True if the response body is exactly the challenge.</summary>
-    private static async Task<bool> Echoes(HttpResponseMessage response, string challenge, CancellationToken cancellation)
+    private static async Task<bool> Echoes(
+        HttpResponseMessage response,
+        string challenge,
+        CancellationToken cancellation
+    )
     {
         await using var stream = await response.Content.ReadAsStreamAsync(cancellation);
         var buffer = new byte[challenge.Length + 1];
@@ -142,5 +200,6 @@ internal sealed class SubscriberClient(OutboundOptions options, CheckedConnectio
         return Encoding.ASCII.GetString(buffer, 0, count) == challenge;
     }
 
-    private static bool IsBusy(HttpResponseMessage response) => response.StatusCode is HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
+    private static bool IsBusy(HttpResponseMessage response) =>
+        response.StatusCode is HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
 }

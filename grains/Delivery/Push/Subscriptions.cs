@@ -15,7 +15,15 @@ namespace NetworkBackend.Push;
 /// <param name="Lease">The duration of the subscription.</param>
 /// <param name="Secret">The subscriber's secret, encrypted.</param>
 /// <param name="Failures">The number of failed verifications.</param>
-internal sealed record PendingRequest(string Id, FeedId Feed, string Callback, bool Subscribes, TimeSpan Lease, string? Secret, int Failures);
+internal sealed record PendingRequest(
+    string Id,
+    FeedId Feed,
+    string Callback,
+    bool Subscribes,
+    TimeSpan Lease,
+    string? Secret,
+    int Failures
+);
 
 /// <summary>A subscriber with a delivery that is due.</summary>
 /// <param name="Id">The subscription's id.</param>
@@ -29,7 +37,8 @@ internal sealed record DueSubscriber(string Id, string Callback, string? Secret,
 /// Stores WebSub subscriptions, and the version that each subscriber has received. Unlike the read model, it cannot be rebuilt from the journal. If it is lost,
 /// subscribers have to subscribe again.
 /// </summary>
-internal sealed class Subscriptions(IEventStore store, IReadModel readModel, SealedSecrets secrets, TimeProvider clock) : ISingleton
+internal sealed class Subscriptions(IEventStore store, IReadModel readModel, SealedSecrets secrets, TimeProvider clock)
+    : ISingleton
 {
     /// <summary>The default duration of a subscription.</summary>
     public static readonly TimeSpan UsualLease = TimeSpan.FromDays(10);
@@ -51,7 +60,9 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     {
         var others = await readModel.Query(
             $"SELECT count(*) AS number FROM push_subscription WHERE server = {ServerOf(callback)} AND NOT EXISTS (SELECT 1 FROM push_subscription s WHERE s.topic = {topic} AND s.callback = {callback})",
-            row => row.Long("number"), cancellation);
+            row => row.Long("number"),
+            cancellation
+        );
         return others[0] < MostOfOneServer;
     }
 
@@ -59,25 +70,40 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     {
         var id = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
         var wanted = request.Lease ?? UsualLease;
-        var lease = wanted < ShortestLease ? ShortestLease : wanted > LongestLease ? LongestLease : wanted;
+        var lease =
+            wanted < ShortestLease ? ShortestLease
+            : wanted > LongestLease ? LongestLease
+            : wanted;
         var secret = request.Secret is null ? null : secrets.Seal(request.Secret, PurposeOf(request.Callback));
         return Write(
             cancellation,
-            Statement.Of($"""
+            Statement.Of(
+                $"""
                 INSERT INTO push_request (id, topic, feed, callback, subscribes, lease, secret, next, failures)
-                VALUES ({id}, {request.Topic}, {request.Feed.Value}, {request.Callback}, {request.Subscribes}, {(long)lease.TotalSeconds}, {secret}, {clock.Now()}, 0)
+                VALUES ({id}, {request.Topic}, {request.Feed.Value}, {request.Callback}, {request.Subscribes}, {(long)
+                    lease.TotalSeconds}, {secret}, {clock.Now()}, 0)
                 ON CONFLICT (topic, callback) DO UPDATE SET
                   id = excluded.id, subscribes = excluded.subscribes, lease = excluded.lease, secret = excluded.secret, next = excluded.next, failures = 0
-                """));
+                """
+            )
+        );
     }
 
     /// <summary>The requests for a document that must be verified now.</summary>
-    public Task<ImmutableArray<PendingRequest>> Pending(string topic, CancellationToken cancellation) => readModel.Query(
-        $"SELECT id, feed, callback, subscribes, lease, secret, failures FROM push_request WHERE topic = {topic} AND next <= {clock.Now()}",
-        row => new PendingRequest(
-            row.Text("id"), new(row.Text("feed")), row.Text("callback"), row.Bool("subscribes"), TimeSpan.FromSeconds(row.Long("lease")),
-            row.TextOrNull("secret"), (int)row.Long("failures")),
-        cancellation);
+    public Task<ImmutableArray<PendingRequest>> Pending(string topic, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT id, feed, callback, subscribes, lease, secret, failures FROM push_request WHERE topic = {topic} AND next <= {clock.Now()}",
+            row => new PendingRequest(
+                row.Text("id"),
+                new(row.Text("feed")),
+                row.Text("callback"),
+                row.Bool("subscribes"),
+                TimeSpan.FromSeconds(row.Long("lease")),
+                row.TextOrNull("secret"),
+                (int)row.Long("failures")
+            ),
+            cancellation
+        );
 
     /// <summary>
     /// Completes a verified request. A renewed subscription keeps its delivery state. If a later request has replaced this one, nothing happens (WebSub,
@@ -91,17 +117,27 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
             ? Write(
                 cancellation,
                 Statement.Of(
-                    $"INSERT INTO push_topic (topic, feed, version, tag) SELECT topic, feed, {Never}, '' FROM push_request WHERE id = {request.Id} ON CONFLICT (topic) DO NOTHING"),
-                Statement.Of($"""
+                    $"INSERT INTO push_topic (topic, feed, version, tag) SELECT topic, feed, {Never}, '' FROM push_request WHERE id = {request.Id} ON CONFLICT (topic) DO NOTHING"
+                ),
+                Statement.Of(
+                    $"""
                     INSERT INTO push_subscription (id, topic, callback, server, secret, until, delivered, next, failures)
-                    SELECT id, topic, callback, {ServerOf(request.Callback)}, secret, {now + request.Lease}, NULL, {now}, 0 FROM push_request WHERE id = {request.Id}
+                    SELECT id, topic, callback, {ServerOf(request.Callback)}, secret, {now
+                        + request.Lease}, NULL, {now}, 0 FROM push_request WHERE id = {request.Id}
                     ON CONFLICT (topic, callback) DO UPDATE SET
                       server = excluded.server, secret = excluded.secret, until = excluded.until, next = CASE WHEN push_subscription.next IS NULL THEN NULL ELSE excluded.next END
-                    """),
-                done)
-            : Write(cancellation, Statement.Of(
-                $"DELETE FROM push_subscription WHERE topic = {topic} AND callback = {request.Callback} AND EXISTS (SELECT 1 FROM push_request r WHERE r.id = {request.Id})"),
-                WithoutSubscribers(topic), done);
+                    """
+                ),
+                done
+            )
+            : Write(
+                cancellation,
+                Statement.Of(
+                    $"DELETE FROM push_subscription WHERE topic = {topic} AND callback = {request.Callback} AND EXISTS (SELECT 1 FROM push_request r WHERE r.id = {request.Id})"
+                ),
+                WithoutSubscribers(topic),
+                done
+            );
     }
 
     /// <summary>Deletes a request that was denied or could not be verified.</summary>
@@ -110,8 +146,12 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
 
     /// <summary>Schedules another verification.</summary>
     public Task Postpone(PendingRequest request, TimeSpan wait, CancellationToken cancellation) =>
-        Write(cancellation, Statement.Of(
-            $"UPDATE push_request SET next = {clock.Now() + wait}, failures = {(long)request.Failures + 1} WHERE id = {request.Id}"));
+        Write(
+            cancellation,
+            Statement.Of(
+                $"UPDATE push_request SET next = {clock.Now() + wait}, failures = {(long)request.Failures + 1} WHERE id = {request.Id}"
+            )
+        );
 
     /// <summary>
     /// Records the current version of a document, and schedules deliveries to subscribers with another one. Failing subscribers keep their retry time. Returns
@@ -120,7 +160,10 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     public async Task<bool> Note(string topic, string tag, long version, CancellationToken cancellation)
     {
         var known = await readModel.Query(
-            $"SELECT version, tag FROM push_topic WHERE topic = {topic}", row => (Version: row.Long("version"), Tag: row.Text("tag")), cancellation);
+            $"SELECT version, tag FROM push_topic WHERE topic = {topic}",
+            row => (Version: row.Long("version"), Tag: row.Text("tag")),
+            cancellation
+        );
         if (known is not [var last] || last.Version > version)
         {
             return false;
@@ -130,8 +173,13 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
         {
             await Write(
                 cancellation,
-                Statement.Of($"UPDATE push_topic SET version = {version}, tag = {tag} WHERE topic = {topic} AND version <= {version}"),
-                Statement.Of($"UPDATE push_subscription SET next = {clock.Now()} WHERE topic = {topic} AND next IS NULL AND delivered <> {tag}"));
+                Statement.Of(
+                    $"UPDATE push_topic SET version = {version}, tag = {tag} WHERE topic = {topic} AND version <= {version}"
+                ),
+                Statement.Of(
+                    $"UPDATE push_subscription SET next = {clock.Now()} WHERE topic = {topic} AND next IS NULL AND delivered <> {tag}"
+                )
+            );
         }
 
         return true;
@@ -139,44 +187,81 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
 
     /// <summary>The tag of the last distributed version; null if there are no subscribers.</summary>
     public async Task<string?> TagOf(string topic, CancellationToken cancellation) =>
-        (await readModel.Query($"SELECT tag FROM push_topic WHERE topic = {topic}", row => row.Text("tag"), cancellation)).FirstOrDefault();
+        (
+            await readModel.Query(
+                $"SELECT tag FROM push_topic WHERE topic = {topic}",
+                row => row.Text("tag"),
+                cancellation
+            )
+        ).FirstOrDefault();
 
     /// <summary>The subscribers of a document with a delivery that is due.</summary>
-    public Task<ImmutableArray<DueSubscriber>> DueSubscribers(string topic, CancellationToken cancellation) => readModel.Query(
-        $"SELECT id, callback, secret, delivered, failures FROM push_subscription WHERE topic = {topic} AND next <= {clock.Now()} AND until > {clock.Now()} ORDER BY failures, next",
-        row => new DueSubscriber(row.Text("id"), row.Text("callback"), row.TextOrNull("secret"), row.TextOrNull("delivered"), (int)row.Long("failures")),
-        cancellation);
+    public Task<ImmutableArray<DueSubscriber>> DueSubscribers(string topic, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT id, callback, secret, delivered, failures FROM push_subscription WHERE topic = {topic} AND next <= {clock.Now()} AND until > {clock.Now()} ORDER BY failures, next",
+            row => new DueSubscriber(
+                row.Text("id"),
+                row.Text("callback"),
+                row.TextOrNull("secret"),
+                row.TextOrNull("delivered"),
+                (int)row.Long("failures")
+            ),
+            cancellation
+        );
 
     /// <summary>Records a delivery and halves the number of failures. If a later version exists by now, schedules its delivery.</summary>
-    public Task Delivered(string topic, DueSubscriber to, string tag, CancellationToken cancellation) => Write(
-        cancellation,
-        Statement.Of($"""
-            UPDATE push_subscription SET delivered = {tag}, failures = failures / 2, next = CASE WHEN EXISTS (SELECT 1 FROM push_topic t WHERE t.topic = {topic} AND t.tag <> {tag}) THEN {clock.Now()} END
-            WHERE id = {to.Id}
-            """));
+    public Task Delivered(string topic, DueSubscriber to, string tag, CancellationToken cancellation) =>
+        Write(
+            cancellation,
+            Statement.Of(
+                $"""
+                UPDATE push_subscription SET delivered = {tag}, failures = failures / 2, next = CASE WHEN EXISTS (SELECT 1 FROM push_topic t WHERE t.topic = {topic} AND t.tag <> {tag}) THEN {clock.Now()} END
+                WHERE id = {to.Id}
+                """
+            )
+        );
 
     /// <summary>Records a failed delivery and schedules a retry.</summary>
     public Task Failed(DueSubscriber to, TimeSpan wait, CancellationToken cancellation) =>
-        Write(cancellation, Statement.Of($"UPDATE push_subscription SET failures = {(long)to.Failures + 1}, next = {clock.Now() + wait} WHERE id = {to.Id}"));
+        Write(
+            cancellation,
+            Statement.Of(
+                $"UPDATE push_subscription SET failures = {(long)to.Failures + 1}, next = {clock.Now() + wait} WHERE id = {to.Id}"
+            )
+        );
 
     /// <summary>Deletes a subscription that its subscriber has ended.</summary>
     public Task Leave(string topic, DueSubscriber who, CancellationToken cancellation) =>
-        Write(cancellation, Statement.Of($"DELETE FROM push_subscription WHERE id = {who.Id}"), WithoutSubscribers(topic));
+        Write(
+            cancellation,
+            Statement.Of($"DELETE FROM push_subscription WHERE id = {who.Id}"),
+            WithoutSubscribers(topic)
+        );
 
     /// <summary>The callback URLs of all subscribers to a document.</summary>
     public Task<ImmutableArray<string>> Callbacks(string topic, CancellationToken cancellation) =>
-        readModel.Query($"SELECT callback FROM push_subscription WHERE topic = {topic}", row => row.Text("callback"), cancellation);
+        readModel.Query(
+            $"SELECT callback FROM push_subscription WHERE topic = {topic}",
+            row => row.Text("callback"),
+            cancellation
+        );
 
     /// <summary>Deletes a document with all its subscriptions and requests.</summary>
-    public Task End(string topic, CancellationToken cancellation) => Write(
-        cancellation,
-        Statement.Of($"DELETE FROM push_subscription WHERE topic = {topic}"), Statement.Of($"DELETE FROM push_request WHERE topic = {topic}"),
-        Statement.Of($"DELETE FROM push_topic WHERE topic = {topic}"));
+    public Task End(string topic, CancellationToken cancellation) =>
+        Write(
+            cancellation,
+            Statement.Of($"DELETE FROM push_subscription WHERE topic = {topic}"),
+            Statement.Of($"DELETE FROM push_request WHERE topic = {topic}"),
+            Statement.Of($"DELETE FROM push_topic WHERE topic = {topic}")
+        );
 
     /// <summary>The documents with requests that must be verified now.</summary>
-    public Task<ImmutableArray<string>> WithRequests(int limit, CancellationToken cancellation) => readModel.Query(
-        $"SELECT topic, min(next) AS since FROM push_request WHERE next <= {clock.Now()} GROUP BY topic ORDER BY since, topic LIMIT {(long)limit}",
-        row => row.Text("topic"), cancellation);
+    public Task<ImmutableArray<string>> WithRequests(int limit, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT topic, min(next) AS since FROM push_request WHERE next <= {clock.Now()} GROUP BY topic ORDER BY since, topic LIMIT {(long)limit}",
+            row => row.Text("topic"),
+            cancellation
+        );
 
     /// <summary>
     /// The documents to distribute: those that have changed, then those with deliveries that are due, the ones with the fewest failures first.
@@ -192,7 +277,9 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
               FROM push_topic t LEFT JOIN feed_row f ON f.id = t.feed) v
             WHERE known < version ORDER BY version - known DESC, topic LIMIT {(long)limit}
             """,
-            row => Topic(row, true), cancellation);
+            row => Topic(row, true),
+            cancellation
+        );
         var due = await readModel.Query(
             $"""
             SELECT t.topic, COALESCE(f.version + {names}, t.version) AS version
@@ -200,7 +287,9 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
             JOIN push_topic t ON t.topic = o.topic LEFT JOIN feed_row f ON f.id = t.feed
             ORDER BY o.failures, o.next, t.topic LIMIT {(long)limit}
             """,
-            row => Topic(row, false), cancellation);
+            row => Topic(row, false),
+            cancellation
+        );
         var known = changed.Select(it => it.Address).ToHashSet();
         return [.. changed, .. due.Where(it => !known.Contains(it.Address))];
     }
@@ -209,10 +298,20 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     public async Task EndLeases(CancellationToken cancellation)
     {
         var now = clock.Now();
-        var ended = await readModel.Query($"SELECT DISTINCT topic FROM push_subscription WHERE until <= {now}", row => row.Text("topic"), cancellation);
+        var ended = await readModel.Query(
+            $"SELECT DISTINCT topic FROM push_subscription WHERE until <= {now}",
+            row => row.Text("topic"),
+            cancellation
+        );
         if (!ended.IsEmpty)
         {
-            await Write(cancellation, [Statement.Of($"DELETE FROM push_subscription WHERE until <= {now}"), .. ended.Select(WithoutSubscribers)]);
+            await Write(
+                cancellation,
+                [
+                    Statement.Of($"DELETE FROM push_subscription WHERE until <= {now}"),
+                    .. ended.Select(WithoutSubscribers),
+                ]
+            );
         }
     }
 
@@ -220,12 +319,17 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
     /// <exception cref="System.Security.Cryptography.CryptographicException">
     /// The secret cannot be decrypted, for example after a change of the server's key.
     /// </exception>
-    public string? SecretOf(DueSubscriber to) => to.Secret is null ? null : secrets.Open(to.Secret, PurposeOf(to.Callback));
+    public string? SecretOf(DueSubscriber to) =>
+        to.Secret is null ? null : secrets.Open(to.Secret, PurposeOf(to.Callback));
 
     /// <summary>A number that grows with every public change, and every quarter of an hour, because dates of the agenda pass.</summary>
     private async Task<long> VersionOfEverything(CancellationToken cancellation)
     {
-        var last = await readModel.Query($"SELECT seq FROM change ORDER BY seq DESC LIMIT 1", row => row.Long("seq"), cancellation);
+        var last = await readModel.Query(
+            $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
+            row => row.Long("seq"),
+            cancellation
+        );
         return last.FirstOrDefault() + (clock.Now().UtcTicks / (15 * TimeSpan.TicksPerMinute));
     }
 
@@ -238,19 +342,24 @@ internal sealed class Subscriptions(IEventStore store, IReadModel readModel, Sea
             UNION ALL SELECT MAX(seq) FROM change WHERE type = 'member.changed'
             UNION ALL SELECT MAX(seq) FROM change WHERE type = 'network.changed'
             """,
-            row => row.LongOrNull("seq"), cancellation);
+            row => row.LongOrNull("seq"),
+            cancellation
+        );
         return last.Max() ?? 0;
     }
 
     private static DueTopic Topic(IRow row, bool isChanged) => new(row.Text("topic"), row.Long("version"), isChanged);
 
     private static Statement WithoutSubscribers(string topic) =>
-        Statement.Of($"DELETE FROM push_topic WHERE topic = {topic} AND NOT EXISTS (SELECT 1 FROM push_subscription s WHERE s.topic = {topic})");
+        Statement.Of(
+            $"DELETE FROM push_topic WHERE topic = {topic} AND NOT EXISTS (SELECT 1 FROM push_subscription s WHERE s.topic = {topic})"
+        );
 
     private static string ServerOf(string callback) => new Uri(callback).IdnHost;
 
     private static string PurposeOf(string callback) => string.Create(CultureInfo.InvariantCulture, $"push {callback}");
 
     /// <summary>Executes the statements in one transaction, which is durable on return.</summary>
-    private Task Write(CancellationToken cancellation, params ImmutableArray<Statement> statements) => store.Write(statements, clock.Now(), cancellation);
+    private Task Write(CancellationToken cancellation, params ImmutableArray<Statement> statements) =>
+        store.Write(statements, clock.Now(), cancellation);
 }

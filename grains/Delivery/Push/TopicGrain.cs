@@ -8,8 +8,12 @@ namespace NetworkBackend.Push;
 
 /// <summary>Reentrant, so that a slow subscriber does not delay the others. Deliveries run concurrently, but never twice for the same subscriber.</summary>
 [GrainType("topic"), Reentrant]
-internal sealed partial class TopicGrain(Subscriptions subscriptions, SubscriberClient calls, Diagnostics diagnostics, ILogger<TopicGrain> log)
-    : Grain, ITopicGrain
+internal sealed partial class TopicGrain(
+    Subscriptions subscriptions,
+    SubscriberClient calls,
+    Diagnostics diagnostics,
+    ILogger<TopicGrain> log
+) : Grain, ITopicGrain
 {
     private const int MostAttemptsToVerify = 4;
     private static readonly TimeSpan firstWait = TimeSpan.FromSeconds(5);
@@ -66,32 +70,58 @@ internal sealed partial class TopicGrain(Subscriptions subscriptions, Subscriber
     {
         var callbacks = await subscriptions.Callbacks(topic, cancellation);
         await subscriptions.End(topic, cancellation);
-        _ = Task.WhenAll(callbacks.Select(it => calls.Deny(topic, it, "There is no such feed any more.", CancellationToken.None))); // in the background
+        _ = Task.WhenAll(
+            callbacks.Select(it => calls.Deny(topic, it, "There is no such feed any more.", CancellationToken.None))
+        ); // in the background
     }
 
     private async Task VerifyOne(string topic, PendingRequest request)
     {
         try
         {
-            var intent = await calls.Verify(topic, request.Callback, request.Subscribes, request.Lease, CancellationToken.None);
+            var intent = await calls.Verify(
+                topic,
+                request.Callback,
+                request.Subscribes,
+                request.Lease,
+                CancellationToken.None
+            );
             FailurePoint.Reach("before-subscription-recorded");
-            if (intent == Intent.Confirmed && request.Subscribes && !await subscriptions.HasRoom(topic, request.Callback, CancellationToken.None))
+            if (
+                intent == Intent.Confirmed
+                && request.Subscribes
+                && !await subscriptions.HasRoom(topic, request.Callback, CancellationToken.None)
+            )
             {
                 // The server has reached its limit since the request arrived.
                 await subscriptions.Drop(request, CancellationToken.None);
-                await calls.Deny(topic, request.Callback, "This server has as many subscriptions as one may.", CancellationToken.None);
+                await calls.Deny(
+                    topic,
+                    request.Callback,
+                    "This server has as many subscriptions as one may.",
+                    CancellationToken.None
+                );
                 return;
             }
 
-            await (intent switch
-            {
-                Intent.Confirmed => subscriptions.Confirm(topic, request, CancellationToken.None),
-                Intent.Unknown when request.Failures + 1 < MostAttemptsToVerify =>
-                    subscriptions.Postpone(request, Wait(request.Failures), CancellationToken.None),
-                _ => subscriptions.Drop(request, CancellationToken.None),
-            });
+            await (
+                intent switch
+                {
+                    Intent.Confirmed => subscriptions.Confirm(topic, request, CancellationToken.None),
+                    Intent.Unknown when request.Failures + 1 < MostAttemptsToVerify => subscriptions.Postpone(
+                        request,
+                        Wait(request.Failures),
+                        CancellationToken.None
+                    ),
+                    _ => subscriptions.Drop(request, CancellationToken.None),
+                }
+            );
             Verified(topic, intent);
-            if (intent == Intent.Confirmed && request.Subscribes && _latest?.Tag == await subscriptions.TagOf(topic, CancellationToken.None))
+            if (
+                intent == Intent.Confirmed
+                && request.Subscribes
+                && _latest?.Tag == await subscriptions.TagOf(topic, CancellationToken.None)
+            )
             {
                 // Delivers the current version immediately, without waiting for other deliveries.
                 _ = DeliverDue(topic);
@@ -142,10 +172,22 @@ internal sealed partial class TopicGrain(Subscriptions subscriptions, Subscriber
             {
                 if (to.Delivered != tag)
                 {
-                    var delivery = await calls.Deliver(topic, to.Callback, subscriptions.SecretOf(to), content, to.Failures > 0, CancellationToken.None);
+                    var delivery = await calls.Deliver(
+                        topic,
+                        to.Callback,
+                        subscriptions.SecretOf(to),
+                        content,
+                        to.Failures > 0,
+                        CancellationToken.None
+                    );
                     FailurePoint.Reach("before-delivery-recorded");
                     Notified(topic, delivery.Taken);
-                    diagnostics.Called("subscriber", delivery.Taken ? "ok" : delivery.IsGone ? "gone" : "failed");
+                    diagnostics.Called(
+                        "subscriber",
+                        delivery.Taken ? "ok"
+                            : delivery.IsGone ? "gone"
+                            : "failed"
+                    );
                     if (delivery.IsGone)
                     {
                         await subscriptions.Leave(topic, to, CancellationToken.None);
@@ -155,7 +197,11 @@ internal sealed partial class TopicGrain(Subscriptions subscriptions, Subscriber
                     if (!delivery.Taken)
                     {
                         var wait = Wait(to.Failures);
-                        await subscriptions.Failed(to, delivery.RetryAfter is { } retryAfter && retryAfter > wait ? retryAfter : wait, CancellationToken.None);
+                        await subscriptions.Failed(
+                            to,
+                            delivery.RetryAfter is { } retryAfter && retryAfter > wait ? retryAfter : wait,
+                            CancellationToken.None
+                        );
                         return;
                     }
                 }
@@ -205,6 +251,9 @@ internal sealed partial class TopicGrain(Subscriptions subscriptions, Subscriber
     [LoggerMessage(Level = LogLevel.Warning, Message = "A subscription could not be verified; it is tried again")]
     private partial void NotVerified(Exception error);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The result of a delivery to a subscriber could not be recorded; it is delivered again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The result of a delivery to a subscriber could not be recorded; it is delivered again"
+    )]
     private partial void DeliveryFailed(Exception error);
 }

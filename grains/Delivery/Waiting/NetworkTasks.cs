@@ -15,13 +15,16 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
     /// <summary>The rest follows as these are read.</summary>
     private const long MostRemovals = 20;
 
-    public async Task<IEnumerable<WaitingTask>> Of(Caller staff, OrganisationId organisation, CancellationToken cancellation) =>
-    [
-        .. await Memberships(organisation, cancellation),
-        .. await Removals(staff, organisation, cancellation),
-    ];
+    public async Task<IEnumerable<WaitingTask>> Of(
+        Caller staff,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) => [.. await Memberships(organisation, cancellation), .. await Removals(staff, organisation, cancellation)];
 
-    private async Task<IEnumerable<WaitingTask>> Memberships(OrganisationId organisation, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> Memberships(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         var tasks = await readModel.Query(
             $"""
@@ -33,7 +36,8 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
                 AND EXISTS (SELECT 1 FROM membership_row a WHERE a.network = m.network AND a.state = 'applied')))
             """,
             TaskOf,
-            cancellation);
+            cancellation
+        );
         return tasks.OfType<WaitingTask>();
     }
 
@@ -48,12 +52,20 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
 
         WaitingTask task = new(WaitingTypes.Application, profile.Name) { Network = network.Id };
         return row.Value<MembershipState>("state") == MembershipState.Invited
-            ? task with { Type = WaitingTypes.Membership, Version = row.Long("version"), AskedBy = row.IdOrNull<OrganisationId>("inviter") }
+            ? task with
+            {
+                Type = WaitingTypes.Membership,
+                Version = row.Long("version"),
+                AskedBy = row.IdOrNull<OrganisationId>("inviter"),
+            }
             : task;
     }
 
     private async Task<IEnumerable<WaitingTask>> Removals(
-        Caller staff, OrganisationId owner, CancellationToken cancellation)
+        Caller staff,
+        OrganisationId owner,
+        CancellationToken cancellation
+    )
     {
         var unread = await readModel.Query(
             $"""
@@ -62,14 +74,26 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
             WHERE r.owner = {owner.Value} AND (c.hash IS NOT NULL OR r.reason_hash = '')
             ORDER BY r.item, r.network LIMIT {MostRemovals}
             """,
-            row => (Item: row.Text("item"), Removal: new NetworkRemoval(new(row.Text("network")), row.TextOrNull("reason"))),
-            cancellation);
+            row =>
+                (
+                    Item: row.Text("item"),
+                    Removal: new NetworkRemoval(new(row.Text("network")), row.TextOrNull("reason"))
+                ),
+            cancellation
+        );
 
         // A task is named by its item, so a second network's reason waits until the first is read.
-        return await Task.WhenAll(unread.DistinctBy(it => it.Item).Select(it => TaskOf(staff, it.Item, it.Removal, cancellation)));
+        return await Task.WhenAll(
+            unread.DistinctBy(it => it.Item).Select(it => TaskOf(staff, it.Item, it.Removal, cancellation))
+        );
     }
 
-    private async Task<WaitingTask> TaskOf(Caller staff, string item, NetworkRemoval removal, CancellationToken cancellation)
+    private async Task<WaitingTask> TaskOf(
+        Caller staff,
+        string item,
+        NetworkRemoval removal,
+        CancellationToken cancellation
+    )
     {
         WaitingTask task = new(WaitingTypes.NetworkRemoved, Title: "") { Removal = removal };
         if (UpdateId.TryFrom(item, out var update))
@@ -98,6 +122,11 @@ internal sealed class NetworkTasks(IReadModel readModel, IGrainFactory grains, T
 
         ConsultationId consultation = new(item);
         var profile = (await grains.Consultation(consultation).Get(staff, cancellation)).Value?.Profile;
-        return task with { Consultation = consultation, Title = profile?.Title ?? "", TextKind = profile?.Kind ?? default };
+        return task with
+        {
+            Consultation = consultation,
+            Title = profile?.Title ?? "",
+            TextKind = profile?.Kind ?? default,
+        };
     }
 }

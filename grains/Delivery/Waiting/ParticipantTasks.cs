@@ -8,7 +8,12 @@ using NetworkBackend.Members;
 namespace NetworkBackend.Waiting;
 
 /// <summary>The tasks that keep what participants and visitors are told true.</summary>
-internal sealed class ParticipantTasks(IGrainFactory grains, FollowUpRows followUps, IMailSender post, TimeProvider clock) : ISingleton
+internal sealed class ParticipantTasks(
+    IGrainFactory grains,
+    FollowUpRows followUps,
+    IMailSender post,
+    TimeProvider clock
+) : ISingleton
 {
     public async Task<IEnumerable<WaitingTask>> Of(Caller by, OrganisationId centre, CancellationToken cancellation)
     {
@@ -28,7 +33,9 @@ internal sealed class ParticipantTasks(IGrainFactory grains, FollowUpRows follow
         var unclear = await grains.AgendaQueries.Unclear(editor, centre, cancellation);
         if (unclear.Activities.Length + unclear.Offerings.Length > 0)
         {
-            tasks.Add(new(WaitingTypes.Unclear, "Det som står på programmet") { EnglishTitle = "What you have coming up" });
+            tasks.Add(
+                new(WaitingTypes.Unclear, "Det som står på programmet") { EnglishTitle = "What you have coming up" }
+            );
         }
 
         var mentions = await grains.Mentions.List(editor, centre, MentionState.Unanswered, cancellation);
@@ -48,21 +55,27 @@ internal sealed class ParticipantTasks(IGrainFactory grains, FollowUpRows follow
         };
     }
 
-    private static string TypeOf(Mention mention) => mention switch
-    {
-        { IsNotice: true } => WaitingTypes.HouseNotNeeded,
-        { IsHost: true } => WaitingTypes.NamedHost,
-        _ => WaitingTypes.NamedPartner,
-    };
+    private static string TypeOf(Mention mention) =>
+        mention switch
+        {
+            { IsNotice: true } => WaitingTypes.HouseNotNeeded,
+            { IsHost: true } => WaitingTypes.NamedHost,
+            _ => WaitingTypes.NamedPartner,
+        };
 
-    private static WaitingTask Named(Mention mention) => new(
-        TypeOf(mention), mention.Title ?? "Lukket arrangement",
-        Activity: mention.Activity, AskedBy: mention.Owner, Offering: mention.Offering)
-    {
-        Mention = mention.Key,
-        Change = mention.Changes == 0 ? null : mention.Changes,
-        EnglishTitle = mention.Title is null ? "Private event" : null,
-    };
+    private static WaitingTask Named(Mention mention) =>
+        new(
+            TypeOf(mention),
+            mention.Title ?? "Lukket arrangement",
+            Activity: mention.Activity,
+            AskedBy: mention.Owner,
+            Offering: mention.Offering
+        )
+        {
+            Mention = mention.Key,
+            Change = mention.Changes == 0 ? null : mention.Changes,
+            EnglishTitle = mention.Title is null ? "Private event" : null,
+        };
 
     /// <summary>A closing can be months ahead. With other causes, people do not know where to go.</summary>
     private static WaitingTask RingFirst(Occurrence day)
@@ -86,9 +99,12 @@ internal sealed class ParticipantTasks(IGrainFactory grains, FollowUpRows follow
             return [];
         }
 
-        var starts = activity.Programme.Select(it => (DateTimeOffset?)it.Starts).Concat([activity.Starts, activity.MovedFrom]);
+        var starts = activity
+            .Programme.Select(it => (DateTimeOffset?)it.Starts)
+            .Concat([activity.Starts, activity.MovedFrom]);
         var deadline = starts.Where(it => it > clock.GetUtcNow()).Min();
-        var types = open.Select(it => it.Kind == FollowUpKind.Change ? WaitingTypes.Untold : WaitingTypes.Duplicate).Distinct();
+        var types = open.Select(it => it.Kind == FollowUpKind.Change ? WaitingTypes.Untold : WaitingTypes.Duplicate)
+            .Distinct();
 
         // A call about a change is due at once, because people make plans and travel.
         return types.Select(type => TaskOf(type, activity, type == WaitingTypes.Untold ? activity.Changed : deadline));

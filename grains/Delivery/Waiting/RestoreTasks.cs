@@ -11,7 +11,11 @@ internal static class RestoreTasks
     private const int MostNamed = 5;
 
     public static async Task<IEnumerable<WaitingTask>> Of(
-        IGrainFactory grains, Caller by, OrganisationId organisation, CancellationToken cancellation)
+        IGrainFactory grains,
+        Caller by,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         var notes = await grains.Restores.Notes(by, organisation, "nb", cancellation);
         if (notes.IsEmpty)
@@ -20,11 +24,17 @@ internal static class RestoreTasks
         }
 
         var english = (await grains.Restores.Notes(by, organisation, "en", cancellation)).ToLookup(it => it.Type);
-        return notes.GroupBy(it => it.Type).Select(it => new WaitingTask(it.Key, Title(it)) { EnglishTitle = Title(english[it.Key]) });
+        return notes
+            .GroupBy(it => it.Type)
+            .Select(it => new WaitingTask(it.Key, Title(it)) { EnglishTitle = Title(english[it.Key]) });
 
         string Title(IEnumerable<RestoreNote> ofType)
         {
-            var titles = ofType.Where(it => it.Activity is null || by.MayReadActivities()).Select(it => it.Title).Distinct().ToArray();
+            var titles = ofType
+                .Where(it => it.Activity is null || by.MayReadActivities())
+                .Select(it => it.Title)
+                .Distinct()
+                .ToArray();
             var more = titles.Length > MostNamed ? $" (+{titles.Length - MostNamed})" : "";
             return string.Join("; ", titles.Take(MostNamed)) + more;
         }

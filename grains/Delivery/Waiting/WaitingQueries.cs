@@ -23,8 +23,13 @@ namespace NetworkBackend.Waiting;
 /// thousands.
 /// </summary>
 [GrainType("waiting-queries"), StatelessWorker, Reentrant]
-internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, NetworkTasks networks, ParticipantTasks participants, TimeProvider clock)
-    : Grain, IWaitingQueries
+internal sealed class WaitingQueries(
+    IReadModel readModel,
+    IMailSender post,
+    NetworkTasks networks,
+    ParticipantTasks participants,
+    TimeProvider clock
+) : Grain, IWaitingQueries
 {
     private const int AtOnce = 50;
 
@@ -42,10 +47,22 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
 
     private const int MostSources = 200;
 
-    private static readonly ImmutableArray<ActivityState> toCome = [
-        ActivityState.Proposed, ActivityState.Confirmed, ActivityState.Open, ActivityState.Full, ActivityState.Postponed];
+    private static readonly ImmutableArray<ActivityState> toCome =
+    [
+        ActivityState.Proposed,
+        ActivityState.Confirmed,
+        ActivityState.Open,
+        ActivityState.Full,
+        ActivityState.Postponed,
+    ];
 
-    public async Task<Outcome<ImmutableArray<WaitingTask>>> List(Caller by, OrganisationId centre, string? after, int limit, CancellationToken cancellation)
+    public async Task<Outcome<ImmutableArray<WaitingTask>>> List(
+        Caller by,
+        OrganisationId centre,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         if (!by.MayReadFor(centre))
         {
@@ -54,25 +71,42 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
 
         Caller staff = new(null, centre, Role.Reader, [], null);
         var tasks = await Task.WhenAll(
-            Responses(staff, centre, cancellation), Hearings(centre, cancellation), Updates(staff, centre, cancellation),
-            Activities(staff, centre, cancellation), participants.Of(by, centre, cancellation),
+            Responses(staff, centre, cancellation),
+            Hearings(centre, cancellation),
+            Updates(staff, centre, cancellation),
+            Activities(staff, centre, cancellation),
+            participants.Of(by, centre, cancellation),
             RestoreTasks.Of(GrainFactory, by, centre, cancellation),
-            Sources(staff, centre, cancellation), Hours(centre, cancellation), Offerings(staff, centre, cancellation),
-            Recommendations(staff, centre, cancellation), Place(centre, cancellation), networks.Of(staff, centre, cancellation));
-        return tasks.SelectMany(it => it).OrderBy(it => it.Place, StringComparer.Ordinal).Where(it => string.CompareOrdinal(it.Place, after) > 0).Take(limit)
+            Sources(staff, centre, cancellation),
+            Hours(centre, cancellation),
+            Offerings(staff, centre, cancellation),
+            Recommendations(staff, centre, cancellation),
+            Place(centre, cancellation),
+            networks.Of(staff, centre, cancellation)
+        );
+        return tasks
+            .SelectMany(it => it)
+            .OrderBy(it => it.Place, StringComparer.Ordinal)
+            .Where(it => string.CompareOrdinal(it.Place, after) > 0)
+            .Take(limit)
             .Select(it => MayReadTitle(by, it) ? it : it with { Title = "", EnglishTitle = null, Removal = null })
             .ToImmutableArray();
     }
 
-    private static bool MayReadTitle(Caller by, WaitingTask task) => task switch
-    {
-        { Update: not null } when !by.MayReadUpdates() => false,
-        { Activity: not null } when !by.MayReadActivities() => false,
-        { TextKind: JointTextKind.OpEd } => by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains("responses.read"),
-        _ => true,
-    };
+    private static bool MayReadTitle(Caller by, WaitingTask task) =>
+        task switch
+        {
+            { Update: not null } when !by.MayReadUpdates() => false,
+            { Activity: not null } when !by.MayReadActivities() => false,
+            { TextKind: JointTextKind.OpEd } => by.Scopes.IsDefaultOrEmpty || by.Scopes.Contains("responses.read"),
+            _ => true,
+        };
 
-    private async Task<IEnumerable<WaitingTask>> Responses(Caller staff, OrganisationId centre, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> Responses(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         var underWay = await readModel.Query(
             $"""
@@ -80,7 +114,9 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             WHERE p.centre = {centre.Value} AND p.state = 'open' AND c.response IN ('drafting', 'frozen', 'signing', 'ready', 'submitted')
             ORDER BY p.deadline, p.consultation LIMIT {(long)AtOnce}
             """,
-            TextOf, cancellation);
+            TextOf,
+            cancellation
+        );
 
         // A lead can finish after the deadline. Only the latest closed texts are read, because they add up for ever.
         // A fixed file waits without a limit.
@@ -95,7 +131,9 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             UNION ALL
             SELECT c.id AS id, c.profile AS profile FROM consultation_row c WHERE c.unsent_by = {centre.Value}
             """,
-            TextOf, cancellation);
+            TextOf,
+            cancellation
+        );
         var ended = await readModel.Query(
             $"""
             SELECT c.id AS id, c.profile AS profile FROM notice n JOIN consultation_row c ON c.id = n.consultation
@@ -103,23 +141,30 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
               AND n.type IN ('response.submitted', 'response.abandoned')
             ORDER BY n.at DESC LIMIT {(long)Most}
             """,
-            TextOf, cancellation);
+            TextOf,
+            cancellation
+        );
         List<WaitingTask> tasks = [];
         foreach (var (id, profile) in underWay.Concat(ended).UnionBy(late, it => it.Id))
         {
             // The owner of a consultation need not take part in the response.
             if ((await GrainFactory.Consultation(id).WaitingFor(staff, centre, cancellation)).Value is { } waiting)
             {
-                tasks.AddRange(waiting.Steps.Select(
-                    it => new WaitingTask(
-                        it.Type, profile.Title, profile.IsCancelled || ResponseTasks.IsEnding(it) ? null : it.Until, Consultation: id)
+                tasks.AddRange(
+                    waiting.Steps.Select(it => new WaitingTask(
+                        it.Type,
+                        profile.Title,
+                        profile.IsCancelled || ResponseTasks.IsEnding(it) ? null : it.Until,
+                        Consultation: id
+                    )
                     {
                         AskedBy = it.By,
                         Section = it.Section,
                         TextKind = profile.Kind,
                         Change = it.Change,
                         IsAskedAgain = it.IsAskedAgain,
-                    }));
+                    })
+                );
             }
         }
 
@@ -139,41 +184,64 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             $"""
             SELECT c.id AS id, c.profile AS profile, c.deadline AS deadline FROM consultation_row c
             WHERE c.state = 'discovered' AND c.deadline > {clock.GetUtcNow()}
-              AND (c.owner = {centre.Value} OR ({(coordinates ? 1L : 0L)} = 1 AND EXISTS (SELECT 1 FROM hearing_seen s WHERE s.consultation = c.id)))
+              AND (c.owner = {centre.Value} OR ({(
+                coordinates ? 1L : 0L
+            )} = 1 AND EXISTS (SELECT 1 FROM hearing_seen s WHERE s.consultation = c.id)))
               AND NOT EXISTS (SELECT 1 FROM consultation_declined d WHERE d.consultation = c.id AND d.centre = {centre.Value})
             ORDER BY c.deadline, c.id LIMIT {(long)AtOnce}
             """,
-            row => (
-                Id: new ConsultationId(row.Text("id")),
-                Profile: JournalJson.Read<ConsultationProfile>(row.Text("profile")),
-                Deadline: row.Time("deadline")),
-            cancellation);
+            row =>
+                (
+                    Id: new ConsultationId(row.Text("id")),
+                    Profile: JournalJson.Read<ConsultationProfile>(row.Text("profile")),
+                    Deadline: row.Time("deadline")
+                ),
+            cancellation
+        );
         return
         [
             .. from hearing in found
-               where !hearing.Profile.IsCancelled
-               select new WaitingTask(WaitingTypes.Hearing, hearing.Profile.Title, hearing.Deadline, hearing.Id)
-               {
-                   TextKind = hearing.Profile.Kind,
-               },
+            where !hearing.Profile.IsCancelled
+            select new WaitingTask(WaitingTypes.Hearing, hearing.Profile.Title, hearing.Deadline, hearing.Id)
+            {
+                TextKind = hearing.Profile.Kind,
+            },
         ];
     }
 
-    private async Task<IEnumerable<WaitingTask>> Updates(Caller staff, OrganisationId centre, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> Updates(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         UpdateFilter any = new(null, null, null, null, null, null, null, null);
         var invitations = await Read(staff, any with { AskedCentre = centre }, cancellation);
         var unread = await Read(staff, any with { UnreadBy = centre }, cancellation);
         var unpublished = await Task.WhenAll(
-            new[] { UpdateState.Draft, UpdateState.Inviting }.Select(state => Read(staff, any with { Owner = centre, State = state }, cancellation)));
+            new[] { UpdateState.Draft, UpdateState.Inviting }.Select(state =>
+                Read(staff, any with { Owner = centre, State = state }, cancellation)
+            )
+        );
         return
         [
             .. invitations.Select(Invitation),
-            .. unread.Select(it => it.Update.Owner == centre ? Waits(WaitingTypes.Answered, it) with { Deadline = null }
-                : Waits(WaitingTypes.Corrected, it) with { Deadline = null, AskedBy = it.Update.Owner, Version = it.Update.Version }),
+            .. unread.Select(it =>
+                it.Update.Owner == centre
+                    ? Waits(WaitingTypes.Answered, it) with
+                    {
+                        Deadline = null,
+                    }
+                    : Waits(WaitingTypes.Corrected, it) with
+                    {
+                        Deadline = null,
+                        AskedBy = it.Update.Owner,
+                        Version = it.Update.Version,
+                    }
+            ),
             .. from it in unpublished.SelectMany(it => it)
-               where it.Update.PublishAt is null && it.Update.Centres.All(other => other.Consent != ConsentState.Invited)
-               select Waits(it.Update.Imported is null ? WaitingTypes.Draft : WaitingTypes.HeldItem, it),
+            where it.Update.PublishAt is null && it.Update.Centres.All(other => other.Consent != ConsentState.Invited)
+            select Waits(it.Update.Imported is null ? WaitingTypes.Draft : WaitingTypes.HeldItem, it),
         ];
 
         WaitingTask Invitation(UpdateSummary summary)
@@ -189,19 +257,29 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             };
         }
 
-        static WaitingTask Waits(string type, UpdateSummary it) => new(type, it.Texts.FirstOrDefault()?.Title ?? "", it.Update.PublishAt, Update: it.Update.Id)
-        {
-            EnglishTitle = it.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
-        };
+        static WaitingTask Waits(string type, UpdateSummary it) =>
+            new(type, it.Texts.FirstOrDefault()?.Title ?? "", it.Update.PublishAt, Update: it.Update.Id)
+            {
+                EnglishTitle = it.Texts.FirstOrDefault(text => text.Language == "en")?.Title,
+            };
     }
 
-    private Task<List<UpdateSummary>> Read(Caller staff, UpdateFilter filter, CancellationToken cancellation) => All<UpdateSummary>(last =>
-        GrainFactory.UpdateQueries.List(staff, filter, last is { Update: var it } ? new(it.Published ?? it.Created, it.Id) : null, AtOnce, cancellation));
+    private Task<List<UpdateSummary>> Read(Caller staff, UpdateFilter filter, CancellationToken cancellation) =>
+        All<UpdateSummary>(last =>
+            GrainFactory.UpdateQueries.List(
+                staff,
+                filter,
+                last is { Update: var it } ? new(it.Published ?? it.Created, it.Id) : null,
+                AtOnce,
+                cancellation
+            )
+        );
 
     private static string? InEnglish(ActivityProfile profile) => profile.Language == "en" ? profile.Title : null;
 
     /// <summary>Reads a list page by page, up to the maximum.</summary>
-    private static async Task<List<T>> All<T>(Func<T?, Task<ImmutableArray<T>>> read) where T : class
+    private static async Task<List<T>> All<T>(Func<T?, Task<ImmutableArray<T>>> read)
+        where T : class
     {
         List<T> all = [];
         ImmutableArray<T> page;
@@ -209,29 +287,42 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
         {
             page = await read(all.LastOrDefault());
             all.AddRange(page);
-        }
-        while (page.Length == AtOnce && all.Count < Most);
+        } while (page.Length == AtOnce && all.Count < Most);
 
         return all;
     }
 
-    private async Task<IEnumerable<WaitingTask>> Activities(Caller staff, OrganisationId centre, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> Activities(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         var now = clock.GetUtcNow();
-        ActivityFilter filter = new(centre, null, null, null, now - longestPeriod, null) { States = toCome, IsSoonestFirst = true };
-        var all = await All<ActivityView>(
-            last => GrainFactory.ActivityQueries.List(staff, filter, last is null ? null : new(last.Dated, last.Id), AtOnce, cancellation));
+        ActivityFilter filter = new(centre, null, null, null, now - longestPeriod, null)
+        {
+            States = toCome,
+            IsSoonestFirst = true,
+        };
+        var all = await All<ActivityView>(last =>
+            GrainFactory.ActivityQueries.List(
+                staff,
+                filter,
+                last is null ? null : new(last.Dated, last.Id),
+                AtOnce,
+                cancellation
+            )
+        );
         var ahead = all.Where(it => !(it.Starts <= now)).ToArray();
         return
         [
             .. from it in ahead
-               where it.OrganisersAndMembers().Any(one => one.Id == centre && one.Consent == ConsentState.Invited)
-               select new WaitingTask(WaitingTypes.Invitation, it.Profile.Title, it.Starts,
-                   Activity: it.Id)
-               {
-                   EnglishTitle = InEnglish(it.Profile),
-                   AskedBy = it.Organisers.FirstOrDefault(one => one.Consent == ConsentState.Owner)?.Id,
-               },
+            where it.OrganisersAndMembers().Any(one => one.Id == centre && one.Consent == ConsentState.Invited)
+            select new WaitingTask(WaitingTypes.Invitation, it.Profile.Title, it.Starts, Activity: it.Id)
+            {
+                EnglishTitle = InEnglish(it.Profile),
+                AskedBy = it.Organisers.FirstOrDefault(one => one.Consent == ConsentState.Owner)?.Id,
+            },
             .. await Calls(all.Where(it => it.LastStart > now), centre, cancellation),
             .. await Unheard(staff, centre, cancellation),
             .. await Reshaped(centre, now, cancellation),
@@ -239,7 +330,11 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
     }
 
     /// <summary>What other organisers have moved, cancelled or given another format, until the last day has come.</summary>
-    private async Task<IEnumerable<WaitingTask>> Reshaped(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> Reshaped(
+        OrganisationId centre,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var unseen = await readModel.Query(
             $"""
@@ -248,36 +343,75 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             ORDER BY l.dated DESC, l.activity DESC LIMIT {(long)AtOnce}
             """,
             row => (Id: new ActivityId(row.Text("id")), Facts: JournalJson.Read<ActivityFacts>(row.Text("facts"))),
-            cancellation);
+            cancellation
+        );
         return from it in unseen
-               where !(PlannedDays.Starts(it.Facts).LastOrDefault() <= now)
-               select new WaitingTask(WaitingTypes.Reshaped, it.Facts.Profile.Title, Activity: it.Id) { EnglishTitle = InEnglish(it.Facts.Profile) };
+            where !(PlannedDays.Starts(it.Facts).LastOrDefault() <= now)
+            select new WaitingTask(WaitingTypes.Reshaped, it.Facts.Profile.Title, Activity: it.Id)
+            {
+                EnglishTitle = InEnglish(it.Facts.Profile),
+            };
     }
 
     /// <summary>Also cancelled activities: nobody should come in vain.</summary>
-    private async Task<IEnumerable<WaitingTask>> Unheard(Caller staff, OrganisationId centre, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> Unheard(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         var unheard = await GrainFactory.Attention.Unheard(centre, cancellation);
         var all = await Task.WhenAll(unheard.Select(it => GrainFactory.Activity(it).Get(staff, cancellation)));
         return from it in all.Select(it => it.Value).OfType<ActivityView>()
-               where it.Organisers.Any(one => one.Id == centre && one.Consent is ConsentState.Owner or ConsentState.Accepted)
-               select new WaitingTask(WaitingTypes.Unheard, it.Profile.Title, it.Changed, Activity: it.Id) { EnglishTitle = InEnglish(it.Profile) };
+            where
+                it.Organisers.Any(one => one.Id == centre && one.Consent is ConsentState.Owner or ConsentState.Accepted)
+            select new WaitingTask(WaitingTypes.Unheard, it.Profile.Title, it.Changed, Activity: it.Id)
+            {
+                EnglishTitle = InEnglish(it.Profile),
+            };
     }
 
     /// <summary>Seats that are offered to people whom no e-mail reaches. Without a call, they lose the seat and their place on the waiting list.</summary>
-    private async Task<IEnumerable<WaitingTask>> Calls(IEnumerable<ActivityView> ahead, OrganisationId centre, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> Calls(
+        IEnumerable<ActivityView> ahead,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         Caller editor = new(null, centre, Role.Editor, [], null);
         List<WaitingTask> calls = [];
-        foreach (var activity in ahead.Where(it => it.State is ActivityState.Open or ActivityState.Full && it.Pools.Any(pool => pool.Offered > 0)))
+        foreach (
+            var activity in ahead.Where(it =>
+                it.State is ActivityState.Open or ActivityState.Full && it.Pools.Any(pool => pool.Offered > 0)
+            )
+        )
         {
-            var offered = (await GrainFactory.Activity(activity.Id).Registrations(editor, RegistrationState.Offered, null, Most, cancellation)).Value;
-            var unreached = offered.IsDefaultOrEmpty ? [] : (await GrainFactory.Attention.Undelivered([.. offered.Select(it => it.Id)], cancellation))
-                .Select(it => it.Registration).ToHashSet();
-            if (!offered.IsDefaultOrEmpty && offered.Where(it => !it.IsFromBefore && (!post.IsOpen || it.Details?.Email is null || unreached.Contains(it.Id)))
-                .Min(it => it.OfferExpires) is { } until)
+            var offered = (
+                await GrainFactory
+                    .Activity(activity.Id)
+                    .Registrations(editor, RegistrationState.Offered, null, Most, cancellation)
+            ).Value;
+            var unreached = offered.IsDefaultOrEmpty
+                ? []
+                : (await GrainFactory.Attention.Undelivered([.. offered.Select(it => it.Id)], cancellation))
+                    .Select(it => it.Registration)
+                    .ToHashSet();
+            if (
+                !offered.IsDefaultOrEmpty
+                && offered
+                    .Where(it =>
+                        !it.IsFromBefore && (!post.IsOpen || it.Details?.Email is null || unreached.Contains(it.Id))
+                    )
+                    .Min(it => it.OfferExpires)
+                    is { } until
+            )
             {
-                calls.Add(new(WaitingTypes.Call, activity.Profile.Title, until, Activity: activity.Id) { EnglishTitle = InEnglish(activity.Profile) });
+                calls.Add(
+                    new(WaitingTypes.Call, activity.Profile.Title, until, Activity: activity.Id)
+                    {
+                        EnglishTitle = InEnglish(activity.Profile),
+                    }
+                );
             }
         }
 
@@ -290,19 +424,25 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
     /// <summary>
     /// What nobody has checked for long, until the day on which it leaves the lists, and what has no house.
     /// </summary>
-    private async Task<IEnumerable<WaitingTask>> Offerings(Caller staff, OrganisationId centre, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> Offerings(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         var today = Oslo.DayOf(clock.GetUtcNow());
-        var all = await All<OfferingView>(last => GrainFactory.OfferingQueries.List(staff, centre, last?.Id.Value, AtOnce, cancellation));
+        var all = await All<OfferingView>(last =>
+            GrainFactory.OfferingQueries.List(staff, centre, last?.Id.Value, AtOnce, cancellation)
+        );
         return
         [
             .. from it in all
-               where it.State is OfferingState.Published or OfferingState.Paused
-               where it.IsUncheckedFor(OfferingView.DaysUntilCheck, today)
-               select TaskOf(WaitingTypes.OfferingUnchecked, it, Doubtful(it)),
+            where it.State is OfferingState.Published or OfferingState.Paused
+            where it.IsUncheckedFor(OfferingView.DaysUntilCheck, today)
+            select TaskOf(WaitingTypes.OfferingUnchecked, it, Doubtful(it)),
             .. from it in all
-               where it is { State: OfferingState.Published, IsHouseDeclined: true }
-               select TaskOf(WaitingTypes.RingFirst, it, it.Changed),
+            where it is { State: OfferingState.Published, IsHouseDeclined: true }
+            select TaskOf(WaitingTypes.RingFirst, it, it.Changed),
         ];
 
         static WaitingTask TaskOf(string type, OfferingView offering, DateTimeOffset? deadline) =>
@@ -312,15 +452,22 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
             };
 
         static DateTimeOffset? Doubtful(OfferingView it) =>
-            it.Facts.Checked is { } on ? Oslo.InstantAt(on.AddDays(OfferingView.DaysUntilDoubt).ToDateTime(new TimeOnly(12, 0))) : null;
+            it.Facts.Checked is { } on
+                ? Oslo.InstantAt(on.AddDays(OfferingView.DaysUntilDoubt).ToDateTime(new TimeOnly(12, 0)))
+                : null;
     }
 
     private async Task<IEnumerable<WaitingTask>> Place(OrganisationId centre, CancellationToken cancellation) =>
         (await GrainFactory.Centre(centre).Get(cancellation)).Value is { Closing: null } view
-            ? PlaceTasks.Of(view.Profile, (await GrainFactory.Hours(centre).Get(cancellation)).Value?.Hours) : [];
+            ? PlaceTasks.Of(view.Profile, (await GrainFactory.Hours(centre).Get(cancellation)).Value?.Hours)
+            : [];
 
     /// <summary>One task for each report: to answer as its service, and to look again as its service or its owner.</summary>
-    private async Task<IEnumerable<WaitingTask>> Recommendations(Caller staff, OrganisationId centre, CancellationToken cancellation)
+    private async Task<IEnumerable<WaitingTask>> Recommendations(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         var today = Oslo.DayOf(clock.GetUtcNow()).ToString("O", CultureInfo.InvariantCulture);
         var reports = await readModel.Query(
@@ -332,17 +479,37 @@ internal sealed class WaitingQueries(IReadModel readModel, IMailSender post, Net
               AND (SELECT u.state = 'published' FROM update_row u WHERE u.id = r.report)
             ORDER BY r.report LIMIT {(long)Most}
             """,
-            row => (Id: new UpdateId(row.Text("report")), Owner: new OrganisationId(row.Text("owner")),
-                Type: row.TextOrNull("again") is null ? WaitingTypes.Recommendation : WaitingTypes.LookAgain),
-            cancellation);
-        return await Task.WhenAll(reports.Distinct().Take(AtOnce).Select(async it => new WaitingTask(
-            it.Type, (await GrainFactory.Update(it.Id).Get(staff, cancellation)).Value?.Content.Texts.FirstOrDefault()?.Title ?? "", Update: it.Id)
-        {
-            AskedBy = it.Owner == centre ? null : it.Owner,
-        }));
+            row =>
+                (
+                    Id: new UpdateId(row.Text("report")),
+                    Owner: new OrganisationId(row.Text("owner")),
+                    Type: row.TextOrNull("again") is null ? WaitingTypes.Recommendation : WaitingTypes.LookAgain
+                ),
+            cancellation
+        );
+        return await Task.WhenAll(
+            reports
+                .Distinct()
+                .Take(AtOnce)
+                .Select(async it => new WaitingTask(
+                    it.Type,
+                    (await GrainFactory.Update(it.Id).Get(staff, cancellation))
+                        .Value?.Content.Texts.FirstOrDefault()
+                        ?.Title
+                        ?? "",
+                    Update: it.Id
+                )
+                {
+                    AskedBy = it.Owner == centre ? null : it.Owner,
+                })
+        );
     }
 
-    private async Task<IEnumerable<WaitingTask>> Sources(Caller staff, OrganisationId centre, CancellationToken cancellation) =>
+    private async Task<IEnumerable<WaitingTask>> Sources(
+        Caller staff,
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) =>
         from it in (await GrainFactory.SourceQueries.List(staff, centre, null, MostSources, cancellation)).Value
         let type = it.State switch
         {

@@ -4,7 +4,8 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Webhooks;
 
 /// <summary>Holds webhooks back until every output shows their change. Its writer may still be waiting for that, or have crashed.</summary>
-internal sealed class ChangeVisibility(IGrainFactory grains, IReadModel readModel, CommitAnnouncer announcer) : ISingleton
+internal sealed class ChangeVisibility(IGrainFactory grains, IReadModel readModel, CommitAnnouncer announcer)
+    : ISingleton
 {
     public Task AwaitPosition(long position) => announcer.Announce(position);
 
@@ -13,7 +14,9 @@ internal sealed class ChangeVisibility(IGrainFactory grains, IReadModel readMode
     {
         var resources = await readModel.Query(
             $"SELECT resource FROM change WHERE seq > {after} AND seq <= {until}",
-            row => row.Text("resource"), cancellation);
+            row => row.Text("resource"),
+            cancellation
+        );
         if (resources.Any(it => it is "centre" or "member" or "offering"))
         {
             await DependentItems.CatchUp(grains);

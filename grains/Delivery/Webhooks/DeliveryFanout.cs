@@ -9,8 +9,12 @@ namespace NetworkBackend.Webhooks;
 /// results.
 /// </summary>
 internal sealed class DeliveryFanout(
-    IEventStore store, IReadModel readModel, SelectedDeliveries selected, ChangeVisibility visibility, TimeProvider clock)
-    : ISingleton
+    IEventStore store,
+    IReadModel readModel,
+    SelectedDeliveries selected,
+    ChangeVisibility visibility,
+    TimeProvider clock
+) : ISingleton
 {
     /// <summary>The name of the stored position in the list of changes.</summary>
     public const string Changes = "changes";
@@ -34,19 +38,43 @@ internal sealed class DeliveryFanout(
     /// <param name="cancellation">Cancels the operation.</param>
     public async Task<bool> FanOut(long epoch, CancellationToken cancellation)
     {
-        if ((await readModel.Query($"SELECT seq FROM webhook_fanout WHERE name = {Changes}", row => row.Long("seq"), cancellation)) is not [var from])
+        if (
+            (
+                await readModel.Query(
+                    $"SELECT seq FROM webhook_fanout WHERE name = {Changes}",
+                    row => row.Long("seq"),
+                    cancellation
+                )
+            )
+            is not [var from]
+        )
         {
             // Changes from before the first webhook are not delivered. It may have been registered before this first run.
-            await Write(cancellation, Statement.Of($"""
-                INSERT INTO webhook_fanout (name, seq) VALUES ({Changes}, COALESCE((SELECT MIN(since) FROM webhook_row), (SELECT MAX(seq) FROM change), 0)) ON CONFLICT DO NOTHING
-                """));
+            await Write(
+                cancellation,
+                Statement.Of(
+                    $"""
+                    INSERT INTO webhook_fanout (name, seq) VALUES ({Changes}, COALESCE((SELECT MIN(since) FROM webhook_row), (SELECT MAX(seq) FROM change), 0)) ON CONFLICT DO NOTHING
+                    """
+                )
+            );
             return true;
         }
 
         // Limits the size of the transaction, because it blocks other writers.
-        var webhooks = (await readModel.Query($"SELECT COUNT(*) AS number FROM webhook_row", row => row.Long("number"), cancellation))[0];
+        var webhooks = (
+            await readModel.Query(
+                $"SELECT COUNT(*) AS number FROM webhook_row",
+                row => row.Long("number"),
+                cancellation
+            )
+        )[0];
         var most = Math.Clamp(RowsAtOnce / Math.Max(1, webhooks), 1, ChangesAtOnce);
-        var next = await readModel.Query($"SELECT seq FROM change WHERE seq > {from} ORDER BY seq LIMIT {most}", row => row.Long("seq"), cancellation);
+        var next = await readModel.Query(
+            $"SELECT seq FROM change WHERE seq > {from} ORDER BY seq LIMIT {most}",
+            row => row.Long("seq"),
+            cancellation
+        );
         if (next.IsEmpty)
         {
             return false;
@@ -60,13 +88,17 @@ internal sealed class DeliveryFanout(
         var (to, now, prefix) = (next[^1], clock.Now(), Prefix(epoch));
 
         // Repeating this adds nothing.
-        var unselected = Statement.Of($"""
+        var unselected = Statement.Of(
+            $"""
             INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
-            SELECT w.id, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, c.deleted, {nameof(DeliveryState.Pending)}, {now}, 0, {now}
+            SELECT w.id, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, c.deleted, {nameof(
+                DeliveryState.Pending
+            )}, {now}, 0, {now}
             FROM change c JOIN webhook_type t ON t.type IN (c.type, {WebhookDefinition.AllTypes}) JOIN webhook_row w ON w.id = t.webhook
             WHERE c.seq > {from} AND c.seq <= {to} AND w.active = {true} AND w.since < c.seq AND w.selection IS NULL
             ON CONFLICT DO NOTHING
-            """);
+            """
+        );
         var position = Statement.Of($"UPDATE webhook_fanout SET seq = {to} WHERE name = {Changes} AND seq < {to}");
         await Write(cancellation, [unselected, .. await selected.FanOut(from, to, prefix, cancellation), position]);
         return next.Length == most;
@@ -75,9 +107,18 @@ internal sealed class DeliveryFanout(
     /// <summary>Creates the deliveries for changes of registrations, to webhooks of the activity's organisers. Returns true if there may be more.</summary>
     public async Task<bool> FanOutSeats(long epoch, CancellationToken cancellation)
     {
-        var from = (await readModel.Query($"SELECT seq FROM webhook_fanout WHERE name = {Seats}", row => row.Long("seq"), cancellation)).FirstOrDefault();
+        var from = (
+            await readModel.Query(
+                $"SELECT seq FROM webhook_fanout WHERE name = {Seats}",
+                row => row.Long("seq"),
+                cancellation
+            )
+        ).FirstOrDefault();
         var next = await readModel.Query(
-            $"SELECT DISTINCT seq FROM registration_notice WHERE seq > {from} ORDER BY seq LIMIT {(long)ChangesAtOnce}", row => row.Long("seq"), cancellation);
+            $"SELECT DISTINCT seq FROM registration_notice WHERE seq > {from} ORDER BY seq LIMIT {(long)ChangesAtOnce}",
+            row => row.Long("seq"),
+            cancellation
+        );
         if (next.IsEmpty)
         {
             return false;
@@ -87,15 +128,20 @@ internal sealed class DeliveryFanout(
         var (to, now, prefix) = (next[^1], clock.Now(), Prefix(epoch));
         await Write(
             cancellation,
-            Statement.Of($"""
+            Statement.Of(
+                $"""
                 INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
-                SELECT w.id, {prefix} || n.seq || '-' || n.registration, n.seq, n.type, 'registration', n.activity || '/' || n.registration, 0, n.at, {false}, {nameof(DeliveryState.Pending)}, {now}, 0, {now}
+                SELECT w.id, {prefix} || n.seq || '-' || n.registration, n.seq, n.type, 'registration', n.activity || '/' || n.registration, 0, n.at, {false}, {nameof(
+                    DeliveryState.Pending
+                )}, {now}, 0, {now}
                 FROM registration_notice n JOIN activity_label l ON l.activity = n.activity AND l.kind IN ('centre', 'unlisted') JOIN webhook_row w ON w.organisation = l.value
                   JOIN webhook_type t ON t.webhook = w.id AND t.type IN (n.type, {WebhookDefinition.AllTypes})
                 WHERE n.seq > {from} AND n.seq <= {to} AND n.type LIKE 'registration.%' AND w.active = {true} AND w.since < n.seq AND NOT n.concealed
                 ON CONFLICT DO NOTHING
-                """),
-            Statement.Of($"UPDATE webhook_fanout SET seq = {to} WHERE name = {Seats} AND seq < {to}"));
+                """
+            ),
+            Statement.Of($"UPDATE webhook_fanout SET seq = {to} WHERE name = {Seats} AND seq < {to}")
+        );
         return next.Length == ChangesAtOnce;
     }
 
@@ -112,7 +158,8 @@ internal sealed class DeliveryFanout(
             WHERE next <= {now} OR replay IS NOT NULL ORDER BY COALESCE(next, {now}), id LIMIT {(long)most}
             """,
             row => row.Text("id"),
-            cancellation);
+            cancellation
+        );
     }
 
     /// <summary>
@@ -122,12 +169,20 @@ internal sealed class DeliveryFanout(
     public async Task<bool> Prune(CancellationToken cancellation)
     {
         var before = clock.Now() - kept;
-        if ((await readModel.Query(new Statement(Old, [before, true, 1L]), row => row.Text("id"), cancellation)).IsEmpty)
+        if (
+            (await readModel.Query(new Statement(Old, [before, true, 1L]), row => row.Text("id"), cancellation)).IsEmpty
+        )
         {
             return false;
         }
 
-        await Write(cancellation, new Statement($"DELETE FROM webhook_delivery WHERE (webhook, id) IN ({Old})", [before, true, (long)RowsAtOnce]));
+        await Write(
+            cancellation,
+            new Statement(
+                $"DELETE FROM webhook_delivery WHERE (webhook, id) IN ({Old})",
+                [before, true, (long)RowsAtOnce]
+            )
+        );
         return true;
     }
 
@@ -135,5 +190,6 @@ internal sealed class DeliveryFanout(
     public static string Prefix(long epoch) => string.Create(CultureInfo.InvariantCulture, $"chg-{epoch}-");
 
     /// <summary>Executes the statements in one transaction, which is durable on return.</summary>
-    private Task Write(CancellationToken cancellation, params ImmutableArray<Statement> statements) => store.Write(statements, clock.Now(), cancellation);
+    private Task Write(CancellationToken cancellation, params ImmutableArray<Statement> statements) =>
+        store.Write(statements, clock.Now(), cancellation);
 }

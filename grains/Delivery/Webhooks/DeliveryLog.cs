@@ -19,12 +19,18 @@ internal sealed record DueDelivery(WebhookNotification What, int Attempts);
 /// Stores the deliveries of each webhook and their results. Unlike the read model, it cannot be rebuilt from the journal. Each decision is written in one
 /// transaction, so every notification is delivered at least once, also after a crash.
 /// </summary>
-internal sealed class DeliveryLog(IEventStore store, IReadModel readModel, SelectedDeliveries selected, TimeProvider clock) : ISingleton
+internal sealed class DeliveryLog(
+    IEventStore store,
+    IReadModel readModel,
+    SelectedDeliveries selected,
+    TimeProvider clock
+) : ISingleton
 {
     /// <summary>Concerns one revision only, so it does not supersede earlier deliveries.</summary>
     private const string RedactedType = "update.redacted";
 
-    private const string Columns = "id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, attempted, status, error, took";
+    private const string Columns =
+        "id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, attempted, status, error, took";
 
     /// <summary>When a delivery is sent, if those before it succeed. Only a deletion does not wait for them.</summary>
     private const string Turn = """
@@ -39,10 +45,16 @@ internal sealed class DeliveryLog(IEventStore store, IReadModel readModel, Selec
     /// </summary>
     /// <remarks>A single one is new if possible: another that always times out would otherwise delay all others with each of its attempts.</remarks>
     public async Task<ImmutableArray<DueDelivery>> DueOf(WebhookId webhook, int most, CancellationToken cancellation) =>
-        most == 1 && await DueOf(webhook, most, mayBeTried: false, cancellation) is { IsEmpty: false } untried ? untried
+        most == 1 && await DueOf(webhook, most, mayBeTried: false, cancellation) is { IsEmpty: false } untried
+            ? untried
             : await DueOf(webhook, most, mayBeTried: true, cancellation);
 
-    private Task<ImmutableArray<DueDelivery>> DueOf(WebhookId webhook, int most, bool mayBeTried, CancellationToken cancellation)
+    private Task<ImmutableArray<DueDelivery>> DueOf(
+        WebhookId webhook,
+        int most,
+        bool mayBeTried,
+        CancellationToken cancellation
+    )
     {
         var now = clock.Now();
         return readModel.Query(
@@ -55,7 +67,8 @@ internal sealed class DeliveryLog(IEventStore store, IReadModel readModel, Selec
             ORDER BY d.seq LIMIT {(long)most}
             """,
             row => new DueDelivery(What(row), (int)row.Long("attempts")),
-            cancellation);
+            cancellation
+        );
     }
 
     /// <summary>
@@ -64,23 +77,39 @@ internal sealed class DeliveryLog(IEventStore store, IReadModel readModel, Selec
     public async Task PostponeBlocked(WebhookId webhook, CancellationToken cancellation)
     {
         var now = clock.Now();
-        if (!(await readModel.Query(
-            $"SELECT id FROM webhook_delivery WHERE webhook = {webhook.Value} AND next <= {now} LIMIT 1", row => row.Text("id"), cancellation)).IsEmpty)
+        if (
+            !(
+                await readModel.Query(
+                    $"SELECT id FROM webhook_delivery WHERE webhook = {webhook.Value} AND next <= {now} LIMIT 1",
+                    row => row.Text("id"),
+                    cancellation
+                )
+            ).IsEmpty
+        )
         {
-            await Write(cancellation, Statement.Of($"""
-                UPDATE webhook_delivery SET next = COALESCE((
-                  SELECT e.next FROM webhook_delivery e
-                  WHERE e.webhook = webhook_delivery.webhook AND e.resource = webhook_delivery.resource AND e.resource_id = webhook_delivery.resource_id
-                    AND e.seq < webhook_delivery.seq AND e.next IS NOT NULL ORDER BY e.seq LIMIT 1), next)
-                WHERE webhook = {webhook.Value} AND next <= {now} AND deleted = {false}
-                """));
+            await Write(
+                cancellation,
+                Statement.Of(
+                    $"""
+                    UPDATE webhook_delivery SET next = COALESCE((
+                      SELECT e.next FROM webhook_delivery e
+                      WHERE e.webhook = webhook_delivery.webhook AND e.resource = webhook_delivery.resource AND e.resource_id = webhook_delivery.resource_id
+                        AND e.seq < webhook_delivery.seq AND e.next IS NOT NULL ORDER BY e.seq LIMIT 1), next)
+                    WHERE webhook = {webhook.Value} AND next <= {now} AND deleted = {false}
+                    """
+                )
+            );
         }
     }
 
-    public async Task<WebhookHealth?> HealthOf(WebhookId webhook, CancellationToken cancellation) => (await readModel.Query(
-        $"SELECT failing, failures, rests FROM webhook_health WHERE webhook = {webhook.Value}",
-        row => new WebhookHealth(row.Time("failing"), (int)row.Long("failures"), row.TimeOrNull("rests")),
-        cancellation)).FirstOrDefault();
+    public async Task<WebhookHealth?> HealthOf(WebhookId webhook, CancellationToken cancellation) =>
+        (
+            await readModel.Query(
+                $"SELECT failing, failures, rests FROM webhook_health WHERE webhook = {webhook.Value}",
+                row => new WebhookHealth(row.Time("failing"), (int)row.Long("failures"), row.TimeOrNull("rests")),
+                cancellation
+            )
+        ).FirstOrDefault();
 
     /// <summary>Records a successful delivery.</summary>
     /// <param name="webhook">The webhook.</param>
@@ -88,14 +117,24 @@ internal sealed class DeliveryLog(IEventStore store, IReadModel readModel, Selec
     /// <param name="result">The result of the request.</param>
     /// <param name="isBack">True if the delivery before it failed.</param>
     /// <param name="cancellation">Cancels the operation.</param>
-    public Task Taken(WebhookId webhook, DueDelivery it, CallResult result, bool isBack, CancellationToken cancellation) => Write(
-        cancellation,
-        [
-            Tried(webhook, it, DeliveryState.Delivered, result, null),
-            Statement.Of($"DELETE FROM webhook_health WHERE webhook = {webhook.Value}"),
-            .. isBack ? [SentEarlier(webhook, clock.Now())] : (Statement[])[],
-            .. it.What is { IsDeleted: true, Type: not RedactedType } ? [Overtaken(webhook, it.What)] : (Statement[])[],
-        ]);
+    public Task Taken(
+        WebhookId webhook,
+        DueDelivery it,
+        CallResult result,
+        bool isBack,
+        CancellationToken cancellation
+    ) =>
+        Write(
+            cancellation,
+            [
+                Tried(webhook, it, DeliveryState.Delivered, result, null),
+                Statement.Of($"DELETE FROM webhook_health WHERE webhook = {webhook.Value}"),
+                .. isBack ? [SentEarlier(webhook, clock.Now())] : (Statement[])[],
+                .. it.What is { IsDeleted: true, Type: not RedactedType }
+                    ? [Overtaken(webhook, it.What)]
+                    : (Statement[])[],
+            ]
+        );
 
     /// <summary>Records a failed delivery.</summary>
     /// <param name="webhook">The webhook.</param>
@@ -104,25 +143,43 @@ internal sealed class DeliveryLog(IEventStore store, IReadModel readModel, Selec
     /// <param name="next">The time of the next attempt; null to give up.</param>
     /// <param name="health">The webhook's new state.</param>
     /// <param name="cancellation">Cancels the operation.</param>
-    public Task NotTaken(WebhookId webhook, DueDelivery it, CallResult result, DateTimeOffset? next, WebhookHealth health, CancellationToken cancellation) =>
+    public Task NotTaken(
+        WebhookId webhook,
+        DueDelivery it,
+        CallResult result,
+        DateTimeOffset? next,
+        WebhookHealth health,
+        CancellationToken cancellation
+    ) =>
         Write(
-        cancellation,
-        Tried(webhook, it, next is null ? DeliveryState.Failed : DeliveryState.Pending, result, next),
-        Statement.Of($"""
-            INSERT INTO webhook_health (webhook, failing, failures, rests) VALUES ({webhook.Value}, {health.Failing}, {(long)health.Failures}, {health.Rests})
-            ON CONFLICT (webhook) DO UPDATE SET failing = excluded.failing, failures = excluded.failures, rests = excluded.rests
-            """));
+            cancellation,
+            Tried(webhook, it, next is null ? DeliveryState.Failed : DeliveryState.Pending, result, next),
+            Statement.Of(
+                $"""
+                INSERT INTO webhook_health (webhook, failing, failures, rests) VALUES ({webhook.Value}, {health.Failing}, {(long)
+                    health.Failures}, {health.Rests})
+                ON CONFLICT (webhook) DO UPDATE SET failing = excluded.failing, failures = excluded.failures, rests = excluded.rests
+                """
+            )
+        );
 
     /// <summary>Records a test delivery and its result. If it succeeded, everything that waits is due at once.</summary>
-    public async Task<DeliveryView> Tested(WebhookId webhook, WebhookNotification what, CallResult result, CancellationToken cancellation)
+    public async Task<DeliveryView> Tested(
+        WebhookId webhook,
+        WebhookNotification what,
+        CallResult result,
+        CancellationToken cancellation
+    )
     {
         var now = clock.Now();
         var state = result.IsTaken ? DeliveryState.Delivered : DeliveryState.Failed;
-        var log = Statement.Of($"""
+        var log = Statement.Of(
+            $"""
             INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, attempted, status, error, took)
             VALUES ({webhook.Value}, {what.Id}, 0, {what.Type}, {what.Resource}, {what.ResourceId}, {what.Revision}, {what.At}, {what.IsDeleted}, {state.ToString()}, {now}, 1, {now},
               {(long?)result.Status}, {result.Error}, {(long)result.Took.TotalMilliseconds})
-            """);
+            """
+        );
         await Write(cancellation, result.IsTaken ? [log, .. Awake(webhook, now)] : [log]);
         return new(
             Id: what.Id,
@@ -137,7 +194,8 @@ internal sealed class DeliveryLog(IEventStore store, IReadModel readModel, Selec
             Next: null,
             Status: result.Status,
             Error: result.Error,
-            Took: Whole(result.Took));
+            Took: Whole(result.Took)
+        );
     }
 
     /// <summary>Schedules a logged delivery again, and those that wait for it. Returns null if the log does not contain it.</summary>
@@ -147,33 +205,55 @@ internal sealed class DeliveryLog(IEventStore store, IReadModel readModel, Selec
         await Write(
             cancellation,
             Statement.Of(
-                $"UPDATE webhook_delivery SET state = {nameof(DeliveryState.Pending)}, attempts = 0, next = {now} WHERE webhook = {webhook.Value} AND id = {id} AND seq > 0"),
-            Statement.Of($"""
+                $"UPDATE webhook_delivery SET state = {nameof(DeliveryState.Pending)}, attempts = 0, next = {now} WHERE webhook = {webhook.Value} AND id = {id} AND seq > 0"
+            ),
+            Statement.Of(
+                $"""
                 UPDATE webhook_delivery SET next = {now} WHERE webhook = {webhook.Value} AND next > {now} AND attempts = 0 AND EXISTS (
                   SELECT 1 FROM webhook_delivery e WHERE e.webhook = webhook_delivery.webhook AND e.id = {id} AND e.seq > 0 AND e.seq < webhook_delivery.seq
                     AND e.resource = webhook_delivery.resource AND e.resource_id = webhook_delivery.resource_id)
-                """),
-            Resumed(webhook));
-        return (await readModel.Query(
-            new Statement($"SELECT {Columns}, next FROM webhook_delivery WHERE webhook = @p0 AND id = @p1 AND seq > 0", [webhook.Value, id]), View,
-            cancellation)).FirstOrDefault();
+                """
+            ),
+            Resumed(webhook)
+        );
+        return (
+            await readModel.Query(
+                new Statement(
+                    $"SELECT {Columns}, next FROM webhook_delivery WHERE webhook = @p0 AND id = @p1 AND seq > 0",
+                    [webhook.Value, id]
+                ),
+                View,
+                cancellation
+            )
+        ).FirstOrDefault();
     }
 
     /// <summary>Requests a replay of all changes after a position.</summary>
-    public Task RequestReplay(WebhookId webhook, long seq, CancellationToken cancellation) => Write(
-        cancellation,
-        Statement.Of($"""
-            INSERT INTO webhook_replay (webhook, seq, until) SELECT {webhook.Value}, {seq}, seq FROM webhook_fanout WHERE name = {DeliveryFanout.Changes}
-            ON CONFLICT (webhook) DO UPDATE SET seq = CASE WHEN excluded.seq < webhook_replay.seq THEN excluded.seq ELSE webhook_replay.seq END, until = excluded.until
-            """),
-        Resumed(webhook));
+    public Task RequestReplay(WebhookId webhook, long seq, CancellationToken cancellation) =>
+        Write(
+            cancellation,
+            Statement.Of(
+                $"""
+                INSERT INTO webhook_replay (webhook, seq, until) SELECT {webhook.Value}, {seq}, seq FROM webhook_fanout WHERE name = {DeliveryFanout.Changes}
+                ON CONFLICT (webhook) DO UPDATE SET seq = CASE WHEN excluded.seq < webhook_replay.seq THEN excluded.seq ELSE webhook_replay.seq END, until = excluded.until
+                """
+            ),
+            Resumed(webhook)
+        );
 
     /// <summary>Creates the next deliveries of a requested replay. Returns false if there is none.</summary>
     public async Task<bool> ContinueReplay(WebhookId webhook, long epoch, int most, CancellationToken cancellation)
     {
-        if ((await readModel.Query(
-            $"SELECT seq, until FROM webhook_replay WHERE webhook = {webhook.Value}", row => (Seq: row.Long("seq"), Until: row.Long("until")),
-            cancellation)) is not [var (from, until)])
+        if (
+            (
+                await readModel.Query(
+                    $"SELECT seq, until FROM webhook_replay WHERE webhook = {webhook.Value}",
+                    row => (Seq: row.Long("seq"), Until: row.Long("until")),
+                    cancellation
+                )
+            )
+            is not [var (from, until)]
+        )
         {
             return false;
         }
@@ -186,58 +266,95 @@ internal sealed class DeliveryLog(IEventStore store, IReadModel readModel, Selec
             ORDER BY c.seq LIMIT {(long)most}
             """,
             row => row.Long("seq"),
-            cancellation);
+            cancellation
+        );
         if (next.IsEmpty)
         {
-            await Write(cancellation, Statement.Of($"DELETE FROM webhook_replay WHERE webhook = {webhook.Value} AND seq = {from}"));
+            await Write(
+                cancellation,
+                Statement.Of($"DELETE FROM webhook_replay WHERE webhook = {webhook.Value} AND seq = {from}")
+            );
             return true;
         }
 
         var (to, now, prefix) = (next[^1], clock.Now(), DeliveryFanout.Prefix(epoch));
-        var deliveries = await selected.Replay(webhook, from, to, prefix, cancellation) ??
-        [
-            Statement.Of($"""
-                INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
-                SELECT {webhook.Value}, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, c.deleted, {nameof(DeliveryState.Pending)}, {now}, 0, {now}
-                FROM change c WHERE c.seq > {from} AND c.seq <= {to}
-                  AND EXISTS (SELECT 1 FROM webhook_type t WHERE t.webhook = {webhook.Value} AND t.type IN (c.type, {WebhookDefinition.AllTypes}))
-                ON CONFLICT (webhook, id) DO UPDATE SET state = excluded.state, attempts = 0, next = excluded.next
-                """),
-        ];
-        await Write(cancellation, [.. deliveries, Statement.Of($"UPDATE webhook_replay SET seq = {to} WHERE webhook = {webhook.Value} AND seq = {from}")]);
+        var deliveries = await selected.Replay(webhook, from, to, prefix, cancellation)
+            ??
+            [
+                Statement.Of(
+                    $"""
+                    INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
+                    SELECT {webhook.Value}, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, c.deleted, {nameof(
+                        DeliveryState.Pending
+                    )}, {now}, 0, {now}
+                    FROM change c WHERE c.seq > {from} AND c.seq <= {to}
+                      AND EXISTS (SELECT 1 FROM webhook_type t WHERE t.webhook = {webhook.Value} AND t.type IN (c.type, {WebhookDefinition.AllTypes}))
+                    ON CONFLICT (webhook, id) DO UPDATE SET state = excluded.state, attempts = 0, next = excluded.next
+                    """
+                ),
+            ];
+        await Write(
+            cancellation,
+            [
+                .. deliveries,
+                Statement.Of($"UPDATE webhook_replay SET seq = {to} WHERE webhook = {webhook.Value} AND seq = {from}"),
+            ]
+        );
         return true;
     }
 
     /// <summary>A page of the log, newest first.</summary>
-    public Task<ImmutableArray<DeliveryView>> Page(WebhookId webhook, DeliveryState? state, DeliveryPlace? after, int limit, CancellationToken cancellation)
+    public Task<ImmutableArray<DeliveryView>> Page(
+        WebhookId webhook,
+        DeliveryState? state,
+        DeliveryPlace? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         Conditions where = new(("webhook =", webhook.Value), ("state =", state?.ToString()));
         where.When("(created, id) <", after?.Created, after?.Id);
         return readModel.Query(
-            where.Of($"SELECT {Columns}, {Turn} FROM webhook_delivery d WHERE {where} ORDER BY created DESC, id DESC LIMIT {where.Value((long)limit)}"),
-            View, cancellation);
+            where.Of(
+                $"SELECT {Columns}, {Turn} FROM webhook_delivery d WHERE {where} ORDER BY created DESC, id DESC LIMIT {where.Value((long)limit)}"
+            ),
+            View,
+            cancellation
+        );
     }
 
     /// <summary>Drops earlier deliveries of a deleted resource, which would be outdated.</summary>
-    private static Statement Overtaken(WebhookId webhook, WebhookNotification by) => Statement.Of($"""
-        UPDATE webhook_delivery SET state = {nameof(DeliveryState.Failed)}, next = NULL, error = {"overtaken"}
-        WHERE webhook = {webhook.Value} AND resource = {by.Resource} AND resource_id = {by.ResourceId} AND seq < {by.Seq} AND next IS NOT NULL
-        """);
+    private static Statement Overtaken(WebhookId webhook, WebhookNotification by) =>
+        Statement.Of(
+            $"""
+            UPDATE webhook_delivery SET state = {nameof(DeliveryState.Failed)}, next = NULL, error = {"overtaken"}
+            WHERE webhook = {webhook.Value} AND resource = {by.Resource} AND resource_id = {by.ResourceId} AND seq < {by.Seq} AND next IS NOT NULL
+            """
+        );
 
     /// <summary>
     /// The statements for the transaction that removes a webhook. Its log, which can be long, is deleted later by <see cref="DeliveryFanout.Prune"/>.
     /// </summary>
     public static ImmutableArray<Statement> Forget(WebhookId webhook) =>
-        [Sound(webhook), SelectedDeliveries.Forget(webhook), Statement.Of($"DELETE FROM webhook_replay WHERE webhook = {webhook.Value}")];
+        [
+            Sound(webhook),
+            SelectedDeliveries.Forget(webhook),
+            Statement.Of($"DELETE FROM webhook_replay WHERE webhook = {webhook.Value}"),
+        ];
 
     /// <summary>The statements that end a pause and make everything due that waits, for the transaction that enables the webhook or changes its URL.</summary>
     public static ImmutableArray<Statement> Awake(WebhookId webhook, DateTimeOffset now) =>
-        [Sound(webhook), Statement.Of($"UPDATE webhook_delivery SET next = {now} WHERE webhook = {webhook.Value} AND next > {now}")];
+        [
+            Sound(webhook),
+            Statement.Of($"UPDATE webhook_delivery SET next = {now} WHERE webhook = {webhook.Value} AND next > {now}"),
+        ];
 
-    private static Statement Sound(WebhookId webhook) => Statement.Of($"DELETE FROM webhook_health WHERE webhook = {webhook.Value}");
+    private static Statement Sound(WebhookId webhook) =>
+        Statement.Of($"DELETE FROM webhook_health WHERE webhook = {webhook.Value}");
 
     /// <summary>Ends a pause, but remembers that the last delivery failed, so that the next success makes due what waits.</summary>
-    private static Statement Resumed(WebhookId webhook) => Statement.Of($"UPDATE webhook_health SET rests = NULL WHERE webhook = {webhook.Value}");
+    private static Statement Resumed(WebhookId webhook) =>
+        Statement.Of($"UPDATE webhook_health SET rests = NULL WHERE webhook = {webhook.Value}");
 
     /// <summary>
     /// Makes due what failed while the server was unavailable. None gets more than one attempt ahead of its schedule, so that one that always times out is
@@ -252,39 +369,61 @@ internal sealed class DeliveryLog(IEventStore store, IReadModel readModel, Selec
             UPDATE webhook_delivery SET next = @p1 WHERE webhook = @p0 AND next > @p1
               AND (attempts = 0 OR ((status IS NULL OR status IN (429, 502, 503, 504)) AND created <= CASE attempts {onSchedule} END))
             """,
-            [webhook.Value, now, .. attempts.Select(it => (object)(now - RetrySchedule.Until(it)))]);
+            [webhook.Value, now, .. attempts.Select(it => (object)(now - RetrySchedule.Until(it)))]
+        );
     }
 
     /// <summary>A new id for a test delivery.</summary>
     public static string TestId() => $"test-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16))}";
 
-    private Statement Tried(WebhookId webhook, DueDelivery it, DeliveryState state, CallResult result, DateTimeOffset? next) => Statement.Of($"""
-        UPDATE webhook_delivery SET state = {state.ToString()}, attempts = {(long)it.Attempts + 1}, attempted = {clock.Now()}, next = {next}, status = {(long?)result.Status},
-          error = {result.Error}, took = {(long)result.Took.TotalMilliseconds}
-        WHERE webhook = {webhook.Value} AND id = {it.What.Id}
-        """);
+    private Statement Tried(
+        WebhookId webhook,
+        DueDelivery it,
+        DeliveryState state,
+        CallResult result,
+        DateTimeOffset? next
+    ) =>
+        Statement.Of(
+            $"""
+            UPDATE webhook_delivery SET state = {state.ToString()}, attempts = {(long)it.Attempts
+                + 1}, attempted = {clock.Now()}, next = {next}, status = {(long?)result.Status},
+              error = {result.Error}, took = {(long)result.Took.TotalMilliseconds}
+            WHERE webhook = {webhook.Value} AND id = {it.What.Id}
+            """
+        );
 
     private static TimeSpan Whole(TimeSpan time) => TimeSpan.FromMilliseconds((long)time.TotalMilliseconds);
 
-    private static WebhookNotification What(IRow row) => new(
-        row.Text("id"), row.Long("seq"), row.Text("type"), row.Text("resource"), row.Text("resource_id"), row.Long("revision"), row.Time("at"),
-        row.Bool("deleted"));
+    private static WebhookNotification What(IRow row) =>
+        new(
+            row.Text("id"),
+            row.Long("seq"),
+            row.Text("type"),
+            row.Text("resource"),
+            row.Text("resource_id"),
+            row.Long("revision"),
+            row.Time("at"),
+            row.Bool("deleted")
+        );
 
-    private static DeliveryView View(IRow row) => new(
-        Id: row.Text("id"),
-        Seq: row.Long("seq"),
-        Type: row.Text("type"),
-        Resource: row.Text("resource"),
-        ResourceId: row.Text("resource_id"),
-        State: row.Value<DeliveryState>("state"),
-        Created: row.Time("created"),
-        Attempts: (int)row.Long("attempts"),
-        Attempted: row.TimeOrNull("attempted"),
-        Next: row.TimeOrNull("next"),
-        Status: (int?)row.LongOrNull("status"),
-        Error: row.TextOrNull("error"),
-        Took: row.LongOrNull("took") is { } took ? TimeSpan.FromMilliseconds(took) : null);
+    private static DeliveryView View(IRow row) =>
+        new(
+            Id: row.Text("id"),
+            Seq: row.Long("seq"),
+            Type: row.Text("type"),
+            Resource: row.Text("resource"),
+            ResourceId: row.Text("resource_id"),
+            State: row.Value<DeliveryState>("state"),
+            Created: row.Time("created"),
+            Attempts: (int)row.Long("attempts"),
+            Attempted: row.TimeOrNull("attempted"),
+            Next: row.TimeOrNull("next"),
+            Status: (int?)row.LongOrNull("status"),
+            Error: row.TextOrNull("error"),
+            Took: row.LongOrNull("took") is { } took ? TimeSpan.FromMilliseconds(took) : null
+        );
 
     /// <summary>Executes the statements in one transaction, which is durable on return.</summary>
-    private Task Write(CancellationToken cancellation, params ImmutableArray<Statement> statements) => store.Write(statements, clock.Now(), cancellation);
+    private Task Write(CancellationToken cancellation, params ImmutableArray<Statement> statements) =>
+        store.Write(statements, clock.Now(), cancellation);
 }

@@ -9,8 +9,11 @@ namespace NetworkBackend.Webhooks;
 /// Every second, creates the deliveries for new changes, and calls the webhooks with deliveries that are due. Reentrant, so that no pass waits for a server.
 /// </summary>
 [GrainType("dispatcher"), Reentrant]
-internal sealed partial class DispatcherGrain(DeliveryFanout deliveries, TimeProvider clock, ILogger<DispatcherGrain> log)
-    : PollingGrain(clock), IDispatcherGrain
+internal sealed partial class DispatcherGrain(
+    DeliveryFanout deliveries,
+    TimeProvider clock,
+    ILogger<DispatcherGrain> log
+) : PollingGrain(clock), IDispatcherGrain
 {
     /// <summary>The maximum number of webhooks to call concurrently. Most of the time they wait for a server or in a queue.</summary>
     private const int Most = 2000;
@@ -30,10 +33,10 @@ internal sealed partial class DispatcherGrain(DeliveryFanout deliveries, TimePro
             bool isMore;
             do
             {
-                isMore = await deliveries.FanOut(epoch, cancellation) | await deliveries.FanOutSeats(epoch, cancellation);
+                isMore =
+                    await deliveries.FanOut(epoch, cancellation) | await deliveries.FanOutSeats(epoch, cancellation);
                 await CallAll(cancellation);
-            }
-            while (isMore);
+            } while (isMore);
 
             var now = Clock.GetUtcNow();
             var isTime = (now - _pruned).Duration() >= betweenPrunings;
@@ -52,7 +55,10 @@ internal sealed partial class DispatcherGrain(DeliveryFanout deliveries, TimePro
     {
         while (Most - _busy.Count is > 0 and var free)
         {
-            var due = (await deliveries.Due(Most + _busy.Count, cancellation)).Where(it => !_busy.Contains(it)).Take(free).ToArray();
+            var due = (await deliveries.Due(Most + _busy.Count, cancellation))
+                .Where(it => !_busy.Contains(it))
+                .Take(free)
+                .ToArray();
             foreach (var webhook in due)
             {
                 _busy.Add(webhook);

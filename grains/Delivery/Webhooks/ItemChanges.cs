@@ -25,8 +25,9 @@ internal sealed record ItemChanges(ImmutableArray<ChangeEntry> Changes, bool? Wa
 
             // A centre is no item of the list. Its change says that the list has to be read again.
             (true, false) when Last.Resource == "centre" => wanted,
-            (true, false) when Wants($"{Last.Resource}.{leaving}") || wanted.Any() =>
-                wanted.Where(it => it.Deleted).Union([Last with { Deleted = true }]),
+            (true, false) when Wants($"{Last.Resource}.{leaving}") || wanted.Any() => wanted
+                .Where(it => it.Deleted)
+                .Union([Last with { Deleted = true }]),
 
             // Receivers may have kept a copy, so they still learn of withdrawals and redactions.
             _ => wanted.Where(it => it.Deleted),
@@ -34,12 +35,13 @@ internal sealed record ItemChanges(ImmutableArray<ChangeEntry> Changes, bool? Wa
     }
 
     /// <summary>Whoever asks for new items wants those that enter, whichever change brings them; likewise for those that leave.</summary>
-    private static (string Entering, string Leaving) CountsAs(string resource) => resource switch
-    {
-        "update" => ("published", "withdrawn"),
-        "offering" => ("published", "ended"),
-        "activity" => ("confirmed", "changed"),
-        "consultation" => ("submitted", "changed"),
-        _ => ("changed", "changed"),
-    };
+    private static (string Entering, string Leaving) CountsAs(string resource) =>
+        resource switch
+        {
+            "update" => ("published", "withdrawn"),
+            "offering" => ("published", "ended"),
+            "activity" => ("confirmed", "changed"),
+            "consultation" => ("submitted", "changed"),
+            _ => ("changed", "changed"),
+        };
 }

@@ -13,15 +13,25 @@ internal static class RetrySchedule
 
     private static readonly TimeSpan[] waits =
     [
-        TimeSpan.FromSeconds(5), TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(30), TimeSpan.FromHours(2), TimeSpan.FromHours(5), TimeSpan.FromHours(10),
+        TimeSpan.FromSeconds(5),
+        TimeSpan.FromMinutes(5),
+        TimeSpan.FromMinutes(30),
+        TimeSpan.FromHours(2),
+        TimeSpan.FromHours(5),
+        TimeSpan.FromHours(10),
         TimeSpan.FromHours(14),
-        TimeSpan.FromHours(20), TimeSpan.FromHours(24),
+        TimeSpan.FromHours(20),
+        TimeSpan.FromHours(24),
     ];
 
     /// <summary>Short, because a single request finds out whether the server is back, and everything that waited is sent then.</summary>
     private static readonly TimeSpan[] pauses =
     [
-        TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(30), TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(2), TimeSpan.FromMinutes(5),
+        TimeSpan.FromSeconds(5),
+        TimeSpan.FromSeconds(30),
+        TimeSpan.FromMinutes(1),
+        TimeSpan.FromMinutes(2),
+        TimeSpan.FromMinutes(5),
     ];
 
     /// <summary>The maximum number of attempts for each delivery.</summary>
@@ -30,13 +40,16 @@ internal static class RetrySchedule
     /// <summary>The delay before the next attempt, with jitter, so that deliveries that failed together are not retried together; null to give up.</summary>
     /// <param name="attempts">The number of attempts so far.</param>
     /// <param name="retryAfter">The server's <c>Retry-After</c>; null if it sent none.</param>
-    public static TimeSpan? After(int attempts, TimeSpan? retryAfter) => attempts > waits.Length ? null : Longer(waits[attempts - 1], retryAfter);
+    public static TimeSpan? After(int attempts, TimeSpan? retryAfter) =>
+        attempts > waits.Length ? null : Longer(waits[attempts - 1], retryAfter);
 
     /// <summary>How long deliveries to an unavailable server are paused, after a number of consecutive failures.</summary>
-    public static TimeSpan Rest(int failures, TimeSpan? retryAfter) => Longer(pauses[Math.Min(failures, pauses.Length) - 1], retryAfter);
+    public static TimeSpan Rest(int failures, TimeSpan? retryAfter) =>
+        Longer(pauses[Math.Min(failures, pauses.Length) - 1], retryAfter);
 
     /// <summary>The time from the first attempt to one with the given number, without jitter.</summary>
-    public static TimeSpan Until(int attempt) => waits.Take(attempt - 1).Aggregate(TimeSpan.Zero, (sum, wait) => sum + wait);
+    public static TimeSpan Until(int attempt) =>
+        waits.Take(attempt - 1).Aggregate(TimeSpan.Zero, (sum, wait) => sum + wait);
 
     private static TimeSpan Longer(TimeSpan wait, TimeSpan? retryAfter)
     {

@@ -12,22 +12,38 @@ namespace NetworkBackend.Webhooks;
 /// (docs/design/feeds.md#webhooks-with-a-selection). It only returns statements, so that they are written in one
 /// transaction with the caller's position.
 /// </summary>
-internal sealed class SelectedDeliveries(IReadModel readModel, SelectedResources resources, NewsSelector news, TimeProvider clock) : ISingleton
+internal sealed class SelectedDeliveries(
+    IReadModel readModel,
+    SelectedResources resources,
+    NewsSelector news,
+    TimeProvider clock
+) : ISingleton
 {
     /// <summary>Notes the items that a selection begins with, which its receiver can have read from the list. Null changes nothing.</summary>
-    public async Task<ImmutableArray<Statement>> Begin(WebhookId webhook, string? address, CancellationToken cancellation)
+    public async Task<ImmutableArray<Statement>> Begin(
+        WebhookId webhook,
+        string? address,
+        CancellationToken cancellation
+    )
     {
-        var items = address is not null && SelectedList.Read(address).List is { } list ? await resources.Of(list, cancellation) : [];
+        var items =
+            address is not null && SelectedList.Read(address).List is { } list
+                ? await resources.Of(list, cancellation)
+                : [];
         return [.. items.Select(it => Note(webhook, it, isInside: true))];
     }
 
-    public static Statement Forget(WebhookId webhook) => Statement.Of($"DELETE FROM webhook_item WHERE webhook = {webhook.Value}");
+    public static Statement Forget(WebhookId webhook) =>
+        Statement.Of($"DELETE FROM webhook_item WHERE webhook = {webhook.Value}");
 
     /// <summary>The deliveries of the changes between two positions, for all active webhooks with a selection.</summary>
     public async Task<List<Statement>> FanOut(long after, long until, string prefix, CancellationToken cancellation)
     {
         var webhooks = await readModel.Query(
-            $"SELECT id, since, data FROM webhook_row WHERE selection IS NOT NULL AND active = {true}", SelectingWebhook.Of, cancellation);
+            $"SELECT id, since, data FROM webhook_row WHERE selection IS NOT NULL AND active = {true}",
+            SelectingWebhook.Of,
+            cancellation
+        );
         var changes = webhooks.IsEmpty ? [] : await Changes(after, until, cancellation);
         List<Statement> statements = [];
         foreach (var webhook in webhooks)
@@ -35,7 +51,10 @@ internal sealed class SelectedDeliveries(IReadModel readModel, SelectedResources
             foreach (var item in await Classify(webhook, changes.Where(it => it.Seq > webhook.Since), cancellation))
             {
                 statements.Add(Note(webhook.Id, (item.Changes[0].Resource, item.Changes[0].Id), item.IsInside));
-                statements.AddRange(item.For(webhook.State.Settings!.Types).Select(it => Delivery(webhook.Id, prefix, it, isReplay: false)));
+                statements.AddRange(
+                    item.For(webhook.State.Settings!.Types)
+                        .Select(it => Delivery(webhook.Id, prefix, it, isReplay: false))
+                );
             }
         }
 
@@ -43,10 +62,19 @@ internal sealed class SelectedDeliveries(IReadModel readModel, SelectedResources
     }
 
     /// <summary>The same again for one webhook, by what is in its selection now; null if it has none.</summary>
-    public async Task<List<Statement>?> Replay(WebhookId id, long after, long until, string prefix, CancellationToken cancellation)
+    public async Task<List<Statement>?> Replay(
+        WebhookId id,
+        long after,
+        long until,
+        string prefix,
+        CancellationToken cancellation
+    )
     {
         var found = await readModel.Query(
-            $"SELECT id, since, data FROM webhook_row WHERE id = {id.Value} AND selection IS NOT NULL", SelectingWebhook.Of, cancellation);
+            $"SELECT id, since, data FROM webhook_row WHERE id = {id.Value} AND selection IS NOT NULL",
+            SelectingWebhook.Of,
+            cancellation
+        );
         if (found is not [var webhook])
         {
             return null;
@@ -56,16 +84,23 @@ internal sealed class SelectedDeliveries(IReadModel readModel, SelectedResources
         var items = await Classify(webhook, await Changes(after, until, cancellation), cancellation);
         return
         [
-            .. items.SelectMany(it => (it with { WasInside = !it.IsInside }).For(webhook.State.Settings!.Types))
+            .. items
+                .SelectMany(it => (it with { WasInside = !it.IsInside }).For(webhook.State.Settings!.Types))
                 .Select(it => Delivery(id, prefix, it, isReplay: true)),
         ];
     }
 
     /// <summary>The changed items that are or have been in the selection.</summary>
-    private async Task<IEnumerable<ItemChanges>> Classify(SelectingWebhook webhook, IEnumerable<ChangeEntry> changes, CancellationToken cancellation)
+    private async Task<IEnumerable<ItemChanges>> Classify(
+        SelectingWebhook webhook,
+        IEnumerable<ChangeEntry> changes,
+        CancellationToken cancellation
+    )
     {
         var selected = SelectedList.Read(webhook.State.Settings!.Selection!).List;
-        var items = changes.Where(it => selected is not null && SelectedResources.Concerns(selected, it.Resource)).ToLookup(it => (it.Resource, it.Id));
+        var items = changes
+            .Where(it => selected is not null && SelectedResources.Concerns(selected, it.Resource))
+            .ToLookup(it => (it.Resource, it.Id));
         if (selected is null || items.Count == 0)
         {
             return [];
@@ -77,23 +112,41 @@ internal sealed class SelectedDeliveries(IReadModel readModel, SelectedResources
         {
             // The index of news knows what the selection had before anything was noted.
             var updates = items.Where(it => it.Key.Resource == "update").Select(it => new UpdateId(it.Key.Id));
-            var (inside, left) = await (await news.Of(feed, selected.Selection, cancellation)).Classify(updates, cancellation);
+            var (inside, left) = await (await news.Of(feed, selected.Selection, cancellation)).Classify(
+                updates,
+                cancellation
+            );
             now.UnionWith(inside.Select(it => ("update", it.Item.Id.Value)));
-            var earlier = inside.Where(it => it.At < webhook.State.Registered && selected.Selection.Words is null).Select(it => it.Item);
+            var earlier = inside
+                .Where(it => it.At < webhook.State.Registered && selected.Selection.Words is null)
+                .Select(it => it.Item);
             foreach (var update in earlier.Concat(left))
             {
                 before.TryAdd(("update", update.Id.Value), true);
             }
         }
 
-        return items.Select(it => new ItemChanges([.. it], before.GetValueOrDefault(it.Key), now.Contains(it.Key)))
+        return items
+            .Select(it => new ItemChanges([.. it], before.GetValueOrDefault(it.Key), now.Contains(it.Key)))
             .Where(it => it.IsInside || it.WasInside is not null);
     }
 
-    private async Task<Dictionary<(string, string), bool?>> Noted(WebhookId webhook, IEnumerable<string> ids, CancellationToken cancellation) =>
-        (await readModel.Query(
-            Statements.In("SELECT resource, id, inside FROM webhook_item WHERE webhook = @p0 AND id IN", ids, webhook.Value),
-            row => KeyValuePair.Create((row.Text("resource"), row.Text("id")), (bool?)row.Bool("inside")), cancellation)).ToDictionary();
+    private async Task<Dictionary<(string, string), bool?>> Noted(
+        WebhookId webhook,
+        IEnumerable<string> ids,
+        CancellationToken cancellation
+    ) =>
+        (
+            await readModel.Query(
+                Statements.In(
+                    "SELECT resource, id, inside FROM webhook_item WHERE webhook = @p0 AND id IN",
+                    ids,
+                    webhook.Value
+                ),
+                row => KeyValuePair.Create((row.Text("resource"), row.Text("id")), (bool?)row.Bool("inside")),
+                cancellation
+            )
+        ).ToDictionary();
 
     private async Task<ImmutableArray<ChangeEntry>> Changes(long after, long until, CancellationToken cancellation)
     {
@@ -101,21 +154,30 @@ internal sealed class SelectedDeliveries(IReadModel readModel, SelectedResources
         return (await ChangeSequence.Read(readModel, next, cancellation)).RemoveAll(it => it.Seq > until);
     }
 
-    private static Statement Note(WebhookId webhook, (string Resource, string Id) item, bool isInside) => Statement.Of($"""
-        INSERT INTO webhook_item (webhook, resource, id, inside) SELECT id, {item.Resource}, {item.Id}, {isInside} FROM webhook_row WHERE id = {webhook.Value}
-        ON CONFLICT (webhook, id, resource) DO UPDATE SET inside = excluded.inside
-        """);
+    private static Statement Note(WebhookId webhook, (string Resource, string Id) item, bool isInside) =>
+        Statement.Of(
+            $"""
+            INSERT INTO webhook_item (webhook, resource, id, inside) SELECT id, {item.Resource}, {item.Id}, {isInside} FROM webhook_row WHERE id = {webhook.Value}
+            ON CONFLICT (webhook, id, resource) DO UPDATE SET inside = excluded.inside
+            """
+        );
 
-    private Statement Delivery(WebhookId webhook, string prefix, ChangeEntry change, bool isReplay) => Statement.Of($"""
-        INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
-        SELECT {webhook.Value}, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, {change.Deleted}, {nameof(DeliveryState.Pending)}, {clock.Now()}, 0, {clock.Now()}
-        FROM change c WHERE c.seq = {change.Seq}
-        ON CONFLICT (webhook, id) DO UPDATE SET state = excluded.state, attempts = 0, next = excluded.next, deleted = excluded.deleted WHERE {isReplay}
-        """);
+    private Statement Delivery(WebhookId webhook, string prefix, ChangeEntry change, bool isReplay) =>
+        Statement.Of(
+            $"""
+            INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
+            SELECT {webhook.Value}, {prefix} || c.seq, c.seq, c.type, c.resource, c.id, c.revision, c.at, {change.Deleted}, {nameof(
+                DeliveryState.Pending
+            )}, {clock.Now()}, 0, {clock.Now()}
+            FROM change c WHERE c.seq = {change.Seq}
+            ON CONFLICT (webhook, id) DO UPDATE SET state = excluded.state, attempts = 0, next = excluded.next, deleted = excluded.deleted WHERE {isReplay}
+            """
+        );
 
     /// <summary>A webhook, and the position after which it gets changes.</summary>
     private sealed record SelectingWebhook(WebhookId Id, long Since, Webhook State)
     {
-        public static SelectingWebhook Of(IRow row) => new(new(row.Text("id")), row.Long("since"), JournalJson.Read<Webhook>(row.Text("data")));
+        public static SelectingWebhook Of(IRow row) =>
+            new(new(row.Text("id")), row.Long("since"), JournalJson.Read<Webhook>(row.Text("data")));
     }
 }

@@ -7,17 +7,23 @@ namespace NetworkBackend.Webhooks;
 
 /// <summary>Says which resources a selection has now, by the queries that its feeds use.</summary>
 internal sealed class SelectedResources(
-    Selector selector, AgendaSelector agenda, SubmittedResponses responses, CurrentConsultations consultations, TimeProvider clock) : ISingleton
+    Selector selector,
+    AgendaSelector agenda,
+    SubmittedResponses responses,
+    CurrentConsultations consultations,
+    TimeProvider clock
+) : ISingleton
 {
     /// <summary>True if a change of this type of resource can change a list.</summary>
-    public static bool Concerns(SelectedList selected, string resource) => resource switch
-    {
-        "update" => selected.List.Feed is not null,
-        "offering" or "activity" => selected.List == PublicList.Agenda,
-        "consultation" => selected.List == PublicList.Responses || selected.List == PublicList.Consultations,
-        "centre" => selected.List == PublicList.Agenda || selected.Selection.IsByLocation,
-        _ => false,
-    };
+    public static bool Concerns(SelectedList selected, string resource) =>
+        resource switch
+        {
+            "update" => selected.List.Feed is not null,
+            "offering" or "activity" => selected.List == PublicList.Agenda,
+            "consultation" => selected.List == PublicList.Responses || selected.List == PublicList.Consultations,
+            "centre" => selected.List == PublicList.Agenda || selected.Selection.IsByLocation,
+            _ => false,
+        };
 
     /// <summary>The items, and the centres whose changes can change the list. Updates are left out: they can be too many.</summary>
     public async Task<HashSet<(string Resource, string Id)>> Of(SelectedList selected, CancellationToken cancellation)
@@ -25,7 +31,12 @@ internal sealed class SelectedResources(
         var (list, selection) = selected;
         if (list == PublicList.Agenda)
         {
-            return [.. (await agenda.Of(AgendaSelection.NextOfEach(selection, Oslo.DayOf(clock.GetUtcNow())), cancellation)).Resources()];
+            return
+            [
+                .. (
+                    await agenda.Of(AgendaSelection.NextOfEach(selection, Oslo.DayOf(clock.GetUtcNow())), cancellation)
+                ).Resources(),
+            ];
         }
 
         if (list == PublicList.Consultations)
@@ -34,11 +45,16 @@ internal sealed class SelectedResources(
             return [.. open.Select(it => ("consultation", it.Consultation.Id.Value))];
         }
 
-        var submitted = list == PublicList.Responses ? await responses.Of(selection, before: null, cancellation).ToListAsync(cancellation) : [];
+        var submitted =
+            list == PublicList.Responses
+                ? await responses.Of(selection, before: null, cancellation).ToListAsync(cancellation)
+                : [];
         return
         [
             .. submitted.Select(it => ("consultation", it.Consultation.Value)),
-            .. (await selector.Located(selection, cancellation)).SelectMany(it => it.Values).Select(it => ("centre", it)),
+            .. (await selector.Located(selection, cancellation))
+                .SelectMany(it => it.Values)
+                .Select(it => ("centre", it)),
         ];
     }
 }

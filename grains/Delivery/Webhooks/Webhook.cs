@@ -37,12 +37,15 @@ internal sealed record Webhook
     public bool IsActive => State == WebhookState.Active;
 
     /// <summary>Why the caller cannot see it; null if they can.</summary>
-    public Refusal? Hidden(Caller by) => State == WebhookState.Unknown || !MayRead(by, Organisation) ? WebhookRefusals.NotFound : null;
+    public Refusal? Hidden(Caller by) =>
+        State == WebhookState.Unknown || !MayRead(by, Organisation) ? WebhookRefusals.NotFound : null;
 
     /// <summary>Why the caller cannot edit it; null if they can.</summary>
-    public Refusal? ForEditors(Caller by) => Hidden(by) ?? (MayEdit(by, Organisation) ? null : CommonRefusals.NotAnEditor);
+    public Refusal? ForEditors(Caller by) =>
+        Hidden(by) ?? (MayEdit(by, Organisation) ? null : CommonRefusals.NotAnEditor);
 
-    public static bool MayRead(Caller by, OrganisationId? organisation) => organisation is { } it ? by.MayReadFor(it) : by.IsOperator;
+    public static bool MayRead(Caller by, OrganisationId? organisation) =>
+        organisation is { } it ? by.MayReadFor(it) : by.IsOperator;
 
     /// <param name="by">The caller.</param>
     /// <param name="draft">The requested webhook.</param>
@@ -50,7 +53,14 @@ internal sealed record Webhook
     /// <param name="organisationExists">False if there is no such centre or member.</param>
     /// <param name="others">The number of the organisation's webhooks. Those registered concurrently may be missing.</param>
     /// <param name="now">The current time.</param>
-    public Decision<WebhookEvent> Register(Caller by, WebhookDraft draft, string secretOf, bool organisationExists, int others, DateTimeOffset now)
+    public Decision<WebhookEvent> Register(
+        Caller by,
+        WebhookDraft draft,
+        string secretOf,
+        bool organisationExists,
+        int others,
+        DateTimeOffset now
+    )
     {
         if (Settings is not null)
         {
@@ -74,7 +84,9 @@ internal sealed record Webhook
         }
 
         WebhookSettings settings = new(draft.Address, draft.Types, draft.Selection);
-        return Check(settings) is { } refusal ? refusal : new WebhookRegistered(draft.Organisation, Clean(settings), draft.Source, secretOf, now);
+        return Check(settings) is { } refusal
+            ? refusal
+            : new WebhookRegistered(draft.Organisation, Clean(settings), draft.Source, secretOf, now);
     }
 
     public Decision<WebhookEvent> Change(Caller by, WebhookChange change)
@@ -84,7 +96,11 @@ internal sealed record Webhook
             return no;
         }
 
-        WebhookSettings requested = new(change.Address ?? Settings!.Address, change.Types ?? Settings!.Types, change.Selection ?? Settings!.Selection);
+        WebhookSettings requested = new(
+            change.Address ?? Settings!.Address,
+            change.Types ?? Settings!.Types,
+            change.Selection ?? Settings!.Selection
+        );
         if (Check(requested) is { } refusal)
         {
             return refusal;
@@ -106,27 +122,39 @@ internal sealed record Webhook
 
     /// <summary>Replaces the secret. At most two are valid at a time. Without an overlap, as after a leak, only the new one is valid.</summary>
     public Decision<WebhookEvent> Rotate(Caller by, string secretOf, TimeSpan overlap, DateTimeOffset now) =>
-        ForEditors(by) is { } refusal ? refusal : overlap > TimeSpan.Zero && FormerUntil > now ? WebhookRefusals.IsRotated
-            : new WebhookRotated(secretOf, now + overlap);
+        ForEditors(by) is { } refusal ? refusal
+        : overlap > TimeSpan.Zero && FormerUntil > now ? WebhookRefusals.IsRotated
+        : new WebhookRotated(secretOf, now + overlap);
 
     public Decision<WebhookEvent> Remove(Caller by) => ForEditors(by) is { } refusal ? refusal : new WebhookRemoved();
 
     /// <summary>Disables the webhook automatically, because its server answered 410 Gone or has been unavailable for too long.</summary>
     public Decision<WebhookEvent> Disable(string code) => IsActive ? new WebhookDisabled(code) : Decision.AlreadySo;
 
-    public Webhook With(WebhookEvent change) => change switch
-    {
-        WebhookRegistered it => this with
+    public Webhook With(WebhookEvent change) =>
+        change switch
         {
-            State = WebhookState.Active, Organisation = it.Organisation, Settings = it.Settings, Source = it.Source, SecretOf = it.SecretOf, Registered = it.At,
-        },
-        WebhookChanged it => this with { Settings = it.Settings },
-        WebhookRotated it => this with { SecretOf = it.SecretOf, FormerSecretOf = SecretOf, FormerUntil = it.Until },
-        WebhookDisabled it => this with { State = WebhookState.Disabled, Reason = it.Code },
-        WebhookEnabled => this with { State = WebhookState.Active, Reason = null },
-        WebhookRemoved => this with { State = WebhookState.Unknown, Reason = null },
-        _ => this,
-    };
+            WebhookRegistered it => this with
+            {
+                State = WebhookState.Active,
+                Organisation = it.Organisation,
+                Settings = it.Settings,
+                Source = it.Source,
+                SecretOf = it.SecretOf,
+                Registered = it.At,
+            },
+            WebhookChanged it => this with { Settings = it.Settings },
+            WebhookRotated it => this with
+            {
+                SecretOf = it.SecretOf,
+                FormerSecretOf = SecretOf,
+                FormerUntil = it.Until,
+            },
+            WebhookDisabled it => this with { State = WebhookState.Disabled, Reason = it.Code },
+            WebhookEnabled => this with { State = WebhookState.Active, Reason = null },
+            WebhookRemoved => this with { State = WebhookState.Unknown, Reason = null },
+            _ => this,
+        };
 
     public WebhookView View(WebhookId id, long version, string? secret) =>
         new(
@@ -139,24 +167,32 @@ internal sealed record Webhook
             Reason: Reason,
             Registered: Registered,
             Secret: secret,
-            BothUntil: FormerUntil)
+            BothUntil: FormerUntil
+        )
         {
             Selection = Settings.Selection,
         };
 
     /// <summary>The values from which the currently valid secrets are derived, newest first.</summary>
-    public IEnumerable<string> SecretsOf(DateTimeOffset now) => FormerUntil > now ? [SecretOf, FormerSecretOf!] : [SecretOf];
+    public IEnumerable<string> SecretsOf(DateTimeOffset now) =>
+        FormerUntil > now ? [SecretOf, FormerSecretOf!] : [SecretOf];
 
-    private static bool MayEdit(Caller by, OrganisationId? organisation) => organisation is { } it ? by.MayEditFor(it) : by.IsOperator;
+    private static bool MayEdit(Caller by, OrganisationId? organisation) =>
+        organisation is { } it ? by.MayEditFor(it) : by.IsOperator;
 
     private static WebhookSettings Clean(WebhookSettings it) =>
-        new(new Uri(it.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped),
+        new(
+            new Uri(it.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped),
             [.. it.Types.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
-            it.Selection is "" ? null : it.Selection);
+            it.Selection is "" ? null : it.Selection
+        );
 
     private static Refusal? Check(WebhookSettings settings)
     {
-        if (!Uri.TryCreate(settings.Address, UriKind.Absolute, out var address) || address is not { Scheme: "http" or "https", Host.Length: > 0 })
+        if (
+            !Uri.TryCreate(settings.Address, UriKind.Absolute, out var address)
+            || address is not { Scheme: "http" or "https", Host.Length: > 0 }
+        )
         {
             return WebhookRefusals.NotHttp;
         }
@@ -172,6 +208,11 @@ internal sealed record Webhook
         }
 
         var error = string.IsNullOrEmpty(settings.Selection) ? null : SelectedList.Read(settings.Selection).Error;
-        return error is null ? null : WebhookRefusals.Selection with { Detail = $"{error} {WebhookRefusals.Selection.Detail}" };
+        return error is null
+            ? null
+            : WebhookRefusals.Selection with
+            {
+                Detail = $"{error} {WebhookRefusals.Selection.Detail}",
+            };
     }
 }

@@ -35,7 +35,9 @@ internal sealed record CallResult(int? Status, string? Error, TimeSpan? RetryAft
 /// Calls the servers of webhooks as defined by Standard Webhooks 1.0.0. Connects only to public addresses and follows no redirects. Servers that failed last
 /// time have a separate queue, and a slow server releases its place in the queue, so that neither delays deliveries to others. One instance per process.
 /// </summary>
-internal sealed class WebhookClient(OutboundOptions options, CheckedConnections connections, TimeProvider clock) : IDisposable, ISingleton
+internal sealed class WebhookClient(OutboundOptions options, CheckedConnections connections, TimeProvider clock)
+    : IDisposable,
+        ISingleton
 {
     private const int SideBySideAtAServer = 16;
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(20);
@@ -53,30 +55,56 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
     /// <param name="isDoubtful">True if the last delivery failed, or for a test.</param>
     /// <param name="cancellation">Cancels the request.</param>
     public async Task<CallResult> Post(
-        WebhookId webhook, string address, string message, ReadOnlyMemory<byte> body, IReadOnlyList<string> secrets, bool isDoubtful,
-        CancellationToken cancellation)
+        WebhookId webhook,
+        string address,
+        string message,
+        ReadOnlyMemory<byte> body,
+        IReadOnlyList<string> secrets,
+        bool isDoubtful,
+        CancellationToken cancellation
+    )
     {
         long began = 0;
         try
         {
-            return await (isDoubtful ? _doubtful : _sound).Call(async within =>
-            {
-                began = clock.GetTimestamp();
-                var timestamp = clock.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
-                using HttpRequestMessage request = new(HttpMethod.Post, address) { Content = new ReadOnlyMemoryContent(body) };
-                request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/cloudevents+json") { CharSet = "utf-8" };
-                request.Headers.TryAddWithoutValidation("User-Agent", options.UserAgent);
-                request.Headers.TryAddWithoutValidation("webhook-id", message);
-                request.Headers.TryAddWithoutValidation("webhook-endpoint", webhook.Value);
-                request.Headers.TryAddWithoutValidation("webhook-timestamp", timestamp);
-                request.Headers.TryAddWithoutValidation(
-                    "webhook-signature", string.Join(' ', secrets.Select(it => Signature(it, message, timestamp, body.Span))));
-                using var response = await _client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, within);
-                var status = (int)response.StatusCode;
-                return new CallResult(
-                    status, response.IsSuccessStatusCode ? null : status is >= 300 and < 400 ? "redirect" : "status", response.RetryAfter(clock),
-                    clock.GetElapsedTime(began));
-            }, cancellation);
+            return await (isDoubtful ? _doubtful : _sound).Call(
+                async within =>
+                {
+                    began = clock.GetTimestamp();
+                    var timestamp = clock.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
+                    using HttpRequestMessage request = new(HttpMethod.Post, address)
+                    {
+                        Content = new ReadOnlyMemoryContent(body),
+                    };
+                    request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/cloudevents+json")
+                    {
+                        CharSet = "utf-8",
+                    };
+                    request.Headers.TryAddWithoutValidation("User-Agent", options.UserAgent);
+                    request.Headers.TryAddWithoutValidation("webhook-id", message);
+                    request.Headers.TryAddWithoutValidation("webhook-endpoint", webhook.Value);
+                    request.Headers.TryAddWithoutValidation("webhook-timestamp", timestamp);
+                    request.Headers.TryAddWithoutValidation(
+                        "webhook-signature",
+                        string.Join(' ', secrets.Select(it => Signature(it, message, timestamp, body.Span)))
+                    );
+                    using var response = await _client.SendAsync(
+                        request,
+                        HttpCompletionOption.ResponseHeadersRead,
+                        within
+                    );
+                    var status = (int)response.StatusCode;
+                    return new CallResult(
+                        status,
+                        response.IsSuccessStatusCode ? null
+                            : status is >= 300 and < 400 ? "redirect"
+                            : "status",
+                        response.RetryAfter(clock),
+                        clock.GetElapsedTime(began)
+                    );
+                },
+                cancellation
+            );
         }
         catch (Exception e) when (HttpStatusMeaning.IsTheirs(e, cancellation))
         {
@@ -93,7 +121,10 @@ internal sealed class WebhookClient(OutboundOptions options, CheckedConnections 
     /// <summary>A signature for the header: <c>v1,</c> and the Base64 of the HMAC-SHA256 of id, timestamp and body.</summary>
     public static string Signature(string secret, string message, string timestamp, ReadOnlySpan<byte> body)
     {
-        using var hash = IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, Convert.FromBase64String(secret["whsec_".Length..]));
+        using var hash = IncrementalHash.CreateHMAC(
+            HashAlgorithmName.SHA256,
+            Convert.FromBase64String(secret["whsec_".Length..])
+        );
         hash.AppendData(Encoding.ASCII.GetBytes($"{message}.{timestamp}."));
         hash.AppendData(body);
         return $"v1,{Convert.ToBase64String(hash.GetHashAndReset())}";

@@ -22,51 +22,75 @@ internal sealed class WebhookDefinition : IAggregateDefinition<Webhook, WebhookE
 
     public Webhook With(Webhook state, WebhookEvent change) => state.With(change);
 
-    public string Act(string id, WebhookEvent change) => change switch
-    {
-        WebhookRegistered { Organisation: { } organisation } => $"registered the webhook {id} for {organisation}",
-        WebhookRegistered => $"registered the webhook {id}",
-        WebhookChanged => $"changed the URL, the event types or the selection of the webhook {id}",
-        WebhookRotated => $"rotated the secret of the webhook {id}",
-        WebhookDisabled { Code: null } => $"disabled the webhook {id}",
-        WebhookDisabled it => $"disabled the webhook {id} ({it.Code})",
-        WebhookEnabled => $"enabled the webhook {id}",
-        WebhookRemoved => $"removed the webhook {id}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, WebhookEvent change) =>
+        change switch
+        {
+            WebhookRegistered { Organisation: { } organisation } => $"registered the webhook {id} for {organisation}",
+            WebhookRegistered => $"registered the webhook {id}",
+            WebhookChanged => $"changed the URL, the event types or the selection of the webhook {id}",
+            WebhookRotated => $"rotated the secret of the webhook {id}",
+            WebhookDisabled { Code: null } => $"disabled the webhook {id}",
+            WebhookDisabled it => $"disabled the webhook {id} ({it.Code})",
+            WebhookEnabled => $"enabled the webhook {id}",
+            WebhookRemoved => $"removed the webhook {id}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Webhook, WebhookEvent> it) => it.After.Organisation is { } organisation ? [organisation] : [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Webhook, WebhookEvent> it) =>
+        it.After.Organisation is { } organisation ? [organisation] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Webhook, WebhookEvent> it) => it.Change is WebhookRemoved
-        ? [Statement.Of($"DELETE FROM webhook_row WHERE id = {it.Id}"), Statement.Of($"DELETE FROM webhook_type WHERE webhook = {it.Id}")]
-        : [.. Row(it), .. Types(it), .. Notice(it)];
+    public ImmutableArray<Statement> Rows(AppliedEvent<Webhook, WebhookEvent> it) =>
+        it.Change is WebhookRemoved
+            ?
+            [
+                Statement.Of($"DELETE FROM webhook_row WHERE id = {it.Id}"),
+                Statement.Of($"DELETE FROM webhook_type WHERE webhook = {it.Id}"),
+            ]
+            : [.. Row(it), .. Types(it), .. Notice(it)];
 
     /// <summary>A webhook receives the changes after its registration, or after it was enabled again.</summary>
-    private static ImmutableArray<Statement> Row(AppliedEvent<Webhook, WebhookEvent> it) => it.Change is WebhookRegistered or WebhookEnabled
-        ? [
-            Statement.Of($"""
-                INSERT INTO webhook_row (id, version, organisation, active, since, data)
-                VALUES ({it.Id}, {it.Version}, {it.After.Organisation?.Value}, {true}, {EventPosition.OfThisEvent}, {JournalJson.Write(it.After)})
-                ON CONFLICT (id) DO UPDATE SET version = excluded.version, active = excluded.active, since = excluded.since, data = excluded.data
-                """),
-        ]
-        : [Statement.Of(
-            $"UPDATE webhook_row SET version = {it.Version}, active = {it.After.IsActive}, data = {JournalJson.Write(it.After)} WHERE id = {it.Id}")];
+    private static ImmutableArray<Statement> Row(AppliedEvent<Webhook, WebhookEvent> it) =>
+        it.Change is WebhookRegistered or WebhookEnabled
+            ?
+            [
+                Statement.Of(
+                    $"""
+                    INSERT INTO webhook_row (id, version, organisation, active, since, data)
+                    VALUES ({it.Id}, {it.Version}, {it.After.Organisation?.Value}, {true}, {EventPosition.OfThisEvent}, {JournalJson.Write(
+                        it.After
+                    )})
+                    ON CONFLICT (id) DO UPDATE SET version = excluded.version, active = excluded.active, since = excluded.since, data = excluded.data
+                    """
+                ),
+            ]
+            :
+            [
+                Statement.Of(
+                    $"UPDATE webhook_row SET version = {it.Version}, active = {it.After.IsActive}, data = {JournalJson.Write(it.After)} WHERE id = {it.Id}"
+                ),
+            ];
 
-    private static IEnumerable<Statement> Types(AppliedEvent<Webhook, WebhookEvent> it) => it.Change is not (WebhookRegistered or WebhookChanged) ? [] :
-    [
-        Statement.Of($"UPDATE webhook_row SET selection = {it.After.Settings!.Selection} WHERE id = {it.Id}"),
-        Statement.Of($"DELETE FROM webhook_type WHERE webhook = {it.Id}"),
-        .. (it.After.Settings.Types.IsEmpty ? [AllTypes] : it.After.Settings.Types).Select(
-            type => Statement.Of($"INSERT INTO webhook_type (type, webhook) VALUES ({type}, {it.Id})")),
-    ];
+    private static IEnumerable<Statement> Types(AppliedEvent<Webhook, WebhookEvent> it) =>
+        it.Change is not (WebhookRegistered or WebhookChanged)
+            ? []
+            :
+            [
+                Statement.Of($"UPDATE webhook_row SET selection = {it.After.Settings!.Selection} WHERE id = {it.Id}"),
+                Statement.Of($"DELETE FROM webhook_type WHERE webhook = {it.Id}"),
+                .. (it.After.Settings.Types.IsEmpty ? [AllTypes] : it.After.Settings.Types).Select(type =>
+                    Statement.Of($"INSERT INTO webhook_type (type, webhook) VALUES ({type}, {it.Id})")
+                ),
+            ];
 
     private static IEnumerable<Statement> Notice(AppliedEvent<Webhook, WebhookEvent> it) =>
         it is { Change: WebhookDisabled { Code: not null }, After.Organisation: { } organisation }
-        ? [
-            Statement.Of($"""
-                INSERT INTO webhook_notice (organisation, seq, type, webhook, at) VALUES ({organisation.Value}, {EventPosition.OfThisEvent}, {"webhook.disabled"}, {it.Id}, {it.At})
-                """),
-        ]
-        : [];
+            ?
+            [
+                Statement.Of(
+                    $"""
+                    INSERT INTO webhook_notice (organisation, seq, type, webhook, at) VALUES ({organisation.Value}, {EventPosition.OfThisEvent}, {"webhook.disabled"}, {it.Id}, {it.At})
+                    """
+                ),
+            ]
+            : [];
 }

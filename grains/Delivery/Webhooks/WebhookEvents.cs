@@ -18,8 +18,13 @@ internal abstract record WebhookEvent;
 /// <param name="Source">The URL of this installation's changes, used as the source in messages.</param>
 /// <param name="SecretOf">The value from which its secret is derived, together with a secret of the installation that is not in the database.</param>
 /// <param name="At">The time of the registration.</param>
-internal sealed record WebhookRegistered(OrganisationId? Organisation, WebhookSettings Settings, string Source, string SecretOf, DateTimeOffset At)
-    : WebhookEvent;
+internal sealed record WebhookRegistered(
+    OrganisationId? Organisation,
+    WebhookSettings Settings,
+    string Source,
+    string SecretOf,
+    DateTimeOffset At
+) : WebhookEvent;
 
 internal sealed record WebhookChanged(WebhookSettings Settings) : WebhookEvent;
 
@@ -41,7 +46,10 @@ internal sealed record WebhookRemoved : WebhookEvent;
 internal sealed record WebhookSettings(string Address, ImmutableArray<string> Types, string? Selection = null)
 {
     public bool Equals(WebhookSettings? other) =>
-        other is not null && Address == other.Address && Selection == other.Selection && Types.SequenceEqual(other.Types);
+        other is not null
+        && Address == other.Address
+        && Selection == other.Selection
+        && Types.SequenceEqual(other.Types);
 
     public override int GetHashCode() => HashCode.Combine(Address, Types.Length);
 }

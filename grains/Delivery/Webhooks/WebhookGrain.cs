@@ -12,8 +12,15 @@ namespace NetworkBackend.Webhooks;
 /// <summary>Reentrant, so that it answers calls during a slow delivery. Only one delivery run is active at a time.</summary>
 [GrainType("webhook"), Reentrant]
 internal sealed partial class WebhookGrain(
-    IJournal<Webhook, WebhookEvent> journal, DeliveryLog deliveries, WebhookClient calls, IWebhookSecrets secrets, Diagnostics diagnostics, TimeProvider clock,
-    SelectedDeliveries selected, ILogger<WebhookGrain> log) : EventSourcedGrain<Webhook, WebhookEvent>(journal), IWebhookGrain
+    IJournal<Webhook, WebhookEvent> journal,
+    DeliveryLog deliveries,
+    WebhookClient calls,
+    IWebhookSecrets secrets,
+    Diagnostics diagnostics,
+    TimeProvider clock,
+    SelectedDeliveries selected,
+    ILogger<WebhookGrain> log
+) : EventSourcedGrain<Webhook, WebhookEvent>(journal), IWebhookGrain
 {
     private const int AtOnce = 50;
     private const int SideBySide = 4;
@@ -29,18 +36,48 @@ internal sealed partial class WebhookGrain(
     /// <summary>A removed webhook is treated like one that never existed.</summary>
     protected override bool Exists => Journal.Durable.State.State != WebhookState.Unknown;
 
-    public async Task<Outcome<WebhookView>> Register(Command command, WebhookDraft draft, CancellationToken cancellation)
+    public async Task<Outcome<WebhookView>> Register(
+        Command command,
+        WebhookDraft draft,
+        CancellationToken cancellation
+    )
     {
-        var exists = draft.Organisation is not { } it
-            || await GrainFactory.HasOrganisation(it, cancellation);
-        var others = draft.Organisation is null && !command.By.IsOperator ? null
-            : await GrainFactory.WebhookQueries.List(command.By, draft.Organisation, null, Webhook.MostOfOne, cancellation);
+        var exists = draft.Organisation is not { } it || await GrainFactory.HasOrganisation(it, cancellation);
+        var others =
+            draft.Organisation is null && !command.By.IsOperator
+                ? null
+                : await GrainFactory.WebhookQueries.List(
+                    command.By,
+                    draft.Organisation,
+                    null,
+                    Webhook.MostOfOne,
+                    cancellation
+                );
         // callers who may not list may not register
-        var listed = others is { Succeeded: true } ? others.Value.Where(it => it.Id != Id && it.Organisation == draft.Organisation).ToArray() : [];
+        var listed = others is { Succeeded: true }
+            ? others.Value.Where(it => it.Id != Id && it.Organisation == draft.Organisation).ToArray()
+            : [];
         var outcome = await Record(
-            command, it => it.Register(command.By, draft, command.Id, exists, draft.Organisation is null ? 0 : listed.Length, clock.Now()),
-            await selected.Begin(Id, draft.Selection, cancellation), command.Id, cancellation);
-        return outcome.Select(it => it with { SameAddress = [.. listed.Where(other => other.Address == it.Address).Select(other => other.Id)] });
+            command,
+            it =>
+                it.Register(
+                    command.By,
+                    draft,
+                    command.Id,
+                    exists,
+                    draft.Organisation is null ? 0 : listed.Length,
+                    clock.Now()
+                ),
+            await selected.Begin(Id, draft.Selection, cancellation),
+            command.Id,
+            cancellation
+        );
+        return outcome.Select(it =>
+            it with
+            {
+                SameAddress = [.. listed.Where(other => other.Address == it.Address).Select(other => other.Id)],
+            }
+        );
     }
 
     public async Task<Outcome<WebhookView>> Get(Caller by, CancellationToken cancellation)
@@ -50,7 +87,11 @@ internal sealed partial class WebhookGrain(
         return state.Hidden(by) is { } hidden ? hidden : await View(cancellation);
     }
 
-    public async Task<Outcome<WebhookView>> Change(Command command, WebhookChange change, CancellationToken cancellation)
+    public async Task<Outcome<WebhookView>> Change(
+        Command command,
+        WebhookChange change,
+        CancellationToken cancellation
+    )
     {
         var state = Journal.Durable.State;
         var selection = change.Selection ?? state.Settings?.Selection;
@@ -85,7 +126,16 @@ internal sealed partial class WebhookGrain(
         _isTrying = true;
         try
         {
-            WebhookNotification what = new(DeliveryLog.TestId(), 0, WebhookMessage.TestType, "webhook", Id.Value, Journal.Durable.Version, clock.Now(), false);
+            WebhookNotification what = new(
+                DeliveryLog.TestId(),
+                0,
+                WebhookMessage.TestType,
+                "webhook",
+                Id.Value,
+                Journal.Durable.Version,
+                clock.Now(),
+                false
+            );
             var tested = await deliveries.Tested(Id, what, await Call(what, isDoubtful: true), cancellation);
             _ = Deliver(CancellationToken.None);
             return tested;
@@ -130,7 +180,12 @@ internal sealed partial class WebhookGrain(
     }
 
     public async Task<Outcome<ImmutableArray<DeliveryView>>> Deliveries(
-        Caller by, DeliveryState? state, DeliveryPlace? after, int limit, CancellationToken cancellation)
+        Caller by,
+        DeliveryState? state,
+        DeliveryPlace? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         ForgetIfUnknown();
         if (Journal.Durable.State.Hidden(by) is { } hidden)
@@ -140,7 +195,16 @@ internal sealed partial class WebhookGrain(
 
         var pause = await PausedUntil(cancellation);
         var page = await deliveries.Page(Id, state, after, limit, cancellation);
-        return page.Select(it => it with { Next = !Journal.Durable.State.IsActive ? null : it.Next < pause ? pause : it.Next }).ToImmutableArray();
+        return page.Select(it =>
+                it with
+                {
+                    Next =
+                        !Journal.Durable.State.IsActive ? null
+                        : it.Next < pause ? pause
+                        : it.Next,
+                }
+            )
+            .ToImmutableArray();
     }
 
     /// <summary>Never throws, because the dispatcher tries again.</summary>
@@ -156,9 +220,7 @@ internal sealed partial class WebhookGrain(
         {
             // Sends one delivery first, and the rest if it succeeds, so that an unavailable server uses few resources.
             var began = clock.GetTimestamp();
-            for (var most = 1; clock.GetElapsedTime(began) < shift && await DeliverSome(most); most = AtOnce)
-            {
-            }
+            for (var most = 1; clock.GetElapsedTime(began) < shift && await DeliverSome(most); most = AtOnce) { }
         }
         catch (StorageException e)
         {
@@ -183,26 +245,33 @@ internal sealed partial class WebhookGrain(
         if (due.IsEmpty)
         {
             await deliveries.PostponeBlocked(Id, CancellationToken.None);
-            return await deliveries.ContinueReplay(Id, await GrainFactory.Installation.Epoch(CancellationToken.None), AtOnce, CancellationToken.None);
+            return await deliveries.ContinueReplay(
+                Id,
+                await GrainFactory.Installation.Epoch(CancellationToken.None),
+                AtOnce,
+                CancellationToken.None
+            );
         }
 
         using SemaphoreSlim free = new(SideBySide);
         var isDelivered = true;
-        await Task.WhenAll(due.Select(async it =>
-        {
-            await free.WaitAsync();
-            try
+        await Task.WhenAll(
+            due.Select(async it =>
             {
-                if (isDelivered && !await DeliverOne(it, health))
+                await free.WaitAsync();
+                try
                 {
-                    isDelivered = false;
+                    if (isDelivered && !await DeliverOne(it, health))
+                    {
+                        isDelivered = false;
+                    }
                 }
-            }
-            finally
-            {
-                free.Release();
-            }
-        }));
+                finally
+                {
+                    free.Release();
+                }
+            })
+        );
         return isDelivered;
     }
 
@@ -227,12 +296,17 @@ internal sealed partial class WebhookGrain(
         var attempts = delivery.Attempts + 1;
         var wait = RetrySchedule.After(attempts, result.RetryAfter);
         WebhookHealth health = new(before?.Failing ?? now, (before?.Failures ?? 0) + 1, null);
-        health = health with { Rests = result.IsAway ? now + RetrySchedule.Rest(health.Failures, result.RetryAfter) : null };
+        health = health with
+        {
+            Rests = result.IsAway ? now + RetrySchedule.Rest(health.Failures, result.RetryAfter) : null,
+        };
         await deliveries.NotTaken(Id, delivery, result, now + wait, health, CancellationToken.None);
 
         // The time alone would count this server's own downtime.
-        var hasFailedForLong = now - health.Failing >= RetrySchedule.LongestFailing && health.Failures >= RetrySchedule.MostAttempts;
-        var code = result.IsGone ? WebhookRefusals.GoneCode
+        var hasFailedForLong =
+            now - health.Failing >= RetrySchedule.LongestFailing && health.Failures >= RetrySchedule.MostAttempts;
+        var code =
+            result.IsGone ? WebhookRefusals.GoneCode
             : (wait is null || result.IsAway) && hasFailedForLong ? WebhookRefusals.FailingCode
             : null;
         if (code is not null)
@@ -249,32 +323,54 @@ internal sealed partial class WebhookGrain(
     {
         var state = Journal.Durable.State;
         var result = await calls.Post(
-            Id, state.Settings!.Address, what.Id, WebhookMessage.Body(state.Source, what),
-            [.. state.SecretsOf(clock.GetUtcNow()).Select(it => secrets.Of(Id, it))], isDoubtful, CancellationToken.None);
+            Id,
+            state.Settings!.Address,
+            what.Id,
+            WebhookMessage.Body(state.Source, what),
+            [.. state.SecretsOf(clock.GetUtcNow()).Select(it => secrets.Of(Id, it))],
+            isDoubtful,
+            CancellationToken.None
+        );
         diagnostics.Called("webhook", result.Error ?? "ok");
         return result;
     }
 
     private async Task<WebhookView> View(CancellationToken cancellation) =>
-        Journal.Durable.State.View(Id, Journal.Durable.Version, null) with { PausedUntil = await PausedUntil(cancellation) };
+        Journal.Durable.State.View(Id, Journal.Durable.Version, null) with
+        {
+            PausedUntil = await PausedUntil(cancellation),
+        };
 
     /// <summary>Until when deliveries are paused; null if they are not.</summary>
     private async Task<DateTimeOffset?> PausedUntil(CancellationToken cancellation) =>
-        Journal.Durable.State.IsActive && await deliveries.HealthOf(Id, cancellation) is { Rests: { } until } && until > clock.Now() ? until : null;
+        Journal.Durable.State.IsActive
+        && await deliveries.HealthOf(Id, cancellation) is { Rests: { } until }
+        && until > clock.Now()
+            ? until
+            : null;
 
     private Refusal? MayReplay(Caller by)
     {
         ForgetIfUnknown();
-        return Journal.Durable.State.ForEditors(by) ?? (Journal.Durable.State.IsActive ? null : WebhookRefusals.Disabled);
+        return Journal.Durable.State.ForEditors(by)
+            ?? (Journal.Durable.State.IsActive ? null : WebhookRefusals.Disabled);
     }
 
     private async Task<Outcome<WebhookView>> Record(
-        Command command, Func<Webhook, Decision<WebhookEvent>> decide, ImmutableArray<Statement> alongside, string? secretOf, CancellationToken cancellation)
+        Command command,
+        Func<Webhook, Decision<WebhookEvent>> decide,
+        ImmutableArray<Statement> alongside,
+        string? secretOf,
+        CancellationToken cancellation
+    )
     {
         var outcome = await Record(command, decide, AppendExtras.None with { Personal = alongside }, cancellation);
 
         // A repeated request returns the secret again, unless it is no longer valid.
-        var secret = secretOf is not null && Journal.Durable.State.SecretsOf(clock.GetUtcNow()).Contains(secretOf) ? secrets.Of(Id, secretOf) : null;
+        var secret =
+            secretOf is not null && Journal.Durable.State.SecretsOf(clock.GetUtcNow()).Contains(secretOf)
+                ? secrets.Of(Id, secretOf)
+                : null;
         var pause = outcome.Succeeded ? await PausedUntil(cancellation) : null;
         return outcome.Select(it => it.State.View(Id, it.Version, secret) with { PausedUntil = pause });
     }
@@ -282,6 +378,9 @@ internal sealed partial class WebhookGrain(
     [LoggerMessage(Level = LogLevel.Debug, Message = "Webhook {Webhook} got {Message}: {Outcome}")]
     private partial void Called(WebhookId webhook, string message, string outcome);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The result of a webhook delivery could not be recorded; it is delivered again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The result of a webhook delivery could not be recorded; it is delivered again"
+    )]
     private partial void NotDelivered(Exception error);
 }

@@ -60,9 +60,13 @@ internal static class WebhookMessage
     }
 
     /// <summary>Whole seconds have no decimals, as in every release; other times have six, for clients with strict parsers.</summary>
-    private static string Time(DateTimeOffset at) => at.UtcDateTime.ToString(
-        at.Ticks % TimeSpan.TicksPerSecond < TimeSpan.TicksPerMicrosecond ? "yyyy-MM-dd'T'HH:mm:ss'Z'" : "yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'",
-        CultureInfo.InvariantCulture);
+    private static string Time(DateTimeOffset at) =>
+        at.UtcDateTime.ToString(
+            at.Ticks % TimeSpan.TicksPerSecond < TimeSpan.TicksPerMicrosecond
+                ? "yyyy-MM-dd'T'HH:mm:ss'Z'"
+                : "yyyy-MM-dd'T'HH:mm:ss.ffffff'Z'",
+            CultureInfo.InvariantCulture
+        );
 
     /// <summary>The type in the message, for example <c>no.recoveryknutepunkt.update.published.v1</c>.</summary>
     public static string TypeOf(string type) => $"{TypePrefix}{type}.v1";
@@ -70,4 +74,12 @@ internal static class WebhookMessage
 
 /// <summary>A notification about a change.</summary>
 internal sealed record WebhookNotification(
-    string Id, long Seq, string Type, string Resource, string ResourceId, long Revision, DateTimeOffset At, bool IsDeleted);
+    string Id,
+    long Seq,
+    string Type,
+    string Resource,
+    string ResourceId,
+    long Revision,
+    DateTimeOffset At,
+    bool IsDeleted
+);

@@ -12,22 +12,23 @@ internal sealed class WebhookRemovals : IRemovals<Webhook, WebhookEvent>
     private const string SecretReplaced = "secret-replaced";
 
     public IEnumerable<Removal> In(Transition<Webhook, WebhookEvent> change) =>
-    [
-        .. Removal.When(Disabled, IsDisabledByOwner(change.Before), IsDisabledByOwner(change.After)),
-        .. change.Events.OfType<WebhookRemoved>().Select(_ => new Removal(Removed)),
+        [
+            .. Removal.When(Disabled, IsDisabledByOwner(change.Before), IsDisabledByOwner(change.After)),
+            .. change.Events.OfType<WebhookRemoved>().Select(_ => new Removal(Removed)),
+            // The id of the command, from which only keys.secret makes the secret. So the receiver's new secret keeps working.
+            .. change
+                .Events.OfType<WebhookRotated>()
+                .Select(it => new Removal(SecretReplaced, $"{it.Until.ToUnixTimeSeconds()},{it.SecretOf}")),
+        ];
 
-        // The id of the command, from which only keys.secret makes the secret. So the receiver's new secret keeps working.
-        .. change.Events.OfType<WebhookRotated>()
-            .Select(it => new Removal(SecretReplaced, $"{it.Until.ToUnixTimeSeconds()},{it.SecretOf}")),
-    ];
-
-    public Decision<WebhookEvent> Repeat(Webhook state, Removal removal, RemovalContext context) => removal.Kind switch
-    {
-        Disabled when state.IsActive => new WebhookDisabled(Code: null),
-        Removed => state.Remove(Caller.System) with { Personal = DeliveryLog.Forget(new(context.Id)) },
-        SecretReplaced => new WebhookRotated(removal.Parts[1], removal.TimeAt(0)),
-        _ => Decision.AlreadySo,
-    };
+    public Decision<WebhookEvent> Repeat(Webhook state, Removal removal, RemovalContext context) =>
+        removal.Kind switch
+        {
+            Disabled when state.IsActive => new WebhookDisabled(Code: null),
+            Removed => state.Remove(Caller.System) with { Personal = DeliveryLog.Forget(new(context.Id)) },
+            SecretReplaced => new WebhookRotated(removal.Parts[1], removal.TimeAt(0)),
+            _ => Decision.AlreadySo,
+        };
 
     private static bool IsDisabledByOwner(Webhook webhook) => webhook is { State: WebhookState.Disabled, Reason: null };
 }

@@ -8,9 +8,14 @@ internal static class WebhookResync
     public const string Type = "webhook.resync";
 
     /// <summary>A disabled webhook gets the message when it is enabled. Repeating this adds nothing.</summary>
-    public static Statement Queue(long epoch, DateTimeOffset now) => Statement.Of($"""
-        INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
-        SELECT id, {$"resync-{epoch}"}, 0, {Type}, 'webhook', id, version, {now}, FALSE, {nameof(DeliveryState.Pending)}, {now}, 0, {now}
-        FROM webhook_row WHERE TRUE ON CONFLICT DO NOTHING
-        """);
+    public static Statement Queue(long epoch, DateTimeOffset now) =>
+        Statement.Of(
+            $"""
+            INSERT INTO webhook_delivery (webhook, id, seq, type, resource, resource_id, revision, at, deleted, state, created, attempts, next)
+            SELECT id, {$"resync-{epoch}"}, 0, {Type}, 'webhook', id, version, {now}, FALSE, {nameof(
+                DeliveryState.Pending
+            )}, {now}, 0, {now}
+            FROM webhook_row WHERE TRUE ON CONFLICT DO NOTHING
+            """
+        );
 }

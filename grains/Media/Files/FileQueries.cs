@@ -11,14 +11,27 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Files;
 
 [GrainType("file-queries"), StatelessWorker, Reentrant]
-internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEventStore store, TimeProvider clock) : Grain, IFileQueries
+internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEventStore store, TimeProvider clock)
+    : Grain,
+        IFileQueries
 {
     /// <summary>Not more updates are asked whether the caller may see them, so that one request costs little.</summary>
     private const int MostUses = 20;
 
-    public Task<ImmutableArray<AttachedFile>> OfOwner(OrganisationId owner, ImmutableArray<FileId> ids, CancellationToken cancellation) => readModel.Query(
-        Statements.In($"SELECT {FileTables.Columns} FROM file f WHERE f.owner = @p0 AND f.id IN", ids.Select(it => it.Value), owner.Value), FileTables.Of,
-        cancellation);
+    public Task<ImmutableArray<AttachedFile>> OfOwner(
+        OrganisationId owner,
+        ImmutableArray<FileId> ids,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            Statements.In(
+                $"SELECT {FileTables.Columns} FROM file f WHERE f.owner = @p0 AND f.id IN",
+                ids.Select(it => it.Value),
+                owner.Value
+            ),
+            FileTables.Of,
+            cancellation
+        );
 
     public async Task<ServedFile?> Serve(Caller by, FileId address, int? number, CancellationToken cancellation)
     {
@@ -30,51 +43,97 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
                 FROM file f LEFT JOIN file_use u ON u.file = f.id
                 WHERE f.address = @p0 OR f.address = (SELECT a.address FROM file a WHERE a.id = @p0)
                 """,
-                [address.Value]),
+                [address.Value]
+            ),
             row => new Use(
-                FileTables.Of(row), new(row.Text("owner")), row.TextOrNull("kind") == "update" ? new UpdateId(row.Text("used_by")) : null,
-                (PictureAudience)(row.LongOrNull("audience") ?? 0), row.TextOrNull("kind") is not null && row.Bool("shown")), cancellation);
+                FileTables.Of(row),
+                new(row.Text("owner")),
+                row.TextOrNull("kind") == "update" ? new UpdateId(row.Text("used_by")) : null,
+                (PictureAudience)(row.LongOrNull("audience") ?? 0),
+                row.TextOrNull("kind") is not null && row.Bool("shown")
+            ),
+            cancellation
+        );
         var isPublic = uses.Any(it => it.Audience == PictureAudience.Everybody);
-        var seen = isPublic ? [.. uses.Where(it => it.Audience == PictureAudience.Everybody)]
-            : uses.Any(it => by.MayReadFor(it.Owner)) ? uses : await SeenBy(by, uses, cancellation);
+        var seen =
+            isPublic ? [.. uses.Where(it => it.Audience == PictureAudience.Everybody)]
+            : uses.Any(it => by.MayReadFor(it.Owner)) ? uses
+            : await SeenBy(by, uses, cancellation);
         if (Newest(seen) is not { } newest)
         {
             return null;
         }
 
         // Staff also open the versions of a draft, by their numbers.
-        var wanted = number is null ? newest : Newest(seen.Where(it => it.File.Number == number))
-            ?? Newest(uses.Where(it => it.File.Number == number && by.MayReadFor(it.Owner)));
-        return wanted is null ? null : new(wanted.File, newest.File.Number, isPublic && wanted.Audience == PictureAudience.Everybody);
+        var wanted = number is null
+            ? newest
+            : Newest(seen.Where(it => it.File.Number == number))
+                ?? Newest(uses.Where(it => it.File.Number == number && by.MayReadFor(it.Owner)));
+        return wanted is null
+            ? null
+            : new(wanted.File, newest.File.Number, isPublic && wanted.Audience == PictureAudience.Everybody);
     }
 
-    public async Task<ImmutableArray<AttachedFile>> Older(ImmutableArray<FileId> addresses, CancellationToken cancellation) =>
-        addresses.IsEmpty ? [] : [
-            .. (await readModel.Query(
-                Statements.In(
-                    $"""
-                    SELECT {FileTables.Columns} FROM file f
-                    WHERE EXISTS (SELECT 1 FROM file_use u WHERE u.file = f.id AND u.audience = @p0 AND NOT u.shown) AND f.address IN
-                    """,
-                    addresses.Select(it => it.Value), (long)PictureAudience.Everybody),
-                FileTables.Of, cancellation)).OrderByDescending(it => it.Number)];
+    public async Task<ImmutableArray<AttachedFile>> Older(
+        ImmutableArray<FileId> addresses,
+        CancellationToken cancellation
+    ) =>
+        addresses.IsEmpty
+            ? []
+            :
+            [
+                .. (
+                    await readModel.Query(
+                        Statements.In(
+                            $"""
+                            SELECT {FileTables.Columns} FROM file f
+                            WHERE EXISTS (SELECT 1 FROM file_use u WHERE u.file = f.id AND u.audience = @p0 AND NOT u.shown) AND f.address IN
+                            """,
+                            addresses.Select(it => it.Value),
+                            (long)PictureAudience.Everybody
+                        ),
+                        FileTables.Of,
+                        cancellation
+                    )
+                ).OrderByDescending(it => it.Number),
+            ];
 
-    public Task<ImmutableArray<FileProperties>> Properties(ImmutableArray<FileId> ids, CancellationToken cancellation) => readModel.Query(
-        Statements.In("SELECT id, reading, authors, title FROM file WHERE id IN", ids.Select(it => it.Value)),
-        row => new FileProperties(new(row.Text("id")), row.Value<FileReading>("reading"), row.Text("authors"), row.Text("title")), cancellation);
+    public Task<ImmutableArray<FileProperties>> Properties(
+        ImmutableArray<FileId> ids,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            Statements.In("SELECT id, reading, authors, title FROM file WHERE id IN", ids.Select(it => it.Value)),
+            row => new FileProperties(
+                new(row.Text("id")),
+                row.Value<FileReading>("reading"),
+                row.Text("authors"),
+                row.Text("title")
+            ),
+            cancellation
+        );
 
     public async Task<ImmutableArray<string>> Texts(ImmutableArray<FileId> ids, CancellationToken cancellation)
     {
-        var found = (await large.Query(
-            Statements.In("SELECT id, body, unsearched FROM file WHERE id IN", ids.Select(it => it.Value)),
-            row => (Id: new FileId(row.Text("id")), Text: $"{row.Text("body")}\n\n{row.Text("unsearched")}"),
-            cancellation)).ToDictionary(it => it.Id, it => it.Text);
+        var found = (
+            await large.Query(
+                Statements.In("SELECT id, body, unsearched FROM file WHERE id IN", ids.Select(it => it.Value)),
+                row => (Id: new FileId(row.Text("id")), Text: $"{row.Text("body")}\n\n{row.Text("unsearched")}"),
+                cancellation
+            )
+        ).ToDictionary(it => it.Id, it => it.Text);
         return [.. ids.Select(it => found.GetValueOrDefault(it, ""))];
     }
 
-    public async Task<ImmutableArray<byte>> Part(FileId id, int number, CancellationToken cancellation) => await large.Query(
-        $"SELECT f.secret AS secret, p.content AS content FROM file f JOIN file_part p ON p.upload = f.upload WHERE f.id = {id.Value} AND p.number = {number}",
-        row => FileCipher.Decrypt(row.Text("secret"), number, row.Bytes("content")), cancellation) is [var part] ? ImmutableArray.Create(part) : [];
+    public async Task<ImmutableArray<byte>> Part(FileId id, int number, CancellationToken cancellation) =>
+        await large.Query(
+            $"SELECT f.secret AS secret, p.content AS content FROM file f JOIN file_part p ON p.upload = f.upload WHERE f.id = {id.Value} AND p.number = {number}",
+            row => FileCipher.Decrypt(row.Text("secret"), number, row.Bytes("content")),
+            cancellation
+        )
+            is [var part]
+            ? ImmutableArray.Create(part)
+            : [];
 
     public Task Write(FileParts to, int number, ImmutableArray<byte> content, CancellationToken cancellation) =>
         store.Write([FileTables.StorePart(to, number, content.AsSpan())], clock.Now(), cancellation);
@@ -91,17 +150,29 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
 
         Task<Outcome<FileView>> Store(string salt)
         {
-            var digest = Digest.Of($"{draft.Owner}\n{draft.Replaces}\n{draft.Name}\n{draft.Hash}\n{draft.Text.Reading}\n{salt}");
-            return GrainFactory.File(new($"fil-{digest[..24]}")).Store(new(by, $"desk-file:{digest}", "desk"), draft, cancellation);
+            var digest = Digest.Of(
+                $"{draft.Owner}\n{draft.Replaces}\n{draft.Name}\n{draft.Hash}\n{draft.Text.Reading}\n{salt}"
+            );
+            return GrainFactory
+                .File(new($"fil-{digest[..24]}"))
+                .Store(new(by, $"desk-file:{digest}", "desk"), draft, cancellation);
         }
     }
 
-    public Task Discard(FileParts parts, CancellationToken cancellation) => store.Write(
-        [Statement.Of($"DELETE FROM file_part WHERE upload = {parts.Upload} AND NOT EXISTS (SELECT 1 FROM file WHERE upload = {parts.Upload})")],
-        clock.Now(), cancellation);
+    public Task Discard(FileParts parts, CancellationToken cancellation) =>
+        store.Write(
+            [
+                Statement.Of(
+                    $"DELETE FROM file_part WHERE upload = {parts.Upload} AND NOT EXISTS (SELECT 1 FROM file WHERE upload = {parts.Upload})"
+                ),
+            ],
+            clock.Now(),
+            cancellation
+        );
 
     /// <summary>The newest version that something shows, or else the newest of all.</summary>
-    private static Use? Newest(IEnumerable<Use> among) => among.OrderByDescending(it => it.IsShown).ThenByDescending(it => it.File.Number).FirstOrDefault();
+    private static Use? Newest(IEnumerable<Use> among) =>
+        among.OrderByDescending(it => it.IsShown).ThenByDescending(it => it.File.Number).FirstOrDefault();
 
     /// <summary>Those that belong to an update which the caller may see: members' news, and drafts to which their centre is invited.</summary>
     private async Task<ImmutableArray<Use>> SeenBy(Caller by, ImmutableArray<Use> uses, CancellationToken cancellation)
@@ -114,7 +185,11 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
         var seen = ImmutableArray.CreateBuilder<Use>();
         foreach (var use in uses.Where(it => it is { IsShown: true, By: not null }).Take(MostUses))
         {
-            if ((await GrainFactory.Update(use.By!.Value).Get(by, cancellation)).Value?.Content.Files.Any(it => it.Id == use.File.Id) == true)
+            if (
+                (await GrainFactory.Update(use.By!.Value).Get(by, cancellation)).Value?.Content.Files.Any(it =>
+                    it.Id == use.File.Id
+                ) == true
+            )
             {
                 seen.Add(use);
             }
@@ -124,5 +199,11 @@ internal sealed class FileQueries(IReadModel readModel, LargeReads large, IEvent
     }
 
     /// <summary>A version, and an update that shows it or did; null for a page, and if nothing does.</summary>
-    private sealed record Use(AttachedFile File, OrganisationId Owner, UpdateId? By, PictureAudience Audience, bool IsShown);
+    private sealed record Use(
+        AttachedFile File,
+        OrganisationId Owner,
+        UpdateId? By,
+        PictureAudience Audience,
+        bool IsShown
+    );
 }

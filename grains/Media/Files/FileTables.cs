@@ -15,63 +15,116 @@ internal static class FileTables
     public const string Columns =
         "f.id AS id, f.address AS address, f.number AS number, f.name AS name, f.media_type AS media_type, f.length AS length, f.hash AS hash";
 
-    public static Statement Store(FileId id, FileDraft draft, ReplacedFile? replaced, DateTimeOffset at) => Statement.Of($"""
-        INSERT INTO file (id, address, number, owner, name, media_type, length, hash, stored, upload, secret, reading, body, terms, unsearched, authors, title)
-        VALUES ({id.Value}, {(replaced?.Address ?? id).Value}, {(long)(replaced?.Last ?? 0) + 1}, {draft.Owner.Value}, {draft.Name}, {draft.MediaType},
-          {draft.Length}, {draft.Hash}, {at}, {draft.Parts.Upload}, {draft.Parts.Secret}, {draft.Text.Reading.Word()}, {draft.Text.Text},
-          {SearchTerms.OfFile(draft.Text.Text)}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
-        """);
+    public static Statement Store(FileId id, FileDraft draft, ReplacedFile? replaced, DateTimeOffset at) =>
+        Statement.Of(
+            $"""
+            INSERT INTO file (id, address, number, owner, name, media_type, length, hash, stored, upload, secret, reading, body, terms, unsearched, authors, title)
+            VALUES ({id.Value}, {(replaced?.Address ?? id).Value}, {(long)(replaced?.Last ?? 0)
+                + 1}, {draft.Owner.Value}, {draft.Name}, {draft.MediaType},
+              {draft.Length}, {draft.Hash}, {at}, {draft.Parts.Upload}, {draft.Parts.Secret}, {draft.Text.Reading.Word()}, {draft.Text.Text},
+              {SearchTerms.OfFile(draft.Text.Text)}, {draft.Text.Unsearched}, {draft.Text.Authors}, {draft.Text.Title})
+            """
+        );
 
-    public static Statement StorePart(FileParts parts, int number, ReadOnlySpan<byte> content) => Statement.Of($"""
-        INSERT INTO file_part (upload, number, content)
-        VALUES ({parts.Upload}, {number}, {FileCipher.Encrypt(parts, number, content)})
-        """);
+    public static Statement StorePart(FileParts parts, int number, ReadOnlySpan<byte> content) =>
+        Statement.Of(
+            $"""
+            INSERT INTO file_part (upload, number, content)
+            VALUES ({parts.Upload}, {number}, {FileCipher.Encrypt(parts, number, content)})
+            """
+        );
 
     /// <summary>Reads and decrypts a part; empty if there is none.</summary>
     public static async Task<ImmutableArray<byte>> ReadPart(
-        LargeReads large, FileParts parts, int number, CancellationToken cancellation)
+        LargeReads large,
+        FileParts parts,
+        int number,
+        CancellationToken cancellation
+    )
     {
         var found = await large.Query(
             $"SELECT content FROM file_part WHERE upload = {parts.Upload} AND number = {number}",
-            row => FileCipher.Decrypt(parts.Secret, number, row.Bytes("content")), cancellation);
+            row => FileCipher.Decrypt(parts.Secret, number, row.Bytes("content")),
+            cancellation
+        );
         return found is [var part] ? ImmutableArray.Create(part) : [];
     }
 
-    public static AttachedFile Of(IRow row) => new(
-        new(row.Text("id")), new(row.Text("address")), (int)row.Long("number"), row.Text("name"), row.Text("media_type"), row.Long("length"), row.Text("hash"));
+    public static AttachedFile Of(IRow row) =>
+        new(
+            new(row.Text("id")),
+            new(row.Text("address")),
+            (int)row.Long("number"),
+            row.Text("name"),
+            row.Text("media_type"),
+            row.Long("length"),
+            row.Text("hash")
+        );
 
     /// <summary>Reads files by their ids, in this order. Erased ones are left out.</summary>
-    public static async Task<ImmutableArray<AttachedFile>> Find(IReadModel readModel, ImmutableArray<FileId> ids, CancellationToken cancellation) =>
-        ids.IsEmpty ? [] : In(
-            await readModel.Query(Statements.In($"SELECT {Columns} FROM file f WHERE f.id IN", ids.Select(it => it.Value)), Of, cancellation), ids);
+    public static async Task<ImmutableArray<AttachedFile>> Find(
+        IReadModel readModel,
+        ImmutableArray<FileId> ids,
+        CancellationToken cancellation
+    ) =>
+        ids.IsEmpty
+            ? []
+            : In(
+                await readModel.Query(
+                    Statements.In($"SELECT {Columns} FROM file f WHERE f.id IN", ids.Select(it => it.Value)),
+                    Of,
+                    cancellation
+                ),
+                ids
+            );
 
     /// <summary>Selects files by their ids, in this order.</summary>
     public static ImmutableArray<AttachedFile> In(ImmutableArray<AttachedFile> found, ImmutableArray<FileId> ids) =>
         [.. ids.Select(id => found.FirstOrDefault(it => it.Id == id)).OfType<AttachedFile>()];
 
-    public static ImmutableArray<Statement> Erase(FileId id) => Erase(Statement.Of($"SELECT id FROM file WHERE id = {id.Value}"));
+    public static ImmutableArray<Statement> Erase(FileId id) =>
+        Erase(Statement.Of($"SELECT id FROM file WHERE id = {id.Value}"));
 
     /// <summary>Erases files that an update showed and no longer shows, unless something else shows them or did.</summary>
     public static ImmutableArray<Statement> EraseWith(ImmutableArray<FileId> files, UpdateId update) =>
-    [
-        .. files.SelectMany(it => Erase(Statement.Of($"""
-            SELECT id FROM file WHERE id = {it.Value} AND NOT EXISTS (
-              SELECT 1 FROM file_use u WHERE u.file = {it.Value} AND NOT (u.kind = 'update' AND u.id = {update.Value}))
-            """))),
-    ];
+        [
+            .. files.SelectMany(it =>
+                Erase(
+                    Statement.Of(
+                        $"""
+                        SELECT id FROM file WHERE id = {it.Value} AND NOT EXISTS (
+                          SELECT 1 FROM file_use u WHERE u.file = {it.Value} AND NOT (u.kind = 'update' AND u.id = {update.Value}))
+                        """
+                    )
+                )
+            ),
+        ];
 
     /// <summary>Erases files that a page showed, except those that it keeps, unless something else shows them or did.</summary>
-    public static ImmutableArray<Statement> EraseWith(PageId page, ImmutableArray<FileId> kept) => Erase(Statements.In(
-        """
-        SELECT p.file FROM file_use p WHERE p.kind = 'page' AND p.id = @p0
-          AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = p.file AND NOT (u.kind = 'page' AND u.id = @p0)) AND p.file NOT IN
-        """,
-        kept.Select(it => it.Value).DefaultIfEmpty(""), page.Value));
+    public static ImmutableArray<Statement> EraseWith(PageId page, ImmutableArray<FileId> kept) =>
+        Erase(
+            Statements.In(
+                """
+                SELECT p.file FROM file_use p WHERE p.kind = 'page' AND p.id = @p0
+                  AND NOT EXISTS (SELECT 1 FROM file_use u WHERE u.file = p.file AND NOT (u.kind = 'page' AND u.id = @p0)) AND p.file NOT IN
+                """,
+                kept.Select(it => it.Value).DefaultIfEmpty(""),
+                page.Value
+            )
+        );
 
     /// <param name="which">Selects the ids.</param>
     private static ImmutableArray<Statement> Erase(Statement which) =>
-    [
-        which with { Sql = $"DELETE FROM file_part WHERE upload IN (SELECT upload FROM file WHERE id IN ({which.Sql}))", Erases = true },
-        which with { Sql = $"DELETE FROM file WHERE id IN ({which.Sql})", Erases = true },
-    ];
+        [
+            which with
+            {
+                Sql = $"DELETE FROM file_part WHERE upload IN (SELECT upload FROM file WHERE id IN ({which.Sql}))",
+                Erases = true,
+            },
+            which with
+            {
+                Sql = $"DELETE FROM file WHERE id IN ({which.Sql})",
+                Erases = true,
+            },
+        ];
 }

@@ -13,17 +13,40 @@ internal static class FileUses
     public const string Table = "file_use";
 
     public static ImmutableArray<Statement> Rows(
-        string kind, string id, (ImmutableArray<FileId> Files, PictureAudience Audience) before, (ImmutableArray<FileId> Files, PictureAudience Audience) after,
-        bool areEarlierPublic) => before.Files.SequenceEqual(after.Files) && before.Audience == after.Audience ? [] :
-        [
-            // What was never published stays with the staff.
-            .. before.Audience == after.Audience && areEarlierPublic ? ImmutableArray<Statement>.Empty
-                : [Statement.Of($"UPDATE file_use SET audience = {(long)PictureAudience.Staff} WHERE kind = {kind} AND id = {id}")],
-            .. before.Files.Except(after.Files).Select(file =>
-                Statement.Of($"UPDATE file_use SET shown = {false} WHERE file = {file.Value} AND kind = {kind} AND id = {id}")),
-            .. after.Files.Select(file => Statement.Of($"""
-                INSERT INTO file_use (file, kind, id, audience, shown) VALUES ({file.Value}, {kind}, {id}, {(long)after.Audience}, {true})
-                ON CONFLICT (file, kind, id) DO UPDATE SET audience = excluded.audience, shown = excluded.shown
-                """)),
-        ];
+        string kind,
+        string id,
+        (ImmutableArray<FileId> Files, PictureAudience Audience) before,
+        (ImmutableArray<FileId> Files, PictureAudience Audience) after,
+        bool areEarlierPublic
+    ) =>
+        before.Files.SequenceEqual(after.Files) && before.Audience == after.Audience
+            ? []
+            :
+            [
+                // What was never published stays with the staff.
+                .. before.Audience == after.Audience && areEarlierPublic
+                    ? ImmutableArray<Statement>.Empty
+                    :
+                    [
+                        Statement.Of(
+                            $"UPDATE file_use SET audience = {(long)PictureAudience.Staff} WHERE kind = {kind} AND id = {id}"
+                        ),
+                    ],
+                .. before
+                    .Files.Except(after.Files)
+                    .Select(file =>
+                        Statement.Of(
+                            $"UPDATE file_use SET shown = {false} WHERE file = {file.Value} AND kind = {kind} AND id = {id}"
+                        )
+                    ),
+                .. after.Files.Select(file =>
+                    Statement.Of(
+                        $"""
+                        INSERT INTO file_use (file, kind, id, audience, shown) VALUES ({file.Value}, {kind}, {id}, {(long)
+                            after.Audience}, {true})
+                        ON CONFLICT (file, kind, id) DO UPDATE SET audience = excluded.audience, shown = excluded.shown
+                        """
+                    )
+                ),
+            ];
 }

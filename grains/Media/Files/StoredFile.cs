@@ -40,14 +40,15 @@ internal sealed record StoredFile
     /// <param name="draft">The file.</param>
     /// <param name="mayOwn">True if its owner may publish.</param>
     /// <param name="replaced">What it replaces; null if that does not exist, and for a new file.</param>
-    public Decision<FileEvent> Store(FileId id, Caller by, FileDraft draft, bool mayOwn, ReplacedFile? replaced) => draft switch
-    {
-        _ when !by.MayEditFor(draft.Owner) => FileRefusals.NotAnEditor,
-        _ when !mayOwn => FileRefusals.OwnerNotACentre,
-        _ when Owner is not null => FileRefusals.Exists,
-        { Replaces: not null } when replaced?.Owner != draft.Owner => FileRefusals.NothingToReplace,
-        _ => new FileStored(draft.Owner, draft.Hash, replaced?.Address ?? id, (replaced?.Last ?? 0) + 1),
-    };
+    public Decision<FileEvent> Store(FileId id, Caller by, FileDraft draft, bool mayOwn, ReplacedFile? replaced) =>
+        draft switch
+        {
+            _ when !by.MayEditFor(draft.Owner) => FileRefusals.NotAnEditor,
+            _ when !mayOwn => FileRefusals.OwnerNotACentre,
+            _ when Owner is not null => FileRefusals.Exists,
+            { Replaces: not null } when replaced?.Owner != draft.Owner => FileRefusals.NothingToReplace,
+            _ => new FileStored(draft.Owner, draft.Hash, replaced?.Address ?? id, (replaced?.Last ?? 0) + 1),
+        };
 
     /// <param name="by">The caller.</param>
     /// <param name="isShown">True if something shows it now.</param>
@@ -58,10 +59,11 @@ internal sealed record StoredFile
         : isShown && by != Caller.System ? FileRefusals.IsShown
         : new FileRemoved(wasPublic);
 
-    public StoredFile With(FileEvent change) => change switch
-    {
-        FileStored it => this with { Owner = it.Owner },
-        FileRemoved => this with { IsRemoved = true },
-        _ => this,
-    };
+    public StoredFile With(FileEvent change) =>
+        change switch
+        {
+            FileStored it => this with { Owner = it.Owner },
+            FileRemoved => this with { IsRemoved = true },
+            _ => this,
+        };
 }

@@ -18,12 +18,20 @@ internal sealed class AltTextChange
         alt is null ? [] : PictureUses.Among(picture).Select(it => new AltText(it, alt));
 
     public static Task<AltTextChange> Find(
-        IGrainFactory grains, Caller by, PictureId? picture, string? alt, CancellationToken cancellation) =>
-        Find(grains, by, Of(picture, alt), cancellation);
+        IGrainFactory grains,
+        Caller by,
+        PictureId? picture,
+        string? alt,
+        CancellationToken cancellation
+    ) => Find(grains, by, Of(picture, alt), cancellation);
 
     /// <summary>Looks up the pictures. One that has its text already does not change.</summary>
     public static async Task<AltTextChange> Find(
-        IGrainFactory grains, Caller by, IEnumerable<AltText> texts, CancellationToken cancellation)
+        IGrainFactory grains,
+        Caller by,
+        IEnumerable<AltText> texts,
+        CancellationToken cancellation
+    )
     {
         AltTextChange change = new();
         foreach (var (picture, alt) in texts)
@@ -45,10 +53,16 @@ internal sealed class AltTextChange
         foreach (var (grain, stored, by, alt) in _requested)
         {
             var refusal = by.MayEditFor(stored.Owner)
-                ? PictureCaptionFields.All.Check(new PictureCaption(alt)) : PictureRefusals.NotAnEditor;
+                ? PictureCaptionFields.All.Check(new PictureCaption(alt))
+                : PictureRefusals.NotAnEditor;
             decision = decision.Unless(refusal) with
             {
-                Personal = [.. decision.Personal ?? [], StoredPictures.SetAlt(stored.Picture.Id, alt), OutboxCall.To(grain, now)],
+                Personal =
+                [
+                    .. decision.Personal ?? [],
+                    StoredPictures.SetAlt(stored.Picture.Id, alt),
+                    OutboxCall.To(grain, now),
+                ],
             };
         }
 
@@ -57,7 +71,9 @@ internal sealed class AltTextChange
 
     /// <summary>Follows the commit, so it cannot be cancelled. Returns when no gateway serves a feed with an old text.</summary>
     public Task Announce(bool isSaved) =>
-        isSaved ? Task.WhenAll(_requested.Select(it => it.Grain.AnnounceCaption(it.By, CancellationToken.None))) : Task.CompletedTask;
+        isSaved
+            ? Task.WhenAll(_requested.Select(it => it.Grain.AnnounceCaption(it.By, CancellationToken.None)))
+            : Task.CompletedTask;
 
     private sealed record Request(IPictureGrain Grain, PictureView Stored, Caller By, string Alt);
 }

@@ -9,11 +9,17 @@ namespace NetworkBackend.Pictures;
 internal static class Logos
 {
     /// <summary>The logo to store: null keeps the stored one, and an empty id removes it.</summary>
-    public static PictureId? After(PictureId? sent, PictureId? stored) => (sent ?? stored) is { Value.Length: > 0 } logo ? logo : null;
+    public static PictureId? After(PictureId? sent, PictureId? stored) =>
+        (sent ?? stored) is { Value.Length: > 0 } logo ? logo : null;
 
     /// <summary>A logo is public, so only somebody who could publish a picture may make it one.</summary>
     public static async Task<Refusal?> CheckLogo(
-        this IGrainFactory grains, Caller by, PictureId? sent, PictureId? stored, CancellationToken cancellation)
+        this IGrainFactory grains,
+        Caller by,
+        PictureId? sent,
+        PictureId? stored,
+        CancellationToken cancellation
+    )
     {
         if (After(sent, stored) is not { } logo || logo == stored)
         {

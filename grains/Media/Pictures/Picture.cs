@@ -49,18 +49,24 @@ internal sealed record Picture
         : new PictureStored(owner, hash);
 
     public Decision<PictureEvent> Describe(Caller by, string hash, PictureFollowers followers) =>
-        Hidden(by) is { } hidden ? hidden : hash == Caption ? Decision.AlreadySo : new PictureDescribed(hash, followers);
+        Hidden(by) is { } hidden ? hidden
+        : hash == Caption ? Decision.AlreadySo
+        : new PictureDescribed(hash, followers);
 
-    public Decision<PictureEvent> Remove(Caller by, PictureFollowers followers) => Hidden(by) is { } hidden ? hidden : new PictureRemoved(followers);
+    public Decision<PictureEvent> Remove(Caller by, PictureFollowers followers) =>
+        Hidden(by) is { } hidden ? hidden : new PictureRemoved(followers);
 
-    public Picture With(PictureEvent change) => change switch
-    {
-        PictureStored it => this with { Owner = it.Owner },
-        PictureDescribed it => this with { Caption = it.Hash },
-        PictureRemoved => this with { IsRemoved = true },
-        _ => this,
-    };
+    public Picture With(PictureEvent change) =>
+        change switch
+        {
+            PictureStored it => this with { Owner = it.Owner },
+            PictureDescribed it => this with { Caption = it.Hash },
+            PictureRemoved => this with { IsRemoved = true },
+            _ => this,
+        };
 
     private Refusal? Hidden(Caller by) =>
-        Owner is not { } owner || IsRemoved ? PictureRefusals.NotFound : by.MayEditFor(owner) ? null : PictureRefusals.NotAnEditor;
+        Owner is not { } owner || IsRemoved ? PictureRefusals.NotFound
+        : by.MayEditFor(owner) ? null
+        : PictureRefusals.NotAnEditor;
 }

@@ -20,24 +20,38 @@ internal sealed class PictureDefinition : IAggregateDefinition<Picture, PictureE
 
     public Picture With(Picture state, PictureEvent change) => state.With(change);
 
-    public string Act(string id, PictureEvent change) => change switch
-    {
-        PictureStored it => $"stored the picture {id} for {it.Owner}",
-        PictureDescribed => $"changed the description of the picture {id}",
-        PictureRemoved => $"removed the picture {id}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, PictureEvent change) =>
+        change switch
+        {
+            PictureStored it => $"stored the picture {id} for {it.Owner}",
+            PictureDescribed => $"changed the description of the picture {id}",
+            PictureRemoved => $"removed the picture {id}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Picture, PictureEvent> it) => it.After.Owner is { } owner ? [owner] : [];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<Picture, PictureEvent> it) =>
+        it.After.Owner is { } owner ? [owner] : [];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<Picture, PictureEvent> it) => it.Change switch
-    {
-        PictureDescribed change => Changes(it, "picture.described", change.Followers, deleted: false),
-        PictureRemoved change => Changes(it, "picture.removed", change.Followers, deleted: true),
-        _ => [],
-    };
+    public ImmutableArray<Statement> Rows(AppliedEvent<Picture, PictureEvent> it) =>
+        it.Change switch
+        {
+            PictureDescribed change => Changes(it, "picture.described", change.Followers, deleted: false),
+            PictureRemoved change => Changes(it, "picture.removed", change.Followers, deleted: true),
+            _ => [],
+        };
 
-    private static ImmutableArray<Statement> Changes(AppliedEvent<Picture, PictureEvent> it, string type, PictureFollowers? followers, bool deleted) =>
-        followers is null or { IsEverybody: true } ? [PublicChanges.Of(type, "picture", it.Id, it.Version, it.At, deleted)]
-            : [.. followers.Networks.Select(network => PublicChanges.OfMembers(network.Value, type, "picture", it.Id, it.Version, it.At, deleted))];
+    private static ImmutableArray<Statement> Changes(
+        AppliedEvent<Picture, PictureEvent> it,
+        string type,
+        PictureFollowers? followers,
+        bool deleted
+    ) =>
+        followers is null or { IsEverybody: true }
+            ? [PublicChanges.Of(type, "picture", it.Id, it.Version, it.At, deleted)]
+            :
+            [
+                .. followers.Networks.Select(network =>
+                    PublicChanges.OfMembers(network.Value, type, "picture", it.Id, it.Version, it.At, deleted)
+                ),
+            ];
 }

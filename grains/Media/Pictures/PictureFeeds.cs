@@ -16,8 +16,13 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
     private const int Attempts = 5;
 
     public async Task<Outcome<Versioned<Picture>>> Record(
-        PictureId id, IJournal<Picture, PictureEvent> journal, Command command, Func<Picture, Decision<PictureEvent>> decide, AppendExtras extras,
-        CancellationToken cancellation)
+        PictureId id,
+        IJournal<Picture, PictureEvent> journal,
+        Command command,
+        Func<Picture, Decision<PictureEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         for (var attempts = Attempts; ; attempts--)
         {
@@ -25,7 +30,9 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
             var outcome = await journal.Record(command, it => With(decide(it), shown), extras, cancellation);
             if (outcome.Succeeded)
             {
-                await Task.WhenAll(shown.DistinctBy(it => it.Feed).Select(it => feeds.WakeWatchers(it.Feed, outcome.Position)));
+                await Task.WhenAll(
+                    shown.DistinctBy(it => it.Feed).Select(it => feeds.WakeWatchers(it.Feed, outcome.Position))
+                );
             }
 
             if (outcome.Refusal?.Code != FeedDefinition.NoSuchEntry || attempts == 1)
@@ -35,16 +42,33 @@ internal sealed class PictureFeeds(IReadModel readModel, UpdateFeeds feeds) : IS
         }
     }
 
-    private static Decision<PictureEvent> With(Decision<PictureEvent> decision, ImmutableArray<(FeedId Feed, UpdateId Update)> shown) =>
-        decision.Refusal is not null || decision.Events.IsDefaultOrEmpty || shown.IsEmpty ? decision : decision with
-        {
-            Shared = (_, at) => [.. shown.Select(it => FeedChanges.Shared(it.Feed, new EntryPictureChanged(it.Update), Caller.System, at))],
-        };
+    private static Decision<PictureEvent> With(
+        Decision<PictureEvent> decision,
+        ImmutableArray<(FeedId Feed, UpdateId Update)> shown
+    ) =>
+        decision.Refusal is not null || decision.Events.IsDefaultOrEmpty || shown.IsEmpty
+            ? decision
+            : decision with
+            {
+                Shared = (_, at) =>
+                    [
+                        .. shown.Select(it =>
+                            FeedChanges.Shared(it.Feed, new EntryPictureChanged(it.Update), Caller.System, at)
+                        ),
+                    ],
+            };
 
-    private Task<ImmutableArray<(FeedId Feed, UpdateId Update)>> Entries(PictureId picture, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT e.feed AS feed, e.update_id AS update_id FROM picture_use p JOIN feed_entry e ON e.update_id = p.id AND NOT e.gone
-        WHERE p.picture = {picture.Value} AND p.kind = 'update' AND p.audience >= {(long)PictureAudience.Members} ORDER BY e.feed, e.update_id
-        """,
-        row => (new FeedId(row.Text("feed")), new UpdateId(row.Text("update_id"))), cancellation);
+    private Task<ImmutableArray<(FeedId Feed, UpdateId Update)>> Entries(
+        PictureId picture,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT e.feed AS feed, e.update_id AS update_id FROM picture_use p JOIN feed_entry e ON e.update_id = p.id AND NOT e.gone
+            WHERE p.picture = {picture.Value} AND p.kind = 'update' AND p.audience >= {(long)
+                PictureAudience.Members} ORDER BY e.feed, e.update_id
+            """,
+            row => (new FeedId(row.Text("feed")), new UpdateId(row.Text("update_id"))),
+            cancellation
+        );
 }

@@ -18,8 +18,13 @@ namespace NetworkBackend.Pictures;
 /// <summary>Reentrant, because it asks the things that show the picture, and they ask for it.</summary>
 [GrainType("picture"), Reentrant]
 internal sealed class PictureGrain(
-    IJournal<Picture, PictureEvent> journal, IReadModel readModel, IEventStore store, PictureFeeds feeds, LostItems lost, TimeProvider clock)
-    : EventSourcedGrain<Picture, PictureEvent>(journal), IPictureGrain
+    IJournal<Picture, PictureEvent> journal,
+    IReadModel readModel,
+    IEventStore store,
+    PictureFeeds feeds,
+    LostItems lost,
+    TimeProvider clock
+) : EventSourcedGrain<Picture, PictureEvent>(journal), IPictureGrain
 {
     private PictureId Id => new(IdText);
 
@@ -28,7 +33,12 @@ internal sealed class PictureGrain(
     protected override bool Exists => Journal.Durable.State is { Owner: not null, IsRemoved: false };
 
     public async Task<Outcome<PictureView>> Store(
-        Command command, OrganisationId owner, PictureCaption caption, ImmutableArray<PictureFile> files, CancellationToken cancellation)
+        Command command,
+        OrganisationId owner,
+        PictureCaption caption,
+        ImmutableArray<PictureFile> files,
+        CancellationToken cancellation
+    )
     {
         if (IsExternalAndStored)
         {
@@ -51,21 +61,41 @@ internal sealed class PictureGrain(
         hash.AppendData(Encoding.UTF8.GetBytes(HashOf(caption)));
         var digest = Convert.ToHexStringLower(hash.GetHashAndReset());
         var stored = await Viewed(
-            await Record(command, it => it.Store(command.By, owner, mayOwn, digest).Unless(PictureCaptionFields.All.Check(caption)),
-                AppendExtras.None with { Personal = StoredPictures.Store(Id, caption, files) }, cancellation), cancellation);
+            await Record(
+                command,
+                it => it.Store(command.By, owner, mayOwn, digest).Unless(PictureCaptionFields.All.Check(caption)),
+                AppendExtras.None with
+                {
+                    Personal = StoredPictures.Store(Id, caption, files),
+                },
+                cancellation
+            ),
+            cancellation
+        );
         var isOvertaken = stored.Refusal == PictureRefusals.Exists && IsExternalAndStored;
         return isOvertaken ? await StoredBefore(command.By, cancellation) : stored;
     }
 
-    public async Task<Outcome<PictureView>> Describe(Command command, PictureCaption caption, CancellationToken cancellation)
+    public async Task<Outcome<PictureView>> Describe(
+        Command command,
+        PictureCaption caption,
+        CancellationToken cancellation
+    )
     {
         var tooLong = PictureCaptionFields.All.Check(caption, (await Get(cancellation)).Value?.Picture.Caption);
         var followers = await PictureUses.Followers(readModel, Id, isRemoved: false, cancellation);
         return await Viewed(
             await Record(
-                command, it => it.Describe(command.By, HashOf(caption), followers).Unless(tooLong),
-                AppendExtras.None with { Personal = [StoredPictures.Describe(Id, caption)] }, cancellation),
-            cancellation);
+                command,
+                it => it.Describe(command.By, HashOf(caption), followers).Unless(tooLong),
+                AppendExtras.None with
+                {
+                    Personal = [StoredPictures.Describe(Id, caption)],
+                },
+                cancellation
+            ),
+            cancellation
+        );
     }
 
     public async Task<bool> AnnounceCaption(Caller by, CancellationToken cancellation)
@@ -76,7 +106,12 @@ internal sealed class PictureGrain(
         {
             var followers = await PictureUses.Followers(readModel, Id, isRemoved: false, cancellation);
             Command command = new(by, $"{Id}:caption:{Guid.CreateVersion7():N}", Fingerprint: "");
-            var outcome = await Record(command, it => it.Describe(by, HashOf(caption), followers), AppendExtras.Silent, cancellation);
+            var outcome = await Record(
+                command,
+                it => it.Describe(by, HashOf(caption), followers),
+                AppendExtras.Silent,
+                cancellation
+            );
             if (!outcome.Succeeded)
             {
                 return false;
@@ -107,7 +142,10 @@ internal sealed class PictureGrain(
         var followers = await PictureUses.Followers(readModel, Id, isRemoved: true, cancellation);
 
         // Captions can name the people in the picture. The outbox has them erased also after a crash.
-        var extras = AppendExtras.None with { Personal = [.. StoredPictures.Erase(Id), OutboxCall.To(this, clock.Now())] };
+        var extras = AppendExtras.None with
+        {
+            Personal = [.. StoredPictures.Erase(Id), OutboxCall.To(this, clock.Now())],
+        };
         var outcome = await Record(command, it => it.Remove(command.By, followers), extras, cancellation);
         if (outcome.Succeeded)
         {
@@ -124,13 +162,18 @@ internal sealed class PictureGrain(
         await Current(cancellation) is { } it ? await View(it, cancellation) : PictureRefusals.NotFound;
 
     protected override Task<Outcome<Versioned<Picture>>> Append(
-        Command command, Func<Picture, Decision<PictureEvent>> decide, AppendExtras extras, CancellationToken cancellation) =>
-        feeds.Record(Id, Journal, command, decide, extras, cancellation);
+        Command command,
+        Func<Picture, Decision<PictureEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    ) => feeds.Record(Id, Journal, command, decide, extras, cancellation);
 
     public async Task<Outcome<PictureView>> See(Caller by, CancellationToken cancellation)
     {
         var found = await Get(cancellation);
-        return !found.Succeeded || by.MayReadFor(found.Value.Owner) || await IsShownTo(by, cancellation) ? found : PictureRefusals.NotFound;
+        return !found.Succeeded || by.MayReadFor(found.Value.Owner) || await IsShownTo(by, cancellation)
+            ? found
+            : PictureRefusals.NotFound;
     }
 
     private async Task<bool> IsShownTo(Caller by, CancellationToken cancellation)
@@ -149,8 +192,11 @@ internal sealed class PictureGrain(
 
             var isShown = use.Kind switch
             {
-                "update" => (await GrainFactory.Update(new(use.Id)).Get(by, cancellation)).Value?.Content.Pictures.Any(it => it.Id == Id),
-                "activity" => (await GrainFactory.Activity(new(use.Id)).Get(by, cancellation)).Value?.Profile.Picture == Id,
+                "update" => (await GrainFactory.Update(new(use.Id)).Get(by, cancellation)).Value?.Content.Pictures.Any(
+                    it => it.Id == Id
+                ),
+                "activity" => (await GrainFactory.Activity(new(use.Id)).Get(by, cancellation)).Value?.Profile.Picture
+                    == Id,
                 _ => false,
             };
             if (isShown is true)
@@ -182,7 +228,8 @@ internal sealed class PictureGrain(
 
     /// <summary>The files can be missing although the picture was never removed: redacting an update erases its pictures too.</summary>
     private async Task<Outcome<PictureView>> View(Versioned<Picture> of, CancellationToken cancellation) =>
-        await GrainFactory.PictureQueries.Find([Id], cancellation) is [var picture] ? new PictureView(of.State.Owner!.Value, of.Version, picture)
+        await GrainFactory.PictureQueries.Find([Id], cancellation) is [var picture]
+            ? new PictureView(of.State.Owner!.Value, of.Version, picture)
             : PictureRefusals.NotFound;
 
     private static string HashOf(PictureCaption caption) =>

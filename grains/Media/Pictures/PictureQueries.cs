@@ -8,19 +8,41 @@ namespace NetworkBackend.Pictures;
 [GrainType("picture-queries"), StatelessWorker, Reentrant]
 internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : Grain, IPictureQueries
 {
-    public async Task<ImmutableArray<ShownPicture>> Find(ImmutableArray<PictureId> ids, CancellationToken cancellation) => ids.IsEmpty ? []
-        : [.. (await readModel.Query(
-            Statements.In($"SELECT {StoredPictures.Columns} FROM picture p WHERE p.id IN", ids.Select(it => it.Value)), StoredPictures.Of,
-            cancellation)).OfType<ShownPicture>()];
+    public async Task<ImmutableArray<ShownPicture>> Find(
+        ImmutableArray<PictureId> ids,
+        CancellationToken cancellation
+    ) =>
+        ids.IsEmpty
+            ? []
+            :
+            [
+                .. (
+                    await readModel.Query(
+                        Statements.In(
+                            $"SELECT {StoredPictures.Columns} FROM picture p WHERE p.id IN",
+                            ids.Select(it => it.Value)
+                        ),
+                        StoredPictures.Of,
+                        cancellation
+                    )
+                ).OfType<ShownPicture>(),
+            ];
 
-    public async Task<ImmutableArray<PictureAudience>> Audiences(ImmutableArray<PictureId> ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<PictureAudience>> Audiences(
+        ImmutableArray<PictureId> ids,
+        CancellationToken cancellation
+    )
     {
-        var found = (await readModel.Query(
-            Statements.In(
-                "SELECT p.id AS id, (SELECT MAX(u.audience) FROM picture_use u WHERE u.picture = p.id) AS audience FROM picture p WHERE p.id IN",
-                ids.Select(it => it.Value)),
-            row => (Id: row.Text("id"), Audience: (PictureAudience)(row.LongOrNull("audience") ?? 0)), cancellation)).ToDictionary(
-                it => it.Id, it => it.Audience);
+        var found = (
+            await readModel.Query(
+                Statements.In(
+                    "SELECT p.id AS id, (SELECT MAX(u.audience) FROM picture_use u WHERE u.picture = p.id) AS audience FROM picture p WHERE p.id IN",
+                    ids.Select(it => it.Value)
+                ),
+                row => (Id: row.Text("id"), Audience: (PictureAudience)(row.LongOrNull("audience") ?? 0)),
+                cancellation
+            )
+        ).ToDictionary(it => it.Id, it => it.Audience);
         return [.. ids.Select(it => found.GetValueOrDefault(it.Value))];
     }
 
@@ -28,7 +50,9 @@ internal sealed class PictureQueries(IReadModel readModel, LargeReads large) : G
     {
         var found = await readModel.Query(
             $"SELECT secret, widths, heights FROM picture WHERE id = {id.Value}",
-            row => (Secret: row.Text("secret"), Sizes: StoredPictures.Sizes(row)), cancellation);
+            row => (Secret: row.Text("secret"), Sizes: StoredPictures.Sizes(row)),
+            cancellation
+        );
         if (found is not [var picture] || picture.Sizes.IsEmpty)
         {
             return null;

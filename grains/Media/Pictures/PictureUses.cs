@@ -23,60 +23,102 @@ internal static class PictureUses
     private const int Most = 20;
 
     /// <summary>What shows a picture, that with the widest audience first.</summary>
-    public static Task<ImmutableArray<PictureUse>> Of(IReadModel readModel, PictureId picture, CancellationToken cancellation) => readModel.Query(
-        $"SELECT kind, id, audience FROM picture_use WHERE picture = {picture.Value} AND audience > 0 ORDER BY audience DESC LIMIT {Most}",
-        row => new PictureUse(row.Text("kind"), row.Text("id"), (PictureAudience)row.Long("audience")), cancellation);
+    public static Task<ImmutableArray<PictureUse>> Of(
+        IReadModel readModel,
+        PictureId picture,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"SELECT kind, id, audience FROM picture_use WHERE picture = {picture.Value} AND audience > 0 ORDER BY audience DESC LIMIT {Most}",
+            row => new PictureUse(row.Text("kind"), row.Text("id"), (PictureAudience)row.Long("audience")),
+            cancellation
+        );
 
     /// <summary>Who has to hear of a change of a picture.</summary>
     /// <param name="readModel">The read model.</param>
     /// <param name="picture">The picture.</param>
     /// <param name="isRemoved">True to include everybody who could ever see it, because they may have a copy.</param>
     /// <param name="cancellation">Cancels the query.</param>
-    public static async Task<PictureFollowers> Followers(IReadModel readModel, PictureId picture, bool isRemoved, CancellationToken cancellation)
+    public static async Task<PictureFollowers> Followers(
+        IReadModel readModel,
+        PictureId picture,
+        bool isRemoved,
+        CancellationToken cancellation
+    )
     {
         var uses = await readModel.Query(
             $"""
             SELECT p.audience AS audience, p.widest AS widest, u.networks AS networks
             FROM picture_use p LEFT JOIN update_row u ON p.kind = 'update' AND u.id = p.id WHERE p.picture = {picture.Value}
             """,
-            row => (Audience: (PictureAudience)row.Long(isRemoved ? "widest" : "audience"), Networks: row.TextOrNull("networks")), cancellation);
-        return uses.Any(it => it.Audience == PictureAudience.Everybody) ? new(true, []) : new(false,
-        [
-            .. uses.Where(it => it is { Audience: PictureAudience.Members, Networks: not null })
-                .SelectMany(it => JournalJson.Read<ImmutableArray<NetworkId>>(it.Networks!)).Distinct(),
-        ]);
+            row =>
+                (
+                    Audience: (PictureAudience)row.Long(isRemoved ? "widest" : "audience"),
+                    Networks: row.TextOrNull("networks")
+                ),
+            cancellation
+        );
+        return uses.Any(it => it.Audience == PictureAudience.Everybody)
+            ? new(true, [])
+            : new(
+                false,
+                [
+                    .. uses.Where(it => it is { Audience: PictureAudience.Members, Networks: not null })
+                        .SelectMany(it => JournalJson.Read<ImmutableArray<NetworkId>>(it.Networks!))
+                        .Distinct(),
+                ]
+            );
     }
 
     /// <summary>The updates that show a picture, or ever did.</summary>
-    public static Task<ImmutableArray<UpdateId>> Updates(IReadModel readModel, PictureId picture, CancellationToken cancellation) =>
+    public static Task<ImmutableArray<UpdateId>> Updates(
+        IReadModel readModel,
+        PictureId picture,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"SELECT id FROM picture_use WHERE picture = {picture.Value} AND kind = 'update'",
-            row => new UpdateId(row.Text("id")), cancellation);
+            row => new UpdateId(row.Text("id")),
+            cancellation
+        );
 
     /// <summary>The pictures that are set. An empty id means none, too.</summary>
     public static IEnumerable<PictureId> Among(params IEnumerable<PictureId?> pictures) =>
         pictures.OfType<PictureId>().Where(it => it is { Value.Length: > 0 });
 
     public static ImmutableArray<Statement> Rows(
-        string kind, string id, (PictureId? Picture, PictureAudience Audience) before, (PictureId? Picture, PictureAudience Audience) after) =>
-        Rows(kind, id, (Among(before.Picture), before.Audience), (Among(after.Picture), after.Audience));
+        string kind,
+        string id,
+        (PictureId? Picture, PictureAudience Audience) before,
+        (PictureId? Picture, PictureAudience Audience) after
+    ) => Rows(kind, id, (Among(before.Picture), before.Audience), (Among(after.Picture), after.Audience));
 
     public static ImmutableArray<Statement> Rows(
-        string kind, string id, (IEnumerable<PictureId> Pictures, PictureAudience Audience) before,
-        (IEnumerable<PictureId> Pictures, PictureAudience Audience) after)
+        string kind,
+        string id,
+        (IEnumerable<PictureId> Pictures, PictureAudience Audience) before,
+        (IEnumerable<PictureId> Pictures, PictureAudience Audience) after
+    )
     {
         var removed = before.Pictures.Except(after.Pictures);
         var changed = after.Pictures.Except(before.Audience == after.Audience ? before.Pictures : []);
         return
         [
-            .. removed.Select(it => Statement.Of(
-                $"UPDATE picture_use SET audience = 0 WHERE picture = {it.Value} AND kind = {kind} AND id = {id}")),
-            .. changed.Select(it => Statement.Of($"""
-                INSERT INTO picture_use (picture, kind, id, audience, widest)
-                VALUES ({it.Value}, {kind}, {id}, {(long)after.Audience}, {(long)after.Audience})
-                ON CONFLICT (picture, kind, id) DO UPDATE SET audience = excluded.audience,
-                  widest = CASE WHEN excluded.widest > picture_use.widest THEN excluded.widest ELSE picture_use.widest END
-                """)),
+            .. removed.Select(it =>
+                Statement.Of(
+                    $"UPDATE picture_use SET audience = 0 WHERE picture = {it.Value} AND kind = {kind} AND id = {id}"
+                )
+            ),
+            .. changed.Select(it =>
+                Statement.Of(
+                    $"""
+                    INSERT INTO picture_use (picture, kind, id, audience, widest)
+                    VALUES ({it.Value}, {kind}, {id}, {(long)after.Audience}, {(long)after.Audience})
+                    ON CONFLICT (picture, kind, id) DO UPDATE SET audience = excluded.audience,
+                      widest = CASE WHEN excluded.widest > picture_use.widest THEN excluded.widest ELSE picture_use.widest END
+                    """
+                )
+            ),
         ];
     }
 }

@@ -18,12 +18,19 @@ internal sealed record EntryRow(FeedEntry Entry, bool IsAway, EntryBody? Body, D
 /// <param name="Joined">When it last joined the feed.</param>
 /// <param name="HasReturned">True if it had left the feed before that.</param>
 internal sealed record EntryBody(
-    ImmutableArray<string> Texts, string? Via, Attachments Attached, DateTimeOffset? Joined, bool HasReturned)
+    ImmutableArray<string> Texts,
+    string? Via,
+    Attachments Attached,
+    DateTimeOffset? Joined,
+    bool HasReturned
+)
 {
-    public static EntryBody Of(IRow row) => new(
-        Texts: row.TextOrNull("body") is { } text ? [text] : [],
-        Via: row.TextOrNull("via"),
-        Attached: Attachments.Of(row.TextOrNull("attached")),
-        Joined: row.TimeOrNull("joined"),
-        HasReturned: row.Bool("returned"));
+    public static EntryBody Of(IRow row) =>
+        new(
+            Texts: row.TextOrNull("body") is { } text ? [text] : [],
+            Via: row.TextOrNull("via"),
+            Attached: Attachments.Of(row.TextOrNull("attached")),
+            Joined: row.TimeOrNull("joined"),
+            HasReturned: row.Bool("returned")
+        );
 }

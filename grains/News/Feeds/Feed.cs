@@ -18,7 +18,8 @@ namespace NetworkBackend.Feeds;
 internal abstract record FeedEvent;
 
 /// <summary>An update joined the feed: on top, or further down if it was published long before (<see cref="Standing"/>).</summary>
-internal sealed record EntryJoined(UpdateId Update, long Source, int Revision, DateTimeOffset At, long? Stands = null) : FeedEvent;
+internal sealed record EntryJoined(UpdateId Update, long Source, int Revision, DateTimeOffset At, long? Stands = null)
+    : FeedEvent;
 
 /// <summary>An update in the feed changed. It keeps its position.</summary>
 internal sealed record EntryChanged(UpdateId Update, long Source, int Revision) : FeedEvent;
@@ -74,24 +75,27 @@ internal sealed record Feed
         };
     }
 
-    public Decision<FeedEvent> Unpin(PinContext who, UpdateId update) => (who.Refusal, Pins.Any(it => it.Update == update)) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, false) => Decision.AlreadySo,
-        _ => new EntryUnpinned(update),
-    };
+    public Decision<FeedEvent> Unpin(PinContext who, UpdateId update) =>
+        (who.Refusal, Pins.Any(it => it.Update == update)) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, false) => Decision.AlreadySo,
+            _ => new EntryUnpinned(update),
+        };
 
     /// <summary>Removes expired pins.</summary>
     public Decision<FeedEvent> EndPins(DateTimeOffset now) =>
         Pins.Where(it => it.Until <= now).Select(it => (FeedEvent)new EntryUnpinned(it.Update)).ToImmutableArray();
 
-    public Feed With(FeedEvent change) => change switch
-    {
-        EntryLeft it => this with { Pins = Without(it.Update) },
-        EntryPinned it => this with { Pins = Without(it.Update).Add(new(it.Update, it.Until)) },
-        EntryUnpinned it => this with { Pins = Without(it.Update) },
-        _ => this,
-    };
+    public Feed With(FeedEvent change) =>
+        change switch
+        {
+            EntryLeft it => this with { Pins = Without(it.Update) },
+            EntryPinned it => this with { Pins = Without(it.Update).Add(new(it.Update, it.Until)) },
+            EntryUnpinned it => this with { Pins = Without(it.Update) },
+            _ => this,
+        };
 
-    private ImmutableArray<Pin> Without(UpdateId update) => Pins.IsEmpty ? Pins : [.. Pins.Where(it => it.Update != update)];
+    private ImmutableArray<Pin> Without(UpdateId update) =>
+        Pins.IsEmpty ? Pins : [.. Pins.Where(it => it.Update != update)];
 }

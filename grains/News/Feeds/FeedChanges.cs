@@ -22,7 +22,13 @@ internal static class FeedChanges
     /// <param name="at">The time of the change.</param>
     /// <param name="stands">The sort keys of an imported update that was published long ago, for the feeds that it joins.</param>
     public static ImmutableArray<(FeedId Feed, FeedEvent Change)> Of(
-        UpdateId id, Update before, Update after, long version, DateTimeOffset at, IReadOnlyDictionary<FeedId, long>? stands = null)
+        UpdateId id,
+        Update before,
+        Update after,
+        long version,
+        DateTimeOffset at,
+        IReadOnlyDictionary<FeedId, long>? stands = null
+    )
     {
         var (was, now) = (before.Feeds, after.Feeds);
         if (was.SetEquals(now) && LooksTheSame(before, after))
@@ -30,19 +36,26 @@ internal static class FeedChanges
             return [];
         }
 
-        FeedEvent Shown(FeedId feed) => was.Contains(feed)
-            ? new EntryChanged(id, version, after.Revision)
-            : new EntryJoined(id, version, after.Revision, at, stands is null ? null : stands[feed]);
+        FeedEvent Shown(FeedId feed) =>
+            was.Contains(feed)
+                ? new EntryChanged(id, version, after.Revision)
+                : new EntryJoined(id, version, after.Revision, at, stands is null ? null : stands[feed]);
 
         return
         [
-            .. now.Select(feed => (feed, Shown(feed))).Concat(was.Except(now).Select(feed => (feed, (FeedEvent)new EntryLeft(id, version)))).OrderBy(
-                it => it.feed.Value, StringComparer.Ordinal),
+            .. now.Select(feed => (feed, Shown(feed)))
+                .Concat(was.Except(now).Select(feed => (feed, (FeedEvent)new EntryLeft(id, version))))
+                .OrderBy(it => it.feed.Value, StringComparer.Ordinal),
         ];
     }
 
     /// <summary>Adds the events of feeds to a decision about an update, so that both are recorded together.</summary>
-    public static Decision<UpdateEvent> With(UpdateId id, Update before, Decision<UpdateEvent> decision, IReadOnlyDictionary<FeedId, long>? stands = null)
+    public static Decision<UpdateEvent> With(
+        UpdateId id,
+        Update before,
+        Decision<UpdateEvent> decision,
+        IReadOnlyDictionary<FeedId, long>? stands = null
+    )
     {
         if (decision.Refusal is not null || decision.Events.IsDefaultOrEmpty)
         {
@@ -52,24 +65,39 @@ internal static class FeedChanges
         var after = decision.Events.Aggregate(before, (it, change) => it.With(change));
         return decision with
         {
-            Shared = (version, at) => [.. Of(id, before, after, version, at, stands).Select(it => Shared(it.Feed, it.Change, Caller.System, at))],
+            Shared = (version, at) =>
+                [
+                    .. Of(id, before, after, version, at, stands)
+                        .Select(it => Shared(it.Feed, it.Change, Caller.System, at)),
+                ],
         };
     }
 
     /// <summary>The event as a shared one, because many writers append to a feed.</summary>
-    public static SharedEvent Shared(FeedId feed, FeedEvent change, Caller by, DateTimeOffset at) => new(
-        FeedEntries.Stream(feed),
-        EventJson<FeedEvent>.NameOf(change),
-        EventJson<FeedEvent>.Write(change),
-        by,
-        version =>
-        {
-            AppliedEvent<Feed, FeedEvent> happened = new(feed.Value, change, Feed.Empty, Feed.Empty, version, at);
-            return [.. concept.Rows(happened), .. AuditRows.Of(concept.Concerned(happened), by.Organisation?.Value)];
-        });
+    public static SharedEvent Shared(FeedId feed, FeedEvent change, Caller by, DateTimeOffset at) =>
+        new(
+            FeedEntries.Stream(feed),
+            EventJson<FeedEvent>.NameOf(change),
+            EventJson<FeedEvent>.Write(change),
+            by,
+            version =>
+            {
+                AppliedEvent<Feed, FeedEvent> happened = new(feed.Value, change, Feed.Empty, Feed.Empty, version, at);
+                return
+                [
+                    .. concept.Rows(happened),
+                    .. AuditRows.Of(concept.Concerned(happened), by.Organisation?.Value),
+                ];
+            }
+        );
 
     /// <summary>False if an entry has to change in its feeds. They also show the names of the centres that accepted.</summary>
-    private static bool LooksTheSame(Update before, Update after) => after.Feeds.IsEmpty
-        || (before.Revision == after.Revision && before.Said.Picture == after.Said.Picture
-            && before.Readable.Length == after.Readable.Length && before.Accepted.SequenceEqual(after.Accepted));
+    private static bool LooksTheSame(Update before, Update after) =>
+        after.Feeds.IsEmpty
+        || (
+            before.Revision == after.Revision
+            && before.Said.Picture == after.Said.Picture
+            && before.Readable.Length == after.Readable.Length
+            && before.Accepted.SequenceEqual(after.Accepted)
+        );
 }

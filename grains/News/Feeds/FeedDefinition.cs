@@ -28,73 +28,104 @@ internal sealed class FeedDefinition : IAggregateDefinition<Feed, FeedEvent>
 
     public Feed With(Feed state, FeedEvent change) => state.With(change);
 
-    public string Act(string id, FeedEvent change) => change switch
-    {
-        EntryJoined it => $"added the update {it.Update} to the feed {id}",
-        EntryChanged it => $"changed the update {it.Update} in the feed {id} to revision {it.Revision}",
-        EntryLeft it => $"removed the update {it.Update} from the feed {id}",
-        EntryPinned it => $"pinned the update {it.Update} in the feed {id} until {it.Until.ToUniversalTime():yyyy-MM-dd'T'HH:mm:ss'Z'}",
-        EntryUnpinned it => $"ended the pin of the update {it.Update} in the feed {id}",
-        EntryPictureChanged it => $"changed the picture of the update {it.Update} in the feed {id}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, FeedEvent change) =>
+        change switch
+        {
+            EntryJoined it => $"added the update {it.Update} to the feed {id}",
+            EntryChanged it => $"changed the update {it.Update} in the feed {id} to revision {it.Revision}",
+            EntryLeft it => $"removed the update {it.Update} from the feed {id}",
+            EntryPinned it =>
+                $"pinned the update {it.Update} in the feed {id} until {it.Until.ToUniversalTime():yyyy-MM-dd'T'HH:mm:ss'Z'}",
+            EntryUnpinned it => $"ended the pin of the update {it.Update} in the feed {id}",
+            EntryPictureChanged it => $"changed the picture of the update {it.Update} in the feed {id}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     /// <summary>Only pins in a centre's feed concern an organisation. All other entries follow from updates, which have their own audit log.</summary>
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Feed, FeedEvent> happened) =>
         happened.Change is EntryPinned or EntryUnpinned && new FeedId(happened.Id).Centre is { } centre ? [centre] : [];
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Feed, FeedEvent> happened) =>
-    [
-        Row(happened),
-        Entry(happened),
-        .. happened.Change is EntryJoined or EntryChanged or EntryPictureChanged ? [] : NextEnd(happened.Id),
-    ];
+        [
+            Row(happened),
+            Entry(happened),
+            .. happened.Change is EntryJoined or EntryChanged or EntryPictureChanged ? [] : NextEnd(happened.Id),
+        ];
 
-    private static Statement Row(AppliedEvent<Feed, FeedEvent> happened) => happened.Change switch
-    {
-        EntryJoined it => Statement.Of($"""
-            INSERT INTO feed_row (id, version, count, last_entry, members_of)
-            VALUES ({happened.Id}, {happened.Version}, {1L}, {it.At}, {new FeedId(happened.Id).MembersOf?.Value})
-            ON CONFLICT (id) DO UPDATE SET version = excluded.version, count = feed_row.count + excluded.count, last_entry = excluded.last_entry
-            """) with { Increment = 2 },
-        EntryLeft => Statement.Of($"UPDATE feed_row SET version = {happened.Version}, count = count - 1 WHERE id = {happened.Id}"),
-        _ => Statement.Of($"UPDATE feed_row SET version = {happened.Version} WHERE id = {happened.Id}"),
-    };
+    private static Statement Row(AppliedEvent<Feed, FeedEvent> happened) =>
+        happened.Change switch
+        {
+            EntryJoined it => Statement.Of(
+                $"""
+                INSERT INTO feed_row (id, version, count, last_entry, members_of)
+                VALUES ({happened.Id}, {happened.Version}, {1L}, {it.At}, {new FeedId(happened.Id).MembersOf?.Value})
+                ON CONFLICT (id) DO UPDATE SET version = excluded.version, count = feed_row.count + excluded.count, last_entry = excluded.last_entry
+                """
+            ) with
+            {
+                Increment = 2,
+            },
+            EntryLeft => Statement.Of(
+                $"UPDATE feed_row SET version = {happened.Version}, count = count - 1 WHERE id = {happened.Id}"
+            ),
+            _ => Statement.Of($"UPDATE feed_row SET version = {happened.Version} WHERE id = {happened.Id}"),
+        };
 
     /// <summary>Sets the deadline to the time when the next pin expires.</summary>
     private static ImmutableArray<Statement> NextEnd(string feed) =>
-    [
-        Statement.Of($"DELETE FROM due WHERE stream = {FeedEntries.Stream(new(feed))}"),
-        Statement.Of(
-            $"INSERT INTO due (stream, at) SELECT 'feed/f:' || feed, min(pinned_until) FROM feed_entry WHERE feed = {feed} AND pinned_until IS NOT NULL GROUP BY feed"),
-    ];
+        [
+            Statement.Of($"DELETE FROM due WHERE stream = {FeedEntries.Stream(new(feed))}"),
+            Statement.Of(
+                $"INSERT INTO due (stream, at) SELECT 'feed/f:' || feed, min(pinned_until) FROM feed_entry WHERE feed = {feed} AND pinned_until IS NOT NULL GROUP BY feed"
+            ),
+        ];
 
-    private static Statement Entry(AppliedEvent<Feed, FeedEvent> happened) => happened.Change switch
-    {
-        EntryJoined it => Statement.Of($"""
-            INSERT INTO feed_entry (feed, update_id, place, stands, seq, revision, source, gone)
-            VALUES ({happened.Id}, {it.Update.Value}, {happened.Version}, {it.Stands ?? Standing.Of(happened.Version)}, {happened.Version}, {it.Revision}, {it.Source}, {false})
-            ON CONFLICT (feed, update_id) DO UPDATE SET place = excluded.place, stands = excluded.stands, seq = excluded.seq, revision = excluded.revision,
-              source = excluded.source, gone = excluded.gone, returned = TRUE
-            WHERE feed_entry.gone AND feed_entry.source < excluded.source
-            """, OlderNews),
-        EntryChanged it => Statement.Of($"""
-            UPDATE feed_entry SET seq = {happened.Version}, revision = {it.Revision}, source = {it.Source}
-            WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone AND source < {it.Source}
-            """, OlderNews),
-        EntryLeft it => Statement.Of($"""
-            UPDATE feed_entry SET seq = {happened.Version}, source = {it.Source}, gone = {true}, pinned_until = NULL
-            WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone AND source <= {it.Source}
-            """, OlderNews),
-        EntryPinned it => Statement.Of($"""
-            UPDATE feed_entry SET seq = {happened.Version}, pinned_until = {it.Until} WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone
-              AND (pinned_until IS NULL OR pinned_until <> {it.Until}) AND (SELECT count(*) FROM feed_entry p WHERE p.feed = {happened.Id} AND p.pinned_until IS NOT NULL AND p.update_id <> {it.Update.Value}) < {(long)IFeedGrain.MostPins}
-            """, NoSuchEntry),
-        EntryUnpinned it => Statement.Of($"""
-            UPDATE feed_entry SET seq = {happened.Version}, pinned_until = NULL WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND pinned_until IS NOT NULL
-            """, NoSuchEntry),
-        EntryPictureChanged it => Statement.Of(
-            $"UPDATE feed_entry SET seq = {happened.Version} WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone", NoSuchEntry),
-        _ => throw new InvalidOperationException($"no row for {happened.Change.GetType().Name}"),
-    };
+    private static Statement Entry(AppliedEvent<Feed, FeedEvent> happened) =>
+        happened.Change switch
+        {
+            EntryJoined it => Statement.Of(
+                $"""
+                INSERT INTO feed_entry (feed, update_id, place, stands, seq, revision, source, gone)
+                VALUES ({happened.Id}, {it.Update.Value}, {happened.Version}, {it.Stands
+                    ?? Standing.Of(happened.Version)}, {happened.Version}, {it.Revision}, {it.Source}, {false})
+                ON CONFLICT (feed, update_id) DO UPDATE SET place = excluded.place, stands = excluded.stands, seq = excluded.seq, revision = excluded.revision,
+                  source = excluded.source, gone = excluded.gone, returned = TRUE
+                WHERE feed_entry.gone AND feed_entry.source < excluded.source
+                """,
+                OlderNews
+            ),
+            EntryChanged it => Statement.Of(
+                $"""
+                UPDATE feed_entry SET seq = {happened.Version}, revision = {it.Revision}, source = {it.Source}
+                WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone AND source < {it.Source}
+                """,
+                OlderNews
+            ),
+            EntryLeft it => Statement.Of(
+                $"""
+                UPDATE feed_entry SET seq = {happened.Version}, source = {it.Source}, gone = {true}, pinned_until = NULL
+                WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone AND source <= {it.Source}
+                """,
+                OlderNews
+            ),
+            EntryPinned it => Statement.Of(
+                $"""
+                UPDATE feed_entry SET seq = {happened.Version}, pinned_until = {it.Until} WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone
+                  AND (pinned_until IS NULL OR pinned_until <> {it.Until}) AND (SELECT count(*) FROM feed_entry p WHERE p.feed = {happened.Id} AND p.pinned_until IS NOT NULL AND p.update_id <> {it.Update.Value}) < {(long)
+                    IFeedGrain.MostPins}
+                """,
+                NoSuchEntry
+            ),
+            EntryUnpinned it => Statement.Of(
+                $"""
+                UPDATE feed_entry SET seq = {happened.Version}, pinned_until = NULL WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND pinned_until IS NOT NULL
+                """,
+                NoSuchEntry
+            ),
+            EntryPictureChanged it => Statement.Of(
+                $"UPDATE feed_entry SET seq = {happened.Version} WHERE feed = {happened.Id} AND update_id = {it.Update.Value} AND NOT gone",
+                NoSuchEntry
+            ),
+            _ => throw new InvalidOperationException($"no row for {happened.Change.GetType().Name}"),
+        };
 }

@@ -99,9 +99,17 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     private static readonly TimeSpan atOnce = TimeSpan.FromSeconds(1);
 
     /// <summary>Entries below a position, newest first, without bodies.</summary>
-    public async Task<ImmutableArray<FeedEntry>> Below(FeedId feed, long place, int limit, CancellationToken cancellation) =>
-        [.. (await Below(new(feed, Selection.All, new(place), limit), withBodies: false, cancellation))
-            .Select(it => it.Entry)];
+    public async Task<ImmutableArray<FeedEntry>> Below(
+        FeedId feed,
+        long place,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. (await Below(new(feed, Selection.All, new(place), limit), withBodies: false, cancellation)).Select(it =>
+                it.Entry
+            ),
+        ];
 
     /// <summary>The entries of a whole feed after a cursor, newest first.</summary>
     public async Task<ImmutableArray<EntryRow>> Below(FeedQuery query, bool withBodies, CancellationToken cancellation)
@@ -111,13 +119,18 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         var filter = query.WithoutActivities ? WithoutActivities : "";
         Statement wanted = new(
             $"{Present} {filter} AND (e.stands, e.place) < (@p1, @p2) {NewestFirst} LIMIT @p3",
-            [query.Feed.Value, stands, place, (long)query.Limit]);
+            [query.Feed.Value, stands, place, (long)query.Limit]
+        );
         return (await Read(wanted, withBodies, cancellation)).RemoveAll(it => it.IsAway);
     }
 
     /// <summary>The entries of these updates, in their order.</summary>
     public async Task<ImmutableArray<EntryRow>> Of(
-        FeedId feed, ImmutableArray<UpdateId> updates, bool withBodies, CancellationToken cancellation)
+        FeedId feed,
+        ImmutableArray<UpdateId> updates,
+        bool withBodies,
+        CancellationToken cancellation
+    )
     {
         if (updates.IsEmpty)
         {
@@ -142,11 +155,14 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             """;
         var rows = await readModel.Query(
             new Statement(Sql, [feed.Value, limit + 1L, (long)IFeedGrain.MostPins]),
-            row => (
-                Version: row.Long("feed_version"),
-                Count: row.Long("feed_count"),
-                Variant: row.TextOrNull("update_id") is null ? null : VariantOf(row, withBodies: false)),
-            cancellation);
+            row =>
+                (
+                    Version: row.Long("feed_version"),
+                    Count: row.Long("feed_count"),
+                    Variant: row.TextOrNull("update_id") is null ? null : VariantOf(row, withBodies: false)
+                ),
+            cancellation
+        );
         var merged = await WithGalleries([.. Merged(rows.Select(it => it.Variant).OfType<EntryRow>())], cancellation);
         var entries = merged.Where(it => !it.IsAway).Select(it => it.Entry).ToArray();
         var (version, count, _) = rows.FirstOrDefault();
@@ -156,27 +172,43 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 
     /// <inheritdoc cref="IFeedQueries.Newest"/>
     public async Task<ImmutableArray<FeedEntry>> Newest(
-        ImmutableArray<FeedId> feeds, int limit, bool withoutActivities, CancellationToken cancellation)
+        ImmutableArray<FeedId> feeds,
+        int limit,
+        bool withoutActivities,
+        CancellationToken cancellation
+    )
     {
         var filter = withoutActivities ? WithoutActivities : "";
-        var tops = feeds.Select((_, index) => $"""
-            SELECT update_id FROM (SELECT update_id FROM (
-              SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{index + 2} AND NOT e.gone {filter} {Top}) head
-              LIMIT @p1) newest
-            """);
+        var tops = feeds.Select(
+            (_, index) =>
+                $"""
+                    SELECT update_id FROM (SELECT update_id FROM (
+                      SELECT e.update_id FROM feed_entry e WHERE e.feed = @p{index
+                        + 2} AND NOT e.gone {filter} {Top}) head
+                      LIMIT @p1) newest
+                    """
+        );
 
         // The limit keeps the databases from walking the whole feed for the sake of its order.
         var wanted = $"{ofUpdates} ({string.Join(" UNION ", tops)}) LIMIT {feeds.Length * limit}";
-        Statement query = new($"{Columns} FROM ({wanted}) e {Texts}", [FeedId.All.Value, (long)limit, .. feeds.Select(it => it.Value)]);
+        Statement query = new(
+            $"{Columns} FROM ({wanted}) e {Texts}",
+            [FeedId.All.Value, (long)limit, .. feeds.Select(it => it.Value)]
+        );
         var variants = await readModel.Query(query, row => VariantOf(row, withBodies: false), cancellation);
         return [.. Merged(variants).Where(it => !it.IsAway).Select(it => it.Entry)];
     }
 
     /// <summary>The places of the newest entries, newest first.</summary>
-    public Task<ImmutableArray<long>> NewestPlaces(FeedId feed, long limit, CancellationToken cancellation) => readModel.Query(
-        new Statement(
-            $"SELECT e.place AS place FROM feed_entry e WHERE e.feed = @p0 AND NOT e.gone {Top}", [feed.Value, limit]),
-        row => row.Long("place"), cancellation);
+    public Task<ImmutableArray<long>> NewestPlaces(FeedId feed, long limit, CancellationToken cancellation) =>
+        readModel.Query(
+            new Statement(
+                $"SELECT e.place AS place FROM feed_entry e WHERE e.feed = @p0 AND NOT e.gone {Top}",
+                [feed.Value, limit]
+            ),
+            row => row.Long("place"),
+            cancellation
+        );
 
     /// <summary>The update that joined a feed at a place; null if none did.</summary>
     public async Task<UpdateId?> JoinedAt(FeedId feed, long place, CancellationToken cancellation) =>
@@ -186,7 +218,12 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     /// The sort key of the entry at a position, also if the entry has left. An update that joins again gets a new position, and then only the event log has the
     /// old one.
     /// </summary>
-    private static async Task<long> Stands(IReadModel readModel, FeedId feed, long place, CancellationToken cancellation)
+    private static async Task<long> Stands(
+        IReadModel readModel,
+        FeedId feed,
+        long place,
+        CancellationToken cancellation
+    )
     {
         if (place == long.MaxValue)
         {
@@ -194,7 +231,10 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         }
 
         var there = await readModel.Query(
-            $"SELECT stands FROM feed_entry WHERE feed = {feed.Value} AND place = {place}", row => row.Long("stands"), cancellation);
+            $"SELECT stands FROM feed_entry WHERE feed = {feed.Value} AND place = {place}",
+            row => row.Long("stands"),
+            cancellation
+        );
         if (there is [var stands])
         {
             return stands;
@@ -208,32 +248,54 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     public static string Stream(FeedId feed) => $"feed/{GrainAccess.Key('f', feed.Value)}";
 
     /// <summary>Entries that changed after a version of the feed, in the order of the changes, also those that left.</summary>
-    public async Task<ImmutableArray<EntryRow>> ChangedSince(FeedId feed, long version, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<EntryRow>> ChangedSince(
+        FeedId feed,
+        long version,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         Statement wanted = new(
             $"SELECT * FROM ({Entries} AND e.seq > @p1 ORDER BY e.seq LIMIT (SELECT @p2)) head LIMIT @p2", // as in Top
-            [feed.Value, version, (long)limit]);
+            [feed.Value, version, (long)limit]
+        );
         var changed = await Read(wanted, withBodies: false, cancellation);
         return [.. changed.OrderBy(it => it.Entry.Seq)];
     }
 
     /// <summary>Every centre by id, with the newest entry of its feed if there is one.</summary>
-    public async Task<ImmutableArray<(OrganisationId Id, CentreProfile Profile, FeedEntry? Newest)>> NewestOfCentres(CancellationToken cancellation)
+    public async Task<ImmutableArray<(OrganisationId Id, CentreProfile Profile, FeedEntry? Newest)>> NewestOfCentres(
+        CancellationToken cancellation
+    )
     {
         var rows = await readModel.Query(
             new Statement(Centres, []),
-            row => (
-                Id: row.Text("centre"), Profile: row.Text("profile"), Variant: row.LongOrNull("variant"),
-                Newest: row.TextOrNull("update_id") is null ? null : Entry(row), Text: TextOf(row)),
-            cancellation);
+            row =>
+                (
+                    Id: row.Text("centre"),
+                    Profile: row.Text("profile"),
+                    Variant: row.LongOrNull("variant"),
+                    Newest: row.TextOrNull("update_id") is null ? null : Entry(row),
+                    Text: TextOf(row)
+                ),
+            cancellation
+        );
         return
         [
             .. from row in rows.OrderBy(it => it.Id, StringComparer.Ordinal).ThenBy(it => it.Variant)
-               group row by row.Id into centre
-               let entries = from it in centre where it.Newest is not null group it by it.Newest.Update into variants
-                             select variants.First().Newest! with { Texts = [
-                                 .. variants.DistinctBy(it => it.Variant).Select(it => it.Text).OfType<EntryText>()] }
-               select (new OrganisationId(centre.Key), JournalJson.Read<CentreProfile>(centre.First().Profile), Newest([.. entries])),
+            group row by row.Id into centre
+            let entries = from it in centre
+            where it.Newest is not null
+            group it by it.Newest.Update into variants
+            select variants.First().Newest! with
+            {
+                Texts = [.. variants.DistinctBy(it => it.Variant).Select(it => it.Text).OfType<EntryText>()],
+            }
+            select (
+                new OrganisationId(centre.Key),
+                JournalJson.Read<CentreProfile>(centre.First().Profile),
+                Newest([.. entries])
+            ),
         ];
     }
 
@@ -246,34 +308,51 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
 
     /// <summary>The current version of a feed, and the number of its entries.</summary>
     public async Task<(long Version, long Count)> Version(FeedId feed, CancellationToken cancellation) =>
-        (await readModel.Query($"SELECT version, count FROM feed_row WHERE id = {feed.Value}", row => (row.Long("version"), row.Long("count")), cancellation))
-            .SingleOrDefault();
+        (
+            await readModel.Query(
+                $"SELECT version, count FROM feed_row WHERE id = {feed.Value}",
+                row => (row.Long("version"), row.Long("count")),
+                cancellation
+            )
+        ).SingleOrDefault();
 
     /// <summary>The state of an update in the feed; null if it was never there.</summary>
     public async Task<KnownEntry?> Known(FeedId feed, UpdateId update, CancellationToken cancellation) =>
-        (await readModel.Query(
-            $"SELECT source, gone FROM feed_entry WHERE feed = {feed.Value} AND update_id = {update.Value}",
-            row => new KnownEntry(row.Long("source"), !row.Bool("gone")),
-            cancellation)).SingleOrDefault();
+        (
+            await readModel.Query(
+                $"SELECT source, gone FROM feed_entry WHERE feed = {feed.Value} AND update_id = {update.Value}",
+                row => new KnownEntry(row.Long("source"), !row.Bool("gone")),
+                cancellation
+            )
+        ).SingleOrDefault();
 
     /// <summary>The state of the feed, with its pins.</summary>
-    public async Task<Feed> State(FeedId feed, CancellationToken cancellation) => new()
-    {
-        Pins = await readModel.Query(
-            $"SELECT update_id, pinned_until FROM feed_entry WHERE feed = {feed.Value} AND pinned_until IS NOT NULL ORDER BY stands, place",
-            row => new Pin(new(row.Text("update_id")), row.Time("pinned_until")),
-            cancellation),
-    };
+    public async Task<Feed> State(FeedId feed, CancellationToken cancellation) =>
+        new()
+        {
+            Pins = await readModel.Query(
+                $"SELECT update_id, pinned_until FROM feed_entry WHERE feed = {feed.Value} AND pinned_until IS NOT NULL ORDER BY stands, place",
+                row => new Pin(new(row.Text("update_id")), row.Time("pinned_until")),
+                cancellation
+            ),
+        };
 
     /// <summary>The sort key in a feed for an imported update that was published elsewhere long ago.</summary>
     public async Task<long> StandsSince(FeedId feed, DateTimeOffset published, CancellationToken cancellation) =>
         Standing.Of(await VersionAt(feed, published, cancellation), published);
 
-    private static async Task<FeedEvent?> EventAt(IReadModel readModel, FeedId feed, long place, CancellationToken cancellation)
+    private static async Task<FeedEvent?> EventAt(
+        IReadModel readModel,
+        FeedId feed,
+        long place,
+        CancellationToken cancellation
+    )
     {
         var recorded = await readModel.Query(
             $"SELECT type, payload FROM journal WHERE stream = {Stream(feed)} AND version = {place}",
-            row => EventJson<FeedEvent>.Read(row.Text("type"), row.Text("payload")), cancellation);
+            row => EventJson<FeedEvent>.Read(row.Text("type"), row.Text("payload")),
+            cancellation
+        );
         return recorded.SingleOrDefault();
     }
 
@@ -284,7 +363,10 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         for (var next = 1L; later - then > 1; next = (then + later) / 2) // starts at the first version, because most updates are older than the feed
         {
             var recorded = await readModel.Query(
-                $"SELECT at FROM journal WHERE stream = {Stream(feed)} AND version = {next}", row => row.Time("at"), cancellation);
+                $"SELECT at FROM journal WHERE stream = {Stream(feed)} AND version = {next}",
+                row => row.Time("at"),
+                cancellation
+            );
             (then, later) = recorded is [var time] && time <= at ? (next, later) : (then, next);
         }
 
@@ -298,26 +380,47 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
         return await WithGalleries([.. Merged(variants)], cancellation);
     }
 
-    private async Task<ImmutableArray<EntryRow>> WithGalleries(ImmutableArray<EntryRow> rows, CancellationToken cancellation)
+    private async Task<ImmutableArray<EntryRow>> WithGalleries(
+        ImmutableArray<EntryRow> rows,
+        CancellationToken cancellation
+    )
     {
         var pictured = rows.Where(it => it.Entry.Picture is not null).Select(it => it.Entry.Update);
         var galleries = await GalleryRows.Read(readModel, pictured, cancellation);
-        return galleries.Count == 0 ? rows
+        return galleries.Count == 0
+            ? rows
             : [.. rows.Select(it => it with { Entry = it.Entry with { Gallery = [.. galleries[it.Entry.Update]] } })];
     }
 
     /// <summary>The database has a row for each language of an entry.</summary>
     private static IEnumerable<EntryRow> Merged(IEnumerable<EntryRow> variants) =>
-        variants.GroupBy(it => it.Entry.Update).Select(group => group.Aggregate((entry, next) => entry with
-        {
-            Entry = entry.Entry with { Texts = entry.Entry.Texts.AddRange(next.Entry.Texts) },
-            Body = entry.Body is { } body ? body with { Texts = body.Texts.AddRange(next.Body!.Texts) } : null,
-        }));
+        variants
+            .GroupBy(it => it.Entry.Update)
+            .Select(group =>
+                group.Aggregate(
+                    (entry, next) =>
+                        entry with
+                        {
+                            Entry = entry.Entry with { Texts = entry.Entry.Texts.AddRange(next.Entry.Texts) },
+                            Body = entry.Body is { } body
+                                ? body with
+                                {
+                                    Texts = body.Texts.AddRange(next.Body!.Texts),
+                                }
+                                : null,
+                        }
+                )
+            );
 
-    private static EntryRow VariantOf(IRow row, bool withBodies) => new(
-        Entry(row) with { Texts = TextOf(row) is { } text ? [text] : [] },
-        IsAway: row.Bool("away"),
-        withBodies ? EntryBody.Of(row) : null);
+    private static EntryRow VariantOf(IRow row, bool withBodies) =>
+        new(
+            Entry(row) with
+            {
+                Texts = TextOf(row) is { } text ? [text] : [],
+            },
+            IsAway: row.Bool("away"),
+            withBodies ? EntryBody.Of(row) : null
+        );
 
     private static FeedEntry Entry(IRow row)
     {
@@ -338,7 +441,8 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
             PinnedUntil: row.TimeOrNull("pinned_until"),
             IsImported: row.TextOrNull("imported_from") is not null,
             Stands: row.Long("stands"),
-            Picture: StoredPictures.Of(row))
+            Picture: StoredPictures.Of(row)
+        )
         {
             Members = [.. others.Members],
             Announces = AnnouncementSources.In(row),
@@ -346,5 +450,7 @@ internal sealed class FeedEntries(IReadModel readModel) : ISingleton
     }
 
     private static EntryText? TextOf(IRow row) =>
-        row.TextOrNull("language") is { } language && row.TextOrNull("title") is { } title ? new(language, title, row.TextOrNull("summary") ?? "") : null;
+        row.TextOrNull("language") is { } language && row.TextOrNull("title") is { } title
+            ? new(language, title, row.TextOrNull("summary") ?? "")
+            : null;
 }

@@ -11,7 +11,8 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Feeds;
 
 /// <summary>The common dependencies of all feeds.</summary>
-internal sealed class FeedServices(TimeProvider clock, Diagnostics signals, IHostApplicationLifetime lifetime) : ISingleton
+internal sealed class FeedServices(TimeProvider clock, Diagnostics signals, IHostApplicationLifetime lifetime)
+    : ISingleton
 {
     public TimeProvider Clock { get; } = clock;
 
@@ -27,8 +28,12 @@ internal sealed class FeedServices(TimeProvider clock, Diagnostics signals, IHos
 /// </summary>
 [GrainType("feed"), Reentrant, OnOldestSilo]
 internal sealed class FeedGrain(
-    FeedPinning pinning, FeedEntries entries, WatchedFeeds watched, CommitAnnouncer announcer, FeedServices around)
-    : Grain, IFeedGrain
+    FeedPinning pinning,
+    FeedEntries entries,
+    WatchedFeeds watched,
+    CommitAnnouncer announcer,
+    FeedServices around
+) : Grain, IFeedGrain
 {
     private static readonly TimeSpan WatchFor = TimeSpan.FromSeconds(20);
 
@@ -50,13 +55,25 @@ internal sealed class FeedGrain(
 
     public Task<long> Hear(long position, CancellationToken cancellation) => WakeWatchers(cancellation);
 
-    public async Task<Outcome<FeedPin>> Pin(Command command, UpdateId update, Moment until, CancellationToken cancellation) =>
-        await Changed(await pinning.Pin(await Look(command.By, cancellation), command, update, until, cancellation), cancellation);
+    public async Task<Outcome<FeedPin>> Pin(
+        Command command,
+        UpdateId update,
+        Moment until,
+        CancellationToken cancellation
+    ) =>
+        await Changed(
+            await pinning.Pin(await Look(command.By, cancellation), command, update, until, cancellation),
+            cancellation
+        );
 
     public async Task<Outcome<long>> Unpin(Command command, UpdateId update, CancellationToken cancellation) =>
-        await Changed(await pinning.Unpin(await Look(command.By, cancellation), command, update, cancellation), cancellation);
+        await Changed(
+            await pinning.Unpin(await Look(command.By, cancellation), command, update, cancellation),
+            cancellation
+        );
 
-    public Task<FeedWindow> Window(CancellationToken cancellation) => entries.Window(Id, IFeedGrain.WindowSize, cancellation);
+    public Task<FeedWindow> Window(CancellationToken cancellation) =>
+        entries.Window(Id, IFeedGrain.WindowSize, cancellation);
 
     public Task<FeedWindow?> Watch(long known, CancellationToken cancellation) => Next(known, WatchFor, cancellation);
 
@@ -112,7 +129,8 @@ internal sealed class FeedGrain(
         // Long polls end when the process stops, so that they do not delay it.
         using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellation, around.Stopping);
         around.Signals.CountLongPoll(1);
-        await changed.WaitAsync(patience, around.Clock, ends.Token)
+        await changed
+            .WaitAsync(patience, around.Clock, ends.Token)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         around.Signals.CountLongPoll(-1);
 
@@ -130,11 +148,23 @@ internal sealed class FeedGrain(
     private async Task<PinContext> Look(Caller by, CancellationToken cancellation)
     {
         // Pinning shows no text, so it does not need the permission to read.
-        var mayRead = await GrainFactory.FeedQueries.MayRead(by with { Scopes = Caller.System.Scopes }, Id, cancellation);
+        var mayRead = await GrainFactory.FeedQueries.MayRead(
+            by with
+            {
+                Scopes = Caller.System.Scopes,
+            },
+            Id,
+            cancellation
+        );
         return mayRead && Id.Network is { } network
-            ? new(by, Id, mayRead,
-                by.Organisation is { } organisation && await GrainFactory.NetworkQueries.Coordinates(network, organisation, cancellation),
-                (await GrainFactory.Network(network).Get(cancellation)).Value?.IsClosed ?? false)
+            ? new(
+                by,
+                Id,
+                mayRead,
+                by.Organisation is { } organisation
+                    && await GrainFactory.NetworkQueries.Coordinates(network, organisation, cancellation),
+                (await GrainFactory.Network(network).Get(cancellation)).Value?.IsClosed ?? false
+            )
             : new(by, Id, mayRead, false, false);
     }
 

@@ -9,7 +9,10 @@ namespace NetworkBackend.Feeds;
 internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingleton
 {
     public async Task<(ImmutableArray<EntryRow> Rows, FeedCursor? Next)> Page(
-        FeedQuery query, bool withBodies, CancellationToken cancellation)
+        FeedQuery query,
+        bool withBodies,
+        CancellationToken cancellation
+    )
     {
         if (!query.Selection.IsAll)
         {
@@ -23,7 +26,10 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
 
     /// <summary>A page by when its entries entered the selection, also if that leaves nothing out.</summary>
     public async Task<(ImmutableArray<EntryRow> Rows, FeedCursor? Next)> ByArrival(
-        FeedQuery query, bool withBodies, CancellationToken cancellation)
+        FeedQuery query,
+        bool withBodies,
+        CancellationToken cancellation
+    )
     {
         var before = query.After?.Arrival;
         if (query.After?.Place is { } place)
@@ -41,19 +47,41 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
 
     /// <summary>The entries of a selection, in the order of the arrivals.</summary>
     public async Task<ImmutableArray<EntryRow>> RowsOf(
-        FeedId feed, ImmutableArray<Arrival> arrivals, bool withBodies, CancellationToken cancellation)
+        FeedId feed,
+        ImmutableArray<Arrival> arrivals,
+        bool withBodies,
+        CancellationToken cancellation
+    )
     {
         var rows = await entries.Of(feed, [.. arrivals.Select(it => it.Item.Id)], withBodies, cancellation);
         // What no centre stands behind is missing in the common feeds. The place in the index gives its entry an id of its own.
-        var missing = arrivals.Select(it => it.Item).Where(it => it.IsOfMember)
-            .ExceptBy(rows.Select(it => it.Entry.Update), it => it.Id).ToDictionary(it => it.Id, it => it.Place);
+        var missing = arrivals
+            .Select(it => it.Item)
+            .Where(it => it.IsOfMember)
+            .ExceptBy(rows.Select(it => it.Entry.Update), it => it.Id)
+            .ToDictionary(it => it.Id, it => it.Place);
         var ofMembers = await entries.Of(FeedId.OwnedByMembers, [.. missing.Keys], withBodies, cancellation);
-        rows = rows.AddRange(ofMembers.Select(it => it with { Entry = it.Entry with { Place = missing[it.Entry.Update] } }));
-        return [.. arrivals.Join(rows, it => it.Item.Id, it => it.Entry.Update, (arrival, row) => row with { Arrived = arrival.At })];
+        rows = rows.AddRange(
+            ofMembers.Select(it => it with { Entry = it.Entry with { Place = missing[it.Entry.Update] } })
+        );
+        return
+        [
+            .. arrivals.Join(
+                rows,
+                it => it.Item.Id,
+                it => it.Entry.Update,
+                (arrival, row) => row with { Arrived = arrival.At }
+            ),
+        ];
     }
 
     /// <inheritdoc cref="IFeedQueries.CursorAt"/>
-    public async Task<UpdateCursor?> CursorAt(FeedId feed, Selection selection, long place, CancellationToken cancellation)
+    public async Task<UpdateCursor?> CursorAt(
+        FeedId feed,
+        Selection selection,
+        long place,
+        CancellationToken cancellation
+    )
     {
         if (await entries.JoinedAt(feed, place, cancellation) is not { } update)
         {
@@ -65,12 +93,13 @@ internal sealed class FeedPager(FeedEntries entries, NewsSelector news) : ISingl
     }
 
     /// <summary>Before 0.5.0, a selected file was read along the narrowest feed that it named.</summary>
-    private static FeedId FeedOfOldFileCursors(FeedId feed, Selection selection) => selection switch
-    {
-        { Centres: [var centre] } => FeedId.OfCentre(centre),
-        _ when feed.Centre is not null => feed,
-        { Networks: [var network] } => FeedId.OfNetwork(network),
-        { Topics: [var topic] } => FeedId.OfTopic(topic),
-        _ => feed,
-    };
+    private static FeedId FeedOfOldFileCursors(FeedId feed, Selection selection) =>
+        selection switch
+        {
+            { Centres: [var centre] } => FeedId.OfCentre(centre),
+            _ when feed.Centre is not null => feed,
+            { Networks: [var network] } => FeedId.OfNetwork(network),
+            { Topics: [var topic] } => FeedId.OfTopic(topic),
+            _ => feed,
+        };
 }

@@ -14,15 +14,31 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
 {
     private const int Attempts = 5;
 
-    public async Task<Outcome<FeedPin>> Pin(PinContext who, Command command, UpdateId update, Moment until, CancellationToken cancellation)
+    public async Task<Outcome<FeedPin>> Pin(
+        PinContext who,
+        Command command,
+        UpdateId update,
+        Moment until,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await Record(who.Feed, command, update, (feed, known, now) => feed.Pin(who, update, known, until, now), cancellation);
+        var outcome = await Record(
+            who.Feed,
+            command,
+            update,
+            (feed, known, now) => feed.Pin(who, update, known, until, now),
+            cancellation
+        );
         return outcome.Select(version => new FeedPin(who.Feed, update, Oslo.InstantOf(until).Instant!.Value, version));
     }
 
     /// <summary>Returns the new version of the feed.</summary>
-    public Task<Outcome<long>> Unpin(PinContext who, Command command, UpdateId update, CancellationToken cancellation) =>
-        Record(who.Feed, command, update, (feed, _, _) => feed.Unpin(who, update), cancellation);
+    public Task<Outcome<long>> Unpin(
+        PinContext who,
+        Command command,
+        UpdateId update,
+        CancellationToken cancellation
+    ) => Record(who.Feed, command, update, (feed, _, _) => feed.Unpin(who, update), cancellation);
 
     /// <summary>Removes expired pins. The command id contains the version of the feed, so concurrent calls have the effect of one.</summary>
     /// <returns>The position in the event log.</returns>
@@ -40,7 +56,12 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
 
     /// <summary>Decides on the current rows, records the result, and returns the new version of the feed.</summary>
     private async Task<Outcome<long>> Record(
-        FeedId feed, Command command, UpdateId? update, Func<Feed, KnownEntry?, DateTimeOffset, Decision<FeedEvent>> decide, CancellationToken cancellation)
+        FeedId feed,
+        Command command,
+        UpdateId? update,
+        Func<Feed, KnownEntry?, DateTimeOffset, Decision<FeedEvent>> decide,
+        CancellationToken cancellation
+    )
     {
         for (var i = 0; i < Attempts; i++)
         {
@@ -51,7 +72,9 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
             var decision = decide(state, known, now);
             if ((decision.Refusal ?? CommonRefusals.IfStale(command, version)) is { } refusal)
             {
-                return await store.FindCommand(command.Id, cancellation) is { } before ? Repeated(feed, command, before) : refusal;
+                return await store.FindCommand(command.Id, cancellation) is { } before
+                    ? Repeated(feed, command, before)
+                    : refusal;
             }
 
             switch (await store.Append(Request(feed, command, decision.Events, now), cancellation))
@@ -68,7 +91,12 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
         throw StorageException.Contended();
     }
 
-    private static AppendRequest Request(FeedId feed, Command command, ImmutableArray<FeedEvent> changes, DateTimeOffset at) =>
+    private static AppendRequest Request(
+        FeedId feed,
+        Command command,
+        ImmutableArray<FeedEvent> changes,
+        DateTimeOffset at
+    ) =>
         new(
             Stream: FeedEntries.Stream(feed),
             Expected: AppendRequest.AnyVersion,
@@ -78,12 +106,16 @@ internal sealed class FeedPinning(FeedEntries entries, IEventStore store, TimePr
             Message: null,
             Command: new(command.Id, command.Fingerprint),
             By: command.By,
-            At: at)
+            At: at
+        )
         {
-            Shared = changes.IsDefault ? [] : [.. changes.Select(change => FeedChanges.Shared(feed, change, command.By, at))],
+            Shared = changes.IsDefault
+                ? []
+                : [.. changes.Select(change => FeedChanges.Shared(feed, change, command.By, at))],
         };
 
     private static Outcome<long> Repeated(FeedId feed, Command command, RecordedCommand first) =>
-        first.Stream != FeedEntries.Stream(feed) || first.Fingerprint != command.Fingerprint ? CommonRefusals.Mismatch
+        first.Stream != FeedEntries.Stream(feed) || first.Fingerprint != command.Fingerprint
+            ? CommonRefusals.Mismatch
             : new Outcome<long>(first.Version, null, first.Position, true);
 }

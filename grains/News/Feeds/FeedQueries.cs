@@ -12,8 +12,12 @@ namespace NetworkBackend.Feeds;
 
 [GrainType("feed-queries"), StatelessWorker, Reentrant]
 internal sealed class FeedQueries(
-    FeedEntries entries, FeedPager pager, IReadModel readModel, Diagnostics diagnostics, TimeProvider clock)
-    : Grain, IFeedQueries
+    FeedEntries entries,
+    FeedPager pager,
+    IReadModel readModel,
+    Diagnostics diagnostics,
+    TimeProvider clock
+) : Grain, IFeedQueries
 {
     public async Task<FeedPage> Read(FeedQuery query, CancellationToken cancellation)
     {
@@ -33,7 +37,13 @@ internal sealed class FeedQueries(
     public Task<ImmutableArray<FeedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation) =>
         entries.Below(feed, before, limit, cancellation);
 
-    public async Task<SelectedEntries> Select(FeedId feed, Selection selection, UpdateCursor? before, int limit, CancellationToken cancellation)
+    public async Task<SelectedEntries> Select(
+        FeedId feed,
+        Selection selection,
+        UpdateCursor? before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         FeedQuery query = new(feed, selection, new(Arrival: before), limit);
         var (rows, next) = await pager.ByArrival(query, withBodies: false, cancellation);
@@ -43,16 +53,30 @@ internal sealed class FeedQueries(
     public Task<UpdateCursor?> CursorAt(FeedId feed, Selection selection, long place, CancellationToken cancellation) =>
         pager.CursorAt(feed, selection, place, cancellation);
 
-    public async Task<ImmutableArray<FeedChange>> Changed(FeedId feed, long after, int limit, CancellationToken cancellation) =>
-        [.. (await entries.ChangedSince(feed, after, limit, cancellation)).Select(
-            it => new FeedChange(it.IsAway ? it.Entry with { Texts = [] } : it.Entry, it.IsAway))];
+    public async Task<ImmutableArray<FeedChange>> Changed(
+        FeedId feed,
+        long after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. (await entries.ChangedSince(feed, after, limit, cancellation)).Select(it => new FeedChange(
+                it.IsAway ? it.Entry with { Texts = [] } : it.Entry,
+                it.IsAway
+            )),
+        ];
 
-    public Task<ImmutableArray<FeedEntry>> Newest(ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation) =>
-        entries.Newest(feeds, limit, withoutActivities: false, cancellation);
+    public Task<ImmutableArray<FeedEntry>> Newest(
+        ImmutableArray<FeedId> feeds,
+        int limit,
+        CancellationToken cancellation
+    ) => entries.Newest(feeds, limit, withoutActivities: false, cancellation);
 
     public Task<ImmutableArray<FeedEntry>> NewestWithoutActivities(
-        ImmutableArray<FeedId> feeds, int limit, CancellationToken cancellation) =>
-        entries.Newest(feeds, limit, withoutActivities: true, cancellation);
+        ImmutableArray<FeedId> feeds,
+        int limit,
+        CancellationToken cancellation
+    ) => entries.Newest(feeds, limit, withoutActivities: true, cancellation);
 
     public async Task<Wall> Wall(CancellationToken cancellation)
     {
@@ -60,9 +84,17 @@ internal sealed class FeedQueries(
         var joint = await entries.Below(FeedId.Joint, long.MaxValue, IFeedQueries.JointOnWall, cancellation);
         var centres = await entries.NewestOfCentres(cancellation);
         return new(
-            joint, [.. centres.Select(
-                it => new WallCentre(it.Id, it.Profile.Name, it.Profile.Kind, it.Newest,
-                    it.Newest is { } newest ? Oslo.DaysBetween(newest.Published, now) : null))]);
+            joint,
+            [
+                .. centres.Select(it => new WallCentre(
+                    it.Id,
+                    it.Profile.Name,
+                    it.Profile.Kind,
+                    it.Newest,
+                    it.Newest is { } newest ? Oslo.DaysBetween(newest.Published, now) : null
+                )),
+            ]
+        );
     }
 
     public Task<ImmutableArray<FeedSummary>> List(Caller by, string? after, int limit, CancellationToken cancellation)
@@ -71,32 +103,49 @@ internal sealed class FeedQueries(
         var query = by switch
         {
             { IsOperator: true } when by.MayReadUpdates() => Statement.Of(
-                $"SELECT id, version, count, last_entry FROM feed_row WHERE id > {start} AND id <> {FeedId.OwnedByMembers.Value} ORDER BY id LIMIT {count}"),
-            { Organisation: { } organisation, Role: >= Role.Reader } when by.MayReadUpdates() => Statement.Of($"""
+                $"SELECT id, version, count, last_entry FROM feed_row WHERE id > {start} AND id <> {FeedId.OwnedByMembers.Value} ORDER BY id LIMIT {count}"
+            ),
+            { Organisation: { } organisation, Role: >= Role.Reader } when by.MayReadUpdates() => Statement.Of(
+                $"""
                 SELECT id, version, count, last_entry FROM feed_row WHERE id > {start} AND id <> {FeedId.OwnedByMembers.Value} AND (members_of IS NULL OR EXISTS (
                   SELECT 1 FROM membership_row m WHERE m.network = members_of AND m.member = {organisation.Value} AND m.state = 'active'))
                 ORDER BY id LIMIT {count}
-                """),
+                """
+            ),
             _ => new Statement(
                 $"""
                 SELECT id, version, count, last_entry FROM feed_row
                 WHERE id > @p0 AND id <> @p1 AND {Conditions.Residual("members_of IS NULL")} ORDER BY id LIMIT @p2
                 """,
-                [start, FeedId.OwnedByMembers.Value, count]),
+                [start, FeedId.OwnedByMembers.Value, count]
+            ),
         };
         return readModel.Query(
-            query, row => new FeedSummary(new(row.Text("id")), row.Long("version"), row.Long("count"), row.TimeOrNull("last_entry")), cancellation);
+            query,
+            row => new FeedSummary(
+                new(row.Text("id")),
+                row.Long("version"),
+                row.Long("count"),
+                row.TimeOrNull("last_entry")
+            ),
+            cancellation
+        );
     }
 
-    public async Task<bool> MayRead(Caller by, FeedId feed, CancellationToken cancellation) => (feed.MembersOf, feed.Value.Split('/')) switch
-    {
-        ({ } network, _) => by.MayReadUpdates() && await Exists(network, cancellation) && (by.IsOperator || await IsMember(by, network, cancellation)),
-        (_, ["centres", var centre]) => (await GrainFactory.CentreQueries.Missing([new(centre)], cancellation)).IsEmpty,
-        (_, ["members", var member]) => !(await GrainFactory.MembersAmong([new(member)], cancellation)).IsEmpty,
-        (_, ["networks", var network]) => await Exists(new(network), cancellation),
-        (_, ["topics", var topic]) => RecoveryTopic.Keys.Contains(topic),
-        _ => true,
-    };
+    public async Task<bool> MayRead(Caller by, FeedId feed, CancellationToken cancellation) =>
+        (feed.MembersOf, feed.Value.Split('/')) switch
+        {
+            ({ } network, _) => by.MayReadUpdates()
+                && await Exists(network, cancellation)
+                && (by.IsOperator || await IsMember(by, network, cancellation)),
+            (_, ["centres", var centre]) => (
+                await GrainFactory.CentreQueries.Missing([new(centre)], cancellation)
+            ).IsEmpty,
+            (_, ["members", var member]) => !(await GrainFactory.MembersAmong([new(member)], cancellation)).IsEmpty,
+            (_, ["networks", var network]) => await Exists(new(network), cancellation),
+            (_, ["topics", var topic]) => RecoveryTopic.Keys.Contains(topic),
+            _ => true,
+        };
 
     /// <summary>Older pages have no version, so that their ETags stay when news is published.</summary>
     private async Task<long?> VersionWithinWindow(FeedQuery query, CancellationToken cancellation)
@@ -109,12 +158,15 @@ internal sealed class FeedQueries(
         var newest = await entries.NewestPlaces(query.Feed, IFeedGrain.WindowSize + 1, cancellation);
         var first = newest.IndexOf(place) + 1;
         var end = Math.Min(first + query.Limit, newest.Length);
-        return first > 0 && end <= IFeedGrain.WindowSize ? (await entries.Version(query.Feed, cancellation)).Version : null;
+        return first > 0 && end <= IFeedGrain.WindowSize
+            ? (await entries.Version(query.Feed, cancellation)).Version
+            : null;
     }
 
     private async Task<bool> Exists(NetworkId network, CancellationToken cancellation) =>
         (await GrainFactory.NetworkQueries.Missing([network], cancellation)).IsEmpty;
 
     private async Task<bool> IsMember(Caller by, NetworkId network, CancellationToken cancellation) =>
-        by is { Organisation: { } organisation, Role: >= Role.Reader } && await GrainFactory.NetworkQueries.IsMember([network], organisation, cancellation);
+        by is { Organisation: { } organisation, Role: >= Role.Reader }
+        && await GrainFactory.NetworkQueries.IsMember([network], organisation, cancellation);
 }

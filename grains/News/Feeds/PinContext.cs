@@ -13,16 +13,18 @@ namespace NetworkBackend.Feeds;
 internal sealed record PinContext(Caller By, FeedId Feed, bool MayRead, bool Coordinates, bool IsClosed)
 {
     /// <summary>Why the caller may not do it; null if they may.</summary>
-    public Refusal? Refusal => this switch
-    {
-        { MayRead: false } => FeedRefusals.NotFound,
-        { By.IsOperator: true } => null,
-        { Feed: { Centre: null, Network: null } } => FeedRefusals.NotTheOperator,
-        { IsOwn: false } => FeedRefusals.NotYours,
-        { By.Role: < Role.Editor } => CommonRefusals.NotAnEditor,
-        _ => null,
-    };
+    public Refusal? Refusal =>
+        this switch
+        {
+            { MayRead: false } => FeedRefusals.NotFound,
+            { By.IsOperator: true } => null,
+            { Feed: { Centre: null, Network: null } } => FeedRefusals.NotTheOperator,
+            { IsOwn: false } => FeedRefusals.NotYours,
+            { By.Role: < Role.Editor } => CommonRefusals.NotAnEditor,
+            _ => null,
+        };
 
     private bool IsOwn =>
-        By.Organisation is { } organisation && ((Feed.Centre ?? Feed.Member) == organisation || (Feed.Network is not null && Coordinates));
+        By.Organisation is { } organisation
+        && ((Feed.Centre ?? Feed.Member) == organisation || (Feed.Network is not null && Coordinates));
 }

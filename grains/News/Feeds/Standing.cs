@@ -25,5 +25,6 @@ internal static class Standing
     public static bool IsOld(long stands, long place) => stands != Of(place);
 
     /// <summary>The sort key of an imported update that was published when the feed had this version.</summary>
-    public static long Of(long version, DateTimeOffset published) => Of(version) + Math.Clamp((long)(published - first).TotalSeconds, 1, uint.MaxValue);
+    public static long Of(long version, DateTimeOffset published) =>
+        Of(version) + Math.Clamp((long)(published - first).TotalSeconds, 1, uint.MaxValue);
 }

@@ -18,7 +18,8 @@ namespace NetworkBackend.Intake;
 internal abstract record IntakeEvent;
 
 /// <summary>A new item was imported as an update: its keys, hashed, and whether the update is held until staff publish it.</summary>
-internal sealed record ItemTaken(UpdateId Update, SourceId Source, ImmutableArray<string> Keys, bool IsHeld = false) : IntakeEvent;
+internal sealed record ItemTaken(UpdateId Update, SourceId Source, ImmutableArray<string> Keys, bool IsHeld = false)
+    : IntakeEvent;
 
 /// <summary>An item was recognised as an existing update, imported or written here. The event adds the keys that were new.</summary>
 internal sealed record ItemRecognised(UpdateId Update, SourceId Source, ImmutableArray<string> Keys) : IntakeEvent;
@@ -48,8 +49,12 @@ internal sealed record CentreIntake
     /// <summary>The pairs that are no duplicates. They are not proposed again.</summary>
     public ImmutableArray<MergePair> Dismissed { get; init; } = [];
 
-    public static Decision<IntakeEvent> Take(UpdateId update, SourceId source, ImmutableArray<string> keys, bool isHeld) =>
-        new ItemTaken(update, source, keys, isHeld);
+    public static Decision<IntakeEvent> Take(
+        UpdateId update,
+        SourceId source,
+        ImmutableArray<string> keys,
+        bool isHeld
+    ) => new ItemTaken(update, source, keys, isHeld);
 
     public static Decision<IntakeEvent> Recognise(UpdateId update, SourceId source, ImmutableArray<string> keys) =>
         keys.IsEmpty ? Decision.AlreadySo : new ItemRecognised(update, source, keys);
@@ -64,10 +69,11 @@ internal sealed record CentreIntake
         : !Proposed.Contains(pair) ? IntakeRefusals.NotFound
         : new MergeDismissed(pair);
 
-    public CentreIntake With(IntakeEvent change) => change switch
-    {
-        MergeProposed it => this with { Proposed = Proposed.Add(it.Pair) },
-        MergeDismissed it => this with { Proposed = Proposed.Remove(it.Pair), Dismissed = Dismissed.Add(it.Pair) },
-        _ => this,
-    };
+    public CentreIntake With(IntakeEvent change) =>
+        change switch
+        {
+            MergeProposed it => this with { Proposed = Proposed.Add(it.Pair) },
+            MergeDismissed it => this with { Proposed = Proposed.Remove(it.Pair), Dismissed = Dismissed.Add(it.Pair) },
+            _ => this,
+        };
 }

@@ -22,47 +22,68 @@ internal sealed class IntakeDefinition : IAggregateDefinition<CentreIntake, Inta
 
     public CentreIntake With(CentreIntake state, IntakeEvent change) => state.With(change);
 
-    public string Act(string id, IntakeEvent change) => change switch
-    {
-        ItemTaken it => $"imported an item of the source {it.Source} for {id}, as the update {it.Update}",
-        ItemRecognised it => $"recognised an item of the source {it.Source} for {id} as the update {it.Update}",
-        AddressRecorded it => $"recorded for {id} the original address of the update {it.Update}",
-        AliasRecorded it => $"recognised a post of a website for {id} as the update {it.Update}",
-        MergeProposed it => $"reported to {id} that the update {it.Pair.Imported} may duplicate the update {it.Pair.Into}",
-        MergeDismissed it => $"decided for {id} that the update {it.Pair.Imported} does not duplicate the update {it.Pair.Into}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, IntakeEvent change) =>
+        change switch
+        {
+            ItemTaken it => $"imported an item of the source {it.Source} for {id}, as the update {it.Update}",
+            ItemRecognised it => $"recognised an item of the source {it.Source} for {id} as the update {it.Update}",
+            AddressRecorded it => $"recorded for {id} the original address of the update {it.Update}",
+            AliasRecorded it => $"recognised a post of a website for {id} as the update {it.Update}",
+            MergeProposed it =>
+                $"reported to {id} that the update {it.Pair.Imported} may duplicate the update {it.Pair.Into}",
+            MergeDismissed it =>
+                $"decided for {id} that the update {it.Pair.Imported} does not duplicate the update {it.Pair.Into}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
-    public IEnumerable<OrganisationId> Concerned(AppliedEvent<CentreIntake, IntakeEvent> happened) => [new(happened.Id)];
+    public IEnumerable<OrganisationId> Concerned(AppliedEvent<CentreIntake, IntakeEvent> happened) =>
+        [new(happened.Id)];
 
-    public ImmutableArray<Statement> Rows(AppliedEvent<CentreIntake, IntakeEvent> it) => it.Change switch
-    {
-        ItemTaken taken =>
-        [
-            .. Keys(it.Id, taken.Update, taken.Keys),
-            .. taken.IsHeld ? [SourceNotices.Of("source.item_held", new(it.Id), taken.Source.Value, taken.Update.Value, it.At)]
-                : ImmutableArray<Statement>.Empty,
-        ],
-        ItemRecognised recognised => Keys(it.Id, recognised.Update, recognised.Keys),
-        AddressRecorded recorded => Keys(it.Id, recorded.Update, recorded.Keys),
-        AliasRecorded recorded => Keys(it.Id, recorded.Update, [KeyNames.Alias + recorded.Alias]),
-        MergeProposed { Pair: var pair } proposed =>
-        [
-            Statement.Of($"""
-                INSERT INTO merge_proposal (centre, seq, update_id, into_id, at)
-                VALUES ({it.Id}, {EventPosition.OfThisEvent}, {pair.Imported.Value}, {pair.Into.Value}, {it.At})
-                """),
-            SourceNotices.Of("source.merge_proposed", new(it.Id), proposed.Source.Value, pair.Imported.Value, it.At),
-        ],
-        MergeDismissed { Pair: var pair } =>
-            [Statement.Of($"DELETE FROM merge_proposal WHERE centre = {it.Id} AND update_id = {pair.Imported.Value} AND into_id = {pair.Into.Value}")],
-        _ => [],
-    };
+    public ImmutableArray<Statement> Rows(AppliedEvent<CentreIntake, IntakeEvent> it) =>
+        it.Change switch
+        {
+            ItemTaken taken =>
+            [
+                .. Keys(it.Id, taken.Update, taken.Keys),
+                .. taken.IsHeld
+                    ? [SourceNotices.Of("source.item_held", new(it.Id), taken.Source.Value, taken.Update.Value, it.At)]
+                    : ImmutableArray<Statement>.Empty,
+            ],
+            ItemRecognised recognised => Keys(it.Id, recognised.Update, recognised.Keys),
+            AddressRecorded recorded => Keys(it.Id, recorded.Update, recorded.Keys),
+            AliasRecorded recorded => Keys(it.Id, recorded.Update, [KeyNames.Alias + recorded.Alias]),
+            MergeProposed { Pair: var pair } proposed =>
+            [
+                Statement.Of(
+                    $"""
+                    INSERT INTO merge_proposal (centre, seq, update_id, into_id, at)
+                    VALUES ({it.Id}, {EventPosition.OfThisEvent}, {pair.Imported.Value}, {pair.Into.Value}, {it.At})
+                    """
+                ),
+                SourceNotices.Of(
+                    "source.merge_proposed",
+                    new(it.Id),
+                    proposed.Source.Value,
+                    pair.Imported.Value,
+                    it.At
+                ),
+            ],
+            MergeDismissed { Pair: var pair } =>
+            [
+                Statement.Of(
+                    $"DELETE FROM merge_proposal WHERE centre = {it.Id} AND update_id = {pair.Imported.Value} AND into_id = {pair.Into.Value}"
+                ),
+            ],
+            _ => [],
+        };
 
     /// <summary>An existing key stays with its update.</summary>
     private static ImmutableArray<Statement> Keys(string centre, UpdateId update, ImmutableArray<string> keys) =>
-    [
-        .. keys.Select(key => Statement.Of(
-            $"INSERT INTO imported_key (centre, key, update_id) VALUES ({centre}, {key}, {update.Value}) ON CONFLICT (centre, key) DO NOTHING")),
-    ];
+        [
+            .. keys.Select(key =>
+                Statement.Of(
+                    $"INSERT INTO imported_key (centre, key, update_id) VALUES ({centre}, {key}, {update.Value}) ON CONFLICT (centre, key) DO NOTHING"
+                )
+            ),
+        ];
 }

@@ -10,7 +10,11 @@ namespace NetworkBackend.Intake;
 internal sealed partial class IntakeGrain
 {
     public async Task<Outcome<ExternalUpdate>> Mirror(
-        Command command, UpdateId update, ExternalPost post, CancellationToken cancellation)
+        Command command,
+        UpdateId update,
+        ExternalPost post,
+        CancellationToken cancellation
+    )
     {
         if (Update.CheckMirroring(command.By, Centre) is { } refusal)
         {
@@ -70,7 +74,10 @@ internal sealed partial class IntakeGrain
     }
 
     public async Task<Outcome<UpdateView>> WithdrawAtSource(
-        Command command, UpdateId update, CancellationToken cancellation)
+        Command command,
+        UpdateId update,
+        CancellationToken cancellation
+    )
     {
         if (Update.CheckMirroring(command.By, Centre) is { } refusal)
         {
@@ -118,7 +125,12 @@ internal sealed partial class IntakeGrain
 
     /// <summary>Gives the matched update the post's external id. False if the post must be ignored instead.</summary>
     private async Task<bool> TryClaim(
-        Caller by, PostMatch match, ExternalPost post, OriginalPost original, CancellationToken cancellation)
+        Caller by,
+        PostMatch match,
+        ExternalPost post,
+        OriginalPost original,
+        CancellationToken cancellation
+    )
     {
         var copy = match.Copy!;
         var hasOtherId = copy.IsMirrored && !copy.IsMirroredAs(original.Update);
@@ -169,8 +181,14 @@ internal sealed partial class IntakeGrain
         {
             var logged = RemovalRows.Log($"update/u:{copy.Id}", LostItems.KnownAs(derived.Value), clock.Now());
             await journal.Record(
-                Command($"alias:{derived}", Caller.System), _ => new AliasRecorded(copy.Id, derived),
-                AppendExtras.Silent with { Personal = [logged] }, cancellation);
+                Command($"alias:{derived}", Caller.System),
+                _ => new AliasRecorded(copy.Id, derived),
+                AppendExtras.Silent with
+                {
+                    Personal = [logged],
+                },
+                cancellation
+            );
         }
 
         if (!match.Keys.IsEmpty)

@@ -14,8 +14,12 @@ namespace NetworkBackend.Intake;
 /// <summary>Not reentrant, so that an item is looked up and recorded before the next one is handled.</summary>
 [GrainType("intake")]
 internal sealed partial class IntakeGrain(
-    IJournal<CentreIntake, IntakeEvent> journal, KnownItems known, PostMatcher posts, PostCopies copies,
-    TimeProvider clock) : Grain, IIntakeGrain
+    IJournal<CentreIntake, IntakeEvent> journal,
+    KnownItems known,
+    PostMatcher posts,
+    PostCopies copies,
+    TimeProvider clock
+) : Grain, IIntakeGrain
 {
     /// <summary>The overlap of two searches for duplicates, for updates that are published during a search.</summary>
     private static readonly TimeSpan overlap = TimeSpan.FromMinutes(1);
@@ -36,10 +40,20 @@ internal sealed partial class IntakeGrain(
 
         // If the first key belongs to another item, the id is derived from all keys.
         var made = Made(recognised.IsNamed ? item.Keys[0] : $"{string.Join('\n', item.Keys)}\n{item.Published:O}");
-        await Record($"take:{made}", _ => CentreIntake.Take(made, item.Source, recognised.Keys, item.IsHeld), cancellation);
+        await Record(
+            $"take:{made}",
+            _ => CentreIntake.Take(made, item.Source, recognised.Keys, item.IsHeld),
+            cancellation
+        );
         FailurePoint.Reach("before-import");
         await Import(made, item, cancellation);
-        await Propose(made, item.Source, KnownItems.Saying(item.Text.Title, item.Text.Body).Whole, await known.Around(Centre, at, cancellation), cancellation);
+        await Propose(
+            made,
+            item.Source,
+            KnownItems.Saying(item.Text.Title, item.Text.Body).Whole,
+            await known.Around(Centre, at, cancellation),
+            cancellation
+        );
         return TakenAs.New;
     }
 
@@ -49,30 +63,46 @@ internal sealed partial class IntakeGrain(
         var own = await known.OwnSince(Centre, _readUntil ?? now - KnownItems.Window, cancellation);
         if (!own.IsEmpty)
         {
-            var imported = (await known.Around(Centre, now, cancellation)).Where(
-                it => it is { IsOwn: false, State: UpdateState.Draft or UpdateState.Published }).ToList();
+            var imported = (await known.Around(Centre, now, cancellation))
+                .Where(it => it is { IsOwn: false, State: UpdateState.Draft or UpdateState.Published })
+                .ToList();
             foreach (var it in imported)
             {
-                await (await Twin(it, own, cancellation) is { } twin
-                    ? GrainFactory.Update(it.Update).Merge(Command($"merge:{it.Update}", SystemEditor), twin.Update, cancellation)
-                    : Propose(it.Update, it.Source!.Value, it.Whole, own, cancellation));
+                await (
+                    await Twin(it, own, cancellation) is { } twin
+                        ? GrainFactory
+                            .Update(it.Update)
+                            .Merge(Command($"merge:{it.Update}", SystemEditor), twin.Update, cancellation)
+                        : Propose(it.Update, it.Source!.Value, it.Whole, own, cancellation)
+                );
             }
         }
 
         _readUntil = now - overlap;
     }
 
-    public async Task<Outcome<MergeProposal>> Dismiss(Command command, UpdateId imported, UpdateId into, CancellationToken cancellation)
+    public async Task<Outcome<MergeProposal>> Dismiss(
+        Command command,
+        UpdateId imported,
+        UpdateId into,
+        CancellationToken cancellation
+    )
     {
         MergePair pair = new(imported, into);
-        return (await journal.Record(command, it => it.Dismiss(command.By, Centre, pair), AppendExtras.None, cancellation)).Select(
-            _ => new MergeProposal(0, imported, into, clock.Now()));
+        return (
+            await journal.Record(command, it => it.Dismiss(command.By, Centre, pair), AppendExtras.None, cancellation)
+        ).Select(_ => new MergeProposal(0, imported, into, clock.Now()));
     }
 
     private Caller SystemEditor => new(null, Centre, Role.Editor, [], null);
 
     /// <summary>Adds the item's new keys to a known update, and imports its changes.</summary>
-    private async Task<TakenAs> Know(UpdateId update, IncomingItem item, ImmutableArray<string> keys, CancellationToken cancellation)
+    private async Task<TakenAs> Know(
+        UpdateId update,
+        IncomingItem item,
+        ImmutableArray<string> keys,
+        CancellationToken cancellation
+    )
     {
         if (!keys.IsEmpty)
         {
@@ -80,32 +110,56 @@ internal sealed partial class IntakeGrain(
         }
 
         var abandoned = await known.Abandoned(update, item.Source, cancellation);
-        return abandoned is null && item.Words is { } words
+        return
+            abandoned is null
+            && item.Words is { } words
             && (await known.Of(update, cancellation)).Any(it => it.Source == item.Source && ItemMatcher.Says(it, words))
             ? TakenAs.Known
             : await Import(update, item, cancellation, abandoned);
     }
 
     /// <summary>Passes the item to the update, which decides whether to create a draft, add a revision, or change nothing.</summary>
-    private async Task<TakenAs> Import(UpdateId update, IncomingItem item, CancellationToken cancellation, SourceId? abandoned = null)
+    private async Task<TakenAs> Import(
+        UpdateId update,
+        IncomingItem item,
+        CancellationToken cancellation,
+        SourceId? abandoned = null
+    )
     {
-        var outcome = await GrainFactory.Update(update).Import(
-            Command($"import:{update}", SystemEditor), new(Centre, item.Source, item.Text, item.Link, item.Published, item.IsHeld, abandoned, item.Picture)
-                { Media = item.Media },
-            cancellation);
+        var outcome = await GrainFactory
+            .Update(update)
+            .Import(
+                Command($"import:{update}", SystemEditor),
+                new(Centre, item.Source, item.Text, item.Link, item.Published, item.IsHeld, abandoned, item.Picture)
+                {
+                    Media = item.Media,
+                },
+                cancellation
+            );
         return outcome switch
         {
             { Value: { Imported: null } } => TakenAs.Twin,
-            { Value: { } view } => outcome.Position > 0 ? TakenAs.Revision : view.Imported.Source != item.Source ? TakenAs.Elsewhere : TakenAs.Known,
+            { Value: { } view } => outcome.Position > 0 ? TakenAs.Revision
+            : view.Imported.Source != item.Source ? TakenAs.Elsewhere
+            : TakenAs.Known,
             _ => throw new InvalidOperationException($"an item could not be taken in: {outcome.Refusal?.Code}"),
         };
     }
 
     /// <summary>Proposes to merge an imported update into the centre's most similar own update, if it is similar enough. A person decides.</summary>
-    private async Task Propose(UpdateId imported, SourceId source, string text, ImmutableArray<KnownItem> among, CancellationToken cancellation)
+    private async Task Propose(
+        UpdateId imported,
+        SourceId source,
+        string text,
+        ImmutableArray<KnownItem> among,
+        CancellationToken cancellation
+    )
     {
-        var likeliest = among.Where(it => it is { IsOwn: true, State: UpdateState.Published }).Select(
-            it => (it.Update, Likeness: TextSimilarity.OfEvents(it.Whole, text))).OrderByDescending(it => it.Likeness).FirstOrDefault();
+        var likeliest = among
+            .Where(it => it is { IsOwn: true, State: UpdateState.Published })
+            .Select(it => (it.Update, Likeness: TextSimilarity.OfEvents(it.Whole, text)))
+            .OrderByDescending(it => it.Likeness)
+            .FirstOrDefault();
         if (likeliest.Likeness >= TextSimilarity.Asked)
         {
             MergePair pair = new(imported, likeliest.Update);
@@ -114,13 +168,27 @@ internal sealed partial class IntakeGrain(
     }
 
     /// <summary>The centre's own update with the same text as an imported one; null if there is none.</summary>
-    private async Task<KnownItem?> Twin(KnownItem imported, ImmutableArray<KnownItem> own, CancellationToken cancellation)
+    private async Task<KnownItem?> Twin(
+        KnownItem imported,
+        ImmutableArray<KnownItem> own,
+        CancellationToken cancellation
+    )
     {
-        foreach (var it in own.Where(
-            it => DuplicateRules.AreNear(it.Saying, imported.Dated, it.Dated, isOfOneSource: false) && DuplicateRules.SayTheSame(it.Saying, imported.Saying)))
+        foreach (
+            var it in own.Where(it =>
+                DuplicateRules.AreNear(it.Saying, imported.Dated, it.Dated, isOfOneSource: false)
+                && DuplicateRules.SayTheSame(it.Saying, imported.Saying)
+            )
+        )
         {
-            if (!DuplicateRules.AreTwo(
-                imported.Source!.Value, await known.Keys(Centre, imported.Update, cancellation), null, await known.Keys(Centre, it.Update, cancellation)))
+            if (
+                !DuplicateRules.AreTwo(
+                    imported.Source!.Value,
+                    await known.Keys(Centre, imported.Update, cancellation),
+                    null,
+                    await known.Keys(Centre, it.Update, cancellation)
+                )
+            )
             {
                 return it;
             }
@@ -129,8 +197,11 @@ internal sealed partial class IntakeGrain(
         return null;
     }
 
-    private Task<Outcome<Versioned<CentreIntake>>> Record(string what, Func<CentreIntake, Decision<IntakeEvent>> decide, CancellationToken cancellation) =>
-        journal.Record(Command(what, Caller.System), decide, AppendExtras.Silent, cancellation);
+    private Task<Outcome<Versioned<CentreIntake>>> Record(
+        string what,
+        Func<CentreIntake, Decision<IntakeEvent>> decide,
+        CancellationToken cancellation
+    ) => journal.Record(Command(what, Caller.System), decide, AppendExtras.Silent, cancellation);
 
     /// <summary>A command with a new id each time, because the state decides what it does. The same text can appear, disappear and appear again.</summary>
     private Command Command(string what, Caller by) =>
@@ -141,12 +212,14 @@ internal sealed partial class IntakeGrain(
     {
         const string letters = "abcdefghijklmnopqrstuvwxyz234567";
         var digest = SHA256.HashData(Encoding.UTF8.GetBytes($"imported\n{Centre}\n{key}"));
-        return new($"upd-{string.Create(24, digest, static (text, bytes) =>
+        return new(
+            $"upd-{string.Create(24, digest, static (text, bytes) =>
         {
             for (var i = 0; i < text.Length; i++)
             {
                 text[i] = letters[bytes[i] & 31];
             }
-        })}");
+        })}"
+        );
     }
 }

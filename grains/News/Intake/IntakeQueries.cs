@@ -9,7 +9,12 @@ namespace NetworkBackend.Intake;
 internal sealed class IntakeQueries(IReadModel readModel) : Grain, IIntakeQueries
 {
     public async Task<Outcomes.Outcome<ImmutableArray<MergeProposal>>> Proposals(
-        Callers.Caller by, OrganisationId centre, long after, int limit, CancellationToken cancellation) =>
+        Callers.Caller by,
+        OrganisationId centre,
+        long after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
         !by.MayReadFor(centre)
             ? IntakeRefusals.NotYours
             : await readModel.Query(
@@ -20,5 +25,12 @@ internal sealed class IntakeQueries(IReadModel readModel) : Grain, IIntakeQuerie
                   AND (SELECT o.state = 'published' FROM update_row o WHERE o.id = p.into_id)
                 ORDER BY p.seq LIMIT {(long)limit}
                 """,
-                row => new MergeProposal(row.Long("seq"), new(row.Text("update_id")), new(row.Text("into_id")), row.Time("at")), cancellation);
+                row => new MergeProposal(
+                    row.Long("seq"),
+                    new(row.Text("update_id")),
+                    new(row.Text("into_id")),
+                    row.Time("at")
+                ),
+                cancellation
+            );
 }

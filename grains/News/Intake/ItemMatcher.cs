@@ -22,19 +22,32 @@ internal sealed class ItemMatcher(KnownItems known)
     /// <param name="item">The item.</param>
     /// <param name="at">The item's date of publication, or the current time if it has none.</param>
     /// <param name="cancellation">Cancels the operation.</param>
-    public async Task<ItemMatch> Find(OrganisationId centre, IncomingItem item, DateTimeOffset at, CancellationToken cancellation)
+    public async Task<ItemMatch> Find(
+        OrganisationId centre,
+        IncomingItem item,
+        DateTimeOffset at,
+        CancellationToken cancellation
+    )
     {
-        var page = item.Keys.Where(it => Is(it, KeyNames.Address)).Select(it => KeyNames.Page + it[KeyNames.Address.Length..]).FirstOrDefault();
+        var page = item
+            .Keys.Where(it => Is(it, KeyNames.Address))
+            .Select(it => KeyNames.Page + it[KeyNames.Address.Length..])
+            .FirstOrDefault();
         var updates = await known.Updates(centre, [.. item.Keys, .. page is null ? [] : new[] { page }], cancellation);
         var isOnPage = false;
-        var name = names.Select(kind => item.Keys.FirstOrDefault(it => Is(it, kind) && updates.ContainsKey(it))).FirstOrDefault(it => it is not null);
+        var name = names
+            .Select(kind => item.Keys.FirstOrDefault(it => Is(it, kind) && updates.ContainsKey(it)))
+            .FirstOrDefault(it => it is not null);
         if (name is not null && Is(name, KeyNames.Guid) && await WasMerged(centre, item, updates[name], cancellation))
         {
             return new(null, [.. item.Keys.Where(it => !updates.ContainsKey(it))], false);
         }
 
         var found = name is null ? (UpdateId?)null : updates[name];
-        if (found is null && item.Keys.FirstOrDefault(it => Is(it, KeyNames.Address) && updates.ContainsKey(it)) is { } address)
+        if (
+            found is null
+            && item.Keys.FirstOrDefault(it => Is(it, KeyNames.Address) && updates.ContainsKey(it)) is { } address
+        )
         {
             isOnPage = updates.ContainsKey(page!) || !await IsAt(centre, item, updates[address], cancellation);
             found = isOnPage ? null : updates[address];
@@ -42,24 +55,44 @@ internal sealed class ItemMatcher(KnownItems known)
 
         found ??= await ByWords(centre, item, updates, cancellation) ?? await Alike(centre, item, at, cancellation);
         found ??= await BeforeMove(centre, item, at, updates, cancellation);
-        return new(found, [.. item.Keys.Concat(isOnPage ? [page!] : []).Where(it => !updates.ContainsKey(it)).Distinct()], !updates.ContainsKey(item.Keys[0]));
+        return new(
+            found,
+            [.. item.Keys.Concat(isOnPage ? [page!] : []).Where(it => !updates.ContainsKey(it)).Distinct()],
+            !updates.ContainsKey(item.Keys[0])
+        );
     }
 
     /// <summary>True if an earlier release merged several items with equal texts into this update, and it does not show this item.</summary>
-    private async Task<bool> WasMerged(OrganisationId centre, IncomingItem item, UpdateId update, CancellationToken cancellation) =>
-        item.Words is { } words && (await known.Keys(centre, update, cancellation)).Count(it => Is(it, KeyNames.Guid)) > 1
-        && (await known.Of(update, cancellation)) is { IsEmpty: false } texts && texts.All(it => it.Source == item.Source && !Says(it, words));
+    private async Task<bool> WasMerged(
+        OrganisationId centre,
+        IncomingItem item,
+        UpdateId update,
+        CancellationToken cancellation
+    ) =>
+        item.Words is { } words
+        && (await known.Keys(centre, update, cancellation)).Count(it => Is(it, KeyNames.Guid)) > 1
+        && (await known.Of(update, cancellation)) is { IsEmpty: false } texts
+        && texts.All(it => it.Source == item.Source && !Says(it, words));
 
     /// <summary>True if the update is the item at this URL, and not an earlier one from the same page.</summary>
-    private async Task<bool> IsAt(OrganisationId centre, IncomingItem item, UpdateId update, CancellationToken cancellation)
+    private async Task<bool> IsAt(
+        OrganisationId centre,
+        IncomingItem item,
+        UpdateId update,
+        CancellationToken cancellation
+    )
     {
         var (ever, keys) = (await known.Ever(update, cancellation), await known.Keys(centre, update, cancellation));
 
         // An erased post of a mirror or an export has no title to compare, and no other key that would keep it away.
         var isErased = (await known.Of(update, cancellation)).IsEmpty;
         var isErasedPost = isErased && ever.All(it => it.IsOwn);
-        if (!item.Keys.Any(it => Is(it, KeyNames.Id)) && !ever.IsEmpty && !isErasedPost
-            && ever.All(it => DuplicateRules.IsNextOnPage(item.Text.Title, item.Published, it.Saying.Title, it.Dated)))
+        if (
+            !item.Keys.Any(it => Is(it, KeyNames.Id))
+            && !ever.IsEmpty
+            && !isErasedPost
+            && ever.All(it => DuplicateRules.IsNextOnPage(item.Text.Title, item.Published, it.Saying.Title, it.Dated))
+        )
         {
             return false;
         }
@@ -78,29 +111,54 @@ internal sealed class ItemMatcher(KnownItems known)
         }
 
         // An earlier release identified items by URL, whatever their ids. That was correct for sources that create a new id for the same item each time.
-        return item.Words is not null && !keys.Any(it => Is(it, KeyNames.Id))
+        return item.Words is not null
+            && !keys.Any(it => Is(it, KeyNames.Id))
             && ever.Any(it => Says(it, item.Words) && (item.Published ?? it.Dated) == it.Dated);
     }
 
     /// <summary>True if an update has the same words in the same order, whatever the formatting.</summary>
-    public static bool Says(KnownItem update, string words) => Fingerprint.Words(words).SequenceEqual(Fingerprint.Words(update.Whole));
+    public static bool Says(KnownItem update, string words) =>
+        Fingerprint.Words(words).SequenceEqual(Fingerprint.Words(update.Whole));
 
     /// <summary>
     /// Identifies an item without an id by its text, for as long as the source contains it, even if staff edited the update. The text of a redacted update is
     /// unknown, but its key remains, so the item is not imported again.
     /// </summary>
     private async Task<UpdateId?> ByWords(
-        OrganisationId centre, IncomingItem item, ImmutableDictionary<string, UpdateId> updates, CancellationToken cancellation)
+        OrganisationId centre,
+        IncomingItem item,
+        ImmutableDictionary<string, UpdateId> updates,
+        CancellationToken cancellation
+    )
     {
         var saying = KnownItems.Saying(item.Text.Title, item.Text.Body);
-        foreach (var key in item.Keys.Where(it => updates.ContainsKey(it) && (Is(it, KeyNames.Said) || Is(it, KeyNames.Text))))
+        foreach (
+            var key in item.Keys.Where(it =>
+                updates.ContainsKey(it) && (Is(it, KeyNames.Said) || Is(it, KeyNames.Text))
+            )
+        )
         {
             var ever = await known.Ever(updates[key], cancellation);
             var source = ever.FirstOrDefault()?.Source;
-            var isSame = ever.IsEmpty || Is(key, KeyNames.Said) || (source == item.Source && ever.Any(it =>
-                DuplicateRules.AreNear(saying, item.Published, it.Dated, isOfOneSource: true)
-                    && (it.Saying.Text.Length == 0 || DuplicateRules.SayTheSame(saying, it.Saying))));
-            if (isSame && !DuplicateRules.AreTwo(item.Source, item.Keys, source, await known.Keys(centre, updates[key], cancellation)))
+            var isSame =
+                ever.IsEmpty
+                || Is(key, KeyNames.Said)
+                || (
+                    source == item.Source
+                    && ever.Any(it =>
+                        DuplicateRules.AreNear(saying, item.Published, it.Dated, isOfOneSource: true)
+                        && (it.Saying.Text.Length == 0 || DuplicateRules.SayTheSame(saying, it.Saying))
+                    )
+                );
+            if (
+                isSame
+                && !DuplicateRules.AreTwo(
+                    item.Source,
+                    item.Keys,
+                    source,
+                    await known.Keys(centre, updates[key], cancellation)
+                )
+            )
             {
                 return updates[key];
             }
@@ -110,15 +168,32 @@ internal sealed class ItemMatcher(KnownItems known)
     }
 
     /// <summary>The update with the same text that is closest in time. The centre's own drafts do not count, because nobody has read them.</summary>
-    private async Task<UpdateId?> Alike(OrganisationId centre, IncomingItem item, DateTimeOffset at, CancellationToken cancellation)
+    private async Task<UpdateId?> Alike(
+        OrganisationId centre,
+        IncomingItem item,
+        DateTimeOffset at,
+        CancellationToken cancellation
+    )
     {
         var saying = KnownItems.Saying(item.Text.Title, item.Text.Body);
-        foreach (var it in (await known.Around(centre, at, cancellation))
-            .Where(it => it is not { IsOwn: true, State: UpdateState.Draft }
-                && DuplicateRules.AreNear(saying, item.Published, it.Dated, it.Source == item.Source) && DuplicateRules.SayTheSame(saying, it.Saying))
-            .OrderBy(it => (it.Dated - at).Duration()))
+        foreach (
+            var it in (await known.Around(centre, at, cancellation))
+                .Where(it =>
+                    it is not { IsOwn: true, State: UpdateState.Draft }
+                    && DuplicateRules.AreNear(saying, item.Published, it.Dated, it.Source == item.Source)
+                    && DuplicateRules.SayTheSame(saying, it.Saying)
+                )
+                .OrderBy(it => (it.Dated - at).Duration())
+        )
         {
-            if (!DuplicateRules.AreTwo(item.Source, item.Keys, it.Source, await known.Keys(centre, it.Update, cancellation)))
+            if (
+                !DuplicateRules.AreTwo(
+                    item.Source,
+                    item.Keys,
+                    it.Source,
+                    await known.Keys(centre, it.Update, cancellation)
+                )
+            )
             {
                 return it.Update;
             }
@@ -132,7 +207,12 @@ internal sealed class ItemMatcher(KnownItems known)
     /// (<see cref="ReadItems.Renamed"/>) misses posts that arrive later, or after a wrong address.
     /// </summary>
     private async Task<UpdateId?> BeforeMove(
-        OrganisationId centre, IncomingItem item, DateTimeOffset at, ImmutableDictionary<string, UpdateId> updates, CancellationToken cancellation)
+        OrganisationId centre,
+        IncomingItem item,
+        DateTimeOffset at,
+        ImmutableDictionary<string, UpdateId> updates,
+        CancellationToken cancellation
+    )
     {
         if (item.SourceMoved is not { } moved)
         {
@@ -151,7 +231,9 @@ internal sealed class ItemMatcher(KnownItems known)
         var withSameWords = updates.Where(it => Is(it.Key, KeyNames.Text)).Select(it => it.Value).ToHashSet();
         var matches =
             from old in await known.ImportedBefore(centre, moved, item.Published, cancellation)
-            let isAlike = old.IsErased ? withSameWords.Contains(old.Item.Update) : DuplicateRules.SayTheSame(text, old.Item.Saying)
+            let isAlike = old.IsErased
+                ? withSameWords.Contains(old.Item.Update)
+                : DuplicateRules.SayTheSame(text, old.Item.Saying)
             where old.Hash == hash || isAlike
             orderby old.Hash == hash descending, (old.Item.Dated - at).Duration()
             select old.Item;

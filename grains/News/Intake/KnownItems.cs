@@ -14,7 +14,13 @@ namespace NetworkBackend.Intake;
 /// <param name="State">The update's state.</param>
 /// <param name="Dated">The date of publication, here or at its source.</param>
 /// <param name="Saying">The text; empty if it was redacted.</param>
-internal sealed record KnownItem(UpdateId Update, SourceId? Source, UpdateState State, DateTimeOffset Dated, NewsText Saying)
+internal sealed record KnownItem(
+    UpdateId Update,
+    SourceId? Source,
+    UpdateState State,
+    DateTimeOffset Dated,
+    NewsText Saying
+)
 {
     /// <summary>The title and text, without repetition if they are equal.</summary>
     public string Whole => Saying.Title == Saying.Text ? Saying.Text : Saying.Whole;
@@ -46,10 +52,22 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
         new(title, WrittenText.Plain(body) is var text && string.IsNullOrWhiteSpace(text) ? title : text);
 
     /// <summary>The updates with the given keys. Unknown keys are not included.</summary>
-    public async Task<ImmutableDictionary<string, UpdateId>> Updates(OrganisationId centre, ImmutableArray<string> keys, CancellationToken cancellation) =>
-        (await readModel.Query(
-            Statements.In("SELECT key, update_id FROM imported_key WHERE centre = @p0 AND key IN", keys, centre.Value),
-            row => KeyValuePair.Create(row.Text("key"), new UpdateId(row.Text("update_id"))), cancellation)).ToImmutableDictionary();
+    public async Task<ImmutableDictionary<string, UpdateId>> Updates(
+        OrganisationId centre,
+        ImmutableArray<string> keys,
+        CancellationToken cancellation
+    ) =>
+        (
+            await readModel.Query(
+                Statements.In(
+                    "SELECT key, update_id FROM imported_key WHERE centre = @p0 AND key IN",
+                    keys,
+                    centre.Value
+                ),
+                row => KeyValuePair.Create(row.Text("key"), new UpdateId(row.Text("update_id"))),
+                cancellation
+            )
+        ).ToImmutableDictionary();
 
     /// <summary>The update that a post with this derived id was recognised as; null if there is none.</summary>
     public async Task<UpdateId?> Aliased(OrganisationId centre, UpdateId derived, CancellationToken cancellation)
@@ -60,53 +78,74 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
 
     /// <summary>The centre's locked mirrored updates that have ever had a text, also if it is erased.</summary>
     public Task<ImmutableArray<UpdateId>> LockedWith(
-        OrganisationId centre, string hash, CancellationToken cancellation) =>
+        OrganisationId centre,
+        string hash,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"""
             SELECT e.id AS id FROM external_update e WHERE e.owner = {centre.Value} AND e.locked
               AND EXISTS (SELECT 1 FROM update_variant v WHERE v.update_id = e.id AND v.hash = {hash})
             """,
-            row => new UpdateId(row.Text("id")), cancellation);
+            row => new UpdateId(row.Text("id")),
+            cancellation
+        );
 
     /// <summary>All texts with this title that the centre's locked mirrored updates have had.</summary>
     public Task<ImmutableArray<KnownItem>> LockedWithTitle(
-        OrganisationId centre, string title, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title,
-          c.body AS body
-        FROM external_update e JOIN update_row u ON u.id = e.id
-        JOIN content c ON c.stream = 'update/u:' || e.id AND NOT c.redacted
-        WHERE e.owner = {centre.Value} AND e.locked AND c.title = {title}
-        """,
-        Read, cancellation);
+        OrganisationId centre,
+        string title,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title,
+              c.body AS body
+            FROM external_update e JOIN update_row u ON u.id = e.id
+            JOIN content c ON c.stream = 'update/u:' || e.id AND NOT c.redacted
+            WHERE e.owner = {centre.Value} AND e.locked AND c.title = {title}
+            """,
+            Read,
+            cancellation
+        );
 
     /// <summary>What staff wrote and published around a time, with one entry for each language.</summary>
     public Task<ImmutableArray<(KnownItem Item, string? OriginalUrl)>> WrittenAround(
-        OrganisationId centre, DateTimeOffset at, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title,
-          c.body AS body,
-          (SELECT a.body FROM content a
-              WHERE a.stream = c.stream AND a.hash = u.attached AND NOT a.redacted) AS attached
-        FROM update_label l JOIN update_row u ON u.id = l.update_id
-        JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
-        JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
-        WHERE l.kind IN ('centre', 'member') AND l.value = {centre.Value}
-          AND l.dated >= {at - Window} AND l.dated <= {at + Window}
-          AND u.published IS NOT NULL AND u.imported_from IS NULL
-          AND NOT EXISTS (SELECT 1 FROM external_update e WHERE e.id = u.id)
-          AND NOT EXISTS (SELECT 1 FROM journal j
-            WHERE j.stream = c.stream AND j.command LIKE {PostHistory.ExportCommands + "%"})
-        ORDER BY l.dated DESC LIMIT {MostCandidates}
-        """,
-        row => (Read(row), Attachments.Of(row.TextOrNull("attached")).OriginalUrl), cancellation);
+        OrganisationId centre,
+        DateTimeOffset at,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title,
+              c.body AS body,
+              (SELECT a.body FROM content a
+                  WHERE a.stream = c.stream AND a.hash = u.attached AND NOT a.redacted) AS attached
+            FROM update_label l JOIN update_row u ON u.id = l.update_id
+            JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
+            JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
+            WHERE l.kind IN ('centre', 'member') AND l.value = {centre.Value}
+              AND l.dated >= {at - Window} AND l.dated <= {at + Window}
+              AND u.published IS NOT NULL AND u.imported_from IS NULL
+              AND NOT EXISTS (SELECT 1 FROM external_update e WHERE e.id = u.id)
+              AND NOT EXISTS (SELECT 1 FROM journal j
+                WHERE j.stream = c.stream AND j.command LIKE {PostHistory.ExportCommands + "%"})
+            ORDER BY l.dated DESC LIMIT {MostCandidates}
+            """,
+            row => (Read(row), Attachments.Of(row.TextOrNull("attached")).OriginalUrl),
+            cancellation
+        );
 
     /// <summary>
     /// Every text, also erased ones, of the updates that were imported before a time. Published ones must be dated within a day of
     /// <paramref name="published"/>, if that is known. Drafts lack the original date, and what staff have removed must stay away whatever its date.
     /// </summary>
     public Task<ImmutableArray<(KnownItem Item, string Hash, bool IsErased)>> ImportedBefore(
-        OrganisationId centre, DateTimeOffset time, DateTimeOffset? published, CancellationToken cancellation)
+        OrganisationId centre,
+        DateTimeOffset time,
+        DateTimeOffset? published,
+        CancellationToken cancellation
+    )
     {
         var from = published?.AddDays(-1) ?? DateTimeOffset.UnixEpoch;
         var to = published?.AddDays(1) ?? time;
@@ -119,65 +158,103 @@ internal sealed class KnownItems(IReadModel readModel) : ISingleton
               AND EXISTS (SELECT 1 FROM imported_key k WHERE k.centre = u.owner AND k.update_id = u.id)
             ORDER BY c.redacted DESC, u.dated DESC LIMIT {MostTexts}
             """,
-            row => (Read(row), row.Text("hash"), row.Bool("redacted")), cancellation);
+            row => (Read(row), row.Text("hash"), row.Bool("redacted")),
+            cancellation
+        );
     }
 
     /// <summary>All keys of an update.</summary>
     public Task<ImmutableArray<string>> Keys(OrganisationId centre, UpdateId update, CancellationToken cancellation) =>
-        readModel.Query($"SELECT key FROM imported_key WHERE centre = {centre.Value} AND update_id = {update.Value} ORDER BY key", row => row.Text("key"),
-            cancellation);
+        readModel.Query(
+            $"SELECT key FROM imported_key WHERE centre = {centre.Value} AND update_id = {update.Value} ORDER BY key",
+            row => row.Text("key"),
+            cancellation
+        );
 
     /// <summary>The source of an update, if it differs from the given one and is no longer read; otherwise null.</summary>
-    public async Task<SourceId?> Abandoned(UpdateId update, SourceId by, CancellationToken cancellation) =>
-        (await readModel.Query(
-            $"""
-            SELECT u.imported_from AS source, s.data AS data FROM update_row u LEFT JOIN source_row s ON s.id = u.imported_from
-            WHERE u.id = {update.Value} AND u.imported_from <> {by.Value}
-            """,
-            row => (Source: new SourceId(row.Text("source")), IsRead: row.TextOrNull("data") is { } data && JournalJson.Read<Source>(data).IsRead),
-            cancellation))
-        .Where(it => !it.IsRead).Select(it => (SourceId?)it.Source).SingleOrDefault();
+    public async Task<SourceId?> Abandoned(UpdateId update, SourceId by, CancellationToken cancellation) => (
+            await readModel.Query(
+                $"""
+                SELECT u.imported_from AS source, s.data AS data FROM update_row u LEFT JOIN source_row s ON s.id = u.imported_from
+                WHERE u.id = {update.Value} AND u.imported_from <> {by.Value}
+                """,
+                row =>
+                    (
+                        Source: new SourceId(row.Text("source")),
+                        IsRead: row.TextOrNull("data") is { } data && JournalJson.Read<Source>(data).IsRead
+                    ),
+                cancellation
+            )
+        ).Where(it => !it.IsRead).Select(it => (SourceId?)it.Source).SingleOrDefault();
 
     /// <summary>The centre's updates around a time, newest first, with one entry for each language.</summary>
-    public Task<ImmutableArray<KnownItem>> Around(OrganisationId centre, DateTimeOffset at, CancellationToken cancellation) =>
-        Between(centre, at - Window, at + Window, cancellation);
+    public Task<ImmutableArray<KnownItem>> Around(
+        OrganisationId centre,
+        DateTimeOffset at,
+        CancellationToken cancellation
+    ) => Between(centre, at - Window, at + Window, cancellation);
 
     /// <summary>The centre's own updates published since a time.</summary>
-    public async Task<ImmutableArray<KnownItem>> OwnSince(OrganisationId centre, DateTimeOffset since, CancellationToken cancellation) =>
-        [.. (await Between(centre, since, DateTimeOffset.MaxValue, cancellation)).Where(it => it is { IsOwn: true, State: UpdateState.Published })];
+    public async Task<ImmutableArray<KnownItem>> OwnSince(
+        OrganisationId centre,
+        DateTimeOffset since,
+        CancellationToken cancellation
+    ) =>
+        [
+            .. (await Between(centre, since, DateTimeOffset.MaxValue, cancellation)).Where(it =>
+                it is { IsOwn: true, State: UpdateState.Published }
+            ),
+        ];
 
     /// <summary>An update with all texts that it ever had, including the source's before staff edited them; empty if the update was never created.</summary>
-    public Task<ImmutableArray<KnownItem>> Ever(UpdateId update, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body FROM update_row u
-        JOIN content c ON c.stream = 'update/u:' || u.id WHERE u.id = {update.Value}
-        """,
-        Read, cancellation);
+    public Task<ImmutableArray<KnownItem>> Ever(UpdateId update, CancellationToken cancellation) =>
+        readModel.Query(
+            $"""
+            SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body FROM update_row u
+            JOIN content c ON c.stream = 'update/u:' || u.id WHERE u.id = {update.Value}
+            """,
+            Read,
+            cancellation
+        );
 
     /// <summary>The current texts of an update, in all languages.</summary>
-    public Task<ImmutableArray<KnownItem>> Of(UpdateId update, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body FROM update_row u
-        JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
-        JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
-        WHERE u.id = {update.Value} ORDER BY v.place
-        """,
-        Read, cancellation);
-
-    private Task<ImmutableArray<KnownItem>> Between(OrganisationId centre, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellation) =>
+    public Task<ImmutableArray<KnownItem>> Of(UpdateId update, CancellationToken cancellation) =>
         readModel.Query(
-        $"""
-        SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body
-        FROM (SELECT update_id, dated FROM update_label WHERE kind = 'centre' AND value = {centre.Value} AND dated >= {from} AND dated <= {to} ORDER BY dated DESC, update_id DESC LIMIT {MostCandidates}) l
-        JOIN update_row u ON u.id = l.update_id
-        JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
-        JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
-        ORDER BY l.dated DESC, u.id DESC, v.place
-        """,
-        Read, cancellation);
+            $"""
+            SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body FROM update_row u
+            JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
+            JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
+            WHERE u.id = {update.Value} ORDER BY v.place
+            """,
+            Read,
+            cancellation
+        );
 
-    private static KnownItem Read(IRow row) => new(
-        new(row.Text("id")), row.TextOrNull("imported_from") is { } source ? new(source) : null, row.Value<UpdateState>("state"),
-        row.Time("dated"),
-        Saying(row.Text("title"), row.Text("body")));
+    private Task<ImmutableArray<KnownItem>> Between(
+        OrganisationId centre,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT u.id AS id, u.state AS state, u.imported_from AS imported_from, u.dated AS dated, c.title AS title, c.body AS body
+            FROM (SELECT update_id, dated FROM update_label WHERE kind = 'centre' AND value = {centre.Value} AND dated >= {from} AND dated <= {to} ORDER BY dated DESC, update_id DESC LIMIT {MostCandidates}) l
+            JOIN update_row u ON u.id = l.update_id
+            JOIN update_variant v ON v.update_id = u.id AND v.revision = u.revision
+            JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
+            ORDER BY l.dated DESC, u.id DESC, v.place
+            """,
+            Read,
+            cancellation
+        );
+
+    private static KnownItem Read(IRow row) =>
+        new(
+            new(row.Text("id")),
+            row.TextOrNull("imported_from") is { } source ? new(source) : null,
+            row.Value<UpdateState>("state"),
+            row.Time("dated"),
+            Saying(row.Text("title"), row.Text("body"))
+        );
 }

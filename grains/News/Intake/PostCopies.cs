@@ -51,7 +51,11 @@ internal sealed class PostCopies(IGrainFactory grains, UpdateLookup lookup) : IS
 
     /// <returns>Null if the copy stays as it is.</returns>
     private async Task<Outcome<UpdateView>?> Follow(
-        Command command, PostCopy copy, List<PostCopy> copies, CancellationToken cancellation)
+        Command command,
+        PostCopy copy,
+        List<PostCopy> copies,
+        CancellationToken cancellation
+    )
     {
         var update = grains.Update(copy.Id);
         var removed = copies.FindAll(it => it.Id != copy.Id && it.TakesOthersAlong);

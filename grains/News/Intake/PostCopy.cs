@@ -14,11 +14,12 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
     public bool IsMirrored => History.Update.External is not null;
 
     /// <summary>True if it holds work of staff, which merging it away would lose.</summary>
-    public bool IsEdited => Writer switch
-    {
-        PostWriter.Mirror => History.Update.IsLocked || History.Update.Accepted.Any(),
-        _ => History.IsEdited || History.HasErasures || View.Centres.Length > 1,
-    };
+    public bool IsEdited =>
+        Writer switch
+        {
+            PostWriter.Mirror => History.Update.IsLocked || History.Update.Accepted.Any(),
+            _ => History.IsEdited || History.HasErasures || View.Centres.Length > 1,
+        };
 
     public bool IsErased => View.Content.Texts.IsEmpty;
 
@@ -53,6 +54,10 @@ internal sealed record PostCopy(UpdateView View, PostHistory History)
         DuplicateRules.HaveOneDate(post.Published, View.Content.OriginalDate ?? History.Update.Dated);
 
     /// <summary>True if the address is a page that has shown one post after the other.</summary>
-    public bool IsOtherThan(OriginalPost post) => IsListed && !IsEdited && View.Content.Texts.All(
-        it => DuplicateRules.IsNextOnPage(post.Title, post.Published, it.Title, View.Published!.Value));
+    public bool IsOtherThan(OriginalPost post) =>
+        IsListed
+        && !IsEdited
+        && View.Content.Texts.All(it =>
+            DuplicateRules.IsNextOnPage(post.Title, post.Published, it.Title, View.Published!.Value)
+        );
 }

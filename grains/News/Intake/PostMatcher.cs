@@ -30,7 +30,11 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
     }
 
     public async Task<PostMatch> Find(
-        OrganisationId owner, OriginalPost post, PostWriter by, CancellationToken cancellation)
+        OrganisationId owner,
+        OriginalPost post,
+        PostWriter by,
+        CancellationToken cancellation
+    )
     {
         var own = await ById(owner, post.Update, cancellation);
         var match = await ByAddress(owner, post, by, own, cancellation);
@@ -53,8 +57,10 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
 
     /// <summary>True if a restore has lost the post's update, after one of these steps or an erasure.</summary>
     public Task<bool> IsLostAndRemoved(
-        OriginalPost post, ImmutableArray<string> steps, CancellationToken cancellation) =>
-        lost.IsRemoved($"update/u:{post.Update}", steps, HashesOf(post), cancellation);
+        OriginalPost post,
+        ImmutableArray<string> steps,
+        CancellationToken cancellation
+    ) => lost.IsRemoved($"update/u:{post.Update}", steps, HashesOf(post), cancellation);
 
     /// <summary>True if a second id at an address is the same post, as after a move to another system.</summary>
     public async Task<bool> HasNewId(PostCopy holder, OriginalPost post, PostWriter by, CancellationToken cancellation)
@@ -95,7 +101,12 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
     }
 
     private async Task<PostMatch> ByAddress(
-        OrganisationId owner, OriginalPost post, PostWriter by, List<PostCopy> own, CancellationToken cancellation)
+        OrganisationId owner,
+        OriginalPost post,
+        PostWriter by,
+        List<PostCopy> own,
+        CancellationToken cancellation
+    )
     {
         PostMatch alone = new(own.FirstOrDefault(), own, Keys: []);
         if (ItemKeys.DigestOfAddress(post.Address) is not { } digest)
@@ -107,7 +118,10 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         var page = KeyNames.Page + digest;
         var ownKey = (by == PostWriter.Mirror ? KeyNames.Mirror : KeyNames.Export) + digest;
         var holders = await known.Updates(
-            owner, [address, page, KeyNames.Mirror + digest, KeyNames.Export + digest], cancellation);
+            owner,
+            [address, page, KeyNames.Mirror + digest, KeyNames.Export + digest],
+            cancellation
+        );
         if (holders.ContainsKey(page))
         {
             return alone;
@@ -138,7 +152,10 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
 
     /// <summary>Where the address says nothing, a removed post is known by its date and its words or hash.</summary>
     private async Task<PostCopy?> RemovedWithItsText(
-        OrganisationId owner, OriginalPost post, CancellationToken cancellation)
+        OrganisationId owner,
+        OriginalPost post,
+        CancellationToken cancellation
+    )
     {
         if (post.Published is null)
         {
@@ -157,7 +174,10 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
     }
 
     private async Task<PostCopy?> WrittenByStaff(
-        OrganisationId owner, OriginalPost post, CancellationToken cancellation)
+        OrganisationId owner,
+        OriginalPost post,
+        CancellationToken cancellation
+    )
     {
         var at = post.Published ?? clock.GetUtcNow();
         if (at.Year is < 1990 or > 9000)
@@ -177,8 +197,10 @@ internal sealed class PostMatcher(KnownItems known, PostCopies copies, LostItems
         var candidates = await copies.Read(twins.Select(it => it.Item.Update), cancellation);
         return candidates.Find(it => it.Writer == PostWriter.Staff && it.View.Content.Audience == Audience.Public);
 
-        bool IsAlike(KnownItem item) => sayings.Exists(it =>
-            DuplicateRules.AreNear(it, at, item.Dated, isOfOneSource: false)
-                && DuplicateRules.SayTheSame(it, item.Saying));
+        bool IsAlike(KnownItem item) =>
+            sayings.Exists(it =>
+                DuplicateRules.AreNear(it, at, item.Dated, isOfOneSource: false)
+                && DuplicateRules.SayTheSame(it, item.Saying)
+            );
     }
 }

@@ -19,7 +19,11 @@ internal abstract record PageEvent;
 /// <param name="Centre">The centre that it belongs to from now on; null if that has not changed.</param>
 /// <param name="Files">Its files; null for none.</param>
 internal sealed record PageWritten(
-    ImmutableArray<TextHash> Texts, DateTimeOffset At, OrganisationId? Centre = null, ImmutableArray<FileId>? Files = null) : PageEvent;
+    ImmutableArray<TextHash> Texts,
+    DateTimeOffset At,
+    OrganisationId? Centre = null,
+    ImmutableArray<FileId>? Files = null
+) : PageEvent;
 
 internal sealed record PageRemoved : PageEvent;
 
@@ -48,7 +52,12 @@ internal sealed record EditablePage
     /// <param name="centre">The centre that it belongs to from now on; null to change nothing.</param>
     /// <param name="files">Its files from now on; null to change nothing.</param>
     public Decision<PageEvent> Write(
-        bool isEditor, ImmutableArray<TextHash> texts, DateTimeOffset now, OrganisationId? centre = null, NewPageFiles? files = null)
+        bool isEditor,
+        ImmutableArray<TextHash> texts,
+        DateTimeOffset now,
+        OrganisationId? centre = null,
+        NewPageFiles? files = null
+    )
     {
         if (!isEditor)
         {
@@ -66,14 +75,15 @@ internal sealed record EditablePage
         return isUnchanged ? Decision.AlreadySo : new PageWritten(texts, now, centre, fileIds.IsEmpty ? null : fileIds);
     }
 
-    private static Refusal? CheckContent(ImmutableArray<TextHash> texts, NewPageFiles? files) => files switch
-    {
-        _ when texts.IsEmpty => PageRefusals.NoText,
-        _ when texts.DistinctBy(it => it.Language).Count() != texts.Length => PageRefusals.LanguageTwice,
-        { AreMissing: true } => PageRefusals.NoSuchFile,
-        { AreTwice: true } => PageRefusals.FileTwice,
-        _ => null,
-    };
+    private static Refusal? CheckContent(ImmutableArray<TextHash> texts, NewPageFiles? files) =>
+        files switch
+        {
+            _ when texts.IsEmpty => PageRefusals.NoText,
+            _ when texts.DistinctBy(it => it.Language).Count() != texts.Length => PageRefusals.LanguageTwice,
+            { AreMissing: true } => PageRefusals.NoSuchFile,
+            { AreTwice: true } => PageRefusals.FileTwice,
+            _ => null,
+        };
 
     /// <inheritdoc cref="Write"/>
     public Decision<PageEvent> Remove(bool isEditor) =>
@@ -81,12 +91,19 @@ internal sealed record EditablePage
         : Texts.IsEmpty ? PageRefusals.NotFound
         : new PageRemoved();
 
-    public EditablePage With(PageEvent change) => change switch
-    {
-        PageWritten it => this with { Texts = it.Texts, Changed = it.At, Centre = it.Centre ?? Centre, Files = it.Files ?? [] },
-        PageRemoved => this with { Texts = [], Centre = null, Files = [] },
-        _ => this,
-    };
+    public EditablePage With(PageEvent change) =>
+        change switch
+        {
+            PageWritten it => this with
+            {
+                Texts = it.Texts,
+                Changed = it.At,
+                Centre = it.Centre ?? Centre,
+                Files = it.Files ?? [],
+            },
+            PageRemoved => this with { Texts = [], Centre = null, Files = [] },
+            _ => this,
+        };
 }
 
 /// <summary>Files that somebody wants on a page.</summary>

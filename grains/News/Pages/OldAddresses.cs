@@ -18,12 +18,18 @@ internal static partial class OldAddresses
     /// <param name="host">The host of the earlier site; empty for any.</param>
     /// <param name="path">The path or query, as <see cref="Normal"/> returns it.</param>
     /// <param name="target">The path on this site.</param>
-    public static Statement Lead(string host, string path, string target) => Statement.Of($"""
-        INSERT INTO old_address (path, host, target) VALUES ({path}, {NormalHost(host)}, {target}) ON CONFLICT (path, host) DO UPDATE SET target = excluded.target
-        """);
+    public static Statement Lead(string host, string path, string target) =>
+        Statement.Of(
+            $"""
+            INSERT INTO old_address (path, host, target) VALUES ({path}, {NormalHost(
+                host
+            )}, {target}) ON CONFLICT (path, host) DO UPDATE SET target = excluded.target
+            """
+        );
 
     /// <summary>The path for comparisons: unescaped, in lower case, without a trailing or repeated slash.</summary>
-    public static string Normal(string path) => Slashes().Replace(Uri.UnescapeDataString(path), "/").TrimEnd('/').ToLowerInvariant();
+    public static string Normal(string path) =>
+        Slashes().Replace(Uri.UnescapeDataString(path), "/").TrimEnd('/').ToLowerInvariant();
 
     /// <summary>The paths under which the content of a URL can be stored, the best first: WordPress has many URLs for the same content.</summary>
     public static ImmutableArray<string> PathsOf(string address)
@@ -36,7 +42,12 @@ internal static partial class OldAddresses
             path = Addition().Replace(path, "$1");
         }
 
-        foreach (var plain in paths.Select(it => Program().Replace(it, "")).Where(it => it.Length > 0 && !paths.Contains(it)).ToArray())
+        foreach (
+            var plain in paths
+                .Select(it => Program().Replace(it, ""))
+                .Where(it => it.Length > 0 && !paths.Contains(it))
+                .ToArray()
+        )
         {
             paths.Add(plain);
         }
@@ -50,7 +61,12 @@ internal static partial class OldAddresses
     /// <param name="isOnlyOfHost">True to ignore the redirects of other hosts.</param>
     /// <param name="known">The redirects.</param>
     /// <returns>The path on this site; null if there is none.</returns>
-    public static string? Choose(string address, string host, bool isOnlyOfHost, ImmutableArray<(string Path, string Host, string Target)> known)
+    public static string? Choose(
+        string address,
+        string host,
+        bool isOnlyOfHost,
+        ImmutableArray<(string Path, string Host, string Target)> known
+    )
     {
         foreach (var path in PathsOf(address))
         {
@@ -59,7 +75,15 @@ internal static partial class OldAddresses
             if (exact is not null || (its.Length > 0 && !isOnlyOfHost))
             {
                 var targets = its.Where(it => it.Host.Length > 0).Select(it => it.Target).Distinct().ToArray();
-                return WithWidth(address, exact ?? (targets is [var one] ? one : its.FirstOrDefault(it => it.Host.Length == 0).Target ?? Search(path)));
+                return WithWidth(
+                    address,
+                    exact
+                        ?? (
+                            targets is [var one]
+                                ? one
+                                : its.FirstOrDefault(it => it.Host.Length == 0).Target ?? Search(path)
+                        )
+                );
             }
         }
 
@@ -72,12 +96,18 @@ internal static partial class OldAddresses
 
     /// <summary>A search for the words in a path that several sites had, which finds the pages of all of them.</summary>
     private static string? Search(string path) =>
-        path.StartsWith('/') ? $"/sok?q={Uri.EscapeDataString(path[(path.LastIndexOf('/') + 1)..].Replace('-', ' '))}" : null;
+        path.StartsWith('/')
+            ? $"/sok?q={Uri.EscapeDataString(path[(path.LastIndexOf('/') + 1)..].Replace('-', ' '))}"
+            : null;
 
     /// <summary>A smaller copy of a picture leads to one of about the same width.</summary>
     private static string? WithWidth(string address, string? target) =>
         target is not null && Size().Match(address) is { Success: true } size
-            ? Picture().Replace(target, it => string.Create(CultureInfo.InvariantCulture, $"{it.Groups[1].Value}-{size.Groups[1].Value}.jpg")) : target;
+            ? Picture()
+                .Replace(target, it =>
+                    string.Create(CultureInfo.InvariantCulture, $"{it.Groups[1].Value}-{size.Groups[1].Value}.jpg")
+                )
+            : target;
 
     /// <summary>The program of WordPress, which a URL can name.</summary>
     [GeneratedRegex(@"/index\.php(?=[/?]|$)")]
@@ -90,7 +120,8 @@ internal static partial class OldAddresses
     /// What WordPress adds to the URL of a text, a list or a picture: a page number, a feed, a day after the month, the name of an author, the size of a copy.
     /// </summary>
     [GeneratedRegex(
-        @"(?:/(?:feed|(?<=/feed/)(?:rss2?|atom|rdf)|amp|embed|trackback|(?:comment-)?page[/-][0-9]+|[0-9]{1,3})|(?<=/author)/[^/]+|-[0-9]{1,5}x[0-9]{1,5}(\.[a-z0-9]+))$")]
+        @"(?:/(?:feed|(?<=/feed/)(?:rss2?|atom|rdf)|amp|embed|trackback|(?:comment-)?page[/-][0-9]+|[0-9]{1,3})|(?<=/author)/[^/]+|-[0-9]{1,5}x[0-9]{1,5}(\.[a-z0-9]+))$"
+    )]
     private static partial Regex Addition();
 
     [GeneratedRegex(@"-([0-9]{1,4})x[0-9]{1,5}\.[A-Za-z0-9]+$")]

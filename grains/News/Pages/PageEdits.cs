@@ -16,11 +16,18 @@ internal sealed class PageEdits : IEditedTexts<EditablePage, PageEvent>
 
     public IEnumerable<string> Hashes(EditablePage state) => state.Texts.Select(it => it.Hash);
 
-    public IEnumerable<FieldText> Fields(EditablePage state, ImmutableDictionary<string, StoredText> texts, DateOnly today) =>
-        FieldText.Of(state.Texts.In(texts));
+    public IEnumerable<FieldText> Fields(
+        EditablePage state,
+        ImmutableDictionary<string, StoredText> texts,
+        DateOnly today
+    ) => FieldText.Of(state.Texts.In(texts));
 
     public (PageEvent Change, ImmutableArray<StoredText> Texts) Empty(
-        EditablePage state, ImmutableDictionary<string, StoredText> texts, string field, DateTimeOffset now)
+        EditablePage state,
+        ImmutableDictionary<string, StoredText> texts,
+        string field,
+        DateTimeOffset now
+    )
     {
         var left = FieldText.Without(field, state.Texts.In(texts));
         PageWritten written = new(left.Hashes(), now, Files: state.Files.IsEmpty ? null : state.Files);

@@ -16,40 +16,88 @@ internal sealed class PageQueries(IReadModel readModel) : Grain, IPageQueries
         var texts = await readModel.Query(
             $"""
             SELECT p.page_id, p.version, p.changed, p.centre, p.files, p.language, c.title, c.body
-            FROM (SELECT DISTINCT page_id FROM page_text WHERE page_id > {after ?? ""} ORDER BY page_id LIMIT {(long)limit}) shown
+            FROM (SELECT DISTINCT page_id FROM page_text WHERE page_id > {after
+                ?? ""} ORDER BY page_id LIMIT {(long)limit}) shown
             JOIN page_text p ON p.page_id = shown.page_id
             JOIN content c ON c.stream = 'page/g:' || p.page_id AND c.hash = p.hash AND NOT c.redacted
             ORDER BY p.page_id, p.place
             """,
-            row => (Id: row.Text("page_id"), Version: row.Long("version"), Changed: row.Time("changed"), Centre: row.TextOrNull("centre"),
-                Files: row.TextOrNull("files") is { } files ? JournalJson.Read<ImmutableArray<FileId>>(files) : [],
-                Text: new UpdateText(row.Text("language"), row.Text("title"), row.Text("body"))),
-            cancellation);
+            row =>
+                (
+                    Id: row.Text("page_id"),
+                    Version: row.Long("version"),
+                    Changed: row.Time("changed"),
+                    Centre: row.TextOrNull("centre"),
+                    Files: row.TextOrNull("files") is { } files ? JournalJson.Read<ImmutableArray<FileId>>(files) : [],
+                    Text: new UpdateText(row.Text("language"), row.Text("title"), row.Text("body"))
+                ),
+            cancellation
+        );
         var files = await FileTables.Find(readModel, [.. texts.SelectMany(it => it.Files).Distinct()], cancellation);
-        return [.. texts.GroupBy(it => it.Id).Select(
-            page => new PageView(new(page.Key), page.First().Version, [.. page.Select(it => it.Text)], page.First().Changed,
-                page.First().Centre is { } centre ? new(centre) : null)
-            {
-                Files = FileTables.In(files, page.First().Files),
-            })];
+        return
+        [
+            .. texts
+                .GroupBy(it => it.Id)
+                .Select(page => new PageView(
+                    new(page.Key),
+                    page.First().Version,
+                    [.. page.Select(it => it.Text)],
+                    page.First().Changed,
+                    page.First().Centre is { } centre ? new(centre) : null
+                )
+                {
+                    Files = FileTables.In(files, page.First().Files),
+                }),
+        ];
     }
 
-    public async Task<ImmutableArray<PageSummary>> OfCentre(OrganisationId? centre, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<PageSummary>> OfCentre(
+        OrganisationId? centre,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var texts = await readModel.Query(
             $"""
             SELECT p.page_id, p.language, c.title, c.summary
-            FROM (SELECT DISTINCT page_id FROM page_text WHERE COALESCE(centre, '') = {centre?.Value ?? ""} ORDER BY page_id LIMIT {(long)limit}) shown
+            FROM (SELECT DISTINCT page_id FROM page_text WHERE COALESCE(centre, '') = {centre?.Value
+                ?? ""} ORDER BY page_id LIMIT {(long)limit}) shown
             JOIN page_text p ON p.page_id = shown.page_id
             JOIN content c ON c.stream = 'page/g:' || p.page_id AND c.hash = p.hash AND NOT c.redacted
             ORDER BY p.page_id, p.place
             """,
-            row => (Id: row.Text("page_id"), Text: new EntryText(row.Text("language"), row.Text("title"), row.Text("summary"))), cancellation);
-        return [.. texts.GroupBy(it => it.Id).Select(page => new PageSummary(new(page.Key), [.. page.Select(it => it.Text)]))];
+            row =>
+                (
+                    Id: row.Text("page_id"),
+                    Text: new EntryText(row.Text("language"), row.Text("title"), row.Text("summary"))
+                ),
+            cancellation
+        );
+        return
+        [
+            .. texts
+                .GroupBy(it => it.Id)
+                .Select(page => new PageSummary(new(page.Key), [.. page.Select(it => it.Text)])),
+        ];
     }
 
-    public async Task<string?> MovedTo(string address, string host, bool isOnlyOfHost, CancellationToken cancellation) => OldAddresses.Choose(
-        address, host, isOnlyOfHost, await readModel.Query(
-            Statements.In("SELECT path, host, target FROM old_address WHERE path IN", OldAddresses.PathsOf(address)),
-            row => (row.Text("path"), row.Text("host"), row.Text("target")), cancellation));
+    public async Task<string?> MovedTo(
+        string address,
+        string host,
+        bool isOnlyOfHost,
+        CancellationToken cancellation
+    ) =>
+        OldAddresses.Choose(
+            address,
+            host,
+            isOnlyOfHost,
+            await readModel.Query(
+                Statements.In(
+                    "SELECT path, host, target FROM old_address WHERE path IN",
+                    OldAddresses.PathsOf(address)
+                ),
+                row => (row.Text("path"), row.Text("host"), row.Text("target")),
+                cancellation
+            )
+        );
 }

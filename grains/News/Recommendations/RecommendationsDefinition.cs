@@ -21,37 +21,68 @@ internal sealed class RecommendationsDefinition : IAggregateDefinition<ReportRec
 
     public ReportRecommendations With(ReportRecommendations state, RecommendationEvent change) => state.With(change);
 
-    public IEnumerable<RecommendationEvent> ErasedAgain(RepeatedErasure<ReportRecommendations, RecommendationEvent> erased) =>
-        [new RecommendationsRedacted(erased.Hashes)];
+    public IEnumerable<RecommendationEvent> ErasedAgain(
+        RepeatedErasure<ReportRecommendations, RecommendationEvent> erased
+    ) => [new RecommendationsRedacted(erased.Hashes)];
 
-    public string Act(string id, RecommendationEvent change) => change switch
-    {
-        RecommendationsChanged => $"changed the recommendations of the report {id}",
-        RecommendationAnswered it => $"answered recommendation {it.Number} of the report {id} for {it.Entry.By}",
-        RecommendationSeen it => $"recorded for {it.Entry.By} what became of recommendation {it.Number} of the report {id}",
-        RecommendationsRedacted => $"erased texts of the recommendations of the report {id}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, RecommendationEvent change) =>
+        change switch
+        {
+            RecommendationsChanged => $"changed the recommendations of the report {id}",
+            RecommendationAnswered it => $"answered recommendation {it.Number} of the report {id} for {it.Entry.By}",
+            RecommendationSeen it =>
+                $"recorded for {it.Entry.By} what became of recommendation {it.Number} of the report {id}",
+            RecommendationsRedacted => $"erased texts of the recommendations of the report {id}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<ReportRecommendations, RecommendationEvent> it) =>
-        [it.After.Owner, .. it.Change is RecommendationsChanged ? [] : it.After.Items.Select(item => item.Service).OfType<OrganisationId>().Distinct()];
+        [
+            it.After.Owner,
+            .. it.Change is RecommendationsChanged
+                ? []
+                : it.After.Items.Select(item => item.Service).OfType<OrganisationId>().Distinct(),
+        ];
 
     /// <summary>A row for each recommendation that waits for something: an answer, or the day on which both look again.</summary>
-    public ImmutableArray<Statement> Rows(AppliedEvent<ReportRecommendations, RecommendationEvent> it) => it.Change is RecommendationsRedacted ? [] :
-    [
-        Statement.Of($"DELETE FROM recommendation WHERE report = {it.Id}"),
-        .. it.After.Items.Where(item => !item.IsAnswered || item.Again is not null).Select(item => Statement.Of($"""
-            INSERT INTO recommendation (report, number, owner, service, again)
-            VALUES ({it.Id}, {(long)item.Number}, {it.After.Owner.Value}, {item.Service?.Value}, {item.Again?.ToString("O", CultureInfo.InvariantCulture)})
-            """)),
-        .. Change(it),
-    ];
+    public ImmutableArray<Statement> Rows(AppliedEvent<ReportRecommendations, RecommendationEvent> it) =>
+        it.Change is RecommendationsRedacted
+            ? []
+            :
+            [
+                Statement.Of($"DELETE FROM recommendation WHERE report = {it.Id}"),
+                .. it
+                    .After.Items.Where(item => !item.IsAnswered || item.Again is not null)
+                    .Select(item =>
+                        Statement.Of(
+                            $"""
+                            INSERT INTO recommendation (report, number, owner, service, again)
+                            VALUES ({it.Id}, {(long)
+                                item.Number}, {it.After.Owner.Value}, {item.Service?.Value}, {item.Again?.ToString(
+                                "O",
+                                CultureInfo.InvariantCulture
+                            )})
+                            """
+                        )
+                    ),
+                .. Change(it),
+            ];
 
-    private static IEnumerable<Statement> Change(AppliedEvent<ReportRecommendations, RecommendationEvent> it) => it.Change switch
-    {
-        RecommendationsChanged { IsPublic: true } => [PublicChanges.Of("recommendations.changed", "recommendations", it.Id, it.Version, it.At)],
-        RecommendationAnswered { IsPublic: true } => [PublicChanges.Of("recommendations.answered", "recommendations", it.Id, it.Version, it.At)],
-        RecommendationSeen { IsPublic: true } => [PublicChanges.Of("recommendations.seen", "recommendations", it.Id, it.Version, it.At)],
-        _ => [],
-    };
+    private static IEnumerable<Statement> Change(AppliedEvent<ReportRecommendations, RecommendationEvent> it) =>
+        it.Change switch
+        {
+            RecommendationsChanged { IsPublic: true } =>
+            [
+                PublicChanges.Of("recommendations.changed", "recommendations", it.Id, it.Version, it.At),
+            ],
+            RecommendationAnswered { IsPublic: true } =>
+            [
+                PublicChanges.Of("recommendations.answered", "recommendations", it.Id, it.Version, it.At),
+            ],
+            RecommendationSeen { IsPublic: true } =>
+            [
+                PublicChanges.Of("recommendations.seen", "recommendations", it.Id, it.Version, it.At),
+            ],
+            _ => [],
+        };
 }

@@ -5,16 +5,32 @@ namespace NetworkBackend.Recommendations;
 
 /// <summary>The recommendations in exports, as long as everybody may read the report.</summary>
 internal sealed class RecommendationsExport(
-    HistoricalStates<ReportRecommendations, RecommendationEvent> recommendations, IEventStore store, IReadModel readModel) : IExported<RecommendationsView>
+    HistoricalStates<ReportRecommendations, RecommendationEvent> recommendations,
+    IEventStore store,
+    IReadModel readModel
+) : IExported<RecommendationsView>
 {
     public async Task<ExportSlice<RecommendationsView>> Read(ExportRange range, CancellationToken cancellation)
     {
         var slice = await recommendations.Slice(
-            range, it => !it.Items.IsEmpty, it => RecommendationsGrain.View(store, it.Stream, new(it.Id), it.Version, it.Then, cancellation),
-            it => it.Items.SelectMany(item => item.History).Sum(entry => entry.Text?.Length ?? 0), cancellation);
-        var reports = slice.Items.IsEmpty ? [] : (await readModel.Query(
-            Statements.In("SELECT id FROM update_row WHERE state = 'published' AND audience = 'public' AND id IN", slice.Items.Select(it => it.Update.Value)),
-            row => row.Text("id"), cancellation)).ToHashSet(StringComparer.Ordinal);
+            range,
+            it => !it.Items.IsEmpty,
+            it => RecommendationsGrain.View(store, it.Stream, new(it.Id), it.Version, it.Then, cancellation),
+            it => it.Items.SelectMany(item => item.History).Sum(entry => entry.Text?.Length ?? 0),
+            cancellation
+        );
+        var reports = slice.Items.IsEmpty
+            ? []
+            : (
+                await readModel.Query(
+                    Statements.In(
+                        "SELECT id FROM update_row WHERE state = 'published' AND audience = 'public' AND id IN",
+                        slice.Items.Select(it => it.Update.Value)
+                    ),
+                    row => row.Text("id"),
+                    cancellation
+                )
+            ).ToHashSet(StringComparer.Ordinal);
         return slice with { Items = slice.Items.RemoveAll(it => !reports.Contains(it.Update.Value)) };
     }
 }

@@ -12,8 +12,11 @@ namespace NetworkBackend.Recommendations;
 
 /// <summary>Asks the grain of the update first what the caller may see, and whose report it is.</summary>
 [GrainType("recommendations")]
-internal sealed class RecommendationsGrain(IJournal<ReportRecommendations, RecommendationEvent> journal, IEventStore store, TimeProvider clock)
-    : EventSourcedGrain<ReportRecommendations, RecommendationEvent>(journal), IRecommendationsGrain
+internal sealed class RecommendationsGrain(
+    IJournal<ReportRecommendations, RecommendationEvent> journal,
+    IEventStore store,
+    TimeProvider clock
+) : EventSourcedGrain<ReportRecommendations, RecommendationEvent>(journal), IRecommendationsGrain
 {
     private UpdateId Id => new(IdText);
 
@@ -22,48 +25,109 @@ internal sealed class RecommendationsGrain(IJournal<ReportRecommendations, Recom
         var report = await GrainFactory.Update(Id).Get(by, cancellation);
         return !report.Succeeded ? report.Refusal
             : report.Value.State == UpdateState.Withdrawn ? UpdateRefusals.Withdrawn
-            : await Current(cancellation) is { State.Items.IsEmpty: false } it ? await View(store, Journal.Stream, Id, it.Version, it.State, cancellation)
+            : await Current(cancellation) is { State.Items.IsEmpty: false } it
+                ? await View(store, Journal.Stream, Id, it.Version, it.State, cancellation)
             : RecommendationRefusals.NotFound;
     }
 
     public async Task<Outcome<RecommendationsView>> Write(
-        Command command, ImmutableArray<WrittenRecommendation> items, CancellationToken cancellation)
+        Command command,
+        ImmutableArray<WrittenRecommendation> items,
+        CancellationToken cancellation
+    )
     {
-        var report = await Report(command.By, [.. items.Select(it => it.Service).OfType<OrganisationId>().Distinct()], cancellation);
-        return !report.Succeeded ? report.Refusal : await RecordTexts(
-            command, it => it.TextsOf(items),
-            (it, texts) => it.Write(command.By, report.Value, items, texts, clock.Now()).Unless(WrittenRecommendationFields.All.CheckEach(items, [])),
-            cancellation);
+        var report = await Report(
+            command.By,
+            [.. items.Select(it => it.Service).OfType<OrganisationId>().Distinct()],
+            cancellation
+        );
+        return !report.Succeeded
+            ? report.Refusal
+            : await RecordTexts(
+                command,
+                it => it.TextsOf(items),
+                (it, texts) =>
+                    it.Write(command.By, report.Value, items, texts, clock.Now())
+                        .Unless(WrittenRecommendationFields.All.CheckEach(items, [])),
+                cancellation
+            );
     }
 
-    public Task<Outcome<RecommendationsView>> Put(Command command, WrittenRecommendation item, CancellationToken cancellation) => Rewrite(
-        command, all => all.FirstOrDefault(it => it.Number == item.Number) is { } old ? all.Replace(old, item) : all.Add(item), cancellation);
+    public Task<Outcome<RecommendationsView>> Put(
+        Command command,
+        WrittenRecommendation item,
+        CancellationToken cancellation
+    ) =>
+        Rewrite(
+            command,
+            all =>
+                all.FirstOrDefault(it => it.Number == item.Number) is { } old ? all.Replace(old, item) : all.Add(item),
+            cancellation
+        );
 
     public Task<Outcome<RecommendationsView>> Remove(Command command, int number, CancellationToken cancellation) =>
         Rewrite(command, all => all.RemoveAll(it => it.Number == number), cancellation);
 
     public async Task<Outcome<RecommendationsView>> Answer(
-        Command command, int number, RecommendationAnswer answer, bool erasesEarlier, CancellationToken cancellation)
+        Command command,
+        int number,
+        RecommendationAnswer answer,
+        bool erasesEarlier,
+        CancellationToken cancellation
+    )
     {
         var report = await Report(command.By, [], cancellation);
-        return !report.Succeeded ? report.Refusal : await RecordTexts(
-            command, it => Text(it, number, RecommendationStep.Answered, answer.Text),
-            (it, texts) => it.Answer(
-                command.By, report.Value, number, answer, texts.FirstOrDefault()?.Hash, erasesEarlier, clock.Now(), Oslo.DayOf(clock.GetUtcNow()))
-                .Unless(RecommendationAnswerFields.All.Check(answer)),
-            cancellation);
+        return !report.Succeeded
+            ? report.Refusal
+            : await RecordTexts(
+                command,
+                it => Text(it, number, RecommendationStep.Answered, answer.Text),
+                (it, texts) =>
+                    it.Answer(
+                            command.By,
+                            report.Value,
+                            number,
+                            answer,
+                            texts.FirstOrDefault()?.Hash,
+                            erasesEarlier,
+                            clock.Now(),
+                            Oslo.DayOf(clock.GetUtcNow())
+                        )
+                        .Unless(RecommendationAnswerFields.All.Check(answer)),
+                cancellation
+            );
     }
 
     public async Task<Outcome<RecommendationsView>> See(
-        Command command, int number, string text, DateOnly? again, bool erasesEarlier, CancellationToken cancellation)
+        Command command,
+        int number,
+        string text,
+        DateOnly? again,
+        bool erasesEarlier,
+        CancellationToken cancellation
+    )
     {
         var report = await Report(command.By, [], cancellation);
-        return !report.Succeeded ? report.Refusal : await RecordTexts(
-            command, it => Text(it, number, RecommendationStep.Seen, text),
-            (it, texts) => it.See(
-                command.By, report.Value, number, text, texts.FirstOrDefault()?.Hash, again, erasesEarlier, clock.Now(), Oslo.DayOf(clock.GetUtcNow()))
-                .Unless(CommandTextFields.Observation.Check(text)),
-            cancellation);
+        return !report.Succeeded
+            ? report.Refusal
+            : await RecordTexts(
+                command,
+                it => Text(it, number, RecommendationStep.Seen, text),
+                (it, texts) =>
+                    it.See(
+                            command.By,
+                            report.Value,
+                            number,
+                            text,
+                            texts.FirstOrDefault()?.Hash,
+                            again,
+                            erasesEarlier,
+                            clock.Now(),
+                            Oslo.DayOf(clock.GetUtcNow())
+                        )
+                        .Unless(CommandTextFields.Observation.Check(text)),
+                cancellation
+            );
     }
 
     public async Task Erase(Command command, CancellationToken cancellation)
@@ -76,37 +140,89 @@ internal sealed class RecommendationsGrain(IJournal<ReportRecommendations, Recom
 
     /// <summary>The recommendations with their texts.</summary>
     public static async Task<RecommendationsView> View(
-        IEventStore store, string stream, UpdateId id, long version, ReportRecommendations of, CancellationToken cancellation)
+        IEventStore store,
+        string stream,
+        UpdateId id,
+        long version,
+        ReportRecommendations of,
+        CancellationToken cancellation
+    )
     {
-        var texts = await store.ReadTexts(stream, [.. of.Items.SelectMany(it => it.Entries).Select(it => it.Hash).OfType<string>().Distinct()], cancellation);
-        return new(id, version, of.Owner, [.. of.Items.Select(it => new RecommendationView(
-            it.Number, it.Service, it.Service is null && Body(it.Written)?.Split('\n')[0] is { Length: > 0 } name ? name : null,
-            [.. it.Entries.Select(entry => new RecommendationEntry(entry.Step, entry.At, entry.By, TextOf(entry), entry.Answer, entry.Again))]))]);
+        var texts = await store.ReadTexts(
+            stream,
+            [.. of.Items.SelectMany(it => it.Entries).Select(it => it.Hash).OfType<string>().Distinct()],
+            cancellation
+        );
+        return new(
+            id,
+            version,
+            of.Owner,
+            [
+                .. of.Items.Select(it => new RecommendationView(
+                    it.Number,
+                    it.Service,
+                    it.Service is null && Body(it.Written)?.Split('\n')[0] is { Length: > 0 } name ? name : null,
+                    [
+                        .. it.Entries.Select(entry => new RecommendationEntry(
+                            entry.Step,
+                            entry.At,
+                            entry.By,
+                            TextOf(entry),
+                            entry.Answer,
+                            entry.Again
+                        )),
+                    ]
+                )),
+            ]
+        );
 
         string? Body(StoredEntry entry) => entry.Hash is { } hash ? texts.GetValueOrDefault(hash)?.Body : null;
 
         // The first line of what the centre writes is the name of the service.
         string? TextOf(StoredEntry entry) =>
-            Body(entry) is not { } body ? null : entry.Step == RecommendationStep.Written ? body[(body.IndexOf('\n', StringComparison.Ordinal) + 1)..] : body;
+            Body(entry) is not { } body ? null
+            : entry.Step == RecommendationStep.Written ? body[(body.IndexOf('\n', StringComparison.Ordinal) + 1)..]
+            : body;
     }
 
     /// <summary>The grain is not reentrant, so no other command comes between reading the list and writing it.</summary>
     private async Task<Outcome<RecommendationsView>> Rewrite(
-        Command command, Func<ImmutableArray<WrittenRecommendation>, ImmutableArray<WrittenRecommendation>> change,
-        CancellationToken cancellation)
+        Command command,
+        Func<ImmutableArray<WrittenRecommendation>, ImmutableArray<WrittenRecommendation>> change,
+        CancellationToken cancellation
+    )
     {
         var stored = (await Get(command.By, cancellation)).Value?.Items ?? [];
-        var items = stored.Select(it => new WrittenRecommendation(it.Number, it.Written.Text ?? "", it.Service, it.Name));
-        return await Write(command with { Expected = command.Expected ?? Journal.Durable.Version }, change([.. items]), cancellation);
+        var items = stored.Select(it => new WrittenRecommendation(
+            it.Number,
+            it.Written.Text ?? "",
+            it.Service,
+            it.Name
+        ));
+        return await Write(
+            command with
+            {
+                Expected = command.Expected ?? Journal.Durable.Version,
+            },
+            change([.. items]),
+            cancellation
+        );
     }
 
-    private static ImmutableArray<StoredText> Text(ReportRecommendations of, int number, RecommendationStep step, string text) =>
-        of.TextOf(number, step, text) is { } stored ? [stored] : [];
+    private static ImmutableArray<StoredText> Text(
+        ReportRecommendations of,
+        int number,
+        RecommendationStep step,
+        string text
+    ) => of.TextOf(number, step, text) is { } stored ? [stored] : [];
 
     /// <summary>Records a decision with its texts, and erases those that it lists. Both are fixed before it, so they must still be right with it.</summary>
     private async Task<Outcome<RecommendationsView>> RecordTexts(
-        Command command, Func<ReportRecommendations, ImmutableArray<StoredText>> textsOf,
-        Func<ReportRecommendations, ImmutableArray<StoredText>, Decision<RecommendationEvent>> decide, CancellationToken cancellation)
+        Command command,
+        Func<ReportRecommendations, ImmutableArray<StoredText>> textsOf,
+        Func<ReportRecommendations, ImmutableArray<StoredText>, Decision<RecommendationEvent>> decide,
+        CancellationToken cancellation
+    )
     {
         var outcome = await OptimisticWrite.Retry(TryRecord);
         return await outcome.Then(it => View(store, Journal.Stream, Id, it.Version, it.State, cancellation));
@@ -118,14 +234,23 @@ internal sealed class RecommendationsGrain(IJournal<ReportRecommendations, Recom
             var texts = textsOf(before);
             var erased = decide(before, texts).Events is [.., RecommendationsRedacted redacted] ? redacted.Hashes : [];
             AppendExtras extras = new(texts, erased.IsEmpty ? [] : [ErasedTexts.Erase(Journal.Stream, erased)]);
-            var recorded = await Record(command, it => IsOutdated(it) ? CommonRefusals.Stale(version) : decide(it, texts), extras, cancellation);
+            var recorded = await Record(
+                command,
+                it => IsOutdated(it) ? CommonRefusals.Stale(version) : decide(it, texts),
+                extras,
+                cancellation
+            );
             return new(recorded, IsOutdated(Journal.Durable.State));
 
             bool IsOutdated(ReportRecommendations current) => !ReferenceEquals(current, before);
         }
     }
 
-    private async Task<Outcome<ReportFacts>> Report(Caller by, ImmutableArray<OrganisationId> named, CancellationToken cancellation)
+    private async Task<Outcome<ReportFacts>> Report(
+        Caller by,
+        ImmutableArray<OrganisationId> named,
+        CancellationToken cancellation
+    )
     {
         var report = await GrainFactory.Update(Id).Get(by, cancellation);
         if (!report.Succeeded)
@@ -135,11 +260,17 @@ internal sealed class RecommendationsGrain(IJournal<ReportRecommendations, Recom
         }
 
         await Journal.Settled(cancellation);
-        ImmutableArray<OrganisationId> services = [.. Journal.Durable.State.Items.Select(it => it.Service).OfType<OrganisationId>().Distinct()];
+        ImmutableArray<OrganisationId> services =
+        [
+            .. Journal.Durable.State.Items.Select(it => it.Service).OfType<OrganisationId>().Distinct(),
+        ];
         return new ReportFacts(
-            report.Value.Owner, report.Value.State, report.Value.Content.Material is not null,
+            report.Value.Owner,
+            report.Value.State,
+            report.Value.Content.Material is not null,
             report.Value is { State: UpdateState.Published, Content.Audience: Audience.Public },
             named.IsEmpty ? [] : await GrainFactory.MemberQueries.Missing(named, cancellation),
-            services.IsEmpty ? [] : await GrainFactory.UpdateQueries.Unattended(services, cancellation));
+            services.IsEmpty ? [] : await GrainFactory.UpdateQueries.Unattended(services, cancellation)
+        );
     }
 }

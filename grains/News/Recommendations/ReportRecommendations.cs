@@ -21,8 +21,12 @@ internal abstract record RecommendationEvent;
 /// <param name="Items">All of them, in their order; empty if they were erased.</param>
 /// <param name="At">When.</param>
 /// <param name="IsPublic">True if everybody may read the report.</param>
-internal sealed record RecommendationsChanged(OrganisationId Owner, ImmutableArray<ListedRecommendation> Items, DateTimeOffset At, bool IsPublic)
-    : RecommendationEvent;
+internal sealed record RecommendationsChanged(
+    OrganisationId Owner,
+    ImmutableArray<ListedRecommendation> Items,
+    DateTimeOffset At,
+    bool IsPublic
+) : RecommendationEvent;
 
 /// <param name="Number">Its number.</param>
 /// <param name="Entry">The answer.</param>
@@ -42,7 +46,13 @@ internal sealed record ListedRecommendation(int Number, OrganisationId? Service,
 
 /// <summary>A step in the history of a recommendation, with the hash of its text; null if that was erased.</summary>
 internal sealed record StoredEntry(
-    RecommendationStep Step, DateTimeOffset At, OrganisationId By, string? Hash, ServiceAnswer? Answer = null, DateOnly? Again = null);
+    RecommendationStep Step,
+    DateTimeOffset At,
+    OrganisationId By,
+    string? Hash,
+    ServiceAnswer? Answer = null,
+    DateOnly? Again = null
+);
 
 /// <param name="Number">Its number.</param>
 /// <param name="Service">The service; null if it is no member.</param>
@@ -54,7 +64,8 @@ internal sealed record Recommendation(int Number, OrganisationId? Service, Immut
 
     /// <summary>True if the service has answered the current text.</summary>
     [JsonIgnore]
-    public bool IsAnswered => Entries.Last(it => it.Step != RecommendationStep.Seen).Step == RecommendationStep.Answered;
+    public bool IsAnswered =>
+        Entries.Last(it => it.Step != RecommendationStep.Seen).Step == RecommendationStep.Answered;
 
     /// <summary>When both look again.</summary>
     [JsonIgnore]
@@ -69,7 +80,13 @@ internal sealed record Recommendation(int Number, OrganisationId? Service, Immut
 /// <param name="Unknown">The named services that are neither centres nor members.</param>
 /// <param name="Unattended">The services where nobody can answer.</param>
 internal sealed record ReportFacts(
-    OrganisationId Owner, UpdateState State, bool IsMaterial, bool IsPublic, ImmutableArray<OrganisationId> Unknown, ImmutableArray<OrganisationId> Unattended);
+    OrganisationId Owner,
+    UpdateState State,
+    bool IsMaterial,
+    bool IsPublic,
+    ImmutableArray<OrganisationId> Unknown,
+    ImmutableArray<OrganisationId> Unattended
+);
 
 /// <summary>The recommendations of a report. Holds hashes of texts, not the texts.</summary>
 internal sealed record ReportRecommendations
@@ -89,20 +106,31 @@ internal sealed record ReportRecommendations
     public ImmutableArray<StoredText> TextsOf(ImmutableArray<WrittenRecommendation> items)
     {
         var last = Last;
-        return [.. items.Select(it =>
-        {
-            var text = $"{(it.Service is null ? it.Name?.Trim() : "")}\n{it.Text.Trim()}";
-            var number = it.Number ?? ++last;
-            var entries = Find(number)?.Entries ?? [];
-            var current = entries.Select((entry, place) => (entry, place)).LastOrDefault(one => one.entry.Step == RecommendationStep.Written);
-            return current.entry is { } now && TextOf(number, current.place, text) is var same && same.Hash == now.Hash ? same
-                : TextOf(number, entries.Length, text);
-        })];
+        return
+        [
+            .. items.Select(it =>
+            {
+                var text = $"{(it.Service is null ? it.Name?.Trim() : "")}\n{it.Text.Trim()}";
+                var number = it.Number ?? ++last;
+                var entries = Find(number)?.Entries ?? [];
+                var current = entries
+                    .Select((entry, place) => (entry, place))
+                    .LastOrDefault(one => one.entry.Step == RecommendationStep.Written);
+                return
+                    current.entry is { } now && TextOf(number, current.place, text) is var same && same.Hash == now.Hash
+                    ? same
+                    : TextOf(number, entries.Length, text);
+            }),
+        ];
     }
 
     /// <summary>The text of a new answer or observation, as it is stored. One that repeats the last keeps its hash.</summary>
-    public StoredText? TextOf(int number, RecommendationStep step, string text) => Find(number) is not { Entries: var entries } ? null
-        : entries[^1].Step == step && TextOf(number, entries.Length - 1, text.Trim()) is var same && same.Hash == entries[^1].Hash ? same
+    public StoredText? TextOf(int number, RecommendationStep step, string text) =>
+        Find(number) is not { Entries: var entries } ? null
+        : entries[^1].Step == step
+        && TextOf(number, entries.Length - 1, text.Trim()) is var same
+        && same.Hash == entries[^1].Hash
+            ? same
         : TextOf(number, entries.Length, text.Trim());
 
     /// <param name="by">The caller.</param>
@@ -111,10 +139,18 @@ internal sealed record ReportRecommendations
     /// <param name="texts">Their texts, from <see cref="TextsOf"/>.</param>
     /// <param name="now">The current time.</param>
     public Decision<RecommendationEvent> Write(
-        Caller by, ReportFacts report, ImmutableArray<WrittenRecommendation> items, ImmutableArray<StoredText> texts, DateTimeOffset now)
+        Caller by,
+        ReportFacts report,
+        ImmutableArray<WrittenRecommendation> items,
+        ImmutableArray<StoredText> texts,
+        DateTimeOffset now
+    )
     {
         var last = Last;
-        ImmutableArray<ListedRecommendation> listed = [.. items.Select((it, i) => new ListedRecommendation(it.Number ?? ++last, it.Service, texts[i].Hash))];
+        ImmutableArray<ListedRecommendation> listed =
+        [
+            .. items.Select((it, i) => new ListedRecommendation(it.Number ?? ++last, it.Service, texts[i].Hash)),
+        ];
         if (!by.MayEditFor(report.Owner))
         {
             return RecommendationRefusals.NotTheOwner;
@@ -126,25 +162,36 @@ internal sealed record ReportRecommendations
             return refusal;
         }
 
-        var isSame = listed.SequenceEqual(Items.Select(it => new ListedRecommendation(it.Number, it.Service, it.Written.Hash ?? "")));
+        var isSame = listed.SequenceEqual(
+            Items.Select(it => new ListedRecommendation(it.Number, it.Service, it.Written.Hash ?? ""))
+        );
         RecommendationsChanged changed = new(report.Owner, listed, now, report.IsPublic);
-        return Erasing(isSame ? [] : [changed], isSame ? this : With(changed), RecommendationStep.Written,
-            [.. items.Where(it => it is { ErasesEarlier: true, Number: not null }).Select(it => it.Number!.Value)]);
+        return Erasing(
+            isSame ? [] : [changed],
+            isSame ? this : With(changed),
+            RecommendationStep.Written,
+            [.. items.Where(it => it is { ErasesEarlier: true, Number: not null }).Select(it => it.Number!.Value)]
+        );
     }
 
-    private static Refusal? CheckItems(ReportFacts report, ImmutableArray<WrittenRecommendation> items) => items switch
-    {
-        { IsEmpty: false } when !report.IsMaterial => RecommendationRefusals.NotAMaterial,
-        { Length: > Most } => RecommendationRefusals.TooMany,
-        _ when items.Any(it => string.IsNullOrWhiteSpace(it.Text)) => RecommendationRefusals.NoText,
-        _ when !items.All(HasServiceByIdOrByName) => RecommendationRefusals.NoService,
-        _ when !report.Unknown.IsEmpty => RecommendationRefusals.NoSuchService(string.Join(", ", report.Unknown)),
-        _ => null,
-    };
+    private static Refusal? CheckItems(ReportFacts report, ImmutableArray<WrittenRecommendation> items) =>
+        items switch
+        {
+            { IsEmpty: false } when !report.IsMaterial => RecommendationRefusals.NotAMaterial,
+            { Length: > Most } => RecommendationRefusals.TooMany,
+            _ when items.Any(it => string.IsNullOrWhiteSpace(it.Text)) => RecommendationRefusals.NoText,
+            _ when !items.All(HasServiceByIdOrByName) => RecommendationRefusals.NoService,
+            _ when !report.Unknown.IsEmpty => RecommendationRefusals.NoSuchService(string.Join(", ", report.Unknown)),
+            _ => null,
+        };
 
-    private static bool HasServiceByIdOrByName(WrittenRecommendation item) => (item.Service is not null) ^ OneLine.Is(item.Name ?? "");
+    private static bool HasServiceByIdOrByName(WrittenRecommendation item) =>
+        (item.Service is not null) ^ OneLine.Is(item.Name ?? "");
 
-    private Refusal? CheckNumbers(ImmutableArray<WrittenRecommendation> items, ImmutableArray<ListedRecommendation> listed)
+    private Refusal? CheckNumbers(
+        ImmutableArray<WrittenRecommendation> items,
+        ImmutableArray<ListedRecommendation> listed
+    )
     {
         var numbers = listed.Select(it => it.Number).ToHashSet();
         var hasDuplicate = numbers.Count < listed.Length;
@@ -167,7 +214,15 @@ internal sealed record ReportRecommendations
     /// <param name="now">The current time.</param>
     /// <param name="today">The current day in Norway.</param>
     public Decision<RecommendationEvent> Answer(
-        Caller by, ReportFacts report, int number, RecommendationAnswer answer, string? hash, bool erasesEarlier, DateTimeOffset now, DateOnly today)
+        Caller by,
+        ReportFacts report,
+        int number,
+        RecommendationAnswer answer,
+        string? hash,
+        bool erasesEarlier,
+        DateTimeOffset now,
+        DateOnly today
+    )
     {
         if (Find(number) is not { } it)
         {
@@ -177,14 +232,27 @@ internal sealed record ReportRecommendations
         var answering = it.Service is { } service && !report.Unattended.Contains(service) ? service : report.Owner;
         StoredEntry entry = new(RecommendationStep.Answered, now, answering, hash, answer.Answer, answer.Again);
         return !by.MayEditFor(answering) ? RecommendationRefusals.NotTheService
-            : (CannotAnswer(report, answer.Text, answer.Again, today)
-                ?? (answer is { Again: null, Answer: not ServiceAnswer.WillNot } ? RecommendationRefusals.NoDate : null)) is { } refusal ? refusal
+            : (
+                CannotAnswer(report, answer.Text, answer.Again, today)
+                ?? (answer is { Again: null, Answer: not ServiceAnswer.WillNot } ? RecommendationRefusals.NoDate : null)
+            )
+                is { } refusal
+                ? refusal
             : Follow(it, entry, new RecommendationAnswered(number, entry, report.IsPublic), erasesEarlier);
     }
 
     /// <summary>Records what was seen when both looked again. The parameters are those of <see cref="Answer"/>.</summary>
     public Decision<RecommendationEvent> See(
-        Caller by, ReportFacts report, int number, string text, string? hash, DateOnly? again, bool erasesEarlier, DateTimeOffset now, DateOnly today)
+        Caller by,
+        ReportFacts report,
+        int number,
+        string text,
+        string? hash,
+        DateOnly? again,
+        bool erasesEarlier,
+        DateTimeOffset now,
+        DateOnly today
+    )
     {
         if (Find(number) is not { } it)
         {
@@ -194,50 +262,87 @@ internal sealed record ReportRecommendations
         var looking = by.MayEditFor(report.Owner) || it.Service is not { } service ? report.Owner : service;
         StoredEntry entry = new(RecommendationStep.Seen, now, looking, hash, Again: again);
         return !by.MayEditFor(looking) ? RecommendationRefusals.NotTheService
-            : (CannotAnswer(report, text, again, today) ?? (it.IsAnswered ? null : RecommendationRefusals.NotAnswered)) is { } refusal ? refusal
+            : (CannotAnswer(report, text, again, today) ?? (it.IsAnswered ? null : RecommendationRefusals.NotAnswered))
+                is { } refusal
+                ? refusal
             : Follow(it, entry, new RecommendationSeen(number, entry, report.IsPublic), erasesEarlier);
     }
 
     /// <summary>Erases all of them with the report.</summary>
     public Decision<RecommendationEvent> Erase(DateTimeOffset now) =>
-        Items.IsEmpty ? Decision.AlreadySo : Erasing([new RecommendationsChanged(Owner, [], now, IsPublic: false)], None, default, []);
+        Items.IsEmpty
+            ? Decision.AlreadySo
+            : Erasing([new RecommendationsChanged(Owner, [], now, IsPublic: false)], None, default, []);
 
     public Recommendation? Find(int number) => Items.FirstOrDefault(it => it.Number == number);
 
-    public ReportRecommendations With(RecommendationEvent change) => change switch
-    {
-        RecommendationsChanged it => this with
+    public ReportRecommendations With(RecommendationEvent change) =>
+        change switch
         {
-            Owner = it.Owner, Last = Math.Max(Last, it.Items.Select(item => item.Number).DefaultIfEmpty().Max()),
-            Items = [.. it.Items.Select(item => After(item, it))],
-        },
-        RecommendationAnswered it => With(it.Number, it.Entry),
-        RecommendationSeen it => With(it.Number, it.Entry),
-        RecommendationsRedacted it => this with
-        {
-            Items = [.. Items.Select(item => item with
+            RecommendationsChanged it => this with
             {
-                Entries = [.. item.Entries.Select(entry => it.Hashes.Contains(entry.Hash!) ? entry with { Hash = null } : entry)],
-            })],
-        },
-        _ => this,
-    };
+                Owner = it.Owner,
+                Last = Math.Max(Last, it.Items.Select(item => item.Number).DefaultIfEmpty().Max()),
+                Items = [.. it.Items.Select(item => After(item, it))],
+            },
+            RecommendationAnswered it => With(it.Number, it.Entry),
+            RecommendationSeen it => With(it.Number, it.Entry),
+            RecommendationsRedacted it => this with
+            {
+                Items =
+                [
+                    .. Items.Select(item =>
+                        item with
+                        {
+                            Entries =
+                            [
+                                .. item.Entries.Select(entry =>
+                                    it.Hashes.Contains(entry.Hash!) ? entry with { Hash = null } : entry
+                                ),
+                            ],
+                        }
+                    ),
+                ],
+            },
+            _ => this,
+        };
 
     private Recommendation After(ListedRecommendation now, RecommendationsChanged change)
     {
         var before = Find(now.Number);
-        return before is not null && (before.Service, before.Written.Hash) == (now.Service, now.Hash) ? before
-            : new(now.Number, now.Service, [.. before?.Entries ?? [], new StoredEntry(RecommendationStep.Written, change.At, change.Owner, now.Hash)]);
+        return before is not null && (before.Service, before.Written.Hash) == (now.Service, now.Hash)
+            ? before
+            : new(
+                now.Number,
+                now.Service,
+                [
+                    .. before?.Entries ?? [],
+                    new StoredEntry(RecommendationStep.Written, change.At, change.Owner, now.Hash),
+                ]
+            );
     }
 
     private ReportRecommendations With(int number, StoredEntry entry) =>
-        this with { Items = [.. Items.Select(it => it.Number == number ? it with { Entries = it.Entries.Add(entry) } : it)] };
+        this with
+        {
+            Items = [.. Items.Select(it => it.Number == number ? it with { Entries = it.Entries.Add(entry) } : it)],
+        };
 
     /// <summary>Records a step, unless it repeats the last one.</summary>
-    private Decision<RecommendationEvent> Follow(Recommendation it, StoredEntry entry, RecommendationEvent change, bool erasesEarlier)
+    private Decision<RecommendationEvent> Follow(
+        Recommendation it,
+        StoredEntry entry,
+        RecommendationEvent change,
+        bool erasesEarlier
+    )
     {
         var isSame = it.Entries[^1] with { At = entry.At } == entry;
-        return Erasing(isSame ? [] : [change], isSame ? this : With(change), entry.Step, erasesEarlier ? [it.Number] : []);
+        return Erasing(
+            isSame ? [] : [change],
+            isSame ? this : With(change),
+            entry.Step,
+            erasesEarlier ? [it.Number] : []
+        );
     }
 
     /// <summary>The events, and one that lists the texts to erase: those of removed recommendations, and earlier ones if somebody asked for it.</summary>
@@ -246,25 +351,46 @@ internal sealed record ReportRecommendations
     /// <param name="step">The kind of steps whose earlier texts are erased.</param>
     /// <param name="numbers">The recommendations with these steps.</param>
     private Decision<RecommendationEvent> Erasing(
-        ImmutableArray<RecommendationEvent> changes, ReportRecommendations after, RecommendationStep step, ImmutableArray<int> numbers)
+        ImmutableArray<RecommendationEvent> changes,
+        ReportRecommendations after,
+        RecommendationStep step,
+        ImmutableArray<int> numbers
+    )
     {
         var removed = Items.Where(it => after.Find(it.Number) is null).SelectMany(it => it.Entries);
-        var steps = after.Items.Where(it => numbers.Contains(it.Number)).Select(it => it.Entries.Where(entry => entry.Step == step).ToArray()).ToArray();
+        var steps = after
+            .Items.Where(it => numbers.Contains(it.Number))
+            .Select(it => it.Entries.Where(entry => entry.Step == step).ToArray())
+            .ToArray();
         var current = steps.Select(it => it.LastOrDefault()?.Hash);
         ImmutableArray<string> hashes =
-            [.. removed.Concat(steps.SelectMany(it => it.SkipLast(1))).Select(it => it.Hash).Except(current).OfType<string>()];
-        return hashes.IsEmpty ? changes.IsEmpty ? Decision.AlreadySo : changes : changes.Add(new RecommendationsRedacted(hashes));
+        [
+            .. removed
+                .Concat(steps.SelectMany(it => it.SkipLast(1)))
+                .Select(it => it.Hash)
+                .Except(current)
+                .OfType<string>(),
+        ];
+        return hashes.IsEmpty
+            ? changes.IsEmpty
+                ? Decision.AlreadySo
+                : changes
+            : changes.Add(new RecommendationsRedacted(hashes));
     }
 
     private static Refusal? CannotAnswer(ReportFacts report, string text, DateOnly? again, DateOnly today) =>
         CannotChange(report)
-        ?? (report.State != UpdateState.Published ? RecommendationRefusals.NotPublished
+        ?? (
+            report.State != UpdateState.Published ? RecommendationRefusals.NotPublished
             : string.IsNullOrWhiteSpace(text) ? RecommendationRefusals.NoText
             : again <= today ? RecommendationRefusals.DateToCome
-            : null);
+            : null
+        );
 
     private static Refusal? CannotChange(ReportFacts report) =>
-        report.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published ? null : UpdateRefusals.IsWithdrawn;
+        report.State is UpdateState.Draft or UpdateState.Inviting or UpdateState.Published
+            ? null
+            : UpdateRefusals.IsWithdrawn;
 
     /// <summary>The place makes the hash of each text its own, so that erasing one leaves the others.</summary>
     private static StoredText TextOf(int number, int place, string text) =>

@@ -11,8 +11,11 @@ namespace NetworkBackend.Sources;
 /// <param name="Repeated">Items that the document contains more than once.</param>
 /// <param name="Pictures">The picture URLs of new items, by first key.</param>
 internal sealed record DocumentItems(
-    ImmutableArray<IncomingItem> Changed, ImmutableDictionary<string, string>? Known, ImmutableArray<Dropped> Repeated,
-    ImmutableDictionary<string, ImmutableArray<string>> Pictures)
+    ImmutableArray<IncomingItem> Changed,
+    ImmutableDictionary<string, string>? Known,
+    ImmutableArray<Dropped> Repeated,
+    ImmutableDictionary<string, ImmutableArray<string>> Pictures
+)
 {
     /// <param name="source">The source.</param>
     /// <param name="settings">The settings of the source.</param>
@@ -21,7 +24,13 @@ internal sealed record DocumentItems(
     /// <param name="isWhole">False for deliveries of a hub, which may contain only the new items (WebSub, 7).</param>
     /// <param name="now">The publication time of items without a date.</param>
     public static DocumentItems Of(
-        SourceId source, SourceSettings settings, ImmutableArray<CleanItem> items, PollRecord before, bool isWhole, DateTimeOffset now)
+        SourceId source,
+        SourceSettings settings,
+        ImmutableArray<CleanItem> items,
+        PollRecord before,
+        bool isWhole,
+        DateTimeOffset now
+    )
     {
         var (keys, pages) = (ItemKeys.Of(items, source.Value), ItemKeys.Pages(items));
         Dictionary<string, (CleanItem Item, ImmutableArray<string> Keys)> found = new(StringComparer.Ordinal);
@@ -37,25 +46,57 @@ internal sealed record DocumentItems(
         }
 
         var last = before.Items ?? ImmutableDictionary<string, string>.Empty;
-        var renamed = isWhole ? ReadItems.Renamed(last, found.ToDictionary(it => it.Key, it => it.Value.Item)) : ImmutableDictionary<string, string>.Empty;
+        var renamed = isWhole
+            ? ReadItems.Renamed(last, found.ToDictionary(it => it.Key, it => it.Value.Item))
+            : ImmutableDictionary<string, string>.Empty;
         var known = found.ToImmutableDictionary(it => it.Key, it => ReadItems.Of(it.Value.Item, settings.Language));
         var isFirst = before is { Items: null, Succeeded: not null };
-        var changed = found.Where(it => !ReadItems.IsAsBefore(last.GetValueOrDefault(it.Key), known[it.Key]))
-            .Select(it => Incoming(source, settings, it.Value.Item, renamed.TryGetValue(it.Key, out var old) ? it.Value.Keys.Add(old) : it.Value.Keys, isFirst))
-            .OrderBy(it => it.Published ?? now).ToImmutableArray();
-        var pictures = found.Where(it => !isFirst && !last.ContainsKey(it.Key) && !it.Value.Item.Pictures.IsEmpty).ToImmutableDictionary(
-            it => it.Key, it => it.Value.Item.Pictures);
+        var changed = found
+            .Where(it => !ReadItems.IsAsBefore(last.GetValueOrDefault(it.Key), known[it.Key]))
+            .Select(it =>
+                Incoming(
+                    source,
+                    settings,
+                    it.Value.Item,
+                    renamed.TryGetValue(it.Key, out var old) ? it.Value.Keys.Add(old) : it.Value.Keys,
+                    isFirst
+                )
+            )
+            .OrderBy(it => it.Published ?? now)
+            .ToImmutableArray();
+        var pictures = found
+            .Where(it => !isFirst && !last.ContainsKey(it.Key) && !it.Value.Item.Pictures.IsEmpty)
+            .ToImmutableDictionary(it => it.Key, it => it.Value.Item.Pictures);
         return new(changed, isWhole ? known : before.Items?.SetItems(known), repeated.ToImmutable(), pictures);
     }
 
-    private static IncomingItem Incoming(SourceId source, SourceSettings settings, CleanItem item, ImmutableArray<string> keys, bool isFirst) => new(
-        source,
-        keys,
-        new(item.Language is { } language && Source.Languages.Contains(language) ? language : settings.Language, item.Title, item.Body),
-        item.Link,
-        item.Published,
-        settings.IsHeld,
-        isFirst ? item.Plain.Length == 0 || item.Plain == item.Title ? item.Title : $"{item.Title}\n{item.Plain}" : null) { Media = item.Media };
+    private static IncomingItem Incoming(
+        SourceId source,
+        SourceSettings settings,
+        CleanItem item,
+        ImmutableArray<string> keys,
+        bool isFirst
+    ) =>
+        new(
+            source,
+            keys,
+            new(
+                item.Language is { } language && Source.Languages.Contains(language) ? language : settings.Language,
+                item.Title,
+                item.Body
+            ),
+            item.Link,
+            item.Published,
+            settings.IsHeld,
+            isFirst
+                ? item.Plain.Length == 0 || item.Plain == item.Title
+                    ? item.Title
+                    : $"{item.Title}\n{item.Plain}"
+                : null
+        )
+        {
+            Media = item.Media,
+        };
 
     /// <summary>Finds repeated items without a permanent id, such as a post that a program has found under two URLs.</summary>
     private sealed class Repetitions
@@ -73,7 +114,9 @@ internal sealed record DocumentItems(
             var text =
                 $"{Fingerprint.Normal(item.Title)}\n{Fingerprint.Normal(item.Plain)}\n{(item.Plain.Length == 0 ? string.Join('\n', item.Pictures) : "")}";
             var times = _said.TryGetValue(text, out var known) ? known : _said[text] = [];
-            var isOne = times.Exists(it => it is not { } other || DuplicateRules.AreNear(saying, item.Published, other, isOfOneSource: true));
+            var isOne = times.Exists(it =>
+                it is not { } other || DuplicateRules.AreNear(saying, item.Published, other, isOfOneSource: true)
+            );
             times.Add(item.Published);
             return isOne;
         }

@@ -56,9 +56,14 @@ internal sealed record PollRecord
             Items = Items?.RemoveRange(notTaken.Select(it => it.Item.Keys[0])),
             Dropped =
             [
-                .. Dropped.Concat(notTaken.Select(
-                    it => new DroppedItem(it.Item.Link, it.As == TakenAs.Twin ? DropCodes.SaidHere : DropCodes.FromAnotherSource)))
-                        .Take(SourceReader.MostListed),
+                .. Dropped
+                    .Concat(
+                        notTaken.Select(it => new DroppedItem(
+                            it.Item.Link,
+                            it.As == TakenAs.Twin ? DropCodes.SaidHere : DropCodes.FromAnotherSource
+                        ))
+                    )
+                    .Take(SourceReader.MostListed),
             ],
         };
     }
@@ -68,12 +73,23 @@ internal sealed record PollRecord
 internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISingleton
 {
     public async Task<PollRecord> Read(SourceId source, CancellationToken cancellation) =>
-        (await readModel.Query($"SELECT data FROM source_poll WHERE source = {source.Value}", row => JournalJson.Read<PollRecord>(row.Text("data")),
-            cancellation)).FirstOrDefault() ?? PollRecord.None;
+        (
+            await readModel.Query(
+                $"SELECT data FROM source_poll WHERE source = {source.Value}",
+                row => JournalJson.Read<PollRecord>(row.Text("data")),
+                cancellation
+            )
+        ).FirstOrDefault() ?? PollRecord.None;
 
     /// <summary>Replaces the record; returns false if the source was changed in the meantime, because the record is based on its old settings.</summary>
     public async Task<bool> Write<T>(
-        SourceId source, IJournal<Source, T> journal, long version, PollRecord record, DateTimeOffset at, CancellationToken cancellation) =>
+        SourceId source,
+        IJournal<Source, T> journal,
+        long version,
+        PollRecord record,
+        DateTimeOffset at,
+        CancellationToken cancellation
+    ) =>
         await store.Append(
             new(
                 Stream: journal.Stream,
@@ -84,15 +100,23 @@ internal sealed class PollRecords(IEventStore store, IReadModel readModel) : ISi
                 Message: null,
                 Command: null,
                 By: Caller.System,
-                At: at),
-            cancellation) is AppendResult.Appended;
+                At: at
+            ),
+            cancellation
+        ) is AppendResult.Appended;
 
     /// <summary>The statement to write a record in the transaction of an event.</summary>
-    public static Statement Put(SourceId source, PollRecord record) => Statement.Of($"""
-        INSERT INTO source_poll (source, next, data) VALUES ({source.Value}, {record.Next}, {JournalJson.Write(record)})
-        ON CONFLICT (source) DO UPDATE SET next = excluded.next, data = excluded.data
-        """);
+    public static Statement Put(SourceId source, PollRecord record) =>
+        Statement.Of(
+            $"""
+            INSERT INTO source_poll (source, next, data) VALUES ({source.Value}, {record.Next}, {JournalJson.Write(
+                record
+            )})
+            ON CONFLICT (source) DO UPDATE SET next = excluded.next, data = excluded.data
+            """
+        );
 
     /// <summary>The statement to delete a record in the transaction that removes the source.</summary>
-    public static Statement Forget(SourceId source) => Statement.Of($"DELETE FROM source_poll WHERE source = {source.Value}");
+    public static Statement Forget(SourceId source) =>
+        Statement.Of($"DELETE FROM source_poll WHERE source = {source.Value}");
 }

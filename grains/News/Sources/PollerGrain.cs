@@ -11,7 +11,9 @@ namespace NetworkBackend.Sources;
 /// Checks every few seconds which sources are due, and polls a limited number in parallel. Reentrant, so that a slow round blocks no other call.
 /// </summary>
 [GrainType("poller"), Reentrant]
-internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clock, ILogger<PollerGrain> log) : PollingGrain(clock), IPollerGrain
+internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clock, ILogger<PollerGrain> log)
+    : PollingGrain(clock),
+        IPollerGrain
 {
     /// <summary>The number of parallel polls. Most of their time is spent waiting for other servers.</summary>
     private const int SideBySide = 64;
@@ -30,7 +32,10 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
         _isPolling = true;
         try
         {
-            while (SideBySide - _reading.Count is > 0 and var free && await Due(free, cancellation) is { IsEmpty: false } due)
+            while (
+                SideBySide - _reading.Count is > 0 and var free
+                && await Due(free, cancellation) is { IsEmpty: false } due
+            )
             {
                 foreach (var source in due)
                 {
@@ -54,7 +59,9 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
     {
         var due = await readModel.Query(
             $"SELECT source FROM source_poll WHERE next <= {Clock.Now()} ORDER BY next, source LIMIT {(long)(SideBySide + _reading.Count)}",
-            row => row.Text("source"), cancellation);
+            row => row.Text("source"),
+            cancellation
+        );
         return [.. due.Where(it => !_reading.Contains(it)).Take(free)];
     }
 
@@ -83,6 +90,9 @@ internal sealed partial class PollerGrain(IReadModel readModel, TimeProvider clo
     [LoggerMessage(Level = LogLevel.Warning, Message = "The source {Source} could not be polled; it is tried again")]
     private partial void NotRead(Exception error, string source);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The list of sources to poll could not be read; it is tried again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The list of sources to poll could not be read; it is tried again"
+    )]
     private partial void PollFailed(Exception error);
 }

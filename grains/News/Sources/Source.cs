@@ -23,10 +23,12 @@ internal sealed record Source
 
     /// <summary>True if the source is polled.</summary>
     [JsonIgnore]
-    public bool IsRead => State is SourceState.Unread or SourceState.Healthy or SourceState.Failing or SourceState.Silent;
+    public bool IsRead =>
+        State is SourceState.Unread or SourceState.Healthy or SourceState.Failing or SourceState.Silent;
 
     /// <summary>Why the caller may not see the source; null for its centre's staff.</summary>
-    public Refusal? Hidden(Caller by) => State == SourceState.Unknown || !by.MayReadFor(Centre) ? SourceRefusals.NotFound : null;
+    public Refusal? Hidden(Caller by) =>
+        State == SourceState.Unknown || !by.MayReadFor(Centre) ? SourceRefusals.NotFound : null;
 
     public Decision<SourceEvent> Register(Caller by, SourceDraft draft, bool isCentre, DateTimeOffset now)
     {
@@ -58,14 +60,22 @@ internal sealed record Source
         }
 
         SourceSettings requested = new(
-            change.Address ?? Settings!.Address, change.Label ?? Settings!.Label, change.Language ?? Settings!.Language, change.IsHeld ?? Settings!.IsHeld);
+            change.Address ?? Settings!.Address,
+            change.Label ?? Settings!.Label,
+            change.Language ?? Settings!.Language,
+            change.IsHeld ?? Settings!.IsHeld
+        );
         if (Check(requested) is { } refusal)
         {
             return refusal;
         }
 
         var settings = Clean(requested);
-        if (!settings.IsHeld && (settings.Address, settings.IsHeld) != (Settings!.Address, Settings.IsHeld) && !by.MayPublishUpdates())
+        if (
+            !settings.IsHeld
+            && (settings.Address, settings.IsHeld) != (Settings!.Address, Settings.IsHeld)
+            && !by.MayPublishUpdates()
+        )
         {
             return UpdateRefusals.PublishOutOfScope;
         }
@@ -86,7 +96,8 @@ internal sealed record Source
     public Decision<SourceEvent> Remove(Caller by) => ForEditors(by) is { } refusal ? refusal : new SourceRemoved();
 
     /// <summary>Why the caller may not have it polled now; null if they may.</summary>
-    public Refusal? MayPoll(Caller by) => ForEditors(by) ?? (State == SourceState.Stopped ? SourceRefusals.IsStopped : null);
+    public Refusal? MayPoll(Caller by) =>
+        ForEditors(by) ?? (State == SourceState.Stopped ? SourceRefusals.IsStopped : null);
 
     /// <summary>Decides what follows from the result of a poll.</summary>
     /// <param name="attempt">The result.</param>
@@ -99,12 +110,16 @@ internal sealed record Source
 
         ImmutableArray<SourceEvent> events =
         [
-            .. attempt.MovedTo is { } address && address != Settings!.Address ? new SourceEvent[] { new SourceMoved(address) } : [],
+            .. attempt.MovedTo is { } address && address != Settings!.Address
+                ? new SourceEvent[] { new SourceMoved(address) }
+                : [],
             .. attempt switch
             {
                 { IsGone: true } => new SourceEvent[] { new SourceStopped(SourceRefusals.GoneCode) },
-                { Failure: { } code, Failures: >= SourceAttempt.FailuresThatCount } =>
-                    State == SourceState.Failing && Reason == code ? [] : [new SourceFailing(code)],
+                { Failure: { } code, Failures: >= SourceAttempt.FailuresThatCount } => State == SourceState.Failing
+                && Reason == code
+                    ? []
+                    : [new SourceFailing(code)],
                 { Failure: not null } => [],
                 { SilentSince: { } last } => State == SourceState.Silent ? [] : [new SourceSilent(last)],
                 _ => State == SourceState.Healthy ? [] : [new SourceHealthy()],
@@ -113,40 +128,56 @@ internal sealed record Source
         return events.IsEmpty ? Decision.AlreadySo : events;
     }
 
-    public Source With(SourceEvent change) => change switch
-    {
-        SourceRegistered it => this with { State = SourceState.Unread, Centre = it.Centre, Settings = it.Settings, Registered = it.At },
-        SourceChanged it => this with { Settings = it.Settings },
-        SourceMoved it => this with { Settings = Settings! with { Address = it.Address } },
-        SourceStopped it => this with { State = SourceState.Stopped, Reason = it.Code },
-        SourceResumed => this with { State = SourceState.Unread, Reason = null },
-        SourceHealthy => this with { State = SourceState.Healthy, Reason = null },
-        SourceFailing it => this with { State = SourceState.Failing, Reason = it.Code },
-        SourceSilent => this with { State = SourceState.Silent, Reason = null },
-        SourceRemoved => this with { State = SourceState.Unknown, Reason = null },
-        _ => this,
-    };
+    public Source With(SourceEvent change) =>
+        change switch
+        {
+            SourceRegistered it => this with
+            {
+                State = SourceState.Unread,
+                Centre = it.Centre,
+                Settings = it.Settings,
+                Registered = it.At,
+            },
+            SourceChanged it => this with { Settings = it.Settings },
+            SourceMoved it => this with { Settings = Settings! with { Address = it.Address } },
+            SourceStopped it => this with { State = SourceState.Stopped, Reason = it.Code },
+            SourceResumed => this with { State = SourceState.Unread, Reason = null },
+            SourceHealthy => this with { State = SourceState.Healthy, Reason = null },
+            SourceFailing it => this with { State = SourceState.Failing, Reason = it.Code },
+            SourceSilent => this with { State = SourceState.Silent, Reason = null },
+            SourceRemoved => this with { State = SourceState.Unknown, Reason = null },
+            _ => this,
+        };
 
-    public SourceView View(SourceId id, long version) => new(
-        Id: id,
-        Version: version,
-        Centre: Centre,
-        Address: Settings!.Address,
-        Label: Settings.Label,
-        Language: Settings.Language,
-        IsHeld: Settings.IsHeld,
-        State: State,
-        Reason: Reason,
-        Registered: Registered);
+    public SourceView View(SourceId id, long version) =>
+        new(
+            Id: id,
+            Version: version,
+            Centre: Centre,
+            Address: Settings!.Address,
+            Label: Settings.Label,
+            Language: Settings.Language,
+            IsHeld: Settings.IsHeld,
+            State: State,
+            Reason: Reason,
+            Registered: Registered
+        );
 
     private Refusal? ForEditors(Caller by) => Hidden(by) ?? (by.MayEditFor(Centre) ? null : CommonRefusals.NotAnEditor);
 
     private static SourceSettings Clean(SourceSettings it) =>
-        it with { Address = new Uri(it.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped), Label = it.Label.Trim() };
+        it with
+        {
+            Address = new Uri(it.Address).GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped),
+            Label = it.Label.Trim(),
+        };
 
     private static Refusal? Check(SourceSettings settings)
     {
-        if (!Uri.TryCreate(settings.Address, UriKind.Absolute, out var address) || address is not { Scheme: "http" or "https", Host.Length: > 0 })
+        if (
+            !Uri.TryCreate(settings.Address, UriKind.Absolute, out var address)
+            || address is not { Scheme: "http" or "https", Host.Length: > 0 }
+        )
         {
             return SourceRefusals.NotHttp;
         }
@@ -171,7 +202,13 @@ internal sealed record Source
 /// <param name="IsGone">True if the server says that it is permanently gone.</param>
 /// <param name="MovedTo">The new URL, if it has moved permanently.</param>
 /// <param name="SilentSince">When its newest item was published, if that is much longer ago than usual.</param>
-internal sealed record SourceAttempt(string? Failure, int Failures, bool IsGone, string? MovedTo, DateTimeOffset? SilentSince)
+internal sealed record SourceAttempt(
+    string? Failure,
+    int Failures,
+    bool IsGone,
+    string? MovedTo,
+    DateTimeOffset? SilentSince
+)
 {
     /// <summary>
     /// The number of failures after which a source is failing. With the pauses in between, this takes at least half an hour, longer than a restart.

@@ -15,7 +15,8 @@ namespace NetworkBackend.Sources;
 [JsonDerivedType(typeof(SourceRemoved), "source.removed")]
 internal abstract record SourceEvent;
 
-internal sealed record SourceRegistered(OrganisationId Centre, SourceSettings Settings, DateTimeOffset At) : SourceEvent;
+internal sealed record SourceRegistered(OrganisationId Centre, SourceSettings Settings, DateTimeOffset At)
+    : SourceEvent;
 
 internal sealed record SourceChanged(SourceSettings Settings) : SourceEvent;
 

@@ -17,8 +17,15 @@ namespace NetworkBackend.Sources;
 /// <summary>A source of imported news. Reentrant, so that its health can be read during a slow poll; there is only one poll at a time.</summary>
 [GrainType("source"), Reentrant]
 internal sealed partial class SourceGrain(
-    IJournal<Source, SourceEvent> journal, PollRecords records, SourceReader reader, SourcePictures pictures, PushPlan pushes, HubSubscriber hubs,
-    TimeProvider clock, ILogger<SourceGrain> log) : EventSourcedGrain<Source, SourceEvent>(journal), ISourceGrain
+    IJournal<Source, SourceEvent> journal,
+    PollRecords records,
+    SourceReader reader,
+    SourcePictures pictures,
+    PushPlan pushes,
+    HubSubscriber hubs,
+    TimeProvider clock,
+    ILogger<SourceGrain> log
+) : EventSourcedGrain<Source, SourceEvent>(journal), ISourceGrain
 {
     private const int MostAttempts = 5;
 
@@ -43,12 +50,18 @@ internal sealed partial class SourceGrain(
 
         var isCentre = (await GrainFactory.CentreQueries.Missing([draft.Centre], cancellation)).IsEmpty;
         var now = clock.Now();
-        return await Record(command, it => it.Register(command.By, draft, isCentre, now).Unless(SourceDraftFields.All.Check(draft)),
-            PollRecords.Put(Id, new() { Next = PollSchedule.First(Id.Value, now) }), cancellation);
+        return await Record(
+            command,
+            it => it.Register(command.By, draft, isCentre, now).Unless(SourceDraftFields.All.Check(draft)),
+            PollRecords.Put(Id, new() { Next = PollSchedule.First(Id.Value, now) }),
+            cancellation
+        );
     }
 
     public Task<Outcome<SourceView>> Get(Caller by, CancellationToken cancellation) =>
-        Task.FromResult<Outcome<SourceView>>(Hidden(by) is { } hidden ? hidden : Journal.Durable.State.View(Id, Journal.Durable.Version));
+        Task.FromResult<Outcome<SourceView>>(
+            Hidden(by) is { } hidden ? hidden : Journal.Durable.State.View(Id, Journal.Durable.Version)
+        );
 
     public async Task<Outcome<SourceHealth>> Health(Caller by, CancellationToken cancellation) =>
         Hidden(by) is { } hidden ? hidden : Health(Journal.Durable.State, await records.Read(Id, cancellation));
@@ -57,14 +70,28 @@ internal sealed partial class SourceGrain(
     {
         // After a change of the URL, or a restart, the next poll follows soon.
         var isNews = change.Address is not null || change.IsStopped is not null;
-        var soon = !isNews ? null
+        var soon = !isNews
+            ? null
             : PollRecords.Put(
-            Id, await records.Read(Id, cancellation) with { Next = change.IsStopped == true ? null : PollSchedule.First(Id.Value, clock.Now()), Failures = 0,
-                Push = null });
+                Id,
+                await records.Read(Id, cancellation) with
+                {
+                    Next = change.IsStopped == true ? null : PollSchedule.First(Id.Value, clock.Now()),
+                    Failures = 0,
+                    Push = null,
+                }
+            );
         var closed = await GrainFactory.ClosedAmong([Journal.Durable.State.Centre], command.By, cancellation);
         var tooLong = SourceDraftFields.Address.Check(change.Address) ?? SourceDraftFields.Label.Check(change.Label);
         return await Record(
-            command, it => it.Change(command.By, change).Unless(tooLong).UnlessClosed(closed, one => one is SourceResumed ? closed : []), soon, cancellation);
+            command,
+            it =>
+                it.Change(command.By, change)
+                    .Unless(tooLong)
+                    .UnlessClosed(closed, one => one is SourceResumed ? closed : []),
+            soon,
+            cancellation
+        );
     }
 
     public Task<Outcome<SourceView>> Remove(Command command, CancellationToken cancellation) =>
@@ -112,7 +139,19 @@ internal sealed partial class SourceGrain(
                     return false;
                 }
 
-                if (await records.Write(Id, Journal, Journal.Durable.Version, record with { Push = push }, now, cancellation))
+                if (
+                    await records.Write(
+                        Id,
+                        Journal,
+                        Journal.Durable.Version,
+                        record with
+                        {
+                            Push = push,
+                        },
+                        now,
+                        cancellation
+                    )
+                )
                 {
                     return true;
                 }
@@ -125,14 +164,20 @@ internal sealed partial class SourceGrain(
     public async Task<bool> Awaits(string token, CancellationToken cancellation)
     {
         ForgetIfUnknown();
-        return Journal.Durable.State.IsRead && (await records.Read(Id, cancellation)).Push is { } push && pushes.IsOurs(Id, push, token);
+        return Journal.Durable.State.IsRead
+            && (await records.Read(Id, cancellation)).Push is { } push
+            && pushes.IsOurs(Id, push, token);
     }
 
     public async Task<Heard> Hear(HubDelivery delivery, CancellationToken cancellation)
     {
         ForgetIfUnknown();
         await Journal.Refresh(cancellation);
-        if (!Journal.Durable.State.IsRead || (await records.Read(Id, cancellation)).Push is not { } push || !pushes.IsOurs(Id, push, delivery.Token))
+        if (
+            !Journal.Durable.State.IsRead
+            || (await records.Read(Id, cancellation)).Push is not { } push
+            || !pushes.IsOurs(Id, push, delivery.Token)
+        )
         {
             return Heard.Unasked;
         }
@@ -153,24 +198,51 @@ internal sealed partial class SourceGrain(
 
     /// <summary>Imports pending deliveries of a hub before the deactivation, as far as time allows.</summary>
     public override async Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) =>
-        await _readings.All.WaitAsync(cancellationToken).ConfigureAwait(
-            ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        await _readings
+            .All.WaitAsync(cancellationToken)
+            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
 
     /// <summary>Schedules a poll before a delivery is acknowledged: the hub does not repeat it, so the poll finds what could not be imported.</summary>
-    private Task<bool> ReadSoon(CancellationToken cancellation) => _recording.Do(async () =>
-    {
-        var (record, soon) = (await records.Read(Id, cancellation), clock.Now() + afterHub);
-        return record.Next <= soon || await records.Write(Id, Journal, Journal.Durable.Version, record with { Next = soon }, clock.Now(), cancellation);
-    });
+    private Task<bool> ReadSoon(CancellationToken cancellation) =>
+        _recording.Do(async () =>
+        {
+            var (record, soon) = (await records.Read(Id, cancellation), clock.Now() + afterHub);
+            return record.Next <= soon
+                || await records.Write(
+                    Id,
+                    Journal,
+                    Journal.Durable.Version,
+                    record with
+                    {
+                        Next = soon,
+                    },
+                    clock.Now(),
+                    cancellation
+                );
+        });
 
     /// <summary>Imports a delivery in the background. Never throws, because nobody awaits it.</summary>
     private async Task TakeIn(ReadOnlyMemory<byte> document, string? mediaType)
     {
         try
         {
-            await _readings.Do(() => ReadIt(
-                (before, centre, now) => Task.FromResult(SourceReader.Delivered(Id, Journal.Durable.State.Settings!, centre, before, document, mediaType, now)),
-                isPushed: true));
+            await _readings.Do(() =>
+                ReadIt(
+                    (before, centre, now) =>
+                        Task.FromResult(
+                            SourceReader.Delivered(
+                                Id,
+                                Journal.Durable.State.Settings!,
+                                centre,
+                                before,
+                                document,
+                                mediaType,
+                                now
+                            )
+                        ),
+                    isPushed: true
+                )
+            );
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
@@ -182,8 +254,13 @@ internal sealed partial class SourceGrain(
     {
         if (_polling.IsCompleted)
         {
-            _polling = _readings.Do(() => ReadIt(
-                (before, centre, now) => reader.Read(Id, Journal.Durable.State.Settings!, centre, before, now, CancellationToken.None), isPushed: false));
+            _polling = _readings.Do(() =>
+                ReadIt(
+                    (before, centre, now) =>
+                        reader.Read(Id, Journal.Durable.State.Settings!, centre, before, now, CancellationToken.None),
+                    isPushed: false
+                )
+            );
         }
 
         return _polling;
@@ -205,14 +282,27 @@ internal sealed partial class SourceGrain(
 
         var intake = GrainFactory.Intake(state.Centre);
         var outcomes = ImmutableArray.CreateBuilder<(IncomingItem Item, TakenAs As)>(reading.Items.Length);
-        foreach (var item in await pictures.Add(state.Centre, new(state.Settings!.Address), reading.Items, reading.Pictures))
+        foreach (
+            var item in await pictures.Add(state.Centre, new(state.Settings!.Address), reading.Items, reading.Pictures)
+        )
         {
-            outcomes.Add((item, await intake.Take(item with { SourceMoved = reading.Record.Moved }, CancellationToken.None)));
+            outcomes.Add(
+                (item, await intake.Take(item with { SourceMoved = reading.Record.Moved }, CancellationToken.None))
+            );
         }
 
         await intake.LookForTwins(CancellationToken.None);
-        var (taken, revised) = (outcomes.Count(it => it.As == TakenAs.New), outcomes.Count(it => it.As == TakenAs.Revision));
-        var after = reading.Items.IsEmpty ? reading.Record : reading.Record.With(outcomes) with { ItemsSeen = before.ItemsSeen + taken, ItemsNew = taken };
+        var (taken, revised) = (
+            outcomes.Count(it => it.As == TakenAs.New),
+            outcomes.Count(it => it.As == TakenAs.Revision)
+        );
+        var after = reading.Items.IsEmpty
+            ? reading.Record
+            : reading.Record.With(outcomes) with
+            {
+                ItemsSeen = before.ItemsSeen + taken,
+                ItemsNew = taken,
+            };
         FailurePoint.Reach("before-poll-recorded");
         if (await Record(after, reading, isPushed, taken + revised, version))
         {
@@ -250,29 +340,51 @@ internal sealed partial class SourceGrain(
         var outcome = await Record(command, it => it.Judge(attempt), AppendExtras.Silent, CancellationToken.None);
         if (!outcome.Succeeded && attempt.MovedTo is not null)
         {
-            await Record(command with { Id = $"{command.Id}:here" }, it => it.Judge(attempt with { MovedTo = null }), AppendExtras.Silent,
-                CancellationToken.None);
+            await Record(
+                command with
+                {
+                    Id = $"{command.Id}:here",
+                },
+                it => it.Judge(attempt with { MovedTo = null }),
+                AppendExtras.Silent,
+                CancellationToken.None
+            );
         }
     }
 
-    private static SourceHealth Health(Source state, PollRecord it) => new(
-        State: state.State,
-        LastAttempt: it.Attempted,
-        LastSuccess: it.Succeeded,
-        LastError: it.Error,
-        Failures: it.Failures,
-        NextPoll: state.IsRead ? it.Next : null,
-        Format: it.Format,
-        ItemsSeen: it.ItemsSeen,
-        ItemsNew: it.ItemsNew,
-        LastItem: it.Times.IsEmpty ? null : it.Times[0],
-        UsualInterval: UsualInterval.Of(it.Times),
-        Flaws: it.Flaws,
-        Dropped: it.Dropped);
+    private static SourceHealth Health(Source state, PollRecord it) =>
+        new(
+            State: state.State,
+            LastAttempt: it.Attempted,
+            LastSuccess: it.Succeeded,
+            LastError: it.Error,
+            Failures: it.Failures,
+            NextPoll: state.IsRead ? it.Next : null,
+            Format: it.Format,
+            ItemsSeen: it.ItemsSeen,
+            ItemsNew: it.ItemsNew,
+            LastItem: it.Times.IsEmpty ? null : it.Times[0],
+            UsualInterval: UsualInterval.Of(it.Times),
+            Flaws: it.Flaws,
+            Dropped: it.Dropped
+        );
 
-    private async Task<Outcome<SourceView>> Record(Command command, Func<Source, Decision<SourceEvent>> decide, Statement? poll, CancellationToken cancellation)
+    private async Task<Outcome<SourceView>> Record(
+        Command command,
+        Func<Source, Decision<SourceEvent>> decide,
+        Statement? poll,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await Record(command, decide, AppendExtras.None with { Personal = poll is null ? [] : [poll] }, cancellation);
+        var outcome = await Record(
+            command,
+            decide,
+            AppendExtras.None with
+            {
+                Personal = poll is null ? [] : [poll],
+            },
+            cancellation
+        );
         return outcome.Select(it => it.State.View(Id, it.Version));
     }
 
@@ -282,7 +394,10 @@ internal sealed partial class SourceGrain(
         return Journal.Durable.State.Hidden(by);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A delivery of the hub of {Source} could not be imported; the source is polled soon")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A delivery of the hub of {Source} could not be imported; the source is polled soon"
+    )]
     private partial void NotTakenIn(Exception error, SourceId source);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "{Source} polled: {Outcome}, {Items} items, {New} new")]

@@ -15,7 +15,8 @@ namespace NetworkBackend.Sources;
 /// <param name="fetcher">Downloads the pictures.</param>
 /// <param name="grains">Store the pictures.</param>
 /// <param name="encode">Creates the sizes; null in a process without a gateway, which copies no pictures.</param>
-internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains, PictureEncoding? encode = null) : ISingleton
+internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains, PictureEncoding? encode = null)
+    : ISingleton
 {
     /// <summary>In bytes, the same as for uploads.</summary>
     private const int Largest = 15 * 1024 * 1024;
@@ -35,7 +36,11 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
     /// <param name="items">The items.</param>
     /// <param name="addresses">The picture URLs of new items, by first key.</param>
     public async Task<ImmutableArray<IncomingItem>> Add(
-        OrganisationId centre, Uri source, ImmutableArray<IncomingItem> items, ImmutableDictionary<string, ImmutableArray<string>> addresses)
+        OrganisationId centre,
+        Uri source,
+        ImmutableArray<IncomingItem> items,
+        ImmutableDictionary<string, ImmutableArray<string>> addresses
+    )
     {
         if (encode is null || addresses.IsEmpty)
         {
@@ -43,12 +48,29 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
         }
 
         using CancellationTokenSource late = new(timeout);
-        return [.. await Task.WhenAll(items.Select(async item =>
-            addresses.TryGetValue(item.Keys[0], out var its) && await Copied(centre, source, item.Keys[0], its, late.Token) is { } picture
-                ? item with { Picture = picture } : item))];
+        return
+        [
+            .. await Task.WhenAll(
+                items.Select(async item =>
+                    addresses.TryGetValue(item.Keys[0], out var its)
+                    && await Copied(centre, source, item.Keys[0], its, late.Token) is { } picture
+                        ? item with
+                        {
+                            Picture = picture,
+                        }
+                        : item
+                )
+            ),
+        ];
     }
 
-    private async Task<PictureId?> Copied(OrganisationId centre, Uri source, string key, ImmutableArray<string> addresses, CancellationToken late)
+    private async Task<PictureId?> Copied(
+        OrganisationId centre,
+        Uri source,
+        string key,
+        ImmutableArray<string> addresses,
+        CancellationToken late
+    )
     {
         // The id is derived from the item, so polling again after a crash creates no second copy.
         PictureId id = new($"pic-{Digest.Of($"{centre}\n{key}", 24)}");
@@ -60,12 +82,21 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
             }
 
             // only sources on this machine, as in tests, may have pictures on it
-            foreach (var address in addresses.Select(it => new Uri(it)).Where(it => it.IsLoopback || !source.IsLoopback).Take(MostTried))
+            foreach (
+                var address in addresses
+                    .Select(it => new Uri(it))
+                    .Where(it => it.IsLoopback || !source.IsLoopback)
+                    .Take(MostTried)
+            )
             {
                 if (await Files(address, late) is [.., { Width: >= Narrowest }] files)
                 {
                     Command command = new(Caller.System, $"source:picture:{id}", "");
-                    return (await grains.Picture(id).Store(command, centre, new(""), files, CancellationToken.None)).Succeeded ? id : null;
+                    return (
+                        await grains.Picture(id).Store(command, centre, new(""), files, CancellationToken.None)
+                    ).Succeeded
+                        ? id
+                        : null;
                 }
             }
         }
@@ -78,6 +109,11 @@ internal sealed class SourcePictures(SourceFetcher fetcher, IGrainFactory grains
     }
 
     private async Task<ImmutableArray<PictureFile>> Files(Uri address, CancellationToken late) =>
-        await fetcher.Fetch(new(address, null, null, "image/jpeg, image/png, image/webp, image/gif") { Largest = Largest }, late)
-            is FetchResult.Content content ? await encode!(content.Body.ToArray(), late) : [];
+        await fetcher.Fetch(
+            new(address, null, null, "image/jpeg, image/png, image/webp, image/gif") { Largest = Largest },
+            late
+        )
+            is FetchResult.Content content
+            ? await encode!(content.Body.ToArray(), late)
+            : [];
 }

@@ -10,11 +10,18 @@ namespace NetworkBackend.Sources;
 [GrainType("source-queries"), StatelessWorker, Reentrant]
 internal sealed class SourceQueries(IReadModel readModel) : Grain, ISourceQueries
 {
-    public async Task<Outcome<ImmutableArray<SourceView>>> List(Caller by, OrganisationId centre, string? after, int limit, CancellationToken cancellation) =>
+    public async Task<Outcome<ImmutableArray<SourceView>>> List(
+        Caller by,
+        OrganisationId centre,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
         !by.MayReadFor(centre)
             ? SourceRefusals.ListOfOthers
             : await readModel.Query(
                 $"SELECT id, version, data FROM source_row WHERE centre = {centre.Value} AND id > {after ?? ""} ORDER BY id LIMIT {(long)limit}",
                 row => JournalJson.Read<Source>(row.Text("data")).View(new(row.Text("id")), row.Long("version")),
-                cancellation);
+                cancellation
+            );
 }

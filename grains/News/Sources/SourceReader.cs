@@ -32,22 +32,66 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     /// <param name="now">The current time.</param>
     /// <param name="cancellation">Cancels the poll.</param>
     public async Task<SourceReading> Read(
-        SourceId id, SourceSettings settings, string centre, PollRecord before, DateTimeOffset now, CancellationToken cancellation)
+        SourceId id,
+        SourceSettings settings,
+        string centre,
+        PollRecord before,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var known = Known(settings, before);
-        var result = await fetcher.Fetch(new(new(settings.Address), known.ETag, known.LastModified, Accept), cancellation);
-        diagnostics.Called("source",
-            result switch { FetchResult.Failed failed => failed.Failure.Code, FetchResult.Gone => SourceRefusals.GoneCode, _ => "ok" });
+        var result = await fetcher.Fetch(
+            new(new(settings.Address), known.ETag, known.LastModified, Accept),
+            cancellation
+        );
+        diagnostics.Called(
+            "source",
+            result switch
+            {
+                FetchResult.Failed failed => failed.Failure.Code,
+                FetchResult.Gone => SourceRefusals.GoneCode,
+                _ => "ok",
+            }
+        );
         return result switch
         {
             FetchResult.Content content => Content(id, settings, centre, known, content, now),
-            FetchResult.NotModified unchanged =>
-                Succeeded(id, known with { Attempted = now, Succeeded = now, Error = null, Failures = 0 }, unchanged, now,
-                []) with { Offer = known.Push?.Offer },
-            FetchResult.Gone =>
-                new(new(SourceRefusals.GoneCode, 0, true, null, null),
-                before with { Attempted = now, Failures = before.Failures + 1, Error = new(SourceRefusals.GoneCode, GoneDetail, now), Next = null }, []),
-            FetchResult.Failed failed => Failed(id, known, failed.Failure.Code, failed.Failure.Detail, failed.RetryAfter, now),
+            FetchResult.NotModified unchanged => Succeeded(
+                id,
+                known with
+                {
+                    Attempted = now,
+                    Succeeded = now,
+                    Error = null,
+                    Failures = 0,
+                },
+                unchanged,
+                now,
+                []
+            ) with
+            {
+                Offer = known.Push?.Offer,
+            },
+            FetchResult.Gone => new(
+                new(SourceRefusals.GoneCode, 0, true, null, null),
+                before with
+                {
+                    Attempted = now,
+                    Failures = before.Failures + 1,
+                    Error = new(SourceRefusals.GoneCode, GoneDetail, now),
+                    Next = null,
+                },
+                []
+            ),
+            FetchResult.Failed failed => Failed(
+                id,
+                known,
+                failed.Failure.Code,
+                failed.Failure.Detail,
+                failed.RetryAfter,
+                now
+            ),
             _ => throw new InvalidOperationException("nothing else comes of asking"),
         };
     }
@@ -58,10 +102,26 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
 
     /// <summary>Reads a document that a hub has delivered. The validators of the source itself stay unchanged.</summary>
     public static SourceReading Delivered(
-        SourceId id, SourceSettings settings, string centre, PollRecord before, ReadOnlyMemory<byte> body, string? contentType, DateTimeOffset now)
+        SourceId id,
+        SourceSettings settings,
+        string centre,
+        PollRecord before,
+        ReadOnlyMemory<byte> body,
+        string? contentType,
+        DateTimeOffset now
+    )
     {
         var known = Known(settings, before);
-        FetchResult.Content content = new(body, contentType, known.ETag, known.LastModified, new(settings.Address), [], null, null);
+        FetchResult.Content content = new(
+            body,
+            contentType,
+            known.ETag,
+            known.LastModified,
+            new(settings.Address),
+            [],
+            null,
+            null
+        );
         var reading = Content(id, settings, centre, known, content, now, isWhole: false);
         return reading with { Offer = before.Push?.Offer };
     }
@@ -75,15 +135,29 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
     /// <param name="now">The current time.</param>
     /// <param name="isWhole">False if it may contain only the new items.</param>
     public static SourceReading Content(
-        SourceId id, SourceSettings settings, string centre, PollRecord before, FetchResult.Content content, DateTimeOffset now, bool isWhole = true)
+        SourceId id,
+        SourceSettings settings,
+        string centre,
+        PollRecord before,
+        FetchResult.Content content,
+        DateTimeOffset now,
+        bool isWhole = true
+    )
     {
         var offer = Offer(content, null);
         var digest = Convert.ToHexStringLower(SHA256.HashData(content.Body.Span));
         var hasMoved = before.Address is not null && before.Address != settings.Address;
         var after = before with
         {
-            Attempted = now, Succeeded = now, Error = null, Failures = 0, ETag = content.ETag, LastModified = content.LastModified, Digest = digest,
-            Address = settings.Address, Moved = hasMoved ? now : before.Moved,
+            Attempted = now,
+            Succeeded = now,
+            Error = null,
+            Failures = 0,
+            ETag = content.ETag,
+            LastModified = content.LastModified,
+            Digest = digest,
+            Address = settings.Address,
+            Moved = hasMoved ? now : before.Moved,
         };
         if (digest == before.Digest)
         {
@@ -93,10 +167,18 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         var document = FeedReader.Read(content.Body, content.ContentType, content.At, now, settings.Language);
         if (document.Format is SourceFormat.None or SourceFormat.Page)
         {
-            var flaw = document.Flaws.FirstOrDefault(it => it.Code is FlawCodes.IsAPage or FlawCodes.NotAFeed or FlawCodes.Empty)
-                ?? new(FlawCodes.NotAFeed, "The document is not a feed.", 1);
+            var flaw = document.Flaws.FirstOrDefault(it =>
+                it.Code is FlawCodes.IsAPage or FlawCodes.NotAFeed or FlawCodes.Empty
+            ) ?? new(FlawCodes.NotAFeed, "The document is not a feed.", 1);
             var feeds = string.Join(", ", document.Feeds.Select(it => it.Address));
-            return Failed(id, before, flaw.Code, feeds.Length == 0 ? flaw.Detail : $"{flaw.Detail} They are: {feeds}", null, now);
+            return Failed(
+                id,
+                before,
+                flaw.Code,
+                feeds.Length == 0 ? flaw.Detail : $"{flaw.Detail} They are: {feeds}",
+                null,
+                now
+            );
         }
 
         var clean = FeedCleaner.Clean(document, centre, settings.Language);
@@ -106,14 +188,42 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
             id,
             after with
             {
-                Format = FormatName(document), Rhythm = document.Rhythm,
-                Flaws = [.. flaws.Concat(clean.DatesShared
-                    ? [new(FlawCodes.DateShared, "Several items have one date, which is when a program wrote them; they have none.")] : []).Take(MostListed)],
-                Dropped = [.. clean.Dropped.Concat(items.Repeated).Select(it => new DroppedItem(it.Link, it.Code)).Take(MostListed)],
+                Format = FormatName(document),
+                Rhythm = document.Rhythm,
+                Flaws =
+                [
+                    .. flaws
+                        .Concat(
+                            clean.DatesShared
+                                ?
+                                [
+                                    new(
+                                        FlawCodes.DateShared,
+                                        "Several items have one date, which is when a program wrote them; they have none."
+                                    ),
+                                ]
+                                : []
+                        )
+                        .Take(MostListed),
+                ],
+                Dropped =
+                [
+                    .. clean
+                        .Dropped.Concat(items.Repeated)
+                        .Select(it => new DroppedItem(it.Link, it.Code))
+                        .Take(MostListed),
+                ],
                 Items = items.Known,
             },
-            content, now, [.. clean.Items.Select(it => it.Published).OfType<DateTimeOffset>()]) with { Offer = Offer(content, document), Items = items.Changed,
-                Pictures = items.Pictures };
+            content,
+            now,
+            [.. clean.Items.Select(it => it.Published).OfType<DateTimeOffset>()]
+        ) with
+        {
+            Offer = Offer(content, document),
+            Items = items.Changed,
+            Pictures = items.Pictures,
+        };
     }
 
     /// <summary>The WebSub hub. Headers take precedence over the document (WebSub, 4).</summary>
@@ -124,26 +234,47 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
         return hub is not null && self is not null ? new(hub, self) : null;
     }
 
-    private static SourceReading Succeeded(SourceId id, PollRecord after, FetchResult result, DateTimeOffset now, ImmutableArray<DateTimeOffset> dated)
+    private static SourceReading Succeeded(
+        SourceId id,
+        PollRecord after,
+        FetchResult result,
+        DateTimeOffset now,
+        ImmutableArray<DateTimeOffset> dated
+    )
     {
         var times = after.Times.Concat(dated).Distinct().OrderDescending().Take(TimesKept).ToImmutableArray();
         var usual = UsualInterval.Of(times);
-        var record = after with { Times = times, Next = PollSchedule.Next(new(id.Value, 0, null, result.MayRest, after.Rhythm, usual), now) };
-        var silentSince = times.Length > 0 && UsualInterval.IsSilent(times[0], usual, now) ? times[0] : (DateTimeOffset?)null;
+        var record = after with
+        {
+            Times = times,
+            Next = PollSchedule.Next(new(id.Value, 0, null, result.MayRest, after.Rhythm, usual), now),
+        };
+        var silentSince =
+            times.Length > 0 && UsualInterval.IsSilent(times[0], usual, now) ? times[0] : (DateTimeOffset?)null;
         return new(new(null, 0, false, result.MovedTo?.AbsoluteUri, silentSince), record, []);
     }
 
-    private static SourceReading Failed(SourceId id, PollRecord before, string code, string detail, TimeSpan? retryAfter, DateTimeOffset now)
+    private static SourceReading Failed(
+        SourceId id,
+        PollRecord before,
+        string code,
+        string detail,
+        TimeSpan? retryAfter,
+        DateTimeOffset now
+    )
     {
         var failures = before.Failures + 1;
         return new(
             new(code, failures, false, null, null),
             before with
             {
-                Attempted = now, Failures = failures, Error = new(code, detail, now),
+                Attempted = now,
+                Failures = failures,
+                Error = new(code, detail, now),
                 Next = PollSchedule.Next(new(id.Value, failures, retryAfter, null, before.Rhythm, null), now),
             },
-            []);
+            []
+        );
     }
 
     private static string FormatName(ParsedFeed document) =>
@@ -157,7 +288,8 @@ internal sealed class SourceReader(SourceFetcher fetcher, Diagnostics diagnostic
 internal sealed record SourceReading(SourceAttempt Attempt, PollRecord Record, ImmutableArray<IncomingItem> Items)
 {
     /// <summary>The picture URLs of new items, by first key.</summary>
-    public ImmutableDictionary<string, ImmutableArray<string>> Pictures { get; init; } = ImmutableDictionary<string, ImmutableArray<string>>.Empty;
+    public ImmutableDictionary<string, ImmutableArray<string>> Pictures { get; init; } =
+        ImmutableDictionary<string, ImmutableArray<string>>.Empty;
 
     /// <summary>The WebSub hub that the source names; null for none.</summary>
     public PushOffer? Offer { get; init; }

@@ -10,10 +10,14 @@ internal sealed class SourceRemovals : IRemovals<Source, SourceEvent>
     private const string Removed = "removed";
 
     public IEnumerable<Removal> In(Transition<Source, SourceEvent> change) =>
-    [
-        .. Removal.When(Stopped, change.Before.State == SourceState.Stopped, change.After.State == SourceState.Stopped),
-        .. change.Events.OfType<SourceRemoved>().Select(_ => new Removal(Removed)),
-    ];
+        [
+            .. Removal.When(
+                Stopped,
+                change.Before.State == SourceState.Stopped,
+                change.After.State == SourceState.Stopped
+            ),
+            .. change.Events.OfType<SourceRemoved>().Select(_ => new Removal(Removed)),
+        ];
 
     public Decision<SourceEvent> Repeat(Source state, Removal removal, RemovalContext context)
     {

@@ -44,8 +44,9 @@ internal sealed class ActiveUpdates : ISingleton
 /// <summary>One activation among the <see cref="ActiveUpdates"/>.</summary>
 internal sealed class ActiveUpdate(ActiveUpdates all, IGrainContext context) : IScoped, IDisposable
 {
-    private readonly LinkedListNode<Action> _node =
-        new(() => context.Deactivate(new(DeactivationReasonCode.ApplicationRequested, "too many updates are in memory")));
+    private readonly LinkedListNode<Action> _node = new(() =>
+        context.Deactivate(new(DeactivationReasonCode.ApplicationRequested, "too many updates are in memory"))
+    );
 
     public void Use() => all.Use(_node);
 

@@ -10,7 +10,10 @@ namespace NetworkBackend.Updates;
 /// <param name="sourceTexts">The texts that the source has written so far. Any other is an edit by staff.</param>
 /// <param name="now">The current time.</param>
 internal sealed class AnnouncementDecision(
-    Announcement wanted, ImmutableArray<TextHash> sourceTexts, DateTimeOffset now)
+    Announcement wanted,
+    ImmutableArray<TextHash> sourceTexts,
+    DateTimeOffset now
+)
 {
     /// <summary>The reason, in case the announcement is withdrawn.</summary>
     private readonly StoredText _reason = WrittenText.Of("", wanted.Reason ?? "Nettverket har tatt ut saken.");
@@ -37,8 +40,9 @@ internal sealed class AnnouncementDecision(
     public ImmutableArray<StoredText> TextsOf(Update after)
     {
         ImmutableArray<StoredText> texts = [TextFor(after), _reason];
-        return texts.RemoveAll(
-            text => text.Hash != after.ReasonHash && after.Said.Texts.All(it => it.Hash != text.Hash));
+        return texts.RemoveAll(text =>
+            text.Hash != after.ReasonHash && after.Said.Texts.All(it => it.Hash != text.Hash)
+        );
     }
 
     private IEnumerable<UpdateEvent> Create(Update update)
@@ -58,7 +62,8 @@ internal sealed class AnnouncementDecision(
     }
 
     private IEnumerable<UpdateEvent> RemoveNetworks(Update update) =>
-        update.Said.Networks.Intersect(wanted.RemovedFrom)
+        update
+            .Said.Networks.Intersect(wanted.RemovedFrom)
             .Select(it => new UpdateNetworkRemoved(it, CommentHash: null));
 
     private IEnumerable<UpdateEvent> Withdraw(Update update)

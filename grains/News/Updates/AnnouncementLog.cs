@@ -33,7 +33,9 @@ internal sealed class AnnouncementLog(IReadModel readModel) : ISingleton
         var stream = $"update/u:{update}";
         return readModel.Query(
             $"SELECT version, type, organisation, command FROM journal WHERE stream = {stream} ORDER BY version",
-            row => new Entry(row.Long("version"), row.Text("type"), SourceOf(row)), cancellation);
+            row => new Entry(row.Long("version"), row.Text("type"), SourceOf(row)),
+            cancellation
+        );
     }
 
     private sealed record Entry(long Version, string Type, string? Source);

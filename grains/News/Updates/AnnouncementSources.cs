@@ -53,7 +53,9 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
 
     /// <summary>Those of the updates whose source anybody may know.</summary>
     public async Task<Dictionary<UpdateId, Announced>> Public(
-        IEnumerable<UpdateId> updates, CancellationToken cancellation)
+        IEnumerable<UpdateId> updates,
+        CancellationToken cancellation
+    )
     {
         string[] ids = [.. updates.Select(it => it.Value).Where(it => DigestId().IsMatch(it))];
         if (ids.Length == 0)
@@ -64,7 +66,8 @@ internal sealed partial class AnnouncementSources(IReadModel readModel) : ISingl
         var rows = await readModel.Query(
             Statements.In($"SELECT u.id AS id, {PublicColumns} FROM update_row u WHERE u.id IN", ids),
             row => (Id: new UpdateId(row.Text("id")), Source: In(row)),
-            cancellation);
+            cancellation
+        );
         return rows.Where(it => it.Source is not null).ToDictionary(it => it.Id, it => it.Source!);
     }
 

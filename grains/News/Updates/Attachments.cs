@@ -22,7 +22,8 @@ internal sealed record Attachments(ImmutableArray<AttachedFile> Files, Immutable
     public string? Byline { get; init; }
 
     /// <summary>Reads the stored text; nothing if there is none, or if it was erased.</summary>
-    public static Attachments Of(string? stored) => string.IsNullOrEmpty(stored) ? None : JournalJson.Read<Attachments>(stored);
+    public static Attachments Of(string? stored) =>
+        string.IsNullOrEmpty(stored) ? None : JournalJson.Read<Attachments>(stored);
 
     /// <summary>The text to store; null if there is nothing.</summary>
     public static StoredText? Of(UpdateContent content)
@@ -32,7 +33,11 @@ internal sealed record Attachments(ImmutableArray<AttachedFile> Files, Immutable
             return null;
         }
 
-        Attachments attachments = new(content.Files, content.Media) { OriginalUrl = content.OriginalUrl, Byline = content.Byline };
+        Attachments attachments = new(content.Files, content.Media)
+        {
+            OriginalUrl = content.OriginalUrl,
+            Byline = content.Byline,
+        };
         return WrittenText.Salted(JournalJson.Write(attachments)) with { Terms = CaptionTerms.Of(attachments) };
     }
 }

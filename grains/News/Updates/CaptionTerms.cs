@@ -11,7 +11,8 @@ internal static class CaptionTerms
 {
     public static string Of(UpdatePicture picture) => SearchTerms.Of("", $"{picture.Caption}\n{picture.Credit}");
 
-    public static string Of(Attachments attachments) => attachments.Byline is { } byline ? SearchTerms.Of("", byline) : "";
+    public static string Of(Attachments attachments) =>
+        attachments.Byline is { } byline ? SearchTerms.Of("", byline) : "";
 
     /// <summary>Those of a stored text; null if it is of another kind.</summary>
     public static string? OfStored(string body)

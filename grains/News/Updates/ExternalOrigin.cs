@@ -30,13 +30,14 @@ internal sealed record ExternalOrigin(string IdHash, ImmutableArray<Organisation
     /// <inheritdoc cref="ExternalIdAssigned.Alias"/>
     public UpdateId? Alias { get; init; }
 
-    public ExternalOrigin With(UpdateEvent change) => change switch
-    {
-        ExternalIdAssigned assigned => this with { IdHash = assigned.IdHash, Alias = assigned.Alias },
-        UpdateEdited { OnlyLabels: true } or UpdateRevised { OnlyLabels: true } => this,
-        UpdateEdited { AtSource: false } or UpdateRevised { AtSource: false } => this with { IsTakenOver = true },
-        UpdateWithdrawn { AtSource: not true } or DraftDeleted or UpdateMerged => this with { IsTakenOver = true },
-        CentresInvited invited => this with { Invited = Invited.AddRange(invited.Centres) },
-        _ => this,
-    };
+    public ExternalOrigin With(UpdateEvent change) =>
+        change switch
+        {
+            ExternalIdAssigned assigned => this with { IdHash = assigned.IdHash, Alias = assigned.Alias },
+            UpdateEdited { OnlyLabels: true } or UpdateRevised { OnlyLabels: true } => this,
+            UpdateEdited { AtSource: false } or UpdateRevised { AtSource: false } => this with { IsTakenOver = true },
+            UpdateWithdrawn { AtSource: not true } or DraftDeleted or UpdateMerged => this with { IsTakenOver = true },
+            CentresInvited invited => this with { Invited = Invited.AddRange(invited.Centres) },
+            _ => this,
+        };
 }

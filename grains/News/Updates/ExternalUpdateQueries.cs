@@ -18,16 +18,23 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
         var isChanged = applied.Change is ExternalIdAssigned || applied.Before.IsLocked != after.IsLocked;
         if (after.External is { } external && isChanged)
         {
-            yield return Statement.Of($"""
+            yield return Statement.Of(
+                $"""
                 INSERT INTO external_update (id, owner, id_hash, locked)
                 VALUES ({applied.Id}, {after.Owner.Value}, {external.IdHash}, {after.IsLocked})
                 ON CONFLICT (id) DO UPDATE SET id_hash = excluded.id_hash, locked = excluded.locked
-                """);
+                """
+            );
         }
     }
 
     public async Task<Outcome<ImmutableArray<ExternalUpdateSummary>>> List(
-        Caller by, OrganisationId owner, string? after, int limit, CancellationToken cancellation)
+        Caller by,
+        OrganisationId owner,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         if (Update.CheckMirroring(by, owner) is { } refusal)
         {
@@ -41,7 +48,9 @@ internal sealed class ExternalUpdateQueries(IReadModel readModel) : Grain, IExte
               JOIN content c ON c.stream = 'update/u:' || e.id AND c.hash = e.id_hash AND NOT c.redacted
             WHERE e.owner = {owner.Value} AND e.id > {after ?? ""} ORDER BY e.id LIMIT {(long)limit}
             """,
-            SummaryOf, cancellation);
+            SummaryOf,
+            cancellation
+        );
     }
 
     private static ExternalUpdateSummary SummaryOf(IRow row) =>

@@ -27,16 +27,21 @@ internal static class GalleryRows
         yield return Statement.Of($"DELETE FROM update_picture WHERE update_id = {applied.Id}");
         foreach (var (place, picture) in gallery.Index())
         {
-            yield return Statement.Of($"""
+            yield return Statement.Of(
+                $"""
                 INSERT INTO update_picture (update_id, place, picture, hash)
                 VALUES ({applied.Id}, {place}, {picture.Id.Value}, {picture.Hash})
-                """);
+                """
+            );
         }
     }
 
     /// <summary>Reads the galleries of some updates, without deleted pictures.</summary>
     public static async Task<ILookup<UpdateId, Figure>> Read(
-        IReadModel readModel, IEnumerable<UpdateId> updates, CancellationToken cancellation)
+        IReadModel readModel,
+        IEnumerable<UpdateId> updates,
+        CancellationToken cancellation
+    )
     {
         ImmutableArray<string> ids = [.. updates.Select(it => it.Value).Distinct()];
         var rows = ids.IsEmpty ? [] : await readModel.Query(Statements.In(Query, ids), RowOf, cancellation);

@@ -20,7 +20,9 @@ internal static class GalleryTexts
     /// <param name="gallery">The pictures.</param>
     /// <param name="stored">The pictures so far. Hashes are salted, so an unchanged caption has to keep its own.</param>
     public static (ImmutableArray<PictureHash>? Hashes, ImmutableArray<StoredText> Texts) Write(
-        ImmutableArray<UpdatePicture> gallery, IEnumerable<(UpdatePicture Picture, PictureHash Hash)> stored)
+        ImmutableArray<UpdatePicture> gallery,
+        IEnumerable<(UpdatePicture Picture, PictureHash Hash)> stored
+    )
     {
         List<PictureHash> hashes = [];
         List<StoredText> texts = [];

@@ -19,7 +19,12 @@ internal sealed class MergedContent
     /// <param name="basedOn">Its hashes.</param>
     /// <param name="change">The requested change.</param>
     /// <param name="files">The files that the change names; null if it keeps the stored ones.</param>
-    public MergedContent(UpdateContent before, ContentHashes basedOn, UpdateChange change, ImmutableArray<AttachedFile>? files)
+    public MergedContent(
+        UpdateContent before,
+        ContentHashes basedOn,
+        UpdateChange change,
+        ImmutableArray<AttachedFile>? files
+    )
     {
         Before = before;
         Change = change;
@@ -41,7 +46,8 @@ internal sealed class MergedContent
     public ImmutableArray<StoredText> Texts { get; }
 
     /// <summary>The hashes after the change. Fields that it omits keep what others have written meanwhile.</summary>
-    public ContentHashes ApplyTo(ContentHashes current) => UpdateTexts.Changed(current, Change, _newAttachments, _newPictures);
+    public ContentHashes ApplyTo(ContentHashes current) =>
+        UpdateTexts.Changed(current, Change, _newAttachments, _newPictures);
 
     /// <summary>True if applying it would undo a concurrent change, so that it must be merged again.</summary>
     public bool ConflictsWith(ContentHashes current)
@@ -67,9 +73,14 @@ internal sealed class MergedContent
             Material = change.MaterialFrom(before.Material),
         };
         var pictures = change.Pictures ?? before.Pictures;
-        return change.HasNoPicture ? merged.WithPictures(pictures.Skip(1)) : merged.WithPictures(pictures).WithLead(change.Picture);
+        return change.HasNoPicture
+            ? merged.WithPictures(pictures.Skip(1))
+            : merged.WithPictures(pictures).WithLead(change.Picture);
     }
 
     private static bool HaveSameAttachments(UpdateContent one, UpdateContent other) =>
-        one.Files.SequenceEqual(other.Files) && one.Media.SequenceEqual(other.Media) && one.OriginalUrl == other.OriginalUrl && one.Byline == other.Byline;
+        one.Files.SequenceEqual(other.Files)
+        && one.Media.SequenceEqual(other.Media)
+        && one.OriginalUrl == other.OriginalUrl
+        && one.Byline == other.Byline;
 }

@@ -10,7 +10,12 @@ namespace NetworkBackend.Updates;
 internal static class MinutesWithGroupWork
 {
     /// <summary>Null if the source is not the minutes, if there is no group work, or if the whole is too long for an update.</summary>
-    public static async Task<UpdateText?> Read(IProceedingsGrain proceedings, Caller by, PartSource source, CancellationToken cancellation)
+    public static async Task<UpdateText?> Read(
+        IProceedingsGrain proceedings,
+        Caller by,
+        PartSource source,
+        CancellationToken cancellation
+    )
     {
         var groupWork = source.Part == PartId.Minutes ? await proceedings.GroupWork(by, cancellation) : null;
         if (groupWork is not { Succeeded: true, Value.IsEmpty: false })

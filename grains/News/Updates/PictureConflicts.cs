@@ -13,7 +13,10 @@ internal static class PictureConflicts
     /// that differs from the current content, so obeying it would undo the change.
     /// </param>
     public static ImmutableArray<UpdatePicture>? Resolve(
-        ConflictingPictures sent, UpdateContent stored, IReadOnlyList<ContentHashes> earlier)
+        ConflictingPictures sent,
+        UpdateContent stored,
+        IReadOnlyList<ContentHashes> earlier
+    )
     {
         var list = stored.WithPictures(sent.All).Pictures;
         var isListAsStored = list.SequenceEqual(stored.Pictures);

@@ -22,13 +22,13 @@ internal readonly record struct PostPart(string Kind, string Value)
     public const string Picture = "picture";
 
     public static HashSet<PostPart> AllOf(ContentHashes said) =>
-    [
-        .. said.Topics.Select(it => new PostPart(Topic, it)),
-        .. said.Tags.Select(it => new PostPart(Tag, it)),
-        .. said.Networks.Select(it => new PostPart(Network, it.Value)),
-        .. said.AllFiles.Select(it => new PostPart(File, it.Value)),
-        .. said.PictureIds().Select(it => new PostPart(Picture, it.Value)),
-    ];
+        [
+            .. said.Topics.Select(it => new PostPart(Topic, it)),
+            .. said.Tags.Select(it => new PostPart(Tag, it)),
+            .. said.Networks.Select(it => new PostPart(Network, it.Value)),
+            .. said.AllFiles.Select(it => new PostPart(File, it.Value)),
+            .. said.PictureIds().Select(it => new PostPart(Picture, it.Value)),
+        ];
 }
 
 /// <summary>
@@ -100,12 +100,18 @@ internal sealed record PostHistory
             history = history.With(change, writer) with { Update = history.Update.With(change) };
         }
 
-        return history with { HasErasures = !history.Update.Redactions.IsEmpty };
+        return history with
+        {
+            HasErasures = !history.Update.Redactions.IsEmpty,
+        };
     }
 
     /// <summary>True if something has happened since that could change what a writer may do.</summary>
-    public bool IsBehind(Update now) => now.Writings != Update.Writings || now.State != Update.State
-        || now.Redactions.Length != Update.Redactions.Length || now.IsLocked != Update.IsLocked;
+    public bool IsBehind(Update now) =>
+        now.Writings != Update.Writings
+        || now.State != Update.State
+        || now.Redactions.Length != Update.Redactions.Length
+        || now.IsLocked != Update.IsLocked;
 
     /// <summary>The lead picture goes with the text, so the new writer replaces or removes it.</summary>
     public PostHistory With(WriterChanged change)
@@ -116,20 +122,26 @@ internal sealed record PostHistory
             addedBy = addedBy.SetItem(new(PostPart.Picture, lead.Value), change.Writer);
         }
 
-        return this with { Writer = change.Writer, AddedBy = addedBy, InheritedMedia = change.MediaHashes };
+        return this with
+        {
+            Writer = change.Writer,
+            AddedBy = addedBy,
+            InheritedMedia = change.MediaHashes,
+        };
     }
 
-    private PostHistory With(UpdateEvent change, PostWriter by) => change switch
-    {
-        UpdateDrafted drafted => Written(drafted.Said, by) with { Writer = by },
-        UpdateEdited edited => Written(edited.Said, by),
-        UpdateRevised revised => Written(revised.Said, by),
-        WriterChanged changed => With(changed),
-        ExternalIdAssigned { Alias: { } alias } => this with { Aliases = Aliases.Add(alias) },
-        UpdateWithdrawn withdrawn => this with { IsDeletedAtSource = withdrawn.AtSource is true },
-        UpdateReinstated => this with { IsDeletedAtSource = false },
-        _ => this,
-    };
+    private PostHistory With(UpdateEvent change, PostWriter by) =>
+        change switch
+        {
+            UpdateDrafted drafted => Written(drafted.Said, by) with { Writer = by },
+            UpdateEdited edited => Written(edited.Said, by),
+            UpdateRevised revised => Written(revised.Said, by),
+            WriterChanged changed => With(changed),
+            ExternalIdAssigned { Alias: { } alias } => this with { Aliases = Aliases.Add(alias) },
+            UpdateWithdrawn withdrawn => this with { IsDeletedAtSource = withdrawn.AtSource is true },
+            UpdateReinstated => this with { IsDeletedAtSource = false },
+            _ => this,
+        };
 
     private PostHistory Written(ContentHashes said, PostWriter by)
     {

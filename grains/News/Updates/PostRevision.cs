@@ -31,24 +31,29 @@ internal sealed class PostRevision
     private bool WritesText => _by == History.Writer;
 
     /// <summary>Adds to a change what others gave the update, and leaves out the labels that staff removed.</summary>
-    public UpdateChange Merge(UpdateChange sent) => sent with
-    {
-        Texts = WritesText ? sent.Texts : null,
-        Then = WritesText ? sent.Then : null,
-        Topics = Labels(PostPart.Topic, sent.Topics, _stored.Topics),
-        Tags = Labels(PostPart.Tag, sent.Tags, _stored.Tags, UpdateContentLimits.TagsItems),
-        Networks = Labels(PostPart.Network, sent.Networks, _stored.Networks),
-        Files = Files(sent.Files ?? []),
-        Pictures = Pictures(sent.Pictures ?? []),
-        Media = sent.Media is { } media ? Media(media) : null,
-    };
+    public UpdateChange Merge(UpdateChange sent) =>
+        sent with
+        {
+            Texts = WritesText ? sent.Texts : null,
+            Then = WritesText ? sent.Then : null,
+            Topics = Labels(PostPart.Topic, sent.Topics, _stored.Topics),
+            Tags = Labels(PostPart.Tag, sent.Tags, _stored.Tags, UpdateContentLimits.TagsItems),
+            Networks = Labels(PostPart.Network, sent.Networks, _stored.Networks),
+            Files = Files(sent.Files ?? []),
+            Pictures = Pictures(sent.Pictures ?? []),
+            Media = sent.Media is { } media ? Media(media) : null,
+        };
 
     private static string HashOf(MediaLink link) => Digest.Of(link.Url, 32);
 
     private bool IsOfOthers(string kind, string value) => History.AddedBy.GetValueOrDefault(new(kind, value)) != _by;
 
     private ImmutableArray<T>? Labels<T>(
-        string kind, ImmutableArray<T>? sent, ImmutableArray<T> stored, int most = int.MaxValue)
+        string kind,
+        ImmutableArray<T>? sent,
+        ImmutableArray<T> stored,
+        int most = int.MaxValue
+    )
     {
         if (sent is null)
         {

@@ -38,7 +38,9 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
             return UpdateRefusals.WrittenMeanwhile;
         }
 
-        return update.FollowPost(who, Post.Takeover, it => Revise(it, who, now), now).UnlessClosed(Closed, update.Joining);
+        return update
+            .FollowPost(who, Post.Takeover, it => Revise(it, who, now), now)
+            .UnlessClosed(Closed, update.Joining);
     }
 
     private Decision<UpdateEvent> Revise(Update update, UpdateViewer who, DateTimeOffset now)
@@ -50,7 +52,8 @@ internal sealed record RevisionDecision(Update Before, MergedContent Content, Up
         }
 
         var change = Content.Change;
-        var decision = update.Revise(who, change, Content.ApplyTo(update.Said), Content.After, Context, now, Replaced?.Attachments)
+        var decision = update
+            .Revise(who, change, Content.ApplyTo(update.Said), Content.After, Context, now, Replaced?.Attachments)
             .Unless(change.Conflicting is null ? null : UpdateRefusals.PicturesAmbiguous)
             .Unless(UpdateContentFields.All.Check(Content.After, Content.Before))
             .Then(events => update.With(events).AskAgain(who, change.AskAgain))

@@ -37,28 +37,46 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
         """;
 
     public async Task<ImmutableArray<StaffUpdate>> List(
-        Caller by, StaffUpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation)
+        Caller by,
+        StaffUpdateFilter filter,
+        UpdateCursor? before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
-        ImmutableArray<SearchCriterion> wanted = filter.Words is null ? [] : [.. SearchCriterion.In(filter.Words).Take(MostWords)];
-        return !by.MayReadFor(filter.Centre) || !by.MayReadUpdates() || (filter.Words is not null && wanted.IsEmpty) ? []
+        ImmutableArray<SearchCriterion> wanted = filter.Words is null
+            ? []
+            : [.. SearchCriterion.In(filter.Words).Take(MostWords)];
+        return !by.MayReadFor(filter.Centre) || !by.MayReadUpdates() || (filter.Words is not null && wanted.IsEmpty)
+            ? []
             : await readModel.Query(Query(filter, wanted, before, limit), View, cancellation);
     }
 
-    private static Statement Query(StaffUpdateFilter filter, ImmutableArray<SearchCriterion> wanted, UpdateCursor? before, int limit)
+    private static Statement Query(
+        StaffUpdateFilter filter,
+        ImmutableArray<SearchCriterion> wanted,
+        UpdateCursor? before,
+        int limit
+    )
     {
         Conditions where = new(
             ("l.kind = 'desk' AND u.id = l.update_id AND l.value =", filter.Centre.Value),
             ("u.id =", filter.Update?.Value),
-            ("u.imported_from =", filter.Source?.Value));
-        where.Add(Conditions.Residual(filter.Status switch
-        {
-            UpdateStatus.Draft => "u.state IN ('draft', 'inviting') AND u.publish_at IS NULL",
-            UpdateStatus.Planned => "u.state IN ('draft', 'inviting') AND u.publish_at IS NOT NULL",
-            UpdateStatus.Published => "u.state = 'published'",
-            UpdateStatus.Withdrawn => "u.state = 'withdrawn'",
-            UpdateStatus.Deleted => "u.state = 'deleted'",
-            _ => "TRUE",
-        }));
+            ("u.imported_from =", filter.Source?.Value)
+        );
+        where.Add(
+            Conditions.Residual(
+                filter.Status switch
+                {
+                    UpdateStatus.Draft => "u.state IN ('draft', 'inviting') AND u.publish_at IS NULL",
+                    UpdateStatus.Planned => "u.state IN ('draft', 'inviting') AND u.publish_at IS NOT NULL",
+                    UpdateStatus.Published => "u.state = 'published'",
+                    UpdateStatus.Withdrawn => "u.state = 'withdrawn'",
+                    UpdateStatus.Deleted => "u.state = 'deleted'",
+                    _ => "TRUE",
+                }
+            )
+        );
         where.Add($"(u.state <> 'withdrawn' OR EXISTS (SELECT 1 FROM {Texts}))");
         if (filter.Update is null)
         {
@@ -89,17 +107,19 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             LEFT JOIN journal j ON j.stream = 'update/u:' || u.id AND j.version = 1 AND j.organisation = @p0
             LEFT JOIN person p ON p.id = j.person
             ORDER BY u.dated DESC, u.id DESC
-            """);
+            """
+        );
 
-        string Fits(Clause clause) => clause switch
-        {
-            Clause.Term it => Has($"{it.Text} "),
-            Clause.Beginning it => Has(it.Text),
-            Clause.Phrase it => Has($"{string.Join(' ', it.Terms)} "),
-            Clause.All it => $"({string.Join(" AND ", it.Of.Select(Fits))})",
-            Clause.Any it => $"({string.Join(" OR ", it.Of.Select(Fits))})",
-            _ => throw new InvalidOperationException("no words exclude others here"),
-        };
+        string Fits(Clause clause) =>
+            clause switch
+            {
+                Clause.Term it => Has($"{it.Text} "),
+                Clause.Beginning it => Has(it.Text),
+                Clause.Phrase it => Has($"{string.Join(' ', it.Terms)} "),
+                Clause.All it => $"({string.Join(" AND ", it.Of.Select(Fits))})",
+                Clause.Any it => $"({string.Join(" OR ", it.Of.Select(Fits))})",
+                _ => throw new InvalidOperationException("no words exclude others here"),
+            };
 
         // Terms are letters and digits, so the pattern needs no escaping.
         string Has(string terms) => $"(' ' || c.terms || ' ') LIKE {where.Value($"% {terms}%")}";
@@ -109,7 +129,8 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
     {
         var word = wanted.InAnyForm(SearchTerms.Anywhere, SearchTerms.FormAnywhere);
         return wanted.Words is [{ Length: >= ShortestBeginning } typed]
-            ? new Clause.Any([word, new Clause.Beginning(SearchTerms.Term(SearchTerms.Anywhere, typed))]) : word;
+            ? new Clause.Any([word, new Clause.Beginning(SearchTerms.Term(SearchTerms.Anywhere, typed))])
+            : word;
     }
 
     private static StaffUpdate View(IRow row)
@@ -124,8 +145,15 @@ internal sealed class StaffUpdateQueries(IReadModel readModel) : Grain, IStaffUp
             _ => (UpdateStatus.Draft, row.Time("created")),
         };
         return new(
-            id, status, new(row.Text("owner")), row.TextOrNull("title"), row.TextOrNull("writer"), at ?? dated, new(dated, id),
-            row.TextOrNull("english_title"))
+            id,
+            status,
+            new(row.Text("owner")),
+            row.TextOrNull("title"),
+            row.TextOrNull("writer"),
+            at ?? dated,
+            new(dated, id),
+            row.TextOrNull("english_title")
+        )
         {
             MatchesOnlyEarlier = !row.Bool("matches_current"),
         };

@@ -40,18 +40,27 @@ internal sealed partial record Update
 
     /// <summary>The centres that have something to read: the owner about answers, co-publishers about corrections.</summary>
     [JsonIgnore]
-    public ImmutableArray<OrganisationId> Unread => State is not (UpdateState.Inviting or UpdateState.Published) ? [] :
-    [
-        .. Answered.IsEmpty ? [] : new[] { Owner },
-        .. Unconfirmed.Where(it => !it.IsRead && Accepted.Contains(it.Centre)).Select(it => it.Centre),
-    ];
+    public ImmutableArray<OrganisationId> Unread =>
+        State is not (UpdateState.Inviting or UpdateState.Published)
+            ? []
+            :
+            [
+                .. Answered.IsEmpty ? [] : new[] { Owner },
+                .. Unconfirmed.Where(it => !it.IsRead && Accepted.Contains(it.Centre)).Select(it => it.Centre),
+            ];
 
     /// <param name="who">The caller.</param>
     /// <param name="centre">The invited centre.</param>
     /// <param name="answer">Its answer.</param>
     /// <param name="read">The number of the text that it answers to; null for the current one.</param>
     /// <param name="comment">The hash of its words for the owner; null for none.</param>
-    public Decision<UpdateEvent> Answer(UpdateViewer who, OrganisationId centre, ConsentAnswer answer, int? read = null, string? comment = null)
+    public Decision<UpdateEvent> Answer(
+        UpdateViewer who,
+        OrganisationId centre,
+        ConsentAnswer answer,
+        int? read = null,
+        string? comment = null
+    )
     {
         if ((Hidden(who) ?? ForCentre(who, centre)) is { } refusal)
         {
@@ -70,10 +79,15 @@ internal sealed partial record Update
             _ when State == UpdateState.Merged => UpdateRefusals.IsMerged,
             (_, ConsentAnswer.Accept) when read < LastNewContent => UpdateRefusals.HasNewContent,
             (ConsentState.Accepted, ConsentAnswer.Decline) => UpdateRefusals.HasAccepted,
-            (ConsentState.Invited or ConsentState.Declined, ConsentAnswer.Withdraw) when !before!.IsAskedAgain => UpdateRefusals.HasNotAccepted,
-            (ConsentState.Accepted, ConsentAnswer.Accept) when Unconfirmed.Any(it => it.Centre == centre && it.Writing < (read ?? Writings)) => Given(),
-            (ConsentState.Accepted, ConsentAnswer.Accept) or (ConsentState.Declined, ConsentAnswer.Decline)
-                or (ConsentState.Withdrawn, ConsentAnswer.Withdraw) when comment is null => Decision.AlreadySo,
+            (ConsentState.Invited or ConsentState.Declined, ConsentAnswer.Withdraw) when !before!.IsAskedAgain =>
+                UpdateRefusals.HasNotAccepted,
+            (ConsentState.Accepted, ConsentAnswer.Accept)
+                when Unconfirmed.Any(it => it.Centre == centre && it.Writing < (read ?? Writings)) => Given(),
+
+            (ConsentState.Accepted, ConsentAnswer.Accept)
+            or
+            (ConsentState.Declined, ConsentAnswer.Decline)
+            or (ConsentState.Withdrawn, ConsentAnswer.Withdraw) when comment is null => Decision.AlreadySo,
             _ => Given(),
         };
 
@@ -81,24 +95,33 @@ internal sealed partial record Update
         {
             var consent = answer switch
             {
-                ConsentAnswer.Accept => ConsentState.Accepted, ConsentAnswer.Decline => ConsentState.Declined, _ => ConsentState.Withdrawn,
+                ConsentAnswer.Accept => ConsentState.Accepted,
+                ConsentAnswer.Decline => ConsentState.Declined,
+                _ => ConsentState.Withdrawn,
             };
 
             // An operator answers for the centres of an activity, who agreed to organise it. That is no news.
             var isNews = !who.By.IsOperator && (consent != before!.Consent || comment is not null);
-            return new(centre, consent, consent == ConsentState.Accepted && read < LastChange ? read : null, comment, isNews ? true : null);
+            return new(
+                centre,
+                consent,
+                consent == ConsentState.Accepted && read < LastChange ? read : null,
+                comment,
+                isNews ? true : null
+            );
         }
     }
 
     /// <summary>The centres that begin or join something with an event. One that has accepted can confirm a correction.</summary>
-    public IEnumerable<OrganisationId> Joining(UpdateEvent change) => change switch
-    {
-        UpdateDrafted it => [it.Owner],
-        CentresInvited it => it.Centres,
-        ConsentGiven { Consent: ConsentState.Accepted } it when !Accepted.Contains(it.Centre) => [it.Centre],
-        UpdatePublished or UpdateReinstated or PublicationScheduled => [Owner],
-        _ => [],
-    };
+    public IEnumerable<OrganisationId> Joining(UpdateEvent change) =>
+        change switch
+        {
+            UpdateDrafted it => [it.Owner],
+            CentresInvited it => it.Centres,
+            ConsentGiven { Consent: ConsentState.Accepted } it when !Accepted.Contains(it.Centre) => [it.Centre],
+            UpdatePublished or UpdateReinstated or PublicationScheduled => [Owner],
+            _ => [],
+        };
 
     /// <summary>Invites those who said no once more. A no holds for as long as the text is the same.</summary>
     public Decision<UpdateEvent> AskAgain(UpdateViewer who, ImmutableArray<OrganisationId> organisations)
@@ -134,7 +157,12 @@ internal sealed partial record Update
     /// <param name="centre">The centre that wrote them; null for all.</param>
     /// <param name="hashes">The hashes of all that it ever wrote, without those that are erased already.</param>
     /// <param name="now">The current time.</param>
-    public Decision<UpdateEvent> RedactComments(UpdateViewer who, OrganisationId? centre, ImmutableArray<string> hashes, DateTimeOffset now)
+    public Decision<UpdateEvent> RedactComments(
+        UpdateViewer who,
+        OrganisationId? centre,
+        ImmutableArray<string> hashes,
+        DateTimeOffset now
+    )
     {
         var erasesOwnComments = centre is { } author && who.By.MayEditFor(author);
         var refusal = erasesOwnComments ? Hidden(who) : ForOwner(who);
@@ -175,27 +203,50 @@ internal sealed partial record Update
             Unconfirmed =
             [
                 .. from it in Others
-                   where it.Consent == ConsentState.Accepted || it.IsAskedAgain
-                   let accepted = Unconfirmed.FirstOrDefault(other => other.Centre == it.Id) ?? new(it.Id, Revision) { Writing = Writings }
-                   select accepted with { IsRead = false },
+                where it.Consent == ConsentState.Accepted || it.IsAskedAgain
+                let accepted = Unconfirmed.FirstOrDefault(other => other.Centre == it.Id)
+                    ?? new(it.Id, Revision) { Writing = Writings }
+                select accepted with
+                {
+                    IsRead = false,
+                },
             ],
-            Others = !isNew ? Others
-                : [.. Others.Select(it => it.Consent == ConsentState.Accepted ? it with { Consent = ConsentState.Invited, IsAskedAgain = true } : it)],
+            Others = !isNew
+                ? Others
+                :
+                [
+                    .. Others.Select(it =>
+                        it.Consent == ConsentState.Accepted
+                            ? it with
+                            {
+                                Consent = ConsentState.Invited,
+                                IsAskedAgain = true,
+                            }
+                            : it
+                    ),
+                ],
         };
     }
 
-    private Update With(ConsentGiven it) => this with
-    {
-        Others = Others.Answer(it.Centre, it.Consent),
-        DeclinedEarlierText = DeclinedEarlierText.Remove(it.Centre),
-        Unconfirmed = [.. Unconfirmed.Where(other => other.Centre != it.Centre), .. OutdatedSince(it)],
-        Answered = it.IsNews is true && !Answered.Contains(it.Centre) ? Answered.Add(it.Centre) : Answered,
-        Comments = [.. Comments.Where(other => other.Centre != it.Centre), .. it.CommentHash is { } hash ? new AnswerComment[] { new(it.Centre, hash) } : []],
-    };
+    private Update With(ConsentGiven it) =>
+        this with
+        {
+            Others = Others.Answer(it.Centre, it.Consent),
+            DeclinedEarlierText = DeclinedEarlierText.Remove(it.Centre),
+            Unconfirmed = [.. Unconfirmed.Where(other => other.Centre != it.Centre), .. OutdatedSince(it)],
+            Answered = it.IsNews is true && !Answered.Contains(it.Centre) ? Answered.Add(it.Centre) : Answered,
+            Comments =
+            [
+                .. Comments.Where(other => other.Centre != it.Centre),
+                .. it.CommentHash is { } hash ? new AnswerComment[] { new(it.Centre, hash) } : [],
+            ],
+        };
 
     /// <summary>Each text since the publication has a revision of its own; those before it are all in the first one.</summary>
     private IEnumerable<OutdatedConsent> OutdatedSince(ConsentGiven it) =>
-        it.Writing is { } writing ? [new(it.Centre, Math.Max(1, Revision - (Writings - writing))) { Writing = writing }] : [];
+        it.Writing is { } writing
+            ? [new(it.Centre, Math.Max(1, Revision - (Writings - writing))) { Writing = writing }]
+            : [];
 
     private Update With(InvitationTakenBack it)
     {
@@ -210,6 +261,18 @@ internal sealed partial record Update
         };
     }
 
-    private Update With(AnswersRead it) => it.Centre == Owner ? this with { Answered = [], HasUnreadRemoval = false }
-        : this with { Unconfirmed = [.. Unconfirmed.Select(other => other.Centre == it.Centre ? other with { IsRead = true } : other)] };
+    private Update With(AnswersRead it) =>
+        it.Centre == Owner
+            ? this with
+            {
+                Answered = [],
+                HasUnreadRemoval = false,
+            }
+            : this with
+            {
+                Unconfirmed =
+                [
+                    .. Unconfirmed.Select(other => other.Centre == it.Centre ? other with { IsRead = true } : other),
+                ],
+            };
 }

@@ -14,8 +14,11 @@ internal sealed partial record Update
     /// <summary>When it was published with an original date, or reinstated.</summary>
     public DateTimeOffset? Entered { get; init; }
 
-    private static UpdatePublished PublicationOf(ContentHashes said, DateTimeOffset? firstPublished, DateTimeOffset now) =>
-        said.OriginalDate is { } original && original < now ? new(original, At: now) : new(firstPublished ?? now);
+    private static UpdatePublished PublicationOf(
+        ContentHashes said,
+        DateTimeOffset? firstPublished,
+        DateTimeOffset now
+    ) => said.OriginalDate is { } original && original < now ? new(original, At: now) : new(firstPublished ?? now);
 
     private Refusal? CheckOriginalDate(ContentHashes said, DateTimeOffset now) =>
         said.OriginalDate == Said.OriginalDate ? null

@@ -24,12 +24,21 @@ internal sealed partial record Update
     /// <param name="reasonHash">The hash of the reason's text.</param>
     /// <param name="now">The current time.</param>
     public TextsRedacted? RedactionOf(
-        PictureId picture, IEnumerable<ContentHashes> writings, string reasonHash, DateTimeOffset now)
+        PictureId picture,
+        IEnumerable<ContentHashes> writings,
+        string reasonHash,
+        DateTimeOffset now
+    )
     {
         var uses = writings.SelectMany(it => it.Pictures()).Where(it => it.Id == picture);
-        ImmutableArray<string> captions = [.. uses.Select(it => it.Hash).OfType<string>().Distinct().Where(it => !IsRedacted(it))];
+        ImmutableArray<string> captions =
+        [
+            .. uses.Select(it => it.Hash).OfType<string>().Distinct().Where(it => !IsRedacted(it)),
+        ];
         var isInGallery = (Said.Gallery ?? []).Any(it => it.Id == picture);
-        return isInGallery || !captions.IsEmpty ? new(Revision, Languages: [], captions, reasonHash, now, [picture]) : null;
+        return isInGallery || !captions.IsEmpty
+            ? new(Revision, Languages: [], captions, reasonHash, now, [picture])
+            : null;
     }
 
     /// <summary>One event for each revision that has something which the current content lacks, newest first.</summary>
@@ -38,17 +47,33 @@ internal sealed partial record Update
     /// <param name="reasonHash">The hash of the reason's text.</param>
     /// <param name="now">The current time.</param>
     public IEnumerable<TextsRedacted> RedactionsOf(
-        IEnumerable<(int Revision, ContentHashes Said)> writings, IEnumerable<PictureId> storedPictures, string reasonHash, DateTimeOffset now)
+        IEnumerable<(int Revision, ContentHashes Said)> writings,
+        IEnumerable<PictureId> storedPictures,
+        string reasonHash,
+        DateTimeOffset now
+    )
     {
-        HashSet<string?> handled = [Said.Attached, .. Said.Texts.Select(it => it.Hash), .. ErasedDrafts, .. Redactions.SelectMany(it => it.Hashes)];
+        HashSet<string?> handled =
+        [
+            Said.Attached,
+            .. Said.Texts.Select(it => it.Hash),
+            .. ErasedDrafts,
+            .. Redactions.SelectMany(it => it.Hashes),
+        ];
         handled.UnionWith(Said.CaptionHashes());
-        var oldPictures = storedPictures.Except(Said.PictureIds()).Except(Redactions.SelectMany(it => it.Pictures ?? [])).ToHashSet();
+        var oldPictures = storedPictures
+            .Except(Said.PictureIds())
+            .Except(Redactions.SelectMany(it => it.Pictures ?? []))
+            .ToHashSet();
         foreach (var revision in writings.GroupBy(it => it.Revision, it => it.Said).OrderByDescending(it => it.Key))
         {
             var texts = revision.SelectMany(it => it.Texts).Where(it => !handled.Contains(it.Hash)).ToArray();
             var attached = revision.Where(it => it.Attached is not null && !handled.Contains(it.Attached)).ToArray();
             var captions = revision.SelectMany(it => it.CaptionHashes()).Where(it => !handled.Contains(it));
-            ImmutableArray<string> hashes = [.. texts.Select(it => it.Hash).Union(attached.Select(it => it.Attached!)).Union(captions)];
+            ImmutableArray<string> hashes =
+            [
+                .. texts.Select(it => it.Hash).Union(attached.Select(it => it.Attached!)).Union(captions),
+            ];
             if (texts.Length > 0)
             {
                 hashes = hashes.AddRange(FormerOrigins.Where(it => !handled.Contains(it)));
@@ -61,8 +86,15 @@ internal sealed partial record Update
             if (!hashes.IsEmpty || !pictures.IsEmpty)
             {
                 yield return new(
-                    revision.Key, [.. texts.Select(it => it.Language).Distinct()], hashes, reasonHash, now,
-                    Pictures: pictures.IsEmpty ? null : pictures, Files: files.IsEmpty ? null : files, OfDrafts: revision.Key == Revision ? true : null);
+                    revision.Key,
+                    [.. texts.Select(it => it.Language).Distinct()],
+                    hashes,
+                    reasonHash,
+                    now,
+                    Pictures: pictures.IsEmpty ? null : pictures,
+                    Files: files.IsEmpty ? null : files,
+                    OfDrafts: revision.Key == Revision ? true : null
+                );
             }
         }
     }

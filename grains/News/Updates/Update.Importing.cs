@@ -22,14 +22,33 @@ internal sealed partial record Update
         return State switch
         {
             UpdateState.Unknown when news.IsHeld => new UpdateDrafted(news.Owner, said, published, now, Imported: from),
-            UpdateState.Unknown =>
-                ImmutableArray.Create<UpdateEvent>(new UpdateDrafted(news.Owner, said, published, now, Imported: from), new UpdatePublished(published)),
+            UpdateState.Unknown => ImmutableArray.Create<UpdateEvent>(
+                new UpdateDrafted(news.Owner, said, published, now, Imported: from),
+                new UpdatePublished(published)
+            ),
             UpdateState.Withdrawn or UpdateState.Merged or UpdateState.Deleted => Decision.AlreadySo,
             _ when Readable.IsEmpty => Decision.AlreadySo,
             _ when Imported is null || (isOtherSource && news.InPlaceOf != Imported.Source) => Decision.AlreadySo,
-            UpdateState.Published when hasNewLink && MayFollowLinkAlone(from) => new UpdateRevised(Revision + 1, Said, now, AtSource: true, from),
-            _ when from.Said == Imported.Said || !Said.Texts.SequenceEqual([Imported.Said]) || IsRedacted(from.Said.Hash) => Decision.AlreadySo,
-            UpdateState.Published => new UpdateRevised(Revision + 1, Said with { Texts = said.Texts }, now, AtSource: true, newOrigin),
+            UpdateState.Published when hasNewLink && MayFollowLinkAlone(from) => new UpdateRevised(
+                Revision + 1,
+                Said,
+                now,
+                AtSource: true,
+                from
+            ),
+            _ when from.Said == Imported.Said
+                    || !Said.Texts.SequenceEqual([Imported.Said])
+                    || IsRedacted(from.Said.Hash) => Decision.AlreadySo,
+            UpdateState.Published => new UpdateRevised(
+                Revision + 1,
+                Said with
+                {
+                    Texts = said.Texts,
+                },
+                now,
+                AtSource: true,
+                newOrigin
+            ),
             _ => new UpdateEdited(Said with { Texts = said.Texts }, AtSource: true, newOrigin),
         };
     }
@@ -38,15 +57,16 @@ internal sealed partial record Update
     /// <param name="into">The update to merge into.</param>
     /// <param name="isOfTheCentre">True if that one is published, and this one's owner publishes or co-publishes it.</param>
     /// <param name="now">The current time.</param>
-    public Decision<UpdateEvent> Merge(UpdateViewer who, UpdateId into, bool isOfTheCentre, DateTimeOffset now) => (ForOwner(who), State) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, UpdateState.Merged) => MergedInto == into ? Decision.AlreadySo : UpdateRefusals.IsMerged,
-        (_, UpdateState.Withdrawn) => UpdateRefusals.IsWithdrawn,
-        _ when Imported is null => UpdateRefusals.NotImported,
-        _ when !isOfTheCentre => UpdateRefusals.NoTwin,
-        _ => new UpdateMerged(into, now),
-    };
+    public Decision<UpdateEvent> Merge(UpdateViewer who, UpdateId into, bool isOfTheCentre, DateTimeOffset now) =>
+        (ForOwner(who), State) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, UpdateState.Merged) => MergedInto == into ? Decision.AlreadySo : UpdateRefusals.IsMerged,
+            (_, UpdateState.Withdrawn) => UpdateRefusals.IsWithdrawn,
+            _ when Imported is null => UpdateRefusals.NotImported,
+            _ when !isOfTheCentre => UpdateRefusals.NoTwin,
+            _ => new UpdateMerged(into, now),
+        };
 
     /// <summary>
     /// A website keeps a post's URL when its title is corrected, so the name leaves the URL in a later step. Only the first URL is replaced in this way,
@@ -61,7 +81,12 @@ internal sealed partial record Update
 
     /// <summary>Remembers a replaced URL, so that it is erased with the earlier texts.</summary>
     private Update WithOrigin(ImportedFrom? origin) =>
-        this with { Imported = origin, FormerOrigins = AndFormerOrigins(Imported?.LinkHash).RemoveAll(it => it == origin?.LinkHash) };
+        this with
+        {
+            Imported = origin,
+            FormerOrigins = AndFormerOrigins(Imported?.LinkHash).RemoveAll(it => it == origin?.LinkHash),
+        };
 
-    private ImportedFrom? SaidAtSource(bool isIt, ContentHashes said) => isIt && Imported is not null ? Imported with { Said = said.Texts[0] } : Imported;
+    private ImportedFrom? SaidAtSource(bool isIt, ContentHashes said) =>
+        isIt && Imported is not null ? Imported with { Said = said.Texts[0] } : Imported;
 }

@@ -53,9 +53,11 @@ internal sealed partial record Update
     public ImmutableArray<string> OriginHashes() => AndFormerOrigins(Imported?.LinkHash, External?.IdHash);
 
     /// <summary>A URL or an external id can contain the title, so they are erased with the last text.</summary>
-    public ImmutableArray<string> OriginsErasedWith(ImmutableArray<TextHash> texts) => Readable.All(texts.Contains) ? OriginHashes() : [];
+    public ImmutableArray<string> OriginsErasedWith(ImmutableArray<TextHash> texts) =>
+        Readable.All(texts.Contains) ? OriginHashes() : [];
 
-    public bool Ignores(ExternalPost post) => IsLocked || post.Draft.Content.Texts.Hashes().Any(it => IsRedacted(it.Hash));
+    public bool Ignores(ExternalPost post) =>
+        IsLocked || post.Draft.Content.Texts.Hashes().Any(it => IsRedacted(it.Hash));
 
     /// <summary>The change that makes the update like a post. It leaves out what would be refused night after night.</summary>
     public UpdateChange ChangeTo(ExternalPost post)
@@ -86,7 +88,11 @@ internal sealed partial record Update
 
     /// <summary>Undoes the website's own withdrawal, and makes an ordinary revision that does not lock.</summary>
     public Decision<UpdateEvent> FollowPost(
-        UpdateViewer who, WriterChanged? takeover, Func<Update, Decision<UpdateEvent>> revise, DateTimeOffset now)
+        UpdateViewer who,
+        WriterChanged? takeover,
+        Func<Update, Decision<UpdateEvent>> revise,
+        DateTimeOffset now
+    )
     {
         var needsPublishing = State == UpdateState.Withdrawn || (takeover is not null && IsPublicSoon);
         if (needsPublishing && !who.By.MayPublishUpdates())
@@ -113,30 +119,36 @@ internal sealed partial record Update
             events = events.Add(WritingOf(Said, now));
         }
 
-        return decision with { Events = ImmutableArray.CreateRange(events, AtSource) };
+        return decision with
+        {
+            Events = ImmutableArray.CreateRange(events, AtSource),
+        };
     }
 
     /// <summary>Also withdraws what staff have edited: a post is often deleted because somebody in it has asked for that.</summary>
-    public Decision<UpdateEvent> WithdrawAtSource(Caller by, string reasonHash, DateTimeOffset now) => State switch
-    {
-        _ when CheckMirroring(by) is { } refusal => refusal,
-        UpdateState.Withdrawn or UpdateState.Deleted => Decision.AlreadySo,
-        _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
-    };
+    public Decision<UpdateEvent> WithdrawAtSource(Caller by, string reasonHash, DateTimeOffset now) =>
+        State switch
+        {
+            _ when CheckMirroring(by) is { } refusal => refusal,
+            UpdateState.Withdrawn or UpdateState.Deleted => Decision.AlreadySo,
+            _ => new UpdateWithdrawn(reasonHash, now, AtSource: true),
+        };
 
-    public Decision<UpdateEvent> MergeCopy(UpdateViewer who, UpdateId into, DateTimeOffset now) => State switch
-    {
-        _ when ForOwner(who) is { } refusal => refusal,
-        UpdateState.Withdrawn or UpdateState.Merged => Decision.AlreadySo,
-        _ => new UpdateMerged(into, now),
-    };
+    public Decision<UpdateEvent> MergeCopy(UpdateViewer who, UpdateId into, DateTimeOffset now) =>
+        State switch
+        {
+            _ when ForOwner(who) is { } refusal => refusal,
+            UpdateState.Withdrawn or UpdateState.Merged => Decision.AlreadySo,
+            _ => new UpdateMerged(into, now),
+        };
 
-    private static UpdateEvent AtSource(UpdateEvent change) => change switch
-    {
-        UpdateEdited edited => edited with { AtSource = true },
-        UpdateRevised revised => revised with { AtSource = true },
-        _ => change,
-    };
+    private static UpdateEvent AtSource(UpdateEvent change) =>
+        change switch
+        {
+            UpdateEdited edited => edited with { AtSource = true },
+            UpdateRevised revised => revised with { AtSource = true },
+            _ => change,
+        };
 
     private ImmutableArray<string> AndFormerOrigins(params string?[] hashes) =>
         FormerOrigins.AddRange(hashes.OfType<string>());

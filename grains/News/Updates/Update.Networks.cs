@@ -49,7 +49,10 @@ internal sealed partial record Update
     }
 
     public Decision<UpdateEvent> AcknowledgeRemoval(
-        UpdateViewer who, ImmutableArray<string> reasons, DateTimeOffset now) =>
+        UpdateViewer who,
+        ImmutableArray<string> reasons,
+        DateTimeOffset now
+    ) =>
         ForOwner(who) switch
         {
             { } refusal => refusal,
@@ -59,13 +62,16 @@ internal sealed partial record Update
 
     /// <summary>Its removals, with the reasons that the owner has yet to read.</summary>
     public ImmutableArray<RemovedNetwork> RemovalTasks() =>
-    [
-        .. from network in RemovedFrom
-           let reason = Comments.FirstOrDefault(it => it.Removed == network)
-           select new RemovedNetwork(network, HasUnreadRemoval && !Readable.IsEmpty ? reason?.Hash : null),
-    ];
+        [
+            .. from network in RemovedFrom
+            let reason = Comments.FirstOrDefault(it => it.Removed == network)
+            select new RemovedNetwork(network, HasUnreadRemoval && !Readable.IsEmpty ? reason?.Hash : null),
+        ];
 
-    private static IEnumerable<UpdateEvent> Invitations(ImmutableArray<OrganisationId> centres, ImmutableArray<OrganisationId> members)
+    private static IEnumerable<UpdateEvent> Invitations(
+        ImmutableArray<OrganisationId> centres,
+        ImmutableArray<OrganisationId> members
+    )
     {
         if (!centres.IsEmpty)
         {
@@ -85,7 +91,15 @@ internal sealed partial record Update
         FeedId[] common = ofCentres.Length > 0 ? [FeedId.All, .. Said.Topics.Select(FeedId.OfTopic)] : [];
         FeedId[] joint = ofCentres.Length > 1 ? [FeedId.Joint] : [];
         FeedId[] owned = IsOfMember ? [FeedId.OwnedByMembers] : [];
-        return [.. ofCentres, .. common, .. joint, .. owned, .. Members.Select(FeedId.OfMember), .. Said.Networks.Select(FeedId.OfNetwork)];
+        return
+        [
+            .. ofCentres,
+            .. common,
+            .. joint,
+            .. owned,
+            .. Members.Select(FeedId.OfMember),
+            .. Said.Networks.Select(FeedId.OfNetwork),
+        ];
     }
 
     private Refusal? CheckNetworks(ContentHashes said) =>
@@ -93,11 +107,12 @@ internal sealed partial record Update
         : IsOfMember && said.Networks.IsEmpty && State != UpdateState.Withdrawn ? UpdateRefusals.OwnerCannotPublish
         : null;
 
-    private Update With(UpdateNetworkRemoved removed) => this with
-    {
-        Said = Said with { Networks = Said.Networks.RemoveAll(it => it == removed.Network) },
-        RemovedFrom = RemovedFrom.Add(removed.Network),
-        Comments = removed.CommentHash is { } hash ? Comments.Add(new(Owner, hash, removed.Network)) : Comments,
-        HasUnreadRemoval = HasUnreadRemoval || removed.CommentHash is not null,
-    };
+    private Update With(UpdateNetworkRemoved removed) =>
+        this with
+        {
+            Said = Said with { Networks = Said.Networks.RemoveAll(it => it == removed.Network) },
+            RemovedFrom = RemovedFrom.Add(removed.Network),
+            Comments = removed.CommentHash is { } hash ? Comments.Add(new(Owner, hash, removed.Network)) : Comments,
+            HasUnreadRemoval = HasUnreadRemoval || removed.CommentHash is not null,
+        };
 }

@@ -23,23 +23,25 @@ internal sealed partial record Update
     [JsonIgnore]
     private Update Undeleted => State == UpdateState.Deleted ? With(new DraftRestored()) : this;
 
-    public Decision<UpdateEvent> Delete(UpdateViewer who, DateTimeOffset now) => (Undeleted.ForOwner(who), State) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, UpdateState.Deleted) => Decision.AlreadySo,
-        (_, UpdateState.Published) => UpdateRefusals.IsPublished,
-        (_, UpdateState.Withdrawn) => UpdateRefusals.IsWithdrawn,
-        (_, UpdateState.Merged) => UpdateRefusals.IsMerged,
-        _ => new DraftDeleted(now + KeptFor),
-    };
+    public Decision<UpdateEvent> Delete(UpdateViewer who, DateTimeOffset now) =>
+        (Undeleted.ForOwner(who), State) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, UpdateState.Deleted) => Decision.AlreadySo,
+            (_, UpdateState.Published) => UpdateRefusals.IsPublished,
+            (_, UpdateState.Withdrawn) => UpdateRefusals.IsWithdrawn,
+            (_, UpdateState.Merged) => UpdateRefusals.IsMerged,
+            _ => new DraftDeleted(now + KeptFor),
+        };
 
-    public Decision<UpdateEvent> Restore(UpdateViewer who) => (Undeleted.ForOwner(who), State) switch
-    {
-        ({ } refusal, _) => refusal,
-        (_, UpdateState.Deleted) => new DraftRestored(),
-        (_, UpdateState.Withdrawn) => UpdateRefusals.IsWithdrawn,
-        _ => Decision.AlreadySo,
-    };
+    public Decision<UpdateEvent> Restore(UpdateViewer who) =>
+        (Undeleted.ForOwner(who), State) switch
+        {
+            ({ } refusal, _) => refusal,
+            (_, UpdateState.Deleted) => new DraftRestored(),
+            (_, UpdateState.Withdrawn) => UpdateRefusals.IsWithdrawn,
+            _ => Decision.AlreadySo,
+        };
 
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
     public Decision<UpdateEvent> Discard(UpdateViewer who, string reason, string reasonHash, DateTimeOffset now) =>
@@ -47,5 +49,7 @@ internal sealed partial record Update
 
     /// <summary>The same when its time has come. Does nothing if somebody has restored it meanwhile.</summary>
     public Decision<UpdateEvent> DiscardWhenDue(string reason, string reasonHash, DateTimeOffset now) =>
-        State == UpdateState.Deleted && EraseAt <= now ? Discard(SystemEditor, reason, reasonHash, now) : Decision.AlreadySo;
+        State == UpdateState.Deleted && EraseAt <= now
+            ? Discard(SystemEditor, reason, reasonHash, now)
+            : Decision.AlreadySo;
 }

@@ -13,7 +13,13 @@ internal sealed partial record Update
 {
     /// <remarks>Whoever calls this checks that the key has the scope to publish or schedule.</remarks>
     public Decision<UpdateEvent> Draft(
-        UpdateViewer who, UpdateDraft draft, ContentHashes hashes, UpdateContext context, DateTimeOffset now, Provenance? source = null)
+        UpdateViewer who,
+        UpdateDraft draft,
+        ContentHashes hashes,
+        UpdateContext context,
+        DateTimeOffset now,
+        Provenance? source = null
+    )
     {
         if (State != UpdateState.Unknown)
         {
@@ -32,7 +38,14 @@ internal sealed partial record Update
         var firstPublished = draft.FirstPublished?.ToUniversalTime();
         List<UpdateEvent> events =
         [
-            new UpdateDrafted(draft.Owner, hashes, firstPublished, now, source, OfMember: context.IsOfMember ? true : null),
+            new UpdateDrafted(
+                draft.Owner,
+                hashes,
+                firstPublished,
+                now,
+                source,
+                OfMember: context.IsOfMember ? true : null
+            ),
             .. Invitations(draft.Invite, draft.InviteMembers),
         ];
 
@@ -96,8 +109,14 @@ internal sealed partial record Update
     /// <param name="now">The current time.</param>
     /// <param name="replaced">Files to erase, because only earlier versions have them; null for none.</param>
     public Decision<UpdateEvent> Revise(
-        UpdateViewer who, UpdateChange change, ContentHashes hashes, UpdateContent content, UpdateContext context, DateTimeOffset now,
-        ReplacedAttachments? replaced = null)
+        UpdateViewer who,
+        UpdateChange change,
+        ContentHashes hashes,
+        UpdateContent content,
+        UpdateContext context,
+        DateTimeOffset now,
+        ReplacedAttachments? replaced = null
+    )
     {
         var refusal = ForOwner(who) ?? CheckRevisedContent(change, hashes, content, now) ?? context.Check(who.By);
         if (refusal is not null)
@@ -120,8 +139,10 @@ internal sealed partial record Update
 
         UpdateChangeKind? kind = change.Kind == UpdateChangeKind.Correction || Others.IsEmpty ? null : change.Kind;
         UpdateEvent[] written = hashes.Equals(Said) ? [] : [WritingOf(hashes, now, kind)];
-        UpdateEvent[] erased = replaced is null || replaced.Attached.IsEmpty ? []
-            : [new TextsRedacted(Revision, [], replaced.Attached, replaced.ReasonHash, now, Files: replaced.Files)];
+        UpdateEvent[] erased =
+            replaced is null || replaced.Attached.IsEmpty
+                ? []
+                : [new TextsRedacted(Revision, [], replaced.Attached, replaced.ReasonHash, now, Files: replaced.Files)];
         ImmutableArray<UpdateEvent> events = [.. written, .. invited, .. erased];
         var changesAcceptedText = Accepted.Any() && !hashes.SaysTheSame(Said);
         return State switch
@@ -135,7 +156,12 @@ internal sealed partial record Update
         };
     }
 
-    private Refusal? CheckRevisedContent(UpdateChange change, ContentHashes hashes, UpdateContent content, DateTimeOffset now) =>
+    private Refusal? CheckRevisedContent(
+        UpdateChange change,
+        ContentHashes hashes,
+        UpdateContent content,
+        DateTimeOffset now
+    ) =>
         UpdateContentRules.Check(content, change.RequiresBody)
         ?? CheckMembersOnlyHasNetwork(hashes)
         ?? CheckOriginalDate(hashes, now)

@@ -84,12 +84,14 @@ internal sealed partial record Update
     /// feed has what at least two centres publish.
     /// </summary>
     [JsonIgnore]
-    public ImmutableHashSet<FeedId> Feeds => State != UpdateState.Published || Readable.IsEmpty ? []
+    public ImmutableHashSet<FeedId> Feeds =>
+        State != UpdateState.Published || Readable.IsEmpty ? []
         : IsForMembers ? [.. Said.Networks.Select(FeedId.OfMembers)]
         : PublicFeeds();
 
     /// <summary>True for callers who see more than the public: staff of the owner and of invited centres, and operators, within their scopes.</summary>
-    public bool Concerns(Caller by) => State != UpdateState.Unknown && Concerns(by, Owner, Others, Imported is not null);
+    public bool Concerns(Caller by) =>
+        State != UpdateState.Unknown && Concerns(by, Owner, Others, Imported is not null);
 
     /// <summary>The same for a row of a list.</summary>
     public static bool Concerns(Caller by, OrganisationId owner, ImmutableArray<CentreConsent> others, bool isImported)
@@ -104,17 +106,18 @@ internal sealed partial record Update
     }
 
     /// <summary>Why the caller cannot see the update; null if they can.</summary>
-    public Refusal? Hidden(UpdateViewer who) => State switch
-    {
-        UpdateState.Unknown => UpdateRefusals.NotFound,
-        UpdateState.Deleted => Concerns(who.By) ? UpdateRefusals.Deleted : UpdateRefusals.NotFound,
-        _ when Concerns(who.By) => null,
-        _ when IsForMembers && !who.IsMember => UpdateRefusals.NotFound,
-        UpdateState.Published => null,
-        UpdateState.Merged when Published is not null => null,
-        UpdateState.Withdrawn when Published is not null => UpdateRefusals.Withdrawn,
-        _ => UpdateRefusals.NotFound,
-    };
+    public Refusal? Hidden(UpdateViewer who) =>
+        State switch
+        {
+            UpdateState.Unknown => UpdateRefusals.NotFound,
+            UpdateState.Deleted => Concerns(who.By) ? UpdateRefusals.Deleted : UpdateRefusals.NotFound,
+            _ when Concerns(who.By) => null,
+            _ when IsForMembers && !who.IsMember => UpdateRefusals.NotFound,
+            UpdateState.Published => null,
+            UpdateState.Merged when Published is not null => null,
+            UpdateState.Withdrawn when Published is not null => UpdateRefusals.Withdrawn,
+            _ => UpdateRefusals.NotFound,
+        };
 
     /// <summary>The caller for scheduled changes: an editor of the owner, without a person.</summary>
     [JsonIgnore]
@@ -129,35 +132,52 @@ internal sealed partial record Update
     /// <param name="origins">The <see cref="OriginHashes"/>, if no text is left that they belong to.</param>
     /// <param name="attached">The files that the revision ever had, except those that a later revision shows.</param>
     public Decision<UpdateEvent> Redact(
-        UpdateViewer who, RedactionRequest redaction, ImmutableArray<TextHash> texts, string reasonHash, DateTimeOffset now,
-        ImmutableArray<PictureId> pictures = default, ImmutableArray<string>? origins = null,
-        ReplacedAttachments? attached = null)
+        UpdateViewer who,
+        RedactionRequest redaction,
+        ImmutableArray<TextHash> texts,
+        string reasonHash,
+        DateTimeOffset now,
+        ImmutableArray<PictureId> pictures = default,
+        ImmutableArray<string>? origins = null,
+        ReplacedAttachments? attached = null
+    )
     {
         var refusal = ForOwner(who)
-            ?? (string.IsNullOrWhiteSpace(redaction.Reason) ? UpdateRefusals.NoReason
+            ?? (
+                string.IsNullOrWhiteSpace(redaction.Reason) ? UpdateRefusals.NoReason
                 : redaction.Revision < 1 || redaction.Revision > Revision ? UpdateRefusals.NoRevision
                 : texts.IsEmpty ? UpdateRefusals.NoSuchText
-                : CommandTextFields.RedactionReason.Check(redaction.Reason));
+                : CommandTextFields.RedactionReason.Check(redaction.Reason)
+            );
         if (refusal is not null)
         {
             return refusal;
         }
 
         TextHash[] hit = [.. texts.Where(it => !IsRedacted(it.Hash))];
-        var standing = redaction.Revision == Revision ? [] : Said.Texts.Where(it => hit.Any(text => text.Hash == it.Hash)).ToArray();
+        var standing =
+            redaction.Revision == Revision
+                ? []
+                : Said.Texts.Where(it => hit.Any(text => text.Hash == it.Hash)).ToArray();
         return (hit, standing) switch
         {
             ([], _) => Decision.AlreadySo,
             (_, not []) => UpdateRefusals.TextStillStands(string.Join(", ", standing.Select(it => it.Language))),
             _ => new TextsRedacted(
-                redaction.Revision, [.. hit.Select(it => it.Language).Distinct()],
+                redaction.Revision,
+                [.. hit.Select(it => it.Language).Distinct()],
                 [.. hit.Select(it => it.Hash).Distinct(), .. origins ?? [], .. attached?.Attached ?? []],
-                reasonHash, now, pictures.IsDefaultOrEmpty ? null : pictures, Files: attached is { Files.IsEmpty: false } ? attached.Files : null),
+                reasonHash,
+                now,
+                pictures.IsDefaultOrEmpty ? null : pictures,
+                Files: attached is { Files.IsEmpty: false } ? attached.Files : null
+            ),
         };
     }
 
     /// <summary>True if the text was redacted.</summary>
-    public bool IsRedacted(string hash) => ErasedDrafts.Contains(hash) || Redactions.Any(it => it.Hashes.Contains(hash));
+    public bool IsRedacted(string hash) =>
+        ErasedDrafts.Contains(hash) || Redactions.Any(it => it.Hashes.Contains(hash));
 
     /// <summary>The names of the fields that have changed, as the API has them.</summary>
     public ImmutableArray<string> ChangedSince(Update before)
@@ -187,63 +207,107 @@ internal sealed partial record Update
         return [.. fields.Where(it => it.HasChanged).Select(it => it.Name)];
     }
 
-    public Update With(UpdateEvent change) => External is null ? Apply(change) : Apply(change) with { External = External.With(change) };
+    public Update With(UpdateEvent change) =>
+        External is null ? Apply(change) : Apply(change) with { External = External.With(change) };
 
-    private Update Apply(UpdateEvent change) => change switch
-    {
-        ExternalIdAssigned it => With(it),
-        WriterChanged => this with { Imported = null, FormerOrigins = AndFormerOrigins(Imported?.LinkHash) },
-        UpdateReinstated it => Reinstated(it.At),
-        UpdateDrafted it =>
-            this with { State = UpdateState.Draft, Owner = it.Owner, Said = it.Said, Writings = 1, Revision = 1, Created = it.At,
-            FirstPublished = it.FirstPublished, Source = it.Source, Imported = it.Imported, HadFiles = !it.Said.AllFiles.IsEmpty,
-            IsOfMember = it.OfMember is true },
-        UpdateEdited it =>
-            Saying(it.Said, it.Kind).WithOrigin(it.Imported ?? SaidAtSource(it.AtSource, it.Said)),
-        UpdateRevised it =>
-            Saying(it.Said, it.Kind).WithOrigin(it.Imported ?? SaidAtSource(it.AtSource, it.Said)) with { Revision = it.Revision, Revised = it.At },
-        CentresInvited it => this with
+    private Update Apply(UpdateEvent change) =>
+        change switch
         {
-            State = State == UpdateState.Draft ? UpdateState.Inviting : State,
-            Others = Others.Invite(it.Centres, it.AreMembers is true),
-            DeclinedEarlierText = DeclinedEarlierText.RemoveRange(it.Centres),
-            Answered = Answered.RemoveRange(it.Centres),
-        },
-        ConsentGiven it => With(it),
-        InvitationTakenBack it => With(it),
-        AnswersRead it => With(it),
-        UpdateNetworkRemoved it => With(it),
-        TextsRedacted { OfAnswers: true } it => this with { Comments = Comments.RemoveAll(other => it.Hashes.Contains(other.Hash)) },
-        TextsRedacted { OfDrafts: true } it => this with { ErasedDrafts = ErasedDrafts.AddRange(it.Hashes) },
-        UpdatePublished it => this with { State = UpdateState.Published, Published = it.Published, Entered = it.At, PublishAt = null, Missed = null },
-        PublicationScheduled it => this with { PublishAt = it.PublishAt, Missed = null },
-        PublicationUnscheduled => this with { PublishAt = null, Missed = null },
-        PublicationMissed it => this with { PublishAt = null, Missed = it.Code },
-        TextsRedacted it => this with
-        {
-            Redactions = Redactions.Add(it),
-            Said = Said.Without(it),
-        },
-        UpdateMerged it => this with { PublishAt = null, State = UpdateState.Merged, MergedInto = it.Into },
-        UpdateWithdrawn it when State == UpdateState.Withdrawn => this with
-        {
-            // Erasing an update gives its withdrawal and its redactions one reason.
-            ReasonHash = it.ReasonHash,
-            Redactions = [.. Redactions.Select(one => one.ReasonHash == ReasonHash ? one with { ReasonHash = it.ReasonHash } : one)],
-        },
-        UpdateWithdrawn it => this with { PublishAt = null, State = UpdateState.Withdrawn, Withdrawn = it.At, ReasonHash = it.ReasonHash },
-        DraftDeleted it => this with { State = UpdateState.Deleted, PublishAt = null, Missed = null, EraseAt = it.EraseAt },
-        DraftRestored => this with { State = Others.IsEmpty ? UpdateState.Draft : UpdateState.Inviting, EraseAt = null },
-        _ => this,
-    };
+            ExternalIdAssigned it => With(it),
+            WriterChanged => this with { Imported = null, FormerOrigins = AndFormerOrigins(Imported?.LinkHash) },
+            UpdateReinstated it => Reinstated(it.At),
+            UpdateDrafted it => this with
+            {
+                State = UpdateState.Draft,
+                Owner = it.Owner,
+                Said = it.Said,
+                Writings = 1,
+                Revision = 1,
+                Created = it.At,
+                FirstPublished = it.FirstPublished,
+                Source = it.Source,
+                Imported = it.Imported,
+                HadFiles = !it.Said.AllFiles.IsEmpty,
+                IsOfMember = it.OfMember is true,
+            },
+            UpdateEdited it => Saying(it.Said, it.Kind).WithOrigin(it.Imported ?? SaidAtSource(it.AtSource, it.Said)),
+            UpdateRevised it => Saying(it.Said, it.Kind)
+                .WithOrigin(it.Imported ?? SaidAtSource(it.AtSource, it.Said)) with
+            {
+                Revision = it.Revision,
+                Revised = it.At,
+            },
+            CentresInvited it => this with
+            {
+                State = State == UpdateState.Draft ? UpdateState.Inviting : State,
+                Others = Others.Invite(it.Centres, it.AreMembers is true),
+                DeclinedEarlierText = DeclinedEarlierText.RemoveRange(it.Centres),
+                Answered = Answered.RemoveRange(it.Centres),
+            },
+            ConsentGiven it => With(it),
+            InvitationTakenBack it => With(it),
+            AnswersRead it => With(it),
+            UpdateNetworkRemoved it => With(it),
+            TextsRedacted { OfAnswers: true } it => this with
+            {
+                Comments = Comments.RemoveAll(other => it.Hashes.Contains(other.Hash)),
+            },
+            TextsRedacted { OfDrafts: true } it => this with { ErasedDrafts = ErasedDrafts.AddRange(it.Hashes) },
+            UpdatePublished it => this with
+            {
+                State = UpdateState.Published,
+                Published = it.Published,
+                Entered = it.At,
+                PublishAt = null,
+                Missed = null,
+            },
+            PublicationScheduled it => this with { PublishAt = it.PublishAt, Missed = null },
+            PublicationUnscheduled => this with { PublishAt = null, Missed = null },
+            PublicationMissed it => this with { PublishAt = null, Missed = it.Code },
+            TextsRedacted it => this with { Redactions = Redactions.Add(it), Said = Said.Without(it) },
+            UpdateMerged it => this with { PublishAt = null, State = UpdateState.Merged, MergedInto = it.Into },
+            UpdateWithdrawn it when State == UpdateState.Withdrawn => this with
+            {
+                // Erasing an update gives its withdrawal and its redactions one reason.
+                ReasonHash = it.ReasonHash,
+                Redactions =
+                [
+                    .. Redactions.Select(one =>
+                        one.ReasonHash == ReasonHash ? one with { ReasonHash = it.ReasonHash } : one
+                    ),
+                ],
+            },
+            UpdateWithdrawn it => this with
+            {
+                PublishAt = null,
+                State = UpdateState.Withdrawn,
+                Withdrawn = it.At,
+                ReasonHash = it.ReasonHash,
+            },
+            DraftDeleted it => this with
+            {
+                State = UpdateState.Deleted,
+                PublishAt = null,
+                Missed = null,
+                EraseAt = it.EraseAt,
+            },
+            DraftRestored => this with
+            {
+                State = Others.IsEmpty ? UpdateState.Draft : UpdateState.Inviting,
+                EraseAt = null,
+            },
+            _ => this,
+        };
 
-    public Update With(ImmutableArray<UpdateEvent> events) => events.Aggregate(this, (state, change) => state.With(change));
+    public Update With(ImmutableArray<UpdateEvent> events) =>
+        events.Aggregate(this, (state, change) => state.With(change));
 
-    private Refusal? ForOwner(UpdateViewer who) => Hidden(who) switch
-    {
-        { } hidden => hidden,
-        _ when who.By.MayEditFor(Owner) => null,
-        _ when who.By.Organisation == Owner => CommonRefusals.NotAnEditor,
-        _ => UpdateRefusals.NotTheOwner,
-    };
+    private Refusal? ForOwner(UpdateViewer who) =>
+        Hidden(who) switch
+        {
+            { } hidden => hidden,
+            _ when who.By.MayEditFor(Owner) => null,
+            _ when who.By.Organisation == Owner => CommonRefusals.NotAnEditor,
+            _ => UpdateRefusals.NotTheOwner,
+        };
 }

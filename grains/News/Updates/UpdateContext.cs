@@ -33,19 +33,20 @@ internal sealed record UpdateContext(ImmutableArray<OrganisationId> NotCentres, 
     public bool LacksFile { get; init; }
 
     /// <summary>Checks that everything named exists, and that the owner may post in the networks.</summary>
-    public Refusal? Check(Caller by) => this switch
-    {
-        { NotCentres.IsEmpty: false } => UpdateRefusals.NotCentres(string.Join(", ", NotCentres)),
-        { NotNetworks.IsEmpty: false } => UpdateRefusals.NotNetworks(string.Join(", ", NotNetworks)),
-        { LacksMember: true } => MemberRefusals.NotInvitable,
-        { LacksPicture: true } => UpdateRefusals.NoSuchPicture,
-        { LacksFile: true } => UpdateRefusals.NoSuchFile,
+    public Refusal? Check(Caller by) =>
+        this switch
+        {
+            { NotCentres.IsEmpty: false } => UpdateRefusals.NotCentres(string.Join(", ", NotCentres)),
+            { NotNetworks.IsEmpty: false } => UpdateRefusals.NotNetworks(string.Join(", ", NotNetworks)),
+            { LacksMember: true } => MemberRefusals.NotInvitable,
+            { LacksPicture: true } => UpdateRefusals.NoSuchPicture,
+            { LacksFile: true } => UpdateRefusals.NoSuchFile,
 
-        // Operators may import updates of networks that have ended, and of former members.
-        _ when by.IsOperator => null,
-        { Closed.IsEmpty: false } => UpdateRefusals.NetworkClosed(string.Join(", ", Closed)),
-        { Foreign.IsEmpty: false } => UpdateRefusals.NotAMember(string.Join(", ", Foreign)),
-        { IsOfMember: true, IsForCentresOnly: true } => NetworkRefusals.CentresOnly,
-        _ => null,
-    };
+            // Operators may import updates of networks that have ended, and of former members.
+            _ when by.IsOperator => null,
+            { Closed.IsEmpty: false } => UpdateRefusals.NetworkClosed(string.Join(", ", Closed)),
+            { Foreign.IsEmpty: false } => UpdateRefusals.NotAMember(string.Join(", ", Foreign)),
+            { IsOfMember: true, IsForCentresOnly: true } => NetworkRefusals.CentresOnly,
+            _ => null,
+        };
 }

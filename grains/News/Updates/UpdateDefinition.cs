@@ -22,10 +22,21 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public Update Empty => Update.None;
 
-    public ImmutableArray<string> Tables { get; } = [
+    public ImmutableArray<string> Tables { get; } =
+    [
         ExternalUpdateQueries.Table,
-        "update_row", "update_variant", "update_label", "change", "member_change", PictureUses.Table, FileUses.Table, Deadlines.Table, SearchDocument.Table,
-        GalleryRows.Table, RemovedNetworks.Table];
+        "update_row",
+        "update_variant",
+        "update_label",
+        "change",
+        "member_change",
+        PictureUses.Table,
+        FileUses.Table,
+        Deadlines.Table,
+        SearchDocument.Table,
+        GalleryRows.Table,
+        RemovedNetworks.Table,
+    ];
 
     public ImmutableArray<string> Writing { get; } = ["update.drafted", "update.edited", "update.revised"];
 
@@ -33,42 +44,49 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
     public Update With(Update state, UpdateEvent change) => state.With(change);
 
-    public string Act(string id, UpdateEvent change) => change switch
-    {
-        UpdateDrafted { Imported: { } imported } it => $"imported the update {id} from the source {imported.Source} for {it.Owner}",
-        UpdateDrafted it => $"created the update {id} for {it.Owner}",
-        UpdateEdited { AtSource: true } => $"edited the draft of the update {id}, as its source did",
-        UpdateRevised { AtSource: true } it => $"revised the update {id}, now revision {it.Revision}, as its source did",
-        UpdateEdited => $"edited the draft of the update {id}",
-        UpdateRevised it => $"revised the update {id}, now revision {it.Revision}",
-        CentresInvited it => $"invited {Actor.And(it.Centres)} to co-publish the update {id}",
-        ConsentGiven { Consent: ConsentState.Accepted, Centre: var centre } => $"accepted for {centre} to co-publish the update {id}",
-        ConsentGiven { Consent: ConsentState.Declined, Centre: var centre } => $"declined for {centre} to co-publish the update {id}",
-        ConsentGiven it => $"withdrew the consent of {it.Centre} to co-publish the update {id}",
-        InvitationTakenBack it => $"took back the invitation of {it.Centre} to co-publish the update {id}",
-        AnswersRead it => $"read for {it.Centre} what others did with the update {id}",
-        TextsRedacted { OfAnswers: true } => $"erased words that came with answers about the update {id}",
-        UpdatePublished { AsScheduled: true } => $"published the update {id}, as scheduled",
-        UpdatePublished => $"published the update {id}",
-        PublicationScheduled it => $"scheduled the update {id} for {it.PublishAt.ToUniversalTime():yyyy-MM-dd'T'HH:mm:ss'Z'}",
-        PublicationUnscheduled => $"cancelled the schedule of the update {id}",
-        PublicationMissed it => $"could not publish the update {id} as scheduled ({it.Code})",
-        TextsRedacted { OfDrafts: true } => $"erased earlier drafts of the update {id}",
-        TextsRedacted { Languages.IsEmpty: true, Pictures: not null } => $"erased pictures of the update {id}",
-        TextsRedacted { Languages.IsEmpty: true } => $"erased replaced files of the update {id}",
-        TextsRedacted it => $"redacted the text of revision {it.Revision} in {Actor.And(it.Languages)} of the update {id}",
-        UpdateNetworkRemoved it => $"removed the update {id} from the network {it.Network}",
-        ExternalIdAssigned => $"gave the update {id} the id that it has on another website",
-        WriterChanged { Writer: PostWriter.Mirror } => $"let the update {id} follow the mirror of its website",
-        WriterChanged => $"let the update {id} follow the WordPress import",
-        UpdateReinstated => $"reinstated the update {id}, as its source did",
-        UpdateWithdrawn { AtSource: true } => $"withdrew the update {id}, as its source did",
-        UpdateMerged it => $"merged the update {id} with the update {it.Into}",
-        UpdateWithdrawn => $"withdrew the update {id}",
-        DraftDeleted => $"deleted the draft {id}",
-        DraftRestored => $"restored the deleted draft {id}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, UpdateEvent change) =>
+        change switch
+        {
+            UpdateDrafted { Imported: { } imported } it =>
+                $"imported the update {id} from the source {imported.Source} for {it.Owner}",
+            UpdateDrafted it => $"created the update {id} for {it.Owner}",
+            UpdateEdited { AtSource: true } => $"edited the draft of the update {id}, as its source did",
+            UpdateRevised { AtSource: true } it =>
+                $"revised the update {id}, now revision {it.Revision}, as its source did",
+            UpdateEdited => $"edited the draft of the update {id}",
+            UpdateRevised it => $"revised the update {id}, now revision {it.Revision}",
+            CentresInvited it => $"invited {Actor.And(it.Centres)} to co-publish the update {id}",
+            ConsentGiven { Consent: ConsentState.Accepted, Centre: var centre } =>
+                $"accepted for {centre} to co-publish the update {id}",
+            ConsentGiven { Consent: ConsentState.Declined, Centre: var centre } =>
+                $"declined for {centre} to co-publish the update {id}",
+            ConsentGiven it => $"withdrew the consent of {it.Centre} to co-publish the update {id}",
+            InvitationTakenBack it => $"took back the invitation of {it.Centre} to co-publish the update {id}",
+            AnswersRead it => $"read for {it.Centre} what others did with the update {id}",
+            TextsRedacted { OfAnswers: true } => $"erased words that came with answers about the update {id}",
+            UpdatePublished { AsScheduled: true } => $"published the update {id}, as scheduled",
+            UpdatePublished => $"published the update {id}",
+            PublicationScheduled it =>
+                $"scheduled the update {id} for {it.PublishAt.ToUniversalTime():yyyy-MM-dd'T'HH:mm:ss'Z'}",
+            PublicationUnscheduled => $"cancelled the schedule of the update {id}",
+            PublicationMissed it => $"could not publish the update {id} as scheduled ({it.Code})",
+            TextsRedacted { OfDrafts: true } => $"erased earlier drafts of the update {id}",
+            TextsRedacted { Languages.IsEmpty: true, Pictures: not null } => $"erased pictures of the update {id}",
+            TextsRedacted { Languages.IsEmpty: true } => $"erased replaced files of the update {id}",
+            TextsRedacted it =>
+                $"redacted the text of revision {it.Revision} in {Actor.And(it.Languages)} of the update {id}",
+            UpdateNetworkRemoved it => $"removed the update {id} from the network {it.Network}",
+            ExternalIdAssigned => $"gave the update {id} the id that it has on another website",
+            WriterChanged { Writer: PostWriter.Mirror } => $"let the update {id} follow the mirror of its website",
+            WriterChanged => $"let the update {id} follow the WordPress import",
+            UpdateReinstated => $"reinstated the update {id}, as its source did",
+            UpdateWithdrawn { AtSource: true } => $"withdrew the update {id}, as its source did",
+            UpdateMerged it => $"merged the update {id} with the update {it.Into}",
+            UpdateWithdrawn => $"withdrew the update {id}",
+            DraftDeleted => $"deleted the draft {id}",
+            DraftRestored => $"restored the deleted draft {id}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     /// <summary>One event for each revision: the newest one that has the text. The rest are URLs of imported updates.</summary>
     public IEnumerable<UpdateEvent> ErasedAgain(RepeatedErasure<Update, UpdateEvent> erased)
@@ -76,14 +94,31 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         Dictionary<string, (int Revision, string Language)> found = new(StringComparer.Ordinal);
         foreach (var (_, after) in erased.History)
         {
-            after.Said.Texts.Where(it => erased.Hashes.Contains(it.Hash)).ToList().ForEach(it => found[it.Hash] = (after.Revision, it.Language));
+            after
+                .Said.Texts.Where(it => erased.Hashes.Contains(it.Hash))
+                .ToList()
+                .ForEach(it => found[it.Hash] = (after.Revision, it.Language));
         }
 
-        string[] comments = [
-            .. erased.History.SelectMany(it => it.After.Comments).Select(it => it.Hash).Where(it => erased.Hashes.Contains(it)).Distinct()];
-        var redactions = erased.Hashes.Except(comments).GroupBy(it => found.TryGetValue(it, out var place) ? place.Revision : erased.Now.Revision)
-            .OrderBy(it => it.Key).Select(it => new TextsRedacted(
-                it.Key, [.. it.Where(found.ContainsKey).Select(hash => found[hash].Language).Distinct()], [.. it], erased.Reason.Hash, erased.At));
+        string[] comments =
+        [
+            .. erased
+                .History.SelectMany(it => it.After.Comments)
+                .Select(it => it.Hash)
+                .Where(it => erased.Hashes.Contains(it))
+                .Distinct(),
+        ];
+        var redactions = erased
+            .Hashes.Except(comments)
+            .GroupBy(it => found.TryGetValue(it, out var place) ? place.Revision : erased.Now.Revision)
+            .OrderBy(it => it.Key)
+            .Select(it => new TextsRedacted(
+                it.Key,
+                [.. it.Where(found.ContainsKey).Select(hash => found[hash].Language).Distinct()],
+                [.. it],
+                erased.Reason.Hash,
+                erased.At
+            ));
         return comments.Length == 0 ? redactions : [.. redactions, TextsRedacted.Comments([.. comments], erased.At)];
     }
 
@@ -91,20 +126,26 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         [happened.After.Owner, .. happened.After.Others.Select(it => it.Id)];
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Update, UpdateEvent> happened) =>
-    [
-        Row(happened),
-        .. happened.Before.Said.Equals(happened.After.Said) ? [] : Variants(happened),
-        .. UpdateLabels.Rows(happened),
-        .. ExternalUpdateQueries.Rows(happened),
-        .. Change(happened),
-        .. UpdateMedia.PictureRows(happened),
-        .. happened.After.RemovalTasks().Rows(
-            $"update/u:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
-        .. GalleryRows.Of(happened),
-        .. UpdateMedia.FileRows(happened),
-        .. SearchDocument.Rows($"update/u:{happened.Id}", happened.Id, Sheet(happened.Before), Sheet(happened.After)),
-        .. Deadlines.Of($"update/u:{happened.Id}", happened.Before.Due, happened.After.Due),
-    ];
+        [
+            Row(happened),
+            .. happened.Before.Said.Equals(happened.After.Said) ? [] : Variants(happened),
+            .. UpdateLabels.Rows(happened),
+            .. ExternalUpdateQueries.Rows(happened),
+            .. Change(happened),
+            .. UpdateMedia.PictureRows(happened),
+            .. happened
+                .After.RemovalTasks()
+                .Rows($"update/u:{happened.Id}", happened.Id, happened.Before.Owner, happened.After.Owner),
+            .. GalleryRows.Of(happened),
+            .. UpdateMedia.FileRows(happened),
+            .. SearchDocument.Rows(
+                $"update/u:{happened.Id}",
+                happened.Id,
+                Sheet(happened.Before),
+                Sheet(happened.After)
+            ),
+            .. Deadlines.Of($"update/u:{happened.Id}", happened.Before.Due, happened.After.Due),
+        ];
 
     private static Statement Row(AppliedEvent<Update, UpdateEvent> it)
     {
@@ -112,14 +153,21 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
 
         // Only the command that creates the row counts.
         var source = AnnouncementSources.Of(it);
-        return Statement.Of($"""
+        return Statement.Of(
+            $"""
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, revised, withdrawn, reason_hash, others, topics, tags, networks,
               audience, redactions, publish_at, imported_from, link_hash, merged_into, picture, attached, material,
               announced_activity, announced_text)
             VALUES ({id}, {it.Version}, {after.State.Word()}, {after.Owner.Value}, {after.Revision}, {after.Created}, {after.Dated}, {after.Published},
-              {after.Revised}, {after.Withdrawn}, {after.ReasonHash}, {JournalJson.Write(after.Others.WithOwner(after.Owner, after.IsOfMember))}, {JournalJson.Write(after.Said.Topics)},
-              {JournalJson.Write(after.Said.Tags)}, {JournalJson.Write(after.Said.Networks)}, {(after.IsForMembers ? "members" : "public")},
-              {JournalJson.Write(after.Redactions.Select(it => new Redaction(it.Revision, it.Languages, it.At, null)))}, {after.PublishAt}, {after.Imported?.Source.Value}, {after.Imported?.LinkHash}, {after.MergedInto?.Value}, {after.Said.Picture?.Value},
+              {after.Revised}, {after.Withdrawn}, {after.ReasonHash}, {JournalJson.Write(
+                after.Others.WithOwner(after.Owner, after.IsOfMember)
+            )}, {JournalJson.Write(after.Said.Topics)},
+              {JournalJson.Write(after.Said.Tags)}, {JournalJson.Write(after.Said.Networks)}, {(
+                after.IsForMembers ? "members" : "public"
+            )},
+              {JournalJson.Write(
+                after.Redactions.Select(it => new Redaction(it.Revision, it.Languages, it.At, null))
+            )}, {after.PublishAt}, {after.Imported?.Source.Value}, {after.Imported?.LinkHash}, {after.MergedInto?.Value}, {after.Said.Picture?.Value},
               {after.Said.Attached}, {(after.Said.Material is { } material ? JournalJson.Write(material) : null)},
               {source?.Activity?.Value}, {source?.Consultation?.Value})
             ON CONFLICT (id) DO UPDATE SET version = excluded.version, state = excluded.state, revision = excluded.revision, dated = excluded.dated, published = excluded.published,
@@ -127,19 +175,33 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
               topics = excluded.topics, tags = excluded.tags, networks = excluded.networks, audience = excluded.audience,
               redactions = excluded.redactions, publish_at = excluded.publish_at, imported_from = excluded.imported_from, link_hash = excluded.link_hash,
               merged_into = excluded.merged_into, picture = excluded.picture, attached = excluded.attached, material = excluded.material
-            """) with { IsWhole = true };
+            """
+        ) with
+        {
+            IsWhole = true,
+        };
     }
 
     private static IEnumerable<Statement> Variants(AppliedEvent<Update, UpdateEvent> it) =>
-    [
-        .. it.Before.Revision == it.After.Revision
-            ? [Statement.Of($"DELETE FROM update_variant WHERE update_id = {it.Id} AND revision = {it.After.Revision}")]
-            : ImmutableArray<Statement>.Empty,
-        .. it.After.Said.Texts.Select((text, i) => Statement.Of($"""
-            INSERT INTO update_variant (update_id, revision, place, language, hash)
-            VALUES ({it.Id}, {it.After.Revision}, {i}, {text.Language}, {text.Hash})
-            """)),
-    ];
+        [
+            .. it.Before.Revision == it.After.Revision
+                ?
+                [
+                    Statement.Of(
+                        $"DELETE FROM update_variant WHERE update_id = {it.Id} AND revision = {it.After.Revision}"
+                    ),
+                ]
+                : ImmutableArray<Statement>.Empty,
+            .. it.After.Said.Texts.Select(
+                (text, i) =>
+                    Statement.Of(
+                        $"""
+                        INSERT INTO update_variant (update_id, revision, place, language, hash)
+                        VALUES ({it.Id}, {it.After.Revision}, {i}, {text.Language}, {text.Hash})
+                        """
+                    )
+            ),
+        ];
 
     /// <summary>The change events. Those of an update for members appear only in the change logs of its networks.</summary>
     private static IEnumerable<Statement> Change(AppliedEvent<Update, UpdateEvent> it)
@@ -153,7 +215,9 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
             (true, false) when it.After.State == UpdateState.Merged => "update.merged",
             (true, false) => "update.withdrawn",
             (true, true) when it.Before.Revision != it.After.Revision => "update.revised",
-            (true, true) when !it.Before.Feeds.SetEquals(it.After.Feeds) || !it.Before.Accepted.SequenceEqual(it.After.Accepted) => "update.centres_changed",
+            (true, true)
+                when !it.Before.Feeds.SetEquals(it.After.Feeds)
+                    || !it.Before.Accepted.SequenceEqual(it.After.Accepted) => "update.centres_changed",
             _ => null,
         };
         if (type is null)
@@ -173,27 +237,39 @@ internal sealed class UpdateDefinition : IAggregateDefinition<Update, UpdateEven
         var left = it.Before.State == UpdateState.Published ? it.Before.Said.Networks.Except(networks) : [];
         return
         [
-            .. networks.Select(network => PublicChanges.OfMembers(network.Value, type, "update", it.Id, revision, it.At, isGone)),
-            .. left.Select(network => PublicChanges.OfMembers(network.Value, type, "update", it.Id, revision, it.At, deleted: true)),
+            .. networks.Select(network =>
+                PublicChanges.OfMembers(network.Value, type, "update", it.Id, revision, it.At, isGone)
+            ),
+            .. left.Select(network =>
+                PublicChanges.OfMembers(network.Value, type, "update", it.Id, revision, it.At, deleted: true)
+            ),
         ];
     }
 
     /// <summary>
     /// The searchable content of a published update. An update for members can be found by members of its networks, and by its owner and co-publishers.
     /// </summary>
-    private static SearchDocument? Sheet(Update of) => of.State != UpdateState.Published || of.Readable.IsEmpty ? null : new()
-    {
-        Kind = ThingKind.Update,
-        Dated = of.Dated,
-        Texts = [.. of.Readable.Select(it => new SearchDocumentText(it.Language, it.Hash, null, null))],
-        Files = of.Said.AllFiles,
-        Centres = [.. of.Centres],
-        Members = [.. of.Members],
-        Networks = of.Said.Networks,
-        Topics = of.Said.Topics,
-        Tags = of.Said.Tags,
-        Readers = of.IsForMembers
-            ? [.. of.Said.Networks.Select(SearchLabels.MembersOf), SearchLabels.StaffOf(of.Owner), .. of.Others.Select(it => SearchLabels.StaffOf(it.Id))]
-            : [SearchLabels.Public],
-    };
+    private static SearchDocument? Sheet(Update of) =>
+        of.State != UpdateState.Published || of.Readable.IsEmpty
+            ? null
+            : new()
+            {
+                Kind = ThingKind.Update,
+                Dated = of.Dated,
+                Texts = [.. of.Readable.Select(it => new SearchDocumentText(it.Language, it.Hash, null, null))],
+                Files = of.Said.AllFiles,
+                Centres = [.. of.Centres],
+                Members = [.. of.Members],
+                Networks = of.Said.Networks,
+                Topics = of.Said.Topics,
+                Tags = of.Said.Tags,
+                Readers = of.IsForMembers
+                    ?
+                    [
+                        .. of.Said.Networks.Select(SearchLabels.MembersOf),
+                        SearchLabels.StaffOf(of.Owner),
+                        .. of.Others.Select(it => SearchLabels.StaffOf(it.Id)),
+                    ]
+                    : [SearchLabels.Public],
+            };
 }

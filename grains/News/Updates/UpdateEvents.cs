@@ -44,9 +44,16 @@ internal abstract record UpdateEvent;
 /// <param name="Attached">The hash of <see cref="Attachments"/>, which has the names of the files and the links to films and sound; null for none.</param>
 /// <param name="Material">What kind of material it is; null for news.</param>
 internal sealed record ContentHashes(
-    ImmutableArray<TextHash> Texts, ImmutableArray<string> Topics, ImmutableArray<string> Tags, ImmutableArray<NetworkId> Networks,
+    ImmutableArray<TextHash> Texts,
+    ImmutableArray<string> Topics,
+    ImmutableArray<string> Tags,
+    ImmutableArray<NetworkId> Networks,
     Audience Audience = Audience.Public,
-    PictureId? Picture = null, ImmutableArray<FileId>? Files = null, string? Attached = null, Material? Material = null)
+    PictureId? Picture = null,
+    ImmutableArray<FileId>? Files = null,
+    string? Attached = null,
+    Material? Material = null
+)
 {
     /// <summary>When it was first published elsewhere.</summary>
     public DateTimeOffset? OriginalDate { get; init; }
@@ -60,12 +67,13 @@ internal sealed record ContentHashes(
     public ImmutableArray<PictureHash>? Gallery { get; init; }
 
     /// <summary>All its pictures, the lead picture first.</summary>
-    public ImmutableArray<PictureHash> Pictures() => this switch
-    {
-        { Gallery: { IsDefault: false } gallery } => gallery,
-        { Picture: { } only } => [new(only, Hash: null)],
-        _ => [],
-    };
+    public ImmutableArray<PictureHash> Pictures() =>
+        this switch
+        {
+            { Gallery: { IsDefault: false } gallery } => gallery,
+            { Picture: { } only } => [new(only, Hash: null)],
+            _ => [],
+        };
 
     public IEnumerable<PictureId> PictureIds() => Pictures().Select(it => it.Id);
 
@@ -80,7 +88,13 @@ internal sealed record ContentHashes(
             Picture = pictures.FirstOrDefault()?.Id,
             Gallery = pictures is [] or [{ Hash: null }] ? null : pictures,
         };
-        return Attached is { } attached && erased.Hashes.Contains(attached) ? rest with { Files = null, Attached = null } : rest;
+        return Attached is { } attached && erased.Hashes.Contains(attached)
+            ? rest with
+            {
+                Files = null,
+                Attached = null,
+            }
+            : rest;
     }
 
     /// <summary>True if both say and show the same to readers.</summary>
@@ -91,10 +105,18 @@ internal sealed record ContentHashes(
     public bool DiffersOnlyInLabels(ContentHashes other) =>
         !Equals(other) && Equals(other with { Topics = Topics, Tags = Tags, Networks = Networks });
 
-    public bool Equals(ContentHashes? other) => other is not null && SaysTheSame(other) && Audience == other.Audience && Material == other.Material
+    public bool Equals(ContentHashes? other) =>
+        other is not null
+        && SaysTheSame(other)
+        && Audience == other.Audience
+        && Material == other.Material
         && OriginalDate == other.OriginalDate
-        && Gallery.HasValue == other.Gallery.HasValue && Files.HasValue == other.Files.HasValue && AllFiles.SequenceEqual(other.AllFiles)
-        && Topics.SequenceEqual(other.Topics) && Tags.SequenceEqual(other.Tags) && Networks.SequenceEqual(other.Networks);
+        && Gallery.HasValue == other.Gallery.HasValue
+        && Files.HasValue == other.Files.HasValue
+        && AllFiles.SequenceEqual(other.AllFiles)
+        && Topics.SequenceEqual(other.Topics)
+        && Tags.SequenceEqual(other.Tags)
+        && Networks.SequenceEqual(other.Networks);
 
     public override int GetHashCode() => HashCode.Combine(Texts.Length, Topics.Length, Tags.Length, Networks.Length);
 }
@@ -107,8 +129,14 @@ internal sealed record ContentHashes(
 /// <param name="Imported">The origin of an imported update.</param>
 /// <param name="OfMember">True if the owner is a member organisation; null for a centre.</param>
 internal sealed record UpdateDrafted(
-    OrganisationId Owner, ContentHashes Said, DateTimeOffset? FirstPublished, DateTimeOffset At, Provenance? Source = null,
-    ImportedFrom? Imported = null, bool? OfMember = null) : UpdateEvent;
+    OrganisationId Owner,
+    ContentHashes Said,
+    DateTimeOffset? FirstPublished,
+    DateTimeOffset At,
+    Provenance? Source = null,
+    ImportedFrom? Imported = null,
+    bool? OfMember = null
+) : UpdateEvent;
 
 /// <summary>The origin of an imported update.</summary>
 /// <param name="Source">The feed or website.</param>
@@ -121,7 +149,12 @@ internal sealed record ImportedFrom(SourceId Source, string? LinkHash, TextHash 
 /// <param name="AtSource">True if the change was imported.</param>
 /// <param name="Imported">The new origin, if its URL has changed, or another source has replaced the previous one.</param>
 /// <param name="Kind">What it means for co-publishers; null for a correction.</param>
-internal sealed record UpdateEdited(ContentHashes Said, bool AtSource = false, ImportedFrom? Imported = null, UpdateChangeKind? Kind = null) : UpdateEvent
+internal sealed record UpdateEdited(
+    ContentHashes Said,
+    bool AtSource = false,
+    ImportedFrom? Imported = null,
+    UpdateChangeKind? Kind = null
+) : UpdateEvent
 {
     /// <summary>True if staff changed only the labels of a mirrored update. Before 0.8.0 that locked it, too.</summary>
     public bool? OnlyLabels { get; init; }
@@ -135,7 +168,13 @@ internal sealed record UpdateEdited(ContentHashes Said, bool AtSource = false, I
 /// <param name="Imported">The new origin, if its URL has changed, or another source has replaced the previous one.</param>
 /// <param name="Kind">What it means for co-publishers; null for a correction.</param>
 internal sealed record UpdateRevised(
-    int Revision, ContentHashes Said, DateTimeOffset At, bool AtSource = false, ImportedFrom? Imported = null, UpdateChangeKind? Kind = null) : UpdateEvent
+    int Revision,
+    ContentHashes Said,
+    DateTimeOffset At,
+    bool AtSource = false,
+    ImportedFrom? Imported = null,
+    UpdateChangeKind? Kind = null
+) : UpdateEvent
 {
     /// <inheritdoc cref="UpdateEdited.OnlyLabels"/>
     public bool? OnlyLabels { get; init; }
@@ -154,7 +193,12 @@ internal sealed record UpdateNetworkRemoved(NetworkId Network, string? CommentHa
 /// <param name="CommentHash">The hash of its words for the owner.</param>
 /// <param name="IsNews">True if the owner has something to read. Earlier releases did not tell the owner.</param>
 internal sealed record ConsentGiven(
-    OrganisationId Centre, ConsentState Consent, int? Writing = null, string? CommentHash = null, bool? IsNews = null) : UpdateEvent;
+    OrganisationId Centre,
+    ConsentState Consent,
+    int? Writing = null,
+    string? CommentHash = null,
+    bool? IsNews = null
+) : UpdateEvent;
 
 /// <summary>The owner no longer asks a centre that had not answered.</summary>
 internal sealed record InvitationTakenBack(OrganisationId Centre) : UpdateEvent;
@@ -165,7 +209,8 @@ internal sealed record AnswersRead(OrganisationId Centre) : UpdateEvent;
 /// <param name="Published">The first publication time.</param>
 /// <param name="AsScheduled">True if it was published automatically.</param>
 /// <param name="At">The time of the event, if the update has an original date.</param>
-internal sealed record UpdatePublished(DateTimeOffset Published, bool AsScheduled = false, DateTimeOffset? At = null) : UpdateEvent;
+internal sealed record UpdatePublished(DateTimeOffset Published, bool AsScheduled = false, DateTimeOffset? At = null)
+    : UpdateEvent;
 
 /// <summary>The publication was scheduled.</summary>
 internal sealed record PublicationScheduled(DateTimeOffset PublishAt) : UpdateEvent;
@@ -182,17 +227,30 @@ internal sealed record PublicationMissed(string Code) : UpdateEvent;
 /// <c>OfDrafts</c>, for what the current revision said while it was a draft.
 /// </summary>
 internal sealed record TextsRedacted(
-    int Revision, ImmutableArray<string> Languages, ImmutableArray<string> Hashes, string ReasonHash, DateTimeOffset At,
-    ImmutableArray<PictureId>? Pictures = null, bool? OfAnswers = null, ImmutableArray<FileId>? Files = null, bool? OfDrafts = null) : UpdateEvent
+    int Revision,
+    ImmutableArray<string> Languages,
+    ImmutableArray<string> Hashes,
+    string ReasonHash,
+    DateTimeOffset At,
+    ImmutableArray<PictureId>? Pictures = null,
+    bool? OfAnswers = null,
+    ImmutableArray<FileId>? Files = null,
+    bool? OfDrafts = null
+) : UpdateEvent
 {
-    public static TextsRedacted Comments(ImmutableArray<string> hashes, DateTimeOffset at) => new(0, [], hashes, "", at, OfAnswers: true);
+    public static TextsRedacted Comments(ImmutableArray<string> hashes, DateTimeOffset at) =>
+        new(0, [], hashes, "", at, OfAnswers: true);
 }
 
 /// <summary>Files that an update no longer has, or will not have after an erasure.</summary>
 /// <param name="Attached">The hashes of <see cref="Attachments"/> with their names.</param>
 /// <param name="Files">The files themselves.</param>
 /// <param name="ReasonHash">The hash of the reason for erasing them.</param>
-internal sealed record ReplacedAttachments(ImmutableArray<string> Attached, ImmutableArray<FileId> Files, string ReasonHash);
+internal sealed record ReplacedAttachments(
+    ImmutableArray<string> Attached,
+    ImmutableArray<FileId> Files,
+    string ReasonHash
+);
 
 /// <summary>The update was withdrawn. The reason is personal text, so the event holds only its hash.</summary>
 /// <remarks>With <c>AtSource</c>, its source did so. A program that mirrors it can undo that.</remarks>

@@ -5,18 +5,30 @@ using NetworkBackend.Shared.Journals;
 namespace NetworkBackend.Updates;
 
 internal sealed class UpdateExport(
-    HistoricalStates<Update, UpdateEvent> updates, IEventStore store, AnnouncementSources sources)
-    : IExported<UpdateView>
+    HistoricalStates<Update, UpdateEvent> updates,
+    IEventStore store,
+    AnnouncementSources sources
+) : IExported<UpdateView>
 {
-    public Task<ExportSlice<UpdateView>> Read(ExportRange range, CancellationToken cancellation) => updates.Slice(
-        range, it => it is { State: UpdateState.Published, IsForMembers: false },
-        async it =>
-        {
-            // Anybody can ask for an export at an earlier position.
-            var isSuperseded = it.Then.Revision < it.Now.OldestRevisionFor(Caller.Public);
-            var view = await UpdateViews.Of(
-                new(it.Id), new(isSuperseded ? it.Now : it.Then, it.Version), Caller.Public, it.Stream, new(store), cancellation);
-            return await sources.AddTo(view, cancellation);
-        },
-        it => it.Content.Texts.Sum(text => text.Title.Length + text.Body.Length), cancellation);
+    public Task<ExportSlice<UpdateView>> Read(ExportRange range, CancellationToken cancellation) =>
+        updates.Slice(
+            range,
+            it => it is { State: UpdateState.Published, IsForMembers: false },
+            async it =>
+            {
+                // Anybody can ask for an export at an earlier position.
+                var isSuperseded = it.Then.Revision < it.Now.OldestRevisionFor(Caller.Public);
+                var view = await UpdateViews.Of(
+                    new(it.Id),
+                    new(isSuperseded ? it.Now : it.Then, it.Version),
+                    Caller.Public,
+                    it.Stream,
+                    new(store),
+                    cancellation
+                );
+                return await sources.AddTo(view, cancellation);
+            },
+            it => it.Content.Texts.Sum(text => text.Title.Length + text.Body.Length),
+            cancellation
+        );
 }

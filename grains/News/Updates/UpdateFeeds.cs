@@ -11,22 +11,35 @@ namespace NetworkBackend.Updates;
 /// Records an update's changes and the entries of its feeds in one transaction. One instance for each activation.
 /// </summary>
 internal sealed partial class UpdateFeeds(
-    FeedEntries entries, WatchedFeeds watched, IGrainFactory grains, TimeProvider clock, ILogger<UpdateFeeds> log) : IScoped
+    FeedEntries entries,
+    WatchedFeeds watched,
+    IGrainFactory grains,
+    TimeProvider clock,
+    ILogger<UpdateFeeds> log
+) : IScoped
 {
     private readonly Dictionary<(FeedId Feed, DateTimeOffset Published), long> _stands = [];
 
     public async Task<Outcome<Versioned<Update>>> Record(
-        UpdateId id, IJournal<Update, UpdateEvent> journal, Command command, Func<Update, Decision<UpdateEvent>> decide, AppendExtras extras,
-        CancellationToken cancellation)
+        UpdateId id,
+        IJournal<Update, UpdateEvent> journal,
+        Command command,
+        Func<Update, Decision<UpdateEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         while (true)
         {
-            ImmutableArray<FeedId> changed = [], unknown = [];
+            ImmutableArray<FeedId> changed = [],
+                unknown = [];
             Update? published = null;
             var outcome = await journal.Record(command, Decide, extras, cancellation);
             if (outcome.Succeeded)
             {
-                await Task.WhenAll(changed.Where(watched.Contains).Select(feed => WakeWatchers(feed, outcome.Position)));
+                await Task.WhenAll(
+                    changed.Where(watched.Contains).Select(feed => WakeWatchers(feed, outcome.Position))
+                );
             }
 
             if (outcome.Succeeded || unknown.IsEmpty)
@@ -36,7 +49,11 @@ internal sealed partial class UpdateFeeds(
 
             foreach (var feed in unknown)
             {
-                _stands[(feed, published!.Published!.Value)] = await entries.StandsSince(feed, published.Published.Value, cancellation);
+                _stands[(feed, published!.Published!.Value)] = await entries.StandsSince(
+                    feed,
+                    published.Published.Value,
+                    cancellation
+                );
             }
 
             Decision<UpdateEvent> Decide(Update before)
@@ -63,7 +80,9 @@ internal sealed partial class UpdateFeeds(
                     return UpdateRefusals.WrittenMeanwhile;
                 }
 
-                var stands = after.IsLate ? late.ToDictionary(feed => feed, feed => _stands[(feed, after.Published!.Value)]) : null;
+                var stands = after.IsLate
+                    ? late.ToDictionary(feed => feed, feed => _stands[(feed, after.Published!.Value)])
+                    : null;
                 return FeedChanges.With(id, before, decision, stands);
             }
         }
@@ -82,6 +101,9 @@ internal sealed partial class UpdateFeeds(
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The grain of feed {Feed} is unreachable; its event streams get a change late")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The grain of feed {Feed} is unreachable; its event streams get a change late"
+    )]
     private partial void NotHeard(Exception error, FeedId feed);
 }

@@ -10,17 +10,30 @@ namespace NetworkBackend.Updates;
 /// <summary>Invitations to co-publish, and their answers.</summary>
 internal sealed partial class UpdateGrain
 {
-    public async Task<Outcome<UpdateView>> Answer(Command command, InvitationAnswer answer, CancellationToken cancellation)
+    public async Task<Outcome<UpdateView>> Answer(
+        Command command,
+        InvitationAnswer answer,
+        CancellationToken cancellation
+    )
     {
         var now = Journal.Durable;
-        int? read = answer.Version is not { } version ? null
+        int? read =
+            answer.Version is not { } version ? null
             : version >= now.Version ? now.State.Writings
             : (await Journal.StateAt(version, cancellation)).Writings;
         var comment = string.IsNullOrWhiteSpace(answer.Comment) ? null : WrittenText.Salted(answer.Comment.Trim());
         return await UnlessClosed(
-            command, [answer.Centre],
-            (it, who) => it.Answer(who, answer.Centre, answer.Answer, read, comment?.Hash).Unless(InvitationAnswerFields.Comment.Check(answer.Comment)),
-            AppendExtras.None with { Texts = comment is null ? [] : [comment] }, cancellation);
+            command,
+            [answer.Centre],
+            (it, who) =>
+                it.Answer(who, answer.Centre, answer.Answer, read, comment?.Hash)
+                    .Unless(InvitationAnswerFields.Comment.Check(answer.Comment)),
+            AppendExtras.None with
+            {
+                Texts = comment is null ? [] : [comment],
+            },
+            cancellation
+        );
     }
 
     public Task<Outcome<UpdateView>> TakeBack(Command command, OrganisationId centre, CancellationToken cancellation) =>
@@ -29,10 +42,17 @@ internal sealed partial class UpdateGrain
     public Task<Outcome<UpdateView>> Read(Command command, OrganisationId centre, CancellationToken cancellation) =>
         Record(command, (it, who) => it.Read(who, centre), AppendExtras.None, cancellation);
 
-    public Task<Outcome<UpdateView>> RedactComments(Command command, OrganisationId centre, CancellationToken cancellation) =>
-        RedactComments(command, (OrganisationId?)centre, cancellation);
+    public Task<Outcome<UpdateView>> RedactComments(
+        Command command,
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) => RedactComments(command, (OrganisationId?)centre, cancellation);
 
-    public async Task<Outcome<ImmutableArray<TextChange>>> ChangesFor(Caller by, OrganisationId centre, CancellationToken cancellation)
+    public async Task<Outcome<ImmutableArray<TextChange>>> ChangesFor(
+        Caller by,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         await Journal.Settled(cancellation);
         var now = Journal.Durable.State;
@@ -42,10 +62,17 @@ internal sealed partial class UpdateGrain
             : ImmutableArray<TextChange>.Empty;
     }
 
-    public async Task<Outcome<UpdateContent>> AcceptedBy(Caller by, OrganisationId centre, CancellationToken cancellation)
+    public async Task<Outcome<UpdateContent>> AcceptedBy(
+        Caller by,
+        OrganisationId centre,
+        CancellationToken cancellation
+    )
     {
         var update = await Get(by, cancellation);
-        return update.Succeeded && by.MayReadFor(centre) && update.Value.Unconfirmed.FirstOrDefault(it => it.Centre == centre) is { } accepted
+        return
+            update.Succeeded
+            && by.MayReadFor(centre)
+            && update.Value.Unconfirmed.FirstOrDefault(it => it.Centre == centre) is { } accepted
             ? await history.ContentOf(accepted.Writing, cancellation)
             : update.Select(it => it.Content);
     }
@@ -53,11 +80,19 @@ internal sealed partial class UpdateGrain
     /// <param name="command">The command.</param>
     /// <param name="centre">The centre that wrote them; null for all.</param>
     /// <param name="cancellation">Stops waiting.</param>
-    private async Task<Outcome<UpdateView>> RedactComments(Command command, OrganisationId? centre, CancellationToken cancellation)
+    private async Task<Outcome<UpdateView>> RedactComments(
+        Command command,
+        OrganisationId? centre,
+        CancellationToken cancellation
+    )
     {
         var hashes = await history.CommentsOf(centre, cancellation);
         var outcome = await Record(
-            command, (it, who) => it.RedactComments(who, centre, hashes, Clock.Now()), ErasedTexts.Of(Journal.Stream, hashes), cancellation);
+            command,
+            (it, who) => it.RedactComments(who, centre, hashes, Clock.Now()),
+            ErasedTexts.Of(Journal.Stream, hashes),
+            cancellation
+        );
         if (outcome.Succeeded)
         {
             history.Forget(hashes);

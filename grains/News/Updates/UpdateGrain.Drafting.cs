@@ -14,7 +14,8 @@ internal sealed partial class UpdateGrain
     public async Task<Outcome<UpdateView>> Draft(Command command, UpdateDraft draft, CancellationToken cancellation)
     {
         var reader = command.By.MayReadActivities() ? command.By : Caller.Public;
-        var quoted = draft.Source is { } source ? await GrainFactory.Proceedings(source.Activity).Quote(reader, source.Part, source.Version, cancellation)
+        var quoted = draft.Source is { } source
+            ? await GrainFactory.Proceedings(source.Activity).Quote(reader, source.Part, source.Version, cancellation)
             : null;
         if (quoted?.Refusal is { } refusal)
         {
@@ -29,24 +30,46 @@ internal sealed partial class UpdateGrain
         var filled = draft.CopyOf is { } original ? await Copy(command.By, original, draft, cancellation) : draft;
 
         // A refusal goes through the journal, which answers a repeated command although the original is gone.
-        return filled.Succeeded ? await Create(command, filled.Value, quoted?.Value?.Source, cancellation)
+        return filled.Succeeded
+            ? await Create(command, filled.Value, quoted?.Value?.Source, cancellation)
             : await Record(command, (_, _) => filled.Refusal, AppendExtras.None, cancellation);
     }
 
     public async Task<Outcome<UpdateView>> DraftFromMinutes(
-        Command command, OrganisationId owner, PartSource source, PartText text, CancellationToken cancellation)
+        Command command,
+        OrganisationId owner,
+        PartSource source,
+        PartText text,
+        CancellationToken cancellation
+    )
     {
         ForgetIfUnknown();
         var activity = (await GrainFactory.Activity(source.Activity).Get(command.By, cancellation)).Value;
         var open = await GrainFactory.NetworkQueries.OpenToNews(owner, cancellation);
         UpdateContent content = new(
-            Texts: [], Topics: [], Tags: [], Networks: [.. open.Where(it => it == activity?.Profile.Network)]);
-        if (await CannotDraft(command.By, owner, content with { Texts = [new("nb", text.Title, text.Text)] }, cancellation) is { } refusal)
+            Texts: [],
+            Topics: [],
+            Tags: [],
+            Networks: [.. open.Where(it => it == activity?.Profile.Network)]
+        );
+        if (
+            await CannotDraft(
+                command.By,
+                owner,
+                content with
+                {
+                    Texts = [new("nb", text.Title, text.Text)],
+                },
+                cancellation
+            ) is
+            { } refusal
+        )
         {
             return refusal;
         }
 
-        var saved = await GrainFactory.Proceedings(source.Activity)
+        var saved = await GrainFactory
+            .Proceedings(source.Activity)
             .Write(command, source.Part, basedOn: source.Version ?? 0, text, cancellation);
         if (!saved.Succeeded)
         {
@@ -55,30 +78,65 @@ internal sealed partial class UpdateGrain
 
         // Not the caller's token: a browser that leaves must not stop the command halfway.
         source = source with { Version = saved.Value.Part.Version };
-        var whole = await MinutesWithGroupWork.Read(GrainFactory.Proceedings(source.Activity), command.By, source, CancellationToken.None);
+        var whole = await MinutesWithGroupWork.Read(
+            GrainFactory.Proceedings(source.Activity),
+            command.By,
+            source,
+            CancellationToken.None
+        );
         UpdateDraft draft = new(
-            owner, content with { Texts = whole is null ? [] : [whole] }, Invite: [], Source: source);
+            owner,
+            content with
+            {
+                Texts = whole is null ? [] : [whole],
+            },
+            Invite: [],
+            Source: source
+        );
         return await Draft(command.Step("draft"), draft, CancellationToken.None);
     }
 
     private async Task<Outcome<UpdateView>> Create(
-        Command command, UpdateDraft draft, Provenance? source, CancellationToken cancellation, StoredText? externalId = null)
+        Command command,
+        UpdateDraft draft,
+        Provenance? source,
+        CancellationToken cancellation,
+        StoredText? externalId = null
+    )
     {
         var files = await lookup.Files(draft.Owner, draft.Files, cancellation);
         draft = draft with { Content = draft.Content with { Files = files } };
-        var facts = await lookup.Facts(draft.Owner, [draft.Owner, .. draft.Invite], draft.Content.Networks, cancellation) with
+        var facts = await lookup.Facts(
+            draft.Owner,
+            [draft.Owner, .. draft.Invite],
+            draft.Content.Networks,
+            cancellation
+        ) with
         {
             LacksMember = await lookup.LacksMember(draft.InviteMembers, cancellation),
-            LacksPicture = await lookup.MissingPictures(draft.Owner, draft.Content.Pictures.Select(it => it.Id), cancellation) is not [],
+            LacksPicture =
+                await lookup.MissingPictures(draft.Owner, draft.Content.Pictures.Select(it => it.Id), cancellation)
+                    is not [],
             LacksFile = files.Length < draft.Files.Distinct().Count(),
         };
         var (said, stored) = UpdateTexts.Of(draft.Content);
         var altTexts = draft.AltTexts.AddRange(AltTextChange.Of(draft.Content.Picture, draft.PictureAlt));
         var alt = await AltTextChange.Find(GrainFactory, command.By, altTexts, cancellation);
         var outcome = await UnlessClosed(
-            command, [draft.Owner, .. draft.Invite],
-            (it, who) => alt.AddTo(it.Draft(who, draft, said, facts, Clock.Now(), source).Then(_ => Update.Identify(externalId?.Hash)), Clock.Now()),
-            AppendExtras.None with { Texts = externalId is null ? stored : stored.Add(externalId), BeginsStream = true }, cancellation);
+            command,
+            [draft.Owner, .. draft.Invite],
+            (it, who) =>
+                alt.AddTo(
+                    it.Draft(who, draft, said, facts, Clock.Now(), source).Then(_ => Update.Identify(externalId?.Hash)),
+                    Clock.Now()
+                ),
+            AppendExtras.None with
+            {
+                Texts = externalId is null ? stored : stored.Add(externalId),
+                BeginsStream = true,
+            },
+            cancellation
+        );
         await alt.Announce(outcome.Succeeded);
         if (outcome is { Replayed: false, Value.State: UpdateState.Published })
         {
@@ -91,7 +149,11 @@ internal sealed partial class UpdateGrain
 
     /// <summary>A dry run. Updates have every language that activities have, so any one gives the same answer.</summary>
     private async Task<Refusal?> CannotDraft(
-        Caller by, OrganisationId owner, UpdateContent content, CancellationToken cancellation)
+        Caller by,
+        OrganisationId owner,
+        UpdateContent content,
+        CancellationToken cancellation
+    )
     {
         UpdateDraft draft = new(owner, content, Invite: []);
         var (said, _) = UpdateTexts.Of(draft.Content);
@@ -101,7 +163,12 @@ internal sealed partial class UpdateGrain
     }
 
     /// <summary>Fills a draft from another update, without networks that the owner has left, and without what was erased.</summary>
-    private async Task<Outcome<UpdateDraft>> Copy(Caller by, UpdateId from, UpdateDraft draft, CancellationToken cancellation)
+    private async Task<Outcome<UpdateDraft>> Copy(
+        Caller by,
+        UpdateId from,
+        UpdateDraft draft,
+        CancellationToken cancellation
+    )
     {
         var found = await GrainFactory.Update(from).Get(by, cancellation);
         if (!found.Succeeded || found.Value.Owner != draft.Owner)
@@ -127,6 +194,10 @@ internal sealed partial class UpdateGrain
             OriginalDate = own.OriginalDate,
             Material = own.Material ?? original.Material,
         };
-        return draft with { Content = content, Files = draft.Files.IsEmpty ? [.. files.Select(it => it.Id)] : draft.Files };
+        return draft with
+        {
+            Content = content,
+            Files = draft.Files.IsEmpty ? [.. files.Select(it => it.Id)] : draft.Files,
+        };
     }
 }

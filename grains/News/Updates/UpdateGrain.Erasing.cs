@@ -31,10 +31,18 @@ internal sealed partial class UpdateGrain
         }
     }
 
-    private async Task<WriteAttempt<UpdateView>> TryRedact(Command command, RedactionRequest redaction, CancellationToken cancellation)
+    private async Task<WriteAttempt<UpdateView>> TryRedact(
+        Command command,
+        RedactionRequest redaction,
+        CancellationToken cancellation
+    )
     {
         var reason = WrittenText.Of("", redaction.Reason);
-        var (texts, pictures, attached, writings) = await history.TextsOf(redaction.Revision, redaction.Languages, cancellation);
+        var (texts, pictures, attached, writings) = await history.TextsOf(
+            redaction.Revision,
+            redaction.Languages,
+            cancellation
+        );
         var before = Journal.Durable.State;
         var origins = before.OriginsErasedWith(texts);
         AppendExtras extras = new(
@@ -44,7 +52,8 @@ internal sealed partial class UpdateGrain
                 .. pictures.SelectMany(it => StoredPictures.EraseWith(it, Id)),
                 .. FileTables.EraseWith(attached.Files, Id),
                 .. before.State == UpdateState.Withdrawn ? new[] { UnsavedCopies.Delete(Journal.Stream) } : [],
-            ]);
+            ]
+        );
         var outcome = await Record(command, Decide, extras, cancellation);
         return new(outcome, outcome.Refusal == UpdateRefusals.WrittenMeanwhile || IsOutdated(Journal.Durable.State));
 
@@ -52,17 +61,27 @@ internal sealed partial class UpdateGrain
         bool IsOutdated(Update update) => update.Writings != writings;
 
         Decision<UpdateEvent> Decide(Update update, UpdateViewer who) =>
-            update.Redact(who, redaction, texts, reason.Hash, Clock.Now(), pictures, origins, attached)
+            update
+                .Redact(who, redaction, texts, reason.Hash, Clock.Now(), pictures, origins, attached)
                 .Unless(IsOutdated(update) ? UpdateRefusals.WrittenMeanwhile : null);
     }
 
     private async Task<Outcome<UpdateView>> EraseEarlier(
-        Command command, Func<Update, UpdateViewer, Decision<UpdateEvent>> decide, ImmutableArray<StoredText> texts, int? revision,
-        CancellationToken cancellation)
+        Command command,
+        Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
+        ImmutableArray<StoredText> texts,
+        int? revision,
+        CancellationToken cancellation
+    )
     {
         var who = await Look(command.By, cancellation);
         var outcome = await RecordAndErase(
-            command, it => decide(it, who).Then(_ => it.CheckErasure(who, revision)), Plan, it => (it.Writings, it.State, it.Redactions.Length), cancellation);
+            command,
+            it => decide(it, who).Then(_ => it.CheckErasure(who, revision)),
+            Plan,
+            it => (it.Writings, it.State, it.Redactions.Length),
+            cancellation
+        );
         if (outcome.Succeeded)
         {
             await EraseMergedCopies();
@@ -74,7 +93,10 @@ internal sealed partial class UpdateGrain
         {
             var reason = WrittenText.Of("", ErasedTexts.AfterCorrection);
             var redactions = await EarlierRedactions(before.With(events), revision, reason.Hash, cancellation);
-            return new(redactions.ToImmutableArray<UpdateEvent>(), new([.. texts, reason], [.. redactions.SelectMany(StatementsOf)]));
+            return new(
+                redactions.ToImmutableArray<UpdateEvent>(),
+                new([.. texts, reason], [.. redactions.SelectMany(StatementsOf)])
+            );
         }
     }
 
@@ -109,7 +131,11 @@ internal sealed partial class UpdateGrain
 
     /// <summary>The events that erase what a revision, or any, has and the update lacks.</summary>
     private async Task<TextsRedacted[]> EarlierRedactions(
-        Update update, int? revision, string reasonHash, CancellationToken cancellation)
+        Update update,
+        int? revision,
+        string reasonHash,
+        CancellationToken cancellation
+    )
     {
         var all = await history.Writings(cancellation);
         var writings = all.RemoveAll(it => revision is not null && it.Revision != revision);
@@ -119,20 +145,32 @@ internal sealed partial class UpdateGrain
     }
 
     private IEnumerable<Statement> StatementsOf(TextsRedacted redaction) =>
-    [
-        ErasedTexts.Erase(Journal.Stream, redaction.Hashes),
-        .. (redaction.Pictures ?? []).SelectMany(it => StoredPictures.EraseWith(it, Id)),
-        .. FileTables.EraseWith(redaction.Files ?? [], Id),
-    ];
+        [
+            ErasedTexts.Erase(Journal.Stream, redaction.Hashes),
+            .. (redaction.Pictures ?? []).SelectMany(it => StoredPictures.EraseWith(it, Id)),
+            .. FileTables.EraseWith(redaction.Files ?? [], Id),
+        ];
 
-    private async Task<Outcome<UpdateView>> CorrectReason(Command command, StoredText reason, CancellationToken cancellation)
+    private async Task<Outcome<UpdateView>> CorrectReason(
+        Command command,
+        StoredText reason,
+        CancellationToken cancellation
+    )
     {
         var who = await Look(command.By, cancellation);
         var outcome = await RecordAndErase(
-            command, it => it.CorrectReason(who, reason.Body, reason.Hash),
-            (before, events) => Task.FromResult(new ErasurePlan<UpdateEvent>(
-                Decision.AlreadySo, new([reason], ErasedTexts.Delete(Journal.Stream, events.IsEmpty ? [] : [before.ReasonHash!])))),
-            it => it.ReasonHash!, cancellation);
+            command,
+            it => it.CorrectReason(who, reason.Body, reason.Hash),
+            (before, events) =>
+                Task.FromResult(
+                    new ErasurePlan<UpdateEvent>(
+                        Decision.AlreadySo,
+                        new([reason], ErasedTexts.Delete(Journal.Stream, events.IsEmpty ? [] : [before.ReasonHash!]))
+                    )
+                ),
+            it => it.ReasonHash!,
+            cancellation
+        );
         return await View(command, outcome, cancellation);
     }
 }

@@ -15,9 +15,12 @@ internal sealed partial class UpdateGrain
         var sourceTexts = announcement.ReplacesEdits ? [] : await history.SourceTexts(Id, cancellation);
         AnnouncementDecision decision = new(announcement, sourceTexts, Clock.Now());
         var outcome = await RecordAndErase(
-            command, it => decision.Decide(it), Plan,
+            command,
+            it => decision.Decide(it),
+            Plan,
             it => (it.Writings, it.State, it.Redactions.Length, it.Said.Networks.Length, it.Comments.LastOrDefault()),
-            cancellation);
+            cancellation
+        );
         if (!outcome.Succeeded)
         {
             // Another delivery has the same command in progress.
@@ -41,13 +44,19 @@ internal sealed partial class UpdateGrain
             var reason = WrittenText.Of("", ErasedTexts.AfterCorrection);
             var redactions = await RedactionsAtSource(after, reason.Hash, cancellation);
             AppendExtras extras = new(
-                texts.Add(reason), [.. redactions.SelectMany(StatementsOf)], RememberNothing: true);
+                texts.Add(reason),
+                [.. redactions.SelectMany(StatementsOf)],
+                RememberNothing: true
+            );
             return new(redactions.ToImmutableArray<UpdateEvent>(), extras);
         }
     }
 
     private async Task<TextsRedacted[]> RedactionsAtSource(
-        Update update, string reasonHash, CancellationToken cancellation)
+        Update update,
+        string reasonHash,
+        CancellationToken cancellation
+    )
     {
         if (update.State != UpdateState.Withdrawn)
         {

@@ -11,7 +11,11 @@ namespace NetworkBackend.Updates;
 /// <summary>Follows a post of another website, by the same decisions as any other draft or revision.</summary>
 internal sealed partial class UpdateGrain
 {
-    public async Task<Outcome<ExternalUpdate>> Mirror(Command command, ExternalPost post, CancellationToken cancellation)
+    public async Task<Outcome<ExternalUpdate>> Mirror(
+        Command command,
+        ExternalPost post,
+        CancellationToken cancellation
+    )
     {
         ForgetIfUnknown();
         if (Update.CheckMirroring(command.By, post.Draft.Owner) is { } refusal)
@@ -53,8 +57,14 @@ internal sealed partial class UpdateGrain
         ExternalIdAssigned assigned = new(identity.Hash) { Alias = derived, Locked = !past.AcceptsMirror };
         Command command = new(by, $"{Id}:assign:{Guid.CreateVersion7()}", Fingerprint: "");
         var outcome = await Record(
-            command, it => past.IsBehind(it) ? UpdateRefusals.WrittenMeanwhile : assigned,
-            AppendExtras.Silent with { Texts = [identity] }, cancellation);
+            command,
+            it => past.IsBehind(it) ? UpdateRefusals.WrittenMeanwhile : assigned,
+            AppendExtras.Silent with
+            {
+                Texts = [identity],
+            },
+            cancellation
+        );
         if (!outcome.Succeeded)
         {
             throw StorageException.Contended();
@@ -62,7 +72,10 @@ internal sealed partial class UpdateGrain
     }
 
     public async Task<Outcome<UpdateView>> FollowExport(
-        Command command, UpdateChange change, CancellationToken cancellation)
+        Command command,
+        UpdateChange change,
+        CancellationToken cancellation
+    )
     {
         await Journal.Settled(cancellation);
         var past = await lookup.History(Id, cancellation);
@@ -99,14 +112,23 @@ internal sealed partial class UpdateGrain
         var durable = Journal.Durable;
         return durable.State.CheckMirroring(by) is { } refusal
             ? refusal
-            : new ExternalUpdate(await history.View(Id, durable, by, cancellation), durable.State.IsLocked, Result: null);
+            : new ExternalUpdate(
+                await history.View(Id, durable, by, cancellation),
+                durable.State.IsLocked,
+                Result: null
+            );
     }
 
     public Task<Outcome<UpdateView>> WithdrawAtSource(Command command, CancellationToken cancellation)
     {
         var reason = WrittenText.Of("", WithdrawalReasons.AtSource);
         var extras = AppendExtras.Silent with { Texts = [reason] };
-        return Record(command, (it, who) => it.WithdrawAtSource(who.By, reason.Hash, Clock.Now()), extras, cancellation);
+        return Record(
+            command,
+            (it, who) => it.WithdrawAtSource(who.By, reason.Hash, Clock.Now()),
+            extras,
+            cancellation
+        );
     }
 
     private static ExternalPost WithAbsoluteLinks(ExternalPost post)
@@ -117,14 +139,24 @@ internal sealed partial class UpdateGrain
     }
 
     /// <returns>Null if a concurrent request was first.</returns>
-    private async Task<Outcome<ExternalUpdate>?> TryCreate(Command command, ExternalPost post, CancellationToken cancellation)
+    private async Task<Outcome<ExternalUpdate>?> TryCreate(
+        Command command,
+        ExternalPost post,
+        CancellationToken cancellation
+    )
     {
         if (post.Draft.Publish && !command.By.MayPublishUpdates())
         {
             return UpdateRefusals.PublishOutOfScope;
         }
 
-        var created = await Create(command, post.Draft, source: null, cancellation, WrittenText.Salted(post.ExternalId));
+        var created = await Create(
+            command,
+            post.Draft,
+            source: null,
+            cancellation,
+            WrittenText.Salted(post.ExternalId)
+        );
         return created.Refusal == UpdateRefusals.Exists
             ? null
             : created.Select(it => new ExternalUpdate(it, IsLocked: false, MirrorResult.Created));
@@ -132,7 +164,11 @@ internal sealed partial class UpdateGrain
 
     /// <returns>Null if a concurrent request was first.</returns>
     private async Task<Outcome<ExternalUpdate>?> TryCorrect(
-        Command command, ExternalPost post, ExternalPost sent, CancellationToken cancellation)
+        Command command,
+        ExternalPost post,
+        ExternalPost sent,
+        CancellationToken cancellation
+    )
     {
         var version = Journal.Durable.Version;
         var past = await lookup.History(Id, cancellation);
@@ -141,16 +177,32 @@ internal sealed partial class UpdateGrain
         if (before.Ignores(post) || before.Ignores(sent) || !past.AcceptsMirror || isHeldBack)
         {
             // Nothing is recorded, because even the request's fingerprint would be a digest of erased content.
-            return (await GetExternal(command.By, cancellation)).Select(it => it with { Result = MirrorResult.Ignored });
+            return (await GetExternal(command.By, cancellation)).Select(it =>
+                it with
+                {
+                    Result = MirrorResult.Ignored,
+                }
+            );
         }
 
-        var (revised, isOutdated) = await TryFollow(command, before.ChangeTo(post), past, PostWriter.Mirror, cancellation);
+        var (revised, isOutdated) = await TryFollow(
+            command,
+            before.ChangeTo(post),
+            past,
+            PostWriter.Mirror,
+            cancellation
+        );
         var result = revised.Value?.Version > version ? MirrorResult.Changed : MirrorResult.Unchanged;
         return isOutdated ? null : revised.Select(it => new ExternalUpdate(it, IsLocked: false, result));
     }
 
     private async Task<WriteAttempt<UpdateView>> TryFollow(
-        Command command, UpdateChange change, PostHistory past, PostWriter by, CancellationToken cancellation)
+        Command command,
+        UpdateChange change,
+        PostHistory past,
+        PostWriter by,
+        CancellationToken cancellation
+    )
     {
         // A file that was deleted, or of which another version is sent, cannot be kept.
         var stored = await history.Content(cancellation);

@@ -12,7 +12,11 @@ internal sealed partial class UpdateGrain
     /// <summary>The recorded reason of the withdrawal. Only the owner reads the coordinator's own words.</summary>
     private const string WithoutNetwork = "Nettverket har tatt ut saken.";
 
-    public async Task<Outcome<NetworkRemoval>> RemoveNetwork(Command command, NetworkRemoval removal, CancellationToken cancellation)
+    public async Task<Outcome<NetworkRemoval>> RemoveNetwork(
+        Command command,
+        NetworkRemoval removal,
+        CancellationToken cancellation
+    )
     {
         return await GrainFactory.RemoveFromNetwork(command.By, removal, Remove, cancellation);
 
@@ -22,8 +26,12 @@ internal sealed partial class UpdateGrain
             return Record(
                 command,
                 it => it.RemoveNetwork(new(removal.Network, reason.Hash), new(withdrawal.Hash, Clock.Now())),
-                AppendExtras.Silent with { Texts = [withdrawal, reason] },
-                cancellation);
+                AppendExtras.Silent with
+                {
+                    Texts = [withdrawal, reason],
+                },
+                cancellation
+            );
         }
     }
 
@@ -32,8 +40,11 @@ internal sealed partial class UpdateGrain
         var reasons = Journal.Durable.State.Comments.Where(it => it.Removed == network);
         ImmutableArray<string> hashes = [.. reasons.Select(it => it.Hash)];
         var outcome = await Record(
-            command, (it, who) => it.AcknowledgeRemoval(who, hashes, Clock.Now()),
-            ErasedTexts.Of(Journal.Stream, hashes), cancellation);
+            command,
+            (it, who) => it.AcknowledgeRemoval(who, hashes, Clock.Now()),
+            ErasedTexts.Of(Journal.Stream, hashes),
+            cancellation
+        );
         if (outcome.Succeeded)
         {
             history.Forget(hashes);

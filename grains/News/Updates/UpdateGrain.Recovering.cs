@@ -14,7 +14,12 @@ internal sealed partial class UpdateGrain
 {
     /// <summary>Records a withdrawn update without the post's words in its place, which imports and mirrors leave alone.</summary>
     private async Task KeepRemoved(
-        OrganisationId owner, ImmutableArray<UpdateText> sent, SourceId? source, string? externalId, CancellationToken cancellation)
+        OrganisationId owner,
+        ImmutableArray<UpdateText> sent,
+        SourceId? source,
+        string? externalId,
+        CancellationToken cancellation
+    )
     {
         if (Exists)
         {
@@ -35,14 +40,30 @@ internal sealed partial class UpdateGrain
             withdrawn = withdrawn with { AtSource = true };
         }
 
-        await RecordPlaceholder(Caller.System, owner, source, externalId, withdrawn, RemovalContext.Reason, cancellation);
+        await RecordPlaceholder(
+            Caller.System,
+            owner,
+            source,
+            externalId,
+            withdrawn,
+            RemovalContext.Reason,
+            cancellation
+        );
     }
 
     private async Task RecordPlaceholder(
-        Caller by, OrganisationId owner, SourceId? source, string? externalId, UpdateEvent ending, StoredText? reason,
-        CancellationToken cancellation)
+        Caller by,
+        OrganisationId owner,
+        SourceId? source,
+        string? externalId,
+        UpdateEvent ending,
+        StoredText? reason,
+        CancellationToken cancellation
+    )
     {
-        var (said, texts) = UpdateTexts.Of(new([new("nb", ErasedTexts.Untitled, Body: "")], Topics: [], Tags: [], Networks: []));
+        var (said, texts) = UpdateTexts.Of(
+            new([new("nb", ErasedTexts.Untitled, Body: "")], Topics: [], Tags: [], Networks: [])
+        );
         var identity = externalId is null ? null : WrittenText.Salted(externalId);
         var facts = await lookup.Facts(owner, [owner], networks: [], cancellation);
         if (facts.NotCentres.Contains(owner))

@@ -22,15 +22,27 @@ internal sealed partial class UpdateGrain
         await Journal.Settled(cancellation);
         ForgetIfUnknown();
         var durable = Journal.Durable;
-        return durable.State is { State: UpdateState.Deleted, EraseAt: { } at } it && by.MayReadFor(it.Owner) && by.MayReadUpdates()
-            ? new DeletedUpdate(await history.View(Id, durable, by, cancellation), at) : UpdateRefusals.NotFound;
+        return
+            durable.State is { State: UpdateState.Deleted, EraseAt: { } at } it
+            && by.MayReadFor(it.Owner)
+            && by.MayReadUpdates()
+            ? new DeletedUpdate(await history.View(Id, durable, by, cancellation), at)
+            : UpdateRefusals.NotFound;
     }
 
     /// <summary>Withdraws the update before its texts are erased, also if it is a deleted draft.</summary>
     private Task<Outcome<UpdateView>> Discard(Command command, string reason, CancellationToken cancellation)
     {
         var stored = WrittenText.Of("", reason);
-        return Record(command, (it, who) => it.Discard(who, reason, stored.Hash, Clock.Now()), AppendExtras.None with { Texts = [stored] }, cancellation);
+        return Record(
+            command,
+            (it, who) => it.Discard(who, reason, stored.Hash, Clock.Now()),
+            AppendExtras.None with
+            {
+                Texts = [stored],
+            },
+            cancellation
+        );
     }
 
     private async Task EraseDeleted(Update it, CancellationToken cancellation)
@@ -38,7 +50,14 @@ internal sealed partial class UpdateGrain
         var stored = WrittenText.Of("", NotRestored);
         Command command = new(it.SystemEditor, $"{Id}@{it.EraseAt:O}", "") { IsExpiry = true };
         var outcome = await Record(
-            command, (now, _) => now.DiscardWhenDue(NotRestored, stored.Hash, Clock.Now()), AppendExtras.None with { Texts = [stored] }, cancellation);
+            command,
+            (now, _) => now.DiscardWhenDue(NotRestored, stored.Hash, Clock.Now()),
+            AppendExtras.None with
+            {
+                Texts = [stored],
+            },
+            cancellation
+        );
         if (outcome is { Succeeded: true, Value.State: UpdateState.Withdrawn })
         {
             await Erase(command with { Id = $"{command.Id}:erase" }, NotRestored, cancellation);

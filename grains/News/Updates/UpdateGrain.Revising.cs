@@ -18,7 +18,12 @@ internal sealed partial class UpdateGrain
     public Task<Outcome<UpdateView>> Revise(Command command, UpdateChange change, CancellationToken cancellation) =>
         OptimisticWrite.Retry(() => TryRevise(command, change, post: null, cancellation));
 
-    private async Task<WriteAttempt<UpdateView>> TryRevise(Command command, UpdateChange change, PostRevision? post, CancellationToken cancellation)
+    private async Task<WriteAttempt<UpdateView>> TryRevise(
+        Command command,
+        UpdateChange change,
+        PostRevision? post,
+        CancellationToken cancellation
+    )
     {
         var revision = await PrepareRevision(command.By, change, post, cancellation);
         var outcome = change.ErasesEarlier
@@ -30,12 +35,19 @@ internal sealed partial class UpdateGrain
         Decision<UpdateEvent> Decide(Update update, UpdateViewer who) => revision.Decide(update, who, Clock.Now());
     }
 
-    private async Task<RevisionDecision> PrepareRevision(Caller by, UpdateChange change, PostRevision? post, CancellationToken cancellation)
+    private async Task<RevisionDecision> PrepareRevision(
+        Caller by,
+        UpdateChange change,
+        PostRevision? post,
+        CancellationToken cancellation
+    )
     {
         var before = Journal.Durable.State;
         change = await ResolvePictures(change, before, cancellation);
         change = post?.Merge(change) ?? change;
-        ImmutableArray<AttachedFile>? files = change.Files is { } ids ? await lookup.Files(before.Owner, ids, cancellation) : null;
+        ImmutableArray<AttachedFile>? files = change.Files is { } ids
+            ? await lookup.Files(before.Owner, ids, cancellation)
+            : null;
         var context = await lookup.FactsFor(change, before, files, cancellation);
         MergedContent content = new(await history.Content(cancellation), before.Said, change, files);
 
@@ -46,7 +58,9 @@ internal sealed partial class UpdateGrain
         return new(before, content, context)
         {
             Post = post,
-            Replaced = erasesOnlyFiles ? await history.ReplacedBy(content.ApplyTo(before.Said), fileReplaced.Hash, cancellation) : null,
+            Replaced = erasesOnlyFiles
+                ? await history.ReplacedBy(content.ApplyTo(before.Said), fileReplaced.Hash, cancellation)
+                : null,
             Closed = await GrainFactory.ClosedAmong(mayPublish ? invited.Add(before.Owner) : invited, by, cancellation),
             AltTexts = await AltTextChange.Find(GrainFactory, by, altTexts, cancellation),
         };
@@ -60,7 +74,10 @@ internal sealed partial class UpdateGrain
             return AppendExtras.None with { Texts = texts, RememberNothing = revision.Post is not null };
         }
 
-        return new(texts.Add(fileReplaced), [ErasedTexts.Erase(Journal.Stream, replaced.Attached), .. FileTables.EraseWith(replaced.Files, Id)]);
+        return new(
+            texts.Add(fileReplaced),
+            [ErasedTexts.Erase(Journal.Stream, replaced.Attached), .. FileTables.EraseWith(replaced.Files, Id)]
+        );
     }
 
     /// <summary>A conflict that is ambiguous stays in the change, to be refused once the caller is checked.</summary>

@@ -17,9 +17,14 @@ namespace NetworkBackend.Updates;
 /// <remarks>There are far more updates than other grains, and most are used once, so they leave the memory early.</remarks>
 [GrainType("update"), Reentrant, OnOldestSilo, CollectionAgeLimit(Minutes = 1.1)]
 internal sealed partial class UpdateGrain(
-    IJournal<Update, UpdateEvent> journal, UpdateHistory history, UpdateLookup lookup, UpdateFeeds feeds, ActiveUpdate active,
-    LostItems lost, TimeProvider clock)
-    : ScheduledGrain<Update, UpdateEvent>(journal, clock), IUpdateGrain, ILoadsOnDemand
+    IJournal<Update, UpdateEvent> journal,
+    UpdateHistory history,
+    UpdateLookup lookup,
+    UpdateFeeds feeds,
+    ActiveUpdate active,
+    LostItems lost,
+    TimeProvider clock
+) : ScheduledGrain<Update, UpdateEvent>(journal, clock), IUpdateGrain, ILoadsOnDemand
 {
     private UpdateId Id => new(IdText);
 
@@ -44,7 +49,12 @@ internal sealed partial class UpdateGrain(
         return Hidden(who) is { } hidden ? hidden : await history.View(Id, durable, by, cancellation);
     }
 
-    public async Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(Caller by, int after, int limit, CancellationToken cancellation)
+    public async Task<Outcome<ImmutableArray<RevisionSummary>>> Revisions(
+        Caller by,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         await Journal.Settled(cancellation);
         if (Hidden(await Look(by, cancellation)) is { } hidden)
@@ -53,7 +63,9 @@ internal sealed partial class UpdateGrain(
         }
 
         var lastHidden = Journal.Durable.State.OldestRevisionFor(by) - 1;
-        return HasNoTextsFor(by) ? ImmutableArray<RevisionSummary>.Empty : await history.Revisions(by, Math.Max(after, lastHidden), limit, cancellation);
+        return HasNoTextsFor(by)
+            ? ImmutableArray<RevisionSummary>.Empty
+            : await history.Revisions(by, Math.Max(after, lastHidden), limit, cancellation);
     }
 
     public async Task<Outcome<UpdateRevision>> Revision(Caller by, int number, CancellationToken cancellation)
@@ -75,12 +87,29 @@ internal sealed partial class UpdateGrain(
     public async Task<Outcome<UpdateView>> Publish(Command command, CancellationToken cancellation)
     {
         // Networks that a concurrent change adds are checked by that change.
-        var facts = await lookup.Facts(Journal.Durable.State.Owner, [], Journal.Durable.State.Said.Networks, cancellation);
-        return await UnlessClosed(command, [Journal.Durable.State.Owner], (it, who) => it.Publish(who, facts, Clock.Now()), AppendExtras.None, cancellation);
+        var facts = await lookup.Facts(
+            Journal.Durable.State.Owner,
+            [],
+            Journal.Durable.State.Said.Networks,
+            cancellation
+        );
+        return await UnlessClosed(
+            command,
+            [Journal.Durable.State.Owner],
+            (it, who) => it.Publish(who, facts, Clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
     }
 
     public Task<Outcome<UpdateView>> Schedule(Command command, Moment at, CancellationToken cancellation) =>
-        UnlessClosed(command, [Journal.Durable.State.Owner], (it, who) => it.Schedule(who, at, Clock.Now()), AppendExtras.None, cancellation);
+        UnlessClosed(
+            command,
+            [Journal.Durable.State.Owner],
+            (it, who) => it.Schedule(who, at, Clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
 
     public Task<Outcome<UpdateView>> Unschedule(Command command, CancellationToken cancellation) =>
         Record(command, (it, who) => it.Unschedule(who), AppendExtras.None, cancellation);
@@ -100,8 +129,11 @@ internal sealed partial class UpdateGrain(
     }
 
     protected override Task<Outcome<Versioned<Update>>> Append(
-        Command command, Func<Update, Decision<UpdateEvent>> decide, AppendExtras extras, CancellationToken cancellation) =>
-        feeds.Record(Id, Journal, command, decide, extras, cancellation);
+        Command command,
+        Func<Update, Decision<UpdateEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    ) => feeds.Record(Id, Journal, command, decide, extras, cancellation);
 
     protected override void WhenRecorded(AppendExtras extras)
     {
@@ -112,11 +144,24 @@ internal sealed partial class UpdateGrain(
     public Task<Outcome<UpdateView>> Withdraw(Command command, string reason, CancellationToken cancellation)
     {
         var stored = WrittenText.Of("", reason);
-        return Journal.Durable.State.State == UpdateState.Withdrawn ? CorrectReason(command, stored, cancellation)
-            : Record(command, (it, who) => it.Withdraw(who, reason, stored.Hash, Clock.Now()), AppendExtras.None with { Texts = [stored] }, cancellation);
+        return Journal.Durable.State.State == UpdateState.Withdrawn
+            ? CorrectReason(command, stored, cancellation)
+            : Record(
+                command,
+                (it, who) => it.Withdraw(who, reason, stored.Hash, Clock.Now()),
+                AppendExtras.None with
+                {
+                    Texts = [stored],
+                },
+                cancellation
+            );
     }
 
-    public async Task<Outcome<UpdateView>> Redact(Command command, RedactionRequest redaction, CancellationToken cancellation)
+    public async Task<Outcome<UpdateView>> Redact(
+        Command command,
+        RedactionRequest redaction,
+        CancellationToken cancellation
+    )
     {
         var outcome = await OptimisticWrite.Retry(() => TryRedact(command, redaction, cancellation));
         if (outcome.Succeeded)
@@ -129,23 +174,42 @@ internal sealed partial class UpdateGrain(
 
     public async Task<Outcome<UpdateView>> Erase(Command command, string reason, CancellationToken cancellation)
     {
-        var outcome = Journal.Durable.State.IsWithdrawnFor(command) ? await Get(command.By, cancellation)
+        var outcome = Journal.Durable.State.IsWithdrawnFor(command)
+            ? await Get(command.By, cancellation)
             : await Discard(command, reason, cancellation);
 
         // Before the texts: a deleted draft is due until these are gone, so a crash leaves no comment behind.
         if (outcome.Succeeded && !(await history.CommentsOf(null, cancellation)).IsEmpty)
         {
-            outcome = await RedactComments(command with { Id = $"{command.Id}:comments", Expected = null }, (OrganisationId?)null, cancellation);
+            outcome = await RedactComments(
+                command with
+                {
+                    Id = $"{command.Id}:comments",
+                    Expected = null,
+                },
+                (OrganisationId?)null,
+                cancellation
+            );
         }
 
         if (outcome.Succeeded)
         {
-            await GrainFactory.Recommendations(Id).Erase(command with { Id = $"{command.Id}:recommendations", Expected = null }, cancellation);
+            await GrainFactory
+                .Recommendations(Id)
+                .Erase(command with { Id = $"{command.Id}:recommendations", Expected = null }, cancellation);
         }
 
-        for (var revision = outcome.Succeeded ? outcome.Value.Revision : 0; outcome.Succeeded && revision > 0; revision--)
+        for (
+            var revision = outcome.Succeeded ? outcome.Value.Revision : 0;
+            outcome.Succeeded && revision > 0;
+            revision--
+        )
         {
-            var step = command with { Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{revision}"), Expected = null };
+            var step = command with
+            {
+                Id = string.Create(CultureInfo.InvariantCulture, $"{command.Id}:{revision}"),
+                Expected = null,
+            };
             outcome = await Redact(step, new(revision, [], reason), cancellation);
         }
 
@@ -159,16 +223,25 @@ internal sealed partial class UpdateGrain(
         var link = news.Link is null ? null : WrittenText.Of("", news.Link);
         ImportedFrom from = new(news.Source, link?.Hash, said.Texts[0]);
         return await Record(
-            command, (it, _) => it.Import(news, from, said, Clock.Now()),
-            new([.. stored, .. link is null ? [] : ImmutableArray.Create(link)], [], RememberNothing: true), cancellation);
+            command,
+            (it, _) => it.Import(news, from, said, Clock.Now()),
+            new([.. stored, .. link is null ? [] : ImmutableArray.Create(link)], [], RememberNothing: true),
+            cancellation
+        );
     }
 
     public async Task<Outcome<UpdateView>> Merge(Command command, UpdateId into, CancellationToken cancellation)
     {
         var twin = into == Id ? null : (await GrainFactory.Update(into).Get(Caller.Public, cancellation)).Value;
         var owner = Journal.Durable.State.Owner;
-        var isOfTheCentre = twin is { State: UpdateState.Published, Imported: null } && twin.Centres.Any(it => it.Id == owner);
-        return await Record(command, (it, who) => it.Merge(who, into, isOfTheCentre, Clock.Now()), AppendExtras.None, cancellation);
+        var isOfTheCentre =
+            twin is { State: UpdateState.Published, Imported: null } && twin.Centres.Any(it => it.Id == owner);
+        return await Record(
+            command,
+            (it, who) => it.Merge(who, into, isOfTheCentre, Clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
     }
 
     /// <summary>Feeds change in the same transaction, so there are no messages to deliver.</summary>
@@ -181,7 +254,8 @@ internal sealed partial class UpdateGrain(
     }
 
     /// <summary>True for a merged update, whose texts only its own centre still sees.</summary>
-    private bool HasNoTextsFor(Caller by) => Journal.Durable.State is { State: UpdateState.Merged } it && !it.Concerns(by);
+    private bool HasNoTextsFor(Caller by) =>
+        Journal.Durable.State is { State: UpdateState.Merged } it && !it.Concerns(by);
 
     /// <summary>Looks up the caller's relation to the update, again if the update changed meanwhile, because its audience may have changed.</summary>
     private async Task<UpdateViewer> Look(Caller by, CancellationToken cancellation)
@@ -199,22 +273,42 @@ internal sealed partial class UpdateGrain(
     }
 
     private async Task<Outcome<UpdateView>> UnlessClosed(
-        Command command, ImmutableArray<OrganisationId> named, Func<Update, UpdateViewer, Decision<UpdateEvent>> decide, AppendExtras extras,
-        CancellationToken cancellation)
+        Command command,
+        ImmutableArray<OrganisationId> named,
+        Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         var closed = await GrainFactory.ClosedAmong(named, command.By, cancellation);
-        return await Record(command, (it, who) => decide(it, who).UnlessClosed(closed, it.Joining), extras, cancellation);
+        return await Record(
+            command,
+            (it, who) => decide(it, who).UnlessClosed(closed, it.Joining),
+            extras,
+            cancellation
+        );
     }
 
     private async Task<Outcome<UpdateView>> Record(
-        Command command, Func<Update, UpdateViewer, Decision<UpdateEvent>> decide, AppendExtras extras, CancellationToken cancellation)
+        Command command,
+        Func<Update, UpdateViewer, Decision<UpdateEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         var who = await Look(command.By, cancellation);
         return await View(command, await Record(command, it => decide(it, who), extras, cancellation), cancellation);
     }
 
-    private async Task<Outcome<UpdateView>> View(Command command, Outcome<Versioned<Update>> outcome, CancellationToken cancellation) =>
+    private async Task<Outcome<UpdateView>> View(
+        Command command,
+        Outcome<Versioned<Update>> outcome,
+        CancellationToken cancellation
+    ) =>
         outcome is { Refusal: { Kind: RefusalKind.Stale } stale } && command.Expected is > 0 and { } known
-            ? stale with { Since = await history.ChangesSince(known, cancellation) }
+            ? stale with
+            {
+                Since = await history.ChangesSince(known, cancellation),
+            }
             : await outcome.Then(it => history.View(Id, it, command.By, cancellation));
 }

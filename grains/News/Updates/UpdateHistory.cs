@@ -11,8 +11,11 @@ namespace NetworkBackend.Updates;
 
 /// <summary>The texts of an update and its revisions. One instance for each activation.</summary>
 internal sealed class UpdateHistory(
-    IJournal<Update, UpdateEvent> journal, UpdateTexts texts, AnnouncementLog log, AnnouncementSources sources)
-    : IScoped
+    IJournal<Update, UpdateEvent> journal,
+    UpdateTexts texts,
+    AnnouncementLog log,
+    AnnouncementSources sources
+) : IScoped
 {
     private const int MostChanges = 50;
 
@@ -31,14 +34,28 @@ internal sealed class UpdateHistory(
     public void Keep(ImmutableArray<StoredText> stored) => texts.Keep(stored);
 
     /// <summary>Revisions after a number, oldest first.</summary>
-    public async Task<ImmutableArray<RevisionSummary>> Revisions(Caller by, int after, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<RevisionSummary>> Revisions(
+        Caller by,
+        int after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var page = ImmutableArray.CreateBuilder<RevisionSummary>();
         foreach (var (recorded, state) in (await RevisionsAfter(after, cancellation)).Take(limit))
         {
             var beginnings = await ReadableTexts().Beginnings(journal.Stream, state.Said, cancellation);
             var writer = recorded.Author();
-            page.Add(new(state.Revision, writer.At, state.Concerns(by) ? writer.Person : null, writer.Organisation, beginnings, RedactedOf(state.Said)));
+            page.Add(
+                new(
+                    state.Revision,
+                    writer.At,
+                    state.Concerns(by) ? writer.Person : null,
+                    writer.Organisation,
+                    beginnings,
+                    RedactedOf(state.Said)
+                )
+            );
         }
 
         return page.ToImmutable();
@@ -59,18 +76,30 @@ internal sealed class UpdateHistory(
 
         // Tags stay in the event log, and can have the very name that was erased.
         var shown = redacted.IsEmpty ? content : content with { Tags = [] };
-        return new UpdateRevision(number, writer.At, state.Concerns(by) ? writer.Person : null, writer.Organisation, shown, redacted);
+        return new UpdateRevision(
+            number,
+            writer.At,
+            state.Concerns(by) ? writer.Person : null,
+            writer.Organisation,
+            shown,
+            redacted
+        );
     }
 
     /// <summary>
     /// All texts that a revision ever had in these languages, or in all, including edits before its publication; its pictures and files, where no language is
     /// left and no later revision shows them; and the number of edits.
     /// </summary>
-    public async Task<(ImmutableArray<TextHash> Texts, ImmutableArray<PictureId> Pictures, ReplacedAttachments Attached, int Writings)> TextsOf(
-        int revision, ImmutableArray<string> languages, CancellationToken cancellation)
+    public async Task<(
+        ImmutableArray<TextHash> Texts,
+        ImmutableArray<PictureId> Pictures,
+        ReplacedAttachments Attached,
+        int Writings
+    )> TextsOf(int revision, ImmutableArray<string> languages, CancellationToken cancellation)
     {
         List<TextHash> said = [];
-        HashSet<string> left = [], attached = [];
+        HashSet<string> left = [],
+            attached = [];
         HashSet<PictureId> pictures = [];
         HashSet<FileId> files = [];
         var writings = 0;
@@ -80,8 +109,15 @@ internal sealed class UpdateHistory(
             if (state.Revision == revision)
             {
                 said.AddRange(state.Said.Texts.Where(it => languages.IsEmpty || languages.Contains(it.Language)));
-                left.UnionWith(languages.IsEmpty ? [] : state.Said.Texts
-                    .Where(it => !languages.Contains(it.Language) && !journal.Durable.State.IsRedacted(it.Hash)).Select(it => it.Language));
+                left.UnionWith(
+                    languages.IsEmpty
+                        ? []
+                        : state
+                            .Said.Texts.Where(it =>
+                                !languages.Contains(it.Language) && !journal.Durable.State.IsRedacted(it.Hash)
+                            )
+                            .Select(it => it.Language)
+                );
                 pictures.UnionWith(state.Said.PictureIds());
                 attached.UnionWith(state.Said.CaptionHashes());
                 attached.UnionWith(state.Said.Attached is { } names ? [names] : []);
@@ -96,11 +132,20 @@ internal sealed class UpdateHistory(
             }
         }
 
-        return ([.. said.Distinct()], left.Count == 0 ? [.. pictures] : [], left.Count == 0 ? new([.. attached], [.. files], "") : new([], [], ""), writings);
+        return (
+            [.. said.Distinct()],
+            left.Count == 0 ? [.. pictures] : [],
+            left.Count == 0 ? new([.. attached], [.. files], "") : new([], [], ""),
+            writings
+        );
     }
 
     /// <summary>The files that the update ever had, with their names, except those of a content; and the number of edits. Without erased ones.</summary>
-    public async Task<ReplacedFiles> ReplacedBy(ContentHashes current, string reasonHash, CancellationToken cancellation)
+    public async Task<ReplacedFiles> ReplacedBy(
+        ContentHashes current,
+        string reasonHash,
+        CancellationToken cancellation
+    )
     {
         HashSet<string> attached = [];
         HashSet<FileId> files = [];
@@ -125,7 +170,13 @@ internal sealed class UpdateHistory(
 
     /// <summary>The content of each writing with its revision, oldest first.</summary>
     public async Task<ImmutableArray<(int Revision, ContentHashes Said)>> Writings(CancellationToken cancellation) =>
-        [.. await journal.History(cancellation).Select(it => (it.After.Revision, it.After.Said)).Distinct().ToListAsync(cancellation)];
+        [
+            .. await journal
+                .History(cancellation)
+                .Select(it => (it.After.Revision, it.After.Said))
+                .Distinct()
+                .ToListAsync(cancellation),
+        ];
 
     /// <summary>The texts of an announcement that its source has written.</summary>
     public async Task<ImmutableArray<TextHash>> SourceTexts(UpdateId id, CancellationToken cancellation)
@@ -154,7 +205,12 @@ internal sealed class UpdateHistory(
             if (state.Writings == writing)
             {
                 var content = await ReadableTexts().Content(journal.Stream, state.Said, cancellation);
-                return content.Files.IsEmpty ? content with { Files = await FilesAfterErasure(state.Said, cancellation) } : content;
+                return content.Files.IsEmpty
+                    ? content with
+                    {
+                        Files = await FilesAfterErasure(state.Said, cancellation),
+                    }
+                    : content;
             }
         }
 
@@ -168,7 +224,9 @@ internal sealed class UpdateHistory(
         await foreach (var (recorded, state) in journal.History(cancellation))
         {
             found.UnionWith(state.Comments.Where(it => centre is null || it.Centre == centre).Select(it => it.Hash));
-            if (EventJson<UpdateEvent>.Read(recorded.Type, recorded.Payload) is TextsRedacted { OfAnswers: true } erased)
+            if (
+                EventJson<UpdateEvent>.Read(recorded.Type, recorded.Payload) is TextsRedacted { OfAnswers: true } erased
+            )
             {
                 found.ExceptWith(erased.Hashes);
             }
@@ -205,16 +263,23 @@ internal sealed class UpdateHistory(
     }
 
     /// <summary>The files of a writing whose list of names was erased. Those that are gone have only their ids.</summary>
-    private async Task<ImmutableArray<AttachedFile>> FilesAfterErasure(ContentHashes said, CancellationToken cancellation)
+    private async Task<ImmutableArray<AttachedFile>> FilesAfterErasure(
+        ContentHashes said,
+        CancellationToken cancellation
+    )
     {
         var current = (await Content(cancellation)).Files;
         return [.. said.AllFiles.Select(id => current.FirstOrDefault(it => it.Id == id) ?? Nameless(id))];
 
-        static AttachedFile Nameless(FileId id) => new(id, Address: id, Number: 0, Name: "", MediaType: "", Length: 0, Hash: "");
+        static AttachedFile Nameless(FileId id) =>
+            new(id, Address: id, Number: 0, Name: "", MediaType: "", Length: 0, Hash: "");
     }
 
     /// <summary>The latest texts of each revision after a number.</summary>
-    private async Task<IEnumerable<(RecordedEvent Event, Update State)>> RevisionsAfter(int number, CancellationToken cancellation)
+    private async Task<IEnumerable<(RecordedEvent Event, Update State)>> RevisionsAfter(
+        int number,
+        CancellationToken cancellation
+    )
     {
         var revisions = new SortedDictionary<int, (RecordedEvent Event, Update State)>();
         await foreach (var (recorded, state) in journal.History(cancellation))
@@ -234,7 +299,9 @@ internal sealed class UpdateHistory(
     /// </summary>
     private UpdateTexts ReadableTexts()
     {
-        texts.Forget(journal.Durable.State.Redactions.SelectMany(it => it.Hashes).Concat(journal.Durable.State.ErasedDrafts));
+        texts.Forget(
+            journal.Durable.State.Redactions.SelectMany(it => it.Hashes).Concat(journal.Durable.State.ErasedDrafts)
+        );
         return texts;
     }
 

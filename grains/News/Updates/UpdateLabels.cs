@@ -18,10 +18,19 @@ internal static class UpdateLabels
 
     /// <summary>True for the kinds of labels that selections ask for.</summary>
     public static bool IsSelectable(string kind) =>
-        kind is Criterion.Centre or Criterion.Member or Criterion.Network or Criterion.Topic or Criterion.Tag or Criterion.ForWhom or Joint or "material";
+        kind
+            is Criterion.Centre
+                or Criterion.Member
+                or Criterion.Network
+                or Criterion.Topic
+                or Criterion.Tag
+                or Criterion.ForWhom
+                or Joint
+                or "material";
 
     /// <summary>A criterion in terms of these labels: the kind of an update is that of its material.</summary>
-    public static Criterion For(Criterion criterion) => criterion.Kind == Criterion.OfKind ? criterion with { Kind = "material" } : criterion;
+    public static Criterion For(Criterion criterion) =>
+        criterion.Kind == Criterion.OfKind ? criterion with { Kind = "material" } : criterion;
 
     public static IEnumerable<Statement> Rows(AppliedEvent<Update, UpdateEvent> happened)
     {
@@ -35,58 +44,70 @@ internal static class UpdateLabels
 
         foreach (var (kind, value) in was.Except(now))
         {
-            yield return Statement.Of($"DELETE FROM update_label WHERE update_id = {id} AND kind = {kind} AND value = {value}");
+            yield return Statement.Of(
+                $"DELETE FROM update_label WHERE update_id = {id} AND kind = {kind} AND value = {value}"
+            );
             if (wasPublished && IsSelectable(kind))
             {
                 yield return Statement.Of(
-                    $"INSERT INTO update_label (kind, value, dated, update_id) VALUES ({Former + kind}, {value}, {after.Dated}, {id}) ON CONFLICT DO NOTHING");
+                    $"INSERT INTO update_label (kind, value, dated, update_id) VALUES ({Former + kind}, {value}, {after.Dated}, {id}) ON CONFLICT DO NOTHING"
+                );
             }
         }
 
         var since = wasPublished ? happened.At.UtcTicks : 0;
         foreach (var (kind, value) in now.Except(was))
         {
-            yield return Statement.Of($"INSERT INTO update_label (kind, value, dated, update_id, since) VALUES ({kind}, {value}, {after.Dated}, {id}, {since})");
+            yield return Statement.Of(
+                $"INSERT INTO update_label (kind, value, dated, update_id, since) VALUES ({kind}, {value}, {after.Dated}, {id}, {since})"
+            );
         }
     }
 
-    private static HashSet<(string Kind, string Value)> LabelsOf(Update of) => of.State switch
-    {
-        UpdateState.Unknown => [],
-        UpdateState.Deleted => [.. LabelsForStaff(of)],
-        _ => [.. LabelsForStaff(of), .. LabelsForAll(of)],
-    };
+    private static HashSet<(string Kind, string Value)> LabelsOf(Update of) =>
+        of.State switch
+        {
+            UpdateState.Unknown => [],
+            UpdateState.Deleted => [.. LabelsForStaff(of)],
+            _ => [.. LabelsForStaff(of), .. LabelsForAll(of)],
+        };
 
     /// <summary>The centres whose staff have the update in their list.</summary>
-    private static IEnumerable<(string Kind, string Value)> LabelsForStaff(Update of) => of.State == UpdateState.Merged ? [] :
-    [
-        ("desk", of.Owner.Value),
-        .. of.State == UpdateState.Published ? of.Accepted.Select(it => ("desk", it.Value)) : [],
-    ];
+    private static IEnumerable<(string Kind, string Value)> LabelsForStaff(Update of) =>
+        of.State == UpdateState.Merged
+            ? []
+            :
+            [
+                ("desk", of.Owner.Value),
+                .. of.State == UpdateState.Published ? of.Accepted.Select(it => ("desk", it.Value)) : [],
+            ];
 
     private static IEnumerable<(string Kind, string Value)> LabelsForAll(Update of) =>
-    [
-        .. of.Centres.Select(it => (Criterion.Centre, it.Value)),
-        .. of.Members.Select(it => (Criterion.Member, it.Value)),
-        .. of.Centres.Skip(1).Take(1).Select(_ => (Joint, "")),
-        ("party", of.Owner.Value),
-        .. of.Others.Select(it => ("party", it.Id.Value)),
-        .. of.State is UpdateState.Inviting or UpdateState.Published
-            ? of.Others.Where(it => it.Consent == ConsentState.Invited).Select(it => ("asked", it.Id.Value)) : [],
-        .. of.Unread.Select(it => ("unread", it.Value)),
-        .. of.Said.Topics.Select(it => ("topic", it)),
-        .. of.Said.Material is { } material ? LabelsOf(material, of) : [],
-        .. SuggestedTag.PeopleIn(of.Said.Tags).Select(it => (Criterion.ForWhom, it.Word())),
-        .. of.Said.Tags.Select(it => ("tag", SuggestedTag.KeyOf(it))),
-        .. of.Said.Networks.Select(it => ("network", it.Value)),
-    ];
+        [
+            .. of.Centres.Select(it => (Criterion.Centre, it.Value)),
+            .. of.Members.Select(it => (Criterion.Member, it.Value)),
+            .. of.Centres.Skip(1).Take(1).Select(_ => (Joint, "")),
+            ("party", of.Owner.Value),
+            .. of.Others.Select(it => ("party", it.Id.Value)),
+            .. of.State is UpdateState.Inviting or UpdateState.Published
+                ? of.Others.Where(it => it.Consent == ConsentState.Invited).Select(it => ("asked", it.Id.Value))
+                : [],
+            .. of.Unread.Select(it => ("unread", it.Value)),
+            .. of.Said.Topics.Select(it => ("topic", it)),
+            .. of.Said.Material is { } material ? LabelsOf(material, of) : [],
+            .. SuggestedTag.PeopleIn(of.Said.Tags).Select(it => (Criterion.ForWhom, it.Word())),
+            .. of.Said.Tags.Select(it => ("tag", SuggestedTag.KeyOf(it))),
+            .. of.Said.Networks.Select(it => ("network", it.Value)),
+        ];
 
     /// <summary>The labels of materials, which have a list of their own. Those for nobody in particular are for everybody.</summary>
     private static IEnumerable<(string Kind, string Value)> LabelsOf(Material material, Update of) =>
-    [
-        ("material", AnyMaterial),
-        ("material", material.Kind.Word()),
-        .. (material.ForWhom.IsEmpty ? [.. Enum.GetValues<ForWhom>()] : material.ForWhom).Select(it => (Criterion.ForWhom, it.Word())),
-        .. of.Readable.Select(it => ("language", it.Language)),
-    ];
+        [
+            ("material", AnyMaterial),
+            ("material", material.Kind.Word()),
+            .. (material.ForWhom.IsEmpty ? [.. Enum.GetValues<ForWhom>()] : material.ForWhom).Select(it =>
+                (Criterion.ForWhom, it.Word())
+            ),
+            .. of.Readable.Select(it => ("language", it.Language)),
+        ];
 }

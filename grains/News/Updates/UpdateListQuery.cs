@@ -17,7 +17,13 @@ internal sealed class UpdateListQuery
 
     private readonly Conditions _where = new();
 
-    public UpdateListQuery(Caller by, UpdateFilter filter, UpdateCursor? before, int limit, IEnumerable<Criterion>? selected = null)
+    public UpdateListQuery(
+        Caller by,
+        UpdateFilter filter,
+        UpdateCursor? before,
+        int limit,
+        IEnumerable<Criterion>? selected = null
+    )
     {
         var visible = Visible(by, filter.State);
         Criterion[] labels =
@@ -28,7 +34,9 @@ internal sealed class UpdateListQuery
         ];
         var first = labels.FirstOrDefault(it => it.Values.Length <= MostMerged);
         var (dated, id) = first is null ? ("u.dated", "u.id") : ("l.dated", "l.update_id");
-        string[] sources = first is null ? ["update_row u WHERE"] : [.. first.Values.Select(it => WithLabel(first.Kind, it))];
+        string[] sources = first is null
+            ? ["update_row u WHERE"]
+            : [.. first.Values.Select(it => WithLabel(first.Kind, it))];
         foreach (var label in labels.Where(it => it != first))
         {
             _where.Add(label.IsAmong("update_label m WHERE m.update_id = u.id", _where));
@@ -73,7 +81,9 @@ internal sealed class UpdateListQuery
         }
 
         var most = _where.Value((long)limit);
-        var pages = Array.ConvertAll(sources, it => $"SELECT u.* FROM {it} {_where} ORDER BY {dated} DESC, {id} DESC LIMIT {most}");
+        var pages = Array.ConvertAll(sources, it =>
+            $"SELECT u.* FROM {it} {_where} ORDER BY {dated} DESC, {id} DESC LIMIT {most}"
+        );
         var merged = string.Join(" UNION ", pages.Select(it => $"SELECT * FROM ({it}) page"));
         IsEmpty = visible == Visibility.Nothing || labels.Any(it => it.Values.IsEmpty);
         Statement = _where.Of(
@@ -87,7 +97,8 @@ internal sealed class UpdateListQuery
             LEFT JOIN content c ON c.stream = 'update/u:' || v.update_id AND c.hash = v.hash AND NOT c.redacted
             LEFT JOIN content a ON a.stream = 'update/u:' || u.id AND a.hash = u.attached AND NOT a.redacted
             ORDER BY u.dated DESC, u.id DESC, v.place
-            """);
+            """
+        );
     }
 
     private enum Visibility
@@ -104,28 +115,33 @@ internal sealed class UpdateListQuery
     /// <summary>True if the caller may see none of the requested updates, so that no query is needed.</summary>
     public bool IsEmpty { get; }
 
-    private static Visibility Visible(Caller by, UpdateState? state) => (by, state) switch
-    {
-        (_, null or UpdateState.Published) when !by.MayReadInvitations() && !by.MayReadImports() => Visibility.Public,
-        _ when !by.MayReadInvitations() && !by.MayReadImports() => Visibility.Nothing,
-        ({ IsOperator: true }, _) => Visibility.Everything,
-        ({ Organisation: not null, Role: >= Role.Reader }, null or UpdateState.Published) => Visibility.PublicOrForCaller,
-        ({ Organisation: not null, Role: >= Role.Reader }, _) => Visibility.OfParty,
-        (_, null or UpdateState.Published) => Visibility.Public,
-        _ => Visibility.Nothing,
-    };
+    private static Visibility Visible(Caller by, UpdateState? state) =>
+        (by, state) switch
+        {
+            (_, null or UpdateState.Published) when !by.MayReadInvitations() && !by.MayReadImports() =>
+                Visibility.Public,
+            _ when !by.MayReadInvitations() && !by.MayReadImports() => Visibility.Nothing,
+            ({ IsOperator: true }, _) => Visibility.Everything,
+            ({ Organisation: not null, Role: >= Role.Reader }, null or UpdateState.Published) =>
+                Visibility.PublicOrForCaller,
+            ({ Organisation: not null, Role: >= Role.Reader }, _) => Visibility.OfParty,
+            (_, null or UpdateState.Published) => Visibility.Public,
+            _ => Visibility.Nothing,
+        };
 
     /// <summary>The labels, those that are likely to be the most selective first.</summary>
-    private static IEnumerable<Criterion> LabelsOf(UpdateFilter filter) => Criterion.ForEach(
-        ("material", filter.Material?.Word() ?? (filter.IsMaterial ? UpdateLabels.AnyMaterial : null)),
-        ("for", filter.ForWhom?.Word()),
-        ("language", filter.Language),
-        ("asked", filter.AskedCentre?.Value),
-        ("unread", filter.UnreadBy?.Value),
-        ("tag", filter.Tag is { } tag ? SuggestedTag.KeyOf(tag) : null),
-        ("network", filter.Network?.Value),
-        ("topic", filter.Topic),
-        ("centre", filter.Centre?.Value));
+    private static IEnumerable<Criterion> LabelsOf(UpdateFilter filter) =>
+        Criterion.ForEach(
+            ("material", filter.Material?.Word() ?? (filter.IsMaterial ? UpdateLabels.AnyMaterial : null)),
+            ("for", filter.ForWhom?.Word()),
+            ("language", filter.Language),
+            ("asked", filter.AskedCentre?.Value),
+            ("unread", filter.UnreadBy?.Value),
+            ("tag", filter.Tag is { } tag ? SuggestedTag.KeyOf(tag) : null),
+            ("network", filter.Network?.Value),
+            ("topic", filter.Topic),
+            ("centre", filter.Centre?.Value)
+        );
 
     private string WithLabel(string kind, string value) =>
         $"update_label l CROSS JOIN update_row u WHERE l.kind = '{kind}' AND l.value = {_where.Value(value)} AND u.id = l.update_id AND";
@@ -138,12 +154,14 @@ internal sealed class UpdateListQuery
         if (visible == Visibility.PublicOrForCaller)
         {
             var caller = _where.Value(by.Organisation!.Value.Value);
-            _where.Add($"""
+            _where.Add(
+                $"""
                 (({Public}) OR EXISTS (SELECT 1 FROM update_label p WHERE p.update_id = u.id AND p.kind = 'party' AND p.value = {caller})
                   OR (u.state = 'published' AND EXISTS (
                     SELECT 1 FROM update_label n JOIN membership_row r ON r.network = n.value
                     WHERE n.update_id = u.id AND n.kind = 'network' AND r.member = {caller} AND r.state = 'active')))
-                """);
+                """
+            );
         }
     }
 
@@ -155,13 +173,16 @@ internal sealed class UpdateListQuery
             return;
         }
 
-        var (isInvited, isOwner) = by.Organisation is { } organisation && _where.Value(organisation.Value) is var own ? ($"i.value = {own}", $"u.owner = {own}")
-            : ("1 = 1", "1 = 1"); // operators may do it for every centre
+        var (isInvited, isOwner) =
+            by.Organisation is { } organisation && _where.Value(organisation.Value) is var own
+                ? ($"i.value = {own}", $"u.owner = {own}")
+                : ("1 = 1", "1 = 1"); // operators may do it for every centre
         List<string> readable = [$"({Public})"];
         if (by.MayReadInvitations())
         {
             readable.Add(
-                $"EXISTS (SELECT 1 FROM update_label i WHERE i.update_id = u.id AND i.kind = 'party' AND i.value <> u.owner AND {isInvited})");
+                $"EXISTS (SELECT 1 FROM update_label i WHERE i.update_id = u.id AND i.kind = 'party' AND i.value <> u.owner AND {isInvited})"
+            );
         }
 
         if (by.MayReadImports())
@@ -177,9 +198,11 @@ internal sealed class UpdateListQuery
     {
         var orParty = caller is { } own ? $"OR (b.kind = 'party' AND b.value = {_where.Value(own.Value)})" : "";
         // With EXISTS, PostgreSQL would read every member to build a hash table.
-        _where.Add($"""
+        _where.Add(
+            $"""
             ((SELECT 1 FROM member_row o WHERE o.id = u.owner) IS NULL
                 OR (SELECT 1 FROM update_label b WHERE b.update_id = u.id AND (b.kind = 'centre' {orParty}) LIMIT 1) IS NOT NULL)
-            """);
+            """
+        );
     }
 }

@@ -13,13 +13,24 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
 {
     /// <summary>Looks up its owner, the invited centres and its networks.</summary>
     public async Task<UpdateContext> Facts(
-        OrganisationId owner, ImmutableArray<OrganisationId> centres, ImmutableArray<NetworkId> networks, CancellationToken cancellation)
+        OrganisationId owner,
+        ImmutableArray<OrganisationId> centres,
+        ImmutableArray<NetworkId> networks,
+        CancellationToken cancellation
+    )
     {
-        var notCentres = centres.IsEmpty ? [] : await grains.CentreQueries.Missing([.. centres.Distinct()], cancellation);
-        var standings = networks.IsEmpty ? [] : await grains.NetworkQueries.Standings([.. networks.Distinct()], owner, cancellation);
+        var notCentres = centres.IsEmpty
+            ? []
+            : await grains.CentreQueries.Missing([.. centres.Distinct()], cancellation);
+        var standings = networks.IsEmpty
+            ? []
+            : await grains.NetworkQueries.Standings([.. networks.Distinct()], owner, cancellation);
         var mayBeMember = owner != default && (notCentres.Contains(owner) || !networks.IsEmpty);
         var members = mayBeMember ? await grains.MembersAmong([owner], cancellation) : [];
-        var byPosting = standings.ToLookup(it => PostingRule.Of(it, isCentre: members.IsEmpty, isNews: true), it => it.Id);
+        var byPosting = standings.ToLookup(
+            it => PostingRule.Of(it, isCentre: members.IsEmpty, isNews: true),
+            it => it.Id
+        );
         return new(notCentres.RemoveRange(members), [.. standings.Where(it => !it.Exists).Select(it => it.Id)])
         {
             IsOfMember = !members.IsEmpty,
@@ -30,7 +41,12 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     }
 
     /// <summary>Looks up what a change adds. A publication checks all networks again.</summary>
-    public async Task<UpdateContext> FactsFor(UpdateChange change, Update before, ImmutableArray<AttachedFile>? foundFiles, CancellationToken cancellation)
+    public async Task<UpdateContext> FactsFor(
+        UpdateChange change,
+        Update before,
+        ImmutableArray<AttachedFile>? foundFiles,
+        CancellationToken cancellation
+    )
     {
         var publishes = change.Then is { IsNow: true } && before.State != UpdateState.Published;
         var networks = change.Networks ?? before.Said.Networks;
@@ -45,14 +61,19 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
 
     /// <summary>Returns the owner's updates that were merged into one.</summary>
     public Task<ImmutableArray<(UpdateId Id, int Revision, bool IsMirrored)>> MergedInto(
-        UpdateId update, OrganisationId owner, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT u.id AS id, u.revision AS revision, e.id AS mirrored
-        FROM update_row u LEFT JOIN external_update e ON e.id = u.id
-        WHERE u.owner = {owner.Value} AND u.merged_into = {update.Value}
-        """,
-        row => (new UpdateId(row.Text("id")), (int)row.Long("revision"), row.TextOrNull("mirrored") is not null),
-        cancellation);
+        UpdateId update,
+        OrganisationId owner,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT u.id AS id, u.revision AS revision, e.id AS mirrored
+            FROM update_row u LEFT JOIN external_update e ON e.id = u.id
+            WHERE u.owner = {owner.Value} AND u.merged_into = {update.Value}
+            """,
+            row => (new UpdateId(row.Text("id")), (int)row.Long("revision"), row.TextOrNull("mirrored") is not null),
+            cancellation
+        );
 
     /// <summary>Reads who wrote what in an update, without activating it. It need not exist.</summary>
     public async Task<PostHistory> History(UpdateId update, CancellationToken cancellation)
@@ -60,9 +81,10 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
         var stream = $"update/u:{update}";
         var events = await readModel.Query(
             $"SELECT command, type, payload FROM journal WHERE stream = {stream} ORDER BY version",
-            row => (row.TextOrNull("command") ?? "",
-                EventJson<UpdateEvent>.Read(row.Text("type"), row.Text("payload"))),
-            cancellation);
+            row =>
+                (row.TextOrNull("command") ?? "", EventJson<UpdateEvent>.Read(row.Text("type"), row.Text("payload"))),
+            cancellation
+        );
         var history = PostHistory.Of(events);
 
         // Deleting an only picture leaves no event in the update.
@@ -76,7 +98,10 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
 
     /// <summary>Returns those of the pictures that the owner does not have.</summary>
     public async Task<ImmutableArray<PictureId>> MissingPictures(
-        OrganisationId owner, IEnumerable<PictureId> pictures, CancellationToken cancellation)
+        OrganisationId owner,
+        IEnumerable<PictureId> pictures,
+        CancellationToken cancellation
+    )
     {
         // A longer list is refused anyway. A request can name a lead picture beside it.
         var ids = pictures.Take(UpdatePicture.Most + 1).ToArray();
@@ -85,7 +110,11 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
     }
 
     /// <summary>Looks up the owner's files with these ids, in their order. Missing ones are left out.</summary>
-    public async Task<ImmutableArray<AttachedFile>> Files(OrganisationId owner, ImmutableArray<FileId> ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<AttachedFile>> Files(
+        OrganisationId owner,
+        ImmutableArray<FileId> ids,
+        CancellationToken cancellation
+    )
     {
         var found = ids.IsEmpty ? [] : await grains.FileQueries.OfOwner(owner, ids, cancellation);
         return [.. ids.Distinct().Select(id => found.FirstOrDefault(it => it.Id == id)).OfType<AttachedFile>()];
@@ -93,8 +122,14 @@ internal sealed class UpdateLookup(IGrainFactory grains, IReadModel readModel) :
 
     /// <summary>Looks up the caller's membership, if it makes a difference.</summary>
     public async Task<UpdateViewer> Look(Update it, Caller by, CancellationToken cancellation) =>
-        new(by, it.IsForMembers && !it.Concerns(by) && by.MayReadUpdates() && by is { Organisation: { } organisation, Role: >= Role.Reader }
-            && await grains.NetworkQueries.IsMember(it.Said.Networks, organisation, cancellation));
+        new(
+            by,
+            it.IsForMembers
+                && !it.Concerns(by)
+                && by.MayReadUpdates()
+                && by is { Organisation: { } organisation, Role: >= Role.Reader }
+                && await grains.NetworkQueries.IsMember(it.Said.Networks, organisation, cancellation)
+        );
 
     /// <summary>True if one of the organisations is no member organisation.</summary>
     public async Task<bool> LacksMember(ImmutableArray<OrganisationId> invited, CancellationToken cancellation) =>

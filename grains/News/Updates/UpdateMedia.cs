@@ -27,10 +27,11 @@ internal static class UpdateMedia
         return FileUses.Rows("update", applied.Id, before, after, areEarlierPublic: true);
     }
 
-    private static PictureAudience AudienceOf(Update update) => update switch
-    {
-        { State: UpdateState.Published, IsForMembers: true } => PictureAudience.Members,
-        { State: UpdateState.Published } => PictureAudience.Everybody,
-        _ => PictureAudience.Staff,
-    };
+    private static PictureAudience AudienceOf(Update update) =>
+        update switch
+        {
+            { State: UpdateState.Published, IsForMembers: true } => PictureAudience.Members,
+            { State: UpdateState.Published } => PictureAudience.Everybody,
+            _ => PictureAudience.Staff,
+        };
 }

@@ -15,20 +15,38 @@ namespace NetworkBackend.Updates;
 
 [GrainType("update-queries"), StatelessWorker, Reentrant]
 internal sealed class UpdateQueries(IReadModel readModel, Selector selector, AnnouncementSources sources)
-    : Grain, IUpdateQueries
+    : Grain,
+        IUpdateQueries
 {
-    public async Task<ImmutableArray<UpdateSummary>> List(Caller by, UpdateFilter filter, UpdateCursor? before, int limit, CancellationToken cancellation)
+    public async Task<ImmutableArray<UpdateSummary>> List(
+        Caller by,
+        UpdateFilter filter,
+        UpdateCursor? before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
-        var query = new UpdateListQuery(by, filter, before, limit, await selector.Criteria(filter.Selection, cancellation));
+        var query = new UpdateListQuery(
+            by,
+            filter,
+            before,
+            limit,
+            await selector.Criteria(filter.Selection, cancellation)
+        );
         if (query.IsEmpty)
         {
             return [];
         }
 
-        var rows = await readModel.Query(query.Statement, row => (View: View(row, by), Text: TextOf(row)), cancellation);
+        var rows = await readModel.Query(
+            query.Statement,
+            row => (View: View(row, by), Text: TextOf(row)),
+            cancellation
+        );
         return
         [
-            .. rows.GroupBy(it => it.View.Id).Select(it => new UpdateSummary(it.First().View, [.. it.Select(row => row.Text).OfType<EntryText>()])),
+            .. rows.GroupBy(it => it.View.Id)
+                .Select(it => new UpdateSummary(it.First().View, [.. it.Select(row => row.Text).OfType<EntryText>()])),
         ];
     }
 
@@ -36,21 +54,31 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
         sources.Stored(update, cancellation);
 
     public async Task<Announced?> AnnouncedTo(
-        Caller by, OrganisationId organisation, UpdateId update, CancellationToken cancellation) =>
-        by.MayReadFor(organisation) ? await sources.KnownTo(organisation, update, cancellation) : null;
+        Caller by,
+        OrganisationId organisation,
+        UpdateId update,
+        CancellationToken cancellation
+    ) => by.MayReadFor(organisation) ? await sources.KnownTo(organisation, update, cancellation) : null;
 
     public async Task<ImmutableArray<ActivityId?>> AnnouncedActivities(
-        ImmutableArray<UpdateId> updates, CancellationToken cancellation)
+        ImmutableArray<UpdateId> updates,
+        CancellationToken cancellation
+    )
     {
         var announced = await sources.Public(updates, cancellation);
         return [.. updates.Select(it => announced.GetValueOrDefault(it)?.Activity)];
     }
 
-    public async Task<ImmutableArray<OrganisationId>> Unattended(ImmutableArray<OrganisationId> centres, CancellationToken cancellation)
+    public async Task<ImmutableArray<OrganisationId>> Unattended(
+        ImmutableArray<OrganisationId> centres,
+        CancellationToken cancellation
+    )
     {
         var attended = await readModel.Query(
             $"SELECT DISTINCT organisation FROM authority_row WHERE role IN ({RoleName.Of(Role.Editor)}, {RoleName.Of(Role.Leader)})",
-            row => new OrganisationId(row.Text("organisation")), cancellation);
+            row => new OrganisationId(row.Text("organisation")),
+            cancellation
+        );
         return [.. centres.Except(attended)];
     }
 
@@ -67,8 +95,14 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
             State: row.Value<UpdateState>("state"),
             Owner: owner,
             Revision: (int)row.Long("revision"),
-            Content: new([], Strings(row, "topics"), Strings(row, "tags"), JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
-                row.Value<Audience>("audience"), row.IdOrNull<PictureId>("picture"))
+            Content: new(
+                [],
+                Strings(row, "topics"),
+                Strings(row, "tags"),
+                JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
+                row.Value<Audience>("audience"),
+                row.IdOrNull<PictureId>("picture")
+            )
             {
                 Files = files,
                 Media = media,
@@ -86,15 +120,18 @@ internal sealed class UpdateQueries(IReadModel readModel, Selector selector, Ann
             Full: isFull,
             Source: null,
             Imported: source is null ? null : new(new(source), null),
-            MergedInto: row.TextOrNull("merged_into") is { } into ? new(into) : null)
+            MergedInto: row.TextOrNull("merged_into") is { } into ? new(into) : null
+        )
         {
             Announces = AnnouncementSources.In(row),
         };
     }
 
-    private static ImmutableArray<string> Strings(IRow row, string column) => JournalJson.Read<ImmutableArray<string>>(row.Text(column));
+    private static ImmutableArray<string> Strings(IRow row, string column) =>
+        JournalJson.Read<ImmutableArray<string>>(row.Text(column));
 
-    private static EntryText? TextOf(IRow row) => row.TextOrNull("language") is { } language && row.TextOrNull("title") is { } title
-        ? new(language, title, row.Text("summary"))
-        : null;
+    private static EntryText? TextOf(IRow row) =>
+        row.TextOrNull("language") is { } language && row.TextOrNull("title") is { } title
+            ? new(language, title, row.Text("summary"))
+            : null;
 }

@@ -45,52 +45,67 @@ internal sealed class UpdateRemovals : IRemovals<Update, UpdateEvent>
             .. Removal.Lost(ConsentEnded, before.Others.Parties, after.Others.Parties),
             .. Removal.Regained(ConsentEnded, before.Accepted, after.Accepted),
             .. Removal.OfList(NetworkRemoved, before.Said.Networks, after.Said.Networks),
-            .. after.State == UpdateState.Published ? [] : Removal.When(Unscheduled, before.PublishAt is null, after.PublishAt is null),
-            .. Removal.When(MirroringEnded, before.External is { IsTakenOver: true }, after.External is { IsTakenOver: true }),
+            .. after.State == UpdateState.Published
+                ? []
+                : Removal.When(Unscheduled, before.PublishAt is null, after.PublishAt is null),
+            .. Removal.When(
+                MirroringEnded,
+                before.External is { IsTakenOver: true },
+                after.External is { IsTakenOver: true }
+            ),
             .. Removal.Between(Schedule(before), Schedule(after)),
             .. Removal.When(MembersOnly, before.IsForMembers, after.IsForMembers),
         ];
     }
 
-    public Decision<UpdateEvent> Repeat(Update state, Removal removal, RemovalContext context) => removal.Kind switch
-    {
-        _ when state.IsWithdrawnForGood => Decision.AlreadySo,
-        Withdrawn => new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now),
+    public Decision<UpdateEvent> Repeat(Update state, Removal removal, RemovalContext context) =>
+        removal.Kind switch
+        {
+            _ when state.IsWithdrawnForGood => Decision.AlreadySo,
+            Withdrawn => new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now),
 
-        // The backup can be older than the mirror's takeover, so neither step asks for an external id.
-        WithdrawnAtSource
-            when state.State is not (UpdateState.Unknown or UpdateState.Withdrawn or UpdateState.Deleted) =>
-            new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now, AtSource: true),
-        MirroringEnded when state is { State: not UpdateState.Unknown, External: not { IsTakenOver: true } } =>
-            state.WritingOf(state.Said, context.Now),
-        Deleted => state.Delete(state.SystemEditor, context.Now),
-        Unscheduled => state.Unschedule(state.SystemEditor),
-        Delayed when state.PublishAt < removal.TimeAt(0) => new PublicationScheduled(removal.TimeAt(0)),
+            // The backup can be older than the mirror's takeover, so neither step asks for an external id.
+            WithdrawnAtSource
+                when state.State is not (UpdateState.Unknown or UpdateState.Withdrawn or UpdateState.Deleted) =>
+                new UpdateWithdrawn(RemovalContext.Reason.Hash, context.Now, AtSource: true),
+            MirroringEnded when state is { State: not UpdateState.Unknown, External: not { IsTakenOver: true } } =>
+                state.WritingOf(state.Said, context.Now),
+            Deleted => state.Delete(state.SystemEditor, context.Now),
+            Unscheduled => state.Unschedule(state.SystemEditor),
+            Delayed when state.PublishAt < removal.TimeAt(0) => new PublicationScheduled(removal.TimeAt(0)),
 
-        // Only a draft can change its audience. Its networks may be lost, so it waits for staff.
-        MembersOnly when !state.IsForMembers => state.Unschedule(state.SystemEditor),
-        InvitationEnded when state.Others.Of(new(removal.Subject)) is not null => new InvitationTakenBack(new(removal.Subject)),
-        ConsentEnded => EndConsent(state, new(removal.Subject)),
-        RemovedNetworks.Step => new UpdateNetworkRemoved(new(removal.Subject), CommentHash: null),
-        NetworkRemoved => Leave(state, new(removal.Subject), context.Now),
-        _ => Decision.AlreadySo,
-    };
+            // Only a draft can change its audience. Its networks may be lost, so it waits for staff.
+            MembersOnly when !state.IsForMembers => state.Unschedule(state.SystemEditor),
+            InvitationEnded when state.Others.Of(new(removal.Subject)) is not null => new InvitationTakenBack(
+                new(removal.Subject)
+            ),
+            ConsentEnded => EndConsent(state, new(removal.Subject)),
+            RemovedNetworks.Step => new UpdateNetworkRemoved(new(removal.Subject), CommentHash: null),
+            NetworkRemoved => Leave(state, new(removal.Subject), context.Now),
+            _ => Decision.AlreadySo,
+        };
 
     public OrganisationId? OwnerOfErased(Update state, ImmutableArray<string> hashes, string id)
     {
-        string?[] shown = [state.Said.Attached, .. state.Said.Texts.Select(it => it.Hash), .. state.Said.CaptionHashes()];
+        string?[] shown =
+        [
+            state.Said.Attached,
+            .. state.Said.Texts.Select(it => it.Hash),
+            .. state.Said.CaptionHashes(),
+        ];
         return shown.Intersect(hashes).Any() ? state.Owner : null;
     }
 
     private static Removal[] Schedule(Update update) =>
         update.PublishAt is { } time ? [new(Delayed, $"{time.ToUnixTimeSeconds()}")] : [];
 
-    private static Decision<UpdateEvent> EndConsent(Update update, OrganisationId party) => update.Others.Of(party) switch
-    {
-        ConsentState.Accepted => new ConsentGiven(party, ConsentState.Withdrawn),
-        ConsentState.Invited => new ConsentGiven(party, ConsentState.Declined),
-        _ => Decision.AlreadySo,
-    };
+    private static Decision<UpdateEvent> EndConsent(Update update, OrganisationId party) =>
+        update.Others.Of(party) switch
+        {
+            ConsentState.Accepted => new ConsentGiven(party, ConsentState.Withdrawn),
+            ConsentState.Invited => new ConsentGiven(party, ConsentState.Declined),
+            _ => Decision.AlreadySo,
+        };
 
     private static Decision<UpdateEvent> Leave(Update update, NetworkId network, DateTimeOffset now)
     {

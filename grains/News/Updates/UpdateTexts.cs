@@ -12,18 +12,34 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
 
     /// <summary>The hashes of a content's texts, and the texts to store.</summary>
     public static (ContentHashes Said, ImmutableArray<StoredText> Stored) Of(
-        UpdateContent content, IEnumerable<(UpdatePicture, PictureHash)>? storedPictures = null)
+        UpdateContent content,
+        IEnumerable<(UpdatePicture, PictureHash)>? storedPictures = null
+    )
     {
         var attached = Attachments.Of(content);
         var (gallery, captions) = GalleryTexts.Write(content.Gallery, storedPictures ?? []);
         return (
-            new(content.Texts.Hashes(), [.. content.Topics.Distinct()], [.. content.Tags.Distinct()], [.. content.Networks.Distinct()], content.Audience,
-                content.Picture, content.Files.IsEmpty ? null : [.. content.Files.Select(it => it.Id)], attached?.Hash, content.Material)
+            new(
+                content.Texts.Hashes(),
+                [.. content.Topics.Distinct()],
+                [.. content.Tags.Distinct()],
+                [.. content.Networks.Distinct()],
+                content.Audience,
+                content.Picture,
+                content.Files.IsEmpty ? null : [.. content.Files.Select(it => it.Id)],
+                attached?.Hash,
+                content.Material
+            )
             {
                 OriginalDate = content.OriginalDate,
                 Gallery = gallery,
             },
-            [.. content.Texts.Select(it => WrittenText.Searched(it.Title, it.Body)), .. attached is null ? [] : new[] { attached }, .. captions]);
+            [
+                .. content.Texts.Select(it => WrittenText.Searched(it.Title, it.Body)),
+                .. attached is null ? [] : new[] { attached },
+                .. captions,
+            ]
+        );
     }
 
     /// <summary>The content after a change. Omitted fields stay the same.</summary>
@@ -32,20 +48,25 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     /// <param name="attached">The new files and links; null if they stay.</param>
     /// <param name="pictured">The new pictures; null if they stay.</param>
     public static ContentHashes Changed(
-        ContentHashes before, UpdateChange change, ContentHashes? attached = null, ContentHashes? pictured = null) => before with
-    {
-        Texts = change.Texts?.Hashes() ?? before.Texts,
-        Topics = change.Topics is { } topics ? [.. topics.Distinct()] : before.Topics,
-        Tags = change.Tags is { } tags ? [.. tags.Distinct()] : before.Tags,
-        Networks = change.Networks is { } networks ? [.. networks.Distinct()] : before.Networks,
-        Audience = change.Audience ?? before.Audience,
-        Picture = (pictured ?? before).Picture,
-        Gallery = (pictured ?? before).Gallery,
-        Files = (attached ?? before).Files,
-        Attached = (attached ?? before).Attached,
-        Material = change.MaterialFrom(before.Material),
-        OriginalDate = change.HasNoOriginalDate ? null : change.OriginalDate ?? before.OriginalDate,
-    };
+        ContentHashes before,
+        UpdateChange change,
+        ContentHashes? attached = null,
+        ContentHashes? pictured = null
+    ) =>
+        before with
+        {
+            Texts = change.Texts?.Hashes() ?? before.Texts,
+            Topics = change.Topics is { } topics ? [.. topics.Distinct()] : before.Topics,
+            Tags = change.Tags is { } tags ? [.. tags.Distinct()] : before.Tags,
+            Networks = change.Networks is { } networks ? [.. networks.Distinct()] : before.Networks,
+            Audience = change.Audience ?? before.Audience,
+            Picture = (pictured ?? before).Picture,
+            Gallery = (pictured ?? before).Gallery,
+            Files = (attached ?? before).Files,
+            Attached = (attached ?? before).Attached,
+            Material = change.MaterialFrom(before.Material),
+            OriginalDate = change.HasNoOriginalDate ? null : change.OriginalDate ?? before.OriginalDate,
+        };
 
     /// <summary>The differences between two contents, by language. All is new in a language that was not there.</summary>
     public static ImmutableArray<TextChange> Changes(UpdateContent before, UpdateContent after)
@@ -54,9 +75,12 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
         return
         [
             .. from it in after.Texts
-               let old = was.GetValueOrDefault(it.Language)
-               where old != it
-               select new TextChange(it.Language, Difference.Runs(old is null ? "" : $"{old.Title}\n\n{old.Body}", $"{it.Title}\n\n{it.Body}")),
+            let old = was.GetValueOrDefault(it.Language)
+            where old != it
+            select new TextChange(
+                it.Language,
+                Difference.Runs(old is null ? "" : $"{old.Title}\n\n{old.Body}", $"{it.Title}\n\n{it.Body}")
+            ),
         ];
     }
 
@@ -70,10 +94,17 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     public async Task<UpdateContent> Content(string stream, ContentHashes said, CancellationToken cancellation)
     {
         var texts = await Read(stream, said, cancellation);
-        var attachments = Attachments.Of(said.Attached is { } attached ? texts.GetValueOrDefault(attached)?.Body : null);
+        var attachments = Attachments.Of(
+            said.Attached is { } attached ? texts.GetValueOrDefault(attached)?.Body : null
+        );
         return new(said.Texts.In(texts), said.Topics, said.Tags, said.Networks, said.Audience, said.Picture)
         {
-            Gallery = [.. (said.Gallery ?? []).Select(it => GalleryTexts.Read(it.Id, texts.GetValueOrDefault(it.Hash ?? "")?.Body))],
+            Gallery =
+            [
+                .. (said.Gallery ?? []).Select(it =>
+                    GalleryTexts.Read(it.Id, texts.GetValueOrDefault(it.Hash ?? "")?.Body)
+                ),
+            ],
             Byline = attachments.Byline,
             Files = attachments.Files,
             Media = attachments.Media,
@@ -84,16 +115,36 @@ internal sealed class UpdateTexts(IEventStore store) : IScoped
     }
 
     /// <summary>The title and summary in each language, without redacted texts.</summary>
-    public async Task<ImmutableArray<EntryText>> Beginnings(string stream, ContentHashes said, CancellationToken cancellation)
+    public async Task<ImmutableArray<EntryText>> Beginnings(
+        string stream,
+        ContentHashes said,
+        CancellationToken cancellation
+    )
     {
         var texts = await Read(stream, said, cancellation);
-        return [.. said.Texts.Where(it => texts.ContainsKey(it.Hash)).Select(it => new EntryText(it.Language, texts[it.Hash].Title, texts[it.Hash].Summary))];
+        return
+        [
+            .. said
+                .Texts.Where(it => texts.ContainsKey(it.Hash))
+                .Select(it => new EntryText(it.Language, texts[it.Hash].Title, texts[it.Hash].Summary)),
+        ];
     }
 
     public async Task<string?> Body(string stream, string hash, CancellationToken cancellation) =>
         (await _texts.Read(stream, [hash], cancellation)).GetValueOrDefault(hash)?.Body;
 
-    private Task<ImmutableDictionary<string, StoredText>> Read(string stream, ContentHashes said, CancellationToken cancellation) =>
+    private Task<ImmutableDictionary<string, StoredText>> Read(
+        string stream,
+        ContentHashes said,
+        CancellationToken cancellation
+    ) =>
         _texts.Read(
-            stream, [.. said.Texts.Select(it => it.Hash), .. said.CaptionHashes(), .. said.Attached is { } attached ? new[] { attached } : []], cancellation);
+            stream,
+            [
+                .. said.Texts.Select(it => it.Hash),
+                .. said.CaptionHashes(),
+                .. said.Attached is { } attached ? new[] { attached } : [],
+            ],
+            cancellation
+        );
 }

@@ -10,13 +10,22 @@ namespace NetworkBackend.Updates;
 internal static class UpdateViews
 {
     /// <summary>The view of a state for a caller.</summary>
-    public static async Task<UpdateView> Of(UpdateId id, Versioned<Update> of, Caller by, string stream, UpdateTexts texts, CancellationToken cancellation)
+    public static async Task<UpdateView> Of(
+        UpdateId id,
+        Versioned<Update> of,
+        Caller by,
+        string stream,
+        UpdateTexts texts,
+        CancellationToken cancellation
+    )
     {
         var update = of.State;
         var isFull = update.Concerns(by);
         var isForOwner = isFull && by.MayReadFor(update.Owner);
         var hidesContent = update.State == UpdateState.Merged && !isFull;
-        var content = hidesContent ? new([], [], [], [], update.Said.Audience) : await texts.Content(stream, update.Said, cancellation);
+        var content = hidesContent
+            ? new([], [], [], [], update.Said.Audience)
+            : await texts.Content(stream, update.Said, cancellation);
         var invited = isFull ? await Answers(update, by, stream, texts, cancellation) : update.Others;
         var reason = update.ReasonHash is { } reasonHash ? await texts.Body(stream, reasonHash, cancellation) : null;
         var link = update.Imported?.LinkHash is { } linkHash ? await texts.Body(stream, linkHash, cancellation) : null;
@@ -39,7 +48,8 @@ internal static class UpdateViews
             Full: isFull,
             Source: update.Source,
             Imported: update.Imported is { } origin ? new(origin.Source, link) : null,
-            MergedInto: update.MergedInto)
+            MergedInto: update.MergedInto
+        )
         {
             Unconfirmed = isFull ? update.Unconfirmed : [],
             Removals = isForOwner ? await Removals(update, stream, texts, cancellation) : [],
@@ -53,31 +63,50 @@ internal static class UpdateViews
 
     /// <summary>The invited centres. What they wrote is for the owner and for themselves.</summary>
     private static async Task<ImmutableArray<CentreConsent>> Answers(
-        Update of, Caller by, string stream, UpdateTexts texts, CancellationToken cancellation)
+        Update of,
+        Caller by,
+        string stream,
+        UpdateTexts texts,
+        CancellationToken cancellation
+    )
     {
         var answers = ImmutableArray.CreateBuilder<CentreConsent>(of.Others.Length);
         foreach (var it in of.Others)
         {
-            var hash = by.MayReadFor(of.Owner) || by.MayReadFor(it.Id) ? of.Comments.FirstOrDefault(other => other.Centre == it.Id)?.Hash : null;
+            var hash =
+                by.MayReadFor(of.Owner) || by.MayReadFor(it.Id)
+                    ? of.Comments.FirstOrDefault(other => other.Centre == it.Id)?.Hash
+                    : null;
             answers.Add(hash is null ? it : it with { Comment = await texts.Body(stream, hash, cancellation) });
         }
 
         return answers.MoveToImmutable();
     }
 
-    private static async Task<ImmutableArray<Redaction>> Redactions(Update of, string stream, UpdateTexts texts, CancellationToken cancellation)
+    private static async Task<ImmutableArray<Redaction>> Redactions(
+        Update of,
+        string stream,
+        UpdateTexts texts,
+        CancellationToken cancellation
+    )
     {
         var redactions = ImmutableArray.CreateBuilder<Redaction>();
         foreach (var it in of.Redactions)
         {
-            redactions.Add(new(it.Revision, it.Languages, it.At, await texts.Body(stream, it.ReasonHash, cancellation)));
+            redactions.Add(
+                new(it.Revision, it.Languages, it.At, await texts.Body(stream, it.ReasonHash, cancellation))
+            );
         }
 
         return redactions.ToImmutable();
     }
 
     private static async Task<ImmutableArray<NetworkRemoval>> Removals(
-        Update update, string stream, UpdateTexts texts, CancellationToken cancellation)
+        Update update,
+        string stream,
+        UpdateTexts texts,
+        CancellationToken cancellation
+    )
     {
         List<NetworkRemoval> removals = [];
         foreach (var network in update.RemovedFrom)

@@ -47,20 +47,34 @@ internal sealed record Centre
 
     /// <summary>Creates the centre or replaces its profile. A client that omits contact details, the picture or the language keeps them unchanged.</summary>
     public Decision<CentreEvent> Put(Caller by, OrganisationId id, CentreProfile profile) =>
-        Write(by, id, CentreProfileFields.All.KeepOmitted(profile, Profile) with
-        {
-            Contact = (profile.Contact ?? Profile?.Contact) is { } contact && contact != CentreContact.None ? contact : null,
-            Picture = (profile.Picture ?? Profile?.Picture) is { Value.Length: > 0 } picture ? picture : null,
-            Logo = Logos.After(profile.Logo, Profile?.Logo),
-            Language = profile.Language ?? Profile?.Language,
-        });
+        Write(
+            by,
+            id,
+            CentreProfileFields.All.KeepOmitted(profile, Profile) with
+            {
+                Contact =
+                    (profile.Contact ?? Profile?.Contact) is { } contact && contact != CentreContact.None
+                        ? contact
+                        : null,
+                Picture = (profile.Picture ?? Profile?.Picture) is { Value.Length: > 0 } picture ? picture : null,
+                Logo = Logos.After(profile.Logo, Profile?.Logo),
+                Language = profile.Language ?? Profile?.Language,
+            }
+        );
 
     /// <summary>Changes the telephone number or the address, and nothing else.</summary>
     public Decision<CentreEvent> ChangeContact(Caller by, OrganisationId id, ContactChange change)
     {
-        static string? Changed(string? sent, string? stored) => sent is null ? stored : sent.Length > 0 ? sent : null;
+        static string? Changed(string? sent, string? stored) =>
+            sent is null ? stored
+            : sent.Length > 0 ? sent
+            : null;
         var before = Profile?.Contact ?? CentreContact.None;
-        var after = before with { Telephone = Changed(change.Telephone, before.Telephone), Address = Changed(change.Address, before.Address) };
+        var after = before with
+        {
+            Telephone = Changed(change.Telephone, before.Telephone),
+            Address = Changed(change.Address, before.Address),
+        };
         return Profile is null ? CentreRefusals.NotFound
             : !by.MayEditFor(id) ? CentreRefusals.NotAnEditor
             : CentreContactFields.All.Check(after, before) is { } tooLong ? tooLong
@@ -68,18 +82,19 @@ internal sealed record Centre
             : new CentreChanged(Profile with { Contact = after == CentreContact.None ? null : after });
     }
 
-    private Decision<CentreEvent> Write(Caller by, OrganisationId id, CentreProfile profile) => Profile switch
-    {
-        null when !by.IsOperator => CentreRefusals.NotTheOperator,
-        not null when !by.MayEditFor(id) => CentreRefusals.NotAnEditor,
-        _ when string.IsNullOrWhiteSpace(profile.Name) => CentreRefusals.NoName,
-        _ when profile.Site is { } site && !IsWebAddress(site) => CentreRefusals.SiteNotAnAddress,
-        _ when profile.Board?.Seats is < 1 => CentreRefusals.NoSeats,
-        _ when CentreProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
-        null => new CentreCreated(profile),
-        { } now when now == profile => Decision.AlreadySo,
-        _ => new CentreChanged(profile),
-    };
+    private Decision<CentreEvent> Write(Caller by, OrganisationId id, CentreProfile profile) =>
+        Profile switch
+        {
+            null when !by.IsOperator => CentreRefusals.NotTheOperator,
+            not null when !by.MayEditFor(id) => CentreRefusals.NotAnEditor,
+            _ when string.IsNullOrWhiteSpace(profile.Name) => CentreRefusals.NoName,
+            _ when profile.Site is { } site && !IsWebAddress(site) => CentreRefusals.SiteNotAnAddress,
+            _ when profile.Board?.Seats is < 1 => CentreRefusals.NoSeats,
+            _ when CentreProfileFields.All.Check(profile, Profile) is { } tooLong => tooLong,
+            null => new CentreCreated(profile),
+            { } now when now == profile => Decision.AlreadySo,
+            _ => new CentreChanged(profile),
+        };
 
     /// <summary>Erases the texts of earlier profiles.</summary>
     /// <param name="by">The caller.</param>
@@ -93,35 +108,45 @@ internal sealed record Centre
         : new CentreRedacted(replaced, reason);
 
     /// <summary>Closes the centre, or names another successor.</summary>
-    public Decision<CentreEvent> Close(Caller by, OrganisationId id, OrganisationId? successor, ClosingContext context, DateTimeOffset now) => this switch
-    {
-        { Profile: null } => CentreRefusals.NotFound,
-        _ when !by.IsOperator => CentreRefusals.OperatorsClose,
-        { Closing: { } done } when done.Successor == successor => Decision.AlreadySo,
-        _ when successor == id || !context.IsSuccessorOpen => CentreRefusals.NoSuccessor,
-        _ when context.ExpectsPeople => CentreRefusals.ExpectsPeople,
-        _ when context.HasSources => CentreRefusals.HasSources,
-        _ => new CentreClosed(new(Closing?.At ?? now, successor)),
-    };
+    public Decision<CentreEvent> Close(
+        Caller by,
+        OrganisationId id,
+        OrganisationId? successor,
+        ClosingContext context,
+        DateTimeOffset now
+    ) =>
+        this switch
+        {
+            { Profile: null } => CentreRefusals.NotFound,
+            _ when !by.IsOperator => CentreRefusals.OperatorsClose,
+            { Closing: { } done } when done.Successor == successor => Decision.AlreadySo,
+            _ when successor == id || !context.IsSuccessorOpen => CentreRefusals.NoSuccessor,
+            _ when context.ExpectsPeople => CentreRefusals.ExpectsPeople,
+            _ when context.HasSources => CentreRefusals.HasSources,
+            _ => new CentreClosed(new(Closing?.At ?? now, successor)),
+        };
 
     /// <summary>Opens the centre again.</summary>
-    public Decision<CentreEvent> Reopen(Caller by) => this switch
-    {
-        { Profile: null } => CentreRefusals.NotFound,
-        _ when !by.IsOperator => CentreRefusals.OperatorsClose,
-        { Closing: null } => Decision.AlreadySo,
-        _ => new CentreReopened(),
-    };
+    public Decision<CentreEvent> Reopen(Caller by) =>
+        this switch
+        {
+            { Profile: null } => CentreRefusals.NotFound,
+            _ when !by.IsOperator => CentreRefusals.OperatorsClose,
+            { Closing: null } => Decision.AlreadySo,
+            _ => new CentreReopened(),
+        };
 
-    public Centre With(CentreEvent change) => change switch
-    {
-        CentreClosed it => this with { Closing = it.Closing },
-        CentreReopened => this with { Closing = null },
-        CentreCreated it => this with { Profile = it.Profile },
-        CentreChanged it => this with { Profile = it.Profile },
-        _ => this,
-    };
+    public Centre With(CentreEvent change) =>
+        change switch
+        {
+            CentreClosed it => this with { Closing = it.Closing },
+            CentreReopened => this with { Closing = null },
+            CentreCreated it => this with { Profile = it.Profile },
+            CentreChanged it => this with { Profile = it.Profile },
+            _ => this,
+        };
 
     private static bool IsWebAddress(string text) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var uri) && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps);
+        Uri.TryCreate(text, UriKind.Absolute, out var uri)
+        && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps);
 }

@@ -4,12 +4,20 @@ using NetworkBackend.OpenDoors;
 namespace NetworkBackend.Centres;
 
 /// <summary>The centres in exports. One without a name had it erased after the position: the change log has the correction.</summary>
-internal sealed class CentreExport(HistoricalStates<Centre, CentreEvent> centres, IGrainFactory grains, TimeProvider clock) : IExported<CentreView>
+internal sealed class CentreExport(
+    HistoricalStates<Centre, CentreEvent> centres,
+    IGrainFactory grains,
+    TimeProvider clock
+) : IExported<CentreView>
 {
     public async Task<ExportSlice<CentreView>> Read(ExportRange range, CancellationToken cancellation)
     {
         var slice = await centres.Slice(
-            range, it => it.Profile is not { Name: "" }, it => CentreQueries.View(new(it.Id), it.Version, it.Then, clock), cancellation);
+            range,
+            it => it.Profile is not { Name: "" },
+            it => CentreQueries.View(new(it.Id), it.Version, it.Then, clock),
+            cancellation
+        );
         if (slice.Items.IsEmpty)
         {
             return slice;

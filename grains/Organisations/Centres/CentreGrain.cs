@@ -15,8 +15,11 @@ namespace NetworkBackend.Centres;
 /// <remarks>It runs on the silo of the updates, because each of them asks whether its centre is closed.</remarks>
 [GrainType("centre"), OnOldestSilo]
 internal sealed class CentreGrain(
-    IJournal<Centre, CentreEvent> journal, NetworkNames names, CentreOutbox outbox, TimeProvider clock)
-    : EventSourcedGrain<Centre, CentreEvent>(journal), ICentreGrain
+    IJournal<Centre, CentreEvent> journal,
+    NetworkNames names,
+    CentreOutbox outbox,
+    TimeProvider clock
+) : EventSourcedGrain<Centre, CentreEvent>(journal), ICentreGrain
 {
     private const int MostSources = 1000;
 
@@ -26,7 +29,12 @@ internal sealed class CentreGrain(
         Write(command, profile, pictureAlt: null, erasesEarlier: false, cancellation);
 
     public async Task<Outcome<CentreView>> Edit(
-        Command command, CentreProfile profile, string? pictureAlt, bool erasesEarlier, CancellationToken cancellation)
+        Command command,
+        CentreProfile profile,
+        string? pictureAlt,
+        bool erasesEarlier,
+        CancellationToken cancellation
+    )
     {
         var stored = Journal.Durable.State.Profile?.Contact ?? CentreContact.None;
         var shown = (await GrainFactory.CentreQueries.Shown(Id, cancellation))?.Profile.Contact ?? CentreContact.None;
@@ -43,9 +51,18 @@ internal sealed class CentreGrain(
         return saved;
     }
 
-    public async Task<Outcome<CentreView>> ChangeContact(Command command, ContactChange change, CancellationToken cancellation)
+    public async Task<Outcome<CentreView>> ChangeContact(
+        Command command,
+        ContactChange change,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await Record(command, it => it.ChangeContact(command.By, Id, change), AppendExtras.None, cancellation);
+        var outcome = await Record(
+            command,
+            it => it.ChangeContact(command.By, Id, change),
+            AppendExtras.None,
+            cancellation
+        );
 
         // The opening hours are the caller, and take the message only after this call.
         outbox.DispatchSoon(Id, Journal, CancellationToken.None).Ignore();
@@ -60,16 +77,29 @@ internal sealed class CentreGrain(
     public async Task<Outcome<CentreView>> Get(CancellationToken cancellation) =>
         await Current(cancellation) is { } it ? View(it) : CentreRefusals.NotFound;
 
-    public async Task<bool> IsClosed(CancellationToken cancellation) => await Current(cancellation) is { State.Closing: not null };
+    public async Task<bool> IsClosed(CancellationToken cancellation) =>
+        await Current(cancellation) is { State.Closing: not null };
 
-    public async Task<Outcome<CentreView>> Close(Command command, OrganisationId? successor, CancellationToken cancellation)
+    public async Task<Outcome<CentreView>> Close(
+        Command command,
+        OrganisationId? successor,
+        CancellationToken cancellation
+    )
     {
         var sources = await GrainFactory.SourceQueries.List(command.By, Id, null, MostSources, cancellation);
         ClosingContext context = new(
             await GrainFactory.CentreQueries.ExpectsPeople(Id, cancellation),
             sources.Succeeded && sources.Value.Any(it => it.State != SourceState.Stopped),
-            successor is not { } next || next == Id || (await GrainFactory.Centre(next).Get(cancellation)).Value is { Closing: null });
-        var outcome = await Record(command, it => it.Close(command.By, Id, successor, context, clock.GetUtcNow()), AppendExtras.None, cancellation);
+            successor is not { } next
+                || next == Id
+                || (await GrainFactory.Centre(next).Get(cancellation)).Value is { Closing: null }
+        );
+        var outcome = await Record(
+            command,
+            it => it.Close(command.By, Id, successor, context, clock.GetUtcNow()),
+            AppendExtras.None,
+            cancellation
+        );
         await outbox.DispatchSoon(Id, Journal, cancellation);
         return outcome.Select(View);
     }
@@ -84,26 +114,44 @@ internal sealed class CentreGrain(
     }
 
     private async Task<Outcome<CentreView>> Write(
-        Command command, CentreProfile profile, string? pictureAlt, bool erasesEarlier, CancellationToken cancellation)
+        Command command,
+        CentreProfile profile,
+        string? pictureAlt,
+        bool erasesEarlier,
+        CancellationToken cancellation
+    )
     {
-        if (profile.Picture is { Value.Length: > 0 } picture && (await GrainFactory.Picture(picture).Get(cancellation)).Value?.Owner != Id)
+        if (
+            profile.Picture is { Value.Length: > 0 } picture
+            && (await GrainFactory.Picture(picture).Get(cancellation)).Value?.Owner != Id
+        )
         {
             return CentreRefusals.NoSuchPicture;
         }
 
         // Programs send back what they read. Hours that were computed must not become a text that nobody updates.
-        if (profile.Contact?.OpeningHours is { } text
-            && (await GrainFactory.DoorQueries.Summaries(Id, clock.GetUtcNow(), cancellation)).Any(it => it.Text == text))
+        if (
+            profile.Contact?.OpeningHours is { } text
+            && (await GrainFactory.DoorQueries.Summaries(Id, clock.GetUtcNow(), cancellation)).Any(it =>
+                it.Text == text
+            )
+        )
         {
             profile = profile with { Contact = profile.Contact with { OpeningHours = null } };
         }
 
-        var foreignLogo = await GrainFactory.CheckLogo(command.By, profile.Logo, Journal.Durable.State.Profile?.Logo, cancellation);
+        var foreignLogo = await GrainFactory.CheckLogo(
+            command.By,
+            profile.Logo,
+            Journal.Durable.State.Profile?.Logo,
+            cancellation
+        );
         var alt = await AltTextChange.Find(GrainFactory, command.By, profile.Picture, pictureAlt, cancellation);
         var refusal = foreignLogo ?? await CheckName(command.By, profile.Name, cancellation);
         Decision<CentreEvent> Decide(Centre centre) =>
             alt.AddTo(centre.Put(command.By, Id, profile).Unless(refusal), clock.Now());
-        var outcome = erasesEarlier ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
+        var outcome = erasesEarlier
+            ? await EraseEarlier(command, Decide, ErasedTexts.AfterCorrection, cancellation)
             : await Record(command, Decide, AppendExtras.None, cancellation);
         await alt.Announce(outcome.Succeeded);
         await outbox.DispatchSoon(Id, Journal, cancellation);
@@ -113,20 +161,35 @@ internal sealed class CentreGrain(
     /// <summary>A centre may take the name of another centre, as after a merger.</summary>
     private async Task<Refusal?> CheckName(Caller by, string name, CancellationToken cancellation)
     {
-        var isRenamed = !by.IsOperator && Journal.Durable.State.Profile is { } stored
+        var isRenamed =
+            !by.IsOperator
+            && Journal.Durable.State.Profile is { } stored
             && NetworkNames.KeyOf(stored.Name) != NetworkNames.KeyOf(name);
         return isRenamed && await names.IsOfMemberOrNetwork(name, cancellation) ? MemberRefusals.NameTaken : null;
     }
 
     private Task<Outcome<Versioned<Centre>>> EraseEarlier(
-        Command command, Func<Centre, Decision<CentreEvent>> decide, string reason, CancellationToken cancellation) => RecordAndErase(
-            command, it => decide(it).Unless(CommandTextFields.RedactionReason.Check(reason)),
+        Command command,
+        Func<Centre, Decision<CentreEvent>> decide,
+        string reason,
+        CancellationToken cancellation
+    ) =>
+        RecordAndErase(
+            command,
+            it => decide(it).Unless(CommandTextFields.RedactionReason.Check(reason)),
             async (before, events) =>
             {
-                var replaced = await ErasedTexts.Replaced(Journal, events, it => it is CentreCreated or CentreChanged, cancellation);
+                var replaced = await ErasedTexts.Replaced(
+                    Journal,
+                    events,
+                    it => it is CentreCreated or CentreChanged,
+                    cancellation
+                );
                 return new(before.Redact(command.By, Id, replaced, reason), ErasedTexts.Of(Journal.Stream, replaced));
             },
-            it => it, cancellation);
+            it => it,
+            cancellation
+        );
 
     private CentreView View(Versioned<Centre> of) => CentreQueries.View(Id, of.Version, of.State, clock);
 }

@@ -11,11 +11,19 @@ internal static class CentreNames
     extension(IGrainFactory grains)
     {
         /// <summary>The names of organisations, in the given order. An unknown one is represented by its id.</summary>
-        public Task<ImmutableArray<string>> NamesOf(IEnumerable<OrganisationId> centres, CancellationToken cancellation) =>
-            InTurn(centres, async it => await grains.NameOf(it, cancellation) ?? await grains.NameOfMember(it, cancellation) ?? it.Value);
+        public Task<ImmutableArray<string>> NamesOf(
+            IEnumerable<OrganisationId> centres,
+            CancellationToken cancellation
+        ) =>
+            InTurn(centres, async it =>
+                await grains.NameOf(it, cancellation) ?? await grains.NameOfMember(it, cancellation) ?? it.Value
+            );
 
         /// <summary>The names of centres and members. An unknown organisation is represented by its id.</summary>
-        public async Task<ImmutableDictionary<OrganisationId, string>> NamesOfAny(IEnumerable<OrganisationId> organisations, CancellationToken cancellation)
+        public async Task<ImmutableDictionary<OrganisationId, string>> NamesOfAny(
+            IEnumerable<OrganisationId> organisations,
+            CancellationToken cancellation
+        )
         {
             OrganisationId[] all = [.. organisations.Distinct()];
             var names = await grains.NamesOf(all, cancellation);
@@ -23,14 +31,21 @@ internal static class CentreNames
         }
 
         private async Task<string?> NameOf(OrganisationId centre, CancellationToken cancellation) =>
-            await grains.Centre(centre).Get(cancellation) is { Succeeded: true } found ? found.Value.Profile.Name : null;
+            await grains.Centre(centre).Get(cancellation) is { Succeeded: true } found
+                ? found.Value.Profile.Name
+                : null;
 
         private async Task<string?> NameOfMember(OrganisationId member, CancellationToken cancellation) =>
-            await grains.Member(member).Get(cancellation) is { Succeeded: true } found ? found.Value.Profile.Name : null;
+            await grains.Member(member).Get(cancellation) is { Succeeded: true } found
+                ? found.Value.Profile.Name
+                : null;
     }
 
     /// <summary>Limits the number of concurrent calls, because the list can have any length.</summary>
-    private static async Task<ImmutableArray<string>> InTurn(IEnumerable<OrganisationId> all, Func<OrganisationId, Task<string>> name)
+    private static async Task<ImmutableArray<string>> InTurn(
+        IEnumerable<OrganisationId> all,
+        Func<OrganisationId, Task<string>> name
+    )
     {
         var names = ImmutableArray.CreateBuilder<string>();
         foreach (var some in all.Chunk(AtOnce))

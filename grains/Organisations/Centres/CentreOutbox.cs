@@ -8,14 +8,18 @@ namespace NetworkBackend.Centres;
 internal sealed record CentreMessage(bool Telephone, bool Address, OrganisationId? Successor = null);
 
 /// <summary>Tells a centre's opening hours of a new telephone number or address, and its joint texts of a successor. One instance per activation.</summary>
-internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider clock, ILogger<CentreOutbox> log) : IScoped
+internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider clock, ILogger<CentreOutbox> log)
+    : IScoped
 {
     private readonly OutboxDispatcher _dispatcher = new(clock);
 
     /// <summary>The message for a change of the profile; null for none. A new centre has no opening hours yet.</summary>
     public static string? MessageFor(CentreProfile? before, CentreProfile? after)
     {
-        CentreMessage message = new(before?.Contact?.Telephone != after?.Contact?.Telephone, before?.Contact?.Address != after?.Contact?.Address);
+        CentreMessage message = new(
+            before?.Contact?.Telephone != after?.Contact?.Telephone,
+            before?.Contact?.Address != after?.Contact?.Address
+        );
         return before is not null && (message.Telephone || message.Address) ? JournalJson.Write(message) : null;
     }
 
@@ -26,13 +30,32 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
             : null;
 
     /// <summary>Dispatches messages and waits up to two seconds. <see cref="OutboxSweeperGrain"/> delivers the rest. Never throws.</summary>
-    public Task DispatchSoon(OrganisationId id, IJournal<Centre, CentreEvent> journal, CancellationToken cancellation) =>
-        journal.Outbox.IsEmpty ? Task.CompletedTask
-            : _dispatcher.DispatchSoon(journal, (version, message) => Tell(id, version, message), e => DeliveryFailed(e, id), cancellation);
+    public Task DispatchSoon(
+        OrganisationId id,
+        IJournal<Centre, CentreEvent> journal,
+        CancellationToken cancellation
+    ) =>
+        journal.Outbox.IsEmpty
+            ? Task.CompletedTask
+            : _dispatcher.DispatchSoon(
+                journal,
+                (version, message) => Tell(id, version, message),
+                e => DeliveryFailed(e, id),
+                cancellation
+            );
 
     /// <summary>Delivers all undelivered messages in the database, whichever activation recorded them. Returns true if none is left.</summary>
-    public Task<bool> DispatchAll(OrganisationId id, IJournal<Centre, CentreEvent> journal, CancellationToken cancellation) =>
-        _dispatcher.DispatchAll(journal, (version, message) => Tell(id, version, message), e => DeliveryFailed(e, id), cancellation);
+    public Task<bool> DispatchAll(
+        OrganisationId id,
+        IJournal<Centre, CentreEvent> journal,
+        CancellationToken cancellation
+    ) =>
+        _dispatcher.DispatchAll(
+            journal,
+            (version, message) => Tell(id, version, message),
+            e => DeliveryFailed(e, id),
+            cancellation
+        );
 
     private Task Tell(OrganisationId id, long version, string message)
     {
@@ -50,6 +73,9 @@ internal sealed partial class CentreOutbox(IGrainFactory grains, TimeProvider cl
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The new contact details or the successor of {Centre} were not passed on; the next sweep tries again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The new contact details or the successor of {Centre} were not passed on; the next sweep tries again"
+    )]
     private partial void DeliveryFailed(Exception error, OrganisationId centre);
 }

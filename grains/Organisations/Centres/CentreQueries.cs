@@ -11,10 +11,18 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Centres;
 
 [GrainType("centre-queries"), StatelessWorker, Reentrant]
-internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existing, TimeProvider clock) : Grain, ICentreQueries
+internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existing, TimeProvider clock)
+    : Grain,
+        ICentreQueries
 {
     public static CentreView View(OrganisationId id, long version, Centre centre, TimeProvider clock) =>
-        new(id, version, centre.Profile!, centre.Profile!.Board?.TermEnds is { } last && Oslo.DayOf(clock.GetUtcNow()) > last, centre.Closing);
+        new(
+            id,
+            version,
+            centre.Profile!,
+            centre.Profile!.Board?.TermEnds is { } last && Oslo.DayOf(clock.GetUtcNow()) > last,
+            centre.Closing
+        );
 
     public async Task<CentreView?> Shown(OrganisationId centre, CancellationToken cancellation) =>
         (await Shown(new(("c.id =", centre.Value)), 1, cancellation)).FirstOrDefault();
@@ -22,7 +30,14 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
     public Task<ImmutableArray<CentreView>> ListShown(string? after, int limit, CancellationToken cancellation) =>
         Shown(new(("c.id >", after)), limit, cancellation);
 
-    public Task<ImmutableArray<CentreView>> List(CentreKind? kind, string? region, bool? closed, string? after, int limit, CancellationToken cancellation)
+    public Task<ImmutableArray<CentreView>> List(
+        CentreKind? kind,
+        string? region,
+        bool? closed,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         Conditions where = new(("id >", after), ("kind =", kind?.Word()), ("region =", region));
         if (closed is { } isClosed)
@@ -31,68 +46,117 @@ internal sealed class CentreQueries(IReadModel readModel, ExistingCentres existi
         }
 
         return readModel.Query(
-            where.Of($"SELECT id, version, profile, closing FROM centre_row WHERE {where} ORDER BY id LIMIT {where.Value((long)limit)}"), View, cancellation);
+            where.Of(
+                $"SELECT id, version, profile, closing FROM centre_row WHERE {where} ORDER BY id LIMIT {where.Value((long)limit)}"
+            ),
+            View,
+            cancellation
+        );
     }
 
     public async Task<ImmutableArray<string>> ListFormerRegions(CancellationToken cancellation) =>
         [.. (await FormerRegions.Read(readModel, cancellation)).Select(it => it.Region).Distinct()];
 
-    public async Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation) => (await readModel.Query(
-        $"""
-        SELECT id FROM offering_row WHERE owner = {centre.Value} AND state IN ('Published', 'Paused')
-        UNION ALL SELECT id FROM activity_row WHERE owner = {centre.Value} AND ends > {clock.GetUtcNow()}
-          AND state IN ({ActivityState.Confirmed.Word()}, {ActivityState.Open.Word()}, {ActivityState.Full.Word()}, {ActivityState.Postponed.Word()})
-        """,
-        row => row.Text("id"), cancellation)).Length > 0;
+    public async Task<bool> ExpectsPeople(OrganisationId centre, CancellationToken cancellation) =>
+        (
+            await readModel.Query(
+                $"""
+                SELECT id FROM offering_row WHERE owner = {centre.Value} AND state IN ('Published', 'Paused')
+                UNION ALL SELECT id FROM activity_row WHERE owner = {centre.Value} AND ends > {clock.GetUtcNow()}
+                  AND state IN ({ActivityState.Confirmed.Word()}, {ActivityState.Open.Word()}, {ActivityState.Full.Word()}, {ActivityState.Postponed.Word()})
+                """,
+                row => row.Text("id"),
+                cancellation
+            )
+        ).Length > 0;
 
-    public Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation) =>
-        existing.Missing(ids, cancellation);
+    public Task<ImmutableArray<OrganisationId>> Missing(
+        ImmutableArray<OrganisationId> ids,
+        CancellationToken cancellation
+    ) => existing.Missing(ids, cancellation);
 
-    public Task<ImmutableArray<OrganisationId>> Closed(ImmutableArray<OrganisationId> ids, CancellationToken cancellation) => readModel.Query(
-        Statements.In("SELECT id FROM centre_row WHERE closing IS NOT NULL AND id IN", ids.Select(it => it.Value)), row => new OrganisationId(row.Text("id")),
-        cancellation);
+    public Task<ImmutableArray<OrganisationId>> Closed(
+        ImmutableArray<OrganisationId> ids,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            Statements.In("SELECT id FROM centre_row WHERE closing IS NOT NULL AND id IN", ids.Select(it => it.Value)),
+            row => new OrganisationId(row.Text("id")),
+            cancellation
+        );
 
     public async Task<Outcome<ImmutableArray<CentreNotice>>> Notices(
-        Caller by, OrganisationId centre, NoticeCursor? after, int limit, CancellationToken cancellation) =>
-        by.MayReadFor(centre) ? await Notices(centre, after, limit, cancellation) : CentreRefusals.NoticesOfOthers;
+        Caller by,
+        OrganisationId centre,
+        NoticeCursor? after,
+        int limit,
+        CancellationToken cancellation
+    ) => by.MayReadFor(centre) ? await Notices(centre, after, limit, cancellation) : CentreRefusals.NoticesOfOthers;
 
     /// <summary>Merges one page from each of the four tables of notifications.</summary>
-    private Task<ImmutableArray<CentreNotice>> Notices(OrganisationId centre, NoticeCursor? after, int limit, CancellationToken cancellation) =>
+    private Task<ImmutableArray<CentreNotice>> Notices(
+        OrganisationId centre,
+        NoticeCursor? after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
-        new Statement(
-            """
-            SELECT * FROM (
-              SELECT * FROM (
-                SELECT seq, type, consultation, NULL AS activity, at, sections, NULL AS source, NULL AS update_id, NULL AS webhook FROM notice WHERE centre = @p0 AND (seq, type) > (@p1, @p2) ORDER BY seq, type LIMIT @p3) c
-              UNION ALL SELECT * FROM (
-                SELECT seq, type, NULL AS consultation, activity, at, NULL AS sections, NULL AS source, NULL AS update_id, NULL AS webhook FROM activity_notice WHERE centre = @p0 AND (seq, type) > (@p1, @p2) ORDER BY seq, type LIMIT @p3) a
-              UNION ALL SELECT * FROM (
-                SELECT seq, type, NULL AS consultation, NULL AS activity, at, NULL AS sections, source, update_id, NULL AS webhook FROM source_notice WHERE centre = @p0 AND (seq, type) > (@p1, @p2) ORDER BY seq, type LIMIT @p3) s
-              UNION ALL SELECT * FROM (
-                SELECT seq, type, NULL AS consultation, NULL AS activity, at, NULL AS sections, NULL AS source, NULL AS update_id, webhook FROM webhook_notice
-                WHERE organisation = @p0 AND (seq, type) > (@p1, @p2) ORDER BY seq, type LIMIT @p3) w) n
-            ORDER BY seq, type LIMIT @p3
-            """,
-            [centre.Value, after?.Seq ?? 0, after?.Type ?? "", (long)limit]),
-        row => new CentreNotice(
-            Seq: row.Long("seq"), Type: row.Text("type"), Consultation: row.TextOrNull("consultation") is { } consultation ? new(consultation) : null,
-            Activity: row.TextOrNull("activity") is { } activity ? new(activity) : null, At: row.Time("at"),
-            Sections: row.TextOrNull("sections") is { } sections ? JournalJson.Read<ImmutableArray<int>>(sections) : [],
-            Source: row.TextOrNull("source") is { } source ? new(source) : null, Update: row.TextOrNull("update_id") is { } update ? new(update) : null,
-            Webhook: row.TextOrNull("webhook") is { } webhook ? new(webhook) : null),
-        cancellation);
+            new Statement(
+                """
+                SELECT * FROM (
+                  SELECT * FROM (
+                    SELECT seq, type, consultation, NULL AS activity, at, sections, NULL AS source, NULL AS update_id, NULL AS webhook FROM notice WHERE centre = @p0 AND (seq, type) > (@p1, @p2) ORDER BY seq, type LIMIT @p3) c
+                  UNION ALL SELECT * FROM (
+                    SELECT seq, type, NULL AS consultation, activity, at, NULL AS sections, NULL AS source, NULL AS update_id, NULL AS webhook FROM activity_notice WHERE centre = @p0 AND (seq, type) > (@p1, @p2) ORDER BY seq, type LIMIT @p3) a
+                  UNION ALL SELECT * FROM (
+                    SELECT seq, type, NULL AS consultation, NULL AS activity, at, NULL AS sections, source, update_id, NULL AS webhook FROM source_notice WHERE centre = @p0 AND (seq, type) > (@p1, @p2) ORDER BY seq, type LIMIT @p3) s
+                  UNION ALL SELECT * FROM (
+                    SELECT seq, type, NULL AS consultation, NULL AS activity, at, NULL AS sections, NULL AS source, NULL AS update_id, webhook FROM webhook_notice
+                    WHERE organisation = @p0 AND (seq, type) > (@p1, @p2) ORDER BY seq, type LIMIT @p3) w) n
+                ORDER BY seq, type LIMIT @p3
+                """,
+                [centre.Value, after?.Seq ?? 0, after?.Type ?? "", (long)limit]
+            ),
+            row => new CentreNotice(
+                Seq: row.Long("seq"),
+                Type: row.Text("type"),
+                Consultation: row.TextOrNull("consultation") is { } consultation ? new(consultation) : null,
+                Activity: row.TextOrNull("activity") is { } activity ? new(activity) : null,
+                At: row.Time("at"),
+                Sections: row.TextOrNull("sections") is { } sections
+                    ? JournalJson.Read<ImmutableArray<int>>(sections)
+                    : [],
+                Source: row.TextOrNull("source") is { } source ? new(source) : null,
+                Update: row.TextOrNull("update_id") is { } update ? new(update) : null,
+                Webhook: row.TextOrNull("webhook") is { } webhook ? new(webhook) : null
+            ),
+            cancellation
+        );
 
-    private Task<ImmutableArray<CentreView>> Shown(Conditions where, int limit, CancellationToken cancellation) => readModel.Query(
-        where.Of($"""
-            SELECT c.id AS id, c.version AS version, c.profile AS profile, c.closing AS closing, h.hours AS hours
-            FROM centre_row c LEFT JOIN opening_hours h ON h.centre = c.id WHERE {where} ORDER BY c.id LIMIT {where.Value((long)limit)}
-            """),
-        row => View(row).ShownWith(row.TextOrNull("hours") is { } hours ? JournalJson.Read<CentreHours>(hours) : null), cancellation);
+    private Task<ImmutableArray<CentreView>> Shown(Conditions where, int limit, CancellationToken cancellation) =>
+        readModel.Query(
+            where.Of(
+                $"""
+                SELECT c.id AS id, c.version AS version, c.profile AS profile, c.closing AS closing, h.hours AS hours
+                FROM centre_row c LEFT JOIN opening_hours h ON h.centre = c.id WHERE {where} ORDER BY c.id LIMIT {where.Value(
+                    (long)limit
+                )}
+                """
+            ),
+            row =>
+                View(row).ShownWith(row.TextOrNull("hours") is { } hours ? JournalJson.Read<CentreHours>(hours) : null),
+            cancellation
+        );
 
-    private CentreView View(IRow row) => View(new(row.Text("id")), row.Long("version"),
-        new()
-        {
-            Profile = JournalJson.Read<CentreProfile>(row.Text("profile")),
-            Closing = row.TextOrNull("closing") is { } closing ? JournalJson.Read<CentreClosing>(closing) : null,
-        }, clock);
+    private CentreView View(IRow row) =>
+        View(
+            new(row.Text("id")),
+            row.Long("version"),
+            new()
+            {
+                Profile = JournalJson.Read<CentreProfile>(row.Text("profile")),
+                Closing = row.TextOrNull("closing") is { } closing ? JournalJson.Read<CentreClosing>(closing) : null,
+            },
+            clock
+        );
 }

@@ -12,18 +12,23 @@ internal sealed class CentreRemovals : IRemovals<Centre, CentreEvent>
     private const string SucceededBy = "succeeded-by";
 
     public IEnumerable<Removal> In(Transition<Centre, CentreEvent> change) =>
-    [
-        .. Removal.When(ClosedDown, change.Before.Closing is not null, change.After.Closing is not null),
-        .. Removal.Between(Succession(change.Before), Succession(change.After)),
-    ];
+        [
+            .. Removal.When(ClosedDown, change.Before.Closing is not null, change.After.Closing is not null),
+            .. Removal.Between(Succession(change.Before), Succession(change.After)),
+        ];
 
-    public Decision<CentreEvent> Repeat(Centre state, Removal removal, RemovalContext context) => (removal.Kind, state.Closing) switch
-    {
-        (ClosedDown, null) => new CentreClosed(new(context.Now, Successor: null)),
-        (SucceededBy, { } closing) when closing.Successor?.Value != removal.Subject =>
-            new CentreClosed(closing with { Successor = new(removal.Subject) }),
-        _ => Decision.AlreadySo,
-    };
+    public Decision<CentreEvent> Repeat(Centre state, Removal removal, RemovalContext context) =>
+        (removal.Kind, state.Closing) switch
+        {
+            (ClosedDown, null) => new CentreClosed(new(context.Now, Successor: null)),
+            (SucceededBy, { } closing) when closing.Successor?.Value != removal.Subject => new CentreClosed(
+                closing with
+                {
+                    Successor = new(removal.Subject),
+                }
+            ),
+            _ => Decision.AlreadySo,
+        };
 
     public OrganisationId? RequiredCentre(Removal removal) => removal.Kind == SucceededBy ? new(removal.Subject) : null;
 

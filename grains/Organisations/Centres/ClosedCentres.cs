@@ -11,16 +11,26 @@ internal static class ClosedCentres
     private const int MostAskedInMemory = 8;
 
     /// <summary>True if the centre is closed; false for one that does not exist.</summary>
-    public static Task<bool> IsClosed(this IGrainFactory grains, OrganisationId centre, CancellationToken cancellation) =>
-        grains.Centre(centre).IsClosed(cancellation);
+    public static Task<bool> IsClosed(
+        this IGrainFactory grains,
+        OrganisationId centre,
+        CancellationToken cancellation
+    ) => grains.Centre(centre).IsClosed(cancellation);
 
     /// <summary>
     /// The closed ones among the organisations that a command names. None for the installation itself, which only follows up what was allowed when it happened.
     /// </summary>
     public static async Task<ImmutableArray<OrganisationId>> ClosedAmong(
-        this IGrainFactory grains, IEnumerable<OrganisationId> organisations, Caller by, CancellationToken cancellation)
+        this IGrainFactory grains,
+        IEnumerable<OrganisationId> organisations,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
-        ImmutableArray<OrganisationId> named = [.. organisations.Where(it => !string.IsNullOrEmpty(it.Value)).Distinct()];
+        ImmutableArray<OrganisationId> named =
+        [
+            .. organisations.Where(it => !string.IsNullOrEmpty(it.Value)).Distinct(),
+        ];
         return named switch
         {
             _ when by is { IsOperator: true, Key: null, Person: null } => [],
@@ -37,18 +47,27 @@ internal static class ClosedCentres
     /// <param name="closed">The closed centres.</param>
     /// <param name="joining">The organisations that begin or join something with an event.</param>
     public static Decision<TEvent> UnlessClosed<TEvent>(
-        this Decision<TEvent> decision, ImmutableArray<OrganisationId> closed, Func<TEvent, IEnumerable<OrganisationId>> joining)
+        this Decision<TEvent> decision,
+        ImmutableArray<OrganisationId> closed,
+        Func<TEvent, IEnumerable<OrganisationId>> joining
+    )
     {
         var refused = decision.Events.IsDefault ? [] : decision.Events.SelectMany(joining).Intersect(closed).ToArray();
-        return refused.Length == 0 ? decision : CentreRefusals.Closed with
-        {
-            Detail = $"These centres are closed, so they can begin and join nothing: {string.Join(", ", refused)}. "
-                + "Leave them out, or ask an operator to open them again.",
-        };
+        return refused.Length == 0
+            ? decision
+            : CentreRefusals.Closed with
+            {
+                Detail =
+                    $"These centres are closed, so they can begin and join nothing: {string.Join(", ", refused)}. "
+                    + "Leave them out, or ask an operator to open them again.",
+            };
     }
 
     private static async Task<ImmutableArray<OrganisationId>> AskEach(
-        IGrainFactory grains, ImmutableArray<OrganisationId> centres, CancellationToken cancellation)
+        IGrainFactory grains,
+        ImmutableArray<OrganisationId> centres,
+        CancellationToken cancellation
+    )
     {
         var areClosed = await Task.WhenAll(centres.Select(it => grains.IsClosed(it, cancellation)));
         return [.. centres.Where((_, index) => areClosed[index])];

@@ -13,7 +13,10 @@ internal sealed class ExistingCentres(IReadModel readModel) : ISingleton
     private readonly ConcurrentDictionary<OrganisationId, bool> _known = [];
 
     /// <summary>Those of the organisations that are no centres.</summary>
-    public async Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<OrganisationId>> Missing(
+        ImmutableArray<OrganisationId> ids,
+        CancellationToken cancellation
+    )
     {
         if (!ids.All(_known.ContainsKey))
         {

@@ -10,17 +10,33 @@ internal static class FormerRegions
 {
     public const string Table = "former_region";
 
-    public static IEnumerable<Statement> Rows(string centre, string? before, string? after) => before is null || before == after
-        ? []
-        : [Statement.Of($"INSERT INTO former_region (centre, region) VALUES ({centre}, {before}) ON CONFLICT DO NOTHING")];
+    public static IEnumerable<Statement> Rows(string centre, string? before, string? after) =>
+        before is null || before == after
+            ? []
+            :
+            [
+                Statement.Of(
+                    $"INSERT INTO former_region (centre, region) VALUES ({centre}, {before}) ON CONFLICT DO NOTHING"
+                ),
+            ];
 
-    public static async Task<ImmutableArray<(OrganisationId Centre, string Region)>> Read(IReadModel readModel, CancellationToken cancellation)
+    public static async Task<ImmutableArray<(OrganisationId Centre, string Region)>> Read(
+        IReadModel readModel,
+        CancellationToken cancellation
+    )
     {
         var left = await readModel.Query(
             $"SELECT centre, region FROM former_region ORDER BY centre, region",
-            row => (Centre: new OrganisationId(row.Text("centre")), Region: row.Text("region")), cancellation);
-        var current = left.IsEmpty ? [] : await readModel.Query(
-            $"SELECT DISTINCT region FROM centre_row WHERE closing IS NULL", row => row.TextOrNull("region"), cancellation);
+            row => (Centre: new OrganisationId(row.Text("centre")), Region: row.Text("region")),
+            cancellation
+        );
+        var current = left.IsEmpty
+            ? []
+            : await readModel.Query(
+                $"SELECT DISTINCT region FROM centre_row WHERE closing IS NULL",
+                row => row.TextOrNull("region"),
+                cancellation
+            );
         return left.RemoveAll(it => current.Any(region => Selection.IsSameRegion(region, it.Region)));
     }
 }

@@ -20,7 +20,13 @@ internal abstract record KeyEvent;
 /// <param name="At">The time of issue.</param>
 /// <param name="Passkey">The public key that verifies a passkey's signatures; null for other keys.</param>
 /// <param name="First">The key from which it descends by rotation. Null before 0.6.0, so those keys keep their own idempotency keys.</param>
-internal sealed record KeyIssued(KeyRequest Request, string Hash, DateTimeOffset At, string? Passkey = null, KeyId? First = null) : KeyEvent;
+internal sealed record KeyIssued(
+    KeyRequest Request,
+    string Hash,
+    DateTimeOffset At,
+    string? Passkey = null,
+    KeyId? First = null
+) : KeyEvent;
 
 /// <param name="Successor">The key that replaces this one.</param>
 /// <param name="Until">Until when this key is still valid.</param>
@@ -56,28 +62,45 @@ internal sealed record ApiKey
 
     public static string HashOf(string key) => Digest.Of(key);
 
-    public Decision<KeyEvent> Issue(Caller by, KeyRequest request, string hash, KeyContext facts, DateTimeOffset now) => Request switch
-    {
-        not null => KeyRefusals.Exists,
-        _ when request.Role == Role.Operator && !by.IsOperator => KeyRefusals.NotAllowed,
-        _ when request.Organisation is { } organisation && !by.MayLead(organisation) => KeyRefusals.NotAllowed,
-        _ when request.Organisation is null && request.Role != Role.Operator => by.IsOperator ? KeyRefusals.NoOrganisation : KeyRefusals.NotAllowed,
-        _ when !by.Scopes.IsDefaultOrEmpty && (request.Scopes.IsDefaultOrEmpty || request.Scopes.Except(by.Scopes).Except(Caller.NoPermissions).Any()) =>
-            KeyRefusals.BeyondOwnScopes,
-        _ when request is { Organisation: not null, Role: Role.Operator } => KeyRefusals.OperatorOfAnOrganisation,
-        _ when request.Role == Role.None => KeyRefusals.NoRole,
-        _ when string.IsNullOrWhiteSpace(request.Label) => KeyRefusals.NoLabel,
-        _ when request.Expires <= now => KeyRefusals.Expired,
-        _ when request.Purpose == KeyPurpose.SignInLink && request.Expires > now + LongestLink => KeyRefusals.LinkTooLong,
-        _ when request is { Purpose: KeyPurpose.SignInLink, Scopes.IsDefaultOrEmpty: false } => KeyRefusals.LinkWithScopes,
-        _ when request is { Purpose: KeyPurpose.SignInLink, Person: null, Role: not Role.Operator } => KeyRefusals.LinkOfNobody,
-        _ when request.Organisation is not null && !facts.OrganisationExists => KeyRefusals.NoSuchOrganisation,
-        _ when request is { Person: not null, Organisation: null } && !facts.PersonExists => KeyRefusals.NoSuchPerson,
-        _ when request is { Person: not null, Organisation: not null } && facts.PersonsRole < request.Role => KeyRefusals.BeyondThePerson,
-        _ when request.Purpose == KeyPurpose.SignInLink =>
-            new KeyIssued(WithoutLabel(request) with { Expires = request.Expires ?? now + LongestLink }, hash, now),
-        _ => new KeyIssued(WithoutLabel(request), hash, now),
-    };
+    public Decision<KeyEvent> Issue(Caller by, KeyRequest request, string hash, KeyContext facts, DateTimeOffset now) =>
+        Request switch
+        {
+            not null => KeyRefusals.Exists,
+            _ when request.Role == Role.Operator && !by.IsOperator => KeyRefusals.NotAllowed,
+            _ when request.Organisation is { } organisation && !by.MayLead(organisation) => KeyRefusals.NotAllowed,
+            _ when request.Organisation is null && request.Role != Role.Operator => by.IsOperator
+                ? KeyRefusals.NoOrganisation
+                : KeyRefusals.NotAllowed,
+            _ when !by.Scopes.IsDefaultOrEmpty
+                    && (
+                        request.Scopes.IsDefaultOrEmpty
+                        || request.Scopes.Except(by.Scopes).Except(Caller.NoPermissions).Any()
+                    ) => KeyRefusals.BeyondOwnScopes,
+            _ when request is { Organisation: not null, Role: Role.Operator } => KeyRefusals.OperatorOfAnOrganisation,
+            _ when request.Role == Role.None => KeyRefusals.NoRole,
+            _ when string.IsNullOrWhiteSpace(request.Label) => KeyRefusals.NoLabel,
+            _ when request.Expires <= now => KeyRefusals.Expired,
+            _ when request.Purpose == KeyPurpose.SignInLink && request.Expires > now + LongestLink =>
+                KeyRefusals.LinkTooLong,
+            _ when request is { Purpose: KeyPurpose.SignInLink, Scopes.IsDefaultOrEmpty: false } =>
+                KeyRefusals.LinkWithScopes,
+            _ when request is { Purpose: KeyPurpose.SignInLink, Person: null, Role: not Role.Operator } =>
+                KeyRefusals.LinkOfNobody,
+            _ when request.Organisation is not null && !facts.OrganisationExists => KeyRefusals.NoSuchOrganisation,
+            _ when request is { Person: not null, Organisation: null } && !facts.PersonExists =>
+                KeyRefusals.NoSuchPerson,
+            _ when request is { Person: not null, Organisation: not null } && facts.PersonsRole < request.Role =>
+                KeyRefusals.BeyondThePerson,
+            _ when request.Purpose == KeyPurpose.SignInLink => new KeyIssued(
+                WithoutLabel(request) with
+                {
+                    Expires = request.Expires ?? now + LongestLink,
+                },
+                hash,
+                now
+            ),
+            _ => new KeyIssued(WithoutLabel(request), hash, now),
+        };
 
     /// <summary>Issues the key as the successor of another. The caller's permission was checked for that one.</summary>
     public Decision<KeyEvent> Succeed(KeyRequest request, string hash, DateTimeOffset now, KeyId? first = null) =>
@@ -87,17 +110,18 @@ internal sealed record ApiKey
     /// Replaces the key. The new one shows its person's earlier registrations only if they replaced it themselves. Leaders can make other keys for the same
     /// person, so no key of a person replaces another one of theirs.
     /// </summary>
-    public Decision<KeyEvent> Rotate(Caller by, KeyId id, KeyId successor, TimeSpan overlap, DateTimeOffset now) => Request switch
-    {
-        null => KeyRefusals.NotFound,
-        _ when by.Key != id && !MayRevoke(by) => KeyRefusals.NotFound,
-        { Role: Role.Operator } when !by.IsOperator => KeyRefusals.NotFound,
-        { Purpose: KeyPurpose.Session or KeyPurpose.Passkey } => KeyRefusals.NotFound,
-        { Person: { } person } when by.Key != id && by.Person == person => KeyRefusals.NotItself,
-        _ when !Holds(now) => KeyRefusals.Ended,
-        _ when Successor is not null => KeyRefusals.Rotated,
-        _ => new KeyRotated(successor, now + overlap),
-    };
+    public Decision<KeyEvent> Rotate(Caller by, KeyId id, KeyId successor, TimeSpan overlap, DateTimeOffset now) =>
+        Request switch
+        {
+            null => KeyRefusals.NotFound,
+            _ when by.Key != id && !MayRevoke(by) => KeyRefusals.NotFound,
+            { Role: Role.Operator } when !by.IsOperator => KeyRefusals.NotFound,
+            { Purpose: KeyPurpose.Session or KeyPurpose.Passkey } => KeyRefusals.NotFound,
+            { Person: { } person } when by.Key != id && by.Person == person => KeyRefusals.NotItself,
+            _ when !Holds(now) => KeyRefusals.Ended,
+            _ when Successor is not null => KeyRefusals.Rotated,
+            _ => new KeyRotated(successor, now + overlap),
+        };
 
     /// <summary>Exchanges a sign-in link for a session.</summary>
     /// <param name="presented">The whole key of the link.</param>
@@ -105,55 +129,69 @@ internal sealed record ApiKey
     /// <param name="personsRole">The person's current role; null if the link belongs to no person.</param>
     /// <param name="now">The current time.</param>
     public Decision<KeyEvent> SignIn(string presented, KeyId session, Role? personsRole, DateTimeOffset now) =>
-        Request?.Purpose != KeyPurpose.SignInLink || !Matches(presented) || personsRole == Role.None || !Holds(now) ? KeyRefusals.LinkEnded
+        Request?.Purpose != KeyPurpose.SignInLink || !Matches(presented) || personsRole == Role.None || !Holds(now)
+            ? KeyRefusals.LinkEnded
             : new KeyRotated(session, now);
 
     /// <summary>Where the link leads. Whoever has the complete link may know that, also when it no longer works.</summary>
     public Outcome<SignInLinkTarget> LinkTarget(string presented, DateTimeOffset now) =>
-        Request is { Purpose: KeyPurpose.SignInLink } it && Matches(presented) ? new SignInLinkTarget(it.Organisation, Holds(now)) : KeyRefusals.LinkEnded;
+        Request is { Purpose: KeyPurpose.SignInLink } it && Matches(presented)
+            ? new SignInLinkTarget(it.Organisation, Holds(now))
+            : KeyRefusals.LinkEnded;
 
     /// <summary>Registers a passkey of the caller, which signs them in with their current organisation and role.</summary>
-    public Decision<KeyEvent> AddPasskey(Caller by, KeyRequest request, string passkey, DateTimeOffset now) => Request switch
-    {
-        not null => KeyRefusals.Exists,
-        _ when by.Role == Role.None => KeyRefusals.NotAllowed,
-        _ => new KeyIssued(WithoutLabel(request), "", now, passkey),
-    };
+    public Decision<KeyEvent> AddPasskey(Caller by, KeyRequest request, string passkey, DateTimeOffset now) =>
+        Request switch
+        {
+            not null => KeyRefusals.Exists,
+            _ when by.Role == Role.None => KeyRefusals.NotAllowed,
+            _ => new KeyIssued(WithoutLabel(request), "", now, passkey),
+        };
 
     /// <summary>The permissions of a session: one device, with the person's role at the time of each request.</summary>
-    public KeyRequest SessionFor(SessionDevice device, DateTimeOffset now) => Request! with
-    {
-        Label = device.Name,
-        Purpose = KeyPurpose.Session,
-        Expires = now + (device.IsShared ? SharedSessionLength : SessionLength),
-        Role = Request is { Person: not null, Organisation: not null } ? Role.Leader : Request!.Role,
-    };
+    public KeyRequest SessionFor(SessionDevice device, DateTimeOffset now) =>
+        Request! with
+        {
+            Label = device.Name,
+            Purpose = KeyPurpose.Session,
+            Expires = now + (device.IsShared ? SharedSessionLength : SessionLength),
+            Role = Request is { Person: not null, Organisation: not null } ? Role.Leader : Request!.Role,
+        };
 
     /// <summary>True while the key itself is valid: not revoked, expired or replaced.</summary>
-    public bool Holds(DateTimeOffset now) => Request is { } it && Revoked is null && !(it.Expires <= now) && !(Retires <= now);
+    public bool Holds(DateTimeOffset now) =>
+        Request is { } it && Revoked is null && !(it.Expires <= now) && !(Retires <= now);
 
     /// <summary>
     /// True for the caller's own sessions and passkeys, which they can revoke themselves. Only those for the same organisation count, because a leader of one
     /// organisation must not affect another.
     /// </summary>
     private bool IsOwnSignIn(Caller by) =>
-        Request is { Purpose: KeyPurpose.Session or KeyPurpose.Passkey, Person: { } person, Organisation: var organisation } && by.Person == person
-            && by.Organisation == organisation;
+        Request
+            is { Purpose: KeyPurpose.Session or KeyPurpose.Passkey, Person: { } person, Organisation: var organisation }
+        && by.Person == person
+        && by.Organisation == organisation;
 
-    private bool MayRevoke(Caller by) => Request!.Organisation is { } organisation ? by.MayLead(organisation) : by.IsOperator;
+    private bool MayRevoke(Caller by) =>
+        Request!.Organisation is { } organisation ? by.MayLead(organisation) : by.IsOperator;
 
-    public Decision<KeyEvent> Revoke(Caller by, DateTimeOffset now) => Request switch
-    {
-        null => KeyRefusals.NotFound,
-        _ when !MayRevoke(by) && !IsOwnSignIn(by) => KeyRefusals.NotFound,
-        _ when Revoked is not null => Decision.AlreadySo,
-        _ => new KeyRevoked(now),
-    };
+    public Decision<KeyEvent> Revoke(Caller by, DateTimeOffset now) =>
+        Request switch
+        {
+            null => KeyRefusals.NotFound,
+            _ when !MayRevoke(by) && !IsOwnSignIn(by) => KeyRefusals.NotFound,
+            _ when Revoked is not null => Decision.AlreadySo,
+            _ => new KeyRevoked(now),
+        };
 
     /// <summary>Authenticates the caller. The refusal is always the same, so that it reveals nothing about the key.</summary>
     public Outcome<Caller> Authenticate(KeyId id, string presented, Role? personsRole, DateTimeOffset now)
     {
-        return Matches(presented) && Request is { Purpose: not KeyPurpose.SignInLink } it && Holds(now) && personsRole != Role.None
+        return
+            Matches(presented)
+            && Request is { Purpose: not KeyPurpose.SignInLink } it
+            && Holds(now)
+            && personsRole != Role.None
             ? new Caller(it.Person, it.Organisation, personsRole < it.Role ? personsRole.Value : it.Role, it.Scopes, id)
             {
                 IsOldSession = it.Purpose == KeyPurpose.Session && now - Issued > RecentSession,
@@ -166,15 +204,26 @@ internal sealed record ApiKey
     private static KeyRequest WithoutLabel(KeyRequest request) => request with { Label = "" };
 
     private bool Matches(string presented) =>
-        CryptographicOperations.FixedTimeEquals(Encoding.ASCII.GetBytes(HashOf(presented)), Encoding.ASCII.GetBytes(Hash));
+        CryptographicOperations.FixedTimeEquals(
+            Encoding.ASCII.GetBytes(HashOf(presented)),
+            Encoding.ASCII.GetBytes(Hash)
+        );
 
-    public ApiKey With(KeyEvent change) => change switch
-    {
-        KeyIssued it => this with { Request = WithoutLabel(it.Request), Hash = it.Hash, Issued = it.At, Passkey = it.Passkey, First = it.First },
-        KeyRotated it => this with { Successor = it.Successor, Retires = it.Until },
-        KeyRevoked it => this with { Revoked = it.At },
-        _ => this,
-    };
+    public ApiKey With(KeyEvent change) =>
+        change switch
+        {
+            KeyIssued it => this with
+            {
+                Request = WithoutLabel(it.Request),
+                Hash = it.Hash,
+                Issued = it.At,
+                Passkey = it.Passkey,
+                First = it.First,
+            },
+            KeyRotated it => this with { Successor = it.Successor, Retires = it.Until },
+            KeyRevoked it => this with { Revoked = it.At },
+            _ => this,
+        };
 
     public KeyView View(KeyId id, string? secret, PersonId? issuedBy) =>
         new(id, Request!, Issued, Revoked, secret, issuedBy) { Retires = Retires, Successor = Successor };

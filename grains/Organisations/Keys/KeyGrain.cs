@@ -17,8 +17,13 @@ internal interface IKeySecrets
 
 /// <summary>Reentrant, because every request with this key is authenticated here, and must not wait while another looks up the person's role.</summary>
 [GrainType("key"), Reentrant]
-internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel readModel, IKeySecrets secrets, KeyUsage use, TimeProvider clock)
-    : EventSourcedGrain<ApiKey, KeyEvent>(journal), IKeyGrain
+internal sealed class KeyGrain(
+    IJournal<ApiKey, KeyEvent> journal,
+    IReadModel readModel,
+    IKeySecrets secrets,
+    KeyUsage use,
+    TimeProvider clock
+) : EventSourcedGrain<ApiKey, KeyEvent>(journal), IKeyGrain
 {
     private KeyId Id => new(IdText);
 
@@ -26,7 +31,11 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         IssueWithSecret(command, request, secrets.For(Id, command.Id), cancellation);
 
     public Task<Outcome<KeyView>> IssueAfter(
-        Command command, KeyRequest request, string code, CancellationToken cancellation)
+        Command command,
+        KeyRequest request,
+        string code,
+        CancellationToken cancellation
+    )
     {
         var secret = SignInChain.Next(code);
         if (KeyId.In(secret) != Id)
@@ -38,15 +47,19 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
     }
 
     public async Task<Outcome<KeyView>> Revoke(Command command, CancellationToken cancellation) =>
-        (await Record(command, it => it.Revoke(command.By, clock.Now()), AppendExtras.None, cancellation)).Select(it => it.State.View(Id, null, null));
+        (await Record(command, it => it.Revoke(command.By, clock.Now()), AppendExtras.None, cancellation)).Select(it =>
+            it.State.View(Id, null, null)
+        );
 
     public async Task<Outcome<KeyView>> RevokeWithSuccessors(Command command, CancellationToken cancellation)
     {
         // Revokes each key before looking up its successor, so that it cannot be rotated in between.
         var first = await Revoke(command, cancellation);
-        for (var it = first; it is { Succeeded: true, Value.Successor: { } successor };)
+        for (var it = first; it is { Succeeded: true, Value.Successor: { } successor }; )
         {
-            it = await GrainFactory.ApiKey(successor).Revoke(command with { Id = $"{command.Id}:{successor}", Expected = null }, cancellation);
+            it = await GrainFactory
+                .ApiKey(successor)
+                .Revoke(command with { Id = $"{command.Id}:{successor}", Expected = null }, cancellation);
             if (!it.Succeeded)
             {
                 return it;
@@ -56,27 +69,52 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         return first;
     }
 
-    public async Task<Outcome<KeyView>> Rotate(Command command, KeyId successor, TimeSpan overlap, CancellationToken cancellation)
+    public async Task<Outcome<KeyView>> Rotate(
+        Command command,
+        KeyId successor,
+        TimeSpan overlap,
+        CancellationToken cancellation
+    )
     {
         // Checks the permission before the successor is issued. The decision itself follows below.
         var key = Journal.Durable.State;
-        if (key.Successor != successor && key.Rotate(command.By, Id, successor, overlap, clock.Now()).Refusal is { } refusal)
+        if (
+            key.Successor != successor
+            && key.Rotate(command.By, Id, successor, overlap, clock.Now()).Refusal is { } refusal
+        )
         {
             return refusal;
         }
 
         var request = key.Request! with { Label = await KeyLabels.Of(readModel, Id, cancellation) };
-        var issued = await GrainFactory.ApiKey(successor).Inherit(command.Step("successor"), request, key.First ?? Id, cancellation);
+        var issued = await GrainFactory
+            .ApiKey(successor)
+            .Inherit(command.Step("successor"), request, key.First ?? Id, cancellation);
         if (!issued.Succeeded)
         {
             return issued;
         }
 
-        var outcome = await Record(command, it => it.Rotate(command.By, Id, successor, overlap, clock.Now()), AppendExtras.None, cancellation);
+        var outcome = await Record(
+            command,
+            it => it.Rotate(command.By, Id, successor, overlap, clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
         if (!outcome.Succeeded)
         {
             // A concurrent request was first. Nobody receives the successor that was issued for this one.
-            await GrainFactory.ApiKey(successor).Revoke(command with { Id = $"{command.Id}:discarded", By = Caller.System, Expected = null }, cancellation);
+            await GrainFactory
+                .ApiKey(successor)
+                .Revoke(
+                    command with
+                    {
+                        Id = $"{command.Id}:discarded",
+                        By = Caller.System,
+                        Expected = null,
+                    },
+                    cancellation
+                );
         }
 
         return outcome.Select(_ => issued.Value);
@@ -85,10 +123,20 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
     public Task<Outcome<KeyView>> Succeed(Command command, KeyRequest request, CancellationToken cancellation) =>
         IssueSuccessor(command, request, first: null, cancellation);
 
-    public Task<Outcome<KeyView>> Inherit(Command command, KeyRequest request, KeyId first, CancellationToken cancellation) =>
-        IssueSuccessor(command, request, first, cancellation);
+    public Task<Outcome<KeyView>> Inherit(
+        Command command,
+        KeyRequest request,
+        KeyId first,
+        CancellationToken cancellation
+    ) => IssueSuccessor(command, request, first, cancellation);
 
-    public async Task<Outcome<KeyView>> SignIn(Command command, string presented, KeyId session, SessionDevice device, CancellationToken cancellation)
+    public async Task<Outcome<KeyView>> SignIn(
+        Command command,
+        string presented,
+        KeyId session,
+        SessionDevice device,
+        CancellationToken cancellation
+    )
     {
         var link = Journal.Durable.State;
         ForgetIfUnknown();
@@ -100,14 +148,23 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         }
 
         command = command with { By = new(link.Request!.Person, link.Request.Organisation, link.Request.Role, [], Id) };
-        var begun = await GrainFactory.ApiKey(session).Succeed(
-            command with { Id = $"{command.Id}:session" }, link.SessionFor(device, clock.Now()), cancellation);
-        var outcome = begun.Succeeded ? await Record(command, it => it.SignIn(presented, session, role, clock.Now()), AppendExtras.None, cancellation)
+        var begun = await GrainFactory
+            .ApiKey(session)
+            .Succeed(command with { Id = $"{command.Id}:session" }, link.SessionFor(device, clock.Now()), cancellation);
+        var outcome = begun.Succeeded
+            ? await Record(
+                command,
+                it => it.SignIn(presented, session, role, clock.Now()),
+                AppendExtras.None,
+                cancellation
+            )
             : begun.Refusal;
         if (begun.Succeeded && outcome is { Succeeded: false, Refusal.Kind: not RefusalKind.InProgress })
         {
             // A concurrent request used the same link first.
-            await GrainFactory.ApiKey(session).Revoke(command with { Id = $"{command.Id}:discarded", By = Caller.System }, cancellation);
+            await GrainFactory
+                .ApiKey(session)
+                .Revoke(command with { Id = $"{command.Id}:discarded", By = Caller.System }, cancellation);
         }
 
         return outcome.Select(_ => begun.Value!);
@@ -129,10 +186,30 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         return target.Value with { Works = target.Value.Works && role != Role.None, IsMailed = true, Page = page };
     }
 
-    public async Task<Outcome<KeyView>> AddPasskey(Command command, string device, string passkey, CancellationToken cancellation)
+    public async Task<Outcome<KeyView>> AddPasskey(
+        Command command,
+        string device,
+        string passkey,
+        CancellationToken cancellation
+    )
     {
-        KeyRequest request = new(device, command.By.Organisation, command.By.Role, command.By.Person, command.By.Scopes, null) { Purpose = KeyPurpose.Passkey };
-        var outcome = await Record(command, it => it.AddPasskey(command.By, request, passkey, clock.Now()), Labelled(request), cancellation);
+        KeyRequest request = new(
+            device,
+            command.By.Organisation,
+            command.By.Role,
+            command.By.Person,
+            command.By.Scopes,
+            null
+        )
+        {
+            Purpose = KeyPurpose.Passkey,
+        };
+        var outcome = await Record(
+            command,
+            it => it.AddPasskey(command.By, request, passkey, clock.Now()),
+            Labelled(request),
+            cancellation
+        );
         return outcome.Select(it => it.State.View(Id, null, command.By.Person));
     }
 
@@ -141,10 +218,17 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         var key = Journal.Durable.State;
         ForgetIfUnknown();
 
-        return Task.FromResult<Outcome<string>>(key.Passkey is { } passkey && key.Holds(clock.Now()) ? passkey : KeyRefusals.LinkEnded);
+        return Task.FromResult<Outcome<string>>(
+            key.Passkey is { } passkey && key.Holds(clock.Now()) ? passkey : KeyRefusals.LinkEnded
+        );
     }
 
-    public async Task<Outcome<KeyView>> SignInWithPasskey(Command command, KeyId session, SessionDevice device, CancellationToken cancellation)
+    public async Task<Outcome<KeyView>> SignInWithPasskey(
+        Command command,
+        KeyId session,
+        SessionDevice device,
+        CancellationToken cancellation
+    )
     {
         var key = Journal.Durable.State;
         ForgetIfUnknown();
@@ -163,7 +247,9 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
         var key = Journal.Durable.State;
         ForgetIfUnknown();
 
-        return key.Request is not null && by.Key == Id ? await WithLabel(key.View(Id, null, null), cancellation) : KeyRefusals.NotFound;
+        return key.Request is not null && by.Key == Id
+            ? await WithLabel(key.View(Id, null, null), cancellation)
+            : KeyRefusals.NotFound;
     }
 
     public async Task<Outcome<Caller>> Authenticate(string presented, CancellationToken cancellation)
@@ -181,7 +267,11 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
     }
 
     private async Task<Outcome<KeyView>> IssueWithSecret(
-        Command command, KeyRequest request, string secret, CancellationToken cancellation)
+        Command command,
+        KeyRequest request,
+        string secret,
+        CancellationToken cancellation
+    )
     {
         var facts = await Facts(request, cancellation);
         var hash = ApiKey.HashOf(secret);
@@ -189,43 +279,83 @@ internal sealed class KeyGrain(IJournal<ApiKey, KeyEvent> journal, IReadModel re
             command,
             it => it.Issue(command.By, request, hash, facts, clock.Now()).Unless(KeyRequestFields.All.Check(request)),
             Labelled(request),
-            cancellation);
+            cancellation
+        );
         return await Issued(outcome, secret, command, cancellation);
     }
 
-    private async Task<Outcome<KeyView>> IssueSuccessor(Command command, KeyRequest request, KeyId? first, CancellationToken cancellation)
+    private async Task<Outcome<KeyView>> IssueSuccessor(
+        Command command,
+        KeyRequest request,
+        KeyId? first,
+        CancellationToken cancellation
+    )
     {
         var secret = secrets.For(Id, command.Id);
-        var outcome = await Record(command, it => it.Succeed(request, ApiKey.HashOf(secret), clock.Now(), first), Labelled(request), cancellation);
+        var outcome = await Record(
+            command,
+            it => it.Succeed(request, ApiKey.HashOf(secret), clock.Now(), first),
+            Labelled(request),
+            cancellation
+        );
         return await Issued(outcome, secret, command, cancellation);
     }
 
     private AppendExtras Labelled(KeyRequest request) => new([], [KeyLabels.Remember(Id, request)]);
 
     /// <summary>The new key. A repeated request returns it again, unless it has been revoked.</summary>
-    private Task<Outcome<KeyView>> Issued(Outcome<Versioned<ApiKey>> outcome, string secret, Command command, CancellationToken cancellation) =>
-        outcome.Then(it => WithLabel(it.State.View(Id, Journal.Durable.State.Revoked is null ? secret : null, command.By.Person), cancellation));
+    private Task<Outcome<KeyView>> Issued(
+        Outcome<Versioned<ApiKey>> outcome,
+        string secret,
+        Command command,
+        CancellationToken cancellation
+    ) =>
+        outcome.Then(it =>
+            WithLabel(
+                it.State.View(Id, Journal.Durable.State.Revoked is null ? secret : null, command.By.Person),
+                cancellation
+            )
+        );
 
     private async Task<KeyView> WithLabel(KeyView view, CancellationToken cancellation) =>
-        view with { Request = view.Request with { Label = await KeyLabels.Of(readModel, Id, cancellation) } };
+        view with
+        {
+            Request = view.Request with { Label = await KeyLabels.Of(readModel, Id, cancellation) },
+        };
 
     /// <summary>The current role of the key's person; null if the key belongs to no person.</summary>
-    private async ValueTask<Role?> PersonsRole(KeyRequest? request, CancellationToken cancellation) => request switch
-    {
-        { Person: { } person, SignInAddress: not null } => await GrainFactory.Person(person).RoleByMail(Id, request, cancellation),
-        { Person: { } person, Organisation: { } organisation } => await GrainFactory.Person(person).RoleFor(organisation, cancellation),
-        { Person: { } person } => await GrainFactory.Person(person).IsKnown(cancellation) ? Role.Operator : Role.None,
-        _ => null,
-    };
+    private async ValueTask<Role?> PersonsRole(KeyRequest? request, CancellationToken cancellation) =>
+        request switch
+        {
+            { Person: { } person, SignInAddress: not null } => await GrainFactory
+                .Person(person)
+                .RoleByMail(Id, request, cancellation),
+            { Person: { } person, Organisation: { } organisation } => await GrainFactory
+                .Person(person)
+                .RoleFor(organisation, cancellation),
+            { Person: { } person } => await GrainFactory.Person(person).IsKnown(cancellation)
+                ? Role.Operator
+                : Role.None,
+            _ => null,
+        };
 
     private async Task<KeyContext> Facts(KeyRequest request, CancellationToken cancellation)
     {
         if (request.Organisation is not { } organisation)
         {
-            return new(false, Role.None, request.Person is { } operating && await GrainFactory.Person(operating).IsKnown(cancellation));
+            return new(
+                false,
+                Role.None,
+                request.Person is { } operating && await GrainFactory.Person(operating).IsKnown(cancellation)
+            );
         }
 
         var exists = await GrainFactory.HasOrganisation(organisation, cancellation);
-        return new(exists, request.Person is { } person ? await GrainFactory.Person(person).RoleFor(organisation, cancellation) : Role.None);
+        return new(
+            exists,
+            request.Person is { } person
+                ? await GrainFactory.Person(person).RoleFor(organisation, cancellation)
+                : Role.None
+        );
     }
 }

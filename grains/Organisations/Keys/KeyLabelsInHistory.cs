@@ -11,7 +11,10 @@ internal sealed class KeyLabelsInHistory(IReadModel readModel) : IErasableDetail
 {
     private const string Issued = "key.issued";
 
-    public async Task<ImmutableArray<AuditEntry>> AddTo(ImmutableArray<AuditEntry> events, CancellationToken cancellation)
+    public async Task<ImmutableArray<AuditEntry>> AddTo(
+        ImmutableArray<AuditEntry> events,
+        CancellationToken cancellation
+    )
     {
         var keys = events.Where(it => it.Type == Issued).Select(IdIn).ToArray();
         if (keys.Length == 0)
@@ -19,10 +22,24 @@ internal sealed class KeyLabelsInHistory(IReadModel readModel) : IErasableDetail
             return events;
         }
 
-        var labels = (await readModel.Query(
-            Statements.In("SELECT id, label FROM key_label WHERE id IN", keys), row => (Id: row.Text("id"), Label: row.Text("label")), cancellation))
-            .ToDictionary(it => it.Id, it => it.Label, StringComparer.Ordinal);
-        return [.. events.Select(it => it.Type == Issued && labels.TryGetValue(IdIn(it), out var label) ? it with { Data = WithLabel(it.Data, label) } : it)];
+        var labels = (
+            await readModel.Query(
+                Statements.In("SELECT id, label FROM key_label WHERE id IN", keys),
+                row => (Id: row.Text("id"), Label: row.Text("label")),
+                cancellation
+            )
+        ).ToDictionary(it => it.Id, it => it.Label, StringComparer.Ordinal);
+        return
+        [
+            .. events.Select(it =>
+                it.Type == Issued && labels.TryGetValue(IdIn(it), out var label)
+                    ? it with
+                    {
+                        Data = WithLabel(it.Data, label),
+                    }
+                    : it
+            ),
+        ];
     }
 
     private static string IdIn(AuditEntry issued) => issued.Stream.Split('/')[1];

@@ -12,25 +12,40 @@ namespace NetworkBackend.Keys;
 internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Grain, IKeyQueries
 {
     /// <summary>The first event in a key's stream records who issued it.</summary>
-    private const string Select =
-        """
+    private const string Select = """
         SELECT k.id AS id, k.request AS request, l.label AS label, k.issued AS issued, k.revoked AS revoked, k.successor AS successor, k.retires AS retires,
           u.at AS used, (SELECT j.person FROM journal j WHERE j.stream = 'key/k:' || k.id AND j.version = 1) AS issuer
         FROM key_row k LEFT JOIN key_label l ON l.id = k.id LEFT JOIN key_use u ON u.id = k.id
         """;
 
-    public async Task<Outcome<ImmutableArray<KeyView>>> List(Caller by, string? after, int limit, CancellationToken cancellation)
+    public async Task<Outcome<ImmutableArray<KeyView>>> List(
+        Caller by,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         if (!by.IsOperator && by is not { Role: Role.Leader, Organisation: not null })
         {
             return KeyRefusals.NotAllowed;
         }
 
-        Conditions where = new(("k.organisation =", by.IsOperator ? null : by.Organisation!.Value.Value), ("k.id >", after));
-        return await readModel.Query(where.Of($"{Select} WHERE {where} ORDER BY k.id LIMIT {where.Value((long)limit)}"), View, cancellation);
+        Conditions where = new(
+            ("k.organisation =", by.IsOperator ? null : by.Organisation!.Value.Value),
+            ("k.id >", after)
+        );
+        return await readModel.Query(
+            where.Of($"{Select} WHERE {where} ORDER BY k.id LIMIT {where.Value((long)limit)}"),
+            View,
+            cancellation
+        );
     }
 
-    public async Task<ImmutableArray<KeyView>> OfPrograms(Caller by, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<ImmutableArray<KeyView>> OfPrograms(
+        Caller by,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         if (!by.MayLead(organisation))
         {
@@ -39,7 +54,8 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
 
         Statement query = new(
             $"{Select} WHERE k.organisation = @p0 AND k.person IS NULL AND k.revoked IS NULL ORDER BY k.issued DESC, k.id",
-            [organisation.Value]);
+            [organisation.Value]
+        );
         var keys = await readModel.Query(query, View, cancellation);
         var now = clock.GetUtcNow();
         return keys.RemoveAll(it => it.Request.Expires <= now || it.Retires <= now);
@@ -50,11 +66,26 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         const string end = "AND k.revoked IS NULL ORDER BY k.id";
         ImmutableArray<KeyView> keys =
             by is { Person: { } person, Organisation: { } organisation }
-                ? await readModel.Query(new Statement($"{Select} WHERE k.person = @p0 AND k.organisation = @p1 {end}", [person.Value, organisation.Value]),
-                View, cancellation)
+                ? await readModel.Query(
+                    new Statement(
+                        $"{Select} WHERE k.person = @p0 AND k.organisation = @p1 {end}",
+                        [person.Value, organisation.Value]
+                    ),
+                    View,
+                    cancellation
+                )
             : by is { IsOperator: true, Person: { } operating }
-                ? await readModel.Query(new Statement($"{Select} WHERE k.organisation IS NULL AND k.person = @p0 {end}", [operating.Value]), View, cancellation)
-            : by.IsOperator ? await readModel.Query(new Statement($"{Select} WHERE k.organisation IS NULL AND k.person IS NULL {end}", []), View, cancellation)
+                ? await readModel.Query(
+                    new Statement($"{Select} WHERE k.organisation IS NULL AND k.person = @p0 {end}", [operating.Value]),
+                    View,
+                    cancellation
+                )
+            : by.IsOperator
+                ? await readModel.Query(
+                    new Statement($"{Select} WHERE k.organisation IS NULL AND k.person IS NULL {end}", []),
+                    View,
+                    cancellation
+                )
             : [];
         var now = clock.GetUtcNow();
         var signIns = keys.Where(it => it.Request.Purpose is KeyPurpose.Session or KeyPurpose.Passkey);
@@ -70,25 +101,58 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         return [.. valid.OrderByDescending(it => it.Issued)];
     }
 
-    public async Task<Role> RoleNow(Caller by, CancellationToken cancellation) => by switch
-    {
-        { Person: { } person, Organisation: { } organisation } => await GrainFactory.Person(person).RoleFor(organisation, cancellation),
-        { Person: { } person } => await Operates(readModel, person, clock.GetUtcNow(), cancellation) ? Role.Operator : Role.None,
-        { Key: { } key } => (await readModel.Query(new Statement($"{Select} WHERE k.id = @p0", [key.Value]), View, cancellation)).SingleOrDefault() is { } of
-            && (of.Request.Purpose == KeyPurpose.Session
-                || (of.Revoked is null && !(of.Request.Expires <= clock.GetUtcNow()) && !(of.Retires <= clock.GetUtcNow()))) ? of.Request.Role : Role.None,
-        _ => by.Role,
-    };
+    public async Task<Role> RoleNow(Caller by, CancellationToken cancellation) =>
+        by switch
+        {
+            { Person: { } person, Organisation: { } organisation } => await GrainFactory
+                .Person(person)
+                .RoleFor(organisation, cancellation),
+            { Person: { } person } => await Operates(readModel, person, clock.GetUtcNow(), cancellation)
+                ? Role.Operator
+                : Role.None,
+            { Key: { } key } => (
+                await readModel.Query(new Statement($"{Select} WHERE k.id = @p0", [key.Value]), View, cancellation)
+            ).SingleOrDefault()
+                is { } of
+            && (
+                of.Request.Purpose == KeyPurpose.Session
+                || (
+                    of.Revoked is null
+                    && !(of.Request.Expires <= clock.GetUtcNow())
+                    && !(of.Retires <= clock.GetUtcNow())
+                )
+            )
+                ? of.Request.Role
+                : Role.None,
+            _ => by.Role,
+        };
 
     /// <summary>The keys that belong to a person.</summary>
-    public static Task<ImmutableArray<KeyView>> Of(IReadModel readModel, PersonId person, CancellationToken cancellation) =>
-        readModel.Query(new Statement($"{Select} WHERE k.person = @p0 ORDER BY k.id", [person.Value]), View, cancellation);
+    public static Task<ImmutableArray<KeyView>> Of(
+        IReadModel readModel,
+        PersonId person,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            new Statement($"{Select} WHERE k.person = @p0 ORDER BY k.id", [person.Value]),
+            View,
+            cancellation
+        );
 
     /// <summary>True if the person has an operator's key that is valid, or a session that began with one.</summary>
-    public static async Task<bool> Operates(IReadModel readModel, PersonId person, DateTimeOffset now, CancellationToken cancellation) =>
-        (await readModel.Query(
-            $"SELECT request, retires FROM key_row WHERE person = {person.Value} AND organisation IS NULL AND revoked IS NULL", row => Holds(row, now),
-            cancellation)).Contains(true);
+    public static async Task<bool> Operates(
+        IReadModel readModel,
+        PersonId person,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) =>
+        (
+            await readModel.Query(
+                $"SELECT request, retires FROM key_row WHERE person = {person.Value} AND organisation IS NULL AND revoked IS NULL",
+                row => Holds(row, now),
+                cancellation
+            )
+        ).Contains(true);
 
     /// <summary>True while a key that was not revoked is valid.</summary>
     /// <param name="row">With the columns <c>request</c> and <c>retires</c>.</param>
@@ -100,16 +164,21 @@ internal sealed class KeyQueries(IReadModel readModel, TimeProvider clock) : Gra
         key.Request is { SignInAddress: not null, Person: { } person }
         && await GrainFactory.Person(person).RoleByMail(key.Id, key.Request, cancellation) == Role.None;
 
-    private static KeyView View(IRow row) => new(
-        new(row.Text("id")),
-        JournalJson.Read<KeyRequest>(row.Text("request")) with { Label = row.TextOrNull("label") ?? "" },
-        row.Time("issued"),
-        row.TimeOrNull("revoked"),
-        null,
-        row.IdOrNull<PersonId>("issuer"))
-    {
-        LastUsed = row.TimeOrNull("used"),
-        Retires = row.TimeOrNull("retires"),
-        Successor = row.TextOrNull("successor") is { } successor ? new KeyId(successor) : null,
-    };
+    private static KeyView View(IRow row) =>
+        new(
+            new(row.Text("id")),
+            JournalJson.Read<KeyRequest>(row.Text("request")) with
+            {
+                Label = row.TextOrNull("label") ?? "",
+            },
+            row.Time("issued"),
+            row.TimeOrNull("revoked"),
+            null,
+            row.IdOrNull<PersonId>("issuer")
+        )
+        {
+            LastUsed = row.TimeOrNull("used"),
+            Retires = row.TimeOrNull("retires"),
+            Successor = row.TextOrNull("successor") is { } successor ? new KeyId(successor) : null,
+        };
 }

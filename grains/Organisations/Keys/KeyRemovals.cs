@@ -10,10 +10,12 @@ internal sealed class KeyRemovals : IRemovals<ApiKey, KeyEvent>
     private const string Replaced = "replaced";
 
     public IEnumerable<Removal> In(Transition<ApiKey, KeyEvent> change) =>
-    [
-        .. change.Events.OfType<KeyRevoked>().Select(_ => new Removal(Revoked)),
-        .. change.Events.OfType<KeyRotated>().Select(it => new Removal(Replaced, $"{it.Successor},{it.Until.ToUnixTimeSeconds()}")),
-    ];
+        [
+            .. change.Events.OfType<KeyRevoked>().Select(_ => new Removal(Revoked)),
+            .. change
+                .Events.OfType<KeyRotated>()
+                .Select(it => new Removal(Replaced, $"{it.Successor},{it.Until.ToUnixTimeSeconds()}")),
+        ];
 
     public Decision<KeyEvent> Repeat(ApiKey state, Removal removal, RemovalContext context)
     {

@@ -26,7 +26,8 @@ internal sealed partial class KeyUsage(IEventStore store, TimeProvider clock, IL
         try
         {
             var use = Statement.Of(
-                $"INSERT INTO key_use (id, at) VALUES ({key.Value}, {hour}) ON CONFLICT (id) DO UPDATE SET at = excluded.at WHERE key_use.at < excluded.at");
+                $"INSERT INTO key_use (id, at) VALUES ({key.Value}, {hour}) ON CONFLICT (id) DO UPDATE SET at = excluded.at WHERE key_use.at < excluded.at"
+            );
             await store.Write([use], now, CancellationToken.None);
         }
         catch (Exception e) when (e is not OutOfMemoryException)

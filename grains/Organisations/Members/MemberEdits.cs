@@ -20,6 +20,9 @@ internal sealed class MemberEdits : IEditedTexts<Member, MemberEvent>
         FieldText.Of(erasable, state.Profile!);
 
     public (MemberEvent Change, ImmutableArray<StoredText> Texts) Empty(
-        Member state, ImmutableDictionary<string, StoredText> texts, string field, DateTimeOffset now) =>
-        (new MemberChanged(FieldText.Without(field, erasable, state.Profile!)), []);
+        Member state,
+        ImmutableDictionary<string, StoredText> texts,
+        string field,
+        DateTimeOffset now
+    ) => (new MemberChanged(FieldText.Without(field, erasable, state.Profile!)), []);
 }

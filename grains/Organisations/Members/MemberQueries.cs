@@ -11,18 +11,37 @@ internal sealed class MemberQueries(IReadModel readModel) : Grain, IMemberQuerie
     {
         Conditions where = new(("kind =", kind), ("id >", after));
         return readModel.Query(
-            where.Of($"SELECT id, version, profile FROM member_row WHERE {where} ORDER BY id LIMIT {where.Value((long)limit)}"),
-            row => new MemberView(new(row.Text("id")), row.Long("version"), JournalJson.Read<MemberProfile>(row.Text("profile"))), cancellation);
+            where.Of(
+                $"SELECT id, version, profile FROM member_row WHERE {where} ORDER BY id LIMIT {where.Value((long)limit)}"
+            ),
+            row => new MemberView(
+                new(row.Text("id")),
+                row.Long("version"),
+                JournalJson.Read<MemberProfile>(row.Text("profile"))
+            ),
+            cancellation
+        );
     }
 
     public async Task<OrganisationId?> WithNumber(string number, CancellationToken cancellation) =>
-        (await readModel.Query($"SELECT organisation FROM organisation_number WHERE number = {number}",
-            row => (OrganisationId?)new OrganisationId(row.Text("organisation")), cancellation)).SingleOrDefault();
+        (
+            await readModel.Query(
+                $"SELECT organisation FROM organisation_number WHERE number = {number}",
+                row => (OrganisationId?)new OrganisationId(row.Text("organisation")),
+                cancellation
+            )
+        ).SingleOrDefault();
 
-    public async Task<ImmutableArray<OrganisationId>> Missing(ImmutableArray<OrganisationId> ids, CancellationToken cancellation)
+    public async Task<ImmutableArray<OrganisationId>> Missing(
+        ImmutableArray<OrganisationId> ids,
+        CancellationToken cancellation
+    )
     {
         var known = await readModel.Query(
-            Statements.In("SELECT id FROM organisation WHERE id IN", ids.Select(it => it.Value)), row => row.Text("id"), cancellation);
+            Statements.In("SELECT id FROM organisation WHERE id IN", ids.Select(it => it.Value)),
+            row => row.Text("id"),
+            cancellation
+        );
         return [.. ids.ExceptBy(known, it => it.Value)];
     }
 }

@@ -7,18 +7,29 @@ namespace NetworkBackend.Members;
 internal static class Organisations
 {
     /// <summary>Reserves an id for an organisation. Fails if it is taken.</summary>
-    public static Statement Take(string id, string kind) => Statement.Of(
-        $"INSERT INTO organisation (id, kind) VALUES ({id}, {kind}) ON CONFLICT (id) DO NOTHING", "organisation.id_taken");
+    public static Statement Take(string id, string kind) =>
+        Statement.Of(
+            $"INSERT INTO organisation (id, kind) VALUES ({id}, {kind}) ON CONFLICT (id) DO NOTHING",
+            "organisation.id_taken"
+        );
 
     /// <summary>True if a centre or a member has this id.</summary>
-    public static async Task<bool> HasOrganisation(this IGrainFactory grains, OrganisationId id, CancellationToken cancellation) =>
-        (await grains.Centre(id).Get(cancellation)).Succeeded || (await grains.Member(id).Get(cancellation)).Succeeded;
+    public static async Task<bool> HasOrganisation(
+        this IGrainFactory grains,
+        OrganisationId id,
+        CancellationToken cancellation
+    ) => (await grains.Centre(id).Get(cancellation)).Succeeded || (await grains.Member(id).Get(cancellation)).Succeeded;
 
     /// <summary>Those of the ids that belong to member organisations.</summary>
     public static async Task<ImmutableArray<OrganisationId>> MembersAmong(
-        this IGrainFactory grains, ImmutableArray<OrganisationId> ids, CancellationToken cancellation)
+        this IGrainFactory grains,
+        ImmutableArray<OrganisationId> ids,
+        CancellationToken cancellation
+    )
     {
         var notCentres = ids.IsEmpty ? [] : await grains.CentreQueries.Missing([.. ids.Distinct()], cancellation);
-        return notCentres.IsEmpty ? [] : notCentres.RemoveRange(await grains.MemberQueries.Missing(notCentres, cancellation));
+        return notCentres.IsEmpty
+            ? []
+            : notCentres.RemoveRange(await grains.MemberQueries.Missing(notCentres, cancellation));
     }
 }

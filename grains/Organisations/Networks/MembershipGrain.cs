@@ -9,7 +9,8 @@ namespace NetworkBackend.Networks;
 
 [GrainType("membership")]
 internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> journal, TimeProvider clock)
-    : EventSourcedGrain<Membership, MembershipEvent>(journal), IMembershipGrain
+    : EventSourcedGrain<Membership, MembershipEvent>(journal),
+        IMembershipGrain
 {
     private NetworkId Network => new(IdText.Split('/')[0]);
 
@@ -31,14 +32,24 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
         var facts = await Facts(command.By, cancellation);
         var closed = await GrainFactory.ClosedAmong([Member], command.By, cancellation);
         var outcome = await Record(
-            command, it => it.Sync(facts, role, since, Today).UnlessClosed(closed, Joining), AppendExtras.Silent, cancellation);
+            command,
+            it => it.Sync(facts, role, since, Today).UnlessClosed(closed, Joining),
+            AppendExtras.Silent,
+            cancellation
+        );
         var (result, then) = outcome switch
         {
             { Succeeded: false } => (SyncResult.Refused, Journal.Durable.State),
             { Position: 0 } => (SyncResult.Unchanged, outcome.Value!.State),
             _ => await Recorded(outcome.Position, facts.IsOperator, cancellation),
         };
-        return new(Member, result, then.State, then.State == MembershipState.None ? null : then.Role, outcome.Refusal?.Code);
+        return new(
+            Member,
+            result,
+            then.State,
+            then.State == MembershipState.None ? null : then.Role,
+            outcome.Refusal?.Code
+        );
     }
 
     public Task<Outcome<MembershipView>> Leave(Command command, CancellationToken cancellation) =>
@@ -53,7 +64,9 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
     /// <summary>Each membership is a grain of its own, so only the transaction can know that another coordinator stays.</summary>
     private Decision<MembershipEvent> KeepCoordinator(Membership before, Decision<MembershipEvent> decision)
     {
-        if (decision.Events.IsEmpty || before is not { State: MembershipState.Active, Role: MembershipView.Coordinator })
+        if (
+            decision.Events.IsEmpty || before is not { State: MembershipState.Active, Role: MembershipView.Coordinator }
+        )
         {
             return decision;
         }
@@ -64,29 +77,49 @@ internal sealed class MembershipGrain(IJournal<Membership, MembershipEvent> jour
             WHERE network = {Network.Value} AND state = 'active' AND role = 'coordinator' AND member <> {Member.Value}
                 AND member NOT IN (SELECT id FROM centre_row WHERE closing IS NOT NULL)
             """,
-            "membership.last_coordinator");
+            "membership.last_coordinator"
+        );
         return decision with { Personal = [anotherStays] };
     }
 
     private async Task<Outcome<MembershipView>> Record(
-        Command command, Func<Membership, MembershipContext, Decision<MembershipEvent>> decide, CancellationToken cancellation)
+        Command command,
+        Func<Membership, MembershipContext, Decision<MembershipEvent>> decide,
+        CancellationToken cancellation
+    )
     {
         var facts = await Facts(command.By, cancellation);
         var closed = await GrainFactory.ClosedAmong([Member], command.By, cancellation);
-        var outcome = await Record(command, it => decide(it, facts).UnlessClosed(closed, Joining), AppendExtras.None, cancellation);
+        var outcome = await Record(
+            command,
+            it => decide(it, facts).UnlessClosed(closed, Joining),
+            AppendExtras.None,
+            cancellation
+        );
         return outcome.Select(it => it.State.View(Network, Member, it.Version));
     }
 
-    private IEnumerable<OrganisationId> Joining(MembershipEvent change) => change is MemberInvited or MemberApplied or MembershipAgreed ? [Member] : [];
+    private IEnumerable<OrganisationId> Joining(MembershipEvent change) =>
+        change is MemberInvited or MemberApplied or MembershipAgreed ? [Member] : [];
 
     /// <summary>The result recorded at a position and the state after it, so that a repeated request returns the same.</summary>
-    private async Task<(SyncResult Result, Membership Then)> Recorded(long position, bool isOperator, CancellationToken cancellation)
+    private async Task<(SyncResult Result, Membership Then)> Recorded(
+        long position,
+        bool isOperator,
+        CancellationToken cancellation
+    )
     {
         await foreach (var (recorded, after) in Journal.History(cancellation))
         {
             if (recorded.Position == position)
             {
-                return (MembershipSync.ResultOf(EventJson<MembershipEvent>.Read(recorded.Type, recorded.Payload), isOperator), after);
+                return (
+                    MembershipSync.ResultOf(
+                        EventJson<MembershipEvent>.Read(recorded.Type, recorded.Payload),
+                        isOperator
+                    ),
+                    after
+                );
             }
         }
 

@@ -31,11 +31,12 @@ internal sealed class MembershipRemovals : IRemovals<Membership, MembershipEvent
         }
     }
 
-    public Decision<MembershipEvent> Repeat(Membership state, Removal removal, RemovalContext context) => removal.Kind switch
-    {
-        _ when state.State == MembershipState.Left => Decision.AlreadySo,
-        Ended => new MemberLeft(context.Today),
-        RoleLowered when state.Role != removal.Subject => new MembershipRoleChanged(removal.Subject),
-        _ => Decision.AlreadySo,
-    };
+    public Decision<MembershipEvent> Repeat(Membership state, Removal removal, RemovalContext context) =>
+        removal.Kind switch
+        {
+            _ when state.State == MembershipState.Left => Decision.AlreadySo,
+            Ended => new MemberLeft(context.Today),
+            RoleLowered when state.Role != removal.Subject => new MembershipRoleChanged(removal.Subject),
+            _ => Decision.AlreadySo,
+        };
 }

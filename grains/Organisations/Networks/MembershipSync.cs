@@ -21,7 +21,13 @@ internal sealed record SyncFinished(ImmutableArray<SyncedMember> Results) : Sync
 /// <param name="ForNetwork">The caller may act for the network: a leader of one of its coordinators, or an operator.</param>
 /// <param name="IsOperator">The caller is an operator.</param>
 /// <param name="Unknown">The ids in the list that belong to no organisation.</param>
-internal sealed record SyncContext(bool NetworkExists, bool IsClosed, bool ForNetwork, bool IsOperator, ImmutableArray<OrganisationId> Unknown);
+internal sealed record SyncContext(
+    bool NetworkExists,
+    bool IsClosed,
+    bool ForNetwork,
+    bool IsOperator,
+    ImmutableArray<OrganisationId> Unknown
+);
 
 /// <summary>A synchronisation of a network's memberships with a list. The list is validated as a whole and then applied entry by entry.</summary>
 internal sealed record MembershipSync
@@ -33,36 +39,43 @@ internal sealed record MembershipSync
     /// <summary>The result of each entry, in the list's order; null until all are applied.</summary>
     public ImmutableArray<SyncedMember>? Results { get; init; }
 
-    public Decision<SyncEvent> Begin(SyncContext facts, ImmutableArray<SyncEntry> entries, DateOnly today) => IsBegun switch
-    {
-        true => Decision.AlreadySo,
-        _ when !facts.NetworkExists => NetworkRefusals.NotFound,
-        _ when !facts.ForNetwork => MembershipRefusals.NotForTheNetwork,
-        _ when facts.IsClosed && !facts.IsOperator => MembershipRefusals.Closed,
-        _ when Wrong(entries, MembershipRefusals.SinceNotAllowed, it => it.Since is not null && !facts.IsOperator) is { } refusal => refusal,
-        _ when Wrong(entries, MembershipRefusals.UnknownRole, it => !Membership.Roles.Contains(it.Role)) is { } refusal => refusal,
-        _ when Wrong(entries, MembershipRefusals.SinceInTheFuture, it => it.Since > today) is { } refusal => refusal,
-        _ when Repeated(entries) is { } refusal => refusal,
-        _ when Unknown(entries, facts.Unknown) is { } refusal => refusal,
-        _ => new SyncBegun(entries.Length),
-    };
+    public Decision<SyncEvent> Begin(SyncContext facts, ImmutableArray<SyncEntry> entries, DateOnly today) =>
+        IsBegun switch
+        {
+            true => Decision.AlreadySo,
+            _ when !facts.NetworkExists => NetworkRefusals.NotFound,
+            _ when !facts.ForNetwork => MembershipRefusals.NotForTheNetwork,
+            _ when facts.IsClosed && !facts.IsOperator => MembershipRefusals.Closed,
+            _ when Wrong(entries, MembershipRefusals.SinceNotAllowed, it => it.Since is not null && !facts.IsOperator)
+                    is { } refusal => refusal,
+            _ when Wrong(entries, MembershipRefusals.UnknownRole, it => !Membership.Roles.Contains(it.Role))
+                    is { } refusal => refusal,
+            _ when Wrong(entries, MembershipRefusals.SinceInTheFuture, it => it.Since > today) is { } refusal =>
+                refusal,
+            _ when Repeated(entries) is { } refusal => refusal,
+            _ when Unknown(entries, facts.Unknown) is { } refusal => refusal,
+            _ => new SyncBegun(entries.Length),
+        };
 
-    public Decision<SyncEvent> Finish(ImmutableArray<SyncedMember> results) => Results is null ? new SyncFinished(results) : Decision.AlreadySo;
+    public Decision<SyncEvent> Finish(ImmutableArray<SyncedMember> results) =>
+        Results is null ? new SyncFinished(results) : Decision.AlreadySo;
 
     /// <summary>The result of an entry, derived from its last event.</summary>
-    public static SyncResult ResultOf(MembershipEvent last, bool isOperator) => last switch
-    {
-        MemberInvited => SyncResult.Invited,
-        MembershipRoleChanged => SyncResult.RoleChanged,
-        _ => isOperator ? SyncResult.Added : SyncResult.Accepted,
-    };
+    public static SyncResult ResultOf(MembershipEvent last, bool isOperator) =>
+        last switch
+        {
+            MemberInvited => SyncResult.Invited,
+            MembershipRoleChanged => SyncResult.RoleChanged,
+            _ => isOperator ? SyncResult.Added : SyncResult.Accepted,
+        };
 
-    public MembershipSync With(SyncEvent change) => change switch
-    {
-        SyncBegun => this with { IsBegun = true },
-        SyncFinished it => this with { Results = it.Results },
-        _ => this,
-    };
+    public MembershipSync With(SyncEvent change) =>
+        change switch
+        {
+            SyncBegun => this with { IsBegun = true },
+            SyncFinished it => this with { Results = it.Results },
+            _ => this,
+        };
 
     private static Refusal? Repeated(ImmutableArray<SyncEntry> entries)
     {

@@ -11,17 +11,28 @@ namespace NetworkBackend.Networks;
 /// membership, so after a crash the whole list is applied again without repeating a change.
 /// </summary>
 [GrainType("membership-sync")]
-internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> journal, TimeProvider clock) : Grain, IMembershipSyncGrain
+internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> journal, TimeProvider clock)
+    : Grain,
+        IMembershipSyncGrain
 {
     private const int SideBySide = 16;
 
     private NetworkId Network => new(GrainAccess.IdOf(this.GetPrimaryKeyString()).Split('/')[0]);
 
-    public async Task<Outcome<ImmutableArray<SyncedMember>>> Sync(Command command, ImmutableArray<SyncEntry> entries, CancellationToken cancellation)
+    public async Task<Outcome<ImmutableArray<SyncedMember>>> Sync(
+        Command command,
+        ImmutableArray<SyncEntry> entries,
+        CancellationToken cancellation
+    )
     {
         DeactivateOnIdle(); // a list is seldom requested again after its retries
         var facts = await Facts(command.By, entries, cancellation);
-        var begun = await journal.Record(command, it => it.Begin(facts, entries, Oslo.DayOf(clock.GetUtcNow())), AppendExtras.None, cancellation);
+        var begun = await journal.Record(
+            command,
+            it => it.Begin(facts, entries, Oslo.DayOf(clock.GetUtcNow())),
+            AppendExtras.None,
+            cancellation
+        );
         if (!begun.Succeeded)
         {
             return begun.Refusal;
@@ -34,15 +45,25 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
         }
 
         Command finish = new(command.By, $"{command.Id}/finish", command.Fingerprint);
-        return (await journal.Record(finish, it => it.Finish(results), AppendExtras.None, cancellation)).Select(it => it.State.Results!.Value);
+        return (await journal.Record(finish, it => it.Finish(results), AppendExtras.None, cancellation)).Select(it =>
+            it.State.Results!.Value
+        );
     }
 
     /// <summary>Applies the caller's own organisation last, because that change can end the caller's permission to act for the network.</summary>
-    private async Task<ImmutableArray<SyncedMember>> Apply(Command command, ImmutableArray<SyncEntry> entries, CancellationToken cancellation)
+    private async Task<ImmutableArray<SyncedMember>> Apply(
+        Command command,
+        ImmutableArray<SyncEntry> entries,
+        CancellationToken cancellation
+    )
     {
         List<SyncedMember> results = [];
-        foreach (var some in entries.Where(it => it.Member != command.By.Organisation).Chunk(SideBySide).Append(
-            [.. entries.Where(it => it.Member == command.By.Organisation)]))
+        foreach (
+            var some in entries
+                .Where(it => it.Member != command.By.Organisation)
+                .Chunk(SideBySide)
+                .Append([.. entries.Where(it => it.Member == command.By.Organisation)])
+        )
         {
             results.AddRange(await Task.WhenAll(some.Select(it => Apply(command, it, cancellation))));
         }
@@ -51,13 +72,29 @@ internal sealed class MembershipSyncGrain(IJournal<MembershipSync, SyncEvent> jo
         return [.. results.OrderBy(it => places[it.Member])];
     }
 
-    private Task<SyncedMember> Apply(Command command, SyncEntry entry, CancellationToken cancellation) => GrainFactory.Membership(Network, entry.Member).Sync(
-        new(command.By, $"{command.Id}/{entry.Member}", command.Fingerprint), entry.Role, entry.Since, cancellation);
+    private Task<SyncedMember> Apply(Command command, SyncEntry entry, CancellationToken cancellation) =>
+        GrainFactory
+            .Membership(Network, entry.Member)
+            .Sync(
+                new(command.By, $"{command.Id}/{entry.Member}", command.Fingerprint),
+                entry.Role,
+                entry.Since,
+                cancellation
+            );
 
     private async Task<SyncContext> Facts(Caller by, ImmutableArray<SyncEntry> entries, CancellationToken cancellation)
     {
         var network = await GrainFactory.Network(Network).Get(cancellation);
-        var unknown = await GrainFactory.MemberQueries.Missing([.. entries.Select(it => it.Member).Distinct()], cancellation);
-        return new(network.Succeeded, network.Value?.IsClosed ?? false, await GrainFactory.MayActFor(by, Network, cancellation), by.IsOperator, unknown);
+        var unknown = await GrainFactory.MemberQueries.Missing(
+            [.. entries.Select(it => it.Member).Distinct()],
+            cancellation
+        );
+        return new(
+            network.Succeeded,
+            network.Value?.IsClosed ?? false,
+            await GrainFactory.MayActFor(by, Network, cancellation),
+            by.IsOperator,
+            unknown
+        );
     }
 }

@@ -65,23 +65,26 @@ internal sealed record Network
     public bool IsRenamedBy(NetworkProfile profile) =>
         Profile is null || NetworkNames.KeyOf(Profile.Name) != NetworkNames.KeyOf(profile.Name);
 
-    public Network With(NetworkEvent change) => change switch
-    {
-        NetworkCreated it => this with { Profile = it.Profile, Founder = it.Founder },
-        NetworkChanged it => this with { Profile = it.Profile },
-        _ => this,
-    };
+    public Network With(NetworkEvent change) =>
+        change switch
+        {
+            NetworkCreated it => this with { Profile = it.Profile, Founder = it.Founder },
+            NetworkChanged it => this with { Profile = it.Profile },
+            _ => this,
+        };
 
-    private Refusal? CheckLeader(Caller by, NetworkProfile profile, NetworkContext facts) => Profile switch
-    {
-        null when by.Role != Role.Leader || profile.Kind == NetworkKind.National => NetworkRefusals.NotTheOperator,
-        { } now when !facts.Coordinates || NeedsOperator(now, profile, facts.Today) => NetworkRefusals.NotTheOperator,
-        _ when facts.IsNameTaken && IsRenamedBy(profile) => NetworkRefusals.NameTaken,
+    private Refusal? CheckLeader(Caller by, NetworkProfile profile, NetworkContext facts) =>
+        Profile switch
+        {
+            null when by.Role != Role.Leader || profile.Kind == NetworkKind.National => NetworkRefusals.NotTheOperator,
+            { } now when !facts.Coordinates || NeedsOperator(now, profile, facts.Today) =>
+                NetworkRefusals.NotTheOperator,
+            _ when facts.IsNameTaken && IsRenamedBy(profile) => NetworkRefusals.NameTaken,
 
-        // A mistyped year would close the network, and its leader could not undo that.
-        _ when profile.To < facts.Today => NetworkRefusals.EndsInThePast,
-        _ => null,
-    };
+            // A mistyped year would close the network, and its leader could not undo that.
+            _ when profile.To < facts.Today => NetworkRefusals.EndsInThePast,
+            _ => null,
+        };
 
     private static bool NeedsOperator(NetworkProfile now, NetworkProfile next, DateOnly today)
     {

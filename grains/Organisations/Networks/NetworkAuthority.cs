@@ -12,9 +12,17 @@ namespace NetworkBackend.Networks;
 internal static class NetworkAuthority
 {
     /// <summary>True if the caller may act for the network: a leader of one of its coordinators, or an operator.</summary>
-    public static async Task<bool> MayActFor(this IGrainFactory grains, Caller by, NetworkId network, CancellationToken cancellation) =>
-        by.IsOperator || (by is { Organisation: { } organisation, Role: Role.Leader }
-            && await grains.NetworkQueries.Coordinates(network, organisation, cancellation));
+    public static async Task<bool> MayActFor(
+        this IGrainFactory grains,
+        Caller by,
+        NetworkId network,
+        CancellationToken cancellation
+    ) =>
+        by.IsOperator
+        || (
+            by is { Organisation: { } organisation, Role: Role.Leader }
+            && await grains.NetworkQueries.Coordinates(network, organisation, cancellation)
+        );
 
     /// <summary>True if the caller may edit what all centres share: an editor of a coordinator of the national network, or an operator.</summary>
     public static async Task<bool> MayEditForAll(this IGrainFactory grains, Caller by, CancellationToken cancellation)
@@ -25,19 +33,29 @@ internal static class NetworkAuthority
         }
 
         var national = await grains.National(cancellation);
-        return (await Task.WhenAll(national.Select(it => grains.NetworkQueries.Coordinates(it.Id, organisation, cancellation)))).Contains(true);
+        return (
+            await Task.WhenAll(
+                national.Select(it => grains.NetworkQueries.Coordinates(it.Id, organisation, cancellation))
+            )
+        ).Contains(true);
     }
 
     /// <summary>The open national networks. Usually there is one.</summary>
-    public static async Task<ImmutableArray<NetworkView>> National(this IGrainFactory grains, CancellationToken cancellation) =>
-        [.. (await grains.NetworkQueries.National(cancellation)).Where(it => !it.IsClosed)];
+    public static async Task<ImmutableArray<NetworkView>> National(
+        this IGrainFactory grains,
+        CancellationToken cancellation
+    ) => [.. (await grains.NetworkQueries.National(cancellation)).Where(it => !it.IsClosed)];
 
     /// <summary>
     /// True if an item other than news may newly name these networks. Operators may name any that exists.
     /// </summary>
     public static async Task<bool> MayName(
-        this IGrainFactory grains, Caller by, OrganisationId poster, ImmutableArray<NetworkId> added,
-        CancellationToken cancellation)
+        this IGrainFactory grains,
+        Caller by,
+        OrganisationId poster,
+        ImmutableArray<NetworkId> added,
+        CancellationToken cancellation
+    )
     {
         if (added.IsEmpty)
         {
@@ -57,8 +75,12 @@ internal static class NetworkAuthority
     /// Lets an item record a removal, if it has a reason and comes from somebody who acts for the network.
     /// </summary>
     public static async Task<Outcome<NetworkRemoval>> RemoveFromNetwork<TState>(
-        this IGrainFactory grains, Caller by, NetworkRemoval removal, Func<StoredText, Task<Outcome<TState>>> record,
-        CancellationToken cancellation)
+        this IGrainFactory grains,
+        Caller by,
+        NetworkRemoval removal,
+        Func<StoredText, Task<Outcome<TState>>> record,
+        CancellationToken cancellation
+    )
     {
         if (!await grains.MayActFor(by, removal.Network, cancellation))
         {

@@ -11,32 +11,42 @@ internal static class NetworkCounts
 {
     /// <summary>Counts an organisation that joins for the first time, or in another role than before.</summary>
     public static ImmutableArray<Statement> TakesPart(string network, string member, string? before, string role) =>
-    [
-        before is null
-            ? Statement.Of($"""
-                INSERT INTO network_count (network, what, word, number)
-                SELECT {network}, 'kind', o.kind, 1
-                FROM (SELECT kind FROM member_row WHERE id = {member} UNION ALL SELECT 'centre' AS kind FROM centre_row WHERE id = {member}) AS o WHERE 1 = 1
+        [
+            before is null
+                ? Statement.Of(
+                    $"""
+                    INSERT INTO network_count (network, what, word, number)
+                    SELECT {network}, 'kind', o.kind, 1
+                    FROM (SELECT kind FROM member_row WHERE id = {member} UNION ALL SELECT 'centre' AS kind FROM centre_row WHERE id = {member}) AS o WHERE 1 = 1
+                    ON CONFLICT (network, what, word) DO UPDATE SET number = network_count.number + 1
+                    """
+                )
+                : Statement.Of(
+                    $"UPDATE network_count SET number = number - 1 WHERE network = {network} AND what = 'role' AND word = {before}"
+                ),
+            Statement.Of(
+                $"""
+                INSERT INTO network_count (network, what, word, number) VALUES ({network}, 'role', {role}, 1)
                 ON CONFLICT (network, what, word) DO UPDATE SET number = network_count.number + 1
-                """)
-            : Statement.Of($"UPDATE network_count SET number = number - 1 WHERE network = {network} AND what = 'role' AND word = {before}"),
-        Statement.Of($"""
-            INSERT INTO network_count (network, what, word, number) VALUES ({network}, 'role', {role}, 1)
-            ON CONFLICT (network, what, word) DO UPDATE SET number = network_count.number + 1
-            """),
-    ];
+                """
+            ),
+        ];
 
     /// <summary>Updates the counts after a change of an organisation's kind.</summary>
     public static ImmutableArray<Statement> IsOfKind(string member, string before, string kind) =>
-    [
-        Statement.Of($"""
-            UPDATE network_count SET number = number - 1
-            WHERE what = 'kind' AND word = {before} AND network IN (SELECT network FROM membership_row WHERE member = {member} AND took_part)
-            """),
-        Statement.Of($"""
-            INSERT INTO network_count (network, what, word, number)
-            SELECT network, 'kind', {kind}, 1 FROM membership_row WHERE member = {member} AND took_part
-            ON CONFLICT (network, what, word) DO UPDATE SET number = network_count.number + 1
-            """),
-    ];
+        [
+            Statement.Of(
+                $"""
+                UPDATE network_count SET number = number - 1
+                WHERE what = 'kind' AND word = {before} AND network IN (SELECT network FROM membership_row WHERE member = {member} AND took_part)
+                """
+            ),
+            Statement.Of(
+                $"""
+                INSERT INTO network_count (network, what, word, number)
+                SELECT network, 'kind', {kind}, 1 FROM membership_row WHERE member = {member} AND took_part
+                ON CONFLICT (network, what, word) DO UPDATE SET number = network_count.number + 1
+                """
+            ),
+        ];
 }

@@ -31,42 +31,68 @@ internal sealed class NetworkDefinition : IAggregateDefinition<Network, NetworkE
 
     public Network With(Network state, NetworkEvent change) => state.With(change);
 
-    public string Act(string id, NetworkEvent change) => change switch
-    {
-        NetworkCreated => $"created the network {id}",
-        NetworkChanged => $"changed the profile of the network {id}",
-        NetworkRedacted => $"erased the texts of earlier profiles of the network {id}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, NetworkEvent change) =>
+        change switch
+        {
+            NetworkCreated => $"created the network {id}",
+            NetworkChanged => $"changed the profile of the network {id}",
+            NetworkRedacted => $"erased the texts of earlier profiles of the network {id}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     /// <summary>The erased texts read as empty ones, so the profile is recorded anew without them.</summary>
     public IEnumerable<NetworkEvent> ErasedAgain(RepeatedErasure<Network, NetworkEvent> erased) =>
-    [
-        new NetworkRedacted(erased.Hashes),
-        new NetworkChanged(NetworkProfileFields.All.KeepOmitted(erased.Now.Profile!, stored: null)),
-    ];
+        [
+            new NetworkRedacted(erased.Hashes),
+            new NetworkChanged(NetworkProfileFields.All.KeepOmitted(erased.Now.Profile!, stored: null)),
+        ];
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<Network, NetworkEvent> it) => [];
 
     public ImmutableArray<Statement> Rows(AppliedEvent<Network, NetworkEvent> it) =>
-    [
-        Statement.Of($"""
-            INSERT INTO network_row (id, version, profile, name_key, kind)
-            VALUES ({it.Id}, {it.Version}, {JournalJson.Write(it.After.Profile!)}, {NetworkNames.KeyOf(it.After.Profile!.Name)},
-              {it.After.Profile!.Kind.Word()})
-            ON CONFLICT (id) DO UPDATE SET version = excluded.version, profile = excluded.profile, name_key = excluded.name_key,
-              kind = excluded.kind
-            """),
-        .. it.Change is NetworkRedacted ? ImmutableArray<Statement>.Empty
-            : [PublicChanges.Of(it.Change is NetworkCreated ? "network.created" : "network.changed", Name, it.Id, it.Version, it.At)],
-        .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
-        .. SearchDocument.Rows($"network/n:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
-    ];
+        [
+            Statement.Of(
+                $"""
+                INSERT INTO network_row (id, version, profile, name_key, kind)
+                VALUES ({it.Id}, {it.Version}, {JournalJson.Write(it.After.Profile!)}, {NetworkNames.KeyOf(
+                    it.After.Profile!.Name
+                )},
+                  {it.After.Profile!.Kind.Word()})
+                ON CONFLICT (id) DO UPDATE SET version = excluded.version, profile = excluded.profile, name_key = excluded.name_key,
+                  kind = excluded.kind
+                """
+            ),
+            .. it.Change is NetworkRedacted
+                ? ImmutableArray<Statement>.Empty
+                :
+                [
+                    PublicChanges.Of(
+                        it.Change is NetworkCreated ? "network.created" : "network.changed",
+                        Name,
+                        it.Id,
+                        it.Version,
+                        it.At
+                    ),
+                ],
+            .. Logos.Rows(Name, it.Id, it.Before.Profile?.Logo, it.After.Profile?.Logo),
+            .. SearchDocument.Rows($"network/n:{it.Id}", it.Id, Sheet(it.Id, it.Before), Sheet(it.Id, it.After)),
+        ];
 
-    private static SearchDocument? Sheet(string id, Network of) => of.Profile is not { } profile ? null : new()
-    {
-        Kind = ThingKind.Network,
-        Texts = [new(null, null, profile.Name, string.Join(" · ", NetworkProfileFields.All.Searched(profile, NetworkProfileFields.Name)))],
-        Networks = [new(id)],
-    };
+    private static SearchDocument? Sheet(string id, Network of) =>
+        of.Profile is not { } profile
+            ? null
+            : new()
+            {
+                Kind = ThingKind.Network,
+                Texts =
+                [
+                    new(
+                        null,
+                        null,
+                        profile.Name,
+                        string.Join(" · ", NetworkProfileFields.All.Searched(profile, NetworkProfileFields.Name))
+                    ),
+                ],
+                Networks = [new(id)],
+            };
 }

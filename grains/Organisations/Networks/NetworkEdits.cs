@@ -11,18 +11,27 @@ internal sealed class NetworkEdits : IEditedTexts<Network, NetworkEvent>
 {
     private static readonly ImmutableArray<TextField<NetworkProfile>> erasable = NetworkProfileFields.All.Erasable();
 
-    public Statement AddTask(Network state, RemovalContext context, string field) => Statement.Of($"""
-        INSERT INTO restore_task (organisation, type, stream, detail)
-        SELECT member, {RestoreTaskTypes.Texts}, {context.Stream}, {field} FROM membership_row
-        WHERE network = {context.Id} AND role = 'coordinator' AND state = 'active' ON CONFLICT DO NOTHING
-        """);
+    public Statement AddTask(Network state, RemovalContext context, string field) =>
+        Statement.Of(
+            $"""
+            INSERT INTO restore_task (organisation, type, stream, detail)
+            SELECT member, {RestoreTaskTypes.Texts}, {context.Stream}, {field} FROM membership_row
+            WHERE network = {context.Id} AND role = 'coordinator' AND state = 'active' ON CONFLICT DO NOTHING
+            """
+        );
 
     public IEnumerable<NetworkEvent> Redaction(ImmutableArray<string> hashes) => [new NetworkRedacted(hashes)];
 
-    public IEnumerable<FieldText> Fields(Network state, ImmutableDictionary<string, StoredText> texts, DateOnly today) =>
-        FieldText.Of(erasable, state.Profile!);
+    public IEnumerable<FieldText> Fields(
+        Network state,
+        ImmutableDictionary<string, StoredText> texts,
+        DateOnly today
+    ) => FieldText.Of(erasable, state.Profile!);
 
     public (NetworkEvent Change, ImmutableArray<StoredText> Texts) Empty(
-        Network state, ImmutableDictionary<string, StoredText> texts, string field, DateTimeOffset now) =>
-        (new NetworkChanged(FieldText.Without(field, erasable, state.Profile!)), []);
+        Network state,
+        ImmutableDictionary<string, StoredText> texts,
+        string field,
+        DateTimeOffset now
+    ) => (new NetworkChanged(FieldText.Without(field, erasable, state.Profile!)), []);
 }

@@ -12,8 +12,11 @@ namespace NetworkBackend.Networks;
 /// <summary>Holds a network's purpose, goals and period. Each membership has a grain of its own.</summary>
 [GrainType("network")]
 internal sealed class NetworkGrain(
-    IJournal<Network, NetworkEvent> journal, NetworkNames names, FounderOutbox outbox, TimeProvider clock)
-    : EventSourcedGrain<Network, NetworkEvent>(journal), INetworkGrain
+    IJournal<Network, NetworkEvent> journal,
+    NetworkNames names,
+    FounderOutbox outbox,
+    TimeProvider clock
+) : EventSourcedGrain<Network, NetworkEvent>(journal), INetworkGrain
 {
     private NetworkId Id => new(IdText);
 
@@ -24,19 +27,38 @@ internal sealed class NetworkGrain(
         NetworkContext facts = new(
             Today: Oslo.DayOf(clock.GetUtcNow()),
             Coordinates: await GrainFactory.MayActFor(by, Id, cancellation),
-            IsNameTaken: by.Role == Role.Leader && await names.IsTaken(profile.Name, cancellation));
+            IsNameTaken: by.Role == Role.Leader && await names.IsTaken(profile.Name, cancellation)
+        );
 
-        var foreignLogo = await GrainFactory.CheckLogo(command.By, profile.Logo, Journal.Durable.State.Profile?.Logo, cancellation);
+        var foreignLogo = await GrainFactory.CheckLogo(
+            command.By,
+            profile.Logo,
+            Journal.Durable.State.Profile?.Logo,
+            cancellation
+        );
         var outcome = await RecordAndErase(
-            command, Decide, (_, events) => EraseReplaced(events, cancellation), it => it, cancellation);
+            command,
+            Decide,
+            (_, events) => EraseReplaced(events, cancellation),
+            it => it,
+            cancellation
+        );
         await Tell(cancellation);
-        return outcome.Refusal?.Code == NetworkRefusals.NameTaken.Code ? NetworkRefusals.NameTaken : outcome.Select(View);
+        return outcome.Refusal?.Code == NetworkRefusals.NameTaken.Code
+            ? NetworkRefusals.NameTaken
+            : outcome.Select(View);
 
         Decision<NetworkEvent> Decide(Network network)
         {
-            var decision = network.Put(by, profile, facts).Unless(foreignLogo).UnlessClosed(closed, it => it is NetworkCreated ? closed : []);
+            var decision = network
+                .Put(by, profile, facts)
+                .Unless(foreignLogo)
+                .UnlessClosed(closed, it => it is NetworkCreated ? closed : []);
             return by is { Role: Role.Leader, Organisation: { } caller } && network.IsRenamedBy(profile)
-                ? decision with { Personal = [NetworkNames.RequireUnused(profile.Name, Id, caller)] }
+                ? decision with
+                {
+                    Personal = [NetworkNames.RequireUnused(profile.Name, Id, caller)],
+                }
                 : decision;
         }
     }
@@ -48,7 +70,10 @@ internal sealed class NetworkGrain(
 
     private NetworkView View(Versioned<Network> of) => NetworkQueries.View(Id, of.Version, of.State.Profile!, clock);
 
-    private async Task<ErasurePlan<NetworkEvent>> EraseReplaced(ImmutableArray<NetworkEvent> events, CancellationToken cancellation)
+    private async Task<ErasurePlan<NetworkEvent>> EraseReplaced(
+        ImmutableArray<NetworkEvent> events,
+        CancellationToken cancellation
+    )
     {
         var replaced = await ErasedTexts.Replaced(Journal, events, _ => true, cancellation);
         ImmutableArray<NetworkEvent> redactions = replaced.IsEmpty ? [] : [new NetworkRedacted(replaced)];

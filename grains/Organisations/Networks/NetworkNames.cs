@@ -16,29 +16,36 @@ internal sealed class NetworkNames(IReadModel readModel) : ISingleton
     }
 
     /// <summary>Each network is a grain of its own, so only the transaction can know that no other one came first.</summary>
-    public static Statement RequireUnused(string name, NetworkId network, OrganisationId caller) => Statement.Of(
-        $"""
-        UPDATE organisation SET kind = kind WHERE id = {caller.Value}
-            AND NOT EXISTS (SELECT 1 FROM network_row n WHERE n.name_key = {KeyOf(name)} AND n.id <> {network.Value})
-            AND NOT EXISTS (SELECT 1 FROM member_row m WHERE m.name_key = {KeyOf(name)})
-        """,
-        NetworkRefusals.NameTaken.Code);
+    public static Statement RequireUnused(string name, NetworkId network, OrganisationId caller) =>
+        Statement.Of(
+            $"""
+            UPDATE organisation SET kind = kind WHERE id = {caller.Value}
+                AND NOT EXISTS (SELECT 1 FROM network_row n WHERE n.name_key = {KeyOf(
+                name
+            )} AND n.id <> {network.Value})
+                AND NOT EXISTS (SELECT 1 FROM member_row m WHERE m.name_key = {KeyOf(name)})
+            """,
+            NetworkRefusals.NameTaken.Code
+        );
 
     /// <summary>The same for a member.</summary>
-    public static Statement RequireUnused(string name, OrganisationId member) => Statement.Of(
-        $"""
-        UPDATE organisation SET kind = kind WHERE id = {member.Value}
-            AND NOT EXISTS (SELECT 1 FROM network_row n WHERE n.name_key = {KeyOf(name)})
-            AND NOT EXISTS (SELECT 1 FROM member_row m WHERE m.name_key = {KeyOf(name)} AND m.id <> {member.Value})
-        """,
-        MemberRefusals.NameTaken.Code);
+    public static Statement RequireUnused(string name, OrganisationId member) =>
+        Statement.Of(
+            $"""
+            UPDATE organisation SET kind = kind WHERE id = {member.Value}
+                AND NOT EXISTS (SELECT 1 FROM network_row n WHERE n.name_key = {KeyOf(name)})
+                AND NOT EXISTS (SELECT 1 FROM member_row m WHERE m.name_key = {KeyOf(name)} AND m.id <> {member.Value})
+            """,
+            MemberRefusals.NameTaken.Code
+        );
 
     public async Task<bool> IsTaken(string name, CancellationToken cancellation)
     {
         var keys = await readModel.Query(
             $"SELECT profile FROM network_row UNION ALL SELECT profile FROM centre_row UNION ALL SELECT profile FROM member_row",
             row => KeyOf(JournalJson.Read<NamedProfile>(row.Text("profile")).Name),
-            cancellation);
+            cancellation
+        );
         return keys.Contains(KeyOf(name));
     }
 
@@ -48,7 +55,8 @@ internal sealed class NetworkNames(IReadModel readModel) : ISingleton
         var holders = await readModel.Query(
             $"SELECT id FROM network_row WHERE name_key = {key} UNION ALL SELECT id FROM member_row WHERE name_key = {key}",
             row => row.Text("id"),
-            cancellation);
+            cancellation
+        );
         return !holders.IsEmpty;
     }
 

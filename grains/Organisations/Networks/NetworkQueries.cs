@@ -13,57 +13,104 @@ namespace NetworkBackend.Networks;
 internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) : Grain, INetworkQueries
 {
     public static NetworkView View(NetworkId id, long version, NetworkProfile profile, TimeProvider clock) =>
-        new(id, version, profile, profile.To is { } last && Oslo.DayOf(clock.GetUtcNow()) > last ? Oslo.EndOf(last) : null);
+        new(
+            id,
+            version,
+            profile,
+            profile.To is { } last && Oslo.DayOf(clock.GetUtcNow()) > last ? Oslo.EndOf(last) : null
+        );
 
-    public Task<ImmutableArray<NetworkView>> List(string? after, int limit, CancellationToken cancellation) => readModel.Query(
-        $"SELECT id, version, profile FROM network_row WHERE id > {after ?? ""} ORDER BY id LIMIT {(long)limit}",
-        row => View(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock),
-        cancellation);
+    public Task<ImmutableArray<NetworkView>> List(string? after, int limit, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT id, version, profile FROM network_row WHERE id > {after ?? ""} ORDER BY id LIMIT {(long)limit}",
+            row =>
+                View(
+                    new(row.Text("id")),
+                    row.Long("version"),
+                    JournalJson.Read<NetworkProfile>(row.Text("profile")),
+                    clock
+                ),
+            cancellation
+        );
 
-    public Task<ImmutableArray<NetworkView>> National(CancellationToken cancellation) => readModel.Query(
-        $"SELECT id, version, profile FROM network_row WHERE kind = {NetworkKind.National.Word()} ORDER BY id",
-        row => View(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock),
-        cancellation);
+    public Task<ImmutableArray<NetworkView>> National(CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT id, version, profile FROM network_row WHERE kind = {NetworkKind.National.Word()} ORDER BY id",
+            row =>
+                View(
+                    new(row.Text("id")),
+                    row.Long("version"),
+                    JournalJson.Read<NetworkProfile>(row.Text("profile")),
+                    clock
+                ),
+            cancellation
+        );
 
-    public Task<ImmutableArray<MembershipView>> Members(NetworkId network, MembershipFilter filter, string? after, int limit, CancellationToken cancellation)
+    public Task<ImmutableArray<MembershipView>> Members(
+        NetworkId network,
+        MembershipFilter filter,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         Conditions where = new(("member >", after));
         return Memberships(network, filter, where, limit, cancellation);
     }
 
     public Task<Outcome<MembershipView>> Membership(
-        NetworkId network, OrganisationId member, CancellationToken cancellation) =>
-        MembershipSeenBy(Caller.System, network, member, cancellation);
+        NetworkId network,
+        OrganisationId member,
+        CancellationToken cancellation
+    ) => MembershipSeenBy(Caller.System, network, member, cancellation);
 
     public async Task<Outcome<MembershipView>> MembershipSeenBy(
-        Caller by, NetworkId network, OrganisationId member, CancellationToken cancellation)
+        Caller by,
+        NetworkId network,
+        OrganisationId member,
+        CancellationToken cancellation
+    )
     {
         MembershipFilter any = new(State: null, Role: null) { SeenBy = by };
         var found = await Memberships(network, any, new(("member =", member.Value)), limit: 1, cancellation);
         return found is [var membership] ? membership : MembershipRefusals.NotFound;
     }
 
-    public Task<ImmutableArray<Participant>> Participants(NetworkId network, string? after, int limit, CancellationToken cancellation) => readModel.Query(
-        $"""
-        SELECT m.member AS member, m.membership AS membership, o.profile AS organisation, c.profile AS centre
-        FROM (SELECT member, membership FROM membership_row
-          WHERE network = {network.Value} AND took_part AND member > {after ?? ""} ORDER BY member LIMIT {(long)limit}) m
-        LEFT JOIN member_row o ON o.id = m.member LEFT JOIN centre_row c ON c.id = m.member
-        ORDER BY m.member
-        """,
-        Participant,
-        cancellation);
+    public Task<ImmutableArray<Participant>> Participants(
+        NetworkId network,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"""
+            SELECT m.member AS member, m.membership AS membership, o.profile AS organisation, c.profile AS centre
+            FROM (SELECT member, membership FROM membership_row
+              WHERE network = {network.Value} AND took_part AND member > {after
+                ?? ""} ORDER BY member LIMIT {(long)limit}) m
+            LEFT JOIN member_row o ON o.id = m.member LEFT JOIN centre_row c ON c.id = m.member
+            ORDER BY m.member
+            """,
+            Participant,
+            cancellation
+        );
 
     public async Task<NetworkFigures> Figures(NetworkId network, CancellationToken cancellation)
     {
         var counts = await readModel.Query(
             $"SELECT what, word, number FROM network_count WHERE network = {network.Value} AND number > 0",
             row => (What: row.Text("what"), Word: row.Text("word"), Number: row.Long("number")),
-            cancellation);
+            cancellation
+        );
         ImmutableSortedDictionary<string, long> Of(string what) =>
-            counts.Where(it => it.What == what).ToImmutableSortedDictionary(it => it.Word, it => it.Number, StringComparer.Ordinal);
+            counts
+                .Where(it => it.What == what)
+                .ToImmutableSortedDictionary(it => it.Word, it => it.Number, StringComparer.Ordinal);
         var updates = await readModel.Query(
-            PublicUpdates(network), row => (Number: row.Long("number"), First: row.TimeOrNull("first"), Last: row.TimeOrNull("last")), cancellation);
+            PublicUpdates(network),
+            row => (Number: row.Long("number"), First: row.TimeOrNull("first"), Last: row.TimeOrNull("last")),
+            cancellation
+        );
         var (number, first, last) = updates.FirstOrDefault();
         return new(Of("kind"), Of("role"), number, first, last);
     }
@@ -71,44 +118,75 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     public async Task<ImmutableArray<NetworkId>> Missing(ImmutableArray<NetworkId> ids, CancellationToken cancellation)
     {
         var known = await readModel.Query(
-            Statements.In("SELECT id FROM network_row WHERE id IN", ids.Select(it => it.Value)), row => row.Text("id"), cancellation);
+            Statements.In("SELECT id FROM network_row WHERE id IN", ids.Select(it => it.Value)),
+            row => row.Text("id"),
+            cancellation
+        );
         return [.. ids.Where(it => !known.Contains(it.Value))];
     }
 
-    public async Task<ImmutableArray<NetworkStanding>> Standings(ImmutableArray<NetworkId> ids, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<ImmutableArray<NetworkStanding>> Standings(
+        ImmutableArray<NetworkId> ids,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         var views = await readModel.Query(
             Statements.In("SELECT id, version, profile FROM network_row WHERE id IN", ids.Select(it => it.Value)),
-            row => View(new(row.Text("id")), row.Long("version"), JournalJson.Read<NetworkProfile>(row.Text("profile")), clock),
-            cancellation);
+            row =>
+                View(
+                    new(row.Text("id")),
+                    row.Long("version"),
+                    JournalJson.Read<NetworkProfile>(row.Text("profile")),
+                    clock
+                ),
+            cancellation
+        );
         var joined = await Joined(ids, organisation, cancellation);
         var known = views.ToDictionary(it => it.Id);
         return
         [
             .. from id in ids
-               let network = known.GetValueOrDefault(id)
-               let role = joined.FirstOrDefault(it => it.Network == id.Value).Role
-               select StandingOf(id, network, role),
+            let network = known.GetValueOrDefault(id)
+            let role = joined.FirstOrDefault(it => it.Network == id.Value).Role
+            select StandingOf(id, network, role),
         ];
     }
 
-    public async Task<bool> IsMember(ImmutableArray<NetworkId> ids, OrganisationId organisation, CancellationToken cancellation) =>
-        !(await Joined(ids, organisation, cancellation)).IsEmpty;
+    public async Task<bool> IsMember(
+        ImmutableArray<NetworkId> ids,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) => !(await Joined(ids, organisation, cancellation)).IsEmpty;
 
-    public async Task<bool> Coordinates(NetworkId network, OrganisationId organisation, CancellationToken cancellation) =>
-        !(await readModel.Query(
-            $"""
-            SELECT member FROM membership_row
-            WHERE network = {network.Value} AND member = {organisation.Value} AND role = {"coordinator"} AND state = {"active"}
-            """,
-            row => row.Text("member"),
-            cancellation)).IsEmpty;
+    public async Task<bool> Coordinates(
+        NetworkId network,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) =>
+        !(
+            await readModel.Query(
+                $"""
+                SELECT member FROM membership_row
+                WHERE network = {network.Value} AND member = {organisation.Value} AND role = {"coordinator"} AND state = {"active"}
+                """,
+                row => row.Text("member"),
+                cancellation
+            )
+        ).IsEmpty;
 
-    public Task<ImmutableArray<MembershipView>> MembershipsOf(OrganisationId organisation, CancellationToken cancellation) =>
+    public Task<ImmutableArray<MembershipView>> MembershipsOf(
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) =>
         readModel.Query(
             $"SELECT network, version, membership FROM membership_row WHERE member = {organisation.Value} ORDER BY network",
-            row => JournalJson.Read<Membership>(row.Text("membership")).View(new(row.Text("network")), organisation, row.Long("version")),
-            cancellation);
+            row =>
+                JournalJson
+                    .Read<Membership>(row.Text("membership"))
+                    .View(new(row.Text("network")), organisation, row.Long("version")),
+            cancellation
+        );
 
     public Task<ImmutableArray<NetworkId>> OpenTo(OrganisationId organisation, CancellationToken cancellation) =>
         Allowed(organisation, isNews: false, cancellation);
@@ -116,18 +194,23 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     public Task<ImmutableArray<NetworkId>> OpenToNews(OrganisationId organisation, CancellationToken cancellation) =>
         Allowed(organisation, isNews: true, cancellation);
 
-    private static NetworkStanding StandingOf(NetworkId id, NetworkView? network, string? role) => new(
-        id,
-        Exists: network is not null,
-        IsClosed: network?.IsClosed is true,
-        IsMember: role is not null,
-        MembersPublish: network?.Profile.MembersPublish is true)
-    {
-        Coordinates = role == MembershipView.Coordinator,
-    };
+    private static NetworkStanding StandingOf(NetworkId id, NetworkView? network, string? role) =>
+        new(
+            id,
+            Exists: network is not null,
+            IsClosed: network?.IsClosed is true,
+            IsMember: role is not null,
+            MembersPublish: network?.Profile.MembersPublish is true
+        )
+        {
+            Coordinates = role == MembershipView.Coordinator,
+        };
 
     private async Task<ImmutableArray<NetworkId>> Allowed(
-        OrganisationId organisation, bool isNews, CancellationToken cancellation)
+        OrganisationId organisation,
+        bool isNews,
+        CancellationToken cancellation
+    )
     {
         var joined = await readModel.Query(
             $"""
@@ -136,7 +219,8 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             WHERE m.member = {organisation.Value} AND m.state = 'active' ORDER BY n.id
             """,
             Standing,
-            cancellation);
+            cancellation
+        );
         var isCentre = (await GrainFactory.CentreQueries.Missing([organisation], cancellation)).IsEmpty;
         return [.. joined.Where(it => PostingRule.Of(it, isCentre, isNews) == Posting.Allowed).Select(it => it.Id)];
 
@@ -152,14 +236,27 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
     /// The networks, out of those given, in which the organisation is an active member. Looked up by key, so that its other memberships cost nothing.
     /// </summary>
     private Task<ImmutableArray<(string Network, string Role)>> Joined(
-        ImmutableArray<NetworkId> ids, OrganisationId organisation, CancellationToken cancellation) => readModel.Query(
-        Statements.In("SELECT network, role FROM membership_row WHERE member = @p0 AND state = 'active' AND network IN", ids.Select(it => it.Value),
-            organisation.Value),
-        row => (row.Text("network"), row.Text("role")),
-        cancellation);
+        ImmutableArray<NetworkId> ids,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            Statements.In(
+                "SELECT network, role FROM membership_row WHERE member = @p0 AND state = 'active' AND network IN",
+                ids.Select(it => it.Value),
+                organisation.Value
+            ),
+            row => (row.Text("network"), row.Text("role")),
+            cancellation
+        );
 
     private async Task<ImmutableArray<MembershipView>> Memberships(
-        NetworkId network, MembershipFilter filter, Conditions where, int limit, CancellationToken cancellation)
+        NetworkId network,
+        MembershipFilter filter,
+        Conditions where,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var by = filter.SeenBy ?? Caller.System;
         var own = by.Role >= Role.Reader ? by.Organisation : null;
@@ -175,10 +272,12 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
             FilterForOutsider(where, filter, own);
         }
 
-        var query = where.Of($"""
+        var query = where.Of(
+            $"""
             SELECT member, version, membership FROM membership_row
             WHERE {where} ORDER BY member LIMIT {where.Value((long)limit)}
-            """);
+            """
+        );
         return await readModel.Query(query, Shown, cancellation);
 
         MembershipView Shown(IRow row)
@@ -200,21 +299,27 @@ internal sealed class NetworkQueries(IReadModel readModel, TimeProvider clock) :
         {
             var formerRole = where.Value($"%\"tookPartAs\":\"{role}\"%");
             where.Add(
-                $"CASE WHEN {isShownAsStored} THEN role = {where.Value(role)} ELSE membership LIKE {formerRole} END");
+                $"CASE WHEN {isShownAsStored} THEN role = {where.Value(role)} ELSE membership LIKE {formerRole} END"
+            );
         }
     }
 
     /// <summary>The public updates of a network. The nested query looks them up by key and keeps the planner from scanning all updates.</summary>
-    private static Statement PublicUpdates(NetworkId network) => Statement.Of($"""
-        SELECT COUNT(p.published) AS number, MIN(p.published) AS first, MAX(p.published) AS last
-        FROM (SELECT (SELECT u.published FROM update_row u WHERE u.id = l.update_id AND u.state = 'published' AND u.audience = 'public') AS published
-          FROM update_label l WHERE l.kind = 'network' AND l.value = {network.Value}) p
-        """);
+    private static Statement PublicUpdates(NetworkId network) =>
+        Statement.Of(
+            $"""
+            SELECT COUNT(p.published) AS number, MIN(p.published) AS first, MAX(p.published) AS last
+            FROM (SELECT (SELECT u.published FROM update_row u WHERE u.id = l.update_id AND u.state = 'published' AND u.audience = 'public') AS published
+              FROM update_label l WHERE l.kind = 'network' AND l.value = {network.Value}) p
+            """
+        );
 
     private static Participant Participant(IRow row)
     {
         var membership = JournalJson.Read<Membership>(row.Text("membership"));
-        var (name, kind) = row.TextOrNull("organisation") is { } profile && JournalJson.Read<MemberProfile>(profile) is var member ? (member.Name, member.Kind)
+        var (name, kind) =
+            row.TextOrNull("organisation") is { } profile && JournalJson.Read<MemberProfile>(profile) is var member
+                ? (member.Name, member.Kind)
             : row.TextOrNull("centre") is { } centre ? (JournalJson.Read<CentreProfile>(centre).Name, "centre")
             : throw new InvalidOperationException("a membership of no organisation");
         return new(new(row.Text("member")), name, kind, membership.TookPartAs!, membership.Periods);

@@ -15,12 +15,13 @@ internal static class PostingRule
     /// <param name="standing">The organisation's relation to the network.</param>
     /// <param name="isCentre">False for a member organisation.</param>
     /// <param name="isNews">True for an update. A coordinator's final report comes after the last day.</param>
-    public static Posting Of(NetworkStanding standing, bool isCentre, bool isNews) => standing switch
-    {
-        { Coordinates: true } when isNews || !standing.IsClosed => Posting.Allowed,
-        { IsClosed: true } => Posting.Closed,
-        { IsMember: false } => Posting.NotAMember,
-        { MembersPublish: false } when !isCentre => Posting.CentresOnly,
-        _ => Posting.Allowed,
-    };
+    public static Posting Of(NetworkStanding standing, bool isCentre, bool isNews) =>
+        standing switch
+        {
+            { Coordinates: true } when isNews || !standing.IsClosed => Posting.Allowed,
+            { IsClosed: true } => Posting.Closed,
+            { IsMember: false } => Posting.NotAMember,
+            { MembersPublish: false } when !isCentre => Posting.CentresOnly,
+            _ => Posting.Allowed,
+        };
 }

@@ -25,12 +25,18 @@ internal static class RemovedNetworks
     public static IEnumerable<string> ReasonHashes(this IEnumerable<RemovedNetwork> all) =>
         all.Select(it => it.ReasonHash).OfType<string>();
 
-    public static ImmutableArray<RemovedNetwork> WithoutReason(this ImmutableArray<RemovedNetwork> all, NetworkId network) =>
-        [.. all.Select(it => it.Network == network ? it with { ReasonHash = null } : it)];
+    public static ImmutableArray<RemovedNetwork> WithoutReason(
+        this ImmutableArray<RemovedNetwork> all,
+        NetworkId network
+    ) => [.. all.Select(it => it.Network == network ? it with { ReasonHash = null } : it)];
 
     /// <summary>Records that the owner has read a reason, and erases it: it may name somebody, and has done its job.</summary>
     public static Decision<TEvent> Acknowledge<TEvent>(
-        this ImmutableArray<RemovedNetwork> all, NetworkId network, string stream, TEvent acknowledged)
+        this ImmutableArray<RemovedNetwork> all,
+        NetworkId network,
+        string stream,
+        TEvent acknowledged
+    )
     {
         var erasure = ErasedTexts.Delete(stream, all.Where(it => it.Network == network).ReasonHashes());
         if (erasure.IsEmpty)
@@ -41,12 +47,19 @@ internal static class RemovedNetworks
         return new([acknowledged], Refusal: null) { Personal = erasure };
     }
 
-    public static IEnumerable<Removal> Steps(ImmutableArray<RemovedNetwork> before, ImmutableArray<RemovedNetwork> after) =>
-        after.Where(it => !before.Has(it.Network)).Select(it => new Removal(Step, it.Network.Value));
+    public static IEnumerable<Removal> Steps(
+        ImmutableArray<RemovedNetwork> before,
+        ImmutableArray<RemovedNetwork> after
+    ) => after.Where(it => !before.Has(it.Network)).Select(it => new Removal(Step, it.Network.Value));
 
     /// <summary>The rows of the owner's tasks. They follow an item that gets another owner.</summary>
     public static IEnumerable<Statement> Rows(
-        this ImmutableArray<RemovedNetwork> all, string stream, string item, OrganisationId ownerBefore, OrganisationId owner)
+        this ImmutableArray<RemovedNetwork> all,
+        string stream,
+        string item,
+        OrganisationId ownerBefore,
+        OrganisationId owner
+    )
     {
         if (all.IsEmpty)
         {
@@ -56,10 +69,12 @@ internal static class RemovedNetworks
         yield return Statement.Of($"DELETE FROM network_removal WHERE owner = {ownerBefore.Value} AND item = {item}");
         foreach (var (network, hash) in all.Where(it => it.ReasonHash is not null))
         {
-            yield return Statement.Of($"""
+            yield return Statement.Of(
+                $"""
                 INSERT INTO network_removal (owner, item, network, stream, reason_hash)
                 VALUES ({owner.Value}, {item}, {network.Value}, {stream}, {hash})
-                """);
+                """
+            );
         }
     }
 }

@@ -19,7 +19,10 @@ internal static class DoorDays
     private const int DaysOfWeek = 7;
 
     /// <summary>The state of a door at a moment, with the opening that it is about, the next one after today, and when the state changes.</summary>
-    public static (DoorState State, Opening? Opening, Opening? Next, DateTimeOffset ChangesAt) At(CentreHours? hours, DateTimeOffset now)
+    public static (DoorState State, Opening? Opening, Opening? Next, DateTimeOffset ChangesAt) At(
+        CentreHours? hours,
+        DateTimeOffset now
+    )
     {
         var today = Oslo.DayOf(now);
         var midnight = Oslo.Local(Oslo.EndOf(today));
@@ -56,7 +59,9 @@ internal static class DoorDays
             return (DoorState.ClosedToday, Opening: null, next, midnight);
         }
 
-        return opensLater ? (DoorState.OpensLater, opening, next, opening.Opens) : (DoorState.HasClosed, opening, next, midnight);
+        return opensLater
+            ? (DoorState.OpensLater, opening, next, opening.Opens)
+            : (DoorState.HasClosed, opening, next, midnight);
     }
 
     /// <summary>The current or next opening by checked hours, also of a centre that wants a call first; null if two weeks have none.</summary>
@@ -78,21 +83,29 @@ internal static class DoorDays
     public static ImmutableArray<DoorDay> Exceptions(CentreHours hours, DateOnly today)
     {
         var horizon = today.AddDays(DaysOfExceptions - 1);
-        var last = hours.Week.Exceptions.Where(it => it.IsClosing && it.Date <= horizon).Select(it => it.Last).Append(horizon).Max();
+        var last = hours
+            .Week.Exceptions.Where(it => it.IsClosing && it.Date <= horizon)
+            .Select(it => it.Last)
+            .Append(horizon)
+            .Max();
         return
         [
             .. from date in new Period(today, last).Days
-               let day = Said(hours.Week, date)
-               let planned = hours.Week.On(date)
-               where day.IsUncertain ? hours.Week.Applies(date)
-                   : planned.Exception is { IsClosing: true, Until: not null } || !planned.Times.SequenceEqual(hours.Week.Usual(date))
-               select day,
+            let day = Said(hours.Week, date)
+            let planned = hours.Week.On(date)
+            where
+                day.IsUncertain
+                    ? hours.Week.Applies(date)
+                    : planned.Exception is { IsClosing: true, Until: not null }
+                        || !planned.Times.SequenceEqual(hours.Week.Usual(date))
+            select day,
         ];
     }
 
     /// <summary>True if somebody should check the hours, because the site will soon say that people should ring first, or already does.</summary>
     public static bool NeedsCheck(CentreHours hours, DateOnly today) =>
-        hours.Visits != Visits.NoVisits && !hours.Week.Times.IsEmpty
+        hours.Visits != Visits.NoVisits
+        && !hours.Week.Times.IsEmpty
         && !(hours.Checked is { } on && today.DayNumber - on.DayNumber < DaysUntilUnchecked - DaysToCheck);
 
     /// <summary>True for 24 and 31 December and Easter Saturday if the centre is open on that weekday, and has not said whether it is then.</summary>
@@ -131,7 +144,11 @@ internal static class DoorDays
     {
         var dayStarts = Oslo.EndOf(today.AddDays(-1));
         Opening? joined = null;
-        foreach (var one in Enumerable.Range(-1, DaysToNextOpening + 2).SelectMany(it => On(hours, today.AddDays(it)).Openings))
+        foreach (
+            var one in Enumerable
+                .Range(-1, DaysToNextOpening + 2)
+                .SelectMany(it => On(hours, today.AddDays(it)).Openings)
+        )
         {
             if (joined is not null && one.Opens <= joined.Closes)
             {
@@ -159,8 +176,10 @@ internal static class DoorDays
 
     /// <summary>The opening hours of a day, if somebody has checked them recently enough for it. A closing needs no check.</summary>
     private static DoorDay On(CentreHours hours, DateOnly date) =>
-        (hours.Checked is { } on && date.DayNumber - on.DayNumber < DaysUntilUnchecked) || hours.Week.On(date).Exception is { IsClosing: true }
-            ? Said(hours.Week, date) : new(date, [], null, IsUncertain: true);
+        (hours.Checked is { } on && date.DayNumber - on.DayNumber < DaysUntilUnchecked)
+        || hours.Week.On(date).Exception is { IsClosing: true }
+            ? Said(hours.Week, date)
+            : new(date, [], null, IsUncertain: true);
 
     private static DoorDay Said(WeeklyTimes week, DateOnly date)
     {
@@ -169,9 +188,12 @@ internal static class DoorDays
 
         // Other times for several days say nothing about those that they leave closed.
         var exception = day is { Times.IsEmpty: true, Exception.Times.IsEmpty: false } ? null : day.Exception;
-        var isUncertain = IsLeftOpen(week, date) || (exception is null or { AsUsual: true } && (week.Times.IsEmpty || !week.Applies(date)));
+        var isUncertain =
+            IsLeftOpen(week, date)
+            || (exception is null or { AsUsual: true } && (week.Times.IsEmpty || !week.Applies(date)));
         var openings = isUncertain ? [] : day.Times.Select(it => OpeningOf(date, it));
-        return exception?.Reason is { } reason ? new(date, [.. openings], reason)
+        return exception?.Reason is { } reason
+            ? new(date, [.. openings], reason)
             : new(date, [.. openings], name?.Bokmal, name?.Nynorsk, isUncertain, name?.English);
     }
 

@@ -10,13 +10,21 @@ namespace NetworkBackend.OpenDoors;
 [GrainType("door-queries"), StatelessWorker, Reentrant]
 internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Grain, IDoorQueries
 {
-    public async Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation) => (await StreetAt(now, cancellation)).Doors;
+    public async Task<ImmutableArray<Door>> Now(DateTimeOffset now, CancellationToken cancellation) =>
+        (await StreetAt(now, cancellation)).Doors;
 
-    public async Task<ImmutableArray<Door>> Some(ImmutableArray<OrganisationId> centres, DateTimeOffset now, CancellationToken cancellation) =>
-        [.. (await StreetAt(now, cancellation)).Of(centres)];
+    public async Task<ImmutableArray<Door>> Some(
+        ImmutableArray<OrganisationId> centres,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) => [.. (await StreetAt(now, cancellation)).Of(centres)];
 
-    public async Task<ImmutableArray<Door>> ToVisit(ImmutableArray<OrganisationId> preferred, int most, DateTimeOffset now, CancellationToken cancellation) =>
-        [.. (await StreetAt(now, cancellation)).ToVisit(preferred).Take(most)];
+    public async Task<ImmutableArray<Door>> ToVisit(
+        ImmutableArray<OrganisationId> preferred,
+        int most,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    ) => [.. (await StreetAt(now, cancellation)).ToVisit(preferred).Take(most)];
 
     public async Task<CentreDoors?> Of(OrganisationId centre, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -37,29 +45,43 @@ internal sealed class DoorQueries(IReadModel readModel, IHouseSource copy) : Gra
 
     public async Task<DoorsFromPlace?> Near(string place, DateTimeOffset now, CancellationToken cancellation) =>
         Whereabouts.Sought(place) is { } sought
-            ? sought.With((await StreetAt(now, cancellation)).From(sought.Place)) : null;
+            ? sought.With((await StreetAt(now, cancellation)).From(sought.Place))
+            : null;
 
     public async Task<ImmutableArray<OpenHouse>> OpenOn(
-        ImmutableArray<DateOnly> days, ImmutableArray<OrganisationId> centres, int mostOfADay, DateTimeOffset now,
-        CancellationToken cancellation)
+        ImmutableArray<DateOnly> days,
+        ImmutableArray<OrganisationId> centres,
+        int mostOfADay,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         var directory = await copy.Current(cancellation);
         return [.. days.SelectMany(day => directory.OpenOn(day, centres, now).Take(mostOfADay))];
     }
 
-    public async Task<ImmutableArray<HoursLine>> Summaries(OrganisationId? centre, DateTimeOffset now, CancellationToken cancellation)
+    public async Task<ImmutableArray<HoursLine>> Summaries(
+        OrganisationId? centre,
+        DateTimeOffset now,
+        CancellationToken cancellation
+    )
     {
         Conditions where = new(("centre =", centre?.Value));
         var today = Oslo.DayOf(now);
         var lines = await readModel.Query(
             where.Of($"SELECT centre, hours FROM opening_hours WHERE {where}"),
-            row => HoursSummary.Of(JournalJson.Read<CentreHours>(row.Text("hours")), today) is { } text ? new HoursLine(new(row.Text("centre")), text) : null,
-            cancellation);
+            row =>
+                HoursSummary.Of(JournalJson.Read<CentreHours>(row.Text("hours")), today) is { } text
+                    ? new HoursLine(new(row.Text("centre")), text)
+                    : null,
+            cancellation
+        );
         return [.. lines.OfType<HoursLine>()];
     }
 
     public async Task<DoorForecast> Forecast(DateTimeOffset now, CancellationToken cancellation) =>
         Forecasts.Of((await copy.Current(cancellation)).Houses.Values, now);
 
-    private async Task<Street> StreetAt(DateTimeOffset now, CancellationToken cancellation) => (await copy.Current(cancellation)).StreetAt(now);
+    private async Task<Street> StreetAt(DateTimeOffset now, CancellationToken cancellation) =>
+        (await copy.Current(cancellation)).StreetAt(now);
 }

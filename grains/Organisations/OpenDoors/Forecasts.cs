@@ -13,26 +13,37 @@ internal static class Forecasts
     {
         House[] houses = [.. centres.OrderBy(it => it.Id.Value, StringComparer.Ordinal)];
         var today = Oslo.DayOf(now);
-        return new([.. Moments(houses, now)], now + reach, new Street(houses.Select(InDoubt), now).Doors, [.. houses.Select(it => Of(it, today))]);
+        return new(
+            [.. Moments(houses, now)],
+            now + reach,
+            new Street(houses.Select(InDoubt), now).Doors,
+            [.. houses.Select(it => Of(it, today))]
+        );
     }
 
     /// <summary>A door that stays the same is the same object in the next moment, so that it is sent and kept once.</summary>
     private static IEnumerable<DoorsFromMoment> Moments(House[] houses, DateTimeOffset now)
     {
         Dictionary<OrganisationId, Door> last = [];
-        for (var at = now; at < now + reach;)
+        for (var at = now; at < now + reach; )
         {
             Street street = new(houses, at);
             yield return new(at, [.. street.Doors.Select(Shared)]);
             at = street.ChangesAt;
         }
 
-        Door Shared(Door door) => last.GetValueOrDefault(door.Centre) is { } known && known == door ? known : last[door.Centre] = door;
+        Door Shared(Door door) =>
+            last.GetValueOrDefault(door.Centre) is { } known && known == door ? known : last[door.Centre] = door;
     }
 
     /// <summary>Without a check, the hours name no next opening either.</summary>
     private static House InDoubt(House house) =>
-        house.Hours is { Visits: not Visits.NoVisits } hours ? house with { Hours = hours with { Visits = Visits.RingFirst, Checked = null } } : house;
+        house.Hours is { Visits: not Visits.NoVisits } hours
+            ? house with
+            {
+                Hours = hours with { Visits = Visits.RingFirst, Checked = null },
+            }
+            : house;
 
     private static CentreForecast Of(House house, DateOnly today)
     {
@@ -44,6 +55,12 @@ internal static class Forecasts
 
         var week = DoorDays.Week(hours, today);
         return new(
-            house.Id, [.. week, .. DoorDays.Week(hours, today.AddDays(week.Length))], DoorDays.Exceptions(hours, today), hours.Checked, latitude, longitude);
+            house.Id,
+            [.. week, .. DoorDays.Week(hours, today.AddDays(week.Length))],
+            DoorDays.Exceptions(hours, today),
+            hours.Checked,
+            latitude,
+            longitude
+        );
     }
 }

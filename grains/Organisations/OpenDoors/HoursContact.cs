@@ -11,30 +11,55 @@ internal static class HoursContact
 {
     /// <summary>The contact details that people see.</summary>
     public static CentreContact Shown(CentreHours? stored, CentreContact? profile) =>
-        (profile ?? CentreContact.None) with { Telephone = stored?.Telephone ?? profile?.Telephone, Address = stored?.Address ?? profile?.Address };
+        (profile ?? CentreContact.None) with
+        {
+            Telephone = stored?.Telephone ?? profile?.Telephone,
+            Address = stored?.Address ?? profile?.Address,
+        };
 
     /// <summary>What hours that were sent change: nothing that is left out, or sent back as it is shown.</summary>
     public static ContactChange ChangeIn(CentreHours sent, CentreContact shown) =>
-        new(Differs(sent.Telephone, shown.Telephone ?? "") ? sent.Telephone : null, Differs(sent.Address, shown.Address ?? "") ? sent.Address : null);
+        new(
+            Differs(sent.Telephone, shown.Telephone ?? "") ? sent.Telephone : null,
+            Differs(sent.Address, shown.Address ?? "") ? sent.Address : null
+        );
 
     /// <summary>What the profile stores after somebody edited what was shown, and which values of the hours' own that replaces.</summary>
-    public static (CentreContact Profile, ContactChange Hours) Edited(CentreContact typed, CentreContact shown, CentreContact stored)
+    public static (CentreContact Profile, ContactChange Hours) Edited(
+        CentreContact typed,
+        CentreContact shown,
+        CentreContact stored
+    )
     {
         var telephone = Edited(typed.Telephone, shown.Telephone, stored.Telephone);
         var address = Edited(typed.Address, shown.Address, stored.Address);
-        return (typed with { Telephone = telephone.Profile, Address = address.Profile }, new(telephone.Hours, address.Hours));
+        return (
+            typed with
+            {
+                Telephone = telephone.Profile,
+                Address = address.Profile,
+            },
+            new(telephone.Hours, address.Hours)
+        );
     }
 
     /// <summary>What the profile has where the hours have something else; null if they agree.</summary>
     public static CentreContact? InProfile(CentreHours stored, CentreContact? profile)
     {
-        CentreContact other = new(Telephone: Other(profile?.Telephone, stored.Telephone), Address: Other(profile?.Address, stored.Address));
+        CentreContact other = new(
+            Telephone: Other(profile?.Telephone, stored.Telephone),
+            Address: Other(profile?.Address, stored.Address)
+        );
         return other == CentreContact.None ? null : other;
     }
 
     /// <summary>The same hours without their own value of what the profile has anew.</summary>
     public static CentreHours Following(this CentreHours stored, ContactChanged changed) =>
-        stored with { Telephone = changed.Telephone ? null : stored.Telephone, Address = changed.Address ? null : stored.Address };
+        stored with
+        {
+            Telephone = changed.Telephone ? null : stored.Telephone,
+            Address = changed.Address ? null : stored.Address,
+        };
 
     /// <summary>The news of a change that the centre has made.</summary>
     public static ContactChanged MadeIn(this ContactChange change, long centreVersion) =>
@@ -44,7 +69,10 @@ internal static class HoursContact
     public static CentreView ShownWith(this CentreView centre, CentreHours? hours)
     {
         var hasTimes = hours is { Week.Times.IsEmpty: false };
-        var contact = Shown(hours, centre.Profile.Contact) with { OpeningHours = hasTimes ? null : centre.Profile.Contact?.OpeningHours };
+        var contact = Shown(hours, centre.Profile.Contact) with
+        {
+            OpeningHours = hasTimes ? null : centre.Profile.Contact?.OpeningHours,
+        };
         return centre with
         {
             Profile = centre.Profile with { Contact = contact == CentreContact.None ? null : contact },
@@ -52,14 +80,16 @@ internal static class HoursContact
         };
     }
 
-    private static (string? Profile, string? Hours) Edited(string? typed, string? shown, string? stored) => typed switch
-    {
-        _ when typed == shown => (stored ?? typed, null),
-        _ when shown == stored => (typed, null),
-        _ => (typed, typed ?? ""),
-    };
+    private static (string? Profile, string? Hours) Edited(string? typed, string? shown, string? stored) =>
+        typed switch
+        {
+            _ when typed == shown => (stored ?? typed, null),
+            _ when shown == stored => (typed, null),
+            _ => (typed, typed ?? ""),
+        };
 
-    private static string? Other(string? inProfile, string? inHours) => !string.IsNullOrWhiteSpace(inProfile) && Differs(inHours, inProfile) ? inProfile : null;
+    private static string? Other(string? inProfile, string? inHours) =>
+        !string.IsNullOrWhiteSpace(inProfile) && Differs(inHours, inProfile) ? inProfile : null;
 
     private static bool Differs(string? text, string other) => text is not null && text.Trim() != other.Trim();
 }

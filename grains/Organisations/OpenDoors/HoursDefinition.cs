@@ -24,27 +24,33 @@ internal sealed class HoursDefinition : IAggregateDefinition<OpeningHours, Hours
 
     public OpeningHours With(OpeningHours state, HoursEvent change) => state.With(change);
 
-    public string Act(string id, HoursEvent change) => change switch
-    {
-        HoursWritten => $"wrote the opening hours of {id}",
-        HoursChecked => $"checked the opening hours of {id}",
-        HoursFollowed => $"gave the opening hours of {id} the centre's telephone number or address",
-        HoursTidied => $"forgot past exceptions of the opening hours of {id}",
-        _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
-    };
+    public string Act(string id, HoursEvent change) =>
+        change switch
+        {
+            HoursWritten => $"wrote the opening hours of {id}",
+            HoursChecked => $"checked the opening hours of {id}",
+            HoursFollowed => $"gave the opening hours of {id} the centre's telephone number or address",
+            HoursTidied => $"forgot past exceptions of the opening hours of {id}",
+            _ => throw new InvalidOperationException($"no words for {change.GetType().Name}"),
+        };
 
     public IEnumerable<OrganisationId> Concerned(AppliedEvent<OpeningHours, HoursEvent> it) => [new(it.Id)];
 
     public ImmutableArray<Statement> Rows(AppliedEvent<OpeningHours, HoursEvent> it) =>
-    [
-        Statement.Of($"""
-            INSERT INTO opening_hours (centre, version, hours) VALUES ({it.Id}, {it.Version}, {JournalJson.Write(it.After.Hours)})
-            ON CONFLICT (centre) DO UPDATE SET version = excluded.version, hours = excluded.hours
-            """),
-
-        // The centre's contact details show the hours, so the centre has changed, although its own revision is the same.
-        PublicChanges.Of("hours.changed", "centre", it.Id, it.Version, it.At),
-        Statement.Of($"UPDATE change SET revision = (SELECT version FROM centre_row WHERE id = {it.Id}) WHERE seq = {EventPosition.OfThisEvent}"),
-        .. Deadlines.Of($"hours/o:{it.Id}", it.Before.Hours?.Week.ForgetsAt, it.After.Hours?.Week.ForgetsAt),
-    ];
+        [
+            Statement.Of(
+                $"""
+                INSERT INTO opening_hours (centre, version, hours) VALUES ({it.Id}, {it.Version}, {JournalJson.Write(
+                    it.After.Hours
+                )})
+                ON CONFLICT (centre) DO UPDATE SET version = excluded.version, hours = excluded.hours
+                """
+            ),
+            // The centre's contact details show the hours, so the centre has changed, although its own revision is the same.
+            PublicChanges.Of("hours.changed", "centre", it.Id, it.Version, it.At),
+            Statement.Of(
+                $"UPDATE change SET revision = (SELECT version FROM centre_row WHERE id = {it.Id}) WHERE seq = {EventPosition.OfThisEvent}"
+            ),
+            .. Deadlines.Of($"hours/o:{it.Id}", it.Before.Hours?.Week.ForgetsAt, it.After.Hours?.Week.ForgetsAt),
+        ];
 }

@@ -17,14 +17,26 @@ internal sealed class HoursEdits : IEditedTexts<OpeningHours, HoursEvent>
 
     public IEnumerable<string> Hashes(OpeningHours state) => state.Hours is { } hours ? HoursTexts.In(hours) : [];
 
-    public IEnumerable<FieldText> Fields(OpeningHours state, ImmutableDictionary<string, StoredText> texts, DateOnly today)
+    public IEnumerable<FieldText> Fields(
+        OpeningHours state,
+        ImmutableDictionary<string, StoredText> texts,
+        DateOnly today
+    )
     {
         var hours = HoursTexts.Whole(state.Hours!, texts.GetValueOrDefault);
-        return [.. FieldText.Of(hours.Week.KeptOn(today)), .. FieldText.Of(erasable, hours with { Week = WeeklyTimes.None })];
+        return
+        [
+            .. FieldText.Of(hours.Week.KeptOn(today)),
+            .. FieldText.Of(erasable, hours with { Week = WeeklyTimes.None }),
+        ];
     }
 
     public (HoursEvent Change, ImmutableArray<StoredText> Texts) Empty(
-        OpeningHours state, ImmutableDictionary<string, StoredText> texts, string field, DateTimeOffset now)
+        OpeningHours state,
+        ImmutableDictionary<string, StoredText> texts,
+        string field,
+        DateTimeOffset now
+    )
     {
         var hours = HoursTexts.Whole(state.Hours!, texts.GetValueOrDefault);
         var left = FieldText.Without(field, erasable, hours) with { Week = FieldText.Without(field, hours.Week) };

@@ -11,8 +11,12 @@ using NetworkBackend.Weekly;
 namespace NetworkBackend.OpenDoors;
 
 [GrainType("hours")]
-internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEventStore store, IReadModel readModel, TimeProvider clock)
-    : ScheduledGrain<OpeningHours, HoursEvent>(journal, clock), IHoursGrain
+internal sealed class HoursGrain(
+    IJournal<OpeningHours, HoursEvent> journal,
+    IEventStore store,
+    IReadModel readModel,
+    TimeProvider clock
+) : ScheduledGrain<OpeningHours, HoursEvent>(journal, clock), IHoursGrain
 {
     private OrganisationId Id => new(IdText);
 
@@ -38,7 +42,12 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
         hours = CentreHoursFields.All.KeepOmitted(hours, stored);
         var tooLong = CentreHoursFields.All.Check(hours, stored);
         var (texts, hashed) = (HoursTexts.Of(hours), HoursTexts.Hashed(hours));
-        var contact = await ChangeContact(command, hours, it => it.Put(command.By, Id, hashed, today).Unless(tooLong), cancellation);
+        var contact = await ChangeContact(
+            command,
+            hours,
+            it => it.Put(command.By, Id, hashed, today).Unless(tooLong),
+            cancellation
+        );
         if (contact?.Refusal is { } refusal)
         {
             ForgetIfUnknown();
@@ -46,8 +55,15 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
         }
 
         var outcome = await Record(
-            command, it => it.Put(command.By, Id, hashed, today, contact?.Value).Unless(tooLong),
-            AppendExtras.None with { Texts = texts, Personal = [ErasedTexts.EraseOthers(Journal.Stream, texts.Select(it => it.Hash))] }, cancellation);
+            command,
+            it => it.Put(command.By, Id, hashed, today, contact?.Value).Unless(tooLong),
+            AppendExtras.None with
+            {
+                Texts = texts,
+                Personal = [ErasedTexts.EraseOthers(Journal.Stream, texts.Select(it => it.Hash))],
+            },
+            cancellation
+        );
         return await outcome.Then(it => View(it, cancellation));
     }
 
@@ -57,19 +73,33 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
         return Journal.Durable.State.Put(by, Id, HoursTexts.Hashed(hours), Today).Unless(tooLong).Refusal;
     }
 
-    public async Task<Outcome<HoursView>> AddException(Command command, WeeklyException exception, Overlap overlap, CancellationToken cancellation)
+    public async Task<Outcome<HoursView>> AddException(
+        Command command,
+        WeeklyException exception,
+        Overlap overlap,
+        CancellationToken cancellation
+    )
     {
         var hours = await Stored(cancellation) ?? new(WeeklyTimes.None, Visits.WalkIn);
         var week = hours.Week.Add(exception, overlap, Today);
         return week.Succeeded ? await Put(command, hours with { Week = week.Value }, cancellation) : week.Refusal;
     }
 
-    public async Task<Outcome<CentreView>> SettleContact(Command command, ContactChange right, CancellationToken cancellation)
+    public async Task<Outcome<CentreView>> SettleContact(
+        Command command,
+        ContactChange right,
+        CancellationToken cancellation
+    )
     {
         var centre = await GrainFactory.Centre(Id).ChangeContact(command.Step("contact"), right, cancellation);
         if (centre.Succeeded && right != ContactChange.None)
         {
-            await Record(command, it => it.Follow(right.MadeIn(centre.Value.Version)), AppendExtras.Silent, cancellation);
+            await Record(
+                command,
+                it => it.Follow(right.MadeIn(centre.Value.Version)),
+                AppendExtras.Silent,
+                cancellation
+            );
         }
 
         ForgetIfUnknown();
@@ -86,7 +116,9 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
     public async Task<Outcome<HoursView>> Check(Command command, CancellationToken cancellation)
     {
         var today = Today;
-        return await (await Record(command, it => it.Check(command.By, Id, today), AppendExtras.None, cancellation)).Then(it => View(it, cancellation));
+        return await (
+            await Record(command, it => it.Check(command.By, Id, today), AppendExtras.None, cancellation)
+        ).Then(it => View(it, cancellation));
     }
 
     public async Task<Outcome<HoursView>> Get(CancellationToken cancellation) =>
@@ -112,8 +144,14 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
         var (version, hours, today) = (Journal.Durable.Version, Journal.Durable.State.Hours!, Today);
         var kept = HoursTexts.In(hours with { Week = hours.Week.KeptOn(today) });
         await Record(
-            new(Caller.System, $"hours:{Id}:tidy@{version}", "", version), it => it.Tidy(today),
-            AppendExtras.None with { Personal = [ErasedTexts.EraseOthers(Journal.Stream, kept)] }, cancellation);
+            new(Caller.System, $"hours:{Id}:tidy@{version}", "", version),
+            it => it.Tidy(today),
+            AppendExtras.None with
+            {
+                Personal = [ErasedTexts.EraseOthers(Journal.Stream, kept)],
+            },
+            cancellation
+        );
     }
 
     /// <summary>
@@ -121,7 +159,11 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
     /// the command was carried out before: repeating it must not undo a later change.
     /// </summary>
     private async Task<Outcome<ContactChanged>?> ChangeContact(
-        Command command, CentreHours sent, Func<OpeningHours, Decision<HoursEvent>> decide, CancellationToken cancellation)
+        Command command,
+        CentreHours sent,
+        Func<OpeningHours, Decision<HoursEvent>> decide,
+        CancellationToken cancellation
+    )
     {
         if (sent is { Telephone: null, Address: null })
         {
@@ -136,17 +178,29 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
             return null;
         }
 
-        return (decide(state).Refusal ?? CommonRefusals.IfStale(command, version)) is { } refusal ? refusal
-            : (await GrainFactory.Centre(Id).ChangeContact(command.Step("contact"), change, cancellation)).Select(it => change.MadeIn(it.Version));
+        return (decide(state).Refusal ?? CommonRefusals.IfStale(command, version)) is { } refusal
+            ? refusal
+            : (await GrainFactory.Centre(Id).ChangeContact(command.Step("contact"), change, cancellation)).Select(it =>
+                change.MadeIn(it.Version)
+            );
     }
 
     private async Task<CentreHours?> Stored(CancellationToken cancellation) =>
-        await Current(cancellation) is { } it ? await HoursTexts.Read(store, Journal.Stream, it.State.Hours!, cancellation) : null;
+        await Current(cancellation) is { } it
+            ? await HoursTexts.Read(store, Journal.Stream, it.State.Hours!, cancellation)
+            : null;
 
     /// <summary>Not from the centre's grain, which may be waiting for this one.</summary>
-    private async Task<CentreContact?> ProfileContact(CancellationToken cancellation) => (await readModel.Query(
-        $"SELECT profile FROM centre_row WHERE id = {IdText}", row => JournalJson.Read<CentreProfile>(row.Text("profile")), cancellation))
-        .FirstOrDefault()?.Contact;
+    private async Task<CentreContact?> ProfileContact(CancellationToken cancellation) =>
+        (
+            await readModel.Query(
+                $"SELECT profile FROM centre_row WHERE id = {IdText}",
+                row => JournalJson.Read<CentreProfile>(row.Text("profile")),
+                cancellation
+            )
+        )
+            .FirstOrDefault()
+            ?.Contact;
 
     private async Task<HoursView> View(Versioned<OpeningHours> of, CancellationToken cancellation)
     {
@@ -154,7 +208,15 @@ internal sealed class HoursGrain(IJournal<OpeningHours, HoursEvent> journal, IEv
         var profile = await ProfileContact(cancellation);
         var shown = HoursContact.Shown(hours, profile);
         return new(
-            of.Version, hours with { Telephone = shown.Telephone, Address = shown.Address }, Seasons.Question(hours, Today), DoorDays.NeedsCheck(hours, Today),
-            HoursContact.InProfile(hours, profile));
+            of.Version,
+            hours with
+            {
+                Telephone = shown.Telephone,
+                Address = shown.Address,
+            },
+            Seasons.Question(hours, Today),
+            DoorDays.NeedsCheck(hours, Today),
+            HoursContact.InProfile(hours, profile)
+        );
     }
 }

@@ -11,7 +11,15 @@ internal static class HoursSummary
 
     /// <summary>Monday to Sunday, as people count them.</summary>
     private static readonly ImmutableArray<DayOfWeek> week =
-        [DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday, DayOfWeek.Thursday, DayOfWeek.Friday, DayOfWeek.Saturday, DayOfWeek.Sunday];
+    [
+        DayOfWeek.Monday,
+        DayOfWeek.Tuesday,
+        DayOfWeek.Wednesday,
+        DayOfWeek.Thursday,
+        DayOfWeek.Friday,
+        DayOfWeek.Saturday,
+        DayOfWeek.Sunday,
+    ];
 
     private static readonly string[] names = ["mandag", "tirsdag", "onsdag", "torsdag", "fredag", "lørdag", "søndag"];
     private static readonly string[] weeksOfMonth = ["første", "andre", "tredje", "fjerde", "siste"];
@@ -24,16 +32,25 @@ internal static class HoursSummary
             return null;
         }
 
-        var isChecked = hours.Checked is { } on && today.DayNumber - on.DayNumber < DoorDays.DaysUntilUnchecked && !(today > hours.Week.Until);
+        var isChecked =
+            hours.Checked is { } on
+            && today.DayNumber - on.DayNumber < DoorDays.DaysUntilUnchecked
+            && !(today > hours.Week.Until);
         var times = string.Join(", ", hours.Week.Times.Select(it => $"{Days(it)} {Times(it)}"));
-        return !isChecked ? RingFirst : $"{char.ToUpperInvariant(times[0])}{times[1..]}{(hours.Visits == Visits.RingFirst ? $". {RingFirst}" : "")}";
+        return !isChecked
+            ? RingFirst
+            : $"{char.ToUpperInvariant(times[0])}{times[1..]}{(hours.Visits == Visits.RingFirst ? $". {RingFirst}" : "")}";
     }
 
     private static string Days(WeeklyTime time)
     {
         int[] days = [.. time.Days.Select(it => week.IndexOf(it)).Distinct().Order()];
-        var rhythm = time.OfMonth is { } of ? $"{weeksOfMonth[(int)of]} " : time.Every == 2 ? "annenhver " : "";
-        var listed = days.Length > 2 && days[^1] - days[0] == days.Length - 1 ? $"{names[days[0]]} til {names[days[^1]]}"
+        var rhythm =
+            time.OfMonth is { } of ? $"{weeksOfMonth[(int)of]} "
+            : time.Every == 2 ? "annenhver "
+            : "";
+        var listed =
+            days.Length > 2 && days[^1] - days[0] == days.Length - 1 ? $"{names[days[0]]} til {names[days[^1]]}"
             : days.Length > 1 ? $"{string.Join(", ", days[..^1].Select(it => names[it]))} og {names[days[^1]]}"
             : names[days[0]];
         return $"{rhythm}{listed}{(time.OfMonth is null ? "" : " i måneden")}";
@@ -44,5 +61,6 @@ internal static class HoursSummary
         : time.Starts == TimeOnly.MinValue ? "hele døgnet"
         : $"kl. {Time(time.Starts)}–24";
 
-    private static string Time(TimeOnly time) => time.ToString(time.Minute == 0 ? "%H" : "H.mm", CultureInfo.InvariantCulture);
+    private static string Time(TimeOnly time) =>
+        time.ToString(time.Minute == 0 ? "%H" : "H.mm", CultureInfo.InvariantCulture);
 }

@@ -13,12 +13,19 @@ internal static class HoursTasks
     {
         if (hours.Question is { } question)
         {
-            yield return new(WaitingTypes.HoursInSeason, Title(question), NoonOf(question.From.AddDays(-1))) { EnglishTitle = EnglishTitle(question) };
+            yield return new(WaitingTypes.HoursInSeason, Title(question), NoonOf(question.From.AddDays(-1)))
+            {
+                EnglishTitle = EnglishTitle(question),
+            };
         }
 
         if (hours.InProfile is { } other)
         {
-            yield return new(WaitingTypes.HoursContact, other.Telephone is null ? "To adresser" : "To telefonnummer", null)
+            yield return new(
+                WaitingTypes.HoursContact,
+                other.Telephone is null ? "To adresser" : "To telefonnummer",
+                null
+            )
             {
                 EnglishTitle = other.Telephone is null ? "Two addresses" : "Two phone numbers",
             };
@@ -27,7 +34,10 @@ internal static class HoursTasks
         if (hours.NeedsCheck)
         {
             yield return new(
-                WaitingTypes.HoursUnchecked, Unchecked, hours.Hours.Checked is { } on ? NoonOf(on.AddDays(DoorDays.DaysUntilUnchecked - 1)) : null)
+                WaitingTypes.HoursUnchecked,
+                Unchecked,
+                hours.Hours.Checked is { } on ? NoonOf(on.AddDays(DoorDays.DaysUntilUnchecked - 1)) : null
+            )
             {
                 EnglishTitle = "Are the hours right?",
             };
@@ -39,13 +49,23 @@ internal static class HoursTasks
 
     private static string Title(SeasonQuestion question)
     {
-        var name = question.Season switch { Season.Christmas => "Jul", Season.Easter => "Påske", _ => "Juli" };
+        var name = question.Season switch
+        {
+            Season.Christmas => "Jul",
+            Season.Easter => "Påske",
+            _ => "Juli",
+        };
         return string.Create(CultureInfo.InvariantCulture, $"{name}: {question.From:d.M.}–{question.Until:d.M.}");
     }
 
     private static string EnglishTitle(SeasonQuestion question)
     {
-        var name = question.Season switch { Season.Christmas => "Christmas", Season.Easter => "Easter", _ => "Summer" };
+        var name = question.Season switch
+        {
+            Season.Christmas => "Christmas",
+            Season.Easter => "Easter",
+            _ => "Summer",
+        };
         return string.Create(CultureInfo.InvariantCulture, $"{name}: {question.From:d MMMM} – {question.Until:d MMMM}");
     }
 }

@@ -20,7 +20,12 @@ internal static class HoursTexts
     public static CentreHours Hashed(CentreHours hours) => Replaced(hours, it => WrittenText.Hash("", it));
 
     /// <summary>The hours from an event with their texts. A text that was erased is missing.</summary>
-    public static async Task<CentreHours> Read(IEventStore store, string stream, CentreHours hashed, CancellationToken cancellation)
+    public static async Task<CentreHours> Read(
+        IEventStore store,
+        string stream,
+        CentreHours hashed,
+        CancellationToken cancellation
+    )
     {
         string[] hashes = [.. In(hashed)];
         if (hashes.Length == 0)
@@ -33,7 +38,8 @@ internal static class HoursTexts
     }
 
     /// <summary>The same with texts that have been read already.</summary>
-    public static CentreHours Whole(CentreHours hashed, Func<string, StoredText?> text) => Replaced(hashed, it => text(it)?.Body);
+    public static CentreHours Whole(CentreHours hashed, Func<string, StoredText?> text) =>
+        Replaced(hashed, it => text(it)?.Body);
 
     /// <summary>The hashes in hours from an event.</summary>
     public static IEnumerable<string> In(CentreHours hashed) => Written(hashed).Distinct();

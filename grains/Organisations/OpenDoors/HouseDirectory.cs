@@ -16,7 +16,9 @@ internal interface IHouseSource
 /// <param name="houses">The centres.</param>
 /// <param name="walkInsAt">What the agenda has in each house for the rest of a day.</param>
 internal sealed class HouseDirectory(
-    IEnumerable<House> houses, Func<DateTimeOffset, ILookup<OrganisationId, WalkInItem>> walkInsAt)
+    IEnumerable<House> houses,
+    Func<DateTimeOffset, ILookup<OrganisationId, WalkInItem>> walkInsAt
+)
 {
     private const int DaysKept = 7;
 

@@ -19,13 +19,28 @@ internal static class HouseDoor
 
         // An item that is not named now can take over when it begins.
         var moments = items.Select(it => it.Starts).Append(item.Ends);
-        return door with { WalkIn = item, IsOpenForItem = OpensHouse(item, now), ChangesAt = NextChange(door, moments, now) };
+        return door with
+        {
+            WalkIn = item,
+            IsOpenForItem = OpensHouse(item, now),
+            ChangesAt = NextChange(door, moments, now),
+        };
     }
 
     private static Door ByHours(House house, DateTimeOffset now)
     {
         var (state, opening, next, changesAt) = DoorDays.At(house.Hours, now);
-        Door door = new(house.Id, state, opening, next, changesAt, house.Town, house.Address, house.Telephone, Distance: null)
+        Door door = new(
+            house.Id,
+            state,
+            opening,
+            next,
+            changesAt,
+            house.Town,
+            house.Address,
+            house.Telephone,
+            Distance: null
+        )
         {
             StepFree = house.Hours?.StepFree ?? StepFreeEntrance.NotStated,
         };
@@ -34,24 +49,31 @@ internal static class HouseDoor
             return door;
         }
 
-        return door with { Staffed = staffed, ChangesAt = NextChange(door, [staffed.Opens, staffed.Closes], now) };
+        return door with
+        {
+            Staffed = staffed,
+            ChangesAt = NextChange(door, [staffed.Opens, staffed.Closes], now),
+        };
     }
 
     /// <summary>The first that people can come to. Among simultaneous items, the audience decides, and then the later end.</summary>
-    private static WalkInItem? ItemToName(IEnumerable<WalkInItem> items, DateTimeOffset now) => items
-        .OrderBy(LastsForDays)
-        .ThenBy(it => it.Starts > now ? it.Starts : now)
-        .ThenByDescending(IsForPeopleWithLivedExperience)
-        .ThenByDescending(it => it.Ends)
-        .FirstOrDefault();
+    private static WalkInItem? ItemToName(IEnumerable<WalkInItem> items, DateTimeOffset now) =>
+        items
+            .OrderBy(LastsForDays)
+            .ThenBy(it => it.Starts > now ? it.Starts : now)
+            .ThenByDescending(IsForPeopleWithLivedExperience)
+            .ThenByDescending(it => it.Ends)
+            .FirstOrDefault();
 
     private static bool OpensHouse(WalkInItem item, DateTimeOffset now) =>
         item.Starts <= now && IsForPeopleWithLivedExperience(item) && !LastsForDays(item);
 
-    private static bool IsForPeopleWithLivedExperience(WalkInItem item) => item.ForWhom.IsEmpty || item.ForWhom.Contains(ForWhom.Users);
+    private static bool IsForPeopleWithLivedExperience(WalkInItem item) =>
+        item.ForWhom.IsEmpty || item.ForWhom.Contains(ForWhom.Users);
 
     /// <summary>An exhibition from Monday to Friday does not say when the door is unlocked, and would light the house all night.</summary>
-    private static bool LastsForDays(WalkInItem item) => item.Activity is not null && item.Ends - item.Starts > TimeSpan.FromDays(1);
+    private static bool LastsForDays(WalkInItem item) =>
+        item.Activity is not null && item.Ends - item.Starts > TimeSpan.FromDays(1);
 
     private static DateTimeOffset NextChange(Door door, IEnumerable<DateTimeOffset> moments, DateTimeOffset now) =>
         Oslo.Local(moments.Where(it => it > now).Append(door.ChangesAt).Min());

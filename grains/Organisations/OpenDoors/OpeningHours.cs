@@ -43,7 +43,13 @@ internal sealed record OpeningHours
     /// <param name="hours">The hours. Their telephone number and address are not stored here.</param>
     /// <param name="today">The current day.</param>
     /// <param name="contact">What they have changed in the centre's profile; null for nothing.</param>
-    public Decision<HoursEvent> Put(Caller by, OrganisationId centre, CentreHours hours, DateOnly today, ContactChanged? contact = null)
+    public Decision<HoursEvent> Put(
+        Caller by,
+        OrganisationId centre,
+        CentreHours hours,
+        DateOnly today,
+        ContactChanged? contact = null
+    )
     {
         var kept = contact is null ? Hours : Hours?.Following(contact);
         var stepFree = hours.StepFree ?? Hours?.StepFree;
@@ -70,12 +76,16 @@ internal sealed record OpeningHours
         }
 
         var hasNewContact = contact?.CentreVersion > CentreVersion;
-        return complete == Hours && !hasNewContact ? Decision.AlreadySo : new HoursWritten(complete, contact?.CentreVersion);
+        return complete == Hours && !hasNewContact
+            ? Decision.AlreadySo
+            : new HoursWritten(complete, contact?.CentreVersion);
     }
 
     /// <summary>Shows what the centre's profile has anew. This is a new version, so that entity tags and the change log say so.</summary>
     public Decision<HoursEvent> Follow(ContactChanged changed) =>
-        Hours is null || (changed.CentreVersion <= CentreVersion && Hours.Following(changed) == Hours) ? Decision.AlreadySo : new HoursFollowed(changed);
+        Hours is null || (changed.CentreVersion <= CentreVersion && Hours.Following(changed) == Hours)
+            ? Decision.AlreadySo
+            : new HoursFollowed(changed);
 
     /// <summary>Confirms that all of it is right today.</summary>
     public Decision<HoursEvent> Check(Caller by, OrganisationId centre, DateOnly today) =>
@@ -88,12 +98,21 @@ internal sealed record OpeningHours
     public Decision<HoursEvent> Tidy(DateOnly today) =>
         Hours is null || Hours.Week.KeptOn(today) == Hours.Week ? Decision.AlreadySo : new HoursTidied(today);
 
-    public OpeningHours With(HoursEvent change) => change switch
-    {
-        HoursWritten it => this with { Hours = it.Hours, CentreVersion = Math.Max(CentreVersion, it.CentreVersion ?? 0) },
-        HoursFollowed it => this with { Hours = Hours!.Following(it.Changed), CentreVersion = Math.Max(CentreVersion, it.Changed.CentreVersion) },
-        HoursChecked it => this with { Hours = Hours! with { Checked = it.On } },
-        HoursTidied it => this with { Hours = Hours! with { Week = Hours.Week.KeptOn(it.On) } },
-        _ => this,
-    };
+    public OpeningHours With(HoursEvent change) =>
+        change switch
+        {
+            HoursWritten it => this with
+            {
+                Hours = it.Hours,
+                CentreVersion = Math.Max(CentreVersion, it.CentreVersion ?? 0),
+            },
+            HoursFollowed it => this with
+            {
+                Hours = Hours!.Following(it.Changed),
+                CentreVersion = Math.Max(CentreVersion, it.Changed.CentreVersion),
+            },
+            HoursChecked it => this with { Hours = Hours! with { Checked = it.On } },
+            HoursTidied it => this with { Hours = Hours! with { Week = Hours.Week.KeptOn(it.On) } },
+            _ => this,
+        };
 }

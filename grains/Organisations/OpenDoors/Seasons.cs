@@ -20,13 +20,15 @@ internal static class Seasons
         var easter = PublicHolidays.EasterOf(today.Year);
         return today.Month == 12 ? new(Season.Christmas, new(today.Year, 12, 24), new(today.Year + 1, 1, 1))
             : today.Month is 6 or 7 ? new(Season.Summer, new(today.Year, 7, 1), new(today.Year, 7, 31))
-            : today >= easter.AddDays(-7 * WeeksBeforeEaster) && today < easter ? new(Season.Easter, easter.AddDays(-6), easter.AddDays(1))
+            : today >= easter.AddDays(-7 * WeeksBeforeEaster) && today < easter
+                ? new(Season.Easter, easter.AddDays(-6), easter.AddDays(1))
             : null;
     }
 
     /// <summary>True if the centre has said something about the season, and no day of it is left open.</summary>
     private static bool IsAnswered(WeeklyTimes week, SeasonQuestion question) =>
         week.Exceptions.Any(it => it.Date <= question.Until && it.Last >= question.From)
-        && !Enumerable.Range(question.From.DayNumber, question.Until.DayNumber - question.From.DayNumber + 1)
+        && !Enumerable
+            .Range(question.From.DayNumber, question.Until.DayNumber - question.From.DayNumber + 1)
             .Any(it => DoorDays.IsLeftOpen(week, DateOnly.FromDayNumber(it)));
 }

@@ -19,7 +19,8 @@ internal sealed record House(OrganisationId Id, CentreProfile Profile, CentreHou
     public string? Address => Hours?.Address ?? Profile.Contact?.Address;
 
     /// <summary>Where it is: the post town of its address, or its town. Null if neither is known.</summary>
-    public Place? Place { get; } = Whereabouts.Of(Profile.Place, Hours?.Address ?? Profile.Contact?.Address, Profile.Region);
+    public Place? Place { get; } =
+        Whereabouts.Of(Profile.Place, Hours?.Address ?? Profile.Contact?.Address, Profile.Region);
 
     public string? Town => Profile.Place ?? Place?.Name;
 
@@ -28,17 +29,29 @@ internal sealed record House(OrganisationId Id, CentreProfile Profile, CentreHou
 
     /// <summary>The distance in kilometres. Without it, a centre of the same region counts as near.</summary>
     public double DistanceTo(House other) =>
-        Place is { } here && other.Place is { } there ? here.DistanceTo(there) : Profile.Region == other.Profile.Region ? 0 : double.MaxValue;
+        Place is { } here && other.Place is { } there ? here.DistanceTo(there)
+        : Profile.Region == other.Profile.Region ? 0
+        : double.MaxValue;
 }
 
 /// <summary>All centres' doors at a moment, each computed once: which are open, and which are near. Immutable.</summary>
 internal sealed class Street
 {
     /// <summary>The order in which people want to see them: where they can go now, then later, then whom they can ring.</summary>
-    private static readonly ImmutableArray<DoorState> order = [
-        DoorState.Open, DoorState.OpensLater, DoorState.RingFirst, DoorState.HasClosed, DoorState.ClosedToday, DoorState.NoVisits];
+    private static readonly ImmutableArray<DoorState> order =
+    [
+        DoorState.Open,
+        DoorState.OpensLater,
+        DoorState.RingFirst,
+        DoorState.HasClosed,
+        DoorState.ClosedToday,
+        DoorState.NoVisits,
+    ];
 
-    private static readonly StringComparer byName = StringComparer.Create(CultureInfo.GetCultureInfo("nb-NO"), ignoreCase: true);
+    private static readonly StringComparer byName = StringComparer.Create(
+        CultureInfo.GetCultureInfo("nb-NO"),
+        ignoreCase: true
+    );
 
     private readonly ImmutableArray<(Door Door, Place? Place)> byState;
     private readonly FrozenDictionary<OrganisationId, int> positions;
@@ -54,23 +67,30 @@ internal sealed class Street
         answering = [.. doors.Where(it => AnswersTelephone(it.Door)).Select(it => it.House)];
         var towns = doors.ToLookup(it => it.Door.Town, StringComparer.OrdinalIgnoreCase);
         (House House, Door Door)[] all = [.. doors.Select(it => (it.House, WithNeighbours(it.House, it.Door)))];
-        byState = [.. all.OrderByDescending(it => it.Door.CanWalkIn).ThenBy(it => order.IndexOf(it.Door.State)).Select(it => (it.Door, it.House.Place))];
+        byState =
+        [
+            .. all.OrderByDescending(it => it.Door.CanWalkIn)
+                .ThenBy(it => order.IndexOf(it.Door.State))
+                .Select(it => (it.Door, it.House.Place)),
+        ];
         Doors =
         [
             .. all.OrderByDescending(it => it.Door.CanWalkIn)
                 .ThenBy(it => it.Door is { State: not (DoorState.Open or DoorState.OpensLater), WalkIn: null })
                 .ThenBy(it => it.Door is { State: DoorState.RingFirst, Telephone: null })
                 .ThenBy(it => order.IndexOf(it.Door.State))
-                .ThenBy(it => it.House.Profile.Name, byName).Select(it => it.Door),
+                .ThenBy(it => it.House.Profile.Name, byName)
+                .Select(it => it.Door),
         ];
         positions = Doors.Index().ToFrozenDictionary(it => it.Item.Centre, it => it.Index);
         (computed, ChangesAt) = (now, Doors.Select(it => it.ChangesAt).Append(Oslo.EndOf(Oslo.DayOf(now))).Min());
 
-        Door WithNeighbours(House house, Door door) => door with
-        {
-            Instead = door.Telephone is null ? AnsweringNear(house) : null,
-            SharesTown = door.Town is not null && towns[door.Town].Count() > 1,
-        };
+        Door WithNeighbours(House house, Door door) =>
+            door with
+            {
+                Instead = door.Telephone is null ? AnsweringNear(house) : null,
+                SharesTown = door.Town is not null && towns[door.Town].Count() > 1,
+            };
     }
 
     /// <summary>First the doors to go to now, then later today, and last those that say "ring first" and have no number.</summary>
@@ -89,7 +109,10 @@ internal sealed class Street
     public IEnumerable<Door> ToVisit(IEnumerable<OrganisationId> preferred)
     {
         var isAnyOpen = Doors is [{ CanWalkIn: true }, ..];
-        return Of(preferred).Concat(Doors).Where(it => isAnyOpen ? it.CanWalkIn : it.TakesVisitors).DistinctBy(it => it.Centre);
+        return Of(preferred)
+            .Concat(Doors)
+            .Where(it => isAnyOpen ? it.CanWalkIn : it.TakesVisitors)
+            .DistinctBy(it => it.Centre);
     }
 
     /// <summary>All doors from a place, nearest first. Those of which nobody knows where they are come last.</summary>
@@ -100,5 +123,6 @@ internal sealed class Street
         answering.MinBy(house.DistanceTo) is { Telephone: { } number } nearest ? new(nearest.Id, number) : null;
 
     /// <summary>Examples have the number 00 00 00 00, which nobody answers.</summary>
-    private static bool AnswersTelephone(Door door) => door.State == DoorState.Open && door.Telephone.AsSpan().ContainsAnyInRange('1', '9');
+    private static bool AnswersTelephone(Door door) =>
+        door.State == DoorState.Open && door.Telephone.AsSpan().ContainsAnyInRange('1', '9');
 }

@@ -12,8 +12,20 @@ internal sealed class ColleaguesGrain : Grain, IColleaguesGrain
     public async Task<Outcome<KeyView>> Add(Command command, NewColleague colleague, CancellationToken cancellation)
     {
         var (organisation, role) = colleague.Authority;
-        var person = await GrainFactory.Person(colleague.Person).RegisterAs(command, colleague.Details, colleague.Authority, cancellation);
-        KeyRequest link = new(colleague.LinkLabel, organisation, role, colleague.Person, Scopes: [], Expires: null, KeyPurpose.SignInLink);
-        return person.Succeeded ? await GrainFactory.ApiKey(colleague.Link).Issue(command.Step("link"), link, cancellation) : person.Refusal;
+        var person = await GrainFactory
+            .Person(colleague.Person)
+            .RegisterAs(command, colleague.Details, colleague.Authority, cancellation);
+        KeyRequest link = new(
+            colleague.LinkLabel,
+            organisation,
+            role,
+            colleague.Person,
+            Scopes: [],
+            Expires: null,
+            KeyPurpose.SignInLink
+        );
+        return person.Succeeded
+            ? await GrainFactory.ApiKey(colleague.Link).Issue(command.Step("link"), link, cancellation)
+            : person.Refusal;
     }
 }

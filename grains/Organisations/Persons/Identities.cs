@@ -10,7 +10,8 @@ namespace NetworkBackend.Persons;
 /// Links the identities in an issuer's tokens to persons, in an erasable table outside the journal. A token's subject can be a national identity number. These
 /// are so few that a plain hash could be reversed, so the table holds hashes keyed with a secret outside the database.
 /// </summary>
-internal sealed class Identities(IReadModel readModel, IEventStore store, ISealingKey key, TimeProvider clock) : ISingleton
+internal sealed class Identities(IReadModel readModel, IEventStore store, ISealingKey key, TimeProvider clock)
+    : ISingleton
 {
     /// <summary>The prefix of keyed hashes. Earlier releases stored plain hashes without a prefix.</summary>
     private const string Keyed = "keyed:";
@@ -20,39 +21,70 @@ internal sealed class Identities(IReadModel readModel, IEventStore store, ISeali
     /// <summary>To whom an identity is linked; null for nobody.</summary>
     /// <param name="identity">The identity, in the format of <see cref="IPersonGrain.LinkIdentity"/>.</param>
     /// <param name="cancellation">Cancels the wait.</param>
-    public async Task<IdentityLink?> Linked(string identity, CancellationToken cancellation) => (await readModel.Query(
-        $"SELECT person, organisation, credential FROM identity WHERE identity = {Of(identity)} OR identity = {identity}",
-        row => new IdentityLink(
-            new(row.Text("person")), row.TextOrNull("organisation") is { } organisation ? new OrganisationId(organisation) : null, row.Text("credential")),
-        cancellation)).FirstOrDefault();
+    public async Task<IdentityLink?> Linked(string identity, CancellationToken cancellation) =>
+        (
+            await readModel.Query(
+                $"SELECT person, organisation, credential FROM identity WHERE identity = {Of(identity)} OR identity = {identity}",
+                row => new IdentityLink(
+                    new(row.Text("person")),
+                    row.TextOrNull("organisation") is { } organisation ? new OrganisationId(organisation) : null,
+                    row.Text("credential")
+                ),
+                cancellation
+            )
+        ).FirstOrDefault();
 
     /// <summary>Links an identity to a person. Fails if it is linked already.</summary>
     /// <param name="identity">The identity.</param>
     /// <param name="person">The person.</param>
     /// <param name="issuer">Its issuer.</param>
     /// <param name="organisation">The only organisation for which it counts; null for all.</param>
-    public Statement Link(string identity, PersonId person, string issuer, OrganisationId? organisation) => Statement.Of(
-        $"""
-        INSERT INTO identity (identity, person, issuer, organisation, credential)
-        VALUES ({Of(identity)}, {person.Value}, {issuer}, {organisation?.Value}, {RandomNumberGenerator.GetHexString(32, lowercase: true)})
-        ON CONFLICT (identity) DO NOTHING
-        """,
-        PersonRefusals.IdentityTaken.Code);
+    public Statement Link(string identity, PersonId person, string issuer, OrganisationId? organisation) =>
+        Statement.Of(
+            $"""
+            INSERT INTO identity (identity, person, issuer, organisation, credential)
+            VALUES ({Of(
+                identity
+            )}, {person.Value}, {issuer}, {organisation?.Value}, {RandomNumberGenerator.GetHexString(
+                32,
+                lowercase: true
+            )})
+            ON CONFLICT (identity) DO NOTHING
+            """,
+            PersonRefusals.IdentityTaken.Code
+        );
 
     /// <summary>Lets an identity count for another organisation, or for all. Fails if it is not linked any more.</summary>
-    public Statement Move(string identity, OrganisationId? organisation) => Statement.Of(
-        $"UPDATE identity SET organisation = {organisation?.Value} WHERE identity = {Of(identity)} OR identity = {identity}",
-        PersonRefusals.IdentityTaken.Code);
+    public Statement Move(string identity, OrganisationId? organisation) =>
+        Statement.Of(
+            $"UPDATE identity SET organisation = {organisation?.Value} WHERE identity = {Of(identity)} OR identity = {identity}",
+            PersonRefusals.IdentityTaken.Code
+        );
 
     /// <summary>Replaces the plain hashes of earlier releases by keyed ones. Safe to repeat, and to run in several processes at once.</summary>
     public async Task Rehash(CancellationToken cancellation)
     {
-        while (await readModel.Query(
-            $"SELECT identity FROM identity WHERE identity NOT LIKE {Keyed + "%"} LIMIT {(long)Batch}", row => row.Text("identity"),
-            cancellation) is { IsEmpty: false } plain)
+        while (
+            await readModel.Query(
+                $"SELECT identity FROM identity WHERE identity NOT LIKE {Keyed + "%"} LIMIT {(long)Batch}",
+                row => row.Text("identity"),
+                cancellation
+            )
+                is { IsEmpty: false } plain
+        )
         {
-            await store.Write([.. plain.Select(it => Statement.Of($"UPDATE identity SET identity = {Of(it)} WHERE identity = {it}") with { Erases = true })],
-                clock.GetUtcNow(), cancellation);
+            await store.Write(
+                [
+                    .. plain.Select(it =>
+                        Statement.Of($"UPDATE identity SET identity = {Of(it)} WHERE identity = {it}") with
+                        {
+                            Erases = true,
+                        }
+                    ),
+                ],
+                clock.GetUtcNow(),
+                cancellation
+            );
         }
     }
 

@@ -64,7 +64,8 @@ internal sealed record Person
 
     public ImmutableArray<SignInAddress> SignInAddresses { get; init; } = [];
 
-    public Role RoleFor(OrganisationId organisation) => Authorities.FirstOrDefault(it => it.Organisation == organisation)?.Role ?? Role.None;
+    public Role RoleFor(OrganisationId organisation) =>
+        Authorities.FirstOrDefault(it => it.Organisation == organisation)?.Role ?? Role.None;
 
     /// <summary>The role for a link or a session that comes from a sign-in address. The option ends links, but no sessions.</summary>
     public Role RoleByMail(KeyId key, KeyRequest request, MailSignInOption option)
@@ -87,44 +88,59 @@ internal sealed record Person
     /// <summary>
     /// Why the caller may not see the person's details; null if they may. The organisation that registered the person may until they act elsewhere.
     /// </summary>
-    public Refusal? Hidden(Caller by, PersonId id, bool operates) => by.Organisation switch
-    {
-        _ when !IsRegistered => PersonRefusals.NotFound,
-        _ when IsOwn(by, id, operates) => null,
-        { } organisation when by.MayLead(organisation)
-            && (RoleFor(organisation) != Role.None || (RegisteredFor == organisation && !ActsElsewhere(organisation, operates))) => null,
-        _ => by.Person == id ? PersonRefusals.ActsElsewhere : PersonRefusals.NotFound,
-    };
+    public Refusal? Hidden(Caller by, PersonId id, bool operates) =>
+        by.Organisation switch
+        {
+            _ when !IsRegistered => PersonRefusals.NotFound,
+            _ when IsOwn(by, id, operates) => null,
+            { } organisation
+                when by.MayLead(organisation)
+                    && (
+                        RoleFor(organisation) != Role.None
+                        || (RegisteredFor == organisation && !ActsElsewhere(organisation, operates))
+                    ) => null,
+            _ => by.Person == id ? PersonRefusals.ActsElsewhere : PersonRefusals.NotFound,
+        };
 
     /// <summary>True if only an operator can give the person a role in the organisation, or a higher one.</summary>
-    public bool NeedsOperator(OrganisationId organisation, bool operates) => RegisteredFor != organisation || ActsElsewhere(organisation, operates);
+    public bool NeedsOperator(OrganisationId organisation, bool operates) =>
+        RegisteredFor != organisation || ActsElsewhere(organisation, operates);
 
-    public Decision<PersonEvent> Register(Caller by, PersonDetails details) => IsRegistered switch
-    {
-        _ when !by.IsOperator && by.Role != Role.Leader => PersonRefusals.NotALeader,
-        true => PersonRefusals.Exists,
-        _ when string.IsNullOrWhiteSpace(details.Name) => PersonRefusals.NoName,
-        _ when PersonDetailsFields.All.Check(details) is { } tooLong => tooLong,
-        _ => new PersonRegistered(by.Organisation),
-    };
+    public Decision<PersonEvent> Register(Caller by, PersonDetails details) =>
+        IsRegistered switch
+        {
+            _ when !by.IsOperator && by.Role != Role.Leader => PersonRefusals.NotALeader,
+            true => PersonRefusals.Exists,
+            _ when string.IsNullOrWhiteSpace(details.Name) => PersonRefusals.NoName,
+            _ when PersonDetailsFields.All.Check(details) is { } tooLong => tooLong,
+            _ => new PersonRegistered(by.Organisation),
+        };
 
-    public Decision<PersonEvent> RegisterAs(Caller by, PersonDetails details, Authority authority, GrantContext facts) =>
-        Register(by, details).Then(events => With(events.Single()).Grant(by, authority.Organisation, authority.Role, facts));
+    public Decision<PersonEvent> RegisterAs(
+        Caller by,
+        PersonDetails details,
+        Authority authority,
+        GrantContext facts
+    ) =>
+        Register(by, details)
+            .Then(events => With(events.Single()).Grant(by, authority.Organisation, authority.Role, facts));
 
     /// <summary>
     /// Corrects the person's details. Leaders may do it too, because a person without an API key cannot, but not while the person acts for
     /// another organisation.
     /// </summary>
-    public Decision<PersonEvent> Correct(Caller by, PersonId id, PersonCorrection correction, bool operates) => Hidden(by, id, operates) switch
-    {
-        { } refusal => refusal,
-        _ when !by.IsOperator && ActsElsewhere(by.Organisation, operates) => PersonRefusals.NotOneself,
-        _ when IsErased => PersonRefusals.Erased,
-        _ when correction.Name is not null && string.IsNullOrWhiteSpace(correction.Name) => PersonRefusals.NoName,
-        _ when correction is { Name: null, Email: null } => Decision.AlreadySo,
-        _ when PersonDetailsFields.All.Check(new(correction.Name ?? "", correction.Email)) is { } tooLong => tooLong,
-        _ => new PersonCorrected(),
-    };
+    public Decision<PersonEvent> Correct(Caller by, PersonId id, PersonCorrection correction, bool operates) =>
+        Hidden(by, id, operates) switch
+        {
+            { } refusal => refusal,
+            _ when !by.IsOperator && ActsElsewhere(by.Organisation, operates) => PersonRefusals.NotOneself,
+            _ when IsErased => PersonRefusals.Erased,
+            _ when correction.Name is not null && string.IsNullOrWhiteSpace(correction.Name) => PersonRefusals.NoName,
+            _ when correction is { Name: null, Email: null } => Decision.AlreadySo,
+            _ when PersonDetailsFields.All.Check(new(correction.Name ?? "", correction.Email)) is { } tooLong =>
+                tooLong,
+            _ => new PersonCorrected(),
+        };
 
     /// <summary>
     /// Gives the person a role, or another one. Leaders do this for people whom their organisation registered and who act nowhere else. They can make keys for
@@ -134,26 +150,28 @@ internal sealed record Person
     /// <param name="organisation">The organisation.</param>
     /// <param name="role">The role.</param>
     /// <param name="facts">What the person does not know.</param>
-    public Decision<PersonEvent> Grant(Caller by, OrganisationId organisation, Role role, GrantContext facts) => IsRegistered switch
-    {
-        _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
-        false => PersonRefusals.NotFound,
-        _ when !by.IsOperator && role > RoleFor(organisation) && NeedsOperator(organisation, facts.Operates) =>
-            RoleFor(organisation) == Role.None ? PersonRefusals.NotFound : PersonRefusals.NeedsAnOperator,
-        _ when IsErased => PersonRefusals.Erased,
-        _ when !facts.OrganisationExists => CentreRefusals.NotFound,
-        _ when role is not (Role.Reader or Role.Editor or Role.Leader) => PersonRefusals.UnknownRole,
-        _ when RoleFor(organisation) == role => Decision.AlreadySo,
-        _ => new AuthorityGranted(organisation, role),
-    };
+    public Decision<PersonEvent> Grant(Caller by, OrganisationId organisation, Role role, GrantContext facts) =>
+        IsRegistered switch
+        {
+            _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
+            false => PersonRefusals.NotFound,
+            _ when !by.IsOperator && role > RoleFor(organisation) && NeedsOperator(organisation, facts.Operates) =>
+                RoleFor(organisation) == Role.None ? PersonRefusals.NotFound : PersonRefusals.NeedsAnOperator,
+            _ when IsErased => PersonRefusals.Erased,
+            _ when !facts.OrganisationExists => CentreRefusals.NotFound,
+            _ when role is not (Role.Reader or Role.Editor or Role.Leader) => PersonRefusals.UnknownRole,
+            _ when RoleFor(organisation) == role => Decision.AlreadySo,
+            _ => new AuthorityGranted(organisation, role),
+        };
 
-    public Decision<PersonEvent> Revoke(Caller by, OrganisationId organisation) => IsRegistered switch
-    {
-        _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
-        false => PersonRefusals.NotFound,
-        _ when RoleFor(organisation) == Role.None => Decision.AlreadySo,
-        _ => new AuthorityRevoked(organisation),
-    };
+    public Decision<PersonEvent> Revoke(Caller by, OrganisationId organisation) =>
+        IsRegistered switch
+        {
+            _ when !by.MayLead(organisation) => PersonRefusals.NotTheirLeader,
+            false => PersonRefusals.NotFound,
+            _ when RoleFor(organisation) == Role.None => Decision.AlreadySo,
+            _ => new AuthorityRevoked(organisation),
+        };
 
     /// <summary>
     /// Links an issuer's identity. Requires the person's own API key, which proves that the token is theirs. For people who act for several organisations, only
@@ -167,27 +185,42 @@ internal sealed record Person
     /// <param name="operates">The person has an operator's key.</param>
     /// <param name="now">The current time.</param>
     public Decision<PersonEvent> LinkIdentity(
-        Caller by, PersonId id, string issuer, IdentityLink? linked, bool operates, DateTimeOffset now) => Hidden(by, id, operates) switch
-    {
-        { } refusal => refusal,
-        _ when by.Person != id && !(by.IsOperator && (operates || Authorities.Length > 1)) => PersonRefusals.NotTheirOwnKey,
-        _ when by.Person == id && !IsOwn(by, id, operates) => PersonRefusals.ActsElsewhere,
-        _ when IsErased => PersonRefusals.Erased,
-        _ when linked is not null && (linked.Person != id || !HasIdentity(issuer)) => PersonRefusals.IdentityTaken,
-        _ when linked?.CountsFor(by.Organisation) == true => Decision.AlreadySo,
-        _ when !by.IsOperator && Identities.Any(it => it.Issuer == issuer && it.With == by.Key) => PersonRefusals.IdentityExists,
-        _ => new IdentityLinked(issuer, now, by.Key),
-    };
+        Caller by,
+        PersonId id,
+        string issuer,
+        IdentityLink? linked,
+        bool operates,
+        DateTimeOffset now
+    ) =>
+        Hidden(by, id, operates) switch
+        {
+            { } refusal => refusal,
+            _ when by.Person != id && !(by.IsOperator && (operates || Authorities.Length > 1)) =>
+                PersonRefusals.NotTheirOwnKey,
+            _ when by.Person == id && !IsOwn(by, id, operates) => PersonRefusals.ActsElsewhere,
+            _ when IsErased => PersonRefusals.Erased,
+            _ when linked is not null && (linked.Person != id || !HasIdentity(issuer)) => PersonRefusals.IdentityTaken,
+            _ when linked?.CountsFor(by.Organisation) == true => Decision.AlreadySo,
+            _ when !by.IsOperator && Identities.Any(it => it.Issuer == issuer && it.With == by.Key) =>
+                PersonRefusals.IdentityExists,
+            _ => new IdentityLinked(issuer, now, by.Key),
+        };
 
-    public Decision<PersonEvent> UnlinkIdentity(Caller by, PersonId id, string issuer, bool operates) => Hidden(by, id, operates) switch
-    {
-        { } refusal => refusal,
-        _ when !by.IsOperator && ActsElsewhere(by.Organisation, operates) => PersonRefusals.NotOneself,
-        _ when !HasIdentity(issuer) => Decision.AlreadySo,
-        _ => new IdentityUnlinked(issuer),
-    };
+    public Decision<PersonEvent> UnlinkIdentity(Caller by, PersonId id, string issuer, bool operates) =>
+        Hidden(by, id, operates) switch
+        {
+            { } refusal => refusal,
+            _ when !by.IsOperator && ActsElsewhere(by.Organisation, operates) => PersonRefusals.NotOneself,
+            _ when !HasIdentity(issuer) => Decision.AlreadySo,
+            _ => new IdentityUnlinked(issuer),
+        };
 
-    public Decision<PersonEvent> ConfirmSignInAddress(Caller by, PersonId id, SignInAddressId addressId, DateTimeOffset now)
+    public Decision<PersonEvent> ConfirmSignInAddress(
+        Caller by,
+        PersonId id,
+        SignInAddressId addressId,
+        DateTimeOffset now
+    )
     {
         if (by is not { Organisation: { } organisation, Key: { } session, IsOldSession: false } || by.Person != id)
         {
@@ -225,46 +258,67 @@ internal sealed record Person
     }
 
     /// <summary>The organisation and role for which the person acts. They must choose one if they act for several.</summary>
-    public Outcome<Authority> ActingFor(OrganisationId? chosen) => Authorities switch
-    {
-        [] => PersonRefusals.ActsForNobody,
-        [var only] when chosen is null => only,
-        _ when chosen is null => PersonRefusals.SeveralOrganisations(
-            string.Join(", ", Authorities.Select(it => it.Organisation.Value).Order(StringComparer.Ordinal))),
-        _ => Authorities.FirstOrDefault(it => it.Organisation == chosen) is { } authority ? authority : PersonRefusals.DoesNotActThere,
-    };
+    public Outcome<Authority> ActingFor(OrganisationId? chosen) =>
+        Authorities switch
+        {
+            [] => PersonRefusals.ActsForNobody,
+            [var only] when chosen is null => only,
+            _ when chosen is null => PersonRefusals.SeveralOrganisations(
+                string.Join(", ", Authorities.Select(it => it.Organisation.Value).Order(StringComparer.Ordinal))
+            ),
+            _ => Authorities.FirstOrDefault(it => it.Organisation == chosen) is { } authority
+                ? authority
+                : PersonRefusals.DoesNotActThere,
+        };
 
     /// <summary>Also for leaders of the organisation that registered the person, if the person acts for no organisation.</summary>
-    public Decision<PersonEvent> Erase(Caller by, PersonId id, bool operates) => Hidden(by, id, operates) switch
-    {
-        { } refusal => refusal,
-        _ when !IsOwn(by, id, operates) && !Authorities.IsEmpty => PersonRefusals.NotOneself,
-        _ when IsErased => Decision.AlreadySo,
-        _ => new PersonErased(),
-    };
+    public Decision<PersonEvent> Erase(Caller by, PersonId id, bool operates) =>
+        Hidden(by, id, operates) switch
+        {
+            { } refusal => refusal,
+            _ when !IsOwn(by, id, operates) && !Authorities.IsEmpty => PersonRefusals.NotOneself,
+            _ when IsErased => Decision.AlreadySo,
+            _ => new PersonErased(),
+        };
 
-    public Person With(PersonEvent change) => change switch
-    {
-        PersonRegistered it => this with { IsRegistered = true, RegisteredFor = it.For },
-        PersonErased => this with { IsErased = true, Authorities = [], Identities = [], SignInAddresses = [] },
-        IdentityLinked it => this with { Identities = [.. Identities, new(it.Issuer, it.At) { With = it.With }] },
-        IdentityUnlinked it => this with { Identities = [.. Identities.Where(identity => identity.Issuer != it.Issuer)] },
-        AuthorityGranted it => this with { Authorities = [.. Without(it.Organisation), new(it.Organisation, it.Role)] },
-        AuthorityRevoked it => this with { Authorities = [.. Without(it.Organisation)], SignInAddresses = AddressesOutside(it.Organisation) },
-        SignInAddressConfirmed it => this with { SignInAddresses = AddressesOutside(it.Address.Organisation).Add(it.Address) },
-        SignInAddressRevoked it => this with { SignInAddresses = AddressesOutside(it.Organisation) },
-        _ => this,
-    };
+    public Person With(PersonEvent change) =>
+        change switch
+        {
+            PersonRegistered it => this with { IsRegistered = true, RegisteredFor = it.For },
+            PersonErased => this with { IsErased = true, Authorities = [], Identities = [], SignInAddresses = [] },
+            IdentityLinked it => this with { Identities = [.. Identities, new(it.Issuer, it.At) { With = it.With }] },
+            IdentityUnlinked it => this with
+            {
+                Identities = [.. Identities.Where(identity => identity.Issuer != it.Issuer)],
+            },
+            AuthorityGranted it => this with
+            {
+                Authorities = [.. Without(it.Organisation), new(it.Organisation, it.Role)],
+            },
+            AuthorityRevoked it => this with
+            {
+                Authorities = [.. Without(it.Organisation)],
+                SignInAddresses = AddressesOutside(it.Organisation),
+            },
+            SignInAddressConfirmed it => this with
+            {
+                SignInAddresses = AddressesOutside(it.Address.Organisation).Add(it.Address),
+            },
+            SignInAddressRevoked it => this with { SignInAddresses = AddressesOutside(it.Organisation) },
+            _ => this,
+        };
 
     /// <summary>True if the person has a role in another organisation, or an operator's key.</summary>
-    private bool ActsElsewhere(OrganisationId? than, bool operates) => operates || Authorities.Any(it => it.Organisation != than);
+    private bool ActsElsewhere(OrganisationId? than, bool operates) =>
+        operates || Authorities.Any(it => it.Organisation != than);
 
     private ImmutableArray<SignInAddress> AddressesOutside(OrganisationId organisation) =>
         SignInAddresses.RemoveAll(it => it.Organisation == organisation);
 
     private bool HasIdentity(string issuer) => Identities.Any(it => it.Issuer == issuer);
 
-    private IEnumerable<Authority> Without(OrganisationId organisation) => Authorities.Where(it => it.Organisation != organisation);
+    private IEnumerable<Authority> Without(OrganisationId organisation) =>
+        Authorities.Where(it => it.Organisation != organisation);
 }
 
 /// <summary>Facts from other grains that giving a role needs.</summary>
@@ -275,14 +329,15 @@ internal sealed record GrantContext(bool OrganisationExists, bool Operates = fal
 /// <summary>The names of roles in the database.</summary>
 internal static class RoleName
 {
-    public static string Of(Role role) => role switch
-    {
-        Role.Reader => "reader",
-        Role.Editor => "editor",
-        Role.Leader => "leader",
-        Role.Operator => "operator",
-        _ => "none",
-    };
+    public static string Of(Role role) =>
+        role switch
+        {
+            Role.Reader => "reader",
+            Role.Editor => "editor",
+            Role.Leader => "leader",
+            Role.Operator => "operator",
+            _ => "none",
+        };
 
     public static Role Read(string name) => Enum.Parse<Role>(name, ignoreCase: true);
 }

@@ -12,45 +12,99 @@ namespace NetworkBackend.Persons;
 
 [GrainType("person")]
 internal sealed class PersonGrain(
-    IJournal<Person, PersonEvent> journal, IReadModel readModel, Identities identities, MailSignInOption mailSignIn, TimeProvider clock)
-    : EventSourcedGrain<Person, PersonEvent>(journal), IPersonGrain
+    IJournal<Person, PersonEvent> journal,
+    IReadModel readModel,
+    Identities identities,
+    MailSignInOption mailSignIn,
+    TimeProvider clock
+) : EventSourcedGrain<Person, PersonEvent>(journal), IPersonGrain
 {
     private PersonId Id => new(IdText);
 
     public Task<Outcome<PersonView>> Register(Command command, PersonDetails details, CancellationToken cancellation) =>
         Register(command, details, it => it.Register(command.By, details), cancellation);
 
-    public async Task<Outcome<PersonView>> RegisterAs(Command command, PersonDetails details, Authority authority, CancellationToken cancellation)
+    public async Task<Outcome<PersonView>> RegisterAs(
+        Command command,
+        PersonDetails details,
+        Authority authority,
+        CancellationToken cancellation
+    )
     {
         GrantContext facts = new(await GrainFactory.HasOrganisation(authority.Organisation, cancellation));
-        return await Register(command, details, it => it.RegisterAs(command.By, details, authority, facts), cancellation);
+        return await Register(
+            command,
+            details,
+            it => it.RegisterAs(command.By, details, authority, facts),
+            cancellation
+        );
     }
 
-    public async Task<Outcome<PersonView>> Correct(Command command, PersonCorrection correction, CancellationToken cancellation)
+    public async Task<Outcome<PersonView>> Correct(
+        Command command,
+        PersonCorrection correction,
+        CancellationToken cancellation
+    )
     {
         ImmutableArray<Statement> personal =
         [
-            .. correction.Name is { } name ? new[] { Statement.Of($"UPDATE person SET name = {name} WHERE id = {Id.Value}") with { Erases = true } } : [],
+            .. correction.Name is { } name
+                ? new[]
+                {
+                    Statement.Of($"UPDATE person SET name = {name} WHERE id = {Id.Value}") with
+                    {
+                        Erases = true,
+                    },
+                }
+                : [],
             .. correction.Email is { } email
-                ? new[] { Statement.Of($"UPDATE person SET email = {(email.Length == 0 ? null : email)} WHERE id = {Id.Value}") with { Erases = true } } : [],
+                ? new[]
+                {
+                    Statement.Of(
+                        $"UPDATE person SET email = {(email.Length == 0 ? null : email)} WHERE id = {Id.Value}"
+                    ) with
+                    {
+                        Erases = true,
+                    },
+                }
+                : [],
         ];
         var operates = await Operates(command.By, cancellation);
-        var outcome = await Record(command, it => it.Correct(command.By, Id, correction, operates), new([], personal), cancellation);
+        var outcome = await Record(
+            command,
+            it => it.Correct(command.By, Id, correction, operates),
+            new([], personal),
+            cancellation
+        );
         return await View(outcome, command.By, cancellation);
     }
 
-    public Task<Outcome<PersonView>> Grant(Command command, OrganisationId organisation, Role role, CancellationToken cancellation) =>
-        Grant(command, new Authority(organisation, role), [], cancellation);
+    public Task<Outcome<PersonView>> Grant(
+        Command command,
+        OrganisationId organisation,
+        Role role,
+        CancellationToken cancellation
+    ) => Grant(command, new Authority(organisation, role), [], cancellation);
 
-    public Task<Outcome<PersonView>> Revoke(Command command, OrganisationId organisation, CancellationToken cancellation) =>
-        Revoke(command, organisation, [], cancellation);
+    public Task<Outcome<PersonView>> Revoke(
+        Command command,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    ) => Revoke(command, organisation, [], cancellation);
 
-    public async Task<Outcome<PersonView>> ChangeRole(Command command, Authority authority, bool keepsLeader, CancellationToken cancellation)
+    public async Task<Outcome<PersonView>> ChangeRole(
+        Command command,
+        Authority authority,
+        bool keepsLeader,
+        CancellationToken cancellation
+    )
     {
         await Journal.Settled(cancellation);
-        var stepsDown = authority.Role != Role.Leader && Journal.Durable.State.RoleFor(authority.Organisation) == Role.Leader;
+        var stepsDown =
+            authority.Role != Role.Leader && Journal.Durable.State.RoleFor(authority.Organisation) == Role.Leader;
         ImmutableArray<Statement> rules = keepsLeader && stepsDown ? [RequireOtherLeader(authority.Organisation)] : [];
-        return authority.Role == Role.None ? await Revoke(command, authority.Organisation, rules, cancellation)
+        return authority.Role == Role.None
+            ? await Revoke(command, authority.Organisation, rules, cancellation)
             : await Grant(command, authority, rules, cancellation);
     }
 
@@ -59,7 +113,9 @@ internal sealed class PersonGrain(
         ForgetIfUnknown();
 
         var operates = await Operates(by, cancellation);
-        return Journal.Durable.State.Hidden(by, Id, operates) is { } refusal ? refusal : await View(Journal.Durable, by, cancellation);
+        return Journal.Durable.State.Hidden(by, Id, operates) is { } refusal
+            ? refusal
+            : await View(Journal.Durable, by, cancellation);
     }
 
     public async Task<Outcome<PersonExport>> Export(Caller by, long before, int limit, CancellationToken cancellation)
@@ -78,12 +134,17 @@ internal sealed class PersonGrain(
             WHERE (person = {Id.Value} OR stream = {Journal.Stream}) AND position < {before} ORDER BY position DESC LIMIT {(long)limit}
             """,
             Act,
-            cancellation);
+            cancellation
+        );
         var unsaved = await UnsavedTextGrain.Of(readModel, Id, null, cancellation);
 
         // A leader can make a key in a colleague's name, and must not read with it what belongs to an earlier employer.
         bool IsShown(OrganisationId? of) => by.IsOperator || of == by.Organisation;
-        return new PersonExport(await View(durable, by, cancellation), [.. keys.Where(it => IsShown(it.Request.Organisation))], acts)
+        return new PersonExport(
+            await View(durable, by, cancellation),
+            [.. keys.Where(it => IsShown(it.Request.Organisation))],
+            acts
+        )
         {
             Registrations = await Registrants.MadeWith(readModel, by, Id, cancellation),
             Unsaved = [.. unsaved.Where(it => IsShown(it.Organisation))],
@@ -95,10 +156,24 @@ internal sealed class PersonGrain(
         // The registration's fingerprint was derived from the name and e-mail address, so it is erased too.
         ImmutableArray<Statement> personal =
         [
-            Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {Id.Value}") with { Erases = true },
-            Statement.Of($"UPDATE command SET fingerprint = '' WHERE stream = {Journal.Stream} AND id <> {command.Id}") with { Erases = true },
-            Statement.Of($"DELETE FROM identity WHERE person = {Id.Value}") with { Erases = true },
-            Statement.Of($"DELETE FROM attention WHERE person = {Id.Value}") with { Erases = true },
+            Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {Id.Value}") with
+            {
+                Erases = true,
+            },
+            Statement.Of(
+                $"UPDATE command SET fingerprint = '' WHERE stream = {Journal.Stream} AND id <> {command.Id}"
+            ) with
+            {
+                Erases = true,
+            },
+            Statement.Of($"DELETE FROM identity WHERE person = {Id.Value}") with
+            {
+                Erases = true,
+            },
+            Statement.Of($"DELETE FROM attention WHERE person = {Id.Value}") with
+            {
+                Erases = true,
+            },
             SignInAddressRows.Forget(Id),
             UnsavedTextGrain.Forget(Id),
             .. KeyLabels.Forget(Id),
@@ -109,33 +184,75 @@ internal sealed class PersonGrain(
         return await View(outcome, command.By, cancellation);
     }
 
-    public async Task<Outcome<PersonView>> LinkIdentity(Command command, string issuer, string identity, CancellationToken cancellation)
+    public async Task<Outcome<PersonView>> LinkIdentity(
+        Command command,
+        string issuer,
+        string identity,
+        CancellationToken cancellation
+    )
     {
         var (linked, organisation) = (await identities.Linked(identity, cancellation), command.By.Organisation);
-        ImmutableArray<Statement> link = linked is null ? [identities.Link(identity, Id, issuer, organisation)]
-            : linked.Person == Id && !linked.CountsFor(organisation) ? [identities.Move(identity, organisation)] : [];
+        ImmutableArray<Statement> link =
+            linked is null ? [identities.Link(identity, Id, issuer, organisation)]
+            : linked.Person == Id && !linked.CountsFor(organisation) ? [identities.Move(identity, organisation)]
+            : [];
         var operates = await KeyQueries.Operates(readModel, Id, clock.GetUtcNow(), cancellation); // an operator needs to know it, too
-        var outcome = await Record(command, it => it.LinkIdentity(command.By, Id, issuer, linked, operates, clock.Now()), new([], link), cancellation);
+        var outcome = await Record(
+            command,
+            it => it.LinkIdentity(command.By, Id, issuer, linked, operates, clock.Now()),
+            new([], link),
+            cancellation
+        );
         return await View(outcome, command.By, cancellation);
     }
 
-    public async Task<Outcome<PersonView>> UnlinkIdentity(Command command, string issuer, CancellationToken cancellation)
+    public async Task<Outcome<PersonView>> UnlinkIdentity(
+        Command command,
+        string issuer,
+        CancellationToken cancellation
+    )
     {
-        var unlink = Statement.Of($"DELETE FROM identity WHERE person = {Id.Value} AND issuer = {issuer}") with { Erases = true };
+        var unlink = Statement.Of($"DELETE FROM identity WHERE person = {Id.Value} AND issuer = {issuer}") with
+        {
+            Erases = true,
+        };
         var operates = await Operates(command.By, cancellation);
-        var outcome = await Record(command, it => it.UnlinkIdentity(command.By, Id, issuer, operates), new([], [unlink]), cancellation);
+        var outcome = await Record(
+            command,
+            it => it.UnlinkIdentity(command.By, Id, issuer, operates),
+            new([], [unlink]),
+            cancellation
+        );
         return await View(outcome, command.By, cancellation);
     }
 
-    public async Task<Outcome<PersonView>> ConfirmSignInAddress(Command command, SignInAddressId address, CancellationToken cancellation)
+    public async Task<Outcome<PersonView>> ConfirmSignInAddress(
+        Command command,
+        SignInAddressId address,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await Record(command, it => it.ConfirmSignInAddress(command.By, Id, address, clock.Now()), AppendExtras.None, cancellation);
+        var outcome = await Record(
+            command,
+            it => it.ConfirmSignInAddress(command.By, Id, address, clock.Now()),
+            AppendExtras.None,
+            cancellation
+        );
         return await View(outcome, command.By, cancellation);
     }
 
-    public async Task<Outcome<PersonView>> RevokeSignInAddress(Command command, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<Outcome<PersonView>> RevokeSignInAddress(
+        Command command,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
-        var outcome = await Record(command, it => it.RevokeSignInAddress(command.By, Id, organisation), AppendExtras.None, cancellation);
+        var outcome = await Record(
+            command,
+            it => it.RevokeSignInAddress(command.By, Id, organisation),
+            AppendExtras.None,
+            cancellation
+        );
         return await View(outcome, command.By, cancellation);
     }
 
@@ -156,53 +273,103 @@ internal sealed class PersonGrain(
     }
 
     private async Task<Outcome<PersonView>> Register(
-        Command command, PersonDetails details, Func<Person, Decision<PersonEvent>> decide, CancellationToken cancellation)
+        Command command,
+        PersonDetails details,
+        Func<Person, Decision<PersonEvent>> decide,
+        CancellationToken cancellation
+    )
     {
-        var personal = Statement.Of($"""
+        var personal = Statement.Of(
+            $"""
             INSERT INTO person (id, name, email) VALUES ({Id.Value}, {details.Name}, {details.Email}) ON CONFLICT (id) DO NOTHING
-            """);
+            """
+        );
         return await View(await Record(command, decide, new([], [personal]), cancellation), command.By, cancellation);
     }
 
-    private async Task<Outcome<PersonView>> Grant(Command command, Authority authority, ImmutableArray<Statement> rules, CancellationToken cancellation)
+    private async Task<Outcome<PersonView>> Grant(
+        Command command,
+        Authority authority,
+        ImmutableArray<Statement> rules,
+        CancellationToken cancellation
+    )
     {
         var (organisation, role) = authority;
-        GrantContext facts = new(await GrainFactory.HasOrganisation(organisation, cancellation), await Operates(command.By, cancellation));
-        var outcome = await Record(command, it => it.Grant(command.By, organisation, role, facts), new([], rules), cancellation);
+        GrantContext facts = new(
+            await GrainFactory.HasOrganisation(organisation, cancellation),
+            await Operates(command.By, cancellation)
+        );
+        var outcome = await Record(
+            command,
+            it => it.Grant(command.By, organisation, role, facts),
+            new([], rules),
+            cancellation
+        );
         return await View(outcome, command.By, cancellation);
     }
 
     private async Task<Outcome<PersonView>> Revoke(
-        Command command, OrganisationId organisation, ImmutableArray<Statement> rules, CancellationToken cancellation)
+        Command command,
+        OrganisationId organisation,
+        ImmutableArray<Statement> rules,
+        CancellationToken cancellation
+    )
     {
         Statement[] erasures =
-            [AttentionGrain.Forget(Id, organisation), SignInAddressRows.Forget(Id, organisation), UnsavedTextGrain.Forget(Id, organisation)];
+        [
+            AttentionGrain.Forget(Id, organisation),
+            SignInAddressRows.Forget(Id, organisation),
+            UnsavedTextGrain.Forget(Id, organisation),
+        ];
         AppendExtras extras = new([], [.. rules, .. erasures]);
         var outcome = await Record(command, it => it.Revoke(command.By, organisation), extras, cancellation);
         return await View(outcome, command.By, cancellation);
     }
 
     /// <summary>Each leader is a grain of their own, so only the transaction can know that another one stays.</summary>
-    private Statement RequireOtherLeader(OrganisationId organisation) => Statement.Of(
-        $"UPDATE authority_row SET role = role WHERE organisation = {organisation.Value} AND role = 'leader' AND person <> {Id.Value}",
-        "staff.last_leader");
+    private Statement RequireOtherLeader(OrganisationId organisation) =>
+        Statement.Of(
+            $"UPDATE authority_row SET role = role WHERE organisation = {organisation.Value} AND role = 'leader' AND person <> {Id.Value}",
+            "staff.last_leader"
+        );
 
     /// <summary>True if the person has an operator's key. Not looked up for operators, who may do everything anyway.</summary>
     private async ValueTask<bool> Operates(Caller by, CancellationToken cancellation) =>
         !by.IsOperator && await KeyQueries.Operates(readModel, Id, clock.GetUtcNow(), cancellation);
 
-    private Task<Outcome<PersonView>> View(Outcome<Versioned<Person>> outcome, Caller by, CancellationToken cancellation) =>
-        outcome.Then(it => View(it, by, cancellation));
+    private Task<Outcome<PersonView>> View(
+        Outcome<Versioned<Person>> outcome,
+        Caller by,
+        CancellationToken cancellation
+    ) => outcome.Then(it => View(it, by, cancellation));
 
     /// <summary>What the caller may see: a leader does not learn where else a colleague has a role.</summary>
     private async Task<PersonView> View(Versioned<Person> of, Caller by, CancellationToken cancellation)
     {
-        var details = await readModel.Query($"SELECT name, email FROM person WHERE id = {Id.Value} AND name IS NOT NULL", PersonQueries.Details, cancellation);
-        return new(Id, of.Version, details.SingleOrDefault(),
-            [.. of.State.Authorities.Where(it => by.IsOperator || it.Organisation == by.Organisation)]) { Identities = of.State.Identities };
+        var details = await readModel.Query(
+            $"SELECT name, email FROM person WHERE id = {Id.Value} AND name IS NOT NULL",
+            PersonQueries.Details,
+            cancellation
+        );
+        return new(
+            Id,
+            of.Version,
+            details.SingleOrDefault(),
+            [.. of.State.Authorities.Where(it => by.IsOperator || it.Organisation == by.Organisation)]
+        )
+        {
+            Identities = of.State.Identities,
+        };
     }
 
-    private static PersonAct Act(IRow row) => new(
-        row.Long("position"), row.Time("at"), row.Text("type"), row.Text("stream"), row.IdOrNull<PersonId>("person"),
-        row.IdOrNull<OrganisationId>("organisation"), row.Text("role"));
+    private static PersonAct Act(IRow row) =>
+        new(
+            row.Long("position"),
+            row.Time("at"),
+            row.Text("type"),
+            row.Text("stream"),
+            row.IdOrNull<PersonId>("person"),
+            row.IdOrNull<OrganisationId>("organisation"),
+            row.Text("role")
+        );
 }

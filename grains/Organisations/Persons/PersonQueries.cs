@@ -9,14 +9,22 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Persons;
 
 [GrainType("person-queries"), StatelessWorker, Reentrant]
-internal sealed class PersonQueries(IReadModel readModel, Identities identities, TimeProvider clock) : Grain, IPersonQueries
+internal sealed class PersonQueries(IReadModel readModel, Identities identities, TimeProvider clock)
+    : Grain,
+        IPersonQueries
 {
     public static PersonDetails Details(IRow row) => new(row.Text("name"), row.TextOrNull("email"));
 
-    public Task<IdentityLink?> Linked(string identity, CancellationToken cancellation) => identities.Linked(identity, cancellation);
+    public Task<IdentityLink?> Linked(string identity, CancellationToken cancellation) =>
+        identities.Linked(identity, cancellation);
 
     public async Task<Outcome<ImmutableArray<StaffView>>> Staff(
-        Caller by, OrganisationId organisation, string? after, int limit, CancellationToken cancellation)
+        Caller by,
+        OrganisationId organisation,
+        string? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         if (!by.MayReadFor(organisation))
         {
@@ -31,15 +39,26 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
             SELECT a.person AS person, a.role AS role, p.name AS name, p.email AS email, j.organisation AS registered,
               (SELECT COUNT(*) FROM authority_row o WHERE o.person = a.person AND o.organisation <> a.organisation) AS others
             FROM authority_row a LEFT JOIN person p ON p.id = a.person LEFT JOIN journal j ON j.stream = 'person/p:' || a.person AND j.version = 1
-            WHERE a.organisation = {organisation.Value} AND a.person > {after ?? ""} ORDER BY a.person LIMIT {(long)limit}
+            WHERE a.organisation = {organisation.Value} AND a.person > {after
+                ?? ""} ORDER BY a.person LIMIT {(long)limit}
             """,
-            row => new StaffView(new(row.Text("person")), row.TextOrNull("name") is null ? null : Details(row), RoleName.Read(row.Text("role")))
+            row => new StaffView(
+                new(row.Text("person")),
+                row.TextOrNull("name") is null ? null : Details(row),
+                RoleName.Read(row.Text("role"))
+            )
             {
                 // As Person.NeedsOperator decides.
-                NeedsOperator = by.MayLead(organisation)
-                    && (row.TextOrNull("registered") != organisation.Value || row.Long("others") > 0 || operators.Contains(row.Text("person"))),
+                NeedsOperator =
+                    by.MayLead(organisation)
+                    && (
+                        row.TextOrNull("registered") != organisation.Value
+                        || row.Long("others") > 0
+                        || operators.Contains(row.Text("person"))
+                    ),
             },
-            cancellation);
+            cancellation
+        );
     }
 
     /// <summary>The staff who have an operator's key.</summary>
@@ -52,7 +71,8 @@ internal sealed class PersonQueries(IReadModel readModel, Identities identities,
             WHERE a.organisation = {organisation.Value} AND k.organisation IS NULL AND k.revoked IS NULL
             """,
             row => (Person: row.Text("person"), Holds: KeyQueries.Holds(row, now)),
-            cancellation);
+            cancellation
+        );
         return [.. keys.Where(it => it.Holds).Select(it => it.Person)];
     }
 }

@@ -14,22 +14,28 @@ internal sealed class PersonRemovals : IRemovals<Person, PersonEvent>
     private const string SignInUnlinked = "sign-in-unlinked";
     private const string AddressEnded = "sign-in-address-ended";
 
-    public IEnumerable<Removal> In(Transition<Person, PersonEvent> change) => change.After.IsErased ? [] :
-    [
-        .. Removal.OfList(RoleRemoved, Roles(change.Before), Roles(change.After)),
-        .. Removal.Lost(AddressEnded, AddressIds(change.Before), AddressIds(change.After)),
+    public IEnumerable<Removal> In(Transition<Person, PersonEvent> change) =>
+        change.After.IsErased
+            ? []
+            :
+            [
+                .. Removal.OfList(RoleRemoved, Roles(change.Before), Roles(change.After)),
+                .. Removal.Lost(AddressEnded, AddressIds(change.Before), AddressIds(change.After)),
+                // Never reversed: the identity that is linked later can be another one.
+                .. change.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
+            ];
 
-        // Never reversed: the identity that is linked later can be another one.
-        .. change.Events.OfType<IdentityUnlinked>().Select(it => new Removal(SignInUnlinked, it.Issuer)),
-    ];
-
-    public Decision<PersonEvent> Repeat(Person state, Removal removal, RemovalContext context) => removal.Kind switch
-    {
-        RoleRemoved when Roles(state).Contains(removal.Subject) => Lower(removal, new(context.Id)),
-        SignInUnlinked when state.Identities.Any(it => it.Issuer == removal.Subject) => Unlink(removal.Subject, context.Id),
-        AddressEnded => EndAddress(state, new(removal.Subject)),
-        _ => Decision.AlreadySo,
-    };
+    public Decision<PersonEvent> Repeat(Person state, Removal removal, RemovalContext context) =>
+        removal.Kind switch
+        {
+            RoleRemoved when Roles(state).Contains(removal.Subject) => Lower(removal, new(context.Id)),
+            SignInUnlinked when state.Identities.Any(it => it.Issuer == removal.Subject) => Unlink(
+                removal.Subject,
+                context.Id
+            ),
+            AddressEnded => EndAddress(state, new(removal.Subject)),
+            _ => Decision.AlreadySo,
+        };
 
     /// <summary>A role includes the lower ones, so a former leader who returns as a reader gets only that back.</summary>
     private static IEnumerable<string> Roles(Person person) =>

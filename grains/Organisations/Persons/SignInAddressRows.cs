@@ -10,39 +10,51 @@ internal static class SignInAddressRows
 {
     /// <summary>Fails if the address was withdrawn meanwhile, or a colleague has just confirmed the same one.</summary>
     public static ImmutableArray<Statement> Confirm(PersonId person, SignInAddress address, DateTimeOffset now) =>
-    [
-        Statement.Of($"""
-            UPDATE sign_in_address SET state = 'replaced'
-            WHERE organisation = {address.Organisation.Value} AND person = {person.Value} AND state = 'confirmed'
-            """),
-        Statement.Of(
-            $"""
-            UPDATE sign_in_address SET state = 'confirmed', at = {now}
-            WHERE id = {address.Id.Value} AND state = 'pending' AND session = {address.Session.Value} AND NOT EXISTS (
-              SELECT 1 FROM sign_in_address other WHERE other.state = 'confirmed'
-                AND other.organisation = sign_in_address.organisation AND other.address = sign_in_address.address)
-            """,
-            "mail.link_ended"),
-    ];
+        [
+            Statement.Of(
+                $"""
+                UPDATE sign_in_address SET state = 'replaced'
+                WHERE organisation = {address.Organisation.Value} AND person = {person.Value} AND state = 'confirmed'
+                """
+            ),
+            Statement.Of(
+                $"""
+                UPDATE sign_in_address SET state = 'confirmed', at = {now}
+                WHERE id = {address.Id.Value} AND state = 'pending' AND session = {address.Session.Value} AND NOT EXISTS (
+                  SELECT 1 FROM sign_in_address other WHERE other.state = 'confirmed'
+                    AND other.organisation = sign_in_address.organisation AND other.address = sign_in_address.address)
+                """,
+                "mail.link_ended"
+            ),
+        ];
 
     /// <summary>A replaced address stays until it has been told, so that an intruder cannot suppress the warning.</summary>
-    public static Statement Revoke(PersonId person, OrganisationId organisation) => Erasing(
-        $"DELETE FROM sign_in_address WHERE organisation = {organisation.Value} AND person = {person.Value} AND state <> 'replaced'");
+    public static Statement Revoke(PersonId person, OrganisationId organisation) =>
+        Erasing(
+            $"DELETE FROM sign_in_address WHERE organisation = {organisation.Value} AND person = {person.Value} AND state <> 'replaced'"
+        );
 
     public static Statement Delete(SignInAddressId id) => Erasing($"DELETE FROM sign_in_address WHERE id = {id.Value}");
 
     public static Statement Forget(PersonId person, OrganisationId organisation) =>
         Erasing($"DELETE FROM sign_in_address WHERE organisation = {organisation.Value} AND person = {person.Value}");
 
-    public static Statement Forget(PersonId person) => Erasing($"DELETE FROM sign_in_address WHERE person = {person.Value}");
+    public static Statement Forget(PersonId person) =>
+        Erasing($"DELETE FROM sign_in_address WHERE person = {person.Value}");
 
     /// <summary>The page for which a link was requested; null for none.</summary>
     public static async Task<string?> PageOf(
-        IReadModel readModel, SignInAddressId address, KeyId link, CancellationToken cancellation)
+        IReadModel readModel,
+        SignInAddressId address,
+        KeyId link,
+        CancellationToken cancellation
+    )
     {
         var pages = await readModel.Query(
             $"SELECT link_page FROM sign_in_address WHERE id = {address.Value} AND link = {link.Value}",
-            row => row.TextOrNull("link_page"), cancellation);
+            row => row.TextOrNull("link_page"),
+            cancellation
+        );
         return pages.SingleOrDefault();
     }
 

@@ -24,23 +24,38 @@ internal sealed class Selector(IHouseSource copy, IReadModel readModel) : ISingl
         var closed = await readModel.Query(
             $"SELECT id, profile FROM centre_row WHERE closing IS NOT NULL",
             row => new House(new(row.Text("id")), JournalJson.Read<CentreProfile>(row.Text("profile")), Hours: null),
-            cancellation);
+            cancellation
+        );
         var houses = (await copy.Current(cancellation)).Houses.Values.AddRange(closed);
-        return [.. InRegions(selection, houses, await InFormerRegions(selection, cancellation)), .. InAreas(selection, houses)];
+        return
+        [
+            .. InRegions(selection, houses, await InFormerRegions(selection, cancellation)),
+            .. InAreas(selection, houses),
+        ];
     }
 
     /// <summary>The centres that were in those regions of a selection which have been renamed or merged since.</summary>
-    public async Task<ImmutableArray<OrganisationId>> InFormerRegions(Selection selection, CancellationToken cancellation)
+    public async Task<ImmutableArray<OrganisationId>> InFormerRegions(
+        Selection selection,
+        CancellationToken cancellation
+    )
     {
         var former = selection.Regions.IsEmpty ? [] : await FormerRegions.Read(readModel, cancellation);
         return [.. former.Where(it => HasRegion(selection, it.Region)).Select(it => it.Centre)];
     }
 
     /// <summary>The criterion for the regions of a selection, if it has any.</summary>
-    public static IEnumerable<Criterion> InRegions(Selection selection, IEnumerable<House> houses, IEnumerable<OrganisationId> former) =>
-        selection.Regions.IsEmpty ? [] : [Of(houses.Where(it => HasRegion(selection, it.Profile.Region) || former.Contains(it.Id)))];
+    public static IEnumerable<Criterion> InRegions(
+        Selection selection,
+        IEnumerable<House> houses,
+        IEnumerable<OrganisationId> former
+    ) =>
+        selection.Regions.IsEmpty
+            ? []
+            : [Of(houses.Where(it => HasRegion(selection, it.Profile.Region) || former.Contains(it.Id)))];
 
-    private static bool HasRegion(Selection selection, string? region) => selection.Regions.Any(it => Selection.IsSameRegion(region, it));
+    private static bool HasRegion(Selection selection, string? region) =>
+        selection.Regions.Any(it => Selection.IsSameRegion(region, it));
 
     private static IEnumerable<Criterion> InAreas(Selection selection, IEnumerable<House> houses)
     {
@@ -56,5 +71,6 @@ internal sealed class Selector(IHouseSource copy, IReadModel readModel) : ISingl
         }
     }
 
-    private static Criterion Of(IEnumerable<House> houses) => new(Criterion.Centre, [.. houses.Select(it => it.Id.Value)]);
+    private static Criterion Of(IEnumerable<House> houses) =>
+        new(Criterion.Centre, [.. houses.Select(it => it.Id.Value)]);
 }

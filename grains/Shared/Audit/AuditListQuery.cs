@@ -31,20 +31,35 @@ internal sealed class AuditListQuery
         var before = Math.Min(until, page);
         var (source, order) = filter switch
         {
-            { Stream: { } stream } => ($"journal s WHERE s.stream = {_where.Value(stream)}{UpTo(page, stream)}", "version"),
-            { Organisation: { } it } => ($"audit_row s WHERE s.organisation = {_where.Value(it.Value)} AND {Between(after, before)}", "position"),
-            { Person: { } it } => ($"journal s WHERE s.person = {_where.Value(it.Value)} AND {Between(after, before)}", "position"),
-            { Type: { } it } =>
-                ($"journal s WHERE s.type = {_where.Value(it)} AND s.{(it is "feed.entry_pinned" or "feed.entry_unpinned" ? Pins : NoFeeds)} AND {Between(after, before)}", "position"),
+            { Stream: { } stream } => (
+                $"journal s WHERE s.stream = {_where.Value(stream)}{UpTo(page, stream)}",
+                "version"
+            ),
+            { Organisation: { } it } => (
+                $"audit_row s WHERE s.organisation = {_where.Value(it.Value)} AND {Between(after, before)}",
+                "position"
+            ),
+            { Person: { } it } => (
+                $"journal s WHERE s.person = {_where.Value(it.Value)} AND {Between(after, before)}",
+                "position"
+            ),
+            { Type: { } it } => (
+                $"journal s WHERE s.type = {_where.Value(it)} AND s.{(it is "feed.entry_pinned" or "feed.entry_unpinned" ? Pins : NoFeeds)} AND {Between(after, before)}",
+                "position"
+            ),
             _ => ($"journal s WHERE {Between(after, before)}", "position"),
         };
         var isByRow = filter is { Stream: null, Organisation: not null };
         var window = string.Create(
-            CultureInfo.InvariantCulture, $"SELECT {(isByRow ? "s.position AS position" : "s.*")} FROM {source} ORDER BY s.{order} DESC LIMIT {Window}");
+            CultureInfo.InvariantCulture,
+            $"SELECT {(isByRow ? "s.position AS position" : "s.*")} FROM {source} ORDER BY s.{order} DESC LIMIT {Window}"
+        );
         var known = filter is { Stream: not null, Organisation: { } organisation }
             ? $"EXISTS (SELECT 1 FROM audit_row k WHERE k.organisation = {_where.Value(organisation.Value)} AND k.position = w.position)"
             : null;
-        Seen = _where.Of($"SELECT COUNT(*) AS number, MIN({(known is null ? "w.position" : $"CASE WHEN {known} THEN w.position END")}) AS oldest FROM ({window}) w");
+        Seen = _where.Of(
+            $"SELECT COUNT(*) AS number, MIN({(known is null ? "w.position" : $"CASE WHEN {known} THEN w.position END")}) AS oldest FROM ({window}) w"
+        );
 
         _where.Add(known);
         _where.Add(filter is { Stream: null } ? $"(w.{NoFeeds} OR w.{Pins})" : null);
@@ -53,18 +68,24 @@ internal sealed class AuditListQuery
         _where.When("w.at >=", filter.From);
         _where.When("w.at <", filter.To);
         _where.Add(isByRow ? "w.position = a.position" : null);
-        IsExact = filter is { From: null, To: null }
-            && filter is { Person: null, Type: null, Stream: null, Organisation: not null }
-                or { Person: null, Type: null, Organisation: null, Stream: not null }
-                or { Person: not null, Type: null, Stream: null, Organisation: null } or { Type: not null, Person: null, Stream: null, Organisation: null };
+        IsExact =
+            filter is { From: null, To: null }
+            && filter
+                is { Person: null, Type: null, Stream: null, Organisation: not null }
+                    or { Person: null, Type: null, Organisation: null, Stream: not null }
+                    or { Person: not null, Type: null, Stream: null, Organisation: null }
+                    or { Type: not null, Person: null, Stream: null, Organisation: null };
         Rows = _where.Of(
             $"""
-            SELECT w.position AS position, w.version AS version, w.stream AS stream, w.type AS type, w.payload AS payload, {EventTexts.Of("w")} AS texts, w.person AS person,
+            SELECT w.position AS position, w.version AS version, w.stream AS stream, w.type AS type, w.payload AS payload, {EventTexts.Of(
+                "w"
+            )} AS texts, w.person AS person,
               w.organisation AS organisation, w.role AS role, w.at AS at
             FROM {(isByRow ? $"({window}) a CROSS JOIN journal w" : $"({window}) w")}
             WHERE {_where}
             ORDER BY {(isByRow ? "a" : "w")}.{order} DESC LIMIT {_where.Value((long)limit)}
-            """);
+            """
+        );
     }
 
     /// <summary>Selects the page of events.</summary>
@@ -77,14 +98,16 @@ internal sealed class AuditListQuery
     public bool IsExact { get; }
 
     /// <summary>Without statistics, PostgreSQL takes any range with two ends for narrow, and sorts all of it.</summary>
-    private string Between(long after, long before) => after > 0
-        ? $"s.position > {_where.Value(after)} AND s.position < {_where.Value(before)}"
-        : $"s.position < {_where.Value(before)}";
+    private string Between(long after, long before) =>
+        after > 0
+            ? $"s.position > {_where.Value(after)} AND s.position < {_where.Value(before)}"
+            : $"s.position < {_where.Value(before)}";
 
     /// <summary>
     /// The condition on a stream, which is ordered by version: only versions before the last event returned. A position in another stream matches nothing.
     /// </summary>
-    private string UpTo(long before, string stream) => before == long.MaxValue
-        ? ""
-        : $" AND s.version < (SELECT b.version FROM journal b WHERE b.position = {_where.Value(before)} AND b.stream = {_where.Value(stream)})";
+    private string UpTo(long before, string stream) =>
+        before == long.MaxValue
+            ? ""
+            : $" AND s.version < (SELECT b.version FROM journal b WHERE b.position = {_where.Value(before)} AND b.stream = {_where.Value(stream)})";
 }

@@ -12,11 +12,24 @@ namespace NetworkBackend.Shared.Audit;
 /// <remarks>Not reentrant, so that a silo verifies four slices of the event log at most. It only reads.</remarks>
 [GrainType("audit-queries"), StatelessWorker(4)]
 internal sealed class AuditQueries(
-    IReadModel readModel, IVerification verification, IEnumerable<IConcept> concepts, IErasableDetails details) : Grain, IAuditQueries
+    IReadModel readModel,
+    IVerification verification,
+    IEnumerable<IConcept> concepts,
+    IErasableDetails details
+) : Grain, IAuditQueries
 {
-    private readonly FrozenDictionary<string, IConcept> _concepts = concepts.ToFrozenDictionary(it => it.Name, StringComparer.Ordinal);
+    private readonly FrozenDictionary<string, IConcept> _concepts = concepts.ToFrozenDictionary(
+        it => it.Name,
+        StringComparer.Ordinal
+    );
 
-    public async Task<Outcome<AuditPage>> List(Caller by, AuditFilter filter, long before, int limit, CancellationToken cancellation)
+    public async Task<Outcome<AuditPage>> List(
+        Caller by,
+        AuditFilter filter,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         if (!by.IsOperator && (!IsLeader(by) || (filter.Organisation ?? by.Organisation) != by.Organisation))
         {
@@ -31,7 +44,16 @@ internal sealed class AuditQueries(
 
         var (after, until) = await Positions(filter, cancellation);
         var query = new AuditListQuery(
-            filter with { Stream = stream, Organisation = by.IsOperator ? filter.Organisation : by.Organisation }, after, until, before, limit + 1);
+            filter with
+            {
+                Stream = stream,
+                Organisation = by.IsOperator ? filter.Organisation : by.Organisation,
+            },
+            after,
+            until,
+            before,
+            limit + 1
+        );
         var found = await details.AddTo(await readModel.Query(query.Rows, View, cancellation), cancellation);
         found = await AuditVisibility.Apply(GrainFactory, by, found, cancellation);
         return found.Length > limit
@@ -39,7 +61,12 @@ internal sealed class AuditQueries(
             : new AuditPage(found, query.IsExact ? null : await Rest(query, cancellation));
     }
 
-    public async Task<Outcome<VerifiedSlice>> Verify(Caller by, string? stream, string? place, CancellationToken cancellation)
+    public async Task<Outcome<VerifiedSlice>> Verify(
+        Caller by,
+        string? stream,
+        string? place,
+        CancellationToken cancellation
+    )
     {
         if (!by.IsOperator && (stream is null || !IsLeader(by)))
         {
@@ -56,7 +83,12 @@ internal sealed class AuditQueries(
         return found with
         {
             From = found.From is { } from ? ThingOf(from) : null,
-            Broken = found.Broken is { Stream: { } broken } ? found.Broken with { Stream = ThingOf(broken) } : found.Broken,
+            Broken = found.Broken is { Stream: { } broken }
+                ? found.Broken with
+                {
+                    Stream = ThingOf(broken),
+                }
+                : found.Broken,
         };
     }
 
@@ -65,14 +97,24 @@ internal sealed class AuditQueries(
     /// <summary>True if the stream exists and the caller may see it.</summary>
     private async Task<bool> Concerns(Caller by, string stream, CancellationToken cancellation)
     {
-        AuditListQuery query = new(new(stream, by.IsOperator ? null : by.Organisation, null, null, null, null), 0, long.MaxValue, long.MaxValue, 1);
+        AuditListQuery query = new(
+            new(stream, by.IsOperator ? null : by.Organisation, null, null, null, null),
+            0,
+            long.MaxValue,
+            long.MaxValue,
+            1
+        );
         return await readModel.Query(query.Seen, row => row.LongOrNull("oldest"), cancellation) is [not null];
     }
 
     /// <summary>The position from which to continue after an incomplete page; null at the end. Never reveals an event that the caller may not see.</summary>
     private async Task<long?> Rest(AuditListQuery query, CancellationToken cancellation)
     {
-        var seen = await readModel.Query(query.Seen, row => (Number: row.Long("number"), Oldest: row.LongOrNull("oldest")), cancellation);
+        var seen = await readModel.Query(
+            query.Seen,
+            row => (Number: row.Long("number"), Oldest: row.LongOrNull("oldest")),
+            cancellation
+        );
         return seen is [{ Number: AuditListQuery.Window, Oldest: { } oldest }] ? oldest : null;
     }
 
@@ -85,27 +127,43 @@ internal sealed class AuditQueries(
         }
 
         JournalTimes times = new(readModel);
-        return (filter.From is { } from ? await times.Before(from, cancellation) : 0,
-            filter.To is { } to ? await times.After(to, cancellation) : long.MaxValue);
+        return (
+            filter.From is { } from ? await times.Before(from, cancellation) : 0,
+            filter.To is { } to ? await times.After(to, cancellation) : long.MaxValue
+        );
     }
 
     /// <summary>The stream of a resource; null if there is no such type of resource.</summary>
     private string? StreamOf(string thing) =>
-        thing.Split('/', 2) is [var kind, { Length: > 0 } id] && _concepts.TryGetValue(kind, out var concept) ? concept.StreamOf(id) : null;
+        thing.Split('/', 2) is [var kind, { Length: > 0 } id] && _concepts.TryGetValue(kind, out var concept)
+            ? concept.StreamOf(id)
+            : null;
 
     /// <summary>A stream's name without the prefix letter of the grain's key.</summary>
-    private static string ThingOf(string stream) => stream.Split('/', 2) is [var kind, [_, ':', .. var id]] ? $"{kind}/{id}" : stream;
+    private static string ThingOf(string stream) =>
+        stream.Split('/', 2) is [var kind, [_, ':', .. var id]] ? $"{kind}/{id}" : stream;
 
     private AuditEntry View(IRow row)
     {
-        var (stream, recorded) = (row.Text("stream"), new RecordedEvent(
-            row.Long("position"), row.Long("version"), row.Text("type"), EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts")),
-            row.TextOrNull("person"), row.TextOrNull("organisation"), row.Text("role"), row.Time("at")));
+        var (stream, recorded) = (
+            row.Text("stream"),
+            new RecordedEvent(
+                row.Long("position"),
+                row.Long("version"),
+                row.Text("type"),
+                EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts")),
+                row.TextOrNull("person"),
+                row.TextOrNull("organisation"),
+                row.Text("role"),
+                row.Time("at")
+            )
+        );
         var slash = stream.IndexOf('/', StringComparison.Ordinal);
         var (name, id) = (stream[..slash], GrainAccess.IdOf(stream[(slash + 1)..]));
 
         // During a rolling upgrade, old instances can read events of the new version.
-        var (sentence, data) = _concepts.GetValueOrDefault(name)?.Show(id, recorded) ?? ($"{Actor.Of(recorded)} did what this version has no words for.", "{}");
+        var (sentence, data) = _concepts.GetValueOrDefault(name)?.Show(id, recorded)
+            ?? ($"{Actor.Of(recorded)} did what this version has no words for.", "{}");
         return new(
             Position: recorded.Position,
             At: recorded.At,
@@ -115,7 +173,8 @@ internal sealed class AuditQueries(
             Organisation: row.IdOrNull<OrganisationId>("organisation"),
             Role: recorded.Role,
             Sentence: sentence,
-            Data: data);
+            Data: data
+        );
     }
 }
 
@@ -128,26 +187,37 @@ internal sealed class JournalTimes(IReadModel readModel)
     private static readonly TimeSpan Difference = TimeSpan.FromMinutes(1);
 
     /// <summary>A position before all events at or after a time.</summary>
-    public async Task<long> Before(DateTimeOffset time, CancellationToken cancellation) => await FirstAt(Earlier(time), cancellation) - 1;
+    public async Task<long> Before(DateTimeOffset time, CancellationToken cancellation) =>
+        await FirstAt(Earlier(time), cancellation) - 1;
 
     /// <summary>A position after all events before a time.</summary>
     public Task<long> After(DateTimeOffset time, CancellationToken cancellation) => FirstAt(Later(time), cancellation);
 
     private async Task<long> FirstAt(DateTimeOffset time, CancellationToken cancellation)
     {
-        var head = await readModel.Query($"SELECT position FROM journal_head WHERE one = 1", row => row.Long("position"), cancellation);
+        var head = await readModel.Query(
+            $"SELECT position FROM journal_head WHERE one = 1",
+            row => row.Long("position"),
+            cancellation
+        );
         var (low, high) = (1L, head.FirstOrDefault() + 1);
         while (low < high)
         {
             var middle = low + ((high - low) / 2);
-            var at = await readModel.Query($"SELECT at FROM journal WHERE position = {middle}", row => row.Time("at"), cancellation);
+            var at = await readModel.Query(
+                $"SELECT at FROM journal WHERE position = {middle}",
+                row => row.Time("at"),
+                cancellation
+            );
             (low, high) = at is [var there] && there >= time ? (low, middle) : (middle + 1, high);
         }
 
         return low;
     }
 
-    private static DateTimeOffset Earlier(DateTimeOffset time) => time - DateTimeOffset.MinValue > Difference ? time - Difference : DateTimeOffset.MinValue;
+    private static DateTimeOffset Earlier(DateTimeOffset time) =>
+        time - DateTimeOffset.MinValue > Difference ? time - Difference : DateTimeOffset.MinValue;
 
-    private static DateTimeOffset Later(DateTimeOffset time) => DateTimeOffset.MaxValue - time > Difference ? time + Difference : DateTimeOffset.MaxValue;
+    private static DateTimeOffset Later(DateTimeOffset time) =>
+        DateTimeOffset.MaxValue - time > Difference ? time + Difference : DateTimeOffset.MaxValue;
 }

@@ -11,5 +11,7 @@ internal static class AuditRows
     /// <summary>One row for each organisation.</summary>
     public static IEnumerable<Statement> Of(IEnumerable<OrganisationId> concerned, string? organisation) =>
         from one in concerned.Select(it => it.Value).Append(organisation).OfType<string>().Distinct()
-        select Statement.Of($"INSERT INTO audit_row (organisation, position) VALUES ({one}, {EventPosition.OfThisEvent})");
+        select Statement.Of(
+            $"INSERT INTO audit_row (organisation, position) VALUES ({one}, {EventPosition.OfThisEvent})"
+        );
 }

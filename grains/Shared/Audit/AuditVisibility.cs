@@ -19,7 +19,11 @@ internal static class AuditVisibility
     }
 
     public static async Task<ImmutableArray<AuditEntry>> Apply(
-        IGrainFactory grains, Caller by, ImmutableArray<AuditEntry> entries, CancellationToken cancellation)
+        IGrainFactory grains,
+        Caller by,
+        ImmutableArray<AuditEntry> entries,
+        CancellationToken cancellation
+    )
     {
         HashSet<long> hidden = [];
         var ofOthers = entries.Where(it => !by.IsOperator && it.Organisation != by.Organisation);
@@ -43,11 +47,12 @@ internal static class AuditVisibility
     }
 
     /// <summary>The resource whose texts an event holds. Other events have hashes, or public profiles.</summary>
-    private static Resource ResourceOf(string type) => type switch
-    {
-        "activity.proposed" or "activity.changed" or "activity.reshaped" => Resource.Activity,
-        "consultation.discovered" or "consultation.changed" => Resource.Consultation,
-        "consultation.section_written" => Resource.Response,
-        _ => Resource.None,
-    };
+    private static Resource ResourceOf(string type) =>
+        type switch
+        {
+            "activity.proposed" or "activity.changed" or "activity.reshaped" => Resource.Activity,
+            "consultation.discovered" or "consultation.changed" => Resource.Consultation,
+            "consultation.section_written" => Resource.Response,
+            _ => Resource.None,
+        };
 }

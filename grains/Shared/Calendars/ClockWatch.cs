@@ -14,8 +14,13 @@ internal sealed record ClockLimits(TimeSpan Jump, TimeSpan Downtime)
 }
 
 /// <summary>Compares this silo's clock with the last trusted time, which is in the database. A doubted time is never stored there.</summary>
-internal sealed partial class ClockWatch(IReadModel readModel, IEventStore store, ClockLimits limits, TimeProvider clock, ILogger<ClockWatch> log)
-    : ISingleton
+internal sealed partial class ClockWatch(
+    IReadModel readModel,
+    IEventStore store,
+    ClockLimits limits,
+    TimeProvider clock,
+    ILogger<ClockWatch> log
+) : ISingleton
 {
     /// <summary>A clock that differs more than this from the expected time has been set.</summary>
     public static readonly TimeSpan Tolerance = TimeSpan.FromHours(1);
@@ -41,7 +46,11 @@ internal sealed partial class ClockWatch(IReadModel readModel, IEventStore store
             return trusted;
         }
 
-        var last = await readModel.Query($"SELECT at FROM journal ORDER BY position DESC LIMIT 1", row => row.TimeOrNull("at"), cancellation);
+        var last = await readModel.Query(
+            $"SELECT at FROM journal ORDER BY position DESC LIMIT 1",
+            row => row.TimeOrNull("at"),
+            cancellation
+        );
         return last.FirstOrDefault();
     }
 
@@ -82,7 +91,8 @@ internal sealed partial class ClockWatch(IReadModel readModel, IEventStore store
     }
 
     /// <summary>When the last downtime or doubt ended; null if there was none.</summary>
-    public Task<DateTimeOffset?> ResumedAt(CancellationToken cancellation) => InstallationTimes.Read(readModel, Resumed, cancellation);
+    public Task<DateTimeOffset?> ResumedAt(CancellationToken cancellation) =>
+        InstallationTimes.Read(readModel, Resumed, cancellation);
 
     private async Task<DateTimeOffset> Stored(CancellationToken cancellation)
     {
@@ -102,7 +112,11 @@ internal sealed partial class ClockWatch(IReadModel readModel, IEventStore store
         var gap = (now - before).Duration();
         if (gap > limits.Downtime)
         {
-            await store.Write([InstallationTimes.Set(Trusted, now), InstallationTimes.Set(Resumed, now)], now, cancellation);
+            await store.Write(
+                [InstallationTimes.Set(Trusted, now), InstallationTimes.Set(Resumed, now)],
+                now,
+                cancellation
+            );
         }
         else if (gap > limits.Downtime / 4)
         {
@@ -134,8 +148,10 @@ internal sealed partial class ClockWatch(IReadModel readModel, IEventStore store
         return false;
     }
 
-    [LoggerMessage(LogLevel.Warning,
-        "The clock shows {Now:u}, but the last trusted time is {Trusted:u}. Deadlines and deletion by age wait for a day. Correct the clock, or confirm it at /drift")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The clock shows {Now:u}, but the last trusted time is {Trusted:u}. Deadlines and deletion by age wait for a day. Correct the clock, or confirm it at /drift"
+    )]
     private partial void Doubted(DateTimeOffset now, DateTimeOffset trusted);
 
     [LoggerMessage(LogLevel.Information, "The clock is trusted again at {Now:u}. Deadlines and deletion by age go on")]

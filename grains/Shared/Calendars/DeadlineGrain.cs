@@ -11,7 +11,9 @@ namespace NetworkBackend.Shared.Calendars;
 /// sweep does not wait.
 /// </summary>
 [GrainType("alarm"), Reentrant]
-internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider clock, ILogger<DeadlineGrain> log) : PollingGrain(clock), IAlarmGrain
+internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider clock, ILogger<DeadlineGrain> log)
+    : PollingGrain(clock),
+        IAlarmGrain
 {
     /// <summary>How far a sweep looks ahead: beyond the next one, even if that is late.</summary>
     public static readonly TimeSpan Ahead = TimeSpan.FromMinutes(3);
@@ -40,13 +42,17 @@ internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider c
         }
     }
 
-    private async Task<(DateTimeOffset At, string Stream)[]> Due((DateTimeOffset At, string Stream) after, DateTimeOffset by) =>
-    [
-        .. await readModel.Query(
-            $"SELECT at, stream FROM due WHERE (at, stream) > ({after.At}, {after.Stream}) AND at <= {by} ORDER BY at, stream LIMIT {(long)SideBySide}",
-            row => (row.Time("at"), row.Text("stream")),
-            CancellationToken.None),
-    ];
+    private async Task<(DateTimeOffset At, string Stream)[]> Due(
+        (DateTimeOffset At, string Stream) after,
+        DateTimeOffset by
+    ) =>
+        [
+            .. await readModel.Query(
+                $"SELECT at, stream FROM due WHERE (at, stream) > ({after.At}, {after.Stream}) AND at <= {by} ORDER BY at, stream LIMIT {(long)SideBySide}",
+                row => (row.Time("at"), row.Text("stream")),
+                CancellationToken.None
+            ),
+        ];
 
     /// <summary>One unreachable grain does not delay the others.</summary>
     private async Task WakeUp(string stream)
@@ -61,7 +67,10 @@ internal sealed partial class DeadlineGrain(IReadModel readModel, TimeProvider c
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Stream} has a deadline, but its grain is unreachable; the next sweep tries again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Stream} has a deadline, but its grain is unreachable; the next sweep tries again"
+    )]
     private partial void NotReached(Exception error, string stream);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Deadlines could not be listed; the next sweep tries again")]

@@ -10,8 +10,13 @@ internal static class DeadlineTimer
     /// <param name="before">The previous timer.</param>
     /// <param name="due">The next deadline; null for none.</param>
     /// <param name="clock">The clock.</param>
-    public static IGrainTimer? Renewed<TGrain>(TGrain grain, IGrainTimer? before, DateTimeOffset? due, TimeProvider clock) where TGrain : IGrainBase,
-    IActsWhenDue
+    public static IGrainTimer? Renewed<TGrain>(
+        TGrain grain,
+        IGrainTimer? before,
+        DateTimeOffset? due,
+        TimeProvider clock
+    )
+        where TGrain : IGrainBase, IActsWhenDue
     {
         before?.Dispose();
         if (due - clock.GetUtcNow() is not { } wait || wait > DeadlineGrain.Ahead)

@@ -9,10 +9,16 @@ internal static class Deadlines
     public const string Table = "due";
 
     /// <summary>The deadline row after an event; nothing if it stays the same.</summary>
-    public static ImmutableArray<Statement> Of(string stream, DateTimeOffset? before, DateTimeOffset? after) => (before == after, after) switch
-    {
-        (true, _) => [],
-        (_, null) => [Statement.Of($"DELETE FROM due WHERE stream = {stream}")],
-        _ => [Statement.Of($"INSERT INTO due (stream, at) VALUES ({stream}, {after}) ON CONFLICT (stream) DO UPDATE SET at = excluded.at")],
-    };
+    public static ImmutableArray<Statement> Of(string stream, DateTimeOffset? before, DateTimeOffset? after) =>
+        (before == after, after) switch
+        {
+            (true, _) => [],
+            (_, null) => [Statement.Of($"DELETE FROM due WHERE stream = {stream}")],
+            _ =>
+            [
+                Statement.Of(
+                    $"INSERT INTO due (stream, at) VALUES ({stream}, {after}) ON CONFLICT (stream) DO UPDATE SET at = excluded.at"
+                ),
+            ],
+        };
 }

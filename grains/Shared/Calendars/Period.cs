@@ -18,7 +18,9 @@ internal readonly record struct Period(DateOnly First, DateOnly Last)
 
     /// <summary>Each of its days.</summary>
     public IEnumerable<DateOnly> Days =>
-        Enumerable.Range(First.DayNumber, Math.Max(0, Last.DayNumber - First.DayNumber + 1)).Select(DateOnly.FromDayNumber);
+        Enumerable
+            .Range(First.DayNumber, Math.Max(0, Last.DayNumber - First.DayNumber + 1))
+            .Select(DateOnly.FromDayNumber);
 
     public static bool TryParse(string? text, out Period period)
     {
@@ -34,7 +36,8 @@ internal readonly record struct Period(DateOnly First, DateOnly Last)
             case { Length: 10 } when Day(text) is { } day:
                 period = new(day, day);
                 break;
-            case { Length: 21 } when text[10] == '/' && Day(text[..10]) is { } first && Day(text[11..]) is { } last && first <= last:
+            case { Length: 21 }
+                when text[10] == '/' && Day(text[..10]) is { } first && Day(text[11..]) is { } last && first <= last:
                 period = new(first, last);
                 break;
         }
@@ -44,6 +47,8 @@ internal readonly record struct Period(DateOnly First, DateOnly Last)
 
     /// <summary>Years near the limits of <see cref="DateOnly"/> are refused, because time zone conversions would overflow.</summary>
     private static DateOnly? Day(string text) =>
-        DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && day.Year is >= 1900 and < 9000 ? day
+        DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+        && day.Year is >= 1900 and < 9000
+            ? day
             : null;
 }

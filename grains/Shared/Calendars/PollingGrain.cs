@@ -64,7 +64,16 @@ internal abstract class PollingGrain(TimeProvider clock) : Grain, IRemindable
 
         if (Rest is { } rest)
         {
-            _timer ??= this.RegisterGrainTimer(Poll, new() { DueTime = TimeSpan.Zero, Period = rest, Interleave = true, KeepAlive = true });
+            _timer ??= this.RegisterGrainTimer(
+                Poll,
+                new()
+                {
+                    DueTime = TimeSpan.Zero,
+                    Period = rest,
+                    Interleave = true,
+                    KeepAlive = true,
+                }
+            );
         }
         else if (_polling.IsCompleted)
         {

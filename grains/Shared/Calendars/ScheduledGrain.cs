@@ -6,8 +6,10 @@ using NetworkBackend.Shared.Removals;
 namespace NetworkBackend.Shared.Calendars;
 
 /// <summary>An event-sourced grain with deadlines in its state. A timer handles them on time, and <see cref="IAlarmGrain"/> where no timer runs.</summary>
-internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> journal, TimeProvider clock) : EventSourcedGrain<TState, TEvent>(journal),
-IActsWhenDue where TEvent : class
+internal abstract class ScheduledGrain<TState, TEvent>(IJournal<TState, TEvent> journal, TimeProvider clock)
+    : EventSourcedGrain<TState, TEvent>(journal),
+        IActsWhenDue
+    where TEvent : class
 {
     private IGrainTimer? _timer;
 

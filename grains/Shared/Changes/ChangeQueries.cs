@@ -8,18 +8,34 @@ namespace NetworkBackend.Changes;
 internal sealed class ChangeQueries(IReadModel readModel) : Grain, IChangeQueries
 {
     public async Task<long> Last(CancellationToken cancellation) =>
-        (await readModel.Query($"SELECT seq FROM change ORDER BY seq DESC LIMIT 1", row => row.Long("seq"), cancellation)).SingleOrDefault();
+        (
+            await readModel.Query(
+                $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
+                row => row.Long("seq"),
+                cancellation
+            )
+        ).SingleOrDefault();
 
     /// <remarks>One look into the index for each type. With <c>IN</c>, the databases would read all changes of these types.</remarks>
     public async Task<long> LastOf(ImmutableArray<string> types, CancellationToken cancellation)
     {
-        var each = types.Select((_, number) => FormattableString.Invariant($"SELECT MAX(seq) AS seq FROM change WHERE type = @p{number}"));
-        var last = await readModel.Query(new Statement(string.Join(" UNION ALL ", each), [.. types]), row => row.LongOrNull("seq"), cancellation);
+        var each = types.Select(
+            (_, number) => FormattableString.Invariant($"SELECT MAX(seq) AS seq FROM change WHERE type = @p{number}")
+        );
+        var last = await readModel.Query(
+            new Statement(string.Join(" UNION ALL ", each), [.. types]),
+            row => row.LongOrNull("seq"),
+            cancellation
+        );
         return last.Max() ?? 0;
     }
 
-    public Task<ImmutableArray<ChangeEntry>> After(long seq, ImmutableArray<string> types, int limit, CancellationToken cancellation) =>
-        Read(new(seq, types, null, IsCoalesced: false, limit), cancellation);
+    public Task<ImmutableArray<ChangeEntry>> After(
+        long seq,
+        ImmutableArray<string> types,
+        int limit,
+        CancellationToken cancellation
+    ) => Read(new(seq, types, null, IsCoalesced: false, limit), cancellation);
 
     public Task<ImmutableArray<ChangeEntry>> Read(ChangeSelection selection, CancellationToken cancellation) =>
         ChangeSequence.Read(readModel, selection, cancellation);

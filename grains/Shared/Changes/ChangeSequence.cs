@@ -7,10 +7,15 @@ namespace NetworkBackend.Changes;
 /// <summary>Reads the public change log, and the logs for members of networks.</summary>
 internal static class ChangeSequence
 {
-    private const string Columns = "c.seq AS seq, c.type AS type, c.resource AS resource, c.id AS id, c.revision AS revision, c.at AS at, c.deleted AS deleted";
+    private const string Columns =
+        "c.seq AS seq, c.type AS type, c.resource AS resource, c.id AS id, c.revision AS revision, c.at AS at, c.deleted AS deleted";
 
     /// <summary>The selected changes, oldest first.</summary>
-    public static async Task<ImmutableArray<ChangeEntry>> Read(IReadModel readModel, ChangeSelection selection, CancellationToken cancellation)
+    public static async Task<ImmutableArray<ChangeEntry>> Read(
+        IReadModel readModel,
+        ChangeSelection selection,
+        CancellationToken cancellation
+    )
     {
         var changes = await readModel.Query(Query(selection), View, cancellation);
         return [.. changes.OrderBy(it => it.Seq).Take(selection.Limit)];
@@ -20,24 +25,53 @@ internal static class ChangeSequence
     private static Statement Query(ChangeSelection selection)
     {
         string[] types = [.. selection.Types.Distinct()];
-        object?[] values = [selection.After, (long)selection.Limit, .. selection.MembersOf is { } network ? new[] { network.Value } : []];
+        object?[] values =
+        [
+            selection.After,
+            (long)selection.Limit,
+            .. selection.MembersOf is { } network ? new[] { network.Value } : [],
+        ];
         var table = selection.MembersOf is null ? "change" : "member_change";
-        string[] holes = [.. types.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"@p{values.Length + i}"))];
+        string[] holes =
+        [
+            .. types.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"@p{values.Length + i}")),
+        ];
         string Of(char row) => selection.MembersOf is null ? "" : $"{row}.network = @p2 AND ";
         var isOfType = types.Length == 0 ? "TRUE" : Conditions.Residual($"l.type IN ({string.Join(", ", holes)})");
-        var latest = !selection.IsCoalesced ? "" : $"""
-             AND (c.type = 'update.redacted' OR c.seq = (SELECT l.seq FROM {table} l
-              WHERE {Of('l')}l.resource = c.resource AND l.id = c.id AND l.type <> 'update.redacted' AND {isOfType}
-              ORDER BY l.seq DESC LIMIT 1))
-            """;
-        string First(string ofType) => $"SELECT {Columns} FROM {table} c WHERE {Of('c')}{ofType}c.seq > @p0{latest} ORDER BY c.seq LIMIT @p1";
+        var latest = !selection.IsCoalesced
+            ? ""
+            : $"""
+                 AND (c.type = 'update.redacted' OR c.seq = (SELECT l.seq FROM {table} l
+                  WHERE {Of('l')}l.resource = c.resource AND l.id = c.id AND l.type <> 'update.redacted' AND {isOfType}
+                  ORDER BY l.seq DESC LIMIT 1))
+                """;
+        string First(string ofType) =>
+            $"SELECT {Columns} FROM {table} c WHERE {Of('c')}{ofType}c.seq > @p0{latest} ORDER BY c.seq LIMIT @p1";
         return new(
-            types.Length == 0 ? First("")
-                : string.Join("\nUNION ALL ",
-                holes.Select((hole, i) => string.Create(CultureInfo.InvariantCulture, $"SELECT * FROM ({First($"c.type = {hole} AND ")}) AS t{i}"))),
-            [.. values, .. types]);
+            types.Length == 0
+                ? First("")
+                : string.Join(
+                    "\nUNION ALL ",
+                    holes.Select(
+                        (hole, i) =>
+                            string.Create(
+                                CultureInfo.InvariantCulture,
+                                $"SELECT * FROM ({First($"c.type = {hole} AND ")}) AS t{i}"
+                            )
+                    )
+                ),
+            [.. values, .. types]
+        );
     }
 
-    private static ChangeEntry View(IRow row) => new(
-        row.Long("seq"), row.Text("type"), row.Text("resource"), row.Text("id"), (int)row.Long("revision"), row.Time("at"), row.Bool("deleted"));
+    private static ChangeEntry View(IRow row) =>
+        new(
+            row.Long("seq"),
+            row.Text("type"),
+            row.Text("resource"),
+            row.Text("id"),
+            (int)row.Long("revision"),
+            row.Time("at"),
+            row.Bool("deleted")
+        );
 }

@@ -42,8 +42,11 @@ internal sealed class GatewayLeases(TimeSpan lease, TimeProvider clock)
                 continue;
             }
 
-            await _changed.Task.WaitAsync(left, clock)
-                .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+            await _changed
+                .Task.WaitAsync(left, clock)
+                .ConfigureAwait(
+                    ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing
+                );
         }
     }
 

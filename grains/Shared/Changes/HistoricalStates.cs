@@ -14,7 +14,11 @@ namespace NetworkBackend.Changes;
 internal sealed record Past<TState>(string Stream, string Id, long Version, TState Then, TState Now, int Size);
 
 /// <summary>Replays the journal to get the state of all resources of a type at a position. The journal is append-only, so the result never changes.</summary>
-internal sealed class HistoricalStates<TState, TEvent>(IAggregateDefinition<TState, TEvent> definition, IReadModel readModel) where TEvent : class
+internal sealed class HistoricalStates<TState, TEvent>(
+    IAggregateDefinition<TState, TEvent> definition,
+    IReadModel readModel
+)
+    where TEvent : class
 {
     private const int Page = 1000;
 
@@ -30,7 +34,10 @@ internal sealed class HistoricalStates<TState, TEvent>(IAggregateDefinition<TSta
         """;
 
     /// <summary>The resources that existed at the position, in the order of their ids.</summary>
-    public async IAsyncEnumerable<Past<TState>> Read(ExportRange range, [EnumeratorCancellation] CancellationToken cancellation)
+    public async IAsyncEnumerable<Past<TState>> Read(
+        ExportRange range,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
         var kind = $"{definition.Name}/{definition.Prefix}";
         var until = range.Until is null ? $"{kind};" : $"{kind}:{range.Until}"; // the semicolon sorts directly after the colon
@@ -40,9 +47,16 @@ internal sealed class HistoricalStates<TState, TEvent>(IAggregateDefinition<TSta
         {
             var events = await readModel.Query(
                 new Statement(page, [stream, version, until, (long)Page]),
-                row => (Stream: row.Text("stream"), Version: row.Long("version"), Position: row.Long("position"), Type: row.Text("type"),
-                    Payload: EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts"))),
-                cancellation);
+                row =>
+                    (
+                        Stream: row.Text("stream"),
+                        Version: row.Long("version"),
+                        Position: row.Long("position"),
+                        Type: row.Text("type"),
+                        Payload: EventTexts.Whole(row.Text("payload"), row.TextOrNull("texts"))
+                    ),
+                cancellation
+            );
             foreach (var it in events)
             {
                 if (past?.Stream != it.Stream)
@@ -56,8 +70,19 @@ internal sealed class HistoricalStates<TState, TEvent>(IAggregateDefinition<TSta
                 }
 
                 var now = definition.With(past.Now, EventJson<TEvent>.Read(it.Type, it.Payload));
-                past = it.Position <= range.Position ? past with { Version = it.Version, Then = now, Now = now, Size = past.Size + it.Payload.Length }
-                    : past with { Now = now };
+                past =
+                    it.Position <= range.Position
+                        ? past with
+                        {
+                            Version = it.Version,
+                            Then = now,
+                            Now = now,
+                            Size = past.Size + it.Payload.Length,
+                        }
+                        : past with
+                        {
+                            Now = now,
+                        };
             }
 
             if (events.Length < Page)
@@ -76,15 +101,23 @@ internal sealed class HistoricalStates<TState, TEvent>(IAggregateDefinition<TSta
 
     /// <inheritdoc cref="Slice{TView}(ExportRange, Func{TState, bool}, Func{Past{TState}, Task{TView}}, Func{TView, int}, CancellationToken)"/>
     public Task<ExportSlice<TView>> Slice<TView>(
-        ExportRange range, Func<TState, bool> isPublic, Func<Past<TState>, TView> view, CancellationToken cancellation) =>
-        Slice(range, isPublic, it => Task.FromResult(view(it)), _ => 0, cancellation);
+        ExportRange range,
+        Func<TState, bool> isPublic,
+        Func<Past<TState>, TView> view,
+        CancellationToken cancellation
+    ) => Slice(range, isPublic, it => Task.FromResult(view(it)), _ => 0, cancellation);
 
     /// <summary>
     /// Returns the resources that were public at the position and still are. Ends when the part is large enough, even before the requested last id: anybody can
     /// construct such a URL, and listed parts are never larger.
     /// </summary>
     public async Task<ExportSlice<TView>> Slice<TView>(
-        ExportRange range, Func<TState, bool> isPublic, Func<Past<TState>, Task<TView>> view, Func<TView, int> sizeOfTexts, CancellationToken cancellation)
+        ExportRange range,
+        Func<TState, bool> isPublic,
+        Func<Past<TState>, Task<TView>> view,
+        Func<TView, int> sizeOfTexts,
+        CancellationToken cancellation
+    )
     {
         var items = ImmutableArray.CreateBuilder<TView>();
         string? last = null;

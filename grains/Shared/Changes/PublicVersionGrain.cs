@@ -10,8 +10,11 @@ namespace NetworkBackend.Changes;
 /// </summary>
 [GrainType("public-version"), Reentrant, OnOldestSilo, KeepAlive]
 internal sealed class PublicVersionGrain(
-    IReadModel readModel, IClusterMembershipService cluster, Diagnostics diagnostics, TimeProvider clock)
-    : Grain, IPublicVersionGrain
+    IReadModel readModel,
+    IClusterMembershipService cluster,
+    Diagnostics diagnostics,
+    TimeProvider clock
+) : Grain, IPublicVersionGrain
 {
     /// <summary>A lease counts from the start of one call, and has to last until the end of the next.</summary>
     private static readonly TimeSpan longestPoll = IPublicVersionGrain.Lease / 3;
@@ -29,7 +32,15 @@ internal sealed class PublicVersionGrain(
         }
 
         var interval = IPublicVersionGrain.PollInterval;
-        this.RegisterGrainTimer(Poll, new() { DueTime = interval, Period = interval, Interleave = true });
+        this.RegisterGrainTimer(
+            Poll,
+            new()
+            {
+                DueTime = interval,
+                Period = interval,
+                Interleave = true,
+            }
+        );
         return Task.CompletedTask;
     }
 
@@ -45,8 +56,11 @@ internal sealed class PublicVersionGrain(
         if (known == _version)
         {
             diagnostics.CountLongPoll(1);
-            await _changed.Task.WaitAsync(longestPoll, clock, cancellation)
-                .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+            await _changed
+                .Task.WaitAsync(longestPoll, clock, cancellation)
+                .ConfigureAwait(
+                    ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing
+                );
             diagnostics.CountLongPoll(-1);
         }
 
@@ -80,7 +94,10 @@ internal sealed class PublicVersionGrain(
         try
         {
             var end = await readModel.Query(
-                $"SELECT position FROM journal_head WHERE one = 1", row => row.Long("position"), cancellation);
+                $"SELECT position FROM journal_head WHERE one = 1",
+                row => row.Long("position"),
+                cancellation
+            );
             Advance(end.SingleOrDefault());
         }
         catch (StorageException)

@@ -10,7 +10,8 @@ internal static class CentreConsents
     extension(ImmutableArray<CentreConsent> others)
     {
         /// <summary>The organisations that accepted.</summary>
-        public IEnumerable<OrganisationId> Accepted => others.Where(it => it.Consent == ConsentState.Accepted).Select(it => it.Id);
+        public IEnumerable<OrganisationId> Accepted =>
+            others.Where(it => it.Consent == ConsentState.Accepted).Select(it => it.Id);
 
         /// <summary>The organisations that accepted, and those that have not answered yet.</summary>
         public IEnumerable<OrganisationId> Parties =>
@@ -21,7 +22,10 @@ internal static class CentreConsents
 
         /// <summary>After an invitation. A centre that had answered is asked anew.</summary>
         public ImmutableArray<CentreConsent> Invite(ImmutableArray<OrganisationId> centres, bool areMembers = false) =>
-            [.. others.Where(it => !centres.Contains(it.Id)), .. centres.Select(it => new CentreConsent(it, ConsentState.Invited) { IsMember = areMembers })];
+            [
+                .. others.Where(it => !centres.Contains(it.Id)),
+                .. centres.Select(it => new CentreConsent(it, ConsentState.Invited) { IsMember = areMembers }),
+            ];
 
         /// <summary>After an answer.</summary>
         public ImmutableArray<CentreConsent> Answer(OrganisationId centre, ConsentState consent) =>
@@ -29,10 +33,10 @@ internal static class CentreConsents
 
         /// <summary>The owner and the others, for readers. Outsiders see only who accepted.</summary>
         public ImmutableArray<CentreConsent> Shown(OrganisationId owner, bool isFull) =>
-        [
-            others.FirstOrDefault(it => it.Id == owner) ?? new(owner, ConsentState.Owner),
-            .. others.Where(it => it.Id != owner && (isFull || it.Consent == ConsentState.Accepted)),
-        ];
+            [
+                others.FirstOrDefault(it => it.Id == owner) ?? new(owner, ConsentState.Owner),
+                .. others.Where(it => it.Id != owner && (isFull || it.Consent == ConsentState.Accepted)),
+            ];
 
         /// <summary>Outsiders see only who stands behind it.</summary>
         public ImmutableArray<CentreConsent> Visible(bool isFull) =>
@@ -44,6 +48,8 @@ internal static class CentreConsents
 
         /// <summary>The member organisations that own it or have accepted.</summary>
         public IEnumerable<OrganisationId> Members =>
-            others.Where(it => it is { IsMember: true, Consent: ConsentState.Owner or ConsentState.Accepted }).Select(it => it.Id);
+            others
+                .Where(it => it is { IsMember: true, Consent: ConsentState.Owner or ConsentState.Accepted })
+                .Select(it => it.Id);
     }
 }

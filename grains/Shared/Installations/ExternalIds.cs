@@ -14,10 +14,18 @@ namespace NetworkBackend.Shared.Installations;
 [GrainType("external-ids"), StatelessWorker, Reentrant]
 internal sealed class ExternalIds(IReadModel readModel) : Grain, IExternalIds
 {
-    public async Task<string> Derive(string prefix, OrganisationId owner, string externalId, CancellationToken cancellation)
+    public async Task<string> Derive(
+        string prefix,
+        OrganisationId owner,
+        string externalId,
+        CancellationToken cancellation
+    )
     {
         var salt = await readModel.Query(
-            $"SELECT value FROM installation WHERE name = {"external-id-salt"}", row => row.Text("value"), cancellation);
+            $"SELECT value FROM installation WHERE name = {"external-id-salt"}",
+            row => row.Text("value"),
+            cancellation
+        );
         var name = Encoding.UTF8.GetBytes($"{prefix}\n{owner}\n{externalId}");
         return DerivedId.Of(prefix, HMACSHA256.HashData(Encoding.UTF8.GetBytes(salt.Single()), name));
     }

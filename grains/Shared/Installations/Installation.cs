@@ -13,15 +13,33 @@ internal sealed class Installation(IReadModel readModel, LastRestore restore) : 
     public Task Present(CancellationToken cancellation) => Task.CompletedTask;
 
     /// <summary>The read model is written in the same transaction as the events, so a reached position is complete.</summary>
-    public async Task<bool> Reached(Caller by, long position, CancellationToken cancellation) => await Last(by, cancellation) >= position;
+    public async Task<bool> Reached(Caller by, long position, CancellationToken cancellation) =>
+        await Last(by, cancellation) >= position;
 
     public Task<DateTimeOffset?> RestoredAt(CancellationToken cancellation) => Task.FromResult(restore.Lost?.Until);
 
-    public async Task<long> Epoch(CancellationToken cancellation) => long.Parse(
-        (await readModel.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value"), cancellation)).Single(),
-        CultureInfo.InvariantCulture);
+    public async Task<long> Epoch(CancellationToken cancellation) =>
+        long.Parse(
+            (
+                await readModel.Query(
+                    $"SELECT value FROM installation WHERE name = {"epoch"}",
+                    row => row.Text("value"),
+                    cancellation
+                )
+            ).Single(),
+            CultureInfo.InvariantCulture
+        );
 
-    private async Task<long> Last(Caller by, CancellationToken cancellation) => by == Caller.Public
-        ? (await readModel.Query($"SELECT seq FROM change ORDER BY seq DESC LIMIT 1", row => row.Long("seq"), cancellation)).SingleOrDefault()
-        : (await readModel.Query($"SELECT position FROM journal_head", row => row.Long("position"), cancellation)).Single();
+    private async Task<long> Last(Caller by, CancellationToken cancellation) =>
+        by == Caller.Public
+            ? (
+                await readModel.Query(
+                    $"SELECT seq FROM change ORDER BY seq DESC LIMIT 1",
+                    row => row.Long("seq"),
+                    cancellation
+                )
+            ).SingleOrDefault()
+            : (
+                await readModel.Query($"SELECT position FROM journal_head", row => row.Long("position"), cancellation)
+            ).Single();
 }

@@ -25,7 +25,8 @@ internal sealed record AppendRequest(
     NewCommand? Command,
     Caller By,
     DateTimeOffset At,
-    Predecessor? Follows = null)
+    Predecessor? Follows = null
+)
 {
     /// <summary>No expected version, for streams that have only shared events.</summary>
     public const long AnyVersion = -1;
@@ -49,7 +50,13 @@ internal sealed record NewEvent(string Type, string Payload, ImmutableArray<Stat
 /// <param name="Payload">Its content as JSON.</param>
 /// <param name="By">The caller who caused it.</param>
 /// <param name="Rows">The read model's rows that depend on it, given its version.</param>
-internal sealed record SharedEvent(string Stream, string Type, string Payload, Caller By, Func<long, ImmutableArray<Statement>> Rows);
+internal sealed record SharedEvent(
+    string Stream,
+    string Type,
+    string Payload,
+    Caller By,
+    Func<long, ImmutableArray<Statement>> Rows
+);
 
 /// <summary>A text that people wrote. It is stored beside the event log, so that it can be redacted.</summary>
 /// <param name="Hash">Lower-case hex SHA-256, unique for each text of a stream. The aggregate defines what it covers.</param>

@@ -3,9 +3,7 @@ namespace NetworkBackend.Shared.Journals;
 /// <summary>The result of an append.</summary>
 internal abstract record AppendResult
 {
-    private AppendResult()
-    {
-    }
+    private AppendResult() { }
 
     /// <summary>Recorded and durable.</summary>
     /// <param name="Position">The position of the last event; of the stream's last for an append without events.</param>

@@ -71,7 +71,9 @@ internal sealed partial class CommitAnnouncer(IGrainFactory grains, TimeProvider
         Volatile.Write(ref _visible, position);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning,
-        Message = "Gateways could not be told of a change ({Cause}); the write waits until their leases have expired")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Gateways could not be told of a change ({Cause}); the write waits until their leases have expired"
+    )]
     private partial void NotAnnounced(string cause);
 }

@@ -26,18 +26,44 @@ internal sealed class Diagnostics : IDisposable
 
     public Diagnostics()
     {
-        _decisions = _meter.CreateCounter<long>("network.decisions", "{decision}", "Commands by outcome: done, replayed, or refused with a code.");
+        _decisions = _meter.CreateCounter<long>(
+            "network.decisions",
+            "{decision}",
+            "Commands by outcome: done, replayed, or refused with a code."
+        );
         _appends = _meter.CreateHistogram(
-            "network.append.duration", "s", "Time until an append is durable or has failed.", null,
-            new InstrumentAdvice<double> { HistogramBucketBoundaries = milliseconds });
+            "network.append.duration",
+            "s",
+            "Time until an append is durable or has failed.",
+            null,
+            new InstrumentAdvice<double> { HistogramBucketBoundaries = milliseconds }
+        );
         _feedVersions = _meter.CreateGauge<long>("network.feed.version", "{version}", "The version of a feed.");
-        _standingCalls = _meter.CreateUpDownCounter<long>("network.feed.standing_calls", "{call}", "Long polls for changes of feeds.");
-        _undelivered = _meter.CreateGauge<long>("network.untold.appends", "{append}", "Appends with undelivered outbox messages.");
-        _undeliveredAge = _meter.CreateGauge<double>("network.untold.age", "s", "Age of the oldest append with undelivered messages; 0 for none.");
+        _standingCalls = _meter.CreateUpDownCounter<long>(
+            "network.feed.standing_calls",
+            "{call}",
+            "Long polls for changes of feeds."
+        );
+        _undelivered = _meter.CreateGauge<long>(
+            "network.untold.appends",
+            "{append}",
+            "Appends with undelivered outbox messages."
+        );
+        _undeliveredAge = _meter.CreateGauge<double>(
+            "network.untold.age",
+            "s",
+            "Age of the oldest append with undelivered messages; 0 for none."
+        );
         _unanchoredAge = _meter.CreateGauge<double>(
-            "network.unanchored.age", "s", "Age of the oldest event without an anchor; 0 for none.");
+            "network.unanchored.age",
+            "s",
+            "Age of the oldest event without an anchor; 0 for none."
+        );
         _webhooksBehind = _meter.CreateGauge<double>(
-            "network.webhooks.behind", "s", "Age of the oldest change that is not queued for webhooks; 0 for none.");
+            "network.webhooks.behind",
+            "s",
+            "Age of the oldest change that is not queued for webhooks; 0 for none."
+        );
         _calls = _meter.CreateCounter<long>("network.calls", "{call}", "Calls to external servers, by outcome.");
     }
 
@@ -45,15 +71,27 @@ internal sealed class Diagnostics : IDisposable
     public bool Has(Instrument instrument) => instrument.Meter == _meter;
 
     /// <summary>True when somebody reads the backlog metrics. They need database queries.</summary>
-    public bool NeedsBacklog => _undelivered.Enabled || _undeliveredAge.Enabled || _unanchoredAge.Enabled || _webhooksBehind.Enabled;
+    public bool NeedsBacklog =>
+        _undelivered.Enabled || _undeliveredAge.Enabled || _unanchoredAge.Enabled || _webhooksBehind.Enabled;
 
     /// <summary>Counts a completed command.</summary>
     public void Decided<T>(string concept, Outcome<T> outcome)
     {
         if (_decisions.Enabled)
         {
-            _decisions.Add(1, new("concept", concept), new("outcome", outcome.Succeeded ? outcome.Replayed ? "replayed" : "done" : "refused"),
-                new("code", outcome.Refusal?.Code));
+            _decisions.Add(
+                1,
+                new("concept", concept),
+                new(
+                    "outcome",
+                    outcome.Succeeded
+                        ? outcome.Replayed
+                            ? "replayed"
+                            : "done"
+                        : "refused"
+                ),
+                new("code", outcome.Refusal?.Code)
+            );
         }
     }
 
@@ -82,7 +120,8 @@ internal sealed class Diagnostics : IDisposable
     }
 
     /// <summary>Reports the version of a feed.</summary>
-    public void ReportFeedVersion(string feed, long version) => _feedVersions.Record(version, new KeyValuePair<string, object?>("feed", feed));
+    public void ReportFeedVersion(string feed, long version) =>
+        _feedVersions.Record(version, new KeyValuePair<string, object?>("feed", feed));
 
     /// <summary>Counts long polls that wait for a feed: 1 when one starts, -1 when it ends.</summary>
     public void CountLongPoll(int by) => _standingCalls.Add(by);
@@ -136,7 +175,10 @@ internal sealed class Diagnostics : IDisposable
 
         public void Dispose()
         {
-            durations.Record(Stopwatch.GetElapsedTime(began).TotalSeconds, new KeyValuePair<string, object?>("result", _result));
+            durations.Record(
+                Stopwatch.GetElapsedTime(began).TotalSeconds,
+                new KeyValuePair<string, object?>("result", _result)
+            );
             span?.Dispose();
         }
     }

@@ -12,7 +12,8 @@ namespace NetworkBackend.Shared.Journals;
 /// The base of grains whose state follows from their events. A grain without events is deactivated soon, so that requests for invented ids cost almost no
 /// memory.
 /// </summary>
-internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEvent> journal) : Grain, IErasesAgain where TEvent : class
+internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEvent> journal) : Grain, IErasesAgain
+    where TEvent : class
 {
     private const int ErasureAttempts = 5;
 
@@ -28,9 +29,15 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     protected virtual bool Exists => journal.Durable.Version > 0;
 
     /// <summary>Not a parameter of each grain's constructor, so that none can leave it out.</summary>
-    private RemovalLog<TState, TEvent> RemovalLog => field ??= ServiceProvider.GetRequiredService<RemovalLog<TState, TEvent>>();
+    private RemovalLog<TState, TEvent> RemovalLog =>
+        field ??= ServiceProvider.GetRequiredService<RemovalLog<TState, TEvent>>();
 
-    public async Task EraseAgain(Command command, ImmutableArray<string> hashes, string reason, CancellationToken cancellation)
+    public async Task EraseAgain(
+        Command command,
+        ImmutableArray<string> hashes,
+        string reason,
+        CancellationToken cancellation
+    )
     {
         var stored = WrittenText.Of("", reason);
         if (await journal.ErasedAgain(hashes, stored, cancellation) is { IsEmpty: false } events)
@@ -95,7 +102,11 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     /// <param name="extras">What else is written in the same transaction.</param>
     /// <param name="cancellation">Stops waiting.</param>
     protected async Task<Outcome<Versioned<TState>>> Record(
-        Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras, CancellationToken cancellation)
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         var logged = await RemovalLog.Logging(journal, command, decide, extras, cancellation);
         var outcome = await Append(command, logged.Decide, logged.Extras, cancellation);
@@ -116,15 +127,22 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
     /// <param name="cancellation">Stops waiting.</param>
     /// <param name="contended">The refusal if others keep writing; null to report the storage as busy.</param>
     protected async Task<Outcome<Versioned<TState>>> RecordAndErase(
-        Command command, Func<TState, Decision<TEvent>> decide, Func<TState, ImmutableArray<TEvent>, Task<ErasurePlan<TEvent>>> plan,
-        Func<TState, object> revisionOf, CancellationToken cancellation, Refusal? contended = null)
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        Func<TState, ImmutableArray<TEvent>, Task<ErasurePlan<TEvent>>> plan,
+        Func<TState, object> revisionOf,
+        CancellationToken cancellation,
+        Refusal? contended = null
+    )
     {
         for (var attempt = 0; attempt < ErasureAttempts; attempt++)
         {
             await journal.Settled(cancellation);
             var (before, version) = journal.Durable;
             var expected = decide(before);
-            var erasure = expected.Refusal is null ? await plan(before, expected.Events) : new(expected, AppendExtras.None);
+            var erasure = expected.Refusal is null
+                ? await plan(before, expected.Events)
+                : new(expected, AppendExtras.None);
             var isOutdated = false;
             var extras = erasure.Extras with { Remaining = [.. expected.Events.Select(EventJson<TEvent>.Write)] };
             var outcome = await Record(command, Decide, extras, cancellation);
@@ -145,11 +163,12 @@ internal abstract class EventSourcedGrain<TState, TEvent>(IJournal<TState, TEven
 
     /// <summary>Appends the decision. Overridden by grains that change other data with it.</summary>
     protected virtual Task<Outcome<Versioned<TState>>> Append(
-        Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras, CancellationToken cancellation) =>
-        journal.Record(command, decide, extras, cancellation);
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    ) => journal.Record(command, decide, extras, cancellation);
 
     /// <summary>Called after each successful command.</summary>
-    protected virtual void WhenRecorded(AppendExtras extras)
-    {
-    }
+    protected virtual void WhenRecorded(AppendExtras extras) { }
 }

@@ -17,9 +17,7 @@ internal sealed class EventTexts
 
     private readonly Dictionary<string, EventTexts> _parts = new(StringComparer.Ordinal);
 
-    private EventTexts()
-    {
-    }
+    private EventTexts() { }
 
     /// <summary>No texts.</summary>
     public static EventTexts None { get; } = new();
@@ -114,11 +112,11 @@ internal sealed class EventTexts
                 KeyValuePair<string, JsonNode?>[] taken =
                 [
                     .. from part in it.ToArray()
-                       let texts = _parts.Count == 0 ? this : _parts.GetValueOrDefault(part.Key)
-                       where texts is not null
-                       select KeyValuePair.Create(part.Key, texts.Take(part.Value)) into found
-                       where found.Value is not null
-                       select found,
+                    let texts = _parts.Count == 0 ? this : _parts.GetValueOrDefault(part.Key)
+                    where texts is not null
+                    select KeyValuePair.Create(part.Key, texts.Take(part.Value)) into found
+                    where found.Value is not null
+                    select found,
                 ];
                 return taken.Length == 0 ? null : new JsonObject(taken);
             case JsonArray items:

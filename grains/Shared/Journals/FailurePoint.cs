@@ -42,10 +42,16 @@ internal static class FailurePoint
             {
                 [""] => null,
                 [var name, "kill"] => new(name, "kill", 1),
-                [var name, "kill" or "wait", var number] when int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var value) =>
-                    new(name, parts[1], value),
+                [var name, "kill" or "wait", var number]
+                    when int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var value) => new(
+                    name,
+                    parts[1],
+                    value
+                ),
                 [var name, "throw"] => new(name, "throw", 0),
-                _ => throw new FormatException($"NETWORK_FAILURE_POINT '{text}' is not name:kill[:n], name:wait:milliseconds or name:throw"),
+                _ => throw new FormatException(
+                    $"NETWORK_FAILURE_POINT '{text}' is not name:kill[:n], name:wait:milliseconds or name:throw"
+                ),
             };
         }
 

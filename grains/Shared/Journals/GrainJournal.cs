@@ -9,7 +9,8 @@ namespace NetworkBackend.Shared.Journals;
 internal interface ILoadsOnDemand : IIncomingGrainCallFilter;
 
 /// <summary>A grain's journal: loaded when the grain is activated, with snapshots in grain storage.</summary>
-internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent> where TEvent : class
+internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent>
+    where TEvent : class
 {
     private readonly ICopiesOfTexts _copies;
     private readonly CommitAnnouncer _announcer;
@@ -19,15 +20,28 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent> whe
     private long _announced;
 
     public GrainJournal(
-        IGrainContext context, [FromKeyedServices("Default")] IGrainStorage storage, IEventStore store,
-        IAggregateDefinition<TState, TEvent> definition, JournalServices services, ICopiesOfTexts copies, CommitAnnouncer announcer)
-        : base(context.GrainId.ToString(), store, definition, new InGrainStorage(storage, definition.Name, context.GrainId), services)
+        IGrainContext context,
+        [FromKeyedServices("Default")] IGrainStorage storage,
+        IEventStore store,
+        IAggregateDefinition<TState, TEvent> definition,
+        JournalServices services,
+        ICopiesOfTexts copies,
+        CommitAnnouncer announcer
+    )
+        : base(
+            context.GrainId.ToString(),
+            store,
+            definition,
+            new InGrainStorage(storage, definition.Name, context.GrainId),
+            services
+        )
     {
         _copies = copies;
         _announcer = announcer;
         _definition = definition;
-        context.ObservableLifecycle.Subscribe(
-            "journal", GrainLifecycleStage.SetupState + 1, cancellation => context.GrainInstance is ILoadsOnDemand ? Task.CompletedTask : Load(cancellation));
+        context.ObservableLifecycle.Subscribe("journal", GrainLifecycleStage.SetupState + 1, cancellation =>
+            context.GrainInstance is ILoadsOnDemand ? Task.CompletedTask : Load(cancellation)
+        );
     }
 
     /// <summary>
@@ -35,7 +49,11 @@ internal sealed class GrainJournal<TState, TEvent> : Journal<TState, TEvent> whe
     /// can forget either.
     /// </summary>
     public override async Task<Outcome<Versioned<TState>>> Record(
-        Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras, CancellationToken cancellation)
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         if (extras.Personal.Any(it => it.ErasesText is not null))
         {

@@ -72,7 +72,14 @@ internal interface IAggregateDefinition<TState, TEvent>
 /// <param name="After">The state after it.</param>
 /// <param name="Version">Its version in the stream.</param>
 /// <param name="At">When it was decided.</param>
-internal sealed record AppliedEvent<TState, TEvent>(string Id, TEvent Change, TState Before, TState After, long Version, DateTimeOffset At)
+internal sealed record AppliedEvent<TState, TEvent>(
+    string Id,
+    TEvent Change,
+    TState Before,
+    TState After,
+    long Version,
+    DateTimeOffset At
+)
 {
     /// <summary>The id of its command; null if an organisation gave that.</summary>
     public string? ServerCommand { get; init; }
@@ -85,7 +92,12 @@ internal sealed record AppliedEvent<TState, TEvent>(string Id, TEvent Change, TS
 /// <param name="Reason">Why. It is stored with the events.</param>
 /// <param name="At">The current time.</param>
 internal sealed record RepeatedErasure<TState, TEvent>(
-    string Id, ImmutableArray<(TEvent Change, TState After)> History, ImmutableArray<string> Hashes, StoredText Reason, DateTimeOffset At)
+    string Id,
+    ImmutableArray<(TEvent Change, TState After)> History,
+    ImmutableArray<string> Hashes,
+    StoredText Reason,
+    DateTimeOffset At
+)
 {
     /// <summary>The current state.</summary>
     public TState Now => History[^1].After;

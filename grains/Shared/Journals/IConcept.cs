@@ -19,7 +19,8 @@ internal interface IConcept
     (string Sentence, string Data)? Show(string id, RecordedEvent recorded);
 }
 
-internal sealed class Concept<TState, TEvent>(IAggregateDefinition<TState, TEvent> definition) : IConcept where TEvent : class
+internal sealed class Concept<TState, TEvent>(IAggregateDefinition<TState, TEvent> definition) : IConcept
+    where TEvent : class
 {
     public string Name => definition.Name;
 
@@ -35,6 +36,9 @@ internal sealed class Concept<TState, TEvent>(IAggregateDefinition<TState, TEven
         }
 
         var change = EventJson<TEvent>.Read(recorded.Type, recorded.Payload);
-        return ($"{Actor.Of(recorded)} {definition.Act(id, change)}.", EventJson<TEvent>.Write(definition.Shown(change)));
+        return (
+            $"{Actor.Of(recorded)} {definition.Act(id, change)}.",
+            EventJson<TEvent>.Write(definition.Shown(change))
+        );
     }
 }

@@ -23,7 +23,11 @@ internal interface IEventStore
     Task<RecordedCommand?> FindCommand(string id, CancellationToken cancellation);
 
     /// <summary>Texts of a stream by hash, without redacted and unknown ones.</summary>
-    Task<ImmutableDictionary<string, StoredText>> ReadTexts(string stream, IReadOnlyCollection<string> hashes, CancellationToken cancellation);
+    Task<ImmutableDictionary<string, StoredText>> ReadTexts(
+        string stream,
+        IReadOnlyCollection<string> hashes,
+        CancellationToken cancellation
+    );
 
     /// <summary>Undelivered outbox messages of a stream, oldest first.</summary>
     Task<ImmutableArray<OutboxMessage>> ReadOutbox(string stream, CancellationToken cancellation);
@@ -58,11 +62,23 @@ internal sealed record RecordedCommand(string Id, string Stream, string Fingerpr
 /// <param name="Role">The role in that organisation.</param>
 /// <param name="At">When it was decided.</param>
 internal sealed record RecordedEvent(
-    long Position, long Version, string Type, string Payload, string? Person, string? Organisation, string Role, DateTimeOffset At)
+    long Position,
+    long Version,
+    string Type,
+    string Payload,
+    string? Person,
+    string? Organisation,
+    string Role,
+    DateTimeOffset At
+)
 {
     /// <summary>The id of the command that caused it.</summary>
     public string? Command { get; init; }
 
-    public Authorship Author() => new(
-        At, PersonId.TryFrom(Person, out var person) ? person : null, OrganisationId.TryFrom(Organisation, out var organisation) ? organisation : null);
+    public Authorship Author() =>
+        new(
+            At,
+            PersonId.TryFrom(Person, out var person) ? person : null,
+            OrganisationId.TryFrom(Organisation, out var organisation) ? organisation : null
+        );
 }

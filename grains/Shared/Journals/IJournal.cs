@@ -26,7 +26,12 @@ internal interface IJournal<TState, TEvent>
     /// <param name="extras">What else is written in the same transaction.</param>
     /// <param name="cancellation">Stops waiting. An append that has started completes.</param>
     /// <exception cref="StorageException">The database is unavailable. The same command can be sent again.</exception>
-    Task<Outcome<Versioned<TState>>> Record(Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras, CancellationToken cancellation);
+    Task<Outcome<Versioned<TState>>> Record(
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    );
 
     /// <summary>The state as of an earlier version.</summary>
     Task<TState> StateAt(long version, CancellationToken cancellation);
@@ -35,7 +40,11 @@ internal interface IJournal<TState, TEvent>
     IAsyncEnumerable<(RecordedEvent Event, TState After)> History(CancellationToken cancellation);
 
     /// <summary>The events that list texts as erased, after a restore has erased them again. Empty if events list all of them already.</summary>
-    Task<ImmutableArray<TEvent>> ErasedAgain(ImmutableArray<string> hashes, StoredText reason, CancellationToken cancellation);
+    Task<ImmutableArray<TEvent>> ErasedAgain(
+        ImmutableArray<string> hashes,
+        StoredText reason,
+        CancellationToken cancellation
+    );
 
     /// <summary>Marks the message of a version as delivered: immediately in memory, and in the database when the task completes.</summary>
     Task MarkDelivered(long version, CancellationToken cancellation);
@@ -60,7 +69,11 @@ internal sealed record Versioned<TState>(TState State, long Version);
 /// <param name="Texts">Texts that its events refer to by hash.</param>
 /// <param name="Personal">Statements on personal data, which is never in the event log.</param>
 /// <param name="RememberNothing">True if a command without events need not be remembered, because repeating it gives the same result.</param>
-internal sealed record AppendExtras(ImmutableArray<StoredText> Texts, ImmutableArray<Statement> Personal, bool RememberNothing = false)
+internal sealed record AppendExtras(
+    ImmutableArray<StoredText> Texts,
+    ImmutableArray<Statement> Personal,
+    bool RememberNothing = false
+)
 {
     /// <summary>True if texts of events are erased in the same transaction. The snapshot can have them, and is removed first.</summary>
     public bool ErasesTexts { get; init; }

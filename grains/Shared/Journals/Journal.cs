@@ -13,7 +13,8 @@ namespace NetworkBackend.Shared.Journals;
 /// once, so that the commands of a busy grain share commits. Nobody gets a response before everything that it rests on is durable. If an append fails,
 /// all decisions that were based on it are made again on the state in the database.
 /// </summary>
-internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent : class
+internal class Journal<TState, TEvent> : IJournal<TState, TEvent>
+    where TEvent : class
 {
     private const int Attempts = 5;
     private const int PageSize = 500;
@@ -34,7 +35,13 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
     private Task? _loading;
     private int _epoch;
 
-    public Journal(string stream, IEventStore store, IAggregateDefinition<TState, TEvent> definition, ISnapshots snapshots, JournalServices services)
+    public Journal(
+        string stream,
+        IEventStore store,
+        IAggregateDefinition<TState, TEvent> definition,
+        ISnapshots snapshots,
+        JournalServices services
+    )
     {
         (_store, _definition, _clock, _diagnostics) = (store, definition, services.Clock, services.Diagnostics);
         _snapshots = new(stream, snapshots, definition, services.Log);
@@ -47,10 +54,15 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
 
     public Versioned<TState> Durable { get; private set; }
 
-    public ImmutableSortedDictionary<long, string> Outbox { get; private set; } = ImmutableSortedDictionary<long, string>.Empty;
+    public ImmutableSortedDictionary<long, string> Outbox { get; private set; } =
+        ImmutableSortedDictionary<long, string>.Empty;
 
     public virtual async Task<Outcome<Versioned<TState>>> Record(
-        Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras, CancellationToken cancellation)
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         if (!_running.Add(command.Id))
         {
@@ -121,7 +133,9 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
         return state;
     }
 
-    public async IAsyncEnumerable<(RecordedEvent Event, TState After)> History([EnumeratorCancellation] CancellationToken cancellation)
+    public async IAsyncEnumerable<(RecordedEvent Event, TState After)> History(
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
         var (state, version) = (_definition.Empty, 0L);
         while (true)
@@ -141,7 +155,11 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
         }
     }
 
-    public async Task<ImmutableArray<TEvent>> ErasedAgain(ImmutableArray<string> hashes, StoredText reason, CancellationToken cancellation)
+    public async Task<ImmutableArray<TEvent>> ErasedAgain(
+        ImmutableArray<string> hashes,
+        StoredText reason,
+        CancellationToken cancellation
+    )
     {
         var history = ImmutableArray.CreateBuilder<(TEvent Change, TState After)>();
         await foreach (var (recorded, after) in History(cancellation))
@@ -150,7 +168,9 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
             hashes = hashes.RemoveAll(it => ErasedTexts.Lists(recorded, it));
         }
 
-        return hashes.IsEmpty || history.Count == 0 ? [] : [.. _definition.ErasedAgain(new(_id, history.ToImmutable(), hashes, reason, _clock.Now()))];
+        return hashes.IsEmpty || history.Count == 0
+            ? []
+            : [.. _definition.ErasedAgain(new(_id, history.ToImmutable(), hashes, reason, _clock.Now()))];
     }
 
     public Task MarkDelivered(long version, CancellationToken cancellation)
@@ -173,7 +193,11 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
 
     /// <summary>One attempt; null if the state has changed and it must be repeated.</summary>
     private async Task<Outcome<Versioned<TState>>?> Try(
-        Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras, CancellationToken cancellation)
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         var (before, rests) = (_decided, _lastAppend);
         var decision = decide(before.State);
@@ -197,7 +221,9 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
                 : new Outcome<Versioned<TState>>(before, null, 0, false);
         }
 
-        var after = nothing ? before : new(decision.Events.Aggregate(before.State, _definition.With), before.Version + decision.Events.Length);
+        var after = nothing
+            ? before
+            : new(decision.Events.Aggregate(before.State, _definition.With), before.Version + decision.Events.Length);
         var request = Request(command, before, decision, extras);
         var appending = Commit(request, after, rests);
         if (!nothing)
@@ -214,7 +240,11 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
         };
     }
 
-    private async Task<Outcome<Versioned<TState>>> Answer(Versioned<TState> after, long position, CancellationToken cancellation)
+    private async Task<Outcome<Versioned<TState>>> Answer(
+        Versioned<TState> after,
+        long position,
+        CancellationToken cancellation
+    )
     {
         // Afterwards the outbox messages up to this event are known, too.
         await UpToDate(cancellation);
@@ -297,7 +327,12 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
         }
     }
 
-    private AppendRequest Request(Command command, Versioned<TState> before, Decision<TEvent> decision, AppendExtras extras)
+    private AppendRequest Request(
+        Command command,
+        Versioned<TState> before,
+        Decision<TEvent> decision,
+        AppendExtras extras
+    )
     {
         var (state, version, at, changes) = (before.State, before.Version, _clock.Now(), decision.Events);
         var events = ImmutableArray.CreateBuilder<NewEvent>(changes.Length);
@@ -320,7 +355,10 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
         for (var i = 0; i < events.Count - 1; i++)
         {
             var later = events.Skip(i + 1).SelectMany(it => it.Rows).Where(row => row.IsWhole);
-            var rows = events[i].Rows.RemoveAll(row => row.IsWhole && later.Any(it => it.Sql == row.Sql && Equals(it.Values[0], row.Values[0])));
+            var rows = events[i]
+                .Rows.RemoveAll(row =>
+                    row.IsWhole && later.Any(it => it.Sql == row.Sql && Equals(it.Values[0], row.Values[0]))
+                );
             events[i] = events[i] with { Rows = rows };
         }
 
@@ -338,13 +376,19 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
             Command: new(command.Id, command.Fingerprint),
             By: command.By,
             At: at,
-            Follows: follows)
+            Follows: follows
+        )
         {
             Shared = decision.Shared?.Invoke(version, at) ?? [],
         };
     }
 
-    private async Task<Outcome<Versioned<TState>>> Replay(Command command, RecordedCommand first, AppendExtras extras, CancellationToken cancellation)
+    private async Task<Outcome<Versioned<TState>>> Replay(
+        Command command,
+        RecordedCommand first,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         if (first.Stream != Stream || first.Fingerprint != command.Fingerprint)
         {
@@ -359,7 +403,10 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
         await UpToDate(cancellation);
 
         // Without a remembered result the current state is returned, and a long stream is not replayed.
-        var then = extras.RememberNothing || extras.NeedsNoHistory ? Durable : new(await StateAt(first.Version, cancellation), first.Version);
+        var then =
+            extras.RememberNothing || extras.NeedsNoHistory
+                ? Durable
+                : new(await StateAt(first.Version, cancellation), first.Version);
         return new Outcome<Versioned<TState>>(then, null, first.Position, true);
     }
 
@@ -375,14 +422,20 @@ internal class Journal<TState, TEvent> : IJournal<TState, TEvent> where TEvent :
         {
             var page = await _store.Read(Stream, state.Version, limit, CancellationToken.None);
             isMore = page.Length == limit;
-            state = isMore && limit == ShortestWithSnapshot && await _snapshots.Read() is { } saved
-                ? saved
-                : page.Aggregate(state,
-                    (it, recorded) => new(_definition.With(it.State, EventJson<TEvent>.Read(recorded.Type, recorded.Payload)), recorded.Version));
+            state =
+                isMore && limit == ShortestWithSnapshot && await _snapshots.Read() is { } saved
+                    ? saved
+                    : page.Aggregate(state, (it, recorded) =>
+                        new(
+                            _definition.With(it.State, EventJson<TEvent>.Read(recorded.Type, recorded.Payload)),
+                            recorded.Version
+                        )
+                    );
         }
 
         // A message belongs to an event, so that a new stream has none.
-        var undelivered = _definition.HasOutbox && state.Version > 0 ? await _store.ReadOutbox(Stream, CancellationToken.None) : [];
+        var undelivered =
+            _definition.HasOutbox && state.Version > 0 ? await _store.ReadOutbox(Stream, CancellationToken.None) : [];
         if (epoch == _epoch)
         {
             Durable = _decided = state;

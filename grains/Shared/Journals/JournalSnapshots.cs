@@ -4,7 +4,12 @@ namespace NetworkBackend.Shared.Journals;
 
 /// <summary>Reads and saves the snapshots of one journal. They are a cache: without one, the next activation only takes longer.</summary>
 internal sealed partial class JournalSnapshots<TState, TEvent>(
-    string stream, ISnapshots store, IAggregateDefinition<TState, TEvent> definition, ILogger log) where TEvent : class
+    string stream,
+    ISnapshots store,
+    IAggregateDefinition<TState, TEvent> definition,
+    ILogger log
+)
+    where TEvent : class
 {
     private long _savedVersion;
     private Task _saving = Task.CompletedTask;
@@ -25,7 +30,11 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
     /// <summary>Begins to save a durable state if enough events have followed the last snapshot. Never throws.</summary>
     public void SaveIfDue(Versioned<TState> durable)
     {
-        if (_suspended == 0 && _saving.IsCompleted && durable.Version - _savedVersion >= definition.EventsBetweenSnapshots(durable.State))
+        if (
+            _suspended == 0
+            && _saving.IsCompleted
+            && durable.Version - _savedVersion >= definition.EventsBetweenSnapshots(durable.State)
+        )
         {
             _saving = Save(durable);
         }
@@ -48,7 +57,14 @@ internal sealed partial class JournalSnapshots<TState, TEvent>(
     {
         try
         {
-            await store.Save(new() { Version = durable.Version, Form = definition.SnapshotForm, State = JournalJson.Write(durable.State) });
+            await store.Save(
+                new()
+                {
+                    Version = durable.Version,
+                    Form = definition.SnapshotForm,
+                    State = JournalJson.Write(durable.State),
+                }
+            );
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

@@ -13,10 +13,17 @@ internal sealed class LargeReads(IReadModel readModel) : ISingleton, IDisposable
 
     private readonly SemaphoreSlim _free = new(AtOnce);
 
-    public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
-        Query(Statement.Of(sql), view, cancellation);
+    public Task<ImmutableArray<T>> Query<T>(
+        FormattableString sql,
+        Func<IRow, T> view,
+        CancellationToken cancellation
+    ) => Query(Statement.Of(sql), view, cancellation);
 
-    public async Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation)
+    public async Task<ImmutableArray<T>> Query<T>(
+        Statement statement,
+        Func<IRow, T> view,
+        CancellationToken cancellation
+    )
     {
         await _free.WaitAsync(cancellation);
         try

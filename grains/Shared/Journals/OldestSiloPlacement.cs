@@ -16,7 +16,11 @@ internal sealed class OldestSiloPlacement : PlacementStrategy;
 /// <summary>Every silo chooses the same one without asking the others, and a silo that joins changes nothing.</summary>
 internal sealed class OldestSiloDirector : IPlacementDirector
 {
-    public Task<SiloAddress> OnAddActivation(PlacementStrategy strategy, PlacementTarget target, IPlacementContext context)
+    public Task<SiloAddress> OnAddActivation(
+        PlacementStrategy strategy,
+        PlacementTarget target,
+        IPlacementContext context
+    )
     {
         var silos = context.GetCompatibleSilos(target);
         var oldest = silos.OrderBy(it => it.Generation).ThenBy(it => it).First();

@@ -24,7 +24,8 @@ internal static class OptimisticWrite
     }
 
     /// <summary>The attempt of a decision that has a refusal of its own for a concurrent change.</summary>
-    public static WriteAttempt<T> OutdatedIf<T>(this Outcome<T> outcome, Refusal conflict) => new(outcome, outcome.Refusal?.Code == conflict.Code);
+    public static WriteAttempt<T> OutdatedIf<T>(this Outcome<T> outcome, Refusal conflict) =>
+        new(outcome, outcome.Refusal?.Code == conflict.Code);
 }
 
 /// <summary>One attempt of an <see cref="OptimisticWrite"/>.</summary>

@@ -15,7 +15,11 @@ internal sealed class OutboxDispatcher(TimeProvider clock)
     /// <param name="failed">Called with the error if a message could not be delivered now.</param>
     /// <param name="cancellation">Stops waiting. The delivery continues.</param>
     public async Task DispatchSoon<TState, TEvent>(
-        IJournal<TState, TEvent> journal, Func<long, string, Task> deliver, Action<Exception> failed, CancellationToken cancellation)
+        IJournal<TState, TEvent> journal,
+        Func<long, string, Task> deliver,
+        Action<Exception> failed,
+        CancellationToken cancellation
+    )
     {
         try
         {
@@ -29,14 +33,22 @@ internal sealed class OutboxDispatcher(TimeProvider clock)
 
     /// <summary>Delivers all messages of this stream in the database. Returns true if none is left.</summary>
     public async Task<bool> DispatchAll<TState, TEvent>(
-        IJournal<TState, TEvent> journal, Func<long, string, Task> deliver, Action<Exception> failed, CancellationToken cancellation)
+        IJournal<TState, TEvent> journal,
+        Func<long, string, Task> deliver,
+        Action<Exception> failed,
+        CancellationToken cancellation
+    )
     {
         await journal.Refresh(cancellation);
         return await Once(journal, deliver, failed).WaitAsync(cancellation);
     }
 
     /// <summary>Never throws: undelivered messages are tried again later.</summary>
-    private Task<bool> Once<TState, TEvent>(IJournal<TState, TEvent> journal, Func<long, string, Task> deliver, Action<Exception> failed)
+    private Task<bool> Once<TState, TEvent>(
+        IJournal<TState, TEvent> journal,
+        Func<long, string, Task> deliver,
+        Action<Exception> failed
+    )
     {
         if (_delivery.IsCompleted)
         {
@@ -46,7 +58,11 @@ internal sealed class OutboxDispatcher(TimeProvider clock)
         return _delivery;
     }
 
-    private static async Task<bool> All<TState, TEvent>(IJournal<TState, TEvent> journal, Func<long, string, Task> deliver, Action<Exception> failed)
+    private static async Task<bool> All<TState, TEvent>(
+        IJournal<TState, TEvent> journal,
+        Func<long, string, Task> deliver,
+        Action<Exception> failed
+    )
     {
         try
         {

@@ -7,7 +7,9 @@ namespace NetworkBackend.Shared.Journals;
 
 /// <summary>Delivers forgotten outbox messages every minute. Reentrant, so that a second start during a long sweep does not wait.</summary>
 [GrainType("courier"), Reentrant]
-internal sealed partial class OutboxSweeperGrain(IEventStore store, TimeProvider clock, ILogger<OutboxSweeperGrain> log) : PollingGrain(clock), ICourierGrain
+internal sealed partial class OutboxSweeperGrain(IEventStore store, TimeProvider clock, ILogger<OutboxSweeperGrain> log)
+    : PollingGrain(clock),
+        ICourierGrain
 {
     private const int SideBySide = 20;
 
@@ -19,7 +21,9 @@ internal sealed partial class OutboxSweeperGrain(IEventStore store, TimeProvider
         try
         {
             string? after = null;
-            while (await store.StreamsWithOutbox(after, SideBySide, CancellationToken.None) is { IsEmpty: false } streams)
+            while (
+                await store.StreamsWithOutbox(after, SideBySide, CancellationToken.None) is { IsEmpty: false } streams
+            )
             {
                 await Task.WhenAll(streams.Select(Deliver));
                 after = streams[^1];
@@ -47,13 +51,21 @@ internal sealed partial class OutboxSweeperGrain(IEventStore store, TimeProvider
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning,
-        Message = "The outbox messages of {Stream} could not be delivered, because its grain is unreachable; the next sweep tries again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The outbox messages of {Stream} could not be delivered, because its grain is unreachable; the next sweep tries again"
+    )]
     private partial void GrainUnreachable(Exception error, string stream);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Stream} has undelivered outbox messages; the next sweep tries again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Stream} has undelivered outbox messages; the next sweep tries again"
+    )]
     private partial void StillUndelivered(string stream);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Undelivered outbox messages could not be listed; the next sweep tries again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Undelivered outbox messages could not be listed; the next sweep tries again"
+    )]
     private partial void ListingFailed(Exception error);
 }

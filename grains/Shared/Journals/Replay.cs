@@ -23,7 +23,8 @@ internal interface IStreamReplay
     ImmutableArray<Statement> Next(RecordedEvent recorded);
 }
 
-internal sealed class Replay<TState, TEvent>(IAggregateDefinition<TState, TEvent> definition) : IReplay where TEvent : class
+internal sealed class Replay<TState, TEvent>(IAggregateDefinition<TState, TEvent> definition) : IReplay
+    where TEvent : class
 {
     public string Name => definition.Name;
 
@@ -44,7 +45,11 @@ internal sealed class Replay<TState, TEvent>(IAggregateDefinition<TState, TEvent
             {
                 ServerCommand = recorded.Organisation is null ? recorded.Command : null,
             };
-            return [.. definition.Rows(happened), .. AuditRows.Of(definition.Concerned(happened), recorded.Organisation)];
+            return
+            [
+                .. definition.Rows(happened),
+                .. AuditRows.Of(definition.Concerned(happened), recorded.Organisation),
+            ];
         }
     }
 }

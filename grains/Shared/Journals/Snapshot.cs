@@ -4,11 +4,14 @@ namespace NetworkBackend.Shared.Journals;
 [GenerateSerializer, Alias("snapshot")]
 internal sealed class Snapshot
 {
-    [Id(0)] public long Version { get; set; }
+    [Id(0)]
+    public long Version { get; set; }
 
-    [Id(1)] public int Form { get; set; }
+    [Id(1)]
+    public int Form { get; set; }
 
-    [Id(2)] public string? State { get; set; }
+    [Id(2)]
+    public string? State { get; set; }
 }
 
 /// <summary>Stores the snapshot of one journal.</summary>

@@ -30,7 +30,8 @@ internal sealed record Statement(string Sql, ImmutableArray<object?> Values, str
     public int? Increment { get; init; }
 
     /// <summary>Turns each interpolated value into a parameter, never into SQL text.</summary>
-    public static Statement Of(FormattableString sql, string? rule = null) => new(Texts.GetValue(sql.Format, _ => Text(sql)), [.. sql.GetArguments()], rule);
+    public static Statement Of(FormattableString sql, string? rule = null) =>
+        new(Texts.GetValue(sql.Format, _ => Text(sql)), [.. sql.GetArguments()], rule);
 
     /// <summary>The SQL of each format string, by reference: those in the code are always the same objects.</summary>
     private static ConditionalWeakTable<string, string> Texts { get; } = [];
@@ -50,9 +51,7 @@ internal sealed record Statement(string Sql, ImmutableArray<object?> Values, str
 /// <summary>A placeholder in the values of a statement for the position that its event will get.</summary>
 internal sealed class EventPosition
 {
-    private EventPosition()
-    {
-    }
+    private EventPosition() { }
 
     /// <summary>The position of the event that the statement belongs to.</summary>
     public static EventPosition OfThisEvent { get; } = new();

@@ -9,7 +9,10 @@ internal static class Statements
     public static Statement In(string query, IEnumerable<string> values, params object?[] own)
     {
         object?[] list = [.. values];
-        var holes = string.Join(", ", Enumerable.Range(own.Length, list.Length).Select(i => string.Create(CultureInfo.InvariantCulture, $"@p{i}")));
+        var holes = string.Join(
+            ", ",
+            Enumerable.Range(own.Length, list.Length).Select(i => string.Create(CultureInfo.InvariantCulture, $"@p{i}"))
+        );
         return new($"{query} ({(list.Length == 0 ? "NULL" : holes)})", [.. own, .. list]);
     }
 }

@@ -12,39 +12,46 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
     private static readonly TimeSpan timeout = TimeSpan.FromSeconds(10);
 
     /// <summary>Resolves names. Tests replace it.</summary>
-    public Func<string, CancellationToken,
-    Task<IPAddress[]>> Resolve { get; init; } = static (host, cancellation) => Dns.GetHostAddressesAsync(host, cancellation);
+    public Func<string, CancellationToken, Task<IPAddress[]>> Resolve { get; init; } =
+        static (host, cancellation) => Dns.GetHostAddressesAsync(host, cancellation);
 
     /// <summary>Connects to one of the addresses. Tests replace it.</summary>
-    public Func<Socket, IPAddress[], int, CancellationToken,
-    ValueTask> Open { get; init; } = static (socket, addresses, port, cancellation) => socket.ConnectAsync(addresses, port, cancellation);
+    public Func<Socket, IPAddress[], int, CancellationToken, ValueTask> Open { get; init; } =
+        static (socket, addresses, port, cancellation) => socket.ConnectAsync(addresses, port, cancellation);
 
     /// <summary>True if connections to the address are allowed.</summary>
     public bool Admits(IPAddress address) =>
-        PublicAddresses.IsPublic(address) || ((options.AllowLoopback || options.CallsItself) && IPAddress.IsLoopback(address));
+        PublicAddresses.IsPublic(address)
+        || ((options.AllowLoopback || options.CallsItself) && IPAddress.IsLoopback(address));
 
-    public SocketsHttpHandler Handler() => new()
-    {
-        AllowAutoRedirect = false,
-        AutomaticDecompression = DecompressionMethods.None,
-        ConnectCallback = async (context, cancellation) => await Connect(context.DnsEndPoint, cancellation),
-        ConnectTimeout = timeout,
-        MaxConnectionsPerServer = 4,
-        MaxResponseHeadersLength = 64,
-        PooledConnectionIdleTimeout = TimeSpan.FromSeconds(15),
-        PooledConnectionLifetime = TimeSpan.FromMinutes(2),
-        UseCookies = false,
-        UseProxy = false,
-    };
+    public SocketsHttpHandler Handler() =>
+        new()
+        {
+            AllowAutoRedirect = false,
+            AutomaticDecompression = DecompressionMethods.None,
+            ConnectCallback = async (context, cancellation) => await Connect(context.DnsEndPoint, cancellation),
+            ConnectTimeout = timeout,
+            MaxConnectionsPerServer = 4,
+            MaxResponseHeadersLength = 64,
+            PooledConnectionIdleTimeout = TimeSpan.FromSeconds(15),
+            PooledConnectionLifetime = TimeSpan.FromMinutes(2),
+            UseCookies = false,
+            UseProxy = false,
+        };
 
     /// <summary>This machine's addresses of a name, without asking a name server; empty for other machines, or if nothing may be called.</summary>
-    private IPAddress[] Here(string host) => !options.CallsItself ? []
+    private IPAddress[] Here(string host) =>
+        !options.CallsItself ? []
         : host.Equals("localhost", StringComparison.OrdinalIgnoreCase) ? [IPAddress.Loopback]
-        : IPAddress.TryParse(host, out var literal) && IPAddress.IsLoopback(literal) ? [literal] : [];
+        : IPAddress.TryParse(host, out var literal) && IPAddress.IsLoopback(literal) ? [literal]
+        : [];
 
     private async Task<Stream> Connect(DnsEndPoint to, CancellationToken cancellation)
     {
-        IPAddress[] named = options.IsOffline ? Here(to.Host) : IPAddress.TryParse(to.Host, out var literal) ? [literal] : await Resolve(to.Host, cancellation);
+        IPAddress[] named =
+            options.IsOffline ? Here(to.Host)
+            : IPAddress.TryParse(to.Host, out var literal) ? [literal]
+            : await Resolve(to.Host, cancellation);
         IPAddress[] addresses = [.. named.Where(Admits)];
         if (addresses.Length == 0)
         {
@@ -66,7 +73,8 @@ internal sealed class CheckedConnections(OutboundOptions options) : ISingleton
 }
 
 /// <summary>A name has no public IP address, or the server calls nobody.</summary>
-internal sealed class AddressRefusedException(bool isOffline) : IOException(isOffline ? "the server is offline" : "the address is not public")
+internal sealed class AddressRefusedException(bool isOffline)
+    : IOException(isOffline ? "the server is offline" : "the address is not public")
 {
     /// <summary>True if the server was started with <c>--offline</c>, whatever the address.</summary>
     public bool IsOffline => isOffline;

@@ -9,17 +9,22 @@ internal static class HttpStatusMeaning
     public static readonly TimeSpan LongestRest = TimeSpan.FromDays(1);
 
     /// <summary>The pause that a server asks for with <c>Retry-After</c> (RFC 9110, 10.2.3); null if it is missing or in the past.</summary>
-    public static TimeSpan? RetryAfter(this HttpResponseMessage response, TimeProvider clock) => response.Headers.RetryAfter switch
-    {
-        { Delta: { } delta } => Bounded(delta),
-        { Date: { } date } => Bounded(date - clock.GetUtcNow()),
-        _ => null,
-    };
+    public static TimeSpan? RetryAfter(this HttpResponseMessage response, TimeProvider clock) =>
+        response.Headers.RetryAfter switch
+        {
+            { Delta: { } delta } => Bounded(delta),
+            { Date: { } date } => Bounded(date - clock.GetUtcNow()),
+            _ => null,
+        };
 
     /// <summary>The pause, limited to a day; null if it is not positive.</summary>
-    public static TimeSpan? Bounded(TimeSpan time) => time <= TimeSpan.Zero ? null : time < LongestRest ? time : LongestRest;
+    public static TimeSpan? Bounded(TimeSpan time) =>
+        time <= TimeSpan.Zero ? null
+        : time < LongestRest ? time
+        : LongestRest;
 
     /// <summary>True if the other server or the network caused the exception, not this server.</summary>
     public static bool IsTheirs(Exception e, CancellationToken cancellation) =>
-        !cancellation.IsCancellationRequested && e is HttpRequestException or IOException or OperationCanceledException or SocketException;
+        !cancellation.IsCancellationRequested
+        && e is HttpRequestException or IOException or OperationCanceledException or SocketException;
 }

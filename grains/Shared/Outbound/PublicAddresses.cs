@@ -21,14 +21,16 @@ internal static class PublicAddresses
     ];
 
     /// <summary>True for http and https on a usual port of web servers, so that users cannot make this server connect to other services.</summary>
-    public static bool IsOfAWebServer(Uri address) => address is { IsAbsoluteUri: true, Scheme: "http" or "https", Port: 80 or 443 or >= 1024 };
+    public static bool IsOfAWebServer(Uri address) =>
+        address is { IsAbsoluteUri: true, Scheme: "http" or "https", Port: 80 or 443 or >= 1024 };
 
     private static readonly IPNetwork translated = IPNetwork.Parse("64:ff9b::/96");
     private static readonly IPNetwork sixToFour = IPNetwork.Parse("2002::/16");
 
     /// <summary>True for a public address. An IPv6 address that contains an IPv4 address is judged by that.</summary>
-    public static bool IsPublic(IPAddress address) => address.AddressFamily == AddressFamily.InterNetwork
-        ? !inside.Any(it => it.BaseAddress.AddressFamily == AddressFamily.InterNetwork && it.Contains(address))
+    public static bool IsPublic(IPAddress address) =>
+        address.AddressFamily == AddressFamily.InterNetwork
+            ? !inside.Any(it => it.BaseAddress.AddressFamily == AddressFamily.InterNetwork && it.Contains(address))
         : Carried(address) is { } within ? IsPublic(within)
         : !inside.Any(it => it.BaseAddress.AddressFamily == AddressFamily.InterNetworkV6 && it.Contains(address));
 

@@ -27,7 +27,13 @@ internal sealed class SealedSecrets(ISealingKey key) : ISingleton
         var nonce = kept.AsSpan(0, NonceSize);
         RandomNumberGenerator.Fill(nonce);
         using AesGcm cipher = new(key.OfSecrets, TagSize);
-        cipher.Encrypt(nonce, plain, kept.AsSpan(NonceSize, plain.Length), kept.AsSpan(NonceSize + plain.Length), Encoding.UTF8.GetBytes(purpose));
+        cipher.Encrypt(
+            nonce,
+            plain,
+            kept.AsSpan(NonceSize, plain.Length),
+            kept.AsSpan(NonceSize + plain.Length),
+            Encoding.UTF8.GetBytes(purpose)
+        );
         return Convert.ToBase64String(kept);
     }
 
@@ -56,8 +62,13 @@ internal sealed class SealedSecrets(ISealingKey key) : ISingleton
 
         var plain = new byte[bytes.Length - NonceSize - TagSize];
         using AesGcm cipher = new(key.OfSecrets, TagSize);
-        cipher.Decrypt(bytes.AsSpan(0, NonceSize), bytes.AsSpan(NonceSize, plain.Length), bytes.AsSpan(NonceSize + plain.Length), plain,
-            Encoding.UTF8.GetBytes(purpose));
+        cipher.Decrypt(
+            bytes.AsSpan(0, NonceSize),
+            bytes.AsSpan(NonceSize, plain.Length),
+            bytes.AsSpan(NonceSize + plain.Length),
+            plain,
+            Encoding.UTF8.GetBytes(purpose)
+        );
         return Encoding.UTF8.GetString(plain);
     }
 }

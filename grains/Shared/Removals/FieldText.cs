@@ -23,40 +23,56 @@ internal sealed partial record FieldText(string Field, string Text)
     public static IEnumerable<string> WithRemovedWords(IEnumerable<FieldText> before, IEnumerable<FieldText> after)
     {
         var left = WordCounts(after).ToDictionary();
-        return WordCounts(before).Where(it => it.Value > left.GetValueOrDefault(it.Key)).Select(it => it.Key.Field).Distinct();
+        return WordCounts(before)
+            .Where(it => it.Value > left.GetValueOrDefault(it.Key))
+            .Select(it => it.Key.Field)
+            .Distinct();
     }
 
     public static IEnumerable<FieldText> Of(IEnumerable<UpdateText> texts) =>
-        texts.SelectMany(it => new FieldText[] { new($"{Title},{it.Language}", it.Title), new($"{Body},{it.Language}", it.Body) });
+        texts.SelectMany(it =>
+            new FieldText[] { new($"{Title},{it.Language}", it.Title), new($"{Body},{it.Language}", it.Body) }
+        );
 
     public static IEnumerable<FieldText> Of(WeeklyTimes week) =>
         week.Exceptions.Select(it => new FieldText(ReasonOf(it), it.Reason ?? ""));
 
-    public static IEnumerable<FieldText> Of<T>(IEnumerable<TextField<T>> fields, T record) where T : class =>
-        fields.Select(it => new FieldText(it.Path, it.Get(record) ?? ""));
+    public static IEnumerable<FieldText> Of<T>(IEnumerable<TextField<T>> fields, T record)
+        where T : class => fields.Select(it => new FieldText(it.Path, it.Get(record) ?? ""));
 
     /// <summary>A language of which nothing is left is dropped, so that its readers get another one.</summary>
     public static ImmutableArray<UpdateText> Without(string field, ImmutableArray<UpdateText> texts)
     {
-        var emptied = texts.Select(it => it with
-        {
-            Title = field == $"{Title},{it.Language}" ? ErasedTexts.Untitled : it.Title,
-            Body = field == $"{Body},{it.Language}" ? "" : it.Body,
-        }).ToImmutableArray();
+        var emptied = texts
+            .Select(it =>
+                it with
+                {
+                    Title = field == $"{Title},{it.Language}" ? ErasedTexts.Untitled : it.Title,
+                    Body = field == $"{Body},{it.Language}" ? "" : it.Body,
+                }
+            )
+            .ToImmutableArray();
         var left = emptied.RemoveAll(it => it is { Title: ErasedTexts.Untitled, Body: "" });
         return left.IsEmpty ? emptied : left;
     }
 
     public static WeeklyTimes Without(string field, WeeklyTimes week) =>
-        week with { Exceptions = [.. week.Exceptions.Select(it => field == ReasonOf(it) ? it with { Reason = null } : it)] };
+        week with
+        {
+            Exceptions = [.. week.Exceptions.Select(it => field == ReasonOf(it) ? it with { Reason = null } : it)],
+        };
 
-    public static T Without<T>(string field, ImmutableArray<TextField<T>> fields, T record) where T : class =>
-        fields.RemoveAll(it => it.Path != field).Erase(record);
+    public static T Without<T>(string field, ImmutableArray<TextField<T>> fields, T record)
+        where T : class => fields.RemoveAll(it => it.Path != field).Erase(record);
 
     private static string ReasonOf(WeeklyException exception) => $"{Reason},{exception.Date:O}";
 
-    private static IEnumerable<KeyValuePair<(string Field, string Word), int>> WordCounts(IEnumerable<FieldText> fields) =>
-        fields.SelectMany(it => Words().Matches(it.Text).Select(word => (it.Field, word.Value.ToUpperInvariant()))).CountBy(it => it);
+    private static IEnumerable<KeyValuePair<(string Field, string Word), int>> WordCounts(
+        IEnumerable<FieldText> fields
+    ) =>
+        fields
+            .SelectMany(it => Words().Matches(it.Text).Select(word => (it.Field, word.Value.ToUpperInvariant())))
+            .CountBy(it => it);
 
     [GeneratedRegex(@"[\p{L}\p{M}\p{N}]+")]
     private static partial Regex Words();

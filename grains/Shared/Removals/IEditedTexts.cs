@@ -25,5 +25,9 @@ internal interface IEditedTexts<TState, TEvent>
 
     /// <summary>The event that empties a field, and all texts that the item has afterwards.</summary>
     (TEvent Change, ImmutableArray<StoredText> Texts) Empty(
-        TState state, ImmutableDictionary<string, StoredText> texts, string field, DateTimeOffset now);
+        TState state,
+        ImmutableDictionary<string, StoredText> texts,
+        string field,
+        DateTimeOffset now
+    );
 }

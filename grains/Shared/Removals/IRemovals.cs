@@ -25,7 +25,12 @@ internal interface IRemovals<TState, TEvent>
 
 /// <summary>What one command changes.</summary>
 internal sealed record Transition<TState, TEvent>(
-    TState Before, ImmutableArray<TEvent> Events, TState After, Caller By, DateOnly Today);
+    TState Before,
+    ImmutableArray<TEvent> Events,
+    TState After,
+    Caller By,
+    DateOnly Today
+);
 
 /// <summary>The stream in which a step is repeated, and the current time.</summary>
 internal sealed record RemovalContext(string Stream, DateTimeOffset Now)

@@ -22,13 +22,19 @@ internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISi
 
         var found = await readModel.Query(
             $"SELECT id FROM erasure WHERE kind IN ('picture', 'file') AND owner = '' AND id = {id} AND unlogged <> number",
-            row => row.Text("id"), cancellation);
+            row => row.Text("id"),
+            cancellation
+        );
         return !found.IsEmpty;
     }
 
     /// <summary>True if one of these steps is in force for an item, or one of these texts was erased from it.</summary>
     public async Task<bool> IsRemoved(
-        string stream, IEnumerable<string> steps, IEnumerable<string> hashes, CancellationToken cancellation)
+        string stream,
+        IEnumerable<string> steps,
+        IEnumerable<string> hashes,
+        CancellationToken cancellation
+    )
     {
         if (restore.Lost is null)
         {
@@ -37,14 +43,22 @@ internal sealed class LostItems(IReadModel readModel, LastRestore restore) : ISi
 
         var alias = KnownAs(GrainAccess.IdOfStream(stream)).Step;
         var others = await readModel.Query(
-            $"SELECT stream FROM removal WHERE step = {alias}", row => row.Text("stream"), cancellation);
+            $"SELECT stream FROM removal WHERE step = {alias}",
+            row => row.Text("stream"),
+            cancellation
+        );
         foreach (var item in others.Prepend(stream))
         {
             var taken = await readModel.Query(
                 $"SELECT step FROM removal WHERE stream = {item} AND NOT reversed",
-                row => row.Text("step"), cancellation);
+                row => row.Text("step"),
+                cancellation
+            );
             var erased = await readModel.Query(
-                $"SELECT id FROM erasure WHERE kind = 'text' AND owner = {item}", row => row.Text("id"), cancellation);
+                $"SELECT id FROM erasure WHERE kind = 'text' AND owner = {item}",
+                row => row.Text("id"),
+                cancellation
+            );
             if (taken.Intersect(steps).Any() || erased.Intersect(hashes).Any())
             {
                 return true;

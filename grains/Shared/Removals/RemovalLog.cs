@@ -15,7 +15,9 @@ internal sealed class RemovalLog<TState, TEvent>(
     IReadModel readModel,
     TimeProvider clock,
     IRemovals<TState, TEvent>? removals = null,
-    IEditedTexts<TState, TEvent>? edited = null) where TEvent : class
+    IEditedTexts<TState, TEvent>? edited = null
+)
+    where TEvent : class
 {
     private const string WordsRemoved = "words-removed";
     private const string VersionsErased = "versions-erased";
@@ -24,8 +26,12 @@ internal sealed class RemovalLog<TState, TEvent>(
 
     /// <summary>The same decision and extras, with the statements that log their steps.</summary>
     public async ValueTask<(Func<TState, Decision<TEvent>> Decide, AppendExtras Extras)> Logging(
-        IJournal<TState, TEvent> journal, Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras,
-        CancellationToken cancellation)
+        IJournal<TState, TEvent> journal,
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         if (command.IsExpiry)
         {
@@ -37,7 +43,10 @@ internal sealed class RemovalLog<TState, TEvent>(
         {
             stepsOfEdit = await StepsOfEdit(journal, edited, extras.Texts, cancellation);
             var deletesTexts = extras.Personal.ToLookup(it => it.ErasesText is not null);
-            extras = extras with { Personal = [.. deletesTexts[false], .. RemovalRows.Unlogged([.. deletesTexts[true]])] };
+            extras = extras with
+            {
+                Personal = [.. deletesTexts[false], .. RemovalRows.Unlogged([.. deletesTexts[true]])],
+            };
         }
 
         return (removals is null && stepsOfEdit is null ? decide : Decide, extras);
@@ -52,13 +61,19 @@ internal sealed class RemovalLog<TState, TEvent>(
 
             var after = decision.Events.Aggregate(before, definition.With);
             var steps = removals?.In(new(before, decision.Events, after, command.By, Today)) ?? [];
-            var rows = steps.Concat(stepsOfEdit?.Invoke(after) ?? []).Select(it => RemovalRows.Log(journal.Stream, it, clock.Now()));
+            var rows = steps
+                .Concat(stepsOfEdit?.Invoke(after) ?? [])
+                .Select(it => RemovalRows.Log(journal.Stream, it, clock.Now()));
             return decision with { Personal = [.. decision.Personal ?? [], .. rows] };
         }
     }
 
     /// <summary>What takes a step again. Nobody else writes before a restore is complete, so the state is the current one.</summary>
-    public async Task<ErasurePlan<TEvent>> Plan(IJournal<TState, TEvent> journal, Removal removal, CancellationToken cancellation)
+    public async Task<ErasurePlan<TEvent>> Plan(
+        IJournal<TState, TEvent> journal,
+        Removal removal,
+        CancellationToken cancellation
+    )
     {
         var stream = journal.Stream;
         var state = journal.Durable.State;
@@ -91,7 +106,10 @@ internal sealed class RemovalLog<TState, TEvent>(
         var replaced = await ErasedTexts.Replaced(journal, [change], _ => true, cancellation);
         var erasure = replaced.IsEmpty
             ? new AppendExtras(left, [ErasedTexts.EraseOthers(stream, left.Select(it => it.Hash))])
-            : ErasedTexts.Of(stream, replaced) with { Remaining = [EventJson<TEvent>.Write(change)] };
+            : ErasedTexts.Of(stream, replaced) with
+            {
+                Remaining = [EventJson<TEvent>.Write(change)],
+            };
         ImmutableArray<TEvent> events = [change, .. edited.Redaction(replaced)];
         return new(events, erasure with { Personal = RemovalRows.Unlogged(erasure.Personal).Add(task) });
     }
@@ -100,20 +118,28 @@ internal sealed class RemovalLog<TState, TEvent>(
     public ImmutableArray<Statement> TaskAfterErasure(IJournal<TState, TEvent> journal, ImmutableArray<string> hashes)
     {
         var owner = removals?.OwnerOfErased(journal.Durable.State, hashes, GrainAccess.IdOfStream(journal.Stream));
-        return owner is null ? [] : [RemovalRows.AddTask(owner, RestoreTaskTypes.Texts, journal.Stream, FieldText.Erased)];
+        return owner is null
+            ? []
+            : [RemovalRows.AddTask(owner, RestoreTaskTypes.Texts, journal.Stream, FieldText.Erased)];
     }
 
     private async Task<bool> IsOpen(OrganisationId centre, CancellationToken cancellation)
     {
         var found = await readModel.Query(
-            $"SELECT id FROM centre_row WHERE id = {centre.Value} AND closing IS NULL", row => row.Text("id"), cancellation);
+            $"SELECT id FROM centre_row WHERE id = {centre.Value} AND closing IS NULL",
+            row => row.Text("id"),
+            cancellation
+        );
         return !found.IsEmpty;
     }
 
     /// <summary>Reads the texts that an edit deletes, and returns its steps for the state after it.</summary>
     private async Task<Func<TState, IEnumerable<Removal>>> StepsOfEdit(
-        IJournal<TState, TEvent> journal, IEditedTexts<TState, TEvent> concept, ImmutableArray<StoredText> written,
-        CancellationToken cancellation)
+        IJournal<TState, TEvent> journal,
+        IEditedTexts<TState, TEvent> concept,
+        ImmutableArray<StoredText> written,
+        CancellationToken cancellation
+    )
     {
         await journal.Settled(cancellation);
         List<TState> versions = journal.Durable.Version == 0 ? [] : [journal.Durable.State];

@@ -6,9 +6,7 @@ namespace NetworkBackend.Shared.Search;
 /// <summary>A query for the search index. Terms come from <see cref="SearchTerms"/> and need no escaping.</summary>
 internal abstract record Clause
 {
-    private Clause()
-    {
-    }
+    private Clause() { }
 
     /// <summary>Matches documents with the term.</summary>
     internal sealed record Term(string Text) : Clause;
@@ -38,10 +36,21 @@ internal interface ISearchIndex
     /// <param name="limit">The maximum number of rows.</param>
     /// <param name="view">Converts a row to the result type.</param>
     /// <param name="cancellation">Cancels the query.</param>
-    Task<ImmutableArray<T>> Find<T>(Clause match, SearchRange range, int limit, Func<Journals.IRow, T> view, CancellationToken cancellation);
+    Task<ImmutableArray<T>> Find<T>(
+        Clause match,
+        SearchRange range,
+        int limit,
+        Func<Journals.IRow, T> view,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns the ids of those among some documents that match. Its cost does not depend on the size of the index.</summary>
-    Task<ImmutableArray<string>> Among(Clause match, ThingKind kind, IReadOnlyCollection<string> ids, CancellationToken cancellation);
+    Task<ImmutableArray<string>> Among(
+        Clause match,
+        ThingKind kind,
+        IReadOnlyCollection<string> ids,
+        CancellationToken cancellation
+    );
 }
 
 /// <summary>A part of the index.</summary>

@@ -8,7 +8,12 @@ namespace NetworkBackend.Shared.Search;
 /// <param name="Forms">The other forms that match; none for an exact phrase.</param>
 /// <param name="IsBeginning">True for a prefix.</param>
 /// <param name="Parts">For a word with hyphens: its parts, which match too if all of them occur.</param>
-internal sealed record SearchCriterion(ImmutableArray<string> Words, ImmutableHashSet<string> Forms, bool IsBeginning, ImmutableArray<SearchCriterion> Parts)
+internal sealed record SearchCriterion(
+    ImmutableArray<string> Words,
+    ImmutableHashSet<string> Forms,
+    bool IsBeginning,
+    ImmutableArray<SearchCriterion> Parts
+)
 {
     /// <summary>The quotation marks around an exact phrase, in all common variants.</summary>
     private const string Quotes = "\"“”„«»";
@@ -47,25 +52,33 @@ internal sealed record SearchCriterion(ImmutableArray<string> Words, ImmutableHa
     }
 
     /// <summary>Matches the exact words, in a title or anywhere.</summary>
-    public Clause AsItStands(char where) => Words switch
-    {
-        [var word] when IsBeginning => new Clause.Beginning(SearchTerms.Term(where, word)),
-        [var word] => new Clause.Term(SearchTerms.Term(where, word)),
-        _ => new Clause.Phrase([.. Words.Select(it => SearchTerms.Term(where, it))]),
-    };
+    public Clause AsItStands(char where) =>
+        Words switch
+        {
+            [var word] when IsBeginning => new Clause.Beginning(SearchTerms.Term(where, word)),
+            [var word] => new Clause.Term(SearchTerms.Term(where, word)),
+            _ => new Clause.Phrase([.. Words.Select(it => SearchTerms.Term(where, it))]),
+        };
 
     /// <summary>Matches the exact word or one of its other forms.</summary>
-    public Clause InAnyForm(char where, char form) => Forms.IsEmpty && Parts.IsEmpty ? AsItStands(where) : new Clause.Any(
-    [
-        AsItStands(where),
-        .. Words is [var word] && !IsBeginning ? WordForms.Spellings(word).Select(it => new Clause.Term(SearchTerms.Term(where, it))) : [],
-        .. Forms.Order(StringComparer.Ordinal).Select(it => new Clause.Term(SearchTerms.Term(form, it))),
-        .. Parts.IsEmpty ? [] : new[] { new Clause.All([.. Parts.Select(it => it.InAnyForm(where, form))]) },
-    ]);
+    public Clause InAnyForm(char where, char form) =>
+        Forms.IsEmpty && Parts.IsEmpty
+            ? AsItStands(where)
+            : new Clause.Any([
+                AsItStands(where),
+                .. Words is [var word] && !IsBeginning
+                    ? WordForms.Spellings(word).Select(it => new Clause.Term(SearchTerms.Term(where, it)))
+                    : [],
+                .. Forms.Order(StringComparer.Ordinal).Select(it => new Clause.Term(SearchTerms.Term(form, it))),
+                .. Parts.IsEmpty ? [] : new[] { new Clause.All([.. Parts.Select(it => it.InAnyForm(where, form))]) },
+            ]);
 
     private static SearchCriterion One(FoundWord it, string text, ImmutableArray<SearchCriterion> parts)
     {
-        var isBeginning = it.Word.Length >= ShortestBeginning && it.Start + it.Length < text.Length && text[it.Start + it.Length] == '*';
+        var isBeginning =
+            it.Word.Length >= ShortestBeginning
+            && it.Start + it.Length < text.Length
+            && text[it.Start + it.Length] == '*';
         return new([it.Word], isBeginning ? [] : [.. WordForms.OfQuery(it.Word)], isBeginning, parts);
     }
 

@@ -57,7 +57,12 @@ internal sealed record SearchDocument
 
         return
         [
-            .. before is null ? [] : new[] { Statement.Of($"DELETE FROM search_document WHERE kind = {before.Kind.Word()} AND id = {id}") },
+            .. before is null
+                ? []
+                : new[]
+                {
+                    Statement.Of($"DELETE FROM search_document WHERE kind = {before.Kind.Word()} AND id = {id}"),
+                },
             .. after is null ? [] : new[] { after.Insert(stream, id) },
         ];
     }
@@ -69,7 +74,8 @@ internal sealed record SearchDocument
     public static long Number(DateTimeOffset? dated, ThingKind kind, string id)
     {
         var digest = SHA256.HashData(Encoding.UTF8.GetBytes($"{kind.Word()}/{id}"));
-        return ((Milliseconds(dated) + (dated is null && kind == ThingKind.Centre ? 1 : 0)) << 20) | (BinaryPrimitives.ReadUInt32BigEndian(digest) & 0xF_FFFF);
+        return ((Milliseconds(dated) + (dated is null && kind == ThingKind.Centre ? 1 : 0)) << 20)
+            | (BinaryPrimitives.ReadUInt32BigEndian(digest) & 0xF_FFFF);
     }
 
     /// <summary>The lowest number of resources dated at or after a time.</summary>
@@ -86,12 +92,20 @@ internal sealed record SearchDocument
     private Statement Insert(string stream, string id)
     {
         var number = Number(Dated ?? Known, Kind, id);
-        var terms = string.Join(' ', Labels().Concat(Texts.Where(it => it.Hash is null).Select(it => SearchTerms.Of(it.Title!, it.Text!))));
+        var terms = string.Join(
+            ' ',
+            Labels().Concat(Texts.Where(it => it.Hash is null).Select(it => SearchTerms.Of(it.Title!, it.Text!)))
+        );
         object?[] values =
         [
-            number, Kind.Word(), id, Dated, JournalJson.Write(Texts),
+            number,
+            Kind.Word(),
+            id,
+            Dated,
+            JournalJson.Write(Texts),
             JournalJson.Write(new SearchDocumentLabels(Centres, Networks, Topics, Members)),
-            terms, stream,
+            terms,
+            stream,
             .. Texts.Where(it => it.Hash is not null).Select(it => it.Hash),
         ];
         var hashes = Places(8, values.Length - 8);
@@ -100,7 +114,8 @@ internal sealed record SearchDocument
         {
             var length = values.Length;
             values = [.. values, LongestOfFile, .. Files.Select(it => it.Value)];
-            ofFiles = $" || ' ' || COALESCE((SELECT string_agg(substr(f.terms, 1, {Places(length, 1)}), ' ' ORDER BY f.id) FROM file f WHERE f.id IN ({Places(length + 1, Files.Length)})), '')";
+            ofFiles =
+                $" || ' ' || COALESCE((SELECT string_agg(substr(f.terms, 1, {Places(length, 1)}), ' ' ORDER BY f.id) FROM file f WHERE f.id IN ({Places(length + 1, Files.Length)})), '')";
         }
 
         return new(
@@ -111,24 +126,31 @@ internal sealed record SearchDocument
               @p1, @p2, @p3, @p4, @p5,
               @p6 || ' ' || COALESCE((SELECT string_agg(c.terms, ' ' ORDER BY c.hash) FROM content c WHERE c.stream = @p7 AND NOT c.redacted AND c.hash IN ({hashes})), ''){ofFiles}
             """,
-            [.. values]);
+            [.. values]
+        );
     }
 
     private static string Places(int from, int count) =>
-        string.Join(", ", Enumerable.Range(from, count).Select(i => string.Create(CultureInfo.InvariantCulture, $"@p{i}")).DefaultIfEmpty("NULL"));
+        string.Join(
+            ", ",
+            Enumerable
+                .Range(from, count)
+                .Select(i => string.Create(CultureInfo.InvariantCulture, $"@p{i}"))
+                .DefaultIfEmpty("NULL")
+        );
 
     private IEnumerable<string> Labels() =>
-    [
-        SearchLabels.Kind(Kind),
-        .. Readers,
-        .. Centres.Select(SearchLabels.Centre),
-        .. Members.Select(SearchLabels.Member),
-        .. Centres.IsEmpty && !Members.IsEmpty ? new[] { SearchLabels.WithoutCentre } : [],
-        .. Networks.Select(SearchLabels.Network),
-        .. Topics.Select(SearchLabels.Topic),
-        .. Tags.Select(SearchLabels.Tag),
-        .. Texts.Select(it => it.Language).OfType<string>().Distinct().Select(SearchLabels.Language),
-    ];
+        [
+            SearchLabels.Kind(Kind),
+            .. Readers,
+            .. Centres.Select(SearchLabels.Centre),
+            .. Members.Select(SearchLabels.Member),
+            .. Centres.IsEmpty && !Members.IsEmpty ? new[] { SearchLabels.WithoutCentre } : [],
+            .. Networks.Select(SearchLabels.Network),
+            .. Topics.Select(SearchLabels.Topic),
+            .. Tags.Select(SearchLabels.Tag),
+            .. Texts.Select(it => it.Language).OfType<string>().Distinct().Select(SearchLabels.Language),
+        ];
 }
 
 /// <summary>A text of a resource. Texts stored beside the journal are referenced by hash, others are included.</summary>
@@ -140,5 +162,8 @@ internal sealed record SearchDocumentText(string? Language, string? Hash, string
 
 /// <summary>The metadata that search results show.</summary>
 internal sealed record SearchDocumentLabels(
-    ImmutableArray<OrganisationId> Centres, ImmutableArray<NetworkId> Networks, ImmutableArray<string> Topics,
-    ImmutableArray<OrganisationId>? Members = null);
+    ImmutableArray<OrganisationId> Centres,
+    ImmutableArray<NetworkId> Networks,
+    ImmutableArray<string> Topics,
+    ImmutableArray<OrganisationId>? Members = null
+);

@@ -14,17 +14,36 @@ namespace NetworkBackend.Shared.Search;
 /// <remarks>Not reentrant, so that eight searches at most take connections and memory in a silo. It only reads.</remarks>
 [GrainType("search-queries"), StatelessWorker(8)]
 internal sealed class SearchQueries(
-    IReadModel readModel, ISearchIndex index, IEnumerable<IConcept> concepts, ISearchWarnings warnings)
-    : Grain, ISearchQueries
+    IReadModel readModel,
+    ISearchIndex index,
+    IEnumerable<IConcept> concepts,
+    ISearchWarnings warnings
+) : Grain, ISearchQueries
 {
-    public Task<ImmutableArray<FoundThing>> Find(Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation) =>
-        Find(by, selection, after, limit, admitsMembers: selection is not { Members: [], Networks: [] }, cancellation);
+    public Task<ImmutableArray<FoundThing>> Find(
+        Caller by,
+        Selection selection,
+        SearchCursor? after,
+        int limit,
+        CancellationToken cancellation
+    ) => Find(by, selection, after, limit, admitsMembers: selection is not { Members: [], Networks: [] }, cancellation);
 
-    public Task<ImmutableArray<FoundThing>> FindAll(Caller by, Selection selection, SearchCursor? after, int limit, CancellationToken cancellation) =>
-        Find(by, selection, after, limit, admitsMembers: true, cancellation);
+    public Task<ImmutableArray<FoundThing>> FindAll(
+        Caller by,
+        Selection selection,
+        SearchCursor? after,
+        int limit,
+        CancellationToken cancellation
+    ) => Find(by, selection, after, limit, admitsMembers: true, cancellation);
 
     private async Task<ImmutableArray<FoundThing>> Find(
-        Caller by, Selection selection, SearchCursor? after, int limit, bool admitsMembers, CancellationToken cancellation)
+        Caller by,
+        Selection selection,
+        SearchCursor? after,
+        int limit,
+        bool admitsMembers,
+        CancellationToken cancellation
+    )
     {
         var wanted = SearchCriterion.In(selection.Words ?? "");
         if (wanted.IsEmpty)
@@ -40,10 +59,16 @@ internal sealed class SearchQueries(
             if (tiers[tier] is { } match)
             {
                 var here = tier;
-                SearchRange range = new(tier == after?.Tier ? after.Number : long.MaxValue, selection.From, selection.To);
+                SearchRange range = new(
+                    tier == after?.Tier ? after.Number : long.MaxValue,
+                    selection.From,
+                    selection.To
+                );
                 Clause all = new Clause.All([match, .. filter]);
                 var clause = admitsMembers ? all : new Clause.Except(all, new Clause.Term(SearchLabels.WithoutCentre));
-                rows.AddRange(await index.Find(clause, range, limit - rows.Count, row => View(row, here), cancellation));
+                rows.AddRange(
+                    await index.Find(clause, range, limit - rows.Count, row => View(row, here), cancellation)
+                );
             }
         }
 
@@ -85,36 +110,57 @@ internal sealed class SearchQueries(
 
         var networks = await readModel.Query(
             $"SELECT network FROM membership_row WHERE member = {organisation.Value} AND state = 'active' ORDER BY network",
-            row => new NetworkId(row.Text("network")), cancellation);
-        return [new Clause.Any(
-            [new Clause.Term(SearchLabels.Public), new Clause.Term(SearchLabels.StaffOf(organisation)),
-                .. networks.Select(it => new Clause.Term(SearchLabels.MembersOf(it)))])];
+            row => new NetworkId(row.Text("network")),
+            cancellation
+        );
+        return
+        [
+            new Clause.Any([
+                new Clause.Term(SearchLabels.Public),
+                new Clause.Term(SearchLabels.StaffOf(organisation)),
+                .. networks.Select(it => new Clause.Term(SearchLabels.MembersOf(it))),
+            ]),
+        ];
     }
 
-    private static FoundRow View(IRow row, int tier) => new(
-        row.Value<ThingKind>("kind"),
-        row.Text("id"),
-        row.TimeOrNull("dated"),
-        JournalJson.Read<ImmutableArray<SearchDocumentText>>(row.Text("texts")),
-        JournalJson.Read<SearchDocumentLabels>(row.Text("labels")),
-        new(tier, row.Long("number")));
+    private static FoundRow View(IRow row, int tier) =>
+        new(
+            row.Value<ThingKind>("kind"),
+            row.Text("id"),
+            row.TimeOrNull("dated"),
+            JournalJson.Read<ImmutableArray<SearchDocumentText>>(row.Text("texts")),
+            JournalJson.Read<SearchDocumentLabels>(row.Text("labels")),
+            new(tier, row.Long("number"))
+        );
 
     /// <summary>The stored texts of the results, by stream and hash.</summary>
-    private async Task<Dictionary<(string Stream, string Hash), (string Title, string Text)>> Texts(List<FoundRow> rows, CancellationToken cancellation)
+    private async Task<Dictionary<(string Stream, string Hash), (string Title, string Text)>> Texts(
+        List<FoundRow> rows,
+        CancellationToken cancellation
+    )
     {
-        var wanted = rows.SelectMany(row => row.Texts.Where(it => it.Hash is not null).Select(it => (Stream: StreamOf(row), Hash: it.Hash!)))
+        var wanted = rows.SelectMany(row =>
+                row.Texts.Where(it => it.Hash is not null).Select(it => (Stream: StreamOf(row), Hash: it.Hash!))
+            )
             .ToImmutableArray();
         if (wanted.IsEmpty)
         {
             return [];
         }
 
-        var pairs = string.Join(", ", wanted.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"(@p{2 * i}, @p{(2 * i) + 1})")));
+        var pairs = string.Join(
+            ", ",
+            wanted.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"(@p{2 * i}, @p{(2 * i) + 1})"))
+        );
         var found = await readModel.Query(
-            new Statement($"SELECT hash, stream, title, body FROM content WHERE (hash, stream) IN (VALUES {pairs}) AND NOT redacted",
-                [.. wanted.SelectMany(it => new object?[] { it.Hash, it.Stream })]),
-            row => (Stream: row.Text("stream"), Hash: row.Text("hash"), Title: row.Text("title"), Body: row.Text("body")),
-            cancellation);
+            new Statement(
+                $"SELECT hash, stream, title, body FROM content WHERE (hash, stream) IN (VALUES {pairs}) AND NOT redacted",
+                [.. wanted.SelectMany(it => new object?[] { it.Hash, it.Stream })]
+            ),
+            row =>
+                (Stream: row.Text("stream"), Hash: row.Text("hash"), Title: row.Text("title"), Body: row.Text("body")),
+            cancellation
+        );
         return found.ToDictionary(it => (it.Stream, it.Hash), it => (it.Title, it.Body));
     }
 
@@ -122,13 +168,26 @@ internal sealed class SearchQueries(
 
     /// <summary>Shows the text in the requested language, or the one with the most matches.</summary>
     private FoundThing Show(
-        FoundRow row, Dictionary<(string Stream, string Hash), (string Title, string Text)> kept, Snippets snippets, string? language)
+        FoundRow row,
+        Dictionary<(string Stream, string Hash), (string Title, string Text)> kept,
+        Snippets snippets,
+        string? language
+    )
     {
-        var texts = row.Texts.Select(it => it.Hash is null ? (it.Language, Title: it.Title!, Text: it.Text!)
-            : kept.TryGetValue((StreamOf(row), it.Hash), out var text) ? (it.Language, text.Title, Text: WrittenText.Plain(text.Text).Trim())
-            : (it.Language, Title: "", Text: "")).ToArray();
-        var (shown, title, body) = texts is [var only] ? only
-            : texts.OrderByDescending(it => it.Language == language).ThenByDescending(it => snippets.CountIn($"{it.Title}\n{it.Text}")).First();
+        var texts = row
+            .Texts.Select(it =>
+                it.Hash is null ? (it.Language, Title: it.Title!, Text: it.Text!)
+                : kept.TryGetValue((StreamOf(row), it.Hash), out var text)
+                    ? (it.Language, text.Title, Text: WrittenText.Plain(text.Text).Trim())
+                : (it.Language, Title: "", Text: "")
+            )
+            .ToArray();
+        var (shown, title, body) = texts is [var only]
+            ? only
+            : texts
+                .OrderByDescending(it => it.Language == language)
+                .ThenByDescending(it => snippets.CountIn($"{it.Title}\n{it.Text}"))
+                .First();
         return new(
             Kind: row.Kind,
             Id: row.Id,
@@ -139,9 +198,19 @@ internal sealed class SearchQueries(
             Centres: row.Labels.Centres,
             Networks: row.Labels.Networks,
             Topics: row.Labels.Topics,
-            Place: row.Place) { Members = row.Labels.Members ?? [] };
+            Place: row.Place
+        )
+        {
+            Members = row.Labels.Members ?? [],
+        };
     }
 
     private sealed record FoundRow(
-        ThingKind Kind, string Id, DateTimeOffset? Dated, ImmutableArray<SearchDocumentText> Texts, SearchDocumentLabels Labels, SearchCursor Place);
+        ThingKind Kind,
+        string Id,
+        DateTimeOffset? Dated,
+        ImmutableArray<SearchDocumentText> Texts,
+        SearchDocumentLabels Labels,
+        SearchCursor Place
+    );
 }

@@ -87,7 +87,8 @@ internal static class SearchTerms
     }
 
     /// <summary>The forms of a word in a text, from memory if the word has been seen before.</summary>
-    public static ImmutableArray<string> FormsOfText(string word) => WordForms.IsNumber(word) ? [.. WordForms.OfText(word)] : forms.GetOrAdd(word, FormsOf);
+    public static ImmutableArray<string> FormsOfText(string word) =>
+        WordForms.IsNumber(word) ? [.. WordForms.OfText(word)] : forms.GetOrAdd(word, FormsOf);
 
     private static IEnumerable<string> Forms(IEnumerable<string> words) =>
         words.Distinct().Where(it => !WordForms.IsStopWord(it)).SelectMany(it => FormsOfText(it));

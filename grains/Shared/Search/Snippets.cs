@@ -23,7 +23,12 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
 
     /// <summary>The search terms that are no phrases, each with its index and its plain spellings.</summary>
     private readonly (SearchCriterion Term, int Index, string[] Spellings)[] _singles =
-        [.. wanted.Index().Where(it => it.Item.Words.Length == 1).Select(it => (it.Item, it.Index, WordForms.Spellings(it.Item.Words[0]).ToArray()))];
+    [
+        .. wanted
+            .Index()
+            .Where(it => it.Item.Words.Length == 1)
+            .Select(it => (it.Item, it.Index, WordForms.Spellings(it.Item.Words[0]).ToArray())),
+    ];
 
     /// <summary>The number of search terms that occur in a text.</summary>
     public int CountIn(string text) => Matches(text).Select(it => it.Fits).Distinct().Count();
@@ -37,12 +42,16 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         // First, because it can shorten the text.
         text = text.ReplaceLineEndings(" ");
         var matches = Matches(text).Take(MostCompared).ToImmutableArray();
-        var best = matches.Select((first, i) => (first.Mark.Start, Count: Within(matches, i)))
-            .OrderByDescending(it => it.Count).ThenBy(it => it.Start).FirstOrDefault();
+        var best = matches
+            .Select((first, i) => (first.Mark.Start, Count: Within(matches, i)))
+            .OrderByDescending(it => it.Count)
+            .ThenBy(it => it.Start)
+            .FirstOrDefault();
         var (from, to) = Stretch(text, best.Start);
         var before = from > 0 ? "… " : "";
-        var marks = matches.Where(it => it.Mark.Start >= from && End(it.Mark) <= to).Select(
-            it => new TextMark(it.Mark.Start - from + before.Length, it.Mark.Length));
+        var marks = matches
+            .Where(it => it.Mark.Start >= from && End(it.Mark) <= to)
+            .Select(it => new TextMark(it.Mark.Start - from + before.Length, it.Mark.Length));
         return new($"{before}{text[from..to]}{(to < text.Length ? " …" : "")}", [.. marks]);
     }
 
@@ -98,7 +107,11 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
             at--;
         }
 
-        for (var next = at; next <= index && next < text.Length; next += StringInfo.GetNextTextElementLength(text, next))
+        for (
+            var next = at;
+            next <= index && next < text.Length;
+            next += StringInfo.GetNextTextElementLength(text, next)
+        )
         {
             at = next;
         }
@@ -146,7 +159,11 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
     {
         foreach (var (term, index, spellings) in _singles)
         {
-            if (term.IsBeginning ? word.StartsWith(term.Words[0], StringComparison.Ordinal) : word == term.Words[0] || spellings.Contains(word))
+            if (
+                term.IsBeginning
+                    ? word.StartsWith(term.Words[0], StringComparison.Ordinal)
+                    : word == term.Words[0] || spellings.Contains(word)
+            )
             {
                 return index;
             }
@@ -158,7 +175,9 @@ internal sealed class Snippets(ImmutableArray<SearchCriterion> wanted)
         }
 
         var forms = SearchTerms.FormsOfText(word);
-        return Array.FindIndex(_singles, it => forms.Any(it.Term.Forms.Contains)) is >= 0 and var found ? _singles[found].Index : -1;
+        return Array.FindIndex(_singles, it => forms.Any(it.Term.Forms.Contains)) is >= 0 and var found
+            ? _singles[found].Index
+            : -1;
     }
 
     private static bool IsPhraseAt(ImmutableArray<string> phrase, FoundWord[] words, int at) =>

@@ -29,45 +29,48 @@ internal sealed record Criterion(string Kind, params ImmutableArray<string> Valu
     public bool AdmitsMembers => Kind is Member or Network;
 
     /// <summary>The parts that name their labels themselves, the most selective first. <see cref="Selector"/> adds the others.</summary>
-    public static IEnumerable<Criterion> NamedBy(Selection selection) => new Criterion[]
-    {
-        new(Tag, [.. selection.Tags.Select(SuggestedTag.KeyOf).Distinct()]),
-        new(Network, [.. selection.Networks.Select(it => it.Value)]),
-        new(Centre, [.. selection.Centres.Select(it => it.Value)]),
-        new(Member, [.. selection.Members.Select(it => it.Value)]),
-        new(OfKind, selection.Kinds),
-        new(ForWhom, [.. selection.ForWhom.Select(it => it.Word())]),
-        new(Topic, selection.Topics),
-    }.Where(it => !it.Values.IsEmpty);
+    public static IEnumerable<Criterion> NamedBy(Selection selection) =>
+        new Criterion[]
+        {
+            new(Tag, [.. selection.Tags.Select(SuggestedTag.KeyOf).Distinct()]),
+            new(Network, [.. selection.Networks.Select(it => it.Value)]),
+            new(Centre, [.. selection.Centres.Select(it => it.Value)]),
+            new(Member, [.. selection.Members.Select(it => it.Value)]),
+            new(OfKind, selection.Kinds),
+            new(ForWhom, [.. selection.ForWhom.Select(it => it.Word())]),
+            new(Topic, selection.Topics),
+        }.Where(it => !it.Values.IsEmpty);
 
     /// <summary>A criterion for each value that is not null.</summary>
     public static IEnumerable<Criterion> ForEach(params (string Kind, string? Value)[] labels) =>
         labels.Where(it => it.Value is not null).Select(it => new Criterion(it.Kind, it.Value!));
 
-    public bool IsMetBy(OfferingView offering) => Kind switch
-    {
-        Centre => Values.Contains(offering.Owner.Value),
-        Network => (offering.Facts.ShownIn ?? []).Any(it => Values.Contains(it.Value)),
-        Topic => offering.Facts.Topics.Any(Values.Contains),
-        ForWhom => offering.Facts.ForWhom.Any(it => Values.Contains(it.Word())) || NamesPeople(offering.Facts.Tags),
-        Tag => HasAny(offering.Facts.Tags),
-        OfKind => Values.Contains(SelectionRules.NameOf(offering.Facts.Kind)),
-        _ => false,
-    };
+    public bool IsMetBy(OfferingView offering) =>
+        Kind switch
+        {
+            Centre => Values.Contains(offering.Owner.Value),
+            Network => (offering.Facts.ShownIn ?? []).Any(it => Values.Contains(it.Value)),
+            Topic => offering.Facts.Topics.Any(Values.Contains),
+            ForWhom => offering.Facts.ForWhom.Any(it => Values.Contains(it.Word())) || NamesPeople(offering.Facts.Tags),
+            Tag => HasAny(offering.Facts.Tags),
+            OfKind => Values.Contains(SelectionRules.NameOf(offering.Facts.Kind)),
+            _ => false,
+        };
 
     /// <param name="activity">The activity.</param>
     /// <param name="centres">The centres that organise it.</param>
-    public bool IsMetBy(ActivityView activity, IEnumerable<OrganisationId> centres) => Kind switch
-    {
-        Member => activity.Members.Members.Any(it => Values.Contains(it.Value)),
-        Centre => centres.Any(it => Values.Contains(it.Value)),
-        Network => activity.Profile.Network is { } network && Values.Contains(network.Value),
-        Topic => activity.Profile.Topics.Any(Values.Contains),
-        ForWhom => NamesPeople(activity.Profile.Tags),
-        Tag => HasAny(activity.Profile.Tags),
-        OfKind => Values.Contains(SelectionRules.NameOf(activity.Profile.Kind)),
-        _ => false,
-    };
+    public bool IsMetBy(ActivityView activity, IEnumerable<OrganisationId> centres) =>
+        Kind switch
+        {
+            Member => activity.Members.Members.Any(it => Values.Contains(it.Value)),
+            Centre => centres.Any(it => Values.Contains(it.Value)),
+            Network => activity.Profile.Network is { } network && Values.Contains(network.Value),
+            Topic => activity.Profile.Topics.Any(Values.Contains),
+            ForWhom => NamesPeople(activity.Profile.Tags),
+            Tag => HasAny(activity.Profile.Tags),
+            OfKind => Values.Contains(SelectionRules.NameOf(activity.Profile.Kind)),
+            _ => false,
+        };
 
     /// <summary>The SQL condition that a column has one of the values.</summary>
     public string In(string column, Conditions where) =>

@@ -16,8 +16,9 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
     private const int LargestBatch = 5000;
     private const int IdsAtOnce = 500;
 
-    private readonly Clause.All match = new(
-        [.. SearchCriterion.In(words).Select(it => it.InAnyForm(SearchTerms.Anywhere, SearchTerms.FormAnywhere))]);
+    private readonly Clause.All match = new([
+        .. SearchCriterion.In(words).Select(it => it.InAnyForm(SearchTerms.Anywhere, SearchTerms.FormAnywhere)),
+    ]);
 
     /// <summary>Those of some items that have the words.</summary>
     public async Task<HashSet<string>> Among(IEnumerable<string> ids, CancellationToken cancellation)
@@ -33,14 +34,20 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
 
     /// <summary>The ids of all items with the words, for kinds that have thousands at most.</summary>
     public async Task<HashSet<string>> All(CancellationToken cancellation) =>
-        await Latest([], from: null, to: null, cancellation).Select(it => it.Id).ToHashSetAsync(cancellationToken: cancellation);
+        await Latest([], from: null, to: null, cancellation)
+            .Select(it => it.Id)
+            .ToHashSetAsync(cancellationToken: cancellation);
 
     /// <summary>
     /// The items with the words in a period, latest first, as far as the caller reads. Times count in milliseconds.
     /// It applies only those criteria for which the search has labels.
     /// </summary>
     public async IAsyncEnumerable<(string Id, DateTimeOffset? Dated)> Latest(
-        ImmutableArray<Criterion> criteria, DateTimeOffset? from, DateTimeOffset? to, [EnumeratorCancellation] CancellationToken cancellation)
+        ImmutableArray<Criterion> criteria,
+        DateTimeOffset? from,
+        DateTimeOffset? to,
+        [EnumeratorCancellation] CancellationToken cancellation
+    )
     {
         // Nearly all documents are updates, so their label would only cost time.
         Clause[] ofKind = kind == ThingKind.Update ? [] : [new Clause.Term(SearchLabels.Kind(kind))];
@@ -50,9 +57,18 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
         for (var size = FirstBatch; !match.Of.IsEmpty; size = Math.Min(size * 4, LargestBatch))
         {
             var rows = await index.Find(
-                clause, range, size,
-                row => (Number: row.Long("number"), Kind: row.Value<ThingKind>("kind"), Id: row.Text("id"), Dated: row.TimeOrNull("dated")),
-                cancellation);
+                clause,
+                range,
+                size,
+                row =>
+                    (
+                        Number: row.Long("number"),
+                        Kind: row.Value<ThingKind>("kind"),
+                        Id: row.Text("id"),
+                        Dated: row.TimeOrNull("dated")
+                    ),
+                cancellation
+            );
             foreach (var row in rows.Where(it => it.Kind == kind))
             {
                 yield return (row.Id, row.Dated);
@@ -67,13 +83,14 @@ internal sealed class WordFilter(ISearchIndex index, ThingKind kind, string word
         }
     }
 
-    private static IEnumerable<string> TermsOf(Criterion criterion) => criterion.Kind switch
-    {
-        Criterion.Centre => criterion.Values.Select(it => SearchLabels.Centre(new(it))),
-        Criterion.Member => criterion.Values.Select(it => SearchLabels.Member(new(it))),
-        Criterion.Network => criterion.Values.Select(it => SearchLabels.Network(new(it))),
-        Criterion.Topic => criterion.Values.Select(SearchLabels.Topic),
-        Criterion.Tag => criterion.Values.Select(SearchLabels.Tag),
-        _ => [],
-    };
+    private static IEnumerable<string> TermsOf(Criterion criterion) =>
+        criterion.Kind switch
+        {
+            Criterion.Centre => criterion.Values.Select(it => SearchLabels.Centre(new(it))),
+            Criterion.Member => criterion.Values.Select(it => SearchLabels.Member(new(it))),
+            Criterion.Network => criterion.Values.Select(it => SearchLabels.Network(new(it))),
+            Criterion.Topic => criterion.Values.Select(SearchLabels.Topic),
+            Criterion.Tag => criterion.Values.Select(SearchLabels.Tag),
+            _ => [],
+        };
 }

@@ -17,12 +17,17 @@ internal static class ErasedTexts
 
     /// <summary>What an event that lists these texts needs in its transaction. The type of that event has to end in <c>.redacted</c>.</summary>
     public static AppendExtras Of(string stream, ImmutableArray<string> hashes) =>
-        hashes.IsEmpty ? AppendExtras.None : new([], [.. hashes.Chunk(AtOnce).Select(it => Erase(stream, it))]) { ErasesTexts = true };
+        hashes.IsEmpty
+            ? AppendExtras.None
+            : new([], [.. hashes.Chunk(AtOnce).Select(it => Erase(stream, it))]) { ErasesTexts = true };
 
     /// <summary>True for an event that lists a text as erased.</summary>
     public static bool Lists(RecordedEvent recorded, string hash) =>
         recorded.Type.EndsWith(Redactions, StringComparison.Ordinal)
-        && (recorded.Payload.Contains($"[\"{hash}\"", StringComparison.Ordinal) || recorded.Payload.Contains($",\"{hash}\"", StringComparison.Ordinal));
+        && (
+            recorded.Payload.Contains($"[\"{hash}\"", StringComparison.Ordinal)
+            || recorded.Payload.Contains($",\"{hash}\"", StringComparison.Ordinal)
+        );
 
     /// <summary>Finds the texts of events that a later event has replaced, such as titles before a correction. Without erased ones.</summary>
     /// <param name="journal">The history to look through.</param>
@@ -30,13 +35,21 @@ internal static class ErasedTexts
     /// <param name="replacesAll">True for events that have all texts anew, false for those that change some.</param>
     /// <param name="cancellation">Stops reading.</param>
     public static async Task<ImmutableArray<string>> Replaced<TState, TEvent>(
-        IJournal<TState, TEvent> journal, ImmutableArray<TEvent> following, Func<TEvent, bool> replacesAll, CancellationToken cancellation)
+        IJournal<TState, TEvent> journal,
+        ImmutableArray<TEvent> following,
+        Func<TEvent, bool> replacesAll,
+        CancellationToken cancellation
+    )
         where TEvent : class
     {
-        List<string> replaced = [], current = [];
+        List<string> replaced = [],
+            current = [];
         await foreach (var (recorded, _) in journal.History(cancellation))
         {
-            if (EventTexts.HashOf(recorded.Payload) is not { } hash || recorded.Type.EndsWith(Redactions, StringComparison.Ordinal))
+            if (
+                EventTexts.HashOf(recorded.Payload) is not { } hash
+                || recorded.Type.EndsWith(Redactions, StringComparison.Ordinal)
+            )
             {
                 continue; // the reasons of redactions stay
             }
@@ -54,20 +67,38 @@ internal static class ErasedTexts
     }
 
     /// <summary>Erases texts of a stream, and leaves a row for each as a trace.</summary>
-    public static Statement Erase(string stream, IEnumerable<string> hashes) => Statements.In(
-        "UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = @p0 AND hash IN", hashes, stream)
-        with { Erases = true, ErasesText = hashes.Contains };
+    public static Statement Erase(string stream, IEnumerable<string> hashes) =>
+        Statements.In(
+            "UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = @p0 AND hash IN",
+            hashes,
+            stream
+        ) with
+        {
+            Erases = true,
+            ErasesText = hashes.Contains,
+        };
 
     /// <summary>Deletes texts that others have replaced. No event lists them, so the same words can be written again.</summary>
     public static ImmutableArray<Statement> Delete(string stream, IEnumerable<string> hashes) =>
-    [
-        .. from some in hashes.Distinct().Chunk(AtOnce)
-           let delete = Statements.In("DELETE FROM content WHERE stream = @p0 AND NOT redacted AND hash IN", some, stream)
-           select delete with { Erases = true, ErasesText = some.Contains },
-    ];
+        [
+            .. from some in hashes.Distinct().Chunk(AtOnce)
+            let delete = Statements.In(
+                "DELETE FROM content WHERE stream = @p0 AND NOT redacted AND hash IN",
+                some,
+                stream
+            )
+            select delete with
+            {
+                Erases = true,
+                ErasesText = some.Contains,
+            },
+        ];
 
     /// <summary>The same for all texts of a stream but these.</summary>
     public static Statement EraseOthers(string stream, IEnumerable<string> hashes) =>
-        Statements.In("DELETE FROM content WHERE stream = @p0 AND hash NOT IN", hashes.DefaultIfEmpty(""), stream)
-            with { Erases = true, ErasesText = it => !hashes.Contains(it) };
+        Statements.In("DELETE FROM content WHERE stream = @p0 AND hash NOT IN", hashes.DefaultIfEmpty(""), stream) with
+        {
+            Erases = true,
+            ErasesText = it => !hashes.Contains(it),
+        };
 }

@@ -19,7 +19,10 @@ internal sealed class TextCache(IEventStore store)
 
     /// <summary>The texts with these hashes, without erased ones.</summary>
     public async Task<ImmutableDictionary<string, StoredText>> Read(
-        string stream, IReadOnlyCollection<string> hashes, CancellationToken cancellation)
+        string stream,
+        IReadOnlyCollection<string> hashes,
+        CancellationToken cancellation
+    )
     {
         var texts = _kept.Where(it => hashes.Contains(it.Key)).ToImmutableDictionary();
         string[] missing = [.. hashes.Distinct().Where(it => !texts.ContainsKey(it) && !_erased.Contains(it))];

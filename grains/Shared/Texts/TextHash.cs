@@ -14,6 +14,14 @@ internal static class TextsByLanguage
         [.. texts.Select(it => new TextHash(it.Language, WrittenText.Hash(it.Title, it.Body)))];
 
     /// <summary>The texts with these hashes, without erased ones.</summary>
-    public static ImmutableArray<UpdateText> In(this IEnumerable<TextHash> hashes, ImmutableDictionary<string, StoredText> texts) =>
-        [.. from it in hashes let text = texts.GetValueOrDefault(it.Hash) where text is not null select new UpdateText(it.Language, text.Title, text.Body)];
+    public static ImmutableArray<UpdateText> In(
+        this IEnumerable<TextHash> hashes,
+        ImmutableDictionary<string, StoredText> texts
+    ) =>
+        [
+            .. from it in hashes
+            let text = texts.GetValueOrDefault(it.Hash)
+            where text is not null
+            select new UpdateText(it.Language, text.Title, text.Body),
+        ];
 }

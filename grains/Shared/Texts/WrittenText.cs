@@ -45,11 +45,16 @@ internal static partial class WrittenText
         Digest.Of(string.Create(CultureInfo.InvariantCulture, $"{Encoding.UTF8.GetByteCount(title)}:{title}{body}"));
 
     /// <summary>A title of the maximum length, cut between characters as readers see them.</summary>
-    public static string Title(string heading) => heading.Length <= LongestTitle ? heading : $"{heading[..Boundary(heading, LongestTitle - 1)]}…";
+    public static string Title(string heading) =>
+        heading.Length <= LongestTitle ? heading : $"{heading[..Boundary(heading, LongestTitle - 1)]}…";
 
     /// <summary>The beginning of a text as plain text: at most 280 characters, cut between words if possible, and never within a character.</summary>
     public static string Summary(string body) =>
-        Shortened(Plain(OpenEnd().Replace(body.Length > MostSummarised ? body[..Boundary(body, MostSummarised)] : body, "$0.")));
+        Shortened(
+            Plain(
+                OpenEnd().Replace(body.Length > MostSummarised ? body[..Boundary(body, MostSummarised)] : body, "$0.")
+            )
+        );
 
     private static string Shortened(string text)
     {
@@ -80,7 +85,10 @@ internal static partial class WrittenText
     }
 
     /// <summary>A heading or a bullet without punctuation at its end, which would run into what follows it in one line.</summary>
-    [GeneratedRegex(@"^(?:#{1,6} .*[\p{L}\d](?=\r?\n\s*\S)| *[-*+] .*[\p{L}\d](?=\r?\n(?: *[-*+] |\r?\n\s*\S)))", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        @"^(?:#{1,6} .*[\p{L}\d](?=\r?\n\s*\S)| *[-*+] .*[\p{L}\d](?=\r?\n(?: *[-*+] |\r?\n\s*\S)))",
+        RegexOptions.Multiline
+    )]
     private static partial Regex OpenEnd();
 
     [GeneratedRegex(@"\s+")]

@@ -25,7 +25,8 @@ internal sealed partial class ErasedWords
     }
 
     /// <summary>For an earlier erasure, whose <see cref="Marks"/> can only be recognised.</summary>
-    public ErasedWords(Func<string, bool> hasMark, IEnumerable<string> remaining) => (_remaining, _hasMark) = (KeysOf(remaining), hasMark);
+    public ErasedWords(Func<string, bool> hasMark, IEnumerable<string> remaining) =>
+        (_remaining, _hasMark) = (KeysOf(remaining), hasMark);
 
     /// <summary>The names and pairs of words by which a copy is known.</summary>
     public IReadOnlySet<string> Marks { get; } = new HashSet<string>();
@@ -44,19 +45,26 @@ internal sealed partial class ErasedWords
     {
         string[] keys = ["", .. WordsOf(text).Select(KeyOf), ""];
         var index = 0;
-        return Word().Replace(text, word =>
-        {
-            var key = keys[++index];
-            var isCopied = !_remaining.Contains(key)
-                && (NamesIn(word.Value).Any(IsErasedName) || _hasMark(Pair(keys[index - 1], key)) || _hasMark(Pair(key, keys[index + 1])));
-            return isCopied ? Gap : word.Value;
-        });
+        return Word()
+            .Replace(text, word =>
+            {
+                var key = keys[++index];
+                var isCopied =
+                    !_remaining.Contains(key)
+                    && (
+                        NamesIn(word.Value).Any(IsErasedName)
+                        || _hasMark(Pair(keys[index - 1], key))
+                        || _hasMark(Pair(key, keys[index + 1]))
+                    );
+                return isCopied ? Gap : word.Value;
+            });
     }
 
     private IEnumerable<string> MarksOf(string text)
     {
         var keys = WordsOf(text).Select(KeyOf).ToArray();
-        List<string> names = [.. keys.Length == 1 ? keys : keys.Where(IsAddressOrNumber)], openers = [];
+        List<string> names = [.. keys.Length == 1 ? keys : keys.Where(IsAddressOrNumber)],
+            openers = [];
         foreach (var words in SentenceEnd().Split(text).Select(WordsOf))
         {
             var opening = words is [_, var second, ..] && IsCapitalised(second) ? 0 : 1;
@@ -66,7 +74,9 @@ internal sealed partial class ErasedWords
 
         var pairs =
             from pair in keys.Zip(keys.Skip(1))
-            where (IsGone(pair.First) || IsGone(pair.Second)) && !(WordForms.IsStopWord(pair.First) && WordForms.IsStopWord(pair.Second))
+            where
+                (IsGone(pair.First) || IsGone(pair.Second))
+                && !(WordForms.IsStopWord(pair.First) && WordForms.IsStopWord(pair.Second))
             select Pair(pair.First, pair.Second);
         return [.. names.Where(IsGone), .. openers.Where(IsGone).Select(Opener), .. pairs];
     }
@@ -76,7 +86,9 @@ internal sealed partial class ErasedWords
     private bool IsErasedName(string word)
     {
         var key = KeyOf(word);
-        return IsGone(key) && !WordForms.IsStopWord(key) && (_hasMark(key) || (IsCapitalised(word) && _hasMark(Opener(key))));
+        return IsGone(key)
+            && !WordForms.IsStopWord(key)
+            && (_hasMark(key) || (IsCapitalised(word) && _hasMark(Opener(key))));
     }
 
     private static string Pair(string first, string second) => $"{first} {second}";

@@ -25,7 +25,10 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
     private static readonly TimeSpan kept = TimeSpan.FromDays(7);
 
     public static Statement ForgetOld(DateTimeOffset now) =>
-        Statement.Of($"DELETE FROM recent_erasure WHERE at < {now - kept}") with { Erases = true };
+        Statement.Of($"DELETE FROM recent_erasure WHERE at < {now - kept}") with
+        {
+            Erases = true,
+        };
 
     /// <summary>The statements for the transaction that erases these texts.</summary>
     public ImmutableArray<Statement> Remember(string stream, IEnumerable<string> erased, ErasedWords words)
@@ -39,13 +42,18 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
         var (id, digest) = (RandomNumberGenerator.GetHexString(16, lowercase: true), DigestFor(stream));
         return
         [
-            Statement.Of($"""
+            Statement.Of(
+                $"""
                 INSERT INTO recent_erasure (item, id, stream, at, bases, marks)
-                VALUES ({StreamTexts.FormsOf(stream).Item}, {id}, {stream}, {clock.GetUtcNow()}, {Sorted(BasesOf(erased))}, {Sorted(words.Marks)})
-                """),
+                VALUES ({StreamTexts.FormsOf(stream).Item}, {id}, {stream}, {clock.GetUtcNow()}, {Sorted(
+                    BasesOf(erased)
+                )}, {Sorted(words.Marks)})
+                """
+            ),
         ];
 
-        string Sorted(IEnumerable<string> values) => string.Join(' ', values.Select(digest).Order(StringComparer.Ordinal));
+        string Sorted(IEnumerable<string> values) =>
+            string.Join(' ', values.Select(digest).Order(StringComparer.Ordinal));
     }
 
     /// <summary>Returns a text without the words that were erased since its page was opened, and the ids of those erasures.</summary>
@@ -53,7 +61,10 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
     /// <param name="known">Those ids of the person's other texts in this form. The page after a conflict is new, but has the old words.</param>
     /// <param name="cancellation">Stops reading.</param>
     public async Task<(UnsavedText Text, ImmutableArray<string> Erasures)> RemoveFrom(
-        UnsavedText text, IReadOnlySet<string> known, CancellationToken cancellation)
+        UnsavedText text,
+        IReadOnlySet<string> known,
+        CancellationToken cancellation
+    )
     {
         ImmutableArray<string> applied = [];
         foreach (var erasures in (await Of(text.Of.Form, cancellation)).GroupBy(it => it.Stream))
@@ -65,7 +76,10 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
             }
 
             // A text that was written again says nothing about the age of a page.
-            string[] remaining = [.. (await StreamTexts.Read(readModel, erasures.Key, cancellation)).SelectMany(StreamTexts.In)];
+            string[] remaining =
+            [
+                .. (await StreamTexts.Read(readModel, erasures.Key, cancellation)).SelectMany(StreamTexts.In),
+            ];
             var missed = Since(bases.Except(BasesOf(remaining)));
             if (missed.Length == 0)
             {
@@ -74,14 +88,20 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
 
             var marks = missed.SelectMany(it => it.Marks.Split(' ')).ToHashSet();
             ErasedWords words = new(it => marks.Contains(digest(it)), remaining);
-            text = text with { Title = words.RemoveFromTitle(text.Title), Fields = [.. text.Fields.Select(words.RemoveFromField)] };
+            text = text with
+            {
+                Title = words.RemoveFromTitle(text.Title),
+                Fields = [.. text.Fields.Select(words.RemoveFromField)],
+            };
             applied = applied.AddRange(missed.Select(it => it.Id));
 
             // A page that has missed one erasure has missed the later ones, too.
             Row[] Since(IEnumerable<string> shown)
             {
                 var digests = shown.Select(digest).ToHashSet();
-                var first = erasures.Where(it => known.Contains(it.Id) || digests.Overlaps(it.Bases)).MinBy(it => it.At);
+                var first = erasures
+                    .Where(it => known.Contains(it.Id) || digests.Overlaps(it.Bases))
+                    .MinBy(it => it.At);
                 return [.. erasures.Where(it => it.At >= first?.At)];
             }
         }
@@ -92,11 +112,24 @@ internal sealed class RecentErasures(IReadModel readModel, IErasuresKey secret, 
     private async Task<IEnumerable<Row>> Of(string form, CancellationToken cancellation)
     {
         var rows = await readModel.Query(
-            Statements.In("SELECT id, stream, at, bases, marks FROM recent_erasure WHERE item IN", form.Split('/', '#', '?').Distinct()),
-            row => new Row(row.Text("id"), row.Text("stream"), row.Time("at"), row.Text("bases").Split(' '), row.Text("marks")),
-            cancellation);
-        return rows.Where(row => StreamTexts.FormsOf(row.Stream).Patterns
-            .Any(it => FileSystemName.MatchesSimpleExpression(it.Replace('%', '*'), form)));
+            Statements.In(
+                "SELECT id, stream, at, bases, marks FROM recent_erasure WHERE item IN",
+                form.Split('/', '#', '?').Distinct()
+            ),
+            row => new Row(
+                row.Text("id"),
+                row.Text("stream"),
+                row.Time("at"),
+                row.Text("bases").Split(' '),
+                row.Text("marks")
+            ),
+            cancellation
+        );
+        return rows.Where(row =>
+            StreamTexts
+                .FormsOf(row.Stream)
+                .Patterns.Any(it => FileSystemName.MatchesSimpleExpression(it.Replace('%', '*'), form))
+        );
     }
 
     /// <summary>Each stream has its own key, so that a name cannot be followed from one item to another.</summary>

@@ -25,9 +25,16 @@ internal static class StreamTexts
         };
     }
 
-    public static Task<ImmutableArray<StoredText>> Read(IReadModel readModel, string stream, CancellationToken cancellation) => readModel.Query(
-        $"SELECT hash, title, body FROM content WHERE stream = {stream} AND NOT redacted",
-        row => new StoredText(row.Text("hash"), row.Text("title"), "", row.Text("body")), cancellation);
+    public static Task<ImmutableArray<StoredText>> Read(
+        IReadModel readModel,
+        string stream,
+        CancellationToken cancellation
+    ) =>
+        readModel.Query(
+            $"SELECT hash, title, body FROM content WHERE stream = {stream} AND NOT redacted",
+            row => new StoredText(row.Text("hash"), row.Text("title"), "", row.Text("body")),
+            cancellation
+        );
 
     public static IEnumerable<string> In(StoredText text) => [text.Title, .. In(text.Body)];
 
@@ -44,15 +51,20 @@ internal static class StreamTexts
         }
     }
 
-    private static IEnumerable<string> In(JsonElement json) => json.ValueKind switch
-    {
-        JsonValueKind.Object => json.EnumerateObject().SelectMany(it => In(it.Value)),
+    private static IEnumerable<string> In(JsonElement json) =>
+        json.ValueKind switch
+        {
+            JsonValueKind.Object => json.EnumerateObject().SelectMany(it => In(it.Value)),
 
-        // Forms show a list of texts in one input.
-        JsonValueKind.Array when json.EnumerateArray().All(it => it.ValueKind == JsonValueKind.String) =>
-            [.. json.EnumerateArray().SelectMany(In), string.Join('\n', json.EnumerateArray()), string.Join(", ", json.EnumerateArray())],
-        JsonValueKind.Array => json.EnumerateArray().SelectMany(In),
-        JsonValueKind.String => [json.GetString()!],
-        _ => [],
-    };
+            // Forms show a list of texts in one input.
+            JsonValueKind.Array when json.EnumerateArray().All(it => it.ValueKind == JsonValueKind.String) =>
+            [
+                .. json.EnumerateArray().SelectMany(In),
+                string.Join('\n', json.EnumerateArray()),
+                string.Join(", ", json.EnumerateArray()),
+            ],
+            JsonValueKind.Array => json.EnumerateArray().SelectMany(In),
+            JsonValueKind.String => [json.GetString()!],
+            _ => [],
+        };
 }

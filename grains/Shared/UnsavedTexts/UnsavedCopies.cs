@@ -10,33 +10,57 @@ internal sealed class UnsavedCopies(IReadModel readModel, RecentErasures recent)
     /// <summary>Deletes the forms, if nothing is left to edit, or if the erased words are no longer known.</summary>
     public static Statement Delete(string stream) => OfForms("DELETE FROM unsaved_text", stream) with { Erases = true };
 
-    public async Task<ImmutableArray<Statement>> EraseWith(string stream, AppendExtras extras, CancellationToken cancellation)
+    public async Task<ImmutableArray<Statement>> EraseWith(
+        string stream,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         var stored = await StreamTexts.Read(readModel, stream, cancellation);
-        var byErasure = stored.Concat(extras.Texts).ToLookup(text => extras.Personal.Any(it => it.ErasesText?.Invoke(text.Hash) == true));
+        var byErasure = stored
+            .Concat(extras.Texts)
+            .ToLookup(text => extras.Personal.Any(it => it.ErasesText?.Invoke(text.Hash) == true));
         if (!byErasure.Contains(true))
         {
             return [];
         }
 
-        string[] remaining = [.. byErasure[false].SelectMany(StreamTexts.In), .. extras.Remaining.SelectMany(StreamTexts.In)];
+        string[] remaining =
+        [
+            .. byErasure[false].SelectMany(StreamTexts.In),
+            .. extras.Remaining.SelectMany(StreamTexts.In),
+        ];
         string[] erased = [.. byErasure[true].SelectMany(StreamTexts.In).Except(remaining)];
         ErasedWords words = new(erased, remaining);
         var forms = await readModel.Query(
             OfForms("SELECT owner, form, number, title, fields FROM unsaved_text", stream),
-            row => (Owner: row.Text("owner"), Form: row.Text("form"), Number: row.Text("number"), Title: row.Text("title"),
-                Fields: JsonSerializer.Deserialize<ImmutableArray<TypedField>>(row.Text("fields"))),
-            cancellation);
+            row =>
+                (
+                    Owner: row.Text("owner"),
+                    Form: row.Text("form"),
+                    Number: row.Text("number"),
+                    Title: row.Text("title"),
+                    Fields: JsonSerializer.Deserialize<ImmutableArray<TypedField>>(row.Text("fields"))
+                ),
+            cancellation
+        );
         return
         [
             .. recent.Remember(stream, erased, words),
             .. from form in forms
-               let fields = form.Fields.Select(words.RemoveFromField).ToArray()
-               where words.RemoveFrom(form.Title) != form.Title || !fields.SequenceEqual(form.Fields)
-               select Statement.Of($"""
-                   UPDATE unsaved_text SET title = {words.RemoveFromTitle(form.Title)}, fields = {JsonSerializer.Serialize(fields)}
-                   WHERE owner = {form.Owner} AND form = {form.Form} AND number = {form.Number} AND fields <> '[]'
-                   """) with { Erases = true },
+            let fields = form.Fields.Select(words.RemoveFromField).ToArray()
+            where words.RemoveFrom(form.Title) != form.Title || !fields.SequenceEqual(form.Fields)
+            select Statement.Of(
+                $"""
+                UPDATE unsaved_text SET title = {words.RemoveFromTitle(form.Title)}, fields = {JsonSerializer.Serialize(
+                    fields
+                )}
+                WHERE owner = {form.Owner} AND form = {form.Form} AND number = {form.Number} AND fields <> '[]'
+                """
+            ) with
+            {
+                Erases = true,
+            },
         ];
     }
 

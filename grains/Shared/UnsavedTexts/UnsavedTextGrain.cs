@@ -9,10 +9,18 @@ using Orleans.Concurrency;
 namespace NetworkBackend.UnsavedTexts;
 
 [GrainType("unsaved-texts"), StatelessWorker, Reentrant]
-internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, RecentErasures recent, TimeProvider clock)
-    : Grain, IUnsavedTexts
+internal sealed class UnsavedTextGrain(
+    IReadModel readModel,
+    IEventStore store,
+    RecentErasures recent,
+    TimeProvider clock
+) : Grain, IUnsavedTexts
 {
-    public async Task<ImmutableArray<UnsavedText>> List(Caller by, OrganisationId? organisation, CancellationToken cancellation)
+    public async Task<ImmutableArray<UnsavedText>> List(
+        Caller by,
+        OrganisationId? organisation,
+        CancellationToken cancellation
+    )
     {
         if (OwnerOf(by, organisation) is not { } owner)
         {
@@ -21,24 +29,42 @@ internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, 
 
         var rows = await readModel.Query(
             $"SELECT form, number, page, title, version, at, ended, finished, organisation, '[]' AS fields FROM unsaved_text WHERE owner = {owner}",
-            Read, cancellation);
+            Read,
+            cancellation
+        );
         var finished = rows.Where(it => it.IsFinished).ToLookup(it => it.Text.Of.Form, it => it.Text.At);
         return
         [
-            .. rows.Where(it => it.Text.Title.Length > 0).Select(it => it.Text)
-                .Select(it => it with { IsOlderThanFinished = finished[it.Of.Form].Any(at => at > it.At) }).OrderByDescending(it => it.At),
+            .. rows.Where(it => it.Text.Title.Length > 0)
+                .Select(it => it.Text)
+                .Select(it => it with { IsOlderThanFinished = finished[it.Of.Form].Any(at => at > it.At) })
+                .OrderByDescending(it => it.At),
         ];
     }
 
-    public async Task<UnsavedText?> Read(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation) =>
-        OwnerOf(by, organisation) is not { } owner ? null : (await readModel.Query(
-            $"""
-            SELECT form, number, page, title, version, at, ended, finished, organisation, fields FROM unsaved_text
-            WHERE owner = {owner} AND form = {of.Form} AND number = {of.Number} AND NOT ended
-            """,
-            Read, cancellation)).FirstOrDefault().Text;
+    public async Task<UnsavedText?> Read(
+        Caller by,
+        OrganisationId? organisation,
+        TypedForm of,
+        CancellationToken cancellation
+    ) => OwnerOf(by, organisation) is not { } owner ? null : (
+                await readModel.Query(
+                    $"""
+                    SELECT form, number, page, title, version, at, ended, finished, organisation, fields FROM unsaved_text
+                    WHERE owner = {owner} AND form = {of.Form} AND number = {of.Number} AND NOT ended
+                    """,
+                    Read,
+                    cancellation
+                )
+            ).FirstOrDefault().Text;
 
-    public async Task<bool> Keep(Caller by, OrganisationId? organisation, UnsavedText text, ContinuedText? continued, CancellationToken cancellation)
+    public async Task<bool> Keep(
+        Caller by,
+        OrganisationId? organisation,
+        UnsavedText text,
+        ContinuedText? continued,
+        CancellationToken cancellation
+    )
     {
         if (OwnerOf(by, organisation) is not { } owner)
         {
@@ -48,9 +74,19 @@ internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, 
         var (form, number) = text.Of;
         var before = await readModel.Query(
             $"SELECT number, version, ended, erasures FROM unsaved_text WHERE owner = {owner} AND form = {form}",
-            row => (Number: row.Text("number"), Version: row.Long("version"), IsEnded: row.Bool("ended"), Erasures: row.Text("erasures")),
-            cancellation);
-        if (before.RemoveAll(it => it.Number != number) is [var known] && (known.IsEnded || known.Version >= text.Version))
+            row =>
+                (
+                    Number: row.Text("number"),
+                    Version: row.Long("version"),
+                    IsEnded: row.Bool("ended"),
+                    Erasures: row.Text("erasures")
+                ),
+            cancellation
+        );
+        if (
+            before.RemoveAll(it => it.Number != number) is [var known]
+            && (known.IsEnded || known.Version >= text.Version)
+        )
         {
             return !known.IsEnded && known.Version == text.Version;
         }
@@ -61,24 +97,33 @@ internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, 
         var now = clock.GetUtcNow();
 
         // The role can have ended since the request began, or the person was erased. Their texts are gone then, and this one must not stay.
-        var keep = Statement.Of($"""
+        var keep = Statement.Of(
+            $"""
             INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished, erasures)
             SELECT {owner}, {form}, {number}, {by.Person?.Value}, {organisation?.Value}, {text.Page}, {text.Title}, {fields}, {text.Version}, {now},
               FALSE, FALSE, {string.Join(' ', erasures)}
             WHERE NOT EXISTS (
-              SELECT 1 FROM person p WHERE p.id = {by.Person?.Value ?? ""} AND (p.name IS NULL OR (NOT {by.IsOperator} AND NOT EXISTS (
+              SELECT 1 FROM person p WHERE p.id = {by.Person?.Value
+                ?? ""} AND (p.name IS NULL OR (NOT {by.IsOperator} AND NOT EXISTS (
                 SELECT 1 FROM authority_row a WHERE a.person = p.id AND a.organisation = {organisation?.Value ?? ""}))))
             ON CONFLICT (owner, form, number) DO UPDATE
             SET page = excluded.page, title = excluded.title, fields = excluded.fields, version = excluded.version, at = excluded.at,
               erasures = excluded.erasures
             WHERE NOT unsaved_text.ended AND unsaved_text.version < excluded.version
-            """);
+            """
+        );
         await store.Write([keep, .. Without(owner, form, continued)], now, cancellation);
         return true;
     }
 
     public async Task End(
-        Caller by, OrganisationId? organisation, TypedForm of, ContinuedText? continued, EndOfText why, CancellationToken cancellation)
+        Caller by,
+        OrganisationId? organisation,
+        TypedForm of,
+        ContinuedText? continued,
+        EndOfText why,
+        CancellationToken cancellation
+    )
     {
         if (OwnerOf(by, organisation) is not { } owner)
         {
@@ -86,20 +131,42 @@ internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, 
         }
 
         // The text of a saved form can have a name that the form has just erased everywhere else.
-        var erases = why == EndOfText.Discarded || (why == EndOfText.Saved && !(await readModel.Query(
-            $"SELECT version FROM unsaved_text WHERE owner = {owner} AND form = {of.Form} AND title <> ''", row => row.Long("version"), cancellation)).IsEmpty);
+        var erases =
+            why == EndOfText.Discarded
+            || (
+                why == EndOfText.Saved
+                && !(
+                    await readModel.Query(
+                        $"SELECT version FROM unsaved_text WHERE owner = {owner} AND form = {of.Form} AND title <> ''",
+                        row => row.Long("version"),
+                        cancellation
+                    )
+                ).IsEmpty
+            );
 
         // The row stays without the text, and refuses what arrives late.
         var now = clock.GetUtcNow();
-        var end = Statement.Of($"""
+        var end = Statement.Of(
+            $"""
             INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
-            VALUES ({owner}, {of.Form}, {of.Number}, {by.Person?.Value}, {organisation?.Value}, {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {why != EndOfText.Moved})
+            VALUES ({owner}, {of.Form}, {of.Number}, {by.Person?.Value}, {organisation?.Value}, {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {why
+                != EndOfText.Moved})
             ON CONFLICT (owner, form, number) DO UPDATE SET page = '', title = '', fields = '[]', at = excluded.at, ended = TRUE, finished = excluded.finished
-            """) with { Erases = erases };
+            """
+        ) with
+        {
+            Erases = erases,
+        };
         await store.Write([end, .. Without(owner, of.Form, continued)], now, cancellation);
     }
 
-    public async Task MoveToBin(Caller by, OrganisationId? organisation, TypedForm of, string? continuedAs, CancellationToken cancellation)
+    public async Task MoveToBin(
+        Caller by,
+        OrganisationId? organisation,
+        TypedForm of,
+        string? continuedAs,
+        CancellationToken cancellation
+    )
     {
         if (OwnerOf(by, organisation) is not { } owner)
         {
@@ -108,57 +175,102 @@ internal sealed class UnsavedTextGrain(IReadModel readModel, IEventStore store, 
 
         // A page in which nothing was typed yet gets an empty row, which refuses what arrives late.
         var now = clock.GetUtcNow();
-        var moves = new[] { of.Number, continuedAs }.OfType<string>().Select(number => Statement.Of($"""
-            INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
-            VALUES ({owner}, {of.Form}, {number}, {by.Person?.Value}, {organisation?.Value}, {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {continuedAs is not null})
-            ON CONFLICT (owner, form, number) DO UPDATE SET at = excluded.at, ended = TRUE, finished = excluded.finished
-            """));
+        var moves = new[] { of.Number, continuedAs }
+            .OfType<string>()
+            .Select(number =>
+                Statement.Of(
+                    $"""
+                    INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
+                    VALUES ({owner}, {of.Form}, {number}, {by.Person?.Value}, {organisation?.Value}, {""}, {""}, {"[]"}, {0L}, {now}, TRUE, {continuedAs
+                        is not null})
+                    ON CONFLICT (owner, form, number) DO UPDATE SET at = excluded.at, ended = TRUE, finished = excluded.finished
+                    """
+                )
+            );
         await store.Write([.. moves], now, cancellation);
     }
 
-    public async Task<UnsavedText?> Restore(Caller by, OrganisationId? organisation, TypedForm of, CancellationToken cancellation)
+    public async Task<UnsavedText?> Restore(
+        Caller by,
+        OrganisationId? organisation,
+        TypedForm of,
+        CancellationToken cancellation
+    )
     {
         var now = clock.GetUtcNow();
-        var restore = Statement.Of($"""
+        var restore = Statement.Of(
+            $"""
             UPDATE unsaved_text SET at = {now}, ended = FALSE, finished = FALSE
-            WHERE owner = {OwnerOf(by, organisation) ?? ""} AND form = {of.Form} AND number = {of.Number} AND title <> ''
-            """);
+            WHERE owner = {OwnerOf(by, organisation)
+                ?? ""} AND form = {of.Form} AND number = {of.Number} AND title <> ''
+            """
+        );
         await store.Write([restore], now, cancellation);
         return await Read(by, organisation, of, cancellation);
     }
 
     /// <summary>Erases everything that a person typed.</summary>
-    public static Statement Forget(PersonId person) => Statement.Of($"DELETE FROM unsaved_text WHERE person = {person.Value}") with { Erases = true };
+    public static Statement Forget(PersonId person) =>
+        Statement.Of($"DELETE FROM unsaved_text WHERE person = {person.Value}") with
+        {
+            Erases = true,
+        };
 
     /// <summary>Erases what a person typed for one organisation.</summary>
     public static Statement Forget(PersonId person, OrganisationId organisation) =>
-        Statement.Of($"DELETE FROM unsaved_text WHERE person = {person.Value} AND organisation = {organisation.Value}") with { Erases = true };
+        Statement.Of(
+            $"DELETE FROM unsaved_text WHERE person = {person.Value} AND organisation = {organisation.Value}"
+        ) with
+        {
+            Erases = true,
+        };
 
     /// <summary>All unsaved texts of a person, of one organisation or of all, with their fields.</summary>
-    public static async Task<ImmutableArray<UnsavedText>> Of(IReadModel readModel, PersonId person, OrganisationId? of, CancellationToken cancellation) =>
-    [
-        .. (await readModel.Query(
-            $"""
-            SELECT form, number, page, title, version, at, ended, finished, organisation, fields FROM unsaved_text
-            WHERE person = {person.Value} AND title <> ''
-            """,
-            Read, cancellation)).Select(it => it.Text).Where(it => of is null || it.Organisation == of).OrderByDescending(it => it.At),
-    ];
+    public static async Task<ImmutableArray<UnsavedText>> Of(
+        IReadModel readModel,
+        PersonId person,
+        OrganisationId? of,
+        CancellationToken cancellation
+    ) => [.. (
+                await readModel.Query(
+                    $"""
+                    SELECT form, number, page, title, version, at, ended, finished, organisation, fields FROM unsaved_text
+                    WHERE person = {person.Value} AND title <> ''
+                    """,
+                    Read,
+                    cancellation
+                )
+            ).Select(it => it.Text).Where(it => of is null || it.Organisation == of).OrderByDescending(it => it.At)];
 
-    private static ImmutableArray<Statement> Without(string owner, string form, ContinuedText? continued) => continued is not { } shown ? [] :
-    [
-        Statement.Of(
-            $"DELETE FROM unsaved_text WHERE owner = {owner} AND form = {form} AND number = {shown.Number} AND version = {shown.Version} AND NOT ended"),
-    ];
+    private static ImmutableArray<Statement> Without(string owner, string form, ContinuedText? continued) =>
+        continued is not { } shown
+            ? []
+            :
+            [
+                Statement.Of(
+                    $"DELETE FROM unsaved_text WHERE owner = {owner} AND form = {form} AND number = {shown.Number} AND version = {shown.Version} AND NOT ended"
+                ),
+            ];
 
-    private static string? OwnerOf(Caller by, OrganisationId? organisation) => (by.Person?.Value ?? by.Key?.Value) is { } who ? $"{who}/{organisation}" : null;
+    private static string? OwnerOf(Caller by, OrganisationId? organisation) =>
+        (by.Person?.Value ?? by.Key?.Value) is { } who ? $"{who}/{organisation}" : null;
 
-    private static (UnsavedText Text, bool IsFinished) Read(IRow row) => (
-        new(new(row.Text("form"), row.Text("number")), row.Text("page"), row.Text("title"), row.Long("version"), row.Time("at"),
-            JsonSerializer.Deserialize<ImmutableArray<TypedField>>(row.Text("fields")))
-        {
-            Organisation = row.TextOrNull("organisation") is { } organisation ? new OrganisationId(organisation) : null,
-            IsInBin = row.Bool("ended"), // other ended rows have no title, and are never returned
-        },
-        row.Bool("finished"));
+    private static (UnsavedText Text, bool IsFinished) Read(IRow row) =>
+        (
+            new(
+                new(row.Text("form"), row.Text("number")),
+                row.Text("page"),
+                row.Text("title"),
+                row.Long("version"),
+                row.Time("at"),
+                JsonSerializer.Deserialize<ImmutableArray<TypedField>>(row.Text("fields"))
+            )
+            {
+                Organisation = row.TextOrNull("organisation") is { } organisation
+                    ? new OrganisationId(organisation)
+                    : null,
+                IsInBin = row.Bool("ended"), // other ended rows have no title, and are never returned
+            },
+            row.Bool("finished")
+        );
 }

@@ -16,24 +16,45 @@ internal sealed class TextHistory(IReadModel readModel, IEventStore store)
     /// <param name="limit">The maximum number of versions.</param>
     /// <param name="cancellation">Cancels the query.</param>
     public async Task<ImmutableArray<TextVersion>> Before(
-        string stream, string[] types, Func<string, string, ImmutableArray<TextHash>> textsOf, long before, int limit, CancellationToken cancellation)
+        string stream,
+        string[] types,
+        Func<string, string, ImmutableArray<TextHash>> textsOf,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var written = await readModel.Query(
             Events("type, version, payload, at, person, organisation", stream, types, before, limit),
-            row => (Number: row.Long("version"), Texts: textsOf(row.Text("type"), row.Text("payload")), By: row.Author()), cancellation);
-        var texts = await store.ReadTexts(stream, [.. written.SelectMany(it => it.Texts).Select(it => it.Hash).Distinct()], cancellation);
+            row =>
+                (Number: row.Long("version"), Texts: textsOf(row.Text("type"), row.Text("payload")), By: row.Author()),
+            cancellation
+        );
+        var texts = await store.ReadTexts(
+            stream,
+            [.. written.SelectMany(it => it.Texts).Select(it => it.Hash).Distinct()],
+            cancellation
+        );
         return
         [
             .. from it in written
-               let left = it.Texts.In(texts)
-               select new TextVersion(it.Number, it.By, left, left.Length < it.Texts.Length),
+            let left = it.Texts.In(texts)
+            select new TextVersion(it.Number, it.By, left, left.Length < it.Texts.Length),
         ];
     }
 
     /// <summary>Selects events of some types before a version of a stream, newest first.</summary>
     public static Statement Events(string columns, string stream, string[] types, long before, int limit)
     {
-        var query = Statements.In($"SELECT {columns} FROM journal WHERE stream = @p0 AND version < @p1 AND type IN", types, stream, before);
-        return query with { Sql = string.Create(CultureInfo.InvariantCulture, $"{query.Sql} ORDER BY version DESC LIMIT {limit}") };
+        var query = Statements.In(
+            $"SELECT {columns} FROM journal WHERE stream = @p0 AND version < @p1 AND type IN",
+            types,
+            stream,
+            before
+        );
+        return query with
+        {
+            Sql = string.Create(CultureInfo.InvariantCulture, $"{query.Sql} ORDER BY version DESC LIMIT {limit}"),
+        };
     }
 }

@@ -12,7 +12,9 @@ internal static class ClosedDayRemovals
     private const int LongestRun = 366;
 
     public static IEnumerable<Removal> Between(WeeklyTimes before, WeeklyTimes after, DateOnly today) =>
-        before.Exceptions.SequenceEqual(after.Exceptions) ? [] : Removal.Between(InForce(before, today), InForce(after, today));
+        before.Exceptions.SequenceEqual(after.Exceptions)
+            ? []
+            : Removal.Between(InForce(before, today), InForce(after, today));
 
     /// <summary>Closes the coming days of a step. Those that are closed already keep their reason.</summary>
     public static WeeklyTimes Repeat(WeeklyTimes week, Removal removal, DateOnly today)
@@ -38,7 +40,11 @@ internal static class ClosedDayRemovals
     private static bool IsClosed(WeeklyTimes week, DateOnly day) => week.On(day).Exception is { IsClosing: true };
 
     private static DateOnly[][] Runs(IEnumerable<DateOnly> days) =>
-        [.. days.Index().GroupBy(it => it.Item.DayNumber - it.Index, it => it.Item).SelectMany(run => run.Chunk(LongestRun))];
+        [
+            .. days.Index()
+                .GroupBy(it => it.Item.DayNumber - it.Index, it => it.Item)
+                .SelectMany(run => run.Chunk(LongestRun)),
+        ];
 
     private static IEnumerable<DateOnly> Days(DateOnly first, DateOnly last) =>
         Enumerable.Range(first.DayNumber, last.DayNumber - first.DayNumber + 1).Select(DateOnly.FromDayNumber);

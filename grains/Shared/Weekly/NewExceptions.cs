@@ -10,9 +10,20 @@ internal static class NewExceptions
     private const int MostDaysToAsk = 7;
 
     /// <summary>The times with the exception. The elements of <see cref="WeeklyRefusals.Overlap"/> are positions among the earlier exceptions.</summary>
-    public static Outcome<WeeklyTimes> Add(this WeeklyTimes week, WeeklyException exception, Overlap overlap, DateOnly today)
+    public static Outcome<WeeklyTimes> Add(
+        this WeeklyTimes week,
+        WeeklyException exception,
+        Overlap overlap,
+        DateOnly today
+    )
     {
-        if ((WeeklyTimes.None.With(exception).Error() ?? (exception.Last < today ? WeeklyRefusals.ExceptionPast : null)) is { } wrong)
+        if (
+            (
+                WeeklyTimes.None.With(exception).Error()
+                ?? (exception.Last < today ? WeeklyRefusals.ExceptionPast : null)
+            ) is
+            { } wrong
+        )
         {
             return wrong;
         }
@@ -26,7 +37,11 @@ internal static class NewExceptions
         var added = Cleared(week.With(meant), meant, today, it => it.AsUsual || overlap == Overlap.Replace);
         var others = InTheWay(added, meant, today).ToArray();
         return overlap == Overlap.Ask && others.Length > 0
-            ? WeeklyRefusals.Overlap with { Elements = [.. others.Select(it => week.Exceptions.IndexOf(it))] } : added;
+            ? WeeklyRefusals.Overlap with
+            {
+                Elements = [.. others.Select(it => week.Exceptions.IndexOf(it))],
+            }
+            : added;
     }
 
     /// <summary>The exception with the days that it opens; null if its author has to say.</summary>
@@ -37,7 +52,10 @@ internal static class NewExceptions
             return exception;
         }
 
-        var (days, open) = (Days(exception).Count(), (week with { Exceptions = [] }).Between(exception.Date, exception.Last).Count());
+        var (days, open) = (
+            Days(exception).Count(),
+            (week with { Exceptions = [] }).Between(exception.Date, exception.Last).Count()
+        );
         return open == 0 || open == days ? exception with { OnClosedDays = true }
             : days > MostDaysToAsk ? exception
             : null;
@@ -47,21 +65,34 @@ internal static class NewExceptions
     private static IEnumerable<WeeklyException> InTheWay(WeeklyTimes week, WeeklyException exception, DateOnly today)
     {
         var alone = week with { Exceptions = [exception] };
-        return exception.AsUsual ? [] : (
-            from date in Days(exception)
-            let meant = alone.On(date).Times
-            let day = week.On(date)
-            where date >= today && (exception.IsClosing || !meant.IsEmpty) && !day.Times.SequenceEqual(meant)
-            select day.Exception!).Distinct();
+        return exception.AsUsual
+            ? []
+            : (
+                from date in Days(exception)
+                let meant = alone.On(date).Times
+                let day = week.On(date)
+                where date >= today && (exception.IsClosing || !meant.IsEmpty) && !day.Times.SequenceEqual(meant)
+                select day.Exception!
+            ).Distinct();
     }
 
     /// <summary>Takes the days of an exception from those in its way that yield. Another one may come to light under each.</summary>
-    private static WeeklyTimes Cleared(WeeklyTimes week, WeeklyException exception, DateOnly today, Func<WeeklyException, bool> yields)
+    private static WeeklyTimes Cleared(
+        WeeklyTimes week,
+        WeeklyException exception,
+        DateOnly today,
+        Func<WeeklyException, bool> yields
+    )
     {
         while (InTheWay(week, exception, today).FirstOrDefault(yields) is { } other)
         {
-            var left = Days(other).Where(it => !exception.Covers(it) && week.On(it).Exception == other).ToImmutableArray();
-            week = Runs(left).Aggregate(week.Without(other.Date, other.Until), (times, run) => times.With(Part(other, run.First, run.Last)));
+            var left = Days(other)
+                .Where(it => !exception.Covers(it) && week.On(it).Exception == other)
+                .ToImmutableArray();
+            week = Runs(left)
+                .Aggregate(week.Without(other.Date, other.Until), (times, run) =>
+                    times.With(Part(other, run.First, run.Last))
+                );
         }
 
         return week;
@@ -69,11 +100,18 @@ internal static class NewExceptions
 
     /// <summary>Some days of an exception. A single one must not open a day that all of them left closed.</summary>
     private static WeeklyException Part(WeeklyException of, DateOnly first, DateOnly last) =>
-        of with { Date = first, Until = last == first ? null : last, OnClosedDays = of.Times.IsEmpty ? null : of.OpensClosedDays };
+        of with
+        {
+            Date = first,
+            Until = last == first ? null : last,
+            OnClosedDays = of.Times.IsEmpty ? null : of.OpensClosedDays,
+        };
 
     /// <summary>The runs of days that follow each other.</summary>
     private static IEnumerable<(DateOnly First, DateOnly Last)> Runs(ImmutableArray<DateOnly> days) =>
-        days.Index().GroupBy(it => it.Item.DayNumber - it.Index, it => it.Item).Select(run => (run.First(), run.Last()));
+        days.Index()
+            .GroupBy(it => it.Item.DayNumber - it.Index, it => it.Item)
+            .Select(run => (run.First(), run.Last()));
 
     private static IEnumerable<DateOnly> Days(WeeklyException of) =>
         Enumerable.Range(of.Date.DayNumber, of.Last.DayNumber - of.Date.DayNumber + 1).Select(DateOnly.FromDayNumber);

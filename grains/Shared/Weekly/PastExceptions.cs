@@ -11,10 +11,16 @@ internal static class PastExceptions
     extension(WeeklyTimes times)
     {
         /// <summary>When the first of them is forgotten; null if there are none.</summary>
-        public DateTimeOffset? ForgetsAt => times.Exceptions.IsEmpty ? null
-            : Oslo.InstantAt(times.Exceptions.Min(it => it.Last).AddDays(DaysKept + 1).ToDateTime(default));
+        public DateTimeOffset? ForgetsAt =>
+            times.Exceptions.IsEmpty
+                ? null
+                : Oslo.InstantAt(times.Exceptions.Min(it => it.Last).AddDays(DaysKept + 1).ToDateTime(default));
 
         /// <summary>The same times with the exceptions that are still kept on a day.</summary>
-        public WeeklyTimes KeptOn(DateOnly today) => times with { Exceptions = times.Exceptions.RemoveAll(it => it.Last.AddDays(DaysKept) < today) };
+        public WeeklyTimes KeptOn(DateOnly today) =>
+            times with
+            {
+                Exceptions = times.Exceptions.RemoveAll(it => it.Last.AddDays(DaysKept) < today),
+            };
     }
 }

@@ -9,7 +9,12 @@ namespace NetworkBackend.Weekly;
 /// <param name="Times">The times that start on it, earliest first and without overlaps; empty if nothing takes place.</param>
 /// <param name="Exception">The exception that applies; null for none.</param>
 /// <param name="Holiday">The public holiday because of which nothing takes place; null for none.</param>
-internal sealed record DayOfWeeks(DateOnly Date, ImmutableArray<TimeOfDay> Times, WeeklyException? Exception, NamedDay? Holiday);
+internal sealed record DayOfWeeks(
+    DateOnly Date,
+    ImmutableArray<TimeOfDay> Times,
+    WeeklyException? Exception,
+    NamedDay? Holiday
+);
 
 /// <summary>Computes dates from weekly times. Pure.</summary>
 internal static class WeeklyDates
@@ -21,7 +26,9 @@ internal static class WeeklyDates
         /// <summary>What takes place on a day.</summary>
         public DayOfWeeks On(DateOnly day)
         {
-            var exception = times.Exceptions.Where(it => it.Covers(day)).MinBy(it => it.Last.DayNumber - it.Date.DayNumber);
+            var exception = times
+                .Exceptions.Where(it => it.Covers(day))
+                .MinBy(it => it.Last.DayNumber - it.Date.DayNumber);
             var holiday = times.OnHolidays ? null : PublicHolidays.On(day);
             var usual = holiday is null ? times.Usual(day) : [];
             return exception switch
@@ -34,12 +41,16 @@ internal static class WeeklyDates
 
         /// <summary>The days from one to another, inclusive, on which something takes place.</summary>
         public IEnumerable<DayOfWeeks> Between(DateOnly from, DateOnly until) =>
-            Enumerable.Range(from.DayNumber, Math.Max(0, until.DayNumber - from.DayNumber + 1)).Select(it => times.On(DateOnly.FromDayNumber(it)))
+            Enumerable
+                .Range(from.DayNumber, Math.Max(0, until.DayNumber - from.DayNumber + 1))
+                .Select(it => times.On(DateOnly.FromDayNumber(it)))
                 .Where(it => !it.Times.IsEmpty);
 
         /// <summary>The times of a day by its weekday alone, without exceptions and holidays.</summary>
-        public ImmutableArray<TimeOfDay> Usual(DateOnly day) => !times.Applies(day) ? []
-            : Joined(times.Times.Where(it => it.Falls(day, times.From)).Select(it => it.TimeOfDay));
+        public ImmutableArray<TimeOfDay> Usual(DateOnly day) =>
+            !times.Applies(day)
+                ? []
+                : Joined(times.Times.Where(it => it.Falls(day, times.From)).Select(it => it.TimeOfDay));
 
         /// <summary>True for the days between the first and the last one.</summary>
         public bool Applies(DateOnly day) => !(day < times.From) && !(day > times.Until);
@@ -51,7 +62,11 @@ internal static class WeeklyDates
     /// <param name="from">The day from whose week on every second week counts.</param>
     public static bool Falls(this WeeklyTime time, DateOnly day, DateOnly? from) =>
         time.Days.Contains(day.DayOfWeek)
-        && (time.Every == 1 || from is not { } first || (MondayOf(day).DayNumber - MondayOf(first).DayNumber) / DaysOfWeek % time.Every == 0)
+        && (
+            time.Every == 1
+            || from is not { } first
+            || (MondayOf(day).DayNumber - MondayOf(first).DayNumber) / DaysOfWeek % time.Every == 0
+        )
         && time.OfMonth switch
         {
             null => true,
@@ -72,7 +87,8 @@ internal static class WeeklyDates
         return (starts, ends > starts ? ends : starts + time.Length);
     }
 
-    private static DateOnly MondayOf(DateOnly day) => day.AddDays(-(((int)day.DayOfWeek + DaysOfWeek - 1) % DaysOfWeek));
+    private static DateOnly MondayOf(DateOnly day) =>
+        day.AddDays(-(((int)day.DayOfWeek + DaysOfWeek - 1) % DaysOfWeek));
 
     /// <summary>Sorts times, and joins those that overlap or follow each other. Two that last more than 24 hours together follow each other instead.</summary>
     private static ImmutableArray<TimeOfDay> Joined(IEnumerable<TimeOfDay> times)

@@ -42,25 +42,29 @@ internal static class WeeklyRules
         return null;
     }
 
-    private static Refusal? Error(WeeklyTimes times, WeeklyTime time) => time switch
-    {
-        _ when IsSlip(time.TimeOfDay) => WeeklyRefusals.EndsTooEarly,
-        { Every: not 1, OfMonth: not null } => WeeklyRefusals.TwoRhythms,
-        { Every: not 1 } when times.From is null => WeeklyRefusals.NoFirstWeek,
-        _ when times.From > latest || times.Until < earliest => WeeklyRefusals.NoDate,
-        _ when !HasDate(times with { Times = [time], Exceptions = [] }) => WeeklyRefusals.NoDate,
-        _ => null,
-    };
+    private static Refusal? Error(WeeklyTimes times, WeeklyTime time) =>
+        time switch
+        {
+            _ when IsSlip(time.TimeOfDay) => WeeklyRefusals.EndsTooEarly,
+            { Every: not 1, OfMonth: not null } => WeeklyRefusals.TwoRhythms,
+            { Every: not 1 } when times.From is null => WeeklyRefusals.NoFirstWeek,
+            _ when times.From > latest || times.Until < earliest => WeeklyRefusals.NoDate,
+            _ when !HasDate(times with { Times = [time], Exceptions = [] }) => WeeklyRefusals.NoDate,
+            _ => null,
+        };
 
-    private static Refusal? Error(WeeklyException exception, IEnumerable<WeeklyException> earlier) => exception switch
-    {
-        _ when exception.Last.DayNumber - exception.Date.DayNumber is < 0 or > LongestException => WeeklyRefusals.ExceptionDays,
-        _ when exception.Last > latest => WeeklyRefusals.ExceptionDays,
-        _ when exception.Times.Any(IsSlip) => WeeklyRefusals.ExceptionEndsTooEarly,
-        { AsUsual: true, Times.IsEmpty: false } => WeeklyRefusals.ExceptionBoth,
-        _ when earlier.Any(it => (it.Date, it.Last) == (exception.Date, exception.Last)) => WeeklyRefusals.ExceptionTwice,
-        _ => null,
-    };
+    private static Refusal? Error(WeeklyException exception, IEnumerable<WeeklyException> earlier) =>
+        exception switch
+        {
+            _ when exception.Last.DayNumber - exception.Date.DayNumber is < 0 or > LongestException =>
+                WeeklyRefusals.ExceptionDays,
+            _ when exception.Last > latest => WeeklyRefusals.ExceptionDays,
+            _ when exception.Times.Any(IsSlip) => WeeklyRefusals.ExceptionEndsTooEarly,
+            { AsUsual: true, Times.IsEmpty: false } => WeeklyRefusals.ExceptionBoth,
+            _ when earlier.Any(it => (it.Date, it.Last) == (exception.Date, exception.Last)) =>
+                WeeklyRefusals.ExceptionTwice,
+            _ => null,
+        };
 
     private static bool IsSlip(TimeOfDay time) => time is { LooksLikeSlip: true, Overnight: false };
 

@@ -125,8 +125,12 @@ internal static class Amendment
     {
         var mine = proposed.ToLookup(it => it.Text);
         var theirs = current.ToLookup(it => it.Text);
-        var surplus = SentenceSplitter.Split(merged).Where(it => !it.IsBreak).CountBy(it => it.Text)
-            .FirstOrDefault(it => it.Value > Math.Max(mine[it.Key].Count(), theirs[it.Key].Count())).Key;
+        var surplus = SentenceSplitter
+            .Split(merged)
+            .Where(it => !it.IsBreak)
+            .CountBy(it => it.Text)
+            .FirstOrDefault(it => it.Value > Math.Max(mine[it.Key].Count(), theirs[it.Key].Count()))
+            .Key;
         if (surplus is null)
         {
             return null;

@@ -60,7 +60,11 @@ internal sealed class Diagonals(int width, int height)
     {
         for (var diagonal = Highest; diagonal >= Lowest; diagonal -= 2)
         {
-            var x = Math.Clamp(this[diagonal], Math.Max(box.Left, box.Top + diagonal), Math.Min(box.Right, box.Bottom + diagonal));
+            var x = Math.Clamp(
+                this[diagonal],
+                Math.Max(box.Left, box.Top + diagonal),
+                Math.Min(box.Right, box.Bottom + diagonal)
+            );
             yield return (x, x - diagonal);
         }
     }

@@ -58,7 +58,11 @@ internal static class Difference
     }
 
     /// <summary>The changed ranges of both texts.</summary>
-    private static IEnumerable<(int From, int To, int Start, int End)> Changes(EditScript script, Tokens old, Tokens young)
+    private static IEnumerable<(int From, int To, int Start, int End)> Changes(
+        EditScript script,
+        Tokens old,
+        Tokens young
+    )
     {
         for (int x = 0, y = 0; x < script.Removed.Length || y < script.Added.Length; x++, y++)
         {
@@ -81,7 +85,11 @@ internal static class Difference
     }
 
     /// <summary>Joins changes that are separated by spaces only, so that several replaced words read as one change.</summary>
-    private static ImmutableArray<Replacement> Joined(string before, string after, IEnumerable<(int From, int To, int Start, int End)> changes)
+    private static ImmutableArray<Replacement> Joined(
+        string before,
+        string after,
+        IEnumerable<(int From, int To, int Start, int End)> changes
+    )
     {
         List<(int From, int To, int Start, int End)> joined = [];
         foreach (var it in changes)

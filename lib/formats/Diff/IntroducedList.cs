@@ -40,7 +40,8 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
     }
 
     /// <summary>True if the other list has the same introduction, or one of the same items.</summary>
-    public bool Resembles(IntroducedList other) => Items[0].Context == other.Items[0].Context
+    public bool Resembles(IntroducedList other) =>
+        Items[0].Context == other.Items[0].Context
         || Items.IntersectBy(other.Items.Select(it => it.Sentence), it => it.Sentence).Any();
 
     /// <summary>An indented item also continues the item above it.</summary>
@@ -69,6 +70,7 @@ internal sealed partial record IntroducedList(Segment Passage, List<(int Context
     /// <summary>Also matches the dashes and letters that people type. An item can go on in the next lines.</summary>
     [GeneratedRegex(
         $@"(?>^(?<indent>[ \t]*){Marker}(?<item>\S.*(?:\n(?![ \t]*{Marker})[ \t]*[^\s#].*)*)(?:[ \t\r]*\n)*)+",
-        RegexOptions.Multiline)]
+        RegexOptions.Multiline
+    )]
     private static partial Regex ListOfItems();
 }

@@ -25,9 +25,12 @@ internal sealed record Merge(ImmutableArray<MergePart> Parts)
     {
         Side[] changes =
         [
-            .. Difference.Between(basedOn, mine).Select(it => new Side(true, it))
+            .. Difference
+                .Between(basedOn, mine)
+                .Select(it => new Side(true, it))
                 .Concat(Difference.Between(basedOn, theirs).Select(it => new Side(false, it)))
-                .OrderBy(it => it.Change.From).ThenBy(it => it.Change.To),
+                .OrderBy(it => it.Change.From)
+                .ThenBy(it => it.Change.To),
         ];
         var parts = ImmutableArray.CreateBuilder<MergePart>();
         var at = 0;
@@ -110,7 +113,8 @@ internal sealed record Merge(ImmutableArray<MergePart> Parts)
         var (from, to) = (From(group), group.Max(it => it.Change.To));
         var mine = Replacements.Apply(basedOn, from, to, group.Where(it => it.IsMine).Select(it => it.Change));
         var theirs = Replacements.Apply(basedOn, from, to, group.Where(it => !it.IsMine).Select(it => it.Change));
-        var kind = group.TrueForAll(it => it.IsMine) ? PartKind.OnlyMine
+        var kind =
+            group.TrueForAll(it => it.IsMine) ? PartKind.OnlyMine
             : group.TrueForAll(it => !it.IsMine) ? PartKind.OnlyTheirs
             : mine == theirs ? PartKind.BothTheSame
             : PartKind.Conflict;

@@ -7,7 +7,8 @@ namespace NetworkBackend.Shared.Texts;
 internal static class Replacements
 {
     /// <summary>The text with all replacements applied.</summary>
-    public static string Apply(string text, params ImmutableArray<Replacement> replacements) => Apply(text, 0, text.Length, replacements);
+    public static string Apply(string text, params ImmutableArray<Replacement> replacements) =>
+        Apply(text, 0, text.Length, replacements);
 
     /// <summary>The resulting text of one range. No replacement may cross its bounds.</summary>
     public static string Apply(string text, int from, int to, IEnumerable<Replacement> replacements)

@@ -45,12 +45,18 @@ internal sealed partial class SentenceDifference
 
     private static (int Old, int New)[] Unchanged(List<Segment> before, List<Segment> after)
     {
-        var numbers = before.Concat(after).Select(it => it.Text).Distinct().Index()
+        var numbers = before
+            .Concat(after)
+            .Select(it => it.Text)
+            .Distinct()
+            .Index()
             .ToDictionary(it => it.Item, it => it.Index);
         int[] old = [.. Enumerable.Range(0, before.Count).Where(it => !before[it].IsBreak)];
         int[] current = [.. Enumerable.Range(0, after.Count).Where(it => !after[it].IsBreak)];
         EditScript script = new(
-            [.. old.Select(it => numbers[before[it].Text])], [.. current.Select(it => numbers[after[it].Text])]);
+            [.. old.Select(it => numbers[before[it].Text])],
+            [.. current.Select(it => numbers[after[it].Text])]
+        );
         script.Compare(new(0, old.Length, 0, current.Length));
         var kept = old.Where((_, i) => !script.Removed[i]).Zip(current.Where((_, i) => !script.Added[i])).ToArray();
 
@@ -112,7 +118,7 @@ internal sealed partial class SentenceDifference
         }
 
         List<(int, int)> pairs = [];
-        for (int x = 0, y = 0; x < old.Count && y < written.Count;)
+        for (int x = 0, y = 0; x < old.Count && y < written.Count; )
         {
             if (best[x][y] == ScoreIfPaired(x, y))
             {
@@ -130,12 +136,13 @@ internal sealed partial class SentenceDifference
 
         return pairs;
 
-        int ScoreIfPaired(int x, int y) => (old[x].IsBreak, written[y].IsBreak) switch
-        {
-            (false, false) => best[x + 1][y + 1] + 100_000 + PercentShared(oldWords[x], newWords[y]),
-            (true, true) => best[x + 1][y + 1] + 20,
-            _ => -1,
-        };
+        int ScoreIfPaired(int x, int y) =>
+            (old[x].IsBreak, written[y].IsBreak) switch
+            {
+                (false, false) => best[x + 1][y + 1] + 100_000 + PercentShared(oldWords[x], newWords[y]),
+                (true, true) => best[x + 1][y + 1] + 20,
+                _ => -1,
+            };
     }
 
     private static int PercentShared(HashSet<string> one, HashSet<string> other)

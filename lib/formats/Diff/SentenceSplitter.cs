@@ -31,7 +31,9 @@ internal static partial class SentenceSplitter
         mill min mva nat nov obs oct off okt omr omtr oppr org osv ot overl pga par pol pres prof prop psyk psykol
         red ref reg rek repr res resp rev rundskr sek sen sep sept sos spes stip tab tidl tils tilsv ult univ utg
         utv vedk vedl vedr vit vol vha andr edv henr sit
-        """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries).ToFrozenSet(StringComparer.OrdinalIgnoreCase);
+        """.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries).ToFrozenSet(
+        StringComparer.OrdinalIgnoreCase
+    );
 
     /// <param name="text">The text.</param>
     /// <param name="endsWithLine">True if no sentence goes on in the next line, as in a form's list.</param>
@@ -79,13 +81,14 @@ internal static partial class SentenceSplitter
     private static bool BeginsSentence(ReadOnlySpan<char> text) =>
         text.TrimStart(Openers) is [var first, ..] && char.IsUpper(first);
 
-    private static bool IsLastWord(ReadOnlySpan<char> word) => word.TrimEnd(Closers) switch
-    {
-        // A question in quotes or brackets can stand within a sentence.
-        [.., '!' or '?'] => word.TrimEnd("*_") is [.., '!' or '?'],
-        [.. var stem, '.'] => !MayBeAbbreviated(stem),
-        _ => false,
-    };
+    private static bool IsLastWord(ReadOnlySpan<char> word) =>
+        word.TrimEnd(Closers) switch
+        {
+            // A question in quotes or brackets can stand within a sentence.
+            [.., '!' or '?'] => word.TrimEnd("*_") is [.., '!' or '?'],
+            [.. var stem, '.'] => !MayBeAbbreviated(stem),
+            _ => false,
+        };
 
     private static bool MayBeAbbreviated(ReadOnlySpan<char> word)
     {
@@ -101,7 +104,9 @@ internal static partial class SentenceSplitter
     [GeneratedRegex(@"[ \t\r\n]+")]
     private static partial Regex Gap();
 
-    [GeneratedRegex(@"\A(?:[-*+] |#{1,6} |\||\d{1,3}\) |\d{1,3}\. (?!jan|feb|mars|apr|mai|jun|jul|aug|sep|okt|nov|des))")]
+    [GeneratedRegex(
+        @"\A(?:[-*+] |#{1,6} |\||\d{1,3}\) |\d{1,3}\. (?!jan|feb|mars|apr|mai|jun|jul|aug|sep|okt|nov|des))"
+    )]
     private static partial Regex BlockStart();
 
     [GeneratedRegex(@"\A(?:19|20)\d\d\z")]

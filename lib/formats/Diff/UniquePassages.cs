@@ -15,9 +15,12 @@ internal static class UniquePassages
         List<(int Before, int After)> pairs =
         [
             .. from it in Single(before)
-               where it.Value >= 0 && places.GetValueOrDefault(it.Key, -1) is >= 0 and var place && IsSame(before, it.Value, after, place)
-               orderby it.Value
-               select (it.Value, places[it.Key]),
+            where
+                it.Value >= 0
+                && places.GetValueOrDefault(it.Key, -1) is >= 0 and var place
+                && IsSame(before, it.Value, after, place)
+            orderby it.Value
+            select (it.Value, places[it.Key]),
         ];
         return Rising(pairs);
     }
@@ -41,7 +44,8 @@ internal static class UniquePassages
         return places;
     }
 
-    private static bool IsSame(int[] before, int from, int[] after, int place) => before.AsSpan(from, Passage).SequenceEqual(after.AsSpan(place, Passage));
+    private static bool IsSame(int[] before, int from, int[] after, int place) =>
+        before.AsSpan(from, Passage).SequenceEqual(after.AsSpan(place, Passage));
 
     /// <summary>The longest subsequence whose second positions are ascending too.</summary>
     private static List<(int Before, int After)> Rising(List<(int Before, int After)> pairs)
@@ -50,7 +54,10 @@ internal static class UniquePassages
         var previous = new int[pairs.Count];
         for (var i = 0; i < pairs.Count; i++)
         {
-            var longer = ends.BinarySearch(i, Comparer<int>.Create((one, other) => pairs[one].After.CompareTo(pairs[other].After)));
+            var longer = ends.BinarySearch(
+                i,
+                Comparer<int>.Create((one, other) => pairs[one].After.CompareTo(pairs[other].After))
+            );
             var length = ~longer;
             previous[i] = length > 0 ? ends[length - 1] : -1;
             if (length < ends.Count)

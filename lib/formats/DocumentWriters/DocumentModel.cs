@@ -7,32 +7,48 @@ namespace NetworkBackend.Shared.Exports;
 /// A document before it is rendered in a file format. Title, author and facts are plain text of one line. Facts are name-value pairs below the title.
 /// </summary>
 internal sealed record DocumentModel(
-    Wording Wording, string Title, string Author, DateTimeOffset At, ImmutableArray<(string Name, string Value)> Facts, ImmutableArray<Block> Blocks)
+    Wording Wording,
+    string Title,
+    string Author,
+    DateTimeOffset At,
+    ImmutableArray<(string Name, string Value)> Facts,
+    ImmutableArray<Block> Blocks
+)
 {
     /// <summary>The deepest heading level in the table of contents.</summary>
     private const int DeepestListed = 3;
 
     /// <summary>The headings in the table of contents; empty for a document without one.</summary>
-    public ImmutableArray<Heading> Contents { get; init; } = [.. Blocks.SelectMany(Headings).Where(it => it.Level <= DeepestListed)];
+    public ImmutableArray<Heading> Contents { get; init; } =
+    [.. Blocks.SelectMany(Headings).Where(it => it.Level <= DeepestListed)];
 
     /// <summary>All headings, in order.</summary>
     public IEnumerable<Heading> AllHeadings => Blocks.SelectMany(Headings);
 
     /// <summary>Creates a document, converts names and values to plain text, and drops empty facts.</summary>
     public static DocumentModel Of(
-        Wording wording, string title, string author, DateTimeOffset at, IEnumerable<(string Name, string Value)> facts, ImmutableArray<Block> blocks) => new(
-        wording,
-        PlainText.OfName(title),
-        PlainText.OfName(author),
-        at.ToUniversalTime(),
-        [.. facts.Select(it => (it.Name, PlainText.OfName(it.Value))).Where(it => it.Item2.Length > 0)],
-        blocks);
+        Wording wording,
+        string title,
+        string author,
+        DateTimeOffset at,
+        IEnumerable<(string Name, string Value)> facts,
+        ImmutableArray<Block> blocks
+    ) =>
+        new(
+            wording,
+            PlainText.OfName(title),
+            PlainText.OfName(author),
+            at.ToUniversalTime(),
+            [.. facts.Select(it => (it.Name, PlainText.OfName(it.Value))).Where(it => it.Item2.Length > 0)],
+            blocks
+        );
 
-    private static IEnumerable<Heading> Headings(Block block) => block switch
-    {
-        Heading heading => [heading],
-        Quote quote => quote.Blocks.SelectMany(Headings),
-        Listing listing => listing.Items.SelectMany(it => it.SelectMany(Headings)),
-        _ => [],
-    };
+    private static IEnumerable<Heading> Headings(Block block) =>
+        block switch
+        {
+            Heading heading => [heading],
+            Quote quote => quote.Blocks.SelectMany(Headings),
+            Listing listing => listing.Items.SelectMany(it => it.SelectMany(Headings)),
+            _ => [],
+        };
 }

@@ -22,7 +22,8 @@ internal sealed record ExportedResponse(
     string Lead,
     ResponseDay Day,
     ImmutableArray<ResponseSection> Sections,
-    ImmutableArray<OrganisationVerdict> Verdicts)
+    ImmutableArray<OrganisationVerdict> Verdicts
+)
 {
     public ResponseSender Sender { get; init; } = ResponseSender.Unknown;
 
@@ -51,7 +52,12 @@ internal sealed record ResponseSection(int Number, string Title, string Text);
 /// its name.
 /// </summary>
 internal sealed record OrganisationVerdict(
-    string Organisation, ResponseVerdict Verdict, DateTimeOffset At, ImmutableArray<int> Except, string Words)
+    string Organisation,
+    ResponseVerdict Verdict,
+    DateTimeOffset At,
+    ImmutableArray<int> Except,
+    string Words
+)
 {
     /// <summary>True for a signature on the whole text, whose statement is a reservation.</summary>
     public bool IsReservation { get; init; }

@@ -55,7 +55,10 @@ internal static class HtmlExport
 
     private static void Contents(DocumentModel sheet, SanitizedHtmlWriter page)
     {
-        if (ContentsList.Of(sheet.Contents, it => [new Link($"#{it.Anchor}", [new Words(PlainText.Of(it.Words))])]) is not { } list)
+        if (
+            ContentsList.Of(sheet.Contents, it => [new Link($"#{it.Anchor}", [new Words(PlainText.Of(it.Words))])])
+            is not { } list
+        )
         {
             return;
         }
@@ -66,7 +69,12 @@ internal static class HtmlExport
         page.Close("nav");
     }
 
-    private static void Line(this SanitizedHtmlWriter page, string name, ImmutableArray<(string Name, string Value)> attributes, string text)
+    private static void Line(
+        this SanitizedHtmlWriter page,
+        string name,
+        ImmutableArray<(string Name, string Value)> attributes,
+        string text
+    )
     {
         page.Open(name, attributes);
         page.Text(text);

@@ -15,18 +15,27 @@ internal static class MarkdownExport
     public static string Of(DocumentModel sheet)
     {
         Heading title = new(1, "", [new Words(sheet.Title)]);
-        ImmutableArray<Heading> contents = sheet.Contents.IsEmpty ? [] : [new(2, "", [new Words(sheet.Wording.Contents)])];
+        ImmutableArray<Heading> contents = sheet.Contents.IsEmpty
+            ? []
+            : [new(2, "", [new Words(sheet.Wording.Contents)])];
         var anchors = MarkdownAnchors.Of([title, .. contents, .. sheet.AllHeadings]);
-        return MarkdownBlocks.Of(
-        [
+        return MarkdownBlocks.Of([
             title,
-            .. sheet.Facts.Select(it => new Paragraph([new Marked(Mark.Strong, [new Words($"{it.Name}:")]), new Words($" {it.Value}")])),
+            .. sheet.Facts.Select(it => new Paragraph([
+                new Marked(Mark.Strong, [new Words($"{it.Name}:")]),
+                new Words($" {it.Value}"),
+            ])),
             .. contents,
             .. Contents(sheet.Contents, anchors),
             .. sheet.Blocks,
         ]);
     }
 
-    private static IEnumerable<Block> Contents(ImmutableArray<Heading> headings, IReadOnlyDictionary<Heading, string> anchors) =>
-        ContentsList.Of(headings, it => [new Link($"#{anchors[it]}", [new Words(PlainText.Of(it.Words))])]) is { } list ? [list] : [];
+    private static IEnumerable<Block> Contents(
+        ImmutableArray<Heading> headings,
+        IReadOnlyDictionary<Heading, string> anchors
+    ) =>
+        ContentsList.Of(headings, it => [new Link($"#{anchors[it]}", [new Words(PlainText.Of(it.Words))])]) is { } list
+            ? [list]
+            : [];
 }

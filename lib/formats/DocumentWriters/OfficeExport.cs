@@ -17,9 +17,18 @@ internal static class OfficeExport
         using MemoryStream file = new();
         using (var package = WordprocessingDocument.Create(file, WordprocessingDocumentType.Document))
         {
-            var main = package.AddNewPart<MainDocumentPart>("application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml", "document");
+            var main = package.AddNewPart<MainDocumentPart>(
+                "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml",
+                "document"
+            );
             Write(main, sheet);
-            CoreProperties.Write(package.AddNewPart<CoreFilePropertiesPart>("application/vnd.openxmlformats-package.core-properties+xml", "properties"), sheet);
+            CoreProperties.Write(
+                package.AddNewPart<CoreFilePropertiesPart>(
+                    "application/vnd.openxmlformats-package.core-properties+xml",
+                    "properties"
+                ),
+                sheet
+            );
         }
 
         return DeterministicPackage.Of(file);
@@ -28,18 +37,21 @@ internal static class OfficeExport
     private static void Write(MainDocumentPart main, DocumentModel sheet)
     {
         OfficeLists lists = new();
-        main.Document = new Document(new Body(
-        [
-            OfficeParagraphs.Of("Title", sheet.Title),
-            .. sheet.Facts.Select(it => OfficeParagraphs.Fact(it.Name, it.Value)),
-            .. OfficeContents.Of(sheet),
-            .. new OfficeBlocks(lists, new OfficeLinks(main)).Of(sheet.Blocks),
-            OfficeFooter.PageWith(FooterName),
-        ]));
+        main.Document = new Document(
+            new Body([
+                OfficeParagraphs.Of("Title", sheet.Title),
+                .. sheet.Facts.Select(it => OfficeParagraphs.Fact(it.Name, it.Value)),
+                .. OfficeContents.Of(sheet),
+                .. new OfficeBlocks(lists, new OfficeLinks(main)).Of(sheet.Blocks),
+                OfficeFooter.PageWith(FooterName),
+            ])
+        );
         main.AddNewPart<StyleDefinitionsPart>("styles").Styles = OfficeStyles.In(sheet.Wording.Region);
         main.AddNewPart<NumberingDefinitionsPart>("numbering").Numbering = lists.Definitions;
         main.AddNewPart<FooterPart>(FooterName).Footer = OfficeFooter.In(sheet.Wording);
-        main.AddNewPart<DocumentSettingsPart>("settings").Settings =
-            new Settings(new Compatibility(OfficeStyles.AsWordHasItToday()), new ThemeFontLanguages { Val = sheet.Wording.Region });
+        main.AddNewPart<DocumentSettingsPart>("settings").Settings = new Settings(
+            new Compatibility(OfficeStyles.AsWordHasItToday()),
+            new ThemeFontLanguages { Val = sheet.Wording.Region }
+        );
     }
 }

@@ -31,20 +31,32 @@ internal static class OpEdDocumentModel
     }
 
     /// <summary>Counts as newspapers do: with spaces and subheadings, and without headline, byline and line breaks.</summary>
-    public static int Characters(ImmutableArray<ResponseSection> sections) => sections
-        .SelectMany(it => HtmlSanitizer.PlainOfMarkdown(it.Text).Split('\n', StringSplitOptions.TrimEntries))
-        .Concat(sections.Skip(1).Select(it => it.Title))
-        .Sum(it => new StringInfo(it).LengthInTextElements);
+    public static int Characters(ImmutableArray<ResponseSection> sections) =>
+        sections
+            .SelectMany(it => HtmlSanitizer.PlainOfMarkdown(it.Text).Split('\n', StringSplitOptions.TrimEntries))
+            .Concat(sections.Skip(1).Select(it => it.Title))
+            .Sum(it => new StringInfo(it).LengthInTextElements);
 
-    private static string Author(OrganisationVerdict signature, ImmutableArray<ResponseSection> sections, Wording wording)
+    private static string Author(
+        OrganisationVerdict signature,
+        ImmutableArray<ResponseSection> sections,
+        Wording wording
+    )
     {
         if (signature.IsReservation)
         {
             return wording.Reserving(signature.Organisation);
         }
 
-        string[] excepted = [.. signature.Except.Order().Select(it => it == 1 ? wording.Opening : wording.Quoted(sections[it - 1].Title))];
-        return excepted is [] ? signature.Organisation : wording.Excepting(signature.Organisation, wording.Enumerate(excepted));
+        string[] excepted =
+        [
+            .. signature
+                .Except.Order()
+                .Select(it => it == 1 ? wording.Opening : wording.Quoted(sections[it - 1].Title)),
+        ];
+        return excepted is []
+            ? signature.Organisation
+            : wording.Excepting(signature.Organisation, wording.Enumerate(excepted));
     }
 
     private static IEnumerable<Block> Section(ResponseSection section, int index)
@@ -52,6 +64,10 @@ internal static class OpEdDocumentModel
         var anchor = FormattableString.Invariant($"section-{index + 1}");
         return index == 0
             ? [new Rule(), .. Passage.Of(section.Text, 1, anchor)]
-            : [new Heading(2, anchor, [new Words(PlainText.OfName(section.Title))]), .. Passage.Of(section.Text, 2, anchor)];
+            :
+            [
+                new Heading(2, anchor, [new Words(PlainText.OfName(section.Title))]),
+                .. Passage.Of(section.Text, 2, anchor),
+            ];
     }
 }

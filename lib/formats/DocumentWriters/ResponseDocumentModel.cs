@@ -16,14 +16,25 @@ internal static class ResponseDocumentModel
     {
         var wording = new Wording(response.Language);
         var blocks = Blocks(response, JointTextKind.Response, wording);
-        var letter = DocumentModel.Of(wording, response.Title, response.Lead, response.Day.At, Facts(response, wording), blocks);
+        var letter = DocumentModel.Of(
+            wording,
+            response.Title,
+            response.Lead,
+            response.Day.At,
+            Facts(response, wording),
+            blocks
+        );
 
         // A text without a heading would read as a part of the table of contents above it.
         return IsUntitled(response, JointTextKind.Response) ? letter with { Contents = [] } : letter;
     }
 
     /// <summary>Notes are read at a lectern, so they begin with the time and the speakers, and have no table of contents.</summary>
-    public static DocumentModel OfOralHearing(ExportedResponse notes, DateTimeOffset? heldAt, IReadOnlyList<string> speakers)
+    public static DocumentModel OfOralHearing(
+        ExportedResponse notes,
+        DateTimeOffset? heldAt,
+        IReadOnlyList<string> speakers
+    )
     {
         Wording wording = new(notes.Language);
         (string, string)[] facts =
@@ -42,18 +53,19 @@ internal static class ResponseDocumentModel
     }
 
     private static IEnumerable<(string Name, string Value)> Facts(ExportedResponse response, Wording wording) =>
-    [
-        (wording.Sender, response.AreSignersSenders ? Signers(response, wording) : response.Lead),
-        (wording.Address, response.Sender.Address),
-        (wording.Contact, response.Sender.Contact),
-        (wording.Telephone, response.Sender.Telephone),
-        (wording.Email, response.Sender.Email),
-        (wording.To, response.Issuer),
-        (wording.Reference, response.Reference),
-        response.Day.Submitted ? (wording.Date, wording.Day(Oslo.DayOf(response.Day.At)))
-            : (wording.Deadline, Deadline(response.Day.At, wording)),
-        (wording.SignedBy, response.AreSignersSenders ? "" : Signers(response, wording)),
-    ];
+        [
+            (wording.Sender, response.AreSignersSenders ? Signers(response, wording) : response.Lead),
+            (wording.Address, response.Sender.Address),
+            (wording.Contact, response.Sender.Contact),
+            (wording.Telephone, response.Sender.Telephone),
+            (wording.Email, response.Sender.Email),
+            (wording.To, response.Issuer),
+            (wording.Reference, response.Reference),
+            response.Day.Submitted
+                ? (wording.Date, wording.Day(Oslo.DayOf(response.Day.At)))
+                : (wording.Deadline, Deadline(response.Day.At, wording)),
+            (wording.SignedBy, response.AreSignersSenders ? "" : Signers(response, wording)),
+        ];
 
     private static string Deadline(DateTimeOffset at, Wording wording)
     {
@@ -64,10 +76,15 @@ internal static class ResponseDocumentModel
     /// <summary>The signers' names or their number. Neither hides that some signed only with a reservation or an exception.</summary>
     private static string Signers(ExportedResponse response, Wording wording)
     {
-        var signatures = response.Verdicts.Where(it => it.Verdict is ResponseVerdict.Sign or ResponseVerdict.SignExcept).ToArray();
+        var signatures = response
+            .Verdicts.Where(it => it.Verdict is ResponseVerdict.Sign or ResponseVerdict.SignExcept)
+            .ToArray();
         if (signatures.Length > MostNamedSigners)
         {
-            return wording.ManySigners(signatures.Length, signatures.Count(it => it.Verdict == ResponseVerdict.SignExcept));
+            return wording.ManySigners(
+                signatures.Length,
+                signatures.Count(it => it.Verdict == ResponseVerdict.SignExcept)
+            );
         }
 
         return wording.Enumerate([.. signatures.Select(new Positions(wording).Signer)]);

@@ -77,7 +77,11 @@ internal sealed partial class Wording(string language)
     public string NotesFor(string hearing)
     {
         var subject = Consultation().Replace(hearing.Trim(), "");
-        return _say[$"Notat til muntlig høring: {subject}", $"Notat til munnleg høyring: {subject}", $"Notes for the oral hearing: {subject}"];
+        return _say[
+            $"Notat til muntlig høring: {subject}",
+            $"Notat til munnleg høyring: {subject}",
+            $"Notes for the oral hearing: {subject}"
+        ];
     }
 
     /// <param name="count">The number of signers.</param>
@@ -85,10 +89,14 @@ internal sealed partial class Wording(string language)
     public string ManySigners(int count, int limited)
     {
         var signers = _say[$"{count} organisasjoner", $"{count} organisasjonar", $"{count} organisations"];
-        var limits = limited == 0 ? "" : _say[
-            $", {limited} av dem med forbehold eller unntak",
-            $", {limited} av dei med atterhald eller unntak",
-            $", {limited} of them with a reservation or an exception"];
+        var limits =
+            limited == 0
+                ? ""
+                : _say[
+                    $", {limited} av dem med forbehold eller unntak",
+                    $", {limited} av dei med atterhald eller unntak",
+                    $", {limited} of them with a reservation or an exception"
+                ];
         var list = Quoted(Signatories);
         var place = _say[$"Se {list} etter teksten.", $"Sjå {list} etter teksten.", $"See {list} after the text."];
         return $"{signers}{limits}. {place}";
@@ -96,9 +104,13 @@ internal sealed partial class Wording(string language)
 
     public string Quoted(string title) => _say[$"«{title}»", $"‘{title}’"];
 
-    public string Excepting(string name, string what) => _say[$"{name} (med unntak for {what})", $"{name} (except {what})"];
+    public string Excepting(string name, string what) =>
+        _say[$"{name} (med unntak for {what})", $"{name} (except {what})"];
 
-    [GeneratedRegex(@"^(?:høring|høyring|consultation)\s*[–—:-]\s*(?=\S)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^(?:høring|høyring|consultation)\s*[–—:-]\s*(?=\S)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Consultation();
 
     /// <summary>The phrase for a signature with exceptions.</summary>
@@ -106,9 +118,11 @@ internal sealed partial class Wording(string language)
 
     public string OneSection(string number) => _say[$"del {number}", $"section {number}"];
 
-    public string SeveralSections(string numbers) => _say[$"delene {numbers}", $"delane {numbers}", $"sections {numbers}"];
+    public string SeveralSections(string numbers) =>
+        _say[$"delene {numbers}", $"delane {numbers}", $"sections {numbers}"];
 
-    public string ExceptionsOf(string name) => _say[$"Unntak fra {name}", $"Unntak frå {name}", $"Exceptions of {name}"];
+    public string ExceptionsOf(string name) =>
+        _say[$"Unntak fra {name}", $"Unntak frå {name}", $"Exceptions of {name}"];
 
     public string ReservationOf(string name) =>
         _say[$"Forbehold fra {name}", $"Atterhald frå {name}", $"Reservation of {name}"];
@@ -119,19 +133,24 @@ internal sealed partial class Wording(string language)
     public string DissentOf(string name) => _say[$"Dissens fra {name}", $"Dissens frå {name}", $"Dissent of {name}"];
 
     public string Day(DateOnly day) =>
-        _say[$"{day.Day}. {norwegianMonths[day.Month - 1]} {day.Year}", $"{day.Day} {englishMonths[day.Month - 1]} {day.Year}"];
+        _say[
+            $"{day.Day}. {norwegianMonths[day.Month - 1]} {day.Year}",
+            $"{day.Day} {englishMonths[day.Month - 1]} {day.Year}"
+        ];
 
     public string Clock(TimeOnly time) => time.ToString(_say["HH.mm", "HH:mm"], CultureInfo.InvariantCulture);
 
-    public string Moment(DateOnly day, TimeOnly time) => _say[$"{Day(day)} kl. {Clock(time)}", $"{Day(day)} at {Clock(time)} (Norwegian time)"];
+    public string Moment(DateOnly day, TimeOnly time) =>
+        _say[$"{Day(day)} kl. {Clock(time)}", $"{Day(day)} at {Clock(time)} (Norwegian time)"];
 
     public string Enumerate(IReadOnlyList<string> names) => Enumerate(names, _say["og", "and"]);
 
     /// <summary>Joins names with commas, and a word before the last.</summary>
-    public static string Enumerate(IReadOnlyList<string> names, string and) => names switch
-    {
-        [] => "",
-        [var one] => one,
-        _ => $"{string.Join(", ", names.Take(names.Count - 1))} {and} {names[^1]}",
-    };
+    public static string Enumerate(IReadOnlyList<string> names, string and) =>
+        names switch
+        {
+            [] => "",
+            [var one] => one,
+            _ => $"{string.Join(", ", names.Take(names.Count - 1))} {and} {names[^1]}",
+        };
 }

@@ -19,14 +19,19 @@ internal static class Oslo
 
         if (Zone.IsInvalidTime(local))
         {
-            var gap = Zone.GetAdjustmentRules().Where(it => it.DateStart <= local && local <= it.DateEnd).Select(it => it.DaylightDelta)
+            var gap = Zone.GetAdjustmentRules()
+                .Where(it => it.DateStart <= local && local <= it.DateEnd)
+                .Select(it => it.DaylightDelta)
                 .First(it => it > TimeSpan.Zero);
             return (null, TimeRefusals.Skipped(local, local + gap));
         }
 
         if (Zone.IsAmbiguousTime(local))
         {
-            var twice = Zone.GetAmbiguousTimeOffsets(local).OrderDescending().Select(it => new DateTimeOffset(local, it)).ToArray();
+            var twice = Zone.GetAmbiguousTimeOffsets(local)
+                .OrderDescending()
+                .Select(it => new DateTimeOffset(local, it))
+                .ToArray();
             return (null, TimeRefusals.Doubled(twice[0], twice[1]));
         }
 
@@ -34,16 +39,19 @@ internal static class Oslo
     }
 
     /// <summary>The date in Europe/Oslo.</summary>
-    public static DateOnly DayOf(DateTimeOffset time) => DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, Zone).DateTime);
+    public static DateOnly DayOf(DateTimeOffset time) =>
+        DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, Zone).DateTime);
 
     /// <summary>The same instant with the offset of Europe/Oslo.</summary>
     public static DateTimeOffset Local(DateTimeOffset time) => TimeZoneInfo.ConvertTime(time, Zone);
 
     /// <summary>The local time in Europe/Oslo.</summary>
-    public static TimeOnly TimeOf(DateTimeOffset time) => TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, Zone).DateTime);
+    public static TimeOnly TimeOf(DateTimeOffset time) =>
+        TimeOnly.FromDateTime(TimeZoneInfo.ConvertTime(time, Zone).DateTime);
 
     /// <summary>The number of midnights in Europe/Oslo between two times; 0 if the second is not later.</summary>
-    public static int DaysBetween(DateTimeOffset from, DateTimeOffset to) => Math.Max(0, DayOf(to).DayNumber - DayOf(from).DayNumber);
+    public static int DaysBetween(DateTimeOffset from, DateTimeOffset to) =>
+        Math.Max(0, DayOf(to).DayNumber - DayOf(from).DayNumber);
 
     /// <summary>
     /// The instant a number of days earlier, at the same local time in Europe/Oslo. A skipped local time is read with the offset before the change; of a
@@ -58,13 +66,16 @@ internal static class Oslo
     /// Moves an instant by the difference in local time between two others. Skipped and repeated local times are handled as in <see cref="DaysBefore"/>.
     /// </summary>
     public static DateTimeOffset Moved(DateTimeOffset instant, DateTimeOffset from, DateTimeOffset to) =>
-        InstantAt(TimeZoneInfo.ConvertTime(instant, Zone).DateTime + (
-            TimeZoneInfo.ConvertTime(to, Zone).DateTime - TimeZoneInfo.ConvertTime(from, Zone).DateTime));
+        InstantAt(
+            TimeZoneInfo.ConvertTime(instant, Zone).DateTime
+                + (TimeZoneInfo.ConvertTime(to, Zone).DateTime - TimeZoneInfo.ConvertTime(from, Zone).DateTime)
+        );
 
     /// <summary>The instant of a local time, without refusals. Skipped and repeated local times are handled as in <see cref="DaysBefore"/>.</summary>
     public static DateTimeOffset InstantAt(DateTime local)
     {
-        var offset = Zone.IsAmbiguousTime(local) ? Zone.GetAmbiguousTimeOffsets(local).Max()
+        var offset =
+            Zone.IsAmbiguousTime(local) ? Zone.GetAmbiguousTimeOffsets(local).Max()
             : Zone.IsInvalidTime(local) ? Zone.GetUtcOffset(local.AddHours(-3))
             : Zone.GetUtcOffset(local);
         return new DateTimeOffset(local, offset).ToUniversalTime();
@@ -81,12 +92,25 @@ internal static class Oslo
 /// <summary>The refusals for times. Their codes are public and never change.</summary>
 internal static class TimeRefusals
 {
-    public static Refusal Skipped(DateTime local, DateTime instead) => new(RefusalKind.Invalid, "time.skipped_hour", string.Create(CultureInfo.InvariantCulture,
-        $"Clocks in Norway go forward on the last Sunday of March and never show {local:yyyy-MM-ddTHH:mm}. "
-        + $"Send {instead:yyyy-MM-ddTHH:mm}, or a time with its offset."));
+    public static Refusal Skipped(DateTime local, DateTime instead) =>
+        new(
+            RefusalKind.Invalid,
+            "time.skipped_hour",
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"Clocks in Norway go forward on the last Sunday of March and never show {local:yyyy-MM-ddTHH:mm}. "
+                    + $"Send {instead:yyyy-MM-ddTHH:mm}, or a time with its offset."
+            )
+        );
 
     public static Refusal Doubled(DateTimeOffset first, DateTimeOffset second) =>
-        new(RefusalKind.Invalid, "time.doubled_hour", string.Create(CultureInfo.InvariantCulture,
-        $"Clocks in Norway go back on the last Sunday of October and show this time twice. "
-        + $"Send {first:yyyy-MM-ddTHH:mm:sszzz} or {second:yyyy-MM-ddTHH:mm:sszzz}."));
+        new(
+            RefusalKind.Invalid,
+            "time.doubled_hour",
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"Clocks in Norway go back on the last Sunday of October and show this time twice. "
+                    + $"Send {first:yyyy-MM-ddTHH:mm:sszzz} or {second:yyyy-MM-ddTHH:mm:sszzz}."
+            )
+        );
 }

@@ -51,9 +51,13 @@ internal sealed class FileTextOutput(TextWriter output)
     /// <param name="isWhole">True if it said that it has read everything.</param>
     public static FileText Parse(string written, bool isWhole)
     {
-        var parts = $"{(char)FileTextKind.Searched}{written}".Split(Announcement).Where(it => it.Length > 0).ToLookup(it => (FileTextKind)it[0], it => it[1..]);
+        var parts = $"{(char)FileTextKind.Searched}{written}"
+            .Split(Announcement)
+            .Where(it => it.Length > 0)
+            .ToLookup(it => (FileTextKind)it[0], it => it[1..]);
         string All(FileTextKind kind) => string.Concat(parts[kind]);
-        string Listed(FileTextKind kind) => string.Join(", ", All(kind).Split('\n', StringSplitOptions.RemoveEmptyEntries));
+        string Listed(FileTextKind kind) =>
+            string.Join(", ", All(kind).Split('\n', StringSplitOptions.RemoveEmptyEntries));
 
         var (text, unsearched) = (All(FileTextKind.Searched), All(FileTextKind.Unsearched));
         var reading = (isWhole, HasText: !string.IsNullOrWhiteSpace(text)) switch
@@ -63,7 +67,12 @@ internal sealed class FileTextOutput(TextWriter output)
             (true, false) when !string.IsNullOrWhiteSpace(unsearched) => FileReading.Everything,
             _ => FileReading.Nothing,
         };
-        return new(text, reading) { Unsearched = unsearched, Authors = Listed(FileTextKind.Author), Title = Listed(FileTextKind.Title) };
+        return new(text, reading)
+        {
+            Unsearched = unsearched,
+            Authors = Listed(FileTextKind.Author),
+            Title = Listed(FileTextKind.Title),
+        };
     }
 
     public void Write(FileTextKind kind, string text)
@@ -115,5 +124,7 @@ internal sealed class FileTextOutput(TextWriter output)
 
     /// <summary>Never within a character of two code units, which no database stores.</summary>
     private static string Cut(string text, int longest) =>
-        text.Length <= longest ? text : text[..(longest > 0 && char.IsHighSurrogate(text[longest - 1]) ? longest - 1 : longest)];
+        text.Length <= longest
+            ? text
+            : text[..(longest > 0 && char.IsHighSurrogate(text[longest - 1]) ? longest - 1 : longest)];
 }

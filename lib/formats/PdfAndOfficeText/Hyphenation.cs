@@ -18,8 +18,10 @@ internal static partial class Hyphenation
             return "- "; // rus- og psykiatrifeltet
         }
 
-        var isWritten = before.Length == 1 // e-post
-            || char.IsDigit(before[^1]) || char.IsDigit(after[0]) // 18-åring
+        var isWritten =
+            before.Length == 1 // e-post
+            || char.IsDigit(before[^1])
+            || char.IsDigit(after[0]) // 18-åring
             || char.IsUpper(before[^1]) != char.IsUpper(after[0]) // NAV-kontor, Nord-Norge
             || lineEnd.Groups["address"].Success
             || after is "in" or "up" or "out" // drop-in
@@ -30,10 +32,11 @@ internal static partial class Hyphenation
     /// <summary>The hyphen and the line break. The words are only looked at, so that one word can be divided twice.</summary>
     [GeneratedRegex(
         """
-        (?<= (?<address> (@|://|www\.) \S{0,80}? )? (?<before> [\p{L}\d]{1,60} ) )
-        [-\u00AD\u2010\u2011] [^\S\n]* \n \s*
-        (?= (?<after> [\p{L}\d]{1,60} ) (?<address> \S{0,80} @ )? )
-        """,
-        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
+            (?<= (?<address> (@|://|www\.) \S{0,80}? )? (?<before> [\p{L}\d]{1,60} ) )
+            [-\u00AD\u2010\u2011] [^\S\n]* \n \s*
+            (?= (?<after> [\p{L}\d]{1,60} ) (?<address> \S{0,80} @ )? )
+            """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex LineEnd();
 }

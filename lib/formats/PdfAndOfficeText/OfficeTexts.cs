@@ -10,7 +10,10 @@ internal static partial class OfficeTexts
 {
     private static readonly XmlReaderSettings settings = new()
     {
-        DtdProcessing = DtdProcessing.Ignore, XmlResolver = null, IgnoreComments = true, CloseInput = true,
+        DtdProcessing = DtdProcessing.Ignore,
+        XmlResolver = null,
+        IgnoreComments = true,
+        CloseInput = true,
     };
 
     /// <param name="file">The archive.</param>
@@ -19,11 +22,12 @@ internal static partial class OfficeTexts
     public static void Write(Stream file, FileTextOutput output, bool isEmbedded = false)
     {
         using ZipArchive archive = new(file);
-        var parts = from entry in archive.Entries
-                    let part = PartOf(entry.FullName)
-                    where part is not null
-                    orderby part, entry.FullName.Length, entry.FullName
-                    select (Entry: entry, Part: part.Value);
+        var parts =
+            from entry in archive.Entries
+            let part = PartOf(entry.FullName)
+            where part is not null
+            orderby part, entry.FullName.Length, entry.FullName
+            select (Entry: entry, Part: part.Value);
         foreach (var (entry, part) in parts.TakeWhile(_ => !output.IsFull))
         {
             try
@@ -43,7 +47,10 @@ internal static partial class OfficeTexts
     {
         if (part != DocumentPart.Embedded)
         {
-            using var xml = part == DocumentPart.Html ? XmlReader.Create(WithoutEntities(entry), settings) : XmlReader.Create(entry.Open(), settings);
+            using var xml =
+                part == DocumentPart.Html
+                    ? XmlReader.Create(WithoutEntities(entry), settings)
+                    : XmlReader.Create(entry.Open(), settings);
             new XmlTexts(part, isEmbedded, output).Write(xml);
         }
         else if (isEmbedded)
@@ -61,26 +68,34 @@ internal static partial class OfficeTexts
     private static StringReader WithoutEntities(ZipArchiveEntry entry)
     {
         using StreamReader reader = new(entry.Open());
-        return new(Entities().Replace(reader.ReadToEnd(), it => WebUtility.HtmlDecode(it.Value) is var decoded && decoded != it.Value ? decoded : " "));
+        return new(
+            Entities()
+                .Replace(reader.ReadToEnd(), it =>
+                    WebUtility.HtmlDecode(it.Value) is var decoded && decoded != it.Value ? decoded : " "
+                )
+        );
     }
 
     private static DocumentPart? PartOf(string name) =>
-        Enum.GetValues<DocumentPart>().Select(it => (DocumentPart?)it).FirstOrDefault(it => Parts().Match(name).Groups[$"{it}"].Success);
+        Enum.GetValues<DocumentPart>()
+            .Select(it => (DocumentPart?)it)
+            .FirstOrDefault(it => Parts().Match(name).Groups[$"{it}"].Success);
 
     /// <summary>The groups have the names of <see cref="DocumentPart"/>.</summary>
     [GeneratedRegex(
         """
-        \A(?: (?<Properties> docProps/(core|app|custom)\.xml | meta\.xml | .+\.opf )
-          | (?<Page> word/document\d*\.xml | ppt/slides/[^/]+\.xml )
-          | (?<Shown> word/(footnotes|endnotes|header\d*|footer\d*)\.xml | ppt/notesSlides/[^/]+\.xml | xl/sharedStrings\.xml
-              | xl/(worksheets|drawings)/[^/]+\.xml | (word|ppt|xl)/diagrams/data\d*\.xml )
-          | (?<OpenDocument> (.+/)?(content|styles)\.xml (?<!(word|xl|ppt)/styles\.xml) (?<!glossary/styles\.xml) )
-          | (?<Html> .+\.x?html? )
-          | (?<Remarks> (word|xl)/comments\d*\.xml | (ppt|xl)/(comments|threadedComments|persons)/[^/]+\.xml | ppt/(commentAuthors|authors)\.xml
-              | (word|ppt|xl)/charts/chart[^/]*\.xml | ppt/slide(Master|Layout)s/[^/]+\.xml | xl/workbook\.xml | xl/pivotCache/[^/]+\.xml | .+\.rels )
-          | (?<Embedded> (word|ppt|xl)/embeddings/.*[^/] | word/afchunk[^/]* | Object\ \d+ ) )\z
-        """,
-        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant)]
+            \A(?: (?<Properties> docProps/(core|app|custom)\.xml | meta\.xml | .+\.opf )
+              | (?<Page> word/document\d*\.xml | ppt/slides/[^/]+\.xml )
+              | (?<Shown> word/(footnotes|endnotes|header\d*|footer\d*)\.xml | ppt/notesSlides/[^/]+\.xml | xl/sharedStrings\.xml
+                  | xl/(worksheets|drawings)/[^/]+\.xml | (word|ppt|xl)/diagrams/data\d*\.xml )
+              | (?<OpenDocument> (.+/)?(content|styles)\.xml (?<!(word|xl|ppt)/styles\.xml) (?<!glossary/styles\.xml) )
+              | (?<Html> .+\.x?html? )
+              | (?<Remarks> (word|xl)/comments\d*\.xml | (ppt|xl)/(comments|threadedComments|persons)/[^/]+\.xml | ppt/(commentAuthors|authors)\.xml
+                  | (word|ppt|xl)/charts/chart[^/]*\.xml | ppt/slide(Master|Layout)s/[^/]+\.xml | xl/workbook\.xml | xl/pivotCache/[^/]+\.xml | .+\.rels )
+              | (?<Embedded> (word|ppt|xl)/embeddings/.*[^/] | word/afchunk[^/]* | Object\ \d+ ) )\z
+            """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Parts();
 
     [GeneratedRegex("&(?!(?:amp|lt|gt|quot|apos);)[A-Za-z][A-Za-z0-9]*;")]

@@ -20,7 +20,10 @@ internal static class PdfTexts
 
     public static void Write(byte[] file, FileTextOutput output)
     {
-        using var pdf = PdfDocument.Open(file, new ParsingOptions { UseLenientParsing = true, SkipMissingFonts = true });
+        using var pdf = PdfDocument.Open(
+            file,
+            new ParsingOptions { UseLenientParsing = true, SkipMissingFonts = true }
+        );
         List<string> typed = [];
         Try(output, () => WriteProperties(pdf, output));
         Try(output, () => typed.AddRange(FilledFields(pdf, output)));
@@ -102,13 +105,14 @@ internal static class PdfTexts
         return form.GetFields().SelectMany(ValuesOf);
     }
 
-    private static IEnumerable<string> ValuesOf(AcroFieldBase field) => field switch
-    {
-        AcroTextField { Value: { } typed } => [typed],
-        AcroComboBoxField chosen => chosen.SelectedOptions,
-        AcroListBoxField chosen => chosen.SelectedOptions,
-        _ => [],
-    };
+    private static IEnumerable<string> ValuesOf(AcroFieldBase field) =>
+        field switch
+        {
+            AcroTextField { Value: { } typed } => [typed],
+            AcroComboBoxField chosen => chosen.SelectedOptions,
+            AcroListBoxField chosen => chosen.SelectedOptions,
+            _ => [],
+        };
 
     private static void WritePage(PdfDocument pdf, Page page, HashSet<string> filled, FileTextOutput output)
     {
@@ -127,13 +131,20 @@ internal static class PdfTexts
         }
     }
 
-    private static bool IsBlank(Page page) => page.NumberOfImages == 0 && page.Paths.Count(it => !it.IsClipping) <= MostShapesOfABlankPage;
+    private static bool IsBlank(Page page) =>
+        page.NumberOfImages == 0 && page.Paths.Count(it => !it.IsClipping) <= MostShapesOfABlankPage;
 
     /// <summary>Some scanners cut a page into strips, so the pictures count together.</summary>
-    private static bool IsMostlyPicture(Page page) => page.GetImages().Sum(it => it.BoundingBox.Area) > page.Width * page.Height / 2;
+    private static bool IsMostlyPicture(Page page) =>
+        page.GetImages().Sum(it => it.BoundingBox.Area) > page.Width * page.Height / 2;
 
     /// <summary>In a field, <c>T</c> is its name. In all other annotations it is who wrote them (ISO 32000, 12.5.6.2).</summary>
-    private static void WriteAnnotation(PdfDocument pdf, Annotation annotation, HashSet<string> filled, FileTextOutput output)
+    private static void WriteAnnotation(
+        PdfDocument pdf,
+        Annotation annotation,
+        HashSet<string> filled,
+        FileTextOutput output
+    )
     {
         output.WriteLine(FileTextKind.Unsearched, annotation.Content);
         if (annotation.Type is AnnotationType.FileAttachment or AnnotationType.Stamp or AnnotationType.Ink)

@@ -15,7 +15,13 @@ internal sealed class PictureSizes
     /// <summary>Word and PowerPoint measure in English Metric Units.</summary>
     private const double UnitsPerCentimetre = 360_000;
 
-    private static readonly (string Unit, double Centimetres)[] units = [("cm", 1), ("mm", 0.1), ("in", 2.54), ("pt", 2.54 / 72)];
+    private static readonly (string Unit, double Centimetres)[] units =
+    [
+        ("cm", 1),
+        ("mm", 0.1),
+        ("in", 2.54),
+        ("pt", 2.54 / 72),
+    ];
 
     /// <summary>The area of the last frame or shape, in square centimetres.</summary>
     private double area;
@@ -65,13 +71,20 @@ internal sealed class PictureSizes
         }
     }
 
-    private static double NumberIn(string? text) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private static double NumberIn(string? text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
     private static double Centimetres(string? length) =>
-        units.Where(it => length?.EndsWith(it.Unit, StringComparison.Ordinal) == true).Sum(it => NumberIn(length![..^it.Unit.Length]) * it.Centimetres);
+        units
+            .Where(it => length?.EndsWith(it.Unit, StringComparison.Ordinal) == true)
+            .Sum(it => NumberIn(length![..^it.Unit.Length]) * it.Centimetres);
 
     private static string? ValueIn(string style, string property) =>
-        style.Split(';').Select(it => it.Split(':', StringSplitOptions.TrimEntries)).FirstOrDefault(it => it.Length == 2 && it[0] == property)?[1];
+        style
+            .Split(';')
+            .Select(it => it.Split(':', StringSplitOptions.TrimEntries))
+            .FirstOrDefault(it => it.Length == 2 && it[0] == property)
+            ?[1];
 
     private void Count() => (HasAny, HasLarge, area) = (true, HasLarge || area > large, 0);
 }

@@ -28,8 +28,10 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
     private bool hasText;
     private string? cellType;
 
-    private FileTextKind Kind => isEmbedded || part == DocumentPart.Remarks || open.Any(it => it is "annotation" or "tracked-changes")
-        ? FileTextKind.Unsearched : FileTextKind.Searched;
+    private FileTextKind Kind =>
+        isEmbedded || part == DocumentPart.Remarks || open.Any(it => it is "annotation" or "tracked-changes")
+            ? FileTextKind.Unsearched
+            : FileTextKind.Searched;
 
     public void Write(XmlReader xml)
     {
@@ -43,14 +45,20 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
                 case XmlNodeType.EndElement:
                     End(open.Pop());
                     break;
-                case XmlNodeType.Text or XmlNodeType.CDATA or XmlNodeType.Whitespace or XmlNodeType.SignificantWhitespace when open.Count > 0:
+                case XmlNodeType.Text
+                or XmlNodeType.CDATA
+                or XmlNodeType.Whitespace
+                or XmlNodeType.SignificantWhitespace when open.Count > 0:
                     Take(xml.Value, open.Peek());
                     break;
             }
         }
 
         output.HasPicture |= pictures.HasAny;
-        if (part != DocumentPart.Remarks && (pictures.HasLarge || (pictures.HasAny && !hasText && part is DocumentPart.Page or DocumentPart.Html)))
+        if (
+            part != DocumentPart.Remarks
+            && (pictures.HasLarge || (pictures.HasAny && !hasText && part is DocumentPart.Page or DocumentPart.Html))
+        )
         {
             output.Missed();
         }
@@ -67,7 +75,10 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
             TakeAttribute(name, xml.LocalName, xml.Value);
         }
 
-        if (name is "br" or "cr" or "tab" or "ptab" or "line-break" || (name == "s" && part == DocumentPart.OpenDocument))
+        if (
+            name is "br" or "cr" or "tab" or "ptab" or "line-break"
+            || (name == "s" && part == DocumentPart.OpenDocument)
+        )
         {
             TakeWords(name == "s" ? " " : "\n");
         }
@@ -96,8 +107,26 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
         pictures.End(name);
         SeparateBlock(name);
         isHiddenRun &= name != "r";
-        if (name is "p" or "h" or "si" or "is" or "text" or "li" or "td" or "th" or "div" or "h1" or "h2" or "h3" or "h4" or "h5" or "h6" or "title"
-            && part != DocumentPart.Properties)
+        if (
+            name
+                is "p"
+                    or "h"
+                    or "si"
+                    or "is"
+                    or "text"
+                    or "li"
+                    or "td"
+                    or "th"
+                    or "div"
+                    or "h1"
+                    or "h2"
+                    or "h3"
+                    or "h4"
+                    or "h5"
+                    or "h6"
+                    or "title"
+            && part != DocumentPart.Properties
+        )
         {
             output.Write(Kind, "\n");
             output.WriteLine(FileTextKind.Unsearched, hasHiddenWords ? original.ToString() : null);
@@ -109,8 +138,28 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
     /// <summary>In HTML, words can stand directly before and after a block. So can the mark of a footnote in OpenDocument.</summary>
     private void SeparateBlock(string name)
     {
-        var isBlock = name is "p" or "div" or "ul" or "ol" or "dt" or "dd" or "blockquote" or "pre" or "hr" or "table" or "caption"
-            or "figcaption" or "section" or "article" or "aside" or "header" or "footer" or "address" or "body" or ['h', >= '1' and <= '6'];
+        var isBlock =
+            name
+            is "p"
+                or "div"
+                or "ul"
+                or "ol"
+                or "dt"
+                or "dd"
+                or "blockquote"
+                or "pre"
+                or "hr"
+                or "table"
+                or "caption"
+                or "figcaption"
+                or "section"
+                or "article"
+                or "aside"
+                or "header"
+                or "footer"
+                or "address"
+                or "body"
+                or ['h', >= '1' and <= '6'];
         if ((part == DocumentPart.Html && isBlock) || name == "note-citation")
         {
             TakeWords("\n");
@@ -129,18 +178,48 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
             case (DocumentPart.Properties, "title"):
                 output.WriteProperty(isEmbedded ? FileTextKind.Unsearched : FileTextKind.Title, text);
                 break;
-            case (DocumentPart.Properties, "subject" or "description" or "keywords" or "keyword" or "Company" or "lpwstr" or "user-defined"):
+            case (
+                DocumentPart.Properties,
+                "subject"
+                    or "description"
+                    or "keywords"
+                    or "keyword"
+                    or "Company"
+                    or "lpwstr"
+                    or "user-defined"
+            ):
             case (DocumentPart.OpenDocument, "desc" or "title") when open.Contains("frame"):
                 output.WriteLine(FileTextKind.Unsearched, text);
                 break;
             case (DocumentPart.Shown or DocumentPart.Remarks, "v"):
                 TakeValue(text);
                 break;
-            case (DocumentPart.Shown, "oddHeader" or "oddFooter" or "evenHeader" or "evenFooter" or "firstHeader" or "firstFooter"):
-                output.WriteLine(Kind, text.Replace("&L", "\n", StringComparison.Ordinal).Replace("&C", "\n", StringComparison.Ordinal)
-                    .Replace("&R", "\n", StringComparison.Ordinal)); // the codes for left, centre and right
+            case (
+                DocumentPart.Shown,
+                "oddHeader"
+                    or "oddFooter"
+                    or "evenHeader"
+                    or "evenFooter"
+                    or "firstHeader"
+                    or "firstFooter"
+            ):
+                output.WriteLine(
+                    Kind,
+                    text.Replace("&L", "\n", StringComparison.Ordinal)
+                        .Replace("&C", "\n", StringComparison.Ordinal)
+                        .Replace("&R", "\n", StringComparison.Ordinal)
+                ); // the codes for left, centre and right
                 break;
-            case (DocumentPart.Page or DocumentPart.Shown or DocumentPart.Remarks, "t" or "delText" or "instrText" or "delInstrText" or "text"):
+            case (
+                DocumentPart.Page
+                    or DocumentPart.Shown
+                    or DocumentPart.Remarks,
+                "t"
+                    or "delText"
+                    or "instrText"
+                    or "delInstrText"
+                    or "text"
+            ):
             case (DocumentPart.OpenDocument, not "binary-data") when open.Any(it => it is "p" or "h"):
             case (DocumentPart.Html, not ("script" or "style")):
                 TakeWords(text.Replace(Hyphenation.SoftHyphen, "", StringComparison.Ordinal));
@@ -183,8 +262,11 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
     /// </summary>
     private void TakeNumber(string value)
     {
-        if (!double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            || number is < SmallestNumber or >= LargestNumber || !double.IsInteger(number))
+        if (
+            !double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+            || number is < SmallestNumber or >= LargestNumber
+            || !double.IsInteger(number)
+        )
         {
             return;
         }
@@ -216,7 +298,9 @@ internal sealed class XmlTexts(DocumentPart part, bool isEmbedded, FileTextOutpu
                 TakeNumber(value);
                 break;
             case (_, "descr" or "alt" or "current-value") or ("sheet", "name") or ("s", "v"):
-            case (_, "Target" or "href") when value.StartsWith("mailto:", StringComparison.Ordinal) || value.StartsWith("tel:", StringComparison.Ordinal):
+            case (_, "Target" or "href")
+                when value.StartsWith("mailto:", StringComparison.Ordinal)
+                    || value.StartsWith("tel:", StringComparison.Ordinal):
                 output.WriteLine(FileTextKind.Unsearched, value);
                 break;
         }

@@ -56,7 +56,11 @@ internal static class EmailAddresses
         }
 
         var to = signTo;
-        while (to < text.Length && to - signTo < LongestDomain && (char.IsLetterOrDigit(text[to]) || text[to] is '.' or '-'))
+        while (
+            to < text.Length
+            && to - signTo < LongestDomain
+            && (char.IsLetterOrDigit(text[to]) || text[to] is '.' or '-')
+        )
         {
             to++;
         }
@@ -73,5 +77,6 @@ internal static class EmailAddresses
             : null;
     }
 
-    private static bool IsOfAName(char it) => char.IsLetterOrDigit(it) || it is '.' or '_' or '-' or '+' or '%' or '\'' or '&';
+    private static bool IsOfAName(char it) =>
+        char.IsLetterOrDigit(it) || it is '.' or '_' or '-' or '+' or '%' or '\'' or '&';
 }

@@ -15,7 +15,8 @@ internal static class IdentityNumber
     /// An FH-number, which the health service gives to people without another number, or whose number is unknown: 8 or 9, eight digits, and the
     /// same check digits.
     /// </summary>
-    public static bool IsFhNumber(string digits) => digits.Length == 11 && digits[0] is '8' or '9' && HasCheckDigits(digits);
+    public static bool IsFhNumber(string digits) =>
+        digits.Length == 11 && digits[0] is '8' or '9' && HasCheckDigits(digits);
 
     /// <summary>The weighted sum of the first digits, modulo 11.</summary>
     public static int Remainder(string digits, ReadOnlySpan<int> weights)
@@ -30,13 +31,18 @@ internal static class IdentityNumber
     }
 
     private static bool HasCheckDigits(string digits) =>
-        Remainder(digits, [3, 7, 6, 1, 8, 9, 4, 5, 2, 1]) == 0 && Remainder(digits, [5, 4, 3, 2, 7, 6, 5, 4, 3, 2, 1]) == 0;
+        Remainder(digits, [3, 7, 6, 1, 8, 9, 4, 5, 2, 1]) == 0
+        && Remainder(digits, [5, 4, 3, 2, 7, 6, 5, 4, 3, 2, 1]) == 0;
 
     private static bool IsADate(string digits)
     {
         var (day, month, year) = (Two(digits, 0), Two(digits, 2), Two(digits, 4));
         day -= day > 40 ? 40 : 0;
-        month -= month > 80 ? 80 : month > 65 ? 65 : month > 40 ? 40 : 0;
+        month -=
+            month > 80 ? 80
+            : month > 65 ? 65
+            : month > 40 ? 40
+            : 0;
 
         // The century matters only for year 00, which is read as 2000, a leap year. Nobody born in 1900 is still alive.
         return month is >= 1 and <= 12 && day >= 1 && day <= DateTime.DaysInMonth(2000 + year, month);
@@ -51,7 +57,8 @@ internal static class IdentityNumber
 /// </summary>
 internal static class BankAccount
 {
-    public static bool IsValid(string digits) => digits.Length == 11 && IdentityNumber.Remainder(digits, [5, 4, 3, 2, 7, 6, 5, 4, 3, 2, 1]) == 0;
+    public static bool IsValid(string digits) =>
+        digits.Length == 11 && IdentityNumber.Remainder(digits, [5, 4, 3, 2, 7, 6, 5, 4, 3, 2, 1]) == 0;
 }
 
 /// <summary>
@@ -61,6 +68,9 @@ internal static class DufNumber
 {
     public const int Length = 12;
 
-    public static bool IsValid(string digits) => digits.Length == Length && digits[..2] is "19" or "20"
-        && IdentityNumber.Remainder(digits, [4, 6, 3, 2, 4, 6, 3, 2, 7, 5]) == int.Parse(digits.AsSpan(10), CultureInfo.InvariantCulture);
+    public static bool IsValid(string digits) =>
+        digits.Length == Length
+        && digits[..2] is "19" or "20"
+        && IdentityNumber.Remainder(digits, [4, 6, 3, 2, 4, 6, 3, 2, 7, 5])
+            == int.Parse(digits.AsSpan(10), CultureInfo.InvariantCulture);
 }

@@ -7,15 +7,24 @@ namespace NetworkBackend.Shared.PersonalData;
 internal static class Numbers
 {
     private const int OfOnePerson = 11;
-    private const string Identity = "Eleven digits with a date of birth and both check digits of a Norwegian identity number.";
-    private const string Help = "Eleven digits with the first digit and both check digits of the health service's FH-numbers.";
-    private const string Immigration = "Twelve digits with the year and the check digits of the immigration authorities' DUF-numbers.";
+    private const string Identity =
+        "Eleven digits with a date of birth and both check digits of a Norwegian identity number.";
+    private const string Help =
+        "Eleven digits with the first digit and both check digits of the health service's FH-numbers.";
+    private const string Immigration =
+        "Twelve digits with the year and the check digits of the immigration authorities' DUF-numbers.";
     private const string Account = "Eleven digits with the check digit of a Norwegian bank account.";
 
-    public static IEnumerable<PossibleFinding> In(string text) => Digits.Runs(text).SelectMany(run =>
-        OfLength(OfOnePerson, run).Select(it => OfEleven(text, it))
-            .Concat(OfLength(DufNumber.Length, run).Select(it => OfTwelve(text, it)))
-            .OfType<PossibleFinding>().Concat(TelephoneNumbers.In(text, run)));
+    public static IEnumerable<PossibleFinding> In(string text) =>
+        Digits
+            .Runs(text)
+            .SelectMany(run =>
+                OfLength(OfOnePerson, run)
+                    .Select(it => OfEleven(text, it))
+                    .Concat(OfLength(DufNumber.Length, run).Select(it => OfTwelve(text, it)))
+                    .OfType<PossibleFinding>()
+                    .Concat(TelephoneNumbers.In(text, run))
+            );
 
     private static IEnumerable<ImmutableArray<DigitGroup>> OfLength(int wanted, ImmutableArray<DigitGroup> run)
     {
@@ -38,8 +47,10 @@ internal static class Numbers
     {
         var digits = Digits.Of(text, groups.AsSpan());
         return IdentityNumber.IsValid(digits) ? Found(FindingKind.IdentityNumber, groups, Identity, digits)
-            : IdentityNumber.IsFhNumber(digits) && !IsSurelyAccount(text, groups) ? Found(FindingKind.IdentityNumber, groups, Help, digits)
-            : BankAccount.IsValid(digits) && (groups.Length == 1 || IsSurelyAccount(text, groups)) ? Found(FindingKind.BankAccount, groups, Account, digits)
+            : IdentityNumber.IsFhNumber(digits) && !IsSurelyAccount(text, groups)
+                ? Found(FindingKind.IdentityNumber, groups, Help, digits)
+            : BankAccount.IsValid(digits) && (groups.Length == 1 || IsSurelyAccount(text, groups))
+                ? Found(FindingKind.BankAccount, groups, Account, digits)
             : null;
     }
 
@@ -52,10 +63,15 @@ internal static class Numbers
             : null;
     }
 
-    private static PossibleFinding Found(FindingKind kind, ImmutableArray<DigitGroup> groups, string reason, string digits) =>
-        new(kind, groups[0].From, groups[^1].To, reason, digits);
+    private static PossibleFinding Found(
+        FindingKind kind,
+        ImmutableArray<DigitGroup> groups,
+        string reason,
+        string digits
+    ) => new(kind, groups[0].From, groups[^1].To, reason, digits);
 
     /// <summary>One in eleven numbers has a valid check digit by chance, so the number must also be formatted or labelled as an account.</summary>
     private static bool IsSurelyAccount(string text, ImmutableArray<DigitGroup> groups) =>
-        (Digits.Shape(groups.AsSpan()) is "4-2-5" or "4-4-3" && Digits.AreClose(text, groups.AsSpan())) || TextContext.Before(text, groups[0].From, "konto*");
+        (Digits.Shape(groups.AsSpan()) is "4-2-5" or "4-4-3" && Digits.AreClose(text, groups.AsSpan()))
+        || TextContext.Before(text, groups[0].From, "konto*");
 }

@@ -25,7 +25,15 @@ internal static class PersonalDataCheck
         {
             var number = equals[what] = equals.GetValueOrDefault(what) + 1;
             findings.Add(
-                new(IdOf($"{number.ToString(CultureInfo.InvariantCulture)}\n{what}", secret), it.Kind, it.From, it.To, text[it.From..it.To], it.Reason));
+                new(
+                    IdOf($"{number.ToString(CultureInfo.InvariantCulture)}\n{what}", secret),
+                    it.Kind,
+                    it.From,
+                    it.To,
+                    text[it.From..it.To],
+                    it.Reason
+                )
+            );
         }
 
         return findings.ToImmutable();
@@ -39,21 +47,38 @@ internal static class PersonalDataCheck
 
     /// <summary>The canonical forms of all telephone numbers and e-mail addresses. Faster than the whole check.</summary>
     public static IEnumerable<string> Contacts(string text) =>
-        Numbers.In(text).Concat(EmailAddresses.In(text)).Where(it => it.Kind is FindingKind.TelephoneNumber or FindingKind.EmailAddress)
+        Numbers
+            .In(text)
+            .Concat(EmailAddresses.In(text))
+            .Where(it => it.Kind is FindingKind.TelephoneNumber or FindingKind.EmailAddress)
             .Select(it => What(text, it));
 
     /// <summary>An id that reveals nothing about the passage without the secret.</summary>
     public static string IdOf(string what, ReadOnlySpan<byte> secret) =>
         Convert.ToHexStringLower(HMACSHA256.HashData(secret, Encoding.UTF8.GetBytes(what)))[..32];
 
-    private static string What(string text, PossibleFinding it) => $"{it.Kind}\n{it.Known ?? Collapsed(text[it.From..it.To])}";
+    private static string What(string text, PossibleFinding it) =>
+        $"{it.Kind}\n{it.Known ?? Collapsed(text[it.From..it.To])}";
 
     private static List<PossibleFinding> Suspicions(string text, bool isNews)
     {
         Covered certain = new(text.Length);
-        List<PossibleFinding> kept = [.. Numbers.In(text).Concat(EmailAddresses.In(text)).OrderBy(it => it.Kind).ThenBy(it => it.From).Where(certain.Takes)];
+        List<PossibleFinding> kept =
+        [
+            .. Numbers
+                .In(text)
+                .Concat(EmailAddresses.In(text))
+                .OrderBy(it => it.Kind)
+                .ThenBy(it => it.From)
+                .Where(certain.Takes),
+        ];
         Covered all = new(certain);
-        kept.AddRange(HealthOfPersons.In(text, isNews).SelectMany(it => certain.Touches(it.Statement) ? it.Names : [it.Statement]).Where(all.Takes));
+        kept.AddRange(
+            HealthOfPersons
+                .In(text, isNews)
+                .SelectMany(it => certain.Touches(it.Statement) ? it.Names : [it.Statement])
+                .Where(all.Takes)
+        );
         return kept;
     }
 
@@ -97,5 +122,6 @@ internal static class PersonalDataCheck
     }
 
     /// <summary>Ignores differences in white space and line breaks.</summary>
-    private static string Collapsed(string excerpt) => string.Join(' ', excerpt.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    private static string Collapsed(string excerpt) =>
+        string.Join(' ', excerpt.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

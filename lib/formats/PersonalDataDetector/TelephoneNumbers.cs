@@ -13,11 +13,24 @@ internal static class TelephoneNumbers
     private const int Length = 8;
     private const string Reason = "Eight digits written as a Norwegian telephone number.";
 
-    private static readonly string[] called = ["tlf", "telefon*", "mobil*", "mob", "ring", "ringe", "ringje", "sms", "nummeret"];
+    private static readonly string[] called =
+    [
+        "tlf",
+        "telefon*",
+        "mobil*",
+        "mob",
+        "ring",
+        "ringe",
+        "ringje",
+        "sms",
+        "nummeret",
+    ];
+
     // csharpier-ignore
     private static readonly string[] counted =
         ["kr", "kroner", "nok", "mill*", "mrd", "euro", "eur", "usd", "prosent",
             "innbygg*", "person*", "pasient*", "bruker*", "brukar*", "døgn*", "timer", "timar", "menneske*", "tonn", "km", "årsverk*"];
+
     // csharpier-ignore
     private static readonly string[] filed =
         ["sak", "saksn*", "arkivsak*", "journaln*", "ref", "referanse*", "doi", "diarie*", "løpen*", "dok",
@@ -41,7 +54,13 @@ internal static class TelephoneNumbers
             if (length == Length && IsNumber(text, run, first, last))
             {
                 var groups = run.AsSpan()[first..(last + 1)];
-                yield return new(FindingKind.TelephoneNumber, run[first].From, run[last].To, Reason, Digits.Of(text, groups));
+                yield return new(
+                    FindingKind.TelephoneNumber,
+                    run[first].From,
+                    run[last].To,
+                    Reason,
+                    Digits.Of(text, groups)
+                );
                 first = last;
             }
             else if (run[first].Length is 10 or 12 && Coded(text, run[first]) is { } coded)
@@ -56,7 +75,9 @@ internal static class TelephoneNumbers
     {
         var code = group.Length == 10 ? "47" : "0047";
         var digits = text[(group.From + code.Length)..group.To];
-        return string.CompareOrdinal(text, group.From, code, 0, code.Length) == 0 && digits[0] is >= '2' and <= '9'
+        return
+            string.CompareOrdinal(text, group.From, code, 0, code.Length) == 0
+            && digits[0] is >= '2' and <= '9'
             && (code.Length == 4 || IsAt(text, group.From - 1, '+'))
             ? new(FindingKind.TelephoneNumber, group.From, group.To, Reason, digits)
             : null;
@@ -72,14 +93,21 @@ internal static class TelephoneNumbers
         }
 
         var hasCode = HasCode(text, run, first);
-        var isAlone = (first == 0 || hasCode || !IsClose(text, run[first - 1], run[first]))
+        var isAlone =
+            (first == 0 || hasCode || !IsClose(text, run[first - 1], run[first]))
             && (last + 1 == run.Length || !IsClose(text, run[last], run[last + 1]));
         var isCalled = hasCode || TextContext.Before(text, from, called);
         return Digits.Shape(groups) switch
         {
             _ when TextContext.Before(text, from, "issn", "isbn", "org", "orgn*", "organisasjonsn*") => false,
             "2-2-2-2" or "3-2-3" => isAlone || isCalled,
-            "8" => isCalled || (isAlone && !IsDay(text[from..to]) && !TextContext.Before(text, from, filed) && !TextContext.Next(text, to, counted)),
+            "8" => isCalled
+                || (
+                    isAlone
+                    && !IsDay(text[from..to])
+                    && !TextContext.Before(text, from, filed)
+                    && !TextContext.Next(text, to, counted)
+                ),
             "2-3-3" or "4-4" or "5-3" or "2-6" or "3-5" => isCalled && !TextContext.Next(text, to, counted),
             _ => hasCode,
         };
@@ -95,25 +123,32 @@ internal static class TelephoneNumbers
             ? IsCode(text, run[first - 1])
             : BracketedCode(text, run[first].From);
 
-    private static bool IsCode(string text, DigitGroup group) => text[group.From..group.To] switch
-    {
-        "0047" => true,
-        "47" => IsAt(text, group.From - 1, '+'),
-        _ => false,
-    };
+    private static bool IsCode(string text, DigitGroup group) =>
+        text[group.From..group.To] switch
+        {
+            "0047" => true,
+            "47" => IsAt(text, group.From - 1, '+'),
+            _ => false,
+        };
 
     private static bool BracketedCode(string text, int at)
     {
         var before = text[Math.Max(0, at - 8)..at].Trim();
-        return before.EndsWith("+47)", StringComparison.Ordinal) || before.EndsWith("(47)", StringComparison.Ordinal)
+        return before.EndsWith("+47)", StringComparison.Ordinal)
+            || before.EndsWith("(47)", StringComparison.Ordinal)
             || before.EndsWith("(0047)", StringComparison.Ordinal);
     }
 
     private static bool IsClose(string text, DigitGroup one, DigitGroup next) => Digits.AreClose(text, [one, next]);
 
     private static bool IsDay(string digits) =>
-        DateOnly.TryParseExact(digits, ["yyyyMMdd", "ddMMyyyy"], CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-        && day.Year is > 1800 and < 2200;
+        DateOnly.TryParseExact(
+            digits,
+            ["yyyyMMdd", "ddMMyyyy"],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var day
+        ) && day.Year is > 1800 and < 2200;
 
     private static bool IsAt(string text, int at, char what) => at >= 0 && at < text.Length && text[at] == what;
 }

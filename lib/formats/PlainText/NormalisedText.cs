@@ -27,9 +27,10 @@ internal sealed record NormalisedText
     public string Hash => Digest.Of(Text);
 
     /// <summary>Normalises a text, or returns why it is invalid. A normalised text stays the same.</summary>
-    public static (NormalisedText? Text, Refusal? Refusal) Of(string written) => Characters.FirstUnwritable(written) is { } place
-        ? (null, TextRefusals.Unwritable(place))
-        : (new(Tidy(written.Normalize(NormalizationForm.FormC).ReplaceLineEndings("\n").Split('\n'))), null);
+    public static (NormalisedText? Text, Refusal? Refusal) Of(string written) =>
+        Characters.FirstUnwritable(written) is { } place
+            ? (null, TextRefusals.Unwritable(place))
+            : (new(Tidy(written.Normalize(NormalizationForm.FormC).ReplaceLineEndings("\n").Split('\n'))), null);
 
     private static string Tidy(string[] lines)
     {
@@ -39,7 +40,9 @@ internal sealed record NormalisedText
         {
             var bare = lines[i].AsSpan().TrimEnd();
             var goesOn = i < last && !bare.IsEmpty && !string.IsNullOrWhiteSpace(lines[i + 1]);
-            text.Append(bare).Append(goesOn && lines[i].EndsWith(LineBreak, StringComparison.Ordinal) ? LineBreak : "").Append('\n');
+            text.Append(bare)
+                .Append(goesOn && lines[i].EndsWith(LineBreak, StringComparison.Ordinal) ? LineBreak : "")
+                .Append('\n');
         }
 
         return text.ToString();

@@ -6,8 +6,14 @@ namespace NetworkBackend.Shared.Texts;
 internal static class OneLine
 {
     /// <summary>True if the text is not blank and has no line breaks or control characters, including those of Unicode.</summary>
-    public static bool Is(string text) => !string.IsNullOrWhiteSpace(text)
-        && !text.Any(it => char.GetUnicodeCategory(it) is UnicodeCategory.Control or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator);
+    public static bool Is(string text) =>
+        !string.IsNullOrWhiteSpace(text)
+        && !text.Any(it =>
+            char.GetUnicodeCategory(it)
+                is UnicodeCategory.Control
+                    or UnicodeCategory.LineSeparator
+                    or UnicodeCategory.ParagraphSeparator
+        );
 }
 
 /// <summary>Validates URLs.</summary>
@@ -15,5 +21,6 @@ internal static class HttpUrl
 {
     /// <summary>True for an absolute http or https URL.</summary>
     public static bool Is(string text) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var uri) && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps);
+        Uri.TryCreate(text, UriKind.Absolute, out var uri)
+        && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps);
 }

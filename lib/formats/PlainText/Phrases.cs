@@ -10,5 +10,11 @@ internal readonly record struct Phrases(string Language)
     public string this[string bokmål, string nynorsk, string english] => this[bokmål, nynorsk, bokmål, english];
 
     public string this[string bokmål, string nynorsk, string sámi, string english] =>
-        Language switch { "nn" => nynorsk, "se" => sámi, "en" => english, _ => bokmål };
+        Language switch
+        {
+            "nn" => nynorsk,
+            "se" => sámi,
+            "en" => english,
+            _ => bokmål,
+        };
 }

@@ -32,11 +32,15 @@ internal static class CompoundSplitter
     private static readonly (int Before, int After)[] across = [(1, 1), (2, 1), (1, 2), (2, 2)];
 
     /// <summary>Stems of words that look like compounds but are none.</summary>
-    private static readonly FrozenSet<string> wholes = Lexicon.Lines("wholes.txt").SelectMany(it => it.Split(' ')).Select(WordStems.Of)
+    private static readonly FrozenSet<string> wholes = Lexicon
+        .Lines("wholes.txt")
+        .SelectMany(it => it.Split(' '))
+        .Select(WordStems.Of)
         .ToFrozenSet(StringComparer.Ordinal);
 
     private static readonly FrozenDictionary<string, float> weights = Read();
-    private static readonly FrozenDictionary<string, float>.AlternateLookup<ReadOnlySpan<char>> found = weights.GetAlternateLookup<ReadOnlySpan<char>>();
+    private static readonly FrozenDictionary<string, float>.AlternateLookup<ReadOnlySpan<char>> found =
+        weights.GetAlternateLookup<ReadOnlySpan<char>>();
 
     /// <summary>The parts of a word in order, each with its linking letter; the word itself if it is no compound.</summary>
     public static ImmutableArray<string> Split(string word)
@@ -99,8 +103,10 @@ internal static class CompoundSplitter
 
     /// <summary>Each line has a weight, followed by the letter sequences with that weight.</summary>
     private static FrozenDictionary<string, float> Read() =>
-        (from line in Lexicon.Lines("junctures.txt")
-         let words = line.Split(' ')
-         from letters in words.Skip(1)
-         select KeyValuePair.Create(letters, float.Parse(words[0], CultureInfo.InvariantCulture))).ToFrozenDictionary(StringComparer.Ordinal);
+        (
+            from line in Lexicon.Lines("junctures.txt")
+            let words = line.Split(' ')
+            from letters in words.Skip(1)
+            select KeyValuePair.Create(letters, float.Parse(words[0], CultureInfo.InvariantCulture))
+        ).ToFrozenDictionary(StringComparer.Ordinal);
 }

@@ -19,19 +19,34 @@ internal static class Compounds
 
     /// <summary>The parts of a word that the lexicon has in one piece: <c>erfaringskonsulent</c> is also a <c>konsulent</c>.</summary>
     public static ImmutableArray<string> Within(string known) =>
-        CompoundSplitter.IsWhole(known) || Split(known, MostParts, isTypedPlain: false, ShortestFirst, isKnown: true) is not { Length: > 1 } parts ? [] : parts;
+        CompoundSplitter.IsWhole(known)
+        || Split(known, MostParts, isTypedPlain: false, ShortestFirst, isKnown: true) is not { Length: > 1 } parts
+            ? []
+            : parts;
 
     /// <summary>Like <see cref="Of(string)"/>, for a compound typed without Norwegian or Sámi letters: <c>horingssvar</c>.</summary>
     public static ImmutableArray<string> OfTyped(string word) => Of(word, isTypedPlain: true);
 
     private static ImmutableArray<string> Of(string word, bool isTypedPlain) =>
-        word.Length < ShortestFirst + ShortestPart ? [] : Split(word, MostParts, isTypedPlain, ShortestFirst) is { Length: > 1 } parts ? parts : [];
+        word.Length < ShortestFirst + ShortestPart ? []
+        : Split(word, MostParts, isTypedPlain, ShortestFirst) is { Length: > 1 } parts ? parts
+        : [];
 
     /// <summary>Prefers the fewest parts, then the longest first part.</summary>
-    private static ImmutableArray<string> Split(string word, int most, bool isTypedPlain, int shortest, bool isKnown = false)
+    private static ImmutableArray<string> Split(
+        string word,
+        int most,
+        bool isTypedPlain,
+        int shortest,
+        bool isKnown = false
+    )
     {
-        ImmutableArray<string> best = isKnown ? []
-            : Lexicon.Forms.TryGetValue(word, out var whole) || (isTypedPlain && Lexicon.Unaccented.TryGetValue(word, out whole)) ? [whole] : [];
+        ImmutableArray<string> best =
+            isKnown ? []
+            : Lexicon.Forms.TryGetValue(word, out var whole)
+            || (isTypedPlain && Lexicon.Unaccented.TryGetValue(word, out whole))
+                ? [whole]
+            : [];
         if (most <= 1 || best.Length == 1)
         {
             return best;
@@ -64,5 +79,7 @@ internal static class Compounds
     }
 
     private static string? First(string part, bool isTypedPlain) =>
-        Lexicon.Firsts.Contains(part) ? Lexicon.Forms[part] : isTypedPlain ? Lexicon.UnaccentedFirsts.GetValueOrDefault(part) : null;
+        Lexicon.Firsts.Contains(part) ? Lexicon.Forms[part]
+        : isTypedPlain ? Lexicon.UnaccentedFirsts.GetValueOrDefault(part)
+        : null;
 }

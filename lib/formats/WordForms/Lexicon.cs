@@ -15,16 +15,21 @@ internal static class Lexicon
     public static FrozenSet<string> Firsts => words.Firsts;
 
     /// <summary>Plain spellings of known forms that have Norwegian or Sámi letters, with their canonical words.</summary>
-    public static FrozenDictionary<string, string> Unaccented { get; } = Forms
-        .SelectMany(it => Folding.Of(it.Key).Select(folded => (folded, it.Value)))
-        .DistinctBy(it => it.folded).ToFrozenDictionary(it => it.folded, it => it.Value, StringComparer.Ordinal);
+    public static FrozenDictionary<string, string> Unaccented { get; } =
+        Forms
+            .SelectMany(it => Folding.Of(it.Key).Select(folded => (folded, it.Value)))
+            .DistinctBy(it => it.folded)
+            .ToFrozenDictionary(it => it.folded, it => it.Value, StringComparer.Ordinal);
 
     /// <summary>Plain spellings of the words in <see cref="Firsts"/>, with their canonical words.</summary>
-    public static FrozenDictionary<string, string> UnaccentedFirsts { get; } = Firsts
-        .SelectMany(it => Folding.Of(it).Select(folded => (folded, Forms[it])))
-        .DistinctBy(it => it.folded).ToFrozenDictionary(it => it.folded, it => it.Item2, StringComparer.Ordinal);
+    public static FrozenDictionary<string, string> UnaccentedFirsts { get; } =
+        Firsts
+            .SelectMany(it => Folding.Of(it).Select(folded => (folded, Forms[it])))
+            .DistinctBy(it => it.folded)
+            .ToFrozenDictionary(it => it.folded, it => it.Item2, StringComparer.Ordinal);
 
-    public static FrozenSet<string> StopWords { get; } = Lines("stopwords.txt").SelectMany(it => it.Split(' ')).ToFrozenSet(StringComparer.Ordinal);
+    public static FrozenSet<string> StopWords { get; } =
+        Lines("stopwords.txt").SelectMany(it => it.Split(' ')).ToFrozenSet(StringComparer.Ordinal);
 
     /// <summary>The lines of an embedded file, without comments.</summary>
     public static IEnumerable<string> Lines(string file)
@@ -40,12 +45,19 @@ internal static class Lexicon
     }
 
     /// <summary>The words of a line, each with all its forms.</summary>
-    public static IEnumerable<(string Word, IEnumerable<string> Forms)> Entries(string line) => line.Split(' ').Select(entry => entry.Split('/', '=') switch
-    {
-        [var word, var forms] when entry.Contains('=', StringComparison.Ordinal) => (word, forms.Split('+').Prepend(word)),
-        [var word, var kind] => (word, Inflections.Of(word, kind)),
-        _ => throw new InvalidDataException($"the lexicon has {entry}"),
-    });
+    public static IEnumerable<(string Word, IEnumerable<string> Forms)> Entries(string line) =>
+        line.Split(' ')
+            .Select(entry =>
+                entry.Split('/', '=') switch
+                {
+                    [var word, var forms] when entry.Contains('=', StringComparison.Ordinal) => (
+                        word,
+                        forms.Split('+').Prepend(word)
+                    ),
+                    [var word, var kind] => (word, Inflections.Of(word, kind)),
+                    _ => throw new InvalidDataException($"the lexicon has {entry}"),
+                }
+            );
 
     private static (FrozenDictionary<string, string> Forms, FrozenSet<string> Firsts) Read()
     {

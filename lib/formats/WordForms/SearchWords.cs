@@ -17,14 +17,15 @@ internal static class SearchWords
     /// <summary>The maximum length of a word. Longer ones are truncated.</summary>
     public const int Longest = 64;
 
-    private static readonly SearchValues<char> usualLetters =
-        SearchValues.Create("abcdefghijklmnopqrstuvwxyzæøåABCDEFGHIJKLMNOPQRSTUVWXYZÆØÅ0123456789");
+    private static readonly SearchValues<char> usualLetters = SearchValues.Create(
+        "abcdefghijklmnopqrstuvwxyzæøåABCDEFGHIJKLMNOPQRSTUVWXYZÆØÅ0123456789"
+    );
 
     /// <summary>The words in order. A word with hyphens gives its parts first, then the whole.</summary>
     public static IEnumerable<FoundWord> Of(string text)
     {
         List<FoundWord> joined = [];
-        for (var at = 0; at < text.Length;)
+        for (var at = 0; at < text.Length; )
         {
             var word = Next(text, at);
             if (word.Length == 0)
@@ -50,7 +51,12 @@ internal static class SearchWords
             if (joined.Count > 1)
             {
                 var whole = string.Concat(joined.Select(it => it.Word));
-                yield return new(whole.Length <= Longest ? whole : whole[..Longest], joined[0].Start, at - joined[0].Start, joined.Count);
+                yield return new(
+                    whole.Length <= Longest ? whole : whole[..Longest],
+                    joined[0].Start,
+                    at - joined[0].Start,
+                    joined.Count
+                );
             }
 
             joined.Clear();
@@ -62,7 +68,10 @@ internal static class SearchWords
     {
         // Nearly all words of a text are of these letters, and end at a blank or at punctuation. They need no normalising.
         var length = text.AsSpan(start).IndexOfAnyExcept(usualLetters) is >= 0 and var end ? end : text.Length - start;
-        if (start + length == text.Length || (char.IsAscii(text[start + length]) && !IsApostrophe(text[start + length])))
+        if (
+            start + length == text.Length
+            || (char.IsAscii(text[start + length]) && !IsApostrophe(text[start + length]))
+        )
         {
             return new(text.Substring(start, Math.Min(length, Longest)).ToLowerInvariant(), start, length);
         }
@@ -79,7 +88,13 @@ internal static class SearchWords
                     letters.Append(rune);
                 }
             }
-            else if (at == start || !(IsInvisible(text[at]) || (IsApostrophe(text[at]) && at + 1 < text.Length && IsPart(RuneAt(text, at + 1)))))
+            else if (
+                at == start
+                || !(
+                    IsInvisible(text[at])
+                    || (IsApostrophe(text[at]) && at + 1 < text.Length && IsPart(RuneAt(text, at + 1)))
+                )
+            )
             {
                 break;
             }
@@ -99,7 +114,13 @@ internal static class SearchWords
 
         // Normalises compatibility characters, such as ligatures and full-width letters, to ordinary letters.
         StringBuilder plain = new(letters.Length);
-        foreach (var rune in letters.Normalize(NormalizationForm.FormKC).ToLowerInvariant().Normalize(NormalizationForm.FormKC).EnumerateRunes())
+        foreach (
+            var rune in letters
+                .Normalize(NormalizationForm.FormKC)
+                .ToLowerInvariant()
+                .Normalize(NormalizationForm.FormKC)
+                .EnumerateRunes()
+        )
         {
             if (IsPart(rune))
             {
@@ -110,19 +131,25 @@ internal static class SearchWords
         return Cut(plain.ToString());
     }
 
-    private static string Cut(string word) => word.Length <= Longest ? word : word[..(char.IsHighSurrogate(word[Longest - 1]) ? Longest - 1 : Longest)];
+    private static string Cut(string word) =>
+        word.Length <= Longest ? word : word[..(char.IsHighSurrogate(word[Longest - 1]) ? Longest - 1 : Longest)];
 
-    private static Rune RuneAt(string text, int at) => Rune.TryGetRuneAt(text, at, out var rune) ? rune : Rune.ReplacementChar;
+    private static Rune RuneAt(string text, int at) =>
+        Rune.TryGetRuneAt(text, at, out var rune) ? rune : Rune.ReplacementChar;
 
     private static bool IsPart(Rune rune) => Rune.IsLetterOrDigit(rune);
 
     private static bool IsMark(Rune rune) =>
-        Rune.GetUnicodeCategory(rune) is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark or UnicodeCategory.EnclosingMark;
+        Rune.GetUnicodeCategory(rune)
+            is UnicodeCategory.NonSpacingMark
+                or UnicodeCategory.SpacingCombiningMark
+                or UnicodeCategory.EnclosingMark;
 
     private static bool IsHyphen(char it) => it is '-' or '\u2010' or '\u2011';
 
     private static bool IsApostrophe(char it) => it is '\'' or '’' or 'ʼ';
 
     /// <summary>True for soft hyphens and other invisible characters within a word.</summary>
-    private static bool IsInvisible(char it) => it is '\u00AD' or '\u200B' or '\u200C' or '\u200D' or '\u2060' or '\uFEFF';
+    private static bool IsInvisible(char it) =>
+        it is '\u00AD' or '\u200B' or '\u200C' or '\u200D' or '\u2060' or '\uFEFF';
 }

@@ -19,26 +19,52 @@ internal static class WordForms
     private const int ShortestRespelled = 5;
 
     /// <summary>The forms of a word in a text, which may be in plain spelling.</summary>
-    public static IEnumerable<string> OfText(string word) => IsNumber(word) ? [word] : Spelled(word).SelectMany(Meanings)
-        .Concat(word.Length >= ShortestRespelled && !Lexicon.Forms.ContainsKey(word) && Lexicon.Unaccented.TryGetValue(word, out var meant) ? [meant] : [])
-        .SelectMany(it => Folding.Of(it).Select(folded => Plain + folded).Prepend(it)).Distinct();
+    public static IEnumerable<string> OfText(string word) =>
+        IsNumber(word)
+            ? [word]
+            : Spelled(word)
+                .SelectMany(Meanings)
+                .Concat(
+                    word.Length >= ShortestRespelled
+                    && !Lexicon.Forms.ContainsKey(word)
+                    && Lexicon.Unaccented.TryGetValue(word, out var meant)
+                        ? [meant]
+                        : []
+                )
+                .SelectMany(it => Folding.Of(it).Select(folded => Plain + folded).Prepend(it))
+                .Distinct();
 
     /// <summary>The forms that match a search word. A compound matches as a whole, not by its parts.</summary>
-    public static IEnumerable<string> OfQuery(string word) => IsNumber(word) ? [word] : Spelled(word).SelectMany(it =>
-    {
-        var whole = Wholes(it, Compounds.Of(it));
-        return !Folding.IsPlain(it) ? whole.Concat(HalfTyped(it))
-            : [.. whole, .. whole.Select(one => Plain + one), .. Folding.HasPairs(it) ? [Plain + it] : Array.Empty<string>(), .. Meant(it)];
-    }).Distinct();
+    public static IEnumerable<string> OfQuery(string word) =>
+        IsNumber(word)
+            ? [word]
+            : Spelled(word)
+                .SelectMany(it =>
+                {
+                    var whole = Wholes(it, Compounds.Of(it));
+                    return !Folding.IsPlain(it)
+                        ? whole.Concat(HalfTyped(it))
+                        :
+                        [
+                            .. whole,
+                            .. whole.Select(one => Plain + one),
+                            .. Folding.HasPairs(it) ? [Plain + it] : Array.Empty<string>(),
+                            .. Meant(it),
+                        ];
+                })
+                .Distinct();
 
     /// <summary>The meaning of a word in plain spelling: a known word, or a compound that can only be split this way.</summary>
-    private static IEnumerable<string> Meant(string word) => Lexicon.Unaccented.TryGetValue(word, out var known) ? [known]
+    private static IEnumerable<string> Meant(string word) =>
+        Lexicon.Unaccented.TryGetValue(word, out var known) ? [known]
         : IsKnown(word) || Compounds.OfTyped(word) is not { IsEmpty: false } parts ? []
         : [string.Concat(parts)];
 
     /// <summary>The same for a word in which some letters are plain (<c>årsmote</c>), or if the text has the plain spelling.</summary>
     private static IEnumerable<string> HalfTyped(string word) =>
-        word.Length < ShortestRespelled || Lexicon.Forms.ContainsKey(word) ? [] : Folding.Of(word).SelectMany(it => Meant(it).Append(WordStems.Of(it)));
+        word.Length < ShortestRespelled || Lexicon.Forms.ContainsKey(word)
+            ? []
+            : Folding.Of(word).SelectMany(it => Meant(it).Append(WordStems.Of(it)));
 
     private static bool IsKnown(string word) => Lexicon.Forms.ContainsKey(word) || !Compounds.Of(word).IsEmpty;
 
@@ -64,8 +90,12 @@ internal static class WordForms
     private static IEnumerable<string> Meanings(string word)
     {
         var parts = Compounds.Of(word);
-        return Wholes(word, parts).Concat(
-            !parts.IsEmpty ? Stretches(parts) : Lexicon.Forms.TryGetValue(word, out var known) ? Stretches(Compounds.Within(known)) : Guessed(word));
+        return Wholes(word, parts)
+            .Concat(
+                !parts.IsEmpty ? Stretches(parts)
+                : Lexicon.Forms.TryGetValue(word, out var known) ? Stretches(Compounds.Within(known))
+                : Guessed(word)
+            );
     }
 
     /// <summary>
@@ -75,15 +105,15 @@ internal static class WordForms
     private static ImmutableArray<string> Wholes(string word, ImmutableArray<string> parts) =>
         Lexicon.Forms.TryGetValue(word, out var known) ? [known]
         : !parts.IsEmpty ? [string.Concat(parts)]
-        : WordStems.Of(word) is var stem && stem.Length == ShortestStem && stem.Length < word.Length ? [stem, $"{stem}e"]
+        : WordStems.Of(word) is var stem && stem.Length == ShortestStem && stem.Length < word.Length
+            ? [stem, $"{stem}e"]
         : [stem];
 
     /// <summary>The meanings of the parts of a compound that is not fully in the lexicon.</summary>
     private static IEnumerable<string> Guessed(string word)
     {
         var parts = CompoundSplitter.Split(word);
-        return
-            from start in Enumerable.Range(0, parts.Length)
+        return from start in Enumerable.Range(0, parts.Length)
             from count in Enumerable.Range(1, parts.Length - start)
             where count < parts.Length
             let part = string.Concat(parts.AsSpan(start, count))

@@ -53,7 +53,9 @@ internal static class WordStems
     }
 
     private static string WithoutGenitive(string word) =>
-        word.Length >= ShortestWord && word[^1] == 's' && "bdfghklmnprtv".Contains(word[^2], StringComparison.Ordinal) ? word[..^1] : word;
+        word.Length >= ShortestWord && word[^1] == 's' && "bdfghklmnprtv".Contains(word[^2], StringComparison.Ordinal)
+            ? word[..^1]
+            : word;
 
     private static bool IsStem(string stem) => stem.Length >= ShortestStem && stem.AsSpan().ContainsAny(vowels);
 }

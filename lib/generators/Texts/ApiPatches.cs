@@ -12,17 +12,26 @@ namespace NetworkBackend.Generators.Texts;
 public sealed class ApiPatches : IIncrementalGenerator
 {
     /// <inheritdoc/>
-    public void Initialize(IncrementalGeneratorInitializationContext context) => ApiTexts.Extend(context, "PatchOfAttribute`1", Members);
+    public void Initialize(IncrementalGeneratorInitializationContext context) =>
+        ApiTexts.Extend(context, "PatchOfAttribute`1", Members);
 
     private static IEnumerable<string> Members(INamedTypeSymbol patch, AttributeData patchOf)
     {
         var request = patchOf.AttributeClass!.TypeArguments[0];
         var leftOut = patchOf.ConstructorArguments[0].Values.Select(it => (string?)it.Value).Concat(patch.MemberNames);
         var properties = WithInherited(request).Where(it => !leftOut.Contains(it.Name)).ToArray();
-        var texts = request.GetAttributes().Where(it => it.AttributeClass?.Name == "TextsOfAttribute")
-            .SelectMany(it => ApiTexts.AddedTo(request, it)).ToArray();
-        var assignments = properties.Select(it => Assignment(it.Name, IsRemovable(it)))
-            .Concat(texts.Select(it => Assignment(it.Name, it is { IsList: false, IsNullable: true, IsKeptIfOmitted: false })));
+        var texts = request
+            .GetAttributes()
+            .Where(it => it.AttributeClass?.Name == "TextsOfAttribute")
+            .SelectMany(it => ApiTexts.AddedTo(request, it))
+            .ToArray();
+        var assignments = properties
+            .Select(it => Assignment(it.Name, IsRemovable(it)))
+            .Concat(
+                texts.Select(it =>
+                    Assignment(it.Name, it is { IsList: false, IsNullable: true, IsKeptIfOmitted: false })
+                )
+            );
         return
         [
             .. properties.Select(Property),
@@ -51,25 +60,32 @@ public sealed class ApiPatches : IIncrementalGenerator
             _ when property.Type.ToDisplayString().Contains("ImmutableArray") => ApiTexts.ListInPatch,
             _ => "",
         };
-        var attributes = property.GetAttributes().Select(it => $"[{(IsRemovable(property) ? AllowingEmpty(it) : Copy(it))}]");
+        var attributes = property
+            .GetAttributes()
+            .Select(it => $"[{(IsRemovable(property) ? AllowingEmpty(it) : Copy(it))}]");
         return $$"""
             {{(comment.Length == 0 ? "" : $"/// <summary>{comment}</summary>")}}
-            {{string.Concat(attributes)}} public {{property.Type.ToDisplayString().TrimEnd('?')}}? {{property.Name}} { get; init; }
+            {{string.Concat(attributes)}} public {{property.Type.ToDisplayString().TrimEnd(
+                '?'
+            )}}? {{property.Name}} { get; init; }
             """;
     }
 
-    private static string AllowingEmpty(AttributeData attribute) => attribute.AttributeClass switch
-    {
-        { Name: "StringLengthAttribute" } => $"StringLength({attribute.ConstructorArguments[0].Value})",
-        { Name: "RegularExpressionAttribute" } => Copy(attribute, prefix: "\"^$|\" + "),
-        { BaseType.Name: "RegularExpressionAttribute" } type => $"{ApiTexts.Namespace}.OrEmpty<{type}>",
-        _ => Copy(attribute),
-    };
+    private static string AllowingEmpty(AttributeData attribute) =>
+        attribute.AttributeClass switch
+        {
+            { Name: "StringLengthAttribute" } => $"StringLength({attribute.ConstructorArguments[0].Value})",
+            { Name: "RegularExpressionAttribute" } => Copy(attribute, prefix: "\"^$|\" + "),
+            { BaseType.Name: "RegularExpressionAttribute" } type => $"{ApiTexts.Namespace}.OrEmpty<{type}>",
+            _ => Copy(attribute),
+        };
 
     private static string Copy(AttributeData attribute, string prefix = "")
     {
-        var arguments = attribute.ConstructorArguments.SelectMany(it => it.Kind == TypedConstantKind.Array ? it.Values.ToArray() : [it])
-            .Select(it => it.ToCSharpString()).Concat(attribute.NamedArguments.Select(it => $"{it.Key} = {it.Value.ToCSharpString()}"));
+        var arguments = attribute
+            .ConstructorArguments.SelectMany(it => it.Kind == TypedConstantKind.Array ? it.Values.ToArray() : [it])
+            .Select(it => it.ToCSharpString())
+            .Concat(attribute.NamedArguments.Select(it => $"{it.Key} = {it.Value.ToCSharpString()}"));
         return $"{attribute.AttributeClass}({prefix}{string.Join(", ", arguments)})";
     }
 }

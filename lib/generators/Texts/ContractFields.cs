@@ -17,7 +17,8 @@ public sealed class ContractFields : IIncrementalGenerator
         var contracts = context.SyntaxProvider.ForAttributeWithMetadataName(
             ContractNames.Contract,
             static (node, _) => node is RecordDeclarationSyntax,
-            static (found, _) => (found.TargetSymbol.Name, Text: Source((INamedTypeSymbol)found.TargetSymbol)));
+            static (found, _) => (found.TargetSymbol.Name, Text: Source((INamedTypeSymbol)found.TargetSymbol))
+        );
         context.RegisterSourceOutput(contracts, static (output, contract) =>
         {
             if (contract.Text is { } text)
@@ -47,8 +48,14 @@ public sealed class ContractFields : IIncrementalGenerator
             /// <summary>The declared texts of <see cref="{{record.Name}}"/>.</summary>
             public static class {{record.Name}}Fields
             {
-                {{string.Join("\n    ", fields.Select(it => $"public static {type} {it.Name} {{ get; }} = {it.Value};"))}}
-                public static ImmutableArray<{{type}}> All { get; } = [{{string.Join(", ", fields.Select(it => it.Name))}}];
+                {{string.Join(
+                "\n    ",
+                fields.Select(it => $"public static {type} {it.Name} {{ get; }} = {it.Value};")
+            )}}
+                public static ImmutableArray<{{type}}> All { get; } = [{{string.Join(
+                ", ",
+                fields.Select(it => it.Name)
+            )}}];
             }
 
             /// <summary>The limits of the texts of <see cref="{{record.Name}}"/>, for attributes.</summary>
@@ -66,17 +73,24 @@ public sealed class ContractFields : IIncrementalGenerator
         yield return $"public const int {text.Name} = {text.MaxLength};";
         if (text.IsList)
         {
-            yield return text.MaxItems > 0 ? $"public const int {text.Name}Items = {text.MaxItems};" : $"#error The list {text.Name} needs MaxItems.";
+            yield return text.MaxItems > 0
+                ? $"public const int {text.Name}Items = {text.MaxItems};"
+                : $"#error The list {text.Name} needs MaxItems.";
         }
     }
 
     private static IEnumerable<(string Name, string Value)> Fields(INamedTypeSymbol record) =>
-        DeclaredText.PropertiesOf(record).SelectMany(it => DeclaredText.Of(it) is { } text ? [(it.Name, Field(record, text))] : FieldsOfPart(it));
+        DeclaredText
+            .PropertiesOf(record)
+            .SelectMany(it => DeclaredText.Of(it) is { } text ? [(it.Name, Field(record, text))] : FieldsOfPart(it));
 
     private static string Field(INamedTypeSymbol record, DeclaredText text)
     {
         var arguments = string.Join(", ", text.Attribute.ConstructorArguments.Select(it => it.ToCSharpString()));
-        var options = string.Join(", ", text.Attribute.NamedArguments.Select(it => $"{it.Key} = {it.Value.ToCSharpString()}"));
+        var options = string.Join(
+            ", ",
+            text.Attribute.NamedArguments.Select(it => $"{it.Key} = {it.Value.ToCSharpString()}")
+        );
         var read = text.IsList ? $"it.{text.Name}" : $"it.{text.Name} is {{ }} text ? [text] : null";
         var (written, isRequired) = text switch
         {
@@ -92,7 +106,10 @@ public sealed class ContractFields : IIncrementalGenerator
     private static IEnumerable<(string Name, string Value)> FieldsOfPart(IPropertySymbol property)
     {
         var item = property.Type is INamedTypeSymbol { Name: "ImmutableArray" } list ? list.TypeArguments[0] : null;
-        if ((item ?? property.Type).OriginalDefinition is not INamedTypeSymbol { IsRecord: true, IsValueType: false } part)
+        if (
+            (item ?? property.Type).OriginalDefinition
+            is not INamedTypeSymbol { IsRecord: true, IsValueType: false } part
+        )
         {
             return [];
         }

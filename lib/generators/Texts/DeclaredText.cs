@@ -32,26 +32,36 @@ internal sealed class DeclaredText(IPropertySymbol property, AttributeData attri
 
     public static DeclaredText? Of(IPropertySymbol property)
     {
-        var parameters = property.ContainingType.InstanceConstructors.SelectMany(it => it.Parameters).Where(it => it.Name == property.Name);
-        var attribute = property.GetAttributes().Concat(parameters.SelectMany(it => it.GetAttributes()))
+        var parameters = property
+            .ContainingType.InstanceConstructors.SelectMany(it => it.Parameters)
+            .Where(it => it.Name == property.Name);
+        var attribute = property
+            .GetAttributes()
+            .Concat(parameters.SelectMany(it => it.GetAttributes()))
             .FirstOrDefault(it => it.AttributeClass?.ToDisplayString() == $"{Namespace}.TextAttribute");
         return attribute is { ConstructorArguments.Length: 2 } ? new(property, attribute) : null;
     }
 
     /// <summary>The texts that a record declares itself.</summary>
-    public static IEnumerable<DeclaredText> In(ITypeSymbol record) => PropertiesOf(record).Select(Of).OfType<DeclaredText>();
+    public static IEnumerable<DeclaredText> In(ITypeSymbol record) =>
+        PropertiesOf(record).Select(Of).OfType<DeclaredText>();
 
     /// <summary>The properties that can be set, without inherited ones.</summary>
     public static IEnumerable<IPropertySymbol> PropertiesOf(ITypeSymbol record) =>
-        record.GetMembers().OfType<IPropertySymbol>().Where(it => it is { IsStatic: false, SetMethod.DeclaredAccessibility: Accessibility.Public });
+        record
+            .GetMembers()
+            .OfType<IPropertySymbol>()
+            .Where(it => it is { IsStatic: false, SetMethod.DeclaredAccessibility: Accessibility.Public });
 
     public static string JsonName(string name) => char.ToLowerInvariant(name[0]) + name.Substring(1);
 
     public static string? SummaryOf(ISymbol symbol) => Element(symbol, "summary", "summary");
 
     private static string? Element(ISymbol symbol, string start, string end) =>
-        Regex.Match(symbol.GetDocumentationCommentXml() ?? "", $"<{start}>(.*?)</{end}>", RegexOptions.Singleline) is { Success: true } found
-            ? Regex.Replace(found.Groups[1].Value, @"\s+", " ").Trim() : null;
+        Regex.Match(symbol.GetDocumentationCommentXml() ?? "", $"<{start}>(.*?)</{end}>", RegexOptions.Singleline)
+            is { Success: true } found
+            ? Regex.Replace(found.Groups[1].Value, @"\s+", " ").Trim()
+            : null;
 
     private object? Option(string name) => attribute.NamedArguments.FirstOrDefault(it => it.Key == name).Value.Value;
 }

@@ -69,7 +69,10 @@ internal static partial class ClipboardStyle
                 open.Clear();
             }
 
-            while (open.TryPeek(out var inner) && (inner.Level > level || (inner.Level == level && inner.List.LocalName != name)))
+            while (
+                open.TryPeek(out var inner)
+                && (inner.Level > level || (inner.Level == level && inner.List.LocalName != name))
+            )
             {
                 open.Pop();
             }

@@ -29,7 +29,13 @@ internal static partial class ClipboardText
         foreach (var typed in text.Blocks.Select(it => AsTyped(it, HeadingMark(it, levels))))
         {
             var isItem = Item().IsMatch(typed);
-            markdown.Append(markdown.Length == 0 ? "" : isItem && wasItem ? "\n" : "\n\n").Append(typed);
+            markdown
+                .Append(
+                    markdown.Length == 0 ? ""
+                    : isItem && wasItem ? "\n"
+                    : "\n\n"
+                )
+                .Append(typed);
             wasItem = isItem;
         }
 
@@ -61,11 +67,15 @@ internal static partial class ClipboardText
         var links = BreakBeforeLetter().Replace(exact, "  \n").Replace("\\\n", "\n", StringComparison.Ordinal);
         links = WholeAddress().Replace(Target().Replace(links, "]($1)"), "$1");
         var plain = Letters(block.Plain);
-        return new[] { Escape().Replace(links, "$1"), links }.FirstOrDefault(it => Letters(HtmlSanitizer.PlainOfMarkdown(it)) == plain) ?? exact;
+        return new[] { Escape().Replace(links, "$1"), links }.FirstOrDefault(it =>
+            Letters(HtmlSanitizer.PlainOfMarkdown(it)) == plain
+        )
+            ?? exact;
     }
 
     /// <summary>The numbers of list items are no part of a block's plain text.</summary>
-    private static string Letters(string text) => string.Concat(ItemNumber().Replace(text, "").Where(it => !char.IsWhiteSpace(it)));
+    private static string Letters(string text) =>
+        string.Concat(ItemNumber().Replace(text, "").Where(it => !char.IsWhiteSpace(it)));
 
     [GeneratedRegex(@"^ *(?:-|[0-9]{1,9}[.)]) ")]
     private static partial Regex Item();

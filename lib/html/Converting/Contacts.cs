@@ -17,31 +17,56 @@ internal static partial class Contacts
             return null;
         }
 
-        var scheme = match.Groups["scheme"].Value.ToLowerInvariant() switch { "callto" => "tel", "smsto" => "sms", var it => it };
-        var to = Uri.UnescapeDataString(match.Groups["to"].Value).Split([',', ';']).Select(it => scheme == "mailto" ? Mailbox(it) : Number(it)).OfType<string>()
+        var scheme = match.Groups["scheme"].Value.ToLowerInvariant() switch
+        {
+            "callto" => "tel",
+            "smsto" => "sms",
+            var it => it,
+        };
+        var to = Uri.UnescapeDataString(match.Groups["to"].Value)
+            .Split([',', ';'])
+            .Select(it => scheme == "mailto" ? Mailbox(it) : Number(it))
+            .OfType<string>()
             .ToArray();
-        var given = match.Groups["rest"].Value.Split(['?', '&', ';'], StringSplitOptions.RemoveEmptyEntries).Select(it => it.Split('=', 2))
-            .Where(it => it is [var name, { Length: > 0 }]
-                && (name.ToLowerInvariant() is "body" || (scheme == "mailto" && name.ToLowerInvariant() is "subject")))
-            .Select(it => $"{it[0].ToLowerInvariant()}={Uri.EscapeDataString(Uri.UnescapeDataString(it[1]))}").ToArray();
-        return to.Length == 0 ? null : $"{scheme}:{string.Join(',', to)}{(given.Length == 0 || scheme == "tel" ? "" : $"?{string.Join('&', given)}")}";
+        var given = match
+            .Groups["rest"]
+            .Value.Split(['?', '&', ';'], StringSplitOptions.RemoveEmptyEntries)
+            .Select(it => it.Split('=', 2))
+            .Where(it =>
+                it is [var name, { Length: > 0 }]
+                && (name.ToLowerInvariant() is "body" || (scheme == "mailto" && name.ToLowerInvariant() is "subject"))
+            )
+            .Select(it => $"{it[0].ToLowerInvariant()}={Uri.EscapeDataString(Uri.UnescapeDataString(it[1]))}")
+            .ToArray();
+        return to.Length == 0
+            ? null
+            : $"{scheme}:{string.Join(',', to)}{(given.Length == 0 || scheme == "tel" ? "" : $"?{string.Join('&', given)}")}";
     }
 
     /// <summary>True for a plain e-mail address such as post@example.org.</summary>
     public static bool IsMailbox(string text) => MailboxForm().IsMatch(text);
 
     private static string? Mailbox(string text) =>
-        IsMailbox(text.Trim()) ? Uri.EscapeDataString(text.Trim()).Replace("%40", "@", StringComparison.Ordinal).Replace("%2B", "+", StringComparison.Ordinal)
-        : null;
+        IsMailbox(text.Trim())
+            ? Uri.EscapeDataString(text.Trim())
+                .Replace("%40", "@", StringComparison.Ordinal)
+                .Replace("%2B", "+", StringComparison.Ordinal)
+            : null;
 
     private static string? Number(string text)
     {
-        var digits = string.Concat(text.Where((c, i) => char.IsAsciiDigit(c) || c is '*' or '#' || (c == '+' && text[..i].Trim().Length == 0)));
-        return digits.Count(char.IsAsciiDigit) is >= 3 and <= MostDigits ? digits.Replace("#", "%23", StringComparison.Ordinal) : null;
+        var digits = string.Concat(
+            text.Where((c, i) => char.IsAsciiDigit(c) || c is '*' or '#' || (c == '+' && text[..i].Trim().Length == 0))
+        );
+        return digits.Count(char.IsAsciiDigit) is >= 3 and <= MostDigits
+            ? digits.Replace("#", "%23", StringComparison.Ordinal)
+            : null;
     }
 
-    [GeneratedRegex(@"^(?<scheme>mailto|tel|callto|sms|smsto):(?://)?(?<to>[^?&]*?)(?<rest>(?:[?&]|;\s*body=).*)?$",
-        RegexOptions.IgnoreCase | RegexOptions.Singleline)]
+    [GeneratedRegex(
+        @"^(?<scheme>mailto|tel|callto|sms|smsto):(?://)?(?<to>[^?&]*?)(?<rest>(?:[?&]|;\s*body=).*)?$",
+        RegexOptions.IgnoreCase | RegexOptions.Singleline
+    )]
     private static partial Regex Form();
 
     [GeneratedRegex(@"^[^\s@<>()\[\],;:""/\\?#]+@[\w-]+(?:\.[\w-]+)+$")]

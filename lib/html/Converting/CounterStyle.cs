@@ -17,17 +17,18 @@ internal static class CounterStyle
     ];
 
     /// <summary>The counter without its suffix; null for a style that does not count.</summary>
-    public static string? Format(int number, string style) => style switch
-    {
-        "decimal" => Digits(number),
-        "decimal-leading-zero" => Digits(number).PadLeft(2, '0'),
-        "lower-alpha" or "lower-latin" => Alphabetic(number, Latin),
-        "upper-alpha" or "upper-latin" => Alphabetic(number, Latin).ToUpperInvariant(),
-        "lower-greek" => Alphabetic(number, Greek),
-        "lower-roman" => Roman(number),
-        "upper-roman" => Roman(number).ToUpperInvariant(),
-        _ => null,
-    };
+    public static string? Format(int number, string style) =>
+        style switch
+        {
+            "decimal" => Digits(number),
+            "decimal-leading-zero" => Digits(number).PadLeft(2, '0'),
+            "lower-alpha" or "lower-latin" => Alphabetic(number, Latin),
+            "upper-alpha" or "upper-latin" => Alphabetic(number, Latin).ToUpperInvariant(),
+            "lower-greek" => Alphabetic(number, Greek),
+            "lower-roman" => Roman(number),
+            "upper-roman" => Roman(number).ToUpperInvariant(),
+            _ => null,
+        };
 
     private static string Digits(int number) => number.ToString(CultureInfo.InvariantCulture);
 

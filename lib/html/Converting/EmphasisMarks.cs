@@ -58,7 +58,12 @@ internal static class EmphasisMarks
         {
             (characters[same], characters[begin]) = (InlineText.Nothing, InlineText.Nothing); // joins two adjacent emphases of the same kind
         }
-        else if (isWithinTheSame || begin + 1 == end || before is not null || IsMarkBesideLetter(characters, begin, end))
+        else if (
+            isWithinTheSame
+            || begin + 1 == end
+            || before is not null
+            || IsMarkBesideLetter(characters, begin, end)
+        )
         {
             (characters[begin], characters[end]) = (InlineText.Nothing, InlineText.Nothing);
         }
@@ -66,13 +71,14 @@ internal static class EmphasisMarks
 
     /// <summary>True for a character that moves out of the emphasis: white space always, punctuation only next to a letter outside.</summary>
     private static bool GoesOut(char inside, char outside) =>
-        inside == InlineText.Nothing || char.IsWhiteSpace(inside)
-            || (!IsOfWord(inside) && !InlineText.IsMark(inside) && (IsOfWord(outside) || char.IsSurrogate(outside)));
+        inside == InlineText.Nothing
+        || char.IsWhiteSpace(inside)
+        || (!IsOfWord(inside) && !InlineText.IsMark(inside) && (IsOfWord(outside) || char.IsSurrogate(outside)));
 
     /// <summary>True for another mark at the edge, next to a letter outside. Marks count as punctuation and do not move out.</summary>
     private static bool IsMarkBesideLetter(List<char> characters, int begin, int end) =>
         (IsOther(characters[begin + 1], characters[begin]) && IsOfWord(Beside(characters, begin, -1)))
-            || (IsOther(characters[end - 1], characters[begin]) && IsOfWord(Beside(characters, end, 1)));
+        || (IsOther(characters[end - 1], characters[begin]) && IsOfWord(Beside(characters, end, 1)));
 
     /// <summary>
     /// The index of a mark that ends directly before this one begins, because adjacent asterisks would be read as one. Ignores blanks between marks of the same
@@ -86,7 +92,10 @@ internal static class EmphasisMarks
             var c = characters[i];
             if (IsEmphasis(c) && !IsBeginning(c))
             {
-                return c == characters[begin] + 1 || (isBeside && c != (char)(InlineMark.Struck + 1) && characters[begin] != (char)InlineMark.Struck) ? i
+                return
+                    c == characters[begin] + 1
+                    || (isBeside && c != (char)(InlineMark.Struck + 1) && characters[begin] != (char)InlineMark.Struck)
+                    ? i
                     : null;
             }
 
@@ -121,14 +130,18 @@ internal static class EmphasisMarks
     }
 
     private static bool IsOfWord(char c) =>
-        char.IsLetterOrDigit(c) || CharUnicodeInfo.GetUnicodeCategory(c) is UnicodeCategory.NonSpacingMark or UnicodeCategory.SpacingCombiningMark;
+        char.IsLetterOrDigit(c)
+        || CharUnicodeInfo.GetUnicodeCategory(c)
+            is UnicodeCategory.NonSpacingMark
+                or UnicodeCategory.SpacingCombiningMark;
 
     private static bool IsEmphasis(char c) => InlineText.IsMark(c) && !IsLink(c);
 
     private static bool IsLink(char c) => c is (char)InlineMark.Link or (char)(InlineMark.Link + 1);
 
     /// <summary>True for a mark that is written with another character.</summary>
-    private static bool IsOther(char inside, char mark) => InlineText.IsMark(inside) && (IsLink(inside) || IsStruck(inside) != IsStruck(mark));
+    private static bool IsOther(char inside, char mark) =>
+        InlineText.IsMark(inside) && (IsLink(inside) || IsStruck(inside) != IsStruck(mark));
 
     private static bool IsStruck(char c) => c is (char)InlineMark.Struck or (char)(InlineMark.Struck + 1);
 

@@ -22,8 +22,13 @@ internal sealed partial class HtmlPictures(Uri? at)
     public int Count => _descriptions.Count;
 
     /// <summary>The alternative texts, one block each, in order.</summary>
-    public IReadOnlyList<TextBlock> Descriptions => [.. _descriptions.Select(it => new TextBlock(
-        it.Link is null ? Written(it.Text) : MarkdownSyntax.Link(MarkdownSyntax.Of(it.Text), it.Text, it.Link), it.Text))];
+    public IReadOnlyList<TextBlock> Descriptions =>
+        [
+            .. _descriptions.Select(it => new TextBlock(
+                it.Link is null ? Written(it.Text) : MarkdownSyntax.Link(MarkdownSyntax.Of(it.Text), it.Text, it.Link),
+                it.Text
+            )),
+        ];
 
     /// <summary>The <see cref="Names"/> of the pictures in some HTML. Nothing is fetched.</summary>
     public static IReadOnlyList<string> NamesIn(string html)
@@ -82,15 +87,24 @@ internal sealed partial class HtmlPictures(Uri? at)
         return MarkdownSyntax.Line(written.Markdown());
     }
 
-    private static bool IsEmoji(IElement picture, string text, Uri? address) => text.Length is > 0 and <= LongestEmoji
-        && (picture.ClassList.Any(it => it is "emoji" or "wp-smiley" or "emoticon" or "smiley")
+    private static bool IsEmoji(IElement picture, string text, Uri? address) =>
+        text.Length is > 0 and <= LongestEmoji
+        && (
+            picture.ClassList.Any(it => it is "emoji" or "wp-smiley" or "emoticon" or "smiley")
             || (address is not null && EmojiAddress().IsMatch(address.AbsolutePath))
-            || (!text.Any(char.IsLetterOrDigit) && text.Any(it => char.IsSurrogate(it) || char.IsSymbol(it))));
+            || (!text.Any(char.IsLetterOrDigit) && text.Any(it => char.IsSurrogate(it) || char.IsSymbol(it)))
+        );
 
     private static bool IsPixel(IElement picture, Uri? address) =>
-        IsTiny(picture.GetAttribute("width")) || IsTiny(picture.GetAttribute("height"))
-        || address?.Host is "pixel.wp.com" or "stats.wordpress.com" or "feeds.feedburner.com" or "feedburner.google.com" or "www.facebook.com"
-            or "b.scorecardresearch.com"
+        IsTiny(picture.GetAttribute("width"))
+        || IsTiny(picture.GetAttribute("height"))
+        || address?.Host
+            is "pixel.wp.com"
+                or "stats.wordpress.com"
+                or "feeds.feedburner.com"
+                or "feedburner.google.com"
+                or "www.facebook.com"
+                or "b.scorecardresearch.com"
         || (address is not null && EmojiAddress().IsMatch(address.AbsolutePath));
 
     private static bool IsTiny(string? size) => size?.Trim().TrimEnd('p', 'x') is "0" or "1";
@@ -102,10 +116,14 @@ internal sealed partial class HtmlPictures(Uri? at)
     private static partial Regex Says();
 
     /// <summary>File names, generic words, and the automatic descriptions of Facebook.</summary>
-    [GeneratedRegex("""
-        ^(?:\S+\.(?:jpe?g|png|gif|webp|heic|avif|svg|bmp|tiff?)|(?:IMG|DSCN?|PXL|DCIM|Screenshot|Skjermbilde)[-_ ]?[\d_ .-]+.*|(?:image|bilde|bilete|photo|foto|picture|logo|thumbnail)[-_ ]?\d*
-        | (?:May\ be|Might\ be)\ .+|(?:Kan\ være|Det\ kan\ være|Kan\ vere)\ .+|Image\ may\ contain.+|Bildet\ kan\ inneholde.+|No\ (?:photo|alt).+available\.?|Ingen\ bildebeskrivelse.*)$
-        """, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace, 1000)]
+    [GeneratedRegex(
+        """
+            ^(?:\S+\.(?:jpe?g|png|gif|webp|heic|avif|svg|bmp|tiff?)|(?:IMG|DSCN?|PXL|DCIM|Screenshot|Skjermbilde)[-_ ]?[\d_ .-]+.*|(?:image|bilde|bilete|photo|foto|picture|logo|thumbnail)[-_ ]?\d*
+            | (?:May\ be|Might\ be)\ .+|(?:Kan\ være|Det\ kan\ være|Kan\ vere)\ .+|Image\ may\ contain.+|Bildet\ kan\ inneholde.+|No\ (?:photo|alt).+available\.?|Ingen\ bildebeskrivelse.*)$
+            """,
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace,
+        1000
+    )]
     private static partial Regex SaysNothing();
 
     [GeneratedRegex(@"\.(?:jpe?g|png|gif|webp|heic|avif|svg)(?:\?|$)", RegexOptions.IgnoreCase)]

@@ -7,28 +7,33 @@ namespace NetworkBackend.Html.Converting;
 internal static class HtmlStyle
 {
     public static bool IsHidden(IElement element) =>
-        element.HasAttribute("hidden") || Says(element, "display:none") || Says(element, "visibility:hidden")
-            || element.ClassList.Contains("screen-reader-text");
+        element.HasAttribute("hidden")
+        || Says(element, "display:none")
+        || Says(element, "visibility:hidden")
+        || element.ClassList.Contains("screen-reader-text");
 
     /// <summary>True for struck-out text, which is no longer valid.</summary>
     public static bool IsStruck(IElement element) =>
-        element.LocalName is "s" or "strike" or "del" || (Says(element, "line-through") && Says(element, "text-decoration"));
+        element.LocalName is "s" or "strike" or "del"
+        || (Says(element, "line-through") && Says(element, "text-decoration"));
 
     /// <summary>Returns <c>sup</c> for raised text, <c>sub</c> for lowered text, and otherwise null.</summary>
-    public static string? Shift(IElement element) => element.LocalName switch
-    {
-        "sup" or "sub" => element.LocalName,
-        not ("span" or "a" or "font" or "small" or "b" or "strong" or "i" or "em") => null,
-        _ when Says(element, "vertical-align:super") => "sup",
-        _ when Says(element, "vertical-align:sub") => "sub",
-        _ when element.ClassList.Contains("MsoFootnoteReference") && element.TextContent is not ['[', ..] => "sup",
-        _ => null,
-    };
+    public static string? Shift(IElement element) =>
+        element.LocalName switch
+        {
+            "sup" or "sub" => element.LocalName,
+            not ("span" or "a" or "font" or "small" or "b" or "strong" or "i" or "em") => null,
+            _ when Says(element, "vertical-align:super") => "sup",
+            _ when Says(element, "vertical-align:sub") => "sub",
+            _ when element.ClassList.Contains("MsoFootnoteReference") && element.TextContent is not ['[', ..] => "sup",
+            _ => null,
+        };
 
     /// <summary>True for a paragraph that Word shows as a heading or a title.</summary>
     public static bool IsHeading(IElement element) =>
-        element.GetAttribute("role") == "heading" || element.ClassList.Contains("MsoTitle")
-            || element.FirstElementChild?.FirstElementChild?.GetAttribute("data-ccp-parastyle") == "Title";
+        element.GetAttribute("role") == "heading"
+        || element.ClassList.Contains("MsoTitle")
+        || element.FirstElementChild?.FirstElementChild?.GetAttribute("data-ccp-parastyle") == "Title";
 
     /// <summary>The level of a heading, from 1. A title counts as one of the highest level.</summary>
     public static int HeadingLevel(IElement heading) =>
@@ -39,10 +44,17 @@ internal static class HtmlStyle
     {
         const string Indent = "ql-indent-";
         return Number(item.GetAttribute("data-aria-level") ?? item.GetAttribute("aria-level"))
-            ?? (Number(item.ClassList.FirstOrDefault(it => it.StartsWith(Indent, StringComparison.Ordinal))?[Indent.Length..]) + 1);
+            ?? (
+                Number(
+                    item.ClassList.FirstOrDefault(it => it.StartsWith(Indent, StringComparison.Ordinal))?[
+                        Indent.Length..
+                    ]
+                ) + 1
+            );
     }
 
-    private static int? Number(string? text) => byte.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static int? Number(string? text) =>
+        byte.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Word breaks long lines, also within a style.</summary>
     private static bool Says(IElement element, string style)

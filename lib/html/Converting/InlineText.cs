@@ -114,7 +114,8 @@ internal sealed class InlineText
 
     /// <summary>True if the rendered Markdown shows exactly the plain text.</summary>
     private bool ShowsNoMark(string markdown) =>
-        Letters(HtmlSanitizer.PlainOfMarkdown(string.Join('\n', markdown.Split('\n').Select(MarkdownSyntax.Line)))).SequenceEqual(Letters(Plain()));
+        Letters(HtmlSanitizer.PlainOfMarkdown(string.Join('\n', markdown.Split('\n').Select(MarkdownSyntax.Line))))
+            .SequenceEqual(Letters(Plain()));
 
     private static IEnumerable<char> Letters(string text) => text.Where(it => !char.IsWhiteSpace(it));
 
@@ -183,7 +184,14 @@ internal sealed class InlineText
             var close = _characters.IndexOf((char)(InlineMark.Link + 1), i);
             StringBuilder within = new();
             Write(within, i + 1, close, null);
-            MarkdownSyntax.Append(to, MarkdownSyntax.Link(WithoutLastBreak(within.ToString()), Plain(_characters, i, close), addresses!.Dequeue()));
+            MarkdownSyntax.Append(
+                to,
+                MarkdownSyntax.Link(
+                    WithoutLastBreak(within.ToString()),
+                    Plain(_characters, i, close),
+                    addresses!.Dequeue()
+                )
+            );
             i = close;
         }
 
@@ -201,11 +209,14 @@ internal sealed class InlineText
         return markdown;
     }
 
-    private static string Written(char mark) => mark == '\n' ? "\\\n" : (InlineMark)(mark & ~1) switch
-    {
-        InlineMark.Bold => "**",
-        InlineMark.Italic => "*",
-        InlineMark.Struck => "~~",
-        _ => "",
-    };
+    private static string Written(char mark) =>
+        mark == '\n'
+            ? "\\\n"
+            : (InlineMark)(mark & ~1) switch
+            {
+                InlineMark.Bold => "**",
+                InlineMark.Italic => "*",
+                InlineMark.Struck => "~~",
+                _ => "",
+            };
 }

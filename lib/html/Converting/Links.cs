@@ -51,9 +51,14 @@ internal static class Links
     public static string? Target(string? reference, Uri? at)
     {
         var completed = Completed(reference?.Trim() ?? "");
-        return completed.Length == 0 ? null
-            : Contacts.Of(completed) ?? (Uri.TryCreate(at, completed, out var uri) || Uri.TryCreate(completed, UriKind.Absolute, out uri)
-                ? Clean(uri.IsAbsoluteUri ? uri.AbsoluteUri : null) : null);
+        return completed.Length == 0
+            ? null
+            : Contacts.Of(completed)
+                ?? (
+                    Uri.TryCreate(at, completed, out var uri) || Uri.TryCreate(completed, UriKind.Absolute, out uri)
+                        ? Clean(uri.IsAbsoluteUri ? uri.AbsoluteUri : null)
+                        : null
+                );
     }
 
     /// <summary>Adds the scheme that people leave out: http:// before www, mailto: before an e-mail address.</summary>
@@ -64,41 +69,78 @@ internal static class Links
 
     /// <summary>True for links that share the text on social media.</summary>
     public static bool IsShareButton(string? reference) =>
-        Uri.TryCreate(reference?.Trim(), UriKind.Absolute, out var address) && (address.Host.ToLowerInvariant(), address.AbsolutePath.ToLowerInvariant()) switch
-    {
-        _ when address.Scheme == Uri.UriSchemeMailto => address.OriginalString.StartsWith("mailto:?", StringComparison.OrdinalIgnoreCase),
-        ("www.facebook.com" or "facebook.com" or "m.facebook.com",
-            "/sharer.php" or "/sharer/sharer.php" or "/share.php" or "/dialog/share" or "/dialog/feed") => true,
-        ("twitter.com" or "www.twitter.com" or "x.com", "/share" or "/intent/tweet" or "/intent/post") => true,
-        ("www.linkedin.com" or "linkedin.com", "/sharearticle" or "/cws/share" or "/sharing/share-offsite/") => true,
-        ("pinterest.com" or "www.pinterest.com", "/pin/create/button/" or "/pin/create/link/") => true,
-        ("api.whatsapp.com", "/send") or ("t.me" or "telegram.me", "/share/url") or ("bsky.app", "/intent/compose") => true,
-        ("getpocket.com" or "www.reddit.com" or "reddit.com", "/save" or "/edit" or "/submit") => true,
-        _ => false,
-    };
+        Uri.TryCreate(reference?.Trim(), UriKind.Absolute, out var address)
+        && (address.Host.ToLowerInvariant(), address.AbsolutePath.ToLowerInvariant()) switch
+        {
+            _ when address.Scheme == Uri.UriSchemeMailto => address.OriginalString.StartsWith(
+                "mailto:?",
+                StringComparison.OrdinalIgnoreCase
+            ),
+            (
+                "www.facebook.com"
+                    or "facebook.com"
+                    or "m.facebook.com",
+                "/sharer.php"
+                    or "/sharer/sharer.php"
+                    or "/share.php"
+                    or "/dialog/share"
+                    or "/dialog/feed"
+            ) => true,
+            ("twitter.com" or "www.twitter.com" or "x.com", "/share" or "/intent/tweet" or "/intent/post") => true,
+            ("www.linkedin.com" or "linkedin.com", "/sharearticle" or "/cws/share" or "/sharing/share-offsite/") =>
+                true,
+            ("pinterest.com" or "www.pinterest.com", "/pin/create/button/" or "/pin/create/link/") => true,
+
+            ("api.whatsapp.com", "/send")
+            or
+            ("t.me" or "telegram.me", "/share/url")
+            or ("bsky.app", "/intent/compose") => true,
+            ("getpocket.com" or "www.reddit.com" or "reddit.com", "/save" or "/edit" or "/submit") => true,
+            _ => false,
+        };
 
     /// <summary>The decoded value of a query parameter; null if it is missing.</summary>
     public static string? Parameter(Uri address, string name) =>
-        Parameters(address).Where(it => it.Name.Equals(name, StringComparison.OrdinalIgnoreCase)).Select(
-            it => Uri.UnescapeDataString(it.Value.Replace('+', ' '))).FirstOrDefault();
+        Parameters(address)
+            .Where(it => it.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+            .Select(it => Uri.UnescapeDataString(it.Value.Replace('+', ' ')))
+            .FirstOrDefault();
 
     private static Uri? Unwrapped(Uri address)
     {
         var parameter = (address.Host.ToLowerInvariant(), address.AbsolutePath) switch
         {
-            ("l.facebook.com" or "lm.facebook.com" or "l.instagram.com" or "l.messenger.com" or "www.facebook.com", "/l.php" or "/") => "u",
-            ("www.google.com" or "google.com" or "www.google.no", "/url") => Parameter(address, "q") is null ? "url" : "q",
+            (
+                "l.facebook.com"
+                    or "lm.facebook.com"
+                    or "l.instagram.com"
+                    or "l.messenger.com"
+                    or "www.facebook.com",
+                "/l.php"
+                    or "/"
+            ) => "u",
+            ("www.google.com" or "google.com" or "www.google.no", "/url") => Parameter(address, "q") is null
+                ? "url"
+                : "q",
             ("out.reddit.com" or "www.youtube.com", "/redirect") => "q",
             _ => null,
         };
-        return parameter is not null && Uri.TryCreate(Parameter(address, parameter), UriKind.Absolute, out var within) && IsOnTheWeb(within) ? within
+        return
+            parameter is not null
+            && Uri.TryCreate(Parameter(address, parameter), UriKind.Absolute, out var within)
+            && IsOnTheWeb(within)
+            ? within
             : null;
     }
 
     private static bool IsTracking(string name) =>
-        tracking.Contains(name) || name.StartsWith("utm_", StringComparison.OrdinalIgnoreCase) || name.StartsWith("mtm_", StringComparison.OrdinalIgnoreCase)
-        || name.StartsWith("pk_", StringComparison.OrdinalIgnoreCase) || name.StartsWith("matomo_", StringComparison.OrdinalIgnoreCase)
-        || name.StartsWith("__cft__", StringComparison.OrdinalIgnoreCase) || name.StartsWith("__xts__", StringComparison.OrdinalIgnoreCase);
+        tracking.Contains(name)
+        || name.StartsWith("utm_", StringComparison.OrdinalIgnoreCase)
+        || name.StartsWith("mtm_", StringComparison.OrdinalIgnoreCase)
+        || name.StartsWith("pk_", StringComparison.OrdinalIgnoreCase)
+        || name.StartsWith("matomo_", StringComparison.OrdinalIgnoreCase)
+        || name.StartsWith("__cft__", StringComparison.OrdinalIgnoreCase)
+        || name.StartsWith("__xts__", StringComparison.OrdinalIgnoreCase);
 
     private static IEnumerable<(string Name, string Value, string Whole)> Parameters(Uri address)
     {

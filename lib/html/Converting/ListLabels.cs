@@ -88,7 +88,9 @@ internal static partial class ListLabels
     /// <summary>The innermost block that an item begins with.</summary>
     private static IElement FirstBlock(IElement item)
     {
-        var first = item.ChildNodes.FirstOrDefault(it => it is not IComment && !string.IsNullOrWhiteSpace(it.TextContent));
+        var first = item.ChildNodes.FirstOrDefault(it =>
+            it is not IComment && !string.IsNullOrWhiteSpace(it.TextContent)
+        );
         return first is IElement block && block.Matches($"p, div, {Headings}") ? FirstBlock(block) : item;
     }
 
@@ -96,7 +98,8 @@ internal static partial class ListLabels
     private static int LevelOf(IElement item) =>
         HtmlStyle.ListLevel(item) ?? item.Ancestors<IElement>().Count(it => it.LocalName is "ol" or "ul");
 
-    private static string IndentIn(string text) => new(EmSpace, text.Take(WidestIndent).TakeWhile(it => it == EmSpace).Count());
+    private static string IndentIn(string text) =>
+        new(EmSpace, text.Take(WidestIndent).TakeWhile(it => it == EmSpace).Count());
 
     private static bool HasTypedLabel(IElement item) =>
         TypedLabel().IsMatch(item.TextContent) || BareLabel().IsMatch(item.FirstElementChild?.TextContent ?? "");

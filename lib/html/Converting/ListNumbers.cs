@@ -30,14 +30,21 @@ internal sealed class ListNumbers
     }
 
     private static int? Number(IElement element, string attribute) =>
-        int.TryParse(element.GetAttribute(attribute)?.Trim(), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-            ? Math.Clamp(number, 0, Largest) : null;
+        int.TryParse(
+            element.GetAttribute(attribute)?.Trim(),
+            NumberStyles.AllowLeadingSign,
+            CultureInfo.InvariantCulture,
+            out var number
+        )
+            ? Math.Clamp(number, 0, Largest)
+            : null;
 
     /// <summary>Counts the items of a list, up or down.</summary>
     internal sealed class Numbering(ListNumbers all, IElement list, string prefix)
     {
         private readonly int _step = list.HasAttribute("reversed") ? -1 : 1;
-        private int _next = Number(list, "start") ?? (list.HasAttribute("reversed") ? list.Children.Count(it => it.LocalName == "li") : 1);
+        private int _next = Number(list, "start")
+            ?? (list.HasAttribute("reversed") ? list.Children.Count(it => it.LocalName == "li") : 1);
 
         /// <summary>The number and delimiter of the next item.</summary>
         public string Next(IElement item) => all.Mark(prefix, Count(item));

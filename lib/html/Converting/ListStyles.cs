@@ -34,7 +34,8 @@ internal sealed partial class ListStyles
     }
 
     /// <summary>Word's pattern of a label, such as "%1.%2)", with the counters of the levels; null if there is none.</summary>
-    public string? PatternOf(IElement item) => item.GetAttribute("data-leveltext")
+    public string? PatternOf(IElement item) =>
+        item.GetAttribute("data-leveltext")
         ?? _patternOfWordLevel.GetValueOrDefault(WordLevelIn(item.GetAttribute("style") ?? ""));
 
     private void Read(string selectors, string declarations)
@@ -65,15 +66,16 @@ internal sealed partial class ListStyles
             ?? words.FirstOrDefault(it => it is "none" or "disc" or "circle" or "square");
     }
 
-    private static string? OfType(string? type) => type switch
-    {
-        "1" => "decimal",
-        "a" => "lower-alpha",
-        "A" => "upper-alpha",
-        "i" => "lower-roman",
-        "I" => "upper-roman",
-        _ => null,
-    };
+    private static string? OfType(string? type) =>
+        type switch
+        {
+            "1" => "decimal",
+            "a" => "lower-alpha",
+            "A" => "upper-alpha",
+            "i" => "lower-roman",
+            "I" => "upper-roman",
+            _ => null,
+        };
 
     [GeneratedRegex(@"list-style(?:-type)?\s*:([^;]*)", RegexOptions.IgnoreCase)]
     private static partial Regex ListStyle();

@@ -22,9 +22,13 @@ internal static partial class MarkdownSyntax
     /// <param name="address">The target.</param>
     public static string Link(string text, string shown, string address)
     {
-        var marked = address.Replace("<", "%3C", StringComparison.Ordinal).Replace(">", "%3E", StringComparison.Ordinal)
+        var marked = address
+            .Replace("<", "%3C", StringComparison.Ordinal)
+            .Replace(">", "%3E", StringComparison.Ordinal)
             .Replace("\\", "%5C", StringComparison.Ordinal);
-        return WholeAddress().IsMatch(shown) ? $"<{marked}>" : $"[{text.Trim().Replace("\\\n", " ", StringComparison.Ordinal)}](<{marked}>)";
+        return WholeAddress().IsMatch(shown)
+            ? $"<{marked}>"
+            : $"[{text.Trim().Replace("\\\n", " ", StringComparison.Ordinal)}](<{marked}>)";
     }
 
     /// <summary>Appends a link. An exclamation mark before it is escaped, because it would make the link an image.</summary>
@@ -55,6 +59,7 @@ internal static partial class MarkdownSyntax
 
     [GeneratedRegex(
         @"(?:https?://[^\s<>""'()\[\]]|(?<![\w@./-])www(?:\.[\w-]+){2,}(?=[/?#]))[^\s<>""'()\[\]]*[^\s<>""'()\[\].,;:!?…]|(?<![\w@./-])www(?:\.[\w-]+){2,}",
-        RegexOptions.IgnoreCase)]
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex AddressWithin();
 }

@@ -19,10 +19,21 @@ internal static class MarkdownTable
             return null;
         }
 
-        IElement[][] rows = [.. table.QuerySelectorAll("tr").Where(it => !HtmlStyle.IsHidden(it)).Take(MostRows + 1)
-            .Select(it => it.Children.Where(cell => cell.LocalName is "td" or "th").ToArray()).Where(it => it.Length > 0)];
+        IElement[][] rows =
+        [
+            .. table
+                .QuerySelectorAll("tr")
+                .Where(it => !HtmlStyle.IsHidden(it))
+                .Take(MostRows + 1)
+                .Select(it => it.Children.Where(cell => cell.LocalName is "td" or "th").ToArray())
+                .Where(it => it.Length > 0),
+        ];
         var columns = rows.Select(it => it.Length).DefaultIfEmpty().Max();
-        if (rows.Length is < 2 or > MostRows || columns is < 2 or > MostColumns || rows.Any(it => it.Any(cell => cell.TextContent.Length > LongestCell)))
+        if (
+            rows.Length is < 2 or > MostRows
+            || columns is < 2 or > MostColumns
+            || rows.Any(it => it.Any(cell => cell.TextContent.Length > LongestCell))
+        )
         {
             return null;
         }
@@ -33,23 +44,30 @@ internal static class MarkdownTable
         string[] lines =
         [
             .. caption is { Plain.Length: > 0 } ? new[] { caption.Markdown, "" } : [],
-            Row(heads ? cells[0] : [], columns), $"|{string.Concat(Enumerable.Repeat("---|", columns))}",
+            Row(heads ? cells[0] : [], columns),
+            $"|{string.Concat(Enumerable.Repeat("---|", columns))}",
             .. cells.Skip(heads ? 1 : 0).Select(it => Row(it, columns)),
         ];
-        var plain = cells.Select(row => string.Join(' ', row.Select(it => it.Plain)).Trim()).Prepend(caption?.Plain ?? "").Where(it => it.Length > 0);
+        var plain = cells
+            .Select(row => string.Join(' ', row.Select(it => it.Plain)).Trim())
+            .Prepend(caption?.Plain ?? "")
+            .Where(it => it.Length > 0);
         return plain.Any() ? new(string.Join('\n', lines), string.Join('\n', plain)) : null;
     }
 
     private static bool IsHead(IElement[] row) =>
-        row.All(it => it.LocalName == "th" || it.ParentElement?.ParentElement?.LocalName == "thead" || HasOnlyBoldText(it));
+        row.All(it =>
+            it.LocalName == "th" || it.ParentElement?.ParentElement?.LocalName == "thead" || HasOnlyBoldText(it)
+        );
 
     /// <summary>Word puts paragraphs around the bold text, and the corner of a table is often empty.</summary>
-    private static bool HasOnlyBoldText(INode node) => node switch
-    {
-        IText text => string.IsNullOrWhiteSpace(text.Data),
-        IElement { LocalName: "b" or "strong" } => true,
-        _ => node.ChildNodes.All(HasOnlyBoldText),
-    };
+    private static bool HasOnlyBoldText(INode node) =>
+        node switch
+        {
+            IText text => string.IsNullOrWhiteSpace(text.Data),
+            IElement { LocalName: "b" or "strong" } => true,
+            _ => node.ChildNodes.All(HasOnlyBoldText),
+        };
 
     private static TextBlock Cell(IElement cell, Uri? at)
     {
@@ -57,7 +75,8 @@ internal static class MarkdownTable
         text.Write(cell);
         return new(
             string.Join(' ', text.Blocks.Select(it => it.Markdown.Replace("\\\n", " ", StringComparison.Ordinal))),
-            string.Join(' ', text.Blocks.Select(it => it.Plain.Replace('\n', ' '))));
+            string.Join(' ', text.Blocks.Select(it => it.Plain.Replace('\n', ' ')))
+        );
     }
 
     private static string Row(TextBlock[] cells, int columns) =>

@@ -64,7 +64,8 @@ internal sealed partial class MarkdownText(Uri? at)
     public ImmutableArray<string> Pictures => [.. _pictures.Addresses.Distinct()];
 
     /// <summary>The alternative texts of the pictures, one block each.</summary>
-    public ImmutableArray<TextBlock> Descriptions => [.. _pictures.Descriptions.DistinctBy(it => it.Plain).Take(MostDescriptions)];
+    public ImmutableArray<TextBlock> Descriptions =>
+        [.. _pictures.Descriptions.DistinctBy(it => it.Plain).Take(MostDescriptions)];
 
     public void Write(INode body) => Children(body, 0);
 
@@ -201,7 +202,8 @@ internal sealed partial class MarkdownText(Uri? at)
                     break;
 
                 // Google Docs and mail programs put a list beside the item that it belongs to.
-                case IElement { LocalName: "ul" or "ol" } inner when depth < Deepest && !HtmlStyle.IsHidden(inner) && !HtmlStyle.IsStruck(inner):
+                case IElement { LocalName: "ul" or "ol" } inner
+                    when depth < Deepest && !HtmlStyle.IsHidden(inner) && !HtmlStyle.IsStruck(inner):
                     Items(inner, level + 1, depth + 1);
                     break;
                 default:
@@ -314,7 +316,8 @@ internal sealed partial class MarkdownText(Uri? at)
 
     private void Words(string data)
     {
-        var text = White().Replace(new string([.. data.Where(c => !char.IsControl(c) || c is '\n' or '\r' or '\t')]), " ");
+        var text = White()
+            .Replace(new string([.. data.Where(c => !char.IsControl(c) || c is '\n' or '\r' or '\t')]), " ");
         text = char.IsWhiteSpace(_text.Last) ? text.TrimStart(' ') : text;
         if (_isInLink)
         {
@@ -373,8 +376,16 @@ internal sealed partial class MarkdownText(Uri? at)
 
     private void Add(string[] lines, string plain)
     {
-        var first = _mark is null ? _prefix : _mark == "### " ? _prefix + _mark : _mark;
-        _blocks.Add(new(first + string.Join($"\n{_prefix}", lines), plain) { HeadingLevel = _mark == "### " ? _headingLevel : 0 });
+        var first =
+            _mark is null ? _prefix
+            : _mark == "### " ? _prefix + _mark
+            : _mark;
+        _blocks.Add(
+            new(first + string.Join($"\n{_prefix}", lines), plain)
+            {
+                HeadingLevel = _mark == "### " ? _headingLevel : 0,
+            }
+        );
         _openItems.Clear();
         _mark = null;
     }

@@ -11,16 +11,45 @@ internal static class Nesting
     private const int ManyUnended = 5_000;
 
     private static readonly FrozenSet<string> endByThemselves = FrozenSet.Create(
-        StringComparer.OrdinalIgnoreCase, "p", "li", "td", "th", "tr", "dt", "dd", "option", "tbody", "thead");
+        StringComparer.OrdinalIgnoreCase,
+        "p",
+        "li",
+        "td",
+        "th",
+        "tr",
+        "dt",
+        "dd",
+        "option",
+        "tbody",
+        "thead"
+    );
 
     private static readonly FrozenSet<string> neverEnd = FrozenSet.Create(
-        StringComparer.OrdinalIgnoreCase, "area", "base", "br", "col", "embed", "hr", "img", "input", "link", "meta", "source", "track", "wbr");
+        StringComparer.OrdinalIgnoreCase,
+        "area",
+        "base",
+        "br",
+        "col",
+        "embed",
+        "hr",
+        "img",
+        "input",
+        "link",
+        "meta",
+        "source",
+        "track",
+        "wbr"
+    );
 
     public static bool IsDeep(string html)
     {
         var (open, unended) = (0, 0);
         var mayHaveComments = true;
-        for (var at = html.IndexOf('<', StringComparison.Ordinal); at >= 0 && at + 1 < html.Length; at = html.IndexOf('<', at + 1))
+        for (
+            var at = html.IndexOf('<', StringComparison.Ordinal);
+            at >= 0 && at + 1 < html.Length;
+            at = html.IndexOf('<', at + 1)
+        )
         {
             if (mayHaveComments && string.CompareOrdinal(html, at, "<!--", 0, 4) == 0)
             {

@@ -7,13 +7,21 @@ namespace NetworkBackend.Html.Converting;
 /// <summary>Finds the file that readers saw for an <c>img</c>. Where a script loads it late, <c>src</c> is only a placeholder.</summary>
 internal static partial class PictureAddress
 {
-    private static readonly string[] lazyAttributes = ["data-src", "data-lazy-src", "data-original", "data-orig-src", "data-lazy"];
+    private static readonly string[] lazyAttributes =
+    [
+        "data-src",
+        "data-lazy-src",
+        "data-original",
+        "data-orig-src",
+        "data-lazy",
+    ];
 
     /// <summary>Its URL; null if it has none on the web.</summary>
-    public static Uri? Of(IElement picture, Uri? at) => Candidates(picture)
-        .Where(it => !string.IsNullOrWhiteSpace(it))
-        .Select(it => Uri.TryCreate(at, it!.Trim(), out var whole) && Links.IsOnTheWeb(whole) ? whole : null)
-        .FirstOrDefault(it => it is not null);
+    public static Uri? Of(IElement picture, Uri? at) =>
+        Candidates(picture)
+            .Where(it => !string.IsNullOrWhiteSpace(it))
+            .Select(it => Uri.TryCreate(at, it!.Trim(), out var whole) && Links.IsOnTheWeb(whole) ? whole : null)
+            .FirstOrDefault(it => it is not null);
 
     private static IEnumerable<string?> Candidates(IElement picture)
     {
@@ -31,11 +39,17 @@ internal static partial class PictureAddress
         }
     }
 
-    private static string? LazySet(IElement element) => element.GetAttribute("data-srcset") ?? element.GetAttribute("data-lazy-srcset");
+    private static string? LazySet(IElement element) =>
+        element.GetAttribute("data-srcset") ?? element.GetAttribute("data-lazy-srcset");
 
-    private static string? Largest(string? set) => Candidate().Matches(set ?? "")
-        .MaxBy(it => double.TryParse(it.Groups["size"].ValueSpan, CultureInfo.InvariantCulture, out var size) ? size : 1)
-        ?.Groups["url"].Value.TrimEnd(',');
+    private static string? Largest(string? set) =>
+        Candidate()
+            .Matches(set ?? "")
+            .MaxBy(it =>
+                double.TryParse(it.Groups["size"].ValueSpan, CultureInfo.InvariantCulture, out var size) ? size : 1
+            )
+            ?.Groups["url"]
+            .Value.TrimEnd(',');
 
     /// <summary>A URL, which can contain commas, with its width or density.</summary>
     [GeneratedRegex(@"(?<url>[^\s,]\S*)(?:\s+(?<size>[0-9.]+)[wx](?=[\s,]|$))?")]

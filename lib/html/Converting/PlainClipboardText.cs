@@ -48,6 +48,8 @@ internal static partial class PlainClipboardText
         return $"{indent}{MarkdownSyntax.Line(item.Groups["label"].Value)} {item.Groups["text"].Value}";
     }
 
-    [GeneratedRegex(@"^(?<margin>\s{0,60})(?<label>\(?(?:[0-9]{1,4}|\p{L}|[ivxIVX]{2,6})\)|(?:\p{Ll}|[ivx]{2,6})\.)\s+(?<text>\S.*)")]
+    [GeneratedRegex(
+        @"^(?<margin>\s{0,60})(?<label>\(?(?:[0-9]{1,4}|\p{L}|[ivxIVX]{2,6})\)|(?:\p{Ll}|[ivx]{2,6})\.)\s+(?<text>\S.*)"
+    )]
     private static partial Regex Item();
 }

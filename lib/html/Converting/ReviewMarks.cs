@@ -34,10 +34,10 @@ internal static partial class ReviewMarks
     }
 
     private static IElement[] Unwanted(IElement body) =>
-    [
-        .. body.QuerySelectorAll($"{Comments}, {Deletions}"),
-        .. body.QuerySelectorAll("[style]").Where(it => CommentOrDeletedRow().IsMatch(it.GetAttribute("style")!)),
-    ];
+        [
+            .. body.QuerySelectorAll($"{Comments}, {Deletions}"),
+            .. body.QuerySelectorAll("[style]").Where(it => CommentOrDeletedRow().IsMatch(it.GetAttribute("style")!)),
+        ];
 
     /// <summary>The number of a deleted item or heading can stand outside the deletion.</summary>
     private static bool HasOnlyItsLabel(IElement paragraph) =>

@@ -42,7 +42,11 @@ public sealed partial class EditableText
             if (part.Number is { } number && number >= 0 && number < parts.Length)
             {
                 // The empty lines between two parts belong to them.
-                text.Append(number == last + 1 ? written[(last < 0 ? 0 : parts[last].Place.End)..parts[number].Place.Start] : text.Length == 0 ? "" : "\n\n")
+                text.Append(
+                        number == last + 1 ? written[(last < 0 ? 0 : parts[last].Place.End)..parts[number].Place.Start]
+                        : text.Length == 0 ? ""
+                        : "\n\n"
+                    )
                     .Append(written[parts[number].Place]);
                 last = number;
             }
@@ -61,22 +65,36 @@ public sealed partial class EditableText
         var markdown = ClipboardText.Markdown(html) ?? "";
 
         // The conversion gives a lone heading level 2. One that was only corrected keeps its own.
-        return Heading().Match(html) is { Success: true, Groups: var groups } && markdown.StartsWith("## ", StringComparison.Ordinal)
-            ? new string('#', groups["level"].Value[0] - '0') + markdown[2..] : markdown;
+        return
+            Heading().Match(html) is { Success: true, Groups: var groups }
+            && markdown.StartsWith("## ", StringComparison.Ordinal)
+            ? new string('#', groups["level"].Value[0] - '0') + markdown[2..]
+            : markdown;
     }
 
     private static ImmutableArray<(Range Place, string Html)> Parts(string written)
     {
-        ImmutableArray<Range> paragraphs = [.. Paragraph().Matches(written).Select(it => it.Index..(it.Index + it.Length))];
+        ImmutableArray<Range> paragraphs =
+        [
+            .. Paragraph().Matches(written).Select(it => it.Index..(it.Index + it.Length)),
+        ];
         var parts = ImmutableArray.CreateBuilder<(Range Place, string Html)>();
-        Divide(written, paragraphs.Length > MostParagraphs ? [paragraphs[0].Start..paragraphs[^1].End] : paragraphs, parts);
+        Divide(
+            written,
+            paragraphs.Length > MostParagraphs ? [paragraphs[0].Start..paragraphs[^1].End] : paragraphs,
+            parts
+        );
         return parts.ToImmutable();
     }
 
     /// <summary>
     /// Divides paragraphs where the parts look alike on their own and together. Items of one list with empty lines between them, for example, stay together.
     /// </summary>
-    private static void Divide(string written, ImmutableArray<Range> paragraphs, ImmutableArray<(Range Place, string Html)>.Builder parts)
+    private static void Divide(
+        string written,
+        ImmutableArray<Range> paragraphs,
+        ImmutableArray<(Range Place, string Html)>.Builder parts
+    )
     {
         if (paragraphs.IsEmpty)
         {
@@ -96,7 +114,10 @@ public sealed partial class EditableText
         for (var i = 0; i < Math.Min(paragraphs.Length - 1, MostTries); i++)
         {
             var at = 1 + ((((paragraphs.Length - 2) / 2) + i) % (paragraphs.Length - 1));
-            var (before, after) = (written[whole.Start..paragraphs[at - 1].End], written[paragraphs[at].Start..whole.End]);
+            var (before, after) = (
+                written[whole.Start..paragraphs[at - 1].End],
+                written[paragraphs[at].Start..whole.End]
+            );
             if (LooksLike(html, [HtmlSanitizer.OfMarkdown(before), HtmlSanitizer.OfMarkdown(after)]))
             {
                 Divide(written, paragraphs[..at], parts);
@@ -108,7 +129,8 @@ public sealed partial class EditableText
         parts.Add((whole, html));
     }
 
-    private static bool LooksLike(string html, IEnumerable<string> parts) => White().Replace(html, "") == White().Replace(string.Concat(parts), "");
+    private static bool LooksLike(string html, IEnumerable<string> parts) =>
+        White().Replace(html, "") == White().Replace(string.Concat(parts), "");
 
     /// <summary>Lines up to the next empty one, without the line feed at their end.</summary>
     [GeneratedRegex(@"^[^\S\n]*\S.*(?:\n[^\S\n]*\S.*)*", RegexOptions.Multiline)]

@@ -18,8 +18,12 @@ internal sealed class LineBreakDetector(string source)
     {
         foreach (var paragraph in document.Descendants<ParagraphBlock>().Where(it => it.Inline is not null))
         {
-            var breaks = paragraph.Inline!.Descendants<LineBreakInline>().Where(
-                it => !it.IsHard && it.PreviousSibling is not HtmlInline { Tag: ['<', 'b' or 'B', 'r' or 'R', ..] }).ToArray();
+            var breaks = paragraph
+                .Inline!.Descendants<LineBreakInline>()
+                .Where(it =>
+                    !it.IsHard && it.PreviousSibling is not HtmlInline { Tag: ['<', 'b' or 'B', 'r' or 'R', ..] }
+                )
+                .ToArray();
             if (breaks.Length > 0 && !IsWrapped(breaks, paragraph.Parent is ListItemBlock))
             {
                 foreach (var typed in breaks)
@@ -32,16 +36,24 @@ internal sealed class LineBreakDetector(string source)
 
     private bool IsWrapped(LineBreakInline[] breaks, bool isItem)
     {
-        var pairs = breaks.Where(it => it.Line + 1 < _lines.Length).Select(it => (Ended: _lines[it.Line].Trim(), Next: _lines[it.Line + 1])).ToArray();
+        var pairs = breaks
+            .Where(it => it.Line + 1 < _lines.Length)
+            .Select(it => (Ended: _lines[it.Line].Trim(), Next: _lines[it.Line + 1]))
+            .ToArray();
         var width = pairs.Select(it => Math.Max(it.Ended.Length, it.Next.Trim().Length)).DefaultIfEmpty().Max();
         var goOn = pairs.Count(it => GoesOn(it.Next));
         return (isItem && goOn == pairs.Length && pairs.All(it => it.Next.StartsWith(' ')))
-            || (width is >= NarrowestWrap and <= WidestWrap && goOn * 2 >= pairs.Length
-                && pairs.All(it => it.Ended.Length + 1 + FirstWord(it.Next.Trim()) > width));
+            || (
+                width is >= NarrowestWrap and <= WidestWrap
+                && goOn * 2 >= pairs.Length
+                && pairs.All(it => it.Ended.Length + 1 + FirstWord(it.Next.Trim()) > width)
+            );
     }
 
     /// <summary>True if a line starts in the middle of a sentence.</summary>
-    private static bool GoesOn(string line) => line.FirstOrDefault(char.IsLetterOrDigit) is var first && char.IsLower(first);
+    private static bool GoesOn(string line) =>
+        line.FirstOrDefault(char.IsLetterOrDigit) is var first && char.IsLower(first);
 
-    private static int FirstWord(string line) => line.IndexOf(' ', StringComparison.Ordinal) is >= 0 and var end ? end : line.Length;
+    private static int FirstWord(string line) =>
+        line.IndexOf(' ', StringComparison.Ordinal) is >= 0 and var end ? end : line.Length;
 }

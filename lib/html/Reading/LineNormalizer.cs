@@ -49,7 +49,10 @@ internal sealed partial class LineNormalizer
         var line = _lines[at];
         if (_fence is not null)
         {
-            _fence = line.Trim(' ', '\t', '>') is var end && end.Length >= _fence.Length && end.All(it => it == '`') ? null : _fence;
+            _fence =
+                line.Trim(' ', '\t', '>') is var end && end.Length >= _fence.Length && end.All(it => it == '`')
+                    ? null
+                    : _fence;
             _written.Add(line);
         }
         else if (Fence().Match(line) is { Success: true } opening)
@@ -73,16 +76,26 @@ internal sealed partial class LineNormalizer
     private bool UnderlinesAHeading(int at)
     {
         var line = _lines[at].AsSpan().Trim();
-        if (at == 0 || line.Length < 3 || line[0] is not ('=' or '-') || line.ContainsAnyExcept(line[0])
-            || (at > 1 && !string.IsNullOrWhiteSpace(_lines[at - 2])))
+        if (
+            at == 0
+            || line.Length < 3
+            || line[0] is not ('=' or '-')
+            || line.ContainsAnyExcept(line[0])
+            || (at > 1 && !string.IsNullOrWhiteSpace(_lines[at - 2]))
+        )
         {
             return false;
         }
 
         var title = _written[^1];
         var isWhole = line[0] == '=' || line.Length >= title.Length - 2;
-        if (!isWhole || title.Length is 0 or > LongestHeading || !char.IsLetterOrDigit(title[0]) || ListMarker.Numbered().IsMatch(title)
-            || title.Contains('|', StringComparison.Ordinal))
+        if (
+            !isWhole
+            || title.Length is 0 or > LongestHeading
+            || !char.IsLetterOrDigit(title[0])
+            || ListMarker.Numbered().IsMatch(title)
+            || title.Contains('|', StringComparison.Ordinal)
+        )
         {
             return false;
         }
@@ -117,24 +130,37 @@ internal sealed partial class LineNormalizer
 
         var isFurther = _list is not null && (indent >= 2 || (at > 0 && !string.IsNullOrWhiteSpace(_lines[at - 1])));
         _list = isFurther ? _list : null;
-        return Plain(isFurther ? Indented(line, indent) : indent < CodeIndent ? line : line.TrimStart(), at);
+        return Plain(
+            isFurther ? Indented(line, indent)
+                : indent < CodeIndent ? line
+                : line.TrimStart(),
+            at
+        );
     }
 
     /// <summary>True if a line directly below a list item starts a new paragraph. Markdown would append it to the item.</summary>
     private bool EndsItem(string line, int at) =>
-        at > 0 && ListMarker.Of(_lines[at - 1]) is not null && !ListFilter.IsDate(_lines[at - 1]) && !char.IsLower(line.FirstOrDefault(char.IsLetterOrDigit));
+        at > 0
+        && ListMarker.Of(_lines[at - 1]) is not null
+        && !ListFilter.IsDate(_lines[at - 1])
+        && !char.IsLower(line.FirstOrDefault(char.IsLetterOrDigit));
 
     private string Indented(string line, int indent) =>
         _listIndent < CodeIndent ? line : new string(' ', Math.Max(0, indent - _listIndent)) + line.TrimStart();
 
     /// <summary>Escapes marks that are used as plain text.</summary>
     private string Plain(string line, int at) =>
-        MoreThan().IsMatch(line) && !IsQuoted(at - 1) && !IsQuoted(at + 1) ? line.Replace(">", @"\>", StringComparison.Ordinal)
+        MoreThan().IsMatch(line) && !IsQuoted(at - 1) && !IsQuoted(at + 1)
+            ? line.Replace(">", @"\>", StringComparison.Ordinal)
         : Tildes().IsMatch(line) ? line.Replace("~", @"\~", StringComparison.Ordinal)
         : _definitions.IsText(line) ? line.Insert(line.IndexOf('[', StringComparison.Ordinal), @"\")
         : line;
 
-    private bool IsQuoted(int at) => at >= 0 && at < _lines.Length && _lines[at].AsSpan().TrimStart().StartsWith(">") && !MoreThan().IsMatch(_lines[at]);
+    private bool IsQuoted(int at) =>
+        at >= 0
+        && at < _lines.Length
+        && _lines[at].AsSpan().TrimStart().StartsWith(">")
+        && !MoreThan().IsMatch(_lines[at]);
 
     private static int Indent(string line)
     {
@@ -152,7 +178,10 @@ internal sealed partial class LineNormalizer
         return column;
     }
 
-    [GeneratedRegex(@"^\s*(?:>\s*|[-*+]\s+|[0-9]{1,9}[.)]\s+)*(?<ticks>`{3,})[^`]*$", RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
+    [GeneratedRegex(
+        @"^\s*(?:>\s*|[-*+]\s+|[0-9]{1,9}[.)]\s+)*(?<ticks>`{3,})[^`]*$",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking
+    )]
     private static partial Regex Fence();
 
     /// <summary>Matches a range of dates, which is not a nested list.</summary>
@@ -160,7 +189,10 @@ internal sealed partial class LineNormalizer
     private static partial Regex Range();
 
     /// <summary>Matches "more than" before a number, which is not a quotation.</summary>
-    [GeneratedRegex(@"^\s*>(?:[0-9]|=|\s?[0-9]+\s*(?:år|kr|%|pers|stk|timer|min|dager|,-))", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^\s*>(?:[0-9]|=|\s?[0-9]+\s*(?:år|kr|%|pers|stk|timer|min|dager|,-))",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex MoreThan();
 
     [GeneratedRegex(@"^\s*~{3,}")]

@@ -12,13 +12,19 @@ internal sealed partial class LinkDefinitions(string text)
 
     /// <summary>True for a line that Markdown would parse as a definition, but that is text.</summary>
     public bool IsText(string line) =>
-        Definition().Match(line) is { Success: true } match && (!match.Groups["address"].Success || Names.GetValueOrDefault(match.Groups["name"].Value) < 2);
+        Definition().Match(line) is { Success: true } match
+        && (!match.Groups["address"].Success || Names.GetValueOrDefault(match.Groups["name"].Value) < 2);
 
-    private Dictionary<string, int> Names => _names ??= Name().Matches(text).GroupBy(it => it.Groups["name"].Value, StringComparer.OrdinalIgnoreCase)
-        .ToDictionary(it => it.Key, it => it.Count(), StringComparer.OrdinalIgnoreCase);
+    private Dictionary<string, int> Names =>
+        _names ??= Name()
+            .Matches(text)
+            .GroupBy(it => it.Groups["name"].Value, StringComparer.OrdinalIgnoreCase)
+            .ToDictionary(it => it.Key, it => it.Count(), StringComparer.OrdinalIgnoreCase);
 
-    [GeneratedRegex(@"^\s{0,3}\[(?<name>[^\[\]]{1,200})(?<!\\)\]:\s*(?<address><?(?:https?:|mailto:|tel:|sms:|www\.|/|\#))?",
-        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"^\s{0,3}\[(?<name>[^\[\]]{1,200})(?<!\\)\]:\s*(?<address><?(?:https?:|mailto:|tel:|sms:|www\.|/|\#))?",
+        RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase
+    )]
     private static partial Regex Definition();
 
     [GeneratedRegex(@"\[(?<name>[^\[\]]{1,200})\]", RegexOptions.ExplicitCapture)]

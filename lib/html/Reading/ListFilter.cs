@@ -48,13 +48,20 @@ internal sealed partial class ListFilter(string source)
     {
         var items = list.OfType<ListItemBlock>().ToArray();
         return list.IsOrdered
-            ? items.Length > 1 && !items.Any(it => Date().IsMatch(source, it.Span.Start))
-                && items.Select((it, index) => Marker(it)[..^1] == (items[0].Order + index).ToString(CultureInfo.InvariantCulture)).All(it => it)
+            ? items.Length > 1
+                && !items.Any(it => Date().IsMatch(source, it.Span.Start))
+                && items
+                    .Select(
+                        (it, index) =>
+                            Marker(it)[..^1] == (items[0].Order + index).ToString(CultureInfo.InvariantCulture)
+                    )
+                    .All(it => it)
             : !(list.BulletType == '+' && items.Any(it => Sum().IsMatch(source, it.Span.Start)))
                 && !(list.BulletType == '*' && items.Length == 1 && FootnoteBefore(list.Span.Start));
     }
 
-    private bool FootnoteBefore(int at) => (_firstFootnote ??= FootnoteMark().Match(source) is { Success: true } match ? match.Index : int.MaxValue) < at;
+    private bool FootnoteBefore(int at) =>
+        (_firstFootnote ??= FootnoteMark().Match(source) is { Success: true } match ? match.Index : int.MaxValue) < at;
 
     /// <summary>Returns the typed number or bullet of an item.</summary>
     private string Marker(ListItemBlock item) => TypedMarker().Match(source, item.Span.Start).Value;
@@ -75,7 +82,12 @@ internal sealed partial class ListFilter(string source)
             else
             {
                 words = new ContainerInline();
-                line = new ParagraphBlock { Inline = words, Line = item.Line, Span = item.Span };
+                line = new ParagraphBlock
+                {
+                    Inline = words,
+                    Line = item.Line,
+                    Span = item.Span,
+                };
                 read.Add(line);
             }
 
@@ -90,7 +102,8 @@ internal sealed partial class ListFilter(string source)
     }
 
     private bool IsDirectlyBelow(ListBlock list, ParagraphBlock paragraph) =>
-        paragraph.Span.End < list.Span.Start && source.AsSpan(paragraph.Span.End + 1, list.Span.Start - paragraph.Span.End - 1).Count('\n') == 1;
+        paragraph.Span.End < list.Span.Start
+        && source.AsSpan(paragraph.Span.End + 1, list.Span.Start - paragraph.Span.End - 1).Count('\n') == 1;
 
     private static void Move(ContainerInline? from, ContainerInline to)
     {
@@ -107,7 +120,8 @@ internal sealed partial class ListFilter(string source)
     /// <summary>Matches a date in the languages of the centres. Its number is not a list number.</summary>
     [GeneratedRegex(
         @"\G[0-9]{1,2}\.\s+(?:og|til|eller|and|[-–]|\S+\s+(?:og|til|eller)\s+[0-9]|)\s*(?:[0-9]{1,2}\.\s+)?(?:jan|feb|mar|apr|mai|maj|may|jun|jul|aug|sep|okt|oct|nov|des|dec|ođđajag|guovvam|njukčam|cuoŋom|miessem|geassem|suoidnem|borgem|čakčam|golggotm|skábmam|juovlam)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Date();
 
     [GeneratedRegex(@"\G\+\s+[0-9]")]

@@ -12,34 +12,39 @@ internal sealed partial record ListMarker(bool IsWord, int Level, string Text)
 
     /// <summary>Parses a line; null if it is not a list item.</summary>
     public static ListMarker? Of(string line) =>
-        Word().Match(line) is { Success: true } match ? new(true, LevelOf(match.Groups["bullet"].ValueSpan[0]), line[match.Length..])
+        Word().Match(line) is { Success: true } match
+            ? new(true, LevelOf(match.Groups["bullet"].ValueSpan[0]), line[match.Length..])
         : Markdown().IsMatch(line) || Numbered().IsMatch(line) ? markdown
         : null;
 
     /// <summary>The text after the bullet of a line that is known to be in a list; null if it has none.</summary>
-    public static string? AfterBullet(string line) => Of(line) switch
-    {
-        { IsWord: true } marker => marker.Text,
-        _ when line.TrimStart() is ['-' or '–' or '*' or '+', ' ', .. var text] => text.TrimStart(),
-        _ => null,
-    };
+    public static string? AfterBullet(string line) =>
+        Of(line) switch
+        {
+            { IsWord: true } marker => marker.Text,
+            _ when line.TrimStart() is ['-' or '–' or '*' or '+', ' ', .. var text] => text.TrimStart(),
+            _ => null,
+        };
 
     /// <summary>Returns the item in Markdown, indented relative to the first item of its list.</summary>
     public string Below(ListMarker first) => $"{new string(' ', 2 * Math.Max(0, Level - first.Level))}- {Text}";
 
-    private static int LevelOf(char bullet) => bullet switch
-    {
-        'o' or '◦' or '○' => 1,
-        '§' or '▪' or '■' or '\uF0A7' => 2,
-        _ => 0,
-    };
+    private static int LevelOf(char bullet) =>
+        bullet switch
+        {
+            'o' or '◦' or '○' => 1,
+            '§' or '▪' or '■' or '\uF0A7' => 2,
+            _ => 0,
+        };
 
     [GeneratedRegex(@"^\s*[0-9]{1,9}[.)](?=\s)")]
     public static partial Regex Numbered();
 
     /// <summary>Matches characters that are only used as bullets, and letters and dashes followed by a tab or a non-breaking space.</summary>
-    [GeneratedRegex(@"^\s*(?:(?<bullet>[•●▪◦‣■○➢\uF0B7\uF0A7\uF0D8])\s*|(?<bullet>·)\s+|(?<bullet>[-*+–o§Øü])[\t\u00A0]\s*|(?<bullet>[o§Øü])\s{3,})(?=\S)",
-        RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"^\s*(?:(?<bullet>[•●▪◦‣■○➢\uF0B7\uF0A7\uF0D8])\s*|(?<bullet>·)\s+|(?<bullet>[-*+–o§Øü])[\t\u00A0]\s*|(?<bullet>[o§Øü])\s{3,})(?=\S)",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Word();
 
     [GeneratedRegex(@"^\s*[-*+](?=\s)")]

@@ -67,15 +67,37 @@ internal sealed class LiteralMarksParser : InlineParser
     {
         var (text, from, mark) = (slice.Text, slice.Start, slice.CurrentChar);
         var to = from + 1;
-        while (to <= slice.End && to - from <= LongestIndex && (char.IsLetterOrDigit(text[to]) || text[to] is '+' or '-' or '−' or '(' or ')'))
+        while (
+            to <= slice.End
+            && to - from <= LongestIndex
+            && (char.IsLetterOrDigit(text[to]) || text[to] is '+' or '-' or '−' or '(' or ')')
+        )
         {
             to++;
         }
 
-        var isIndex = to > from + 1 && to <= slice.End && text[to] == mark && from > slice.Start - 1 && from > 0
-            && (mark == '^' ? char.IsLetterOrDigit(text[from - 1]) || text[from - 1] == ')' : char.IsLetter(text[from - 1]));
-        LiteralInline words = new(isIndex ? new StringSlice(text, from + 1, to - 1) : new StringSlice(text, from, from));
-        processor.Inline = isIndex ? new EmphasisInline { DelimiterChar = mark, DelimiterCount = 1, IsClosed = true }.AppendChild(words) : words;
+        var isIndex =
+            to > from + 1
+            && to <= slice.End
+            && text[to] == mark
+            && from > slice.Start - 1
+            && from > 0
+            && (
+                mark == '^'
+                    ? char.IsLetterOrDigit(text[from - 1]) || text[from - 1] == ')'
+                    : char.IsLetter(text[from - 1])
+            );
+        LiteralInline words = new(
+            isIndex ? new StringSlice(text, from + 1, to - 1) : new StringSlice(text, from, from)
+        );
+        processor.Inline = isIndex
+            ? new EmphasisInline
+            {
+                DelimiterChar = mark,
+                DelimiterCount = 1,
+                IsClosed = true,
+            }.AppendChild(words)
+            : words;
         slice.Start = isIndex ? to + 1 : from + 1;
         return true;
     }

@@ -11,8 +11,14 @@ internal static class OlderCharacters
     /// <summary>The windows-1252 characters for U+0080 to U+009F; a space for undefined ones.</summary>
     private const string Windows1252 = "€ ‚ƒ„…†‡ˆ‰Š‹Œ Ž  ‘’“”•–—˜™š›œ žŸ";
 
-    private static readonly System.Buffers.SearchValues<char> controls = System.Buffers.SearchValues.Create(
-        [.. Enumerable.Range(0, 0xA0).Select(it => (char)it).Where(it => char.IsControl(it) && it is not ('\t' or '\n' or '\r')), '\u2028', '\u2029']);
+    private static readonly System.Buffers.SearchValues<char> controls = System.Buffers.SearchValues.Create([
+        .. Enumerable
+            .Range(0, 0xA0)
+            .Select(it => (char)it)
+            .Where(it => char.IsControl(it) && it is not ('\t' or '\n' or '\r')),
+        '\u2028',
+        '\u2029',
+    ]);
 
     /// <summary>Returns the text with control characters replaced.</summary>
     public static string Replaced(string text)
@@ -32,12 +38,13 @@ internal static class OlderCharacters
         return written.ToString();
     }
 
-    private static char Meant(char control) => control switch
-    {
-        >= '\u0080' and <= '\u009F' => Windows1252[control - '\u0080'],
-        '\v' or '\f' or '\u2028' or '\u2029' => '\n',
-        '\u001E' => '\u2011', // Word's non-breaking hyphen
-        '\u001F' => '\u00AD', // Word's soft hyphen
-        _ => ' ',
-    };
+    private static char Meant(char control) =>
+        control switch
+        {
+            >= '\u0080' and <= '\u009F' => Windows1252[control - '\u0080'],
+            '\v' or '\f' or '\u2028' or '\u2029' => '\n',
+            '\u001E' => '\u2011', // Word's non-breaking hyphen
+            '\u001F' => '\u00AD', // Word's soft hyphen
+            _ => ' ',
+        };
 }

@@ -15,8 +15,13 @@ internal static partial class PastedHtml
     /// <summary>The maximum distance between the tags of a pair, in characters.</summary>
     private const int Furthest = 10_000;
 
-    private static readonly (string Opening, string Closing)[] unread = [
-        ("<!--", "-->"), ("<script", "</script>"), ("<style", "</style>"), ("<iframe", "</iframe>")];
+    private static readonly (string Opening, string Closing)[] unread =
+    [
+        ("<!--", "-->"),
+        ("<script", "</script>"),
+        ("<style", "</style>"),
+        ("<iframe", "</iframe>"),
+    ];
 
     /// <summary>Removes what browsers do not display: comments, scripts, styles and frames.</summary>
     public static string WithoutUnread(string text)
@@ -36,16 +41,21 @@ internal static partial class PastedHtml
         return !tag.Success ? 0
             : !tag.Groups["pair"].Success ? tag.Length
             : tag.Groups["end"].Success
-                ? text.AsSpan(Math.Max(0, at - Furthest), at - Math.Max(0, at - Furthest)).Contains(
-                $"<{tag.Groups["pair"].Value}", StringComparison.OrdinalIgnoreCase) ? tag.Length : 0
-            : text.AsSpan(at, Math.Min(end + 1 - at, Furthest)).Contains($"</{tag.Groups["pair"].Value}", StringComparison.OrdinalIgnoreCase) ? tag.Length : 0;
+                ? text.AsSpan(Math.Max(0, at - Furthest), at - Math.Max(0, at - Furthest))
+                        .Contains($"<{tag.Groups["pair"].Value}", StringComparison.OrdinalIgnoreCase)
+                        ? tag.Length
+                    : 0
+            : text.AsSpan(at, Math.Min(end + 1 - at, Furthest))
+                .Contains($"</{tag.Groups["pair"].Value}", StringComparison.OrdinalIgnoreCase)
+                ? tag.Length
+            : 0;
     }
 
     private static string Without(string text, string opening, string closing)
     {
         StringBuilder? rest = null;
         var from = 0;
-        for (var at = 0; (at = text.IndexOf(opening, at, StringComparison.OrdinalIgnoreCase)) >= 0;)
+        for (var at = 0; (at = text.IndexOf(opening, at, StringComparison.OrdinalIgnoreCase)) >= 0; )
         {
             if (at > 0 && text[at - 1] is '\\' or '`')
             {
@@ -68,9 +78,14 @@ internal static partial class PastedHtml
 
     [GeneratedRegex(
         """
-        \G<(?<end>/)?(?:(?<pair>a|abbr|b|big|cite|del|em|font|i|ins|mark|q|s|small|span|strike|strong|sub|sup|u)|address|article|aside|blockquote|br|center|dd|div|dl|dt|figcaption|figure|footer
-        |h[1-6]|header|hr|img|li|main|nav|o:p|ol|p|section|table|tbody|td|tfoot|th|thead|tr|ul|wbr)(?:\s[^<>]*)?/?>
-        """, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
+            \G<(?<end>/)?(?:(?<pair>a|abbr|b|big|cite|del|em|font|i|ins|mark|q|s|small|span|strike|strong|sub|sup|u)|address|article|aside|blockquote|br|center|dd|div|dl|dt|figcaption|figure|footer
+            |h[1-6]|header|hr|img|li|main|nav|o:p|ol|p|section|table|tbody|td|tfoot|th|thead|tr|ul|wbr)(?:\s[^<>]*)?/?>
+            """,
+        RegexOptions.IgnoreCase
+            | RegexOptions.CultureInvariant
+            | RegexOptions.ExplicitCapture
+            | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Tag();
 }
 
@@ -97,10 +112,14 @@ internal sealed class PastedTag : InlineParser
 internal sealed partial class PastedBlock : HtmlBlockParser
 {
     public override BlockState TryOpen(BlockProcessor processor) =>
-        Opening().IsMatch(processor.Line.Text, processor.Line.Start) && PastedHtml.TagAt(processor.Line.Text, processor.Line.Start, processor.Line.End) > 0
-            ? base.TryOpen(processor) : BlockState.None;
+        Opening().IsMatch(processor.Line.Text, processor.Line.Start)
+        && PastedHtml.TagAt(processor.Line.Text, processor.Line.Start, processor.Line.End) > 0
+            ? base.TryOpen(processor)
+            : BlockState.None;
 
     [GeneratedRegex(
-        @"\G</?(?:address|article|aside|blockquote|center|dd|div|dl|dt|figcaption|figure|footer|h[1-6]|header|hr|li|main|nav|ol|p|section|table|tbody|td|tfoot|th|thead|tr|ul)[\s/>]", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+        @"\G</?(?:address|article|aside|blockquote|center|dd|div|dl|dt|figcaption|figure|footer|h[1-6]|header|hr|li|main|nav|ol|p|section|table|tbody|td|tfoot|th|thead|tr|ul)[\s/>]",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Opening();
 }

@@ -23,18 +23,19 @@ internal sealed class PlainTextRenderer
     /// <summary>The position after the number of the current item; the item's text continues on the same line.</summary>
     private int _item = -1;
 
-    private PlainTextRenderer()
-    {
-    }
+    private PlainTextRenderer() { }
 
     public static string Of(string safeHtml)
     {
         PlainTextRenderer words = new();
-        for (var at = 0; at < safeHtml.Length;)
+        for (var at = 0; at < safeHtml.Length; )
         {
             var isTag = safeHtml[at] == '<';
             var end = safeHtml.IndexOf(isTag ? '>' : '<', at);
-            end = end < 0 ? safeHtml.Length : isTag ? end + 1 : end;
+            end =
+                end < 0 ? safeHtml.Length
+                : isTag ? end + 1
+                : end;
             if (isTag)
             {
                 words.Tag(safeHtml.AsSpan(at + 1, end - at - 2));
@@ -69,7 +70,11 @@ internal sealed class PlainTextRenderer
                 break;
             case "ol":
                 Line();
-                _lists.Push(tag.IndexOf("start=\"") is >= 0 and var start ? int.Parse(tag[(start + 7)..^1], CultureInfo.InvariantCulture) : 1);
+                _lists.Push(
+                    tag.IndexOf("start=\"") is >= 0 and var start
+                        ? int.Parse(tag[(start + 7)..^1], CultureInfo.InvariantCulture)
+                        : 1
+                );
                 break;
             case "ul":
                 Line();
@@ -91,8 +96,20 @@ internal sealed class PlainTextRenderer
             case "/td" or "/th":
                 Say(" ");
                 break;
-            case "br" or "hr" or "/p" or "/li" or "/tr" or "/pre" or "/dt" or "/dd" or "/blockquote" or ['/', 'h', _] or "p" or "table" or "pre"
-                or "blockquote":
+            case "br"
+            or "hr"
+            or "/p"
+            or "/li"
+            or "/tr"
+            or "/pre"
+            or "/dt"
+            or "/dd"
+            or "/blockquote"
+            or ['/', 'h', _]
+            or "p"
+            or "table"
+            or "pre"
+            or "blockquote":
                 Line();
                 break;
         }

@@ -23,8 +23,11 @@ internal static partial class UserText
     {
         var read = PastedHtml.WithoutUnread(OlderCharacters.Replaced(text));
         return LineNormalizer.AsMarkdown(
-            Telephone().Replace(read,
-                it => $"]({it.Groups["scheme"].Value}{string.Concat(it.Groups["number"].Value.Where(letter => letter == '+' || char.IsAsciiDigit(letter)))})"));
+            Telephone()
+                .Replace(read, it =>
+                    $"]({it.Groups["scheme"].Value}{string.Concat(it.Groups["number"].Value.Where(letter => letter == '+' || char.IsAsciiDigit(letter)))})"
+                )
+        );
     }
 
     /// <summary>Renders that Markdown as unsanitised HTML.</summary>
@@ -39,14 +42,19 @@ internal static partial class UserText
     }
 
     /// <summary>Matches a telephone link whose number contains spaces, which are invalid in a URL.</summary>
-    [GeneratedRegex(@"\]\(\s*(?<scheme>tel:|sms:|)(?<number>\+?[0-9][0-9 \u00A0-]{3,20})\)",
-        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\]\(\s*(?<scheme>tel:|sms:|)(?<number>\+?[0-9][0-9 \u00A0-]{3,20})\)",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Telephone();
 
-    private static MarkdownPipelineBuilder Pipeline() => new MarkdownPipelineBuilder()
-        .UsePreciseSourceLocation()
-        .UseAutoLinks(new AutoLinkOptions { UseHttpsForWWWLinks = true })
-        .UseEmphasisExtras(EmphasisExtraOptions.Strikethrough | EmphasisExtraOptions.Inserted | EmphasisExtraOptions.Marked);
+    private static MarkdownPipelineBuilder Pipeline() =>
+        new MarkdownPipelineBuilder()
+            .UsePreciseSourceLocation()
+            .UseAutoLinks(new AutoLinkOptions { UseHttpsForWWWLinks = true })
+            .UseEmphasisExtras(
+                EmphasisExtraOptions.Strikethrough | EmphasisExtraOptions.Inserted | EmphasisExtraOptions.Marked
+            );
 
     /// <summary>
     /// Disables Markdown features that misread plain text: indented code blocks, and underlined headings, which <see cref="LineNormalizer"/> handles.
@@ -64,8 +72,6 @@ internal static partial class UserText
             pipeline.InlineParsers.InsertBefore<EscapeInlineParser>(new EscapedAddressParser());
         }
 
-        public void Setup(MarkdownPipeline pipeline, IMarkdownRenderer renderer)
-        {
-        }
+        public void Setup(MarkdownPipeline pipeline, IMarkdownRenderer renderer) { }
     }
 }

@@ -61,14 +61,15 @@ internal static class ListFiles
     public const int MostTables = 100;
 
     /// <summary>Reads a file, whatever its name.</summary>
-    public static (ListFile? File, ListFileError? Error) Read(byte[] file) => file switch
-    {
-        { Length: > Largest } => (null, ListFileError.TooLarge),
-        [0xD0, 0xCF, 0x11, 0xE0, ..] => (null, ListFileError.OldOrLocked),
-        [(byte)'P', (byte)'K', < 8, ..] => ReadPackage(file),
-        _ when TextFiles.Decode(file) is { } text && !IsMarkup(text) => (new(text, "", [], UnseenParts.None), null),
-        _ => (null, ListFileError.OtherFormat),
-    };
+    public static (ListFile? File, ListFileError? Error) Read(byte[] file) =>
+        file switch
+        {
+            { Length: > Largest } => (null, ListFileError.TooLarge),
+            [0xD0, 0xCF, 0x11, 0xE0, ..] => (null, ListFileError.OldOrLocked),
+            [(byte)'P', (byte)'K', < 8, ..] => ReadPackage(file),
+            _ when TextFiles.Decode(file) is { } text && !IsMarkup(text) => (new(text, "", [], UnseenParts.None), null),
+            _ => (null, ListFileError.OtherFormat),
+        };
 
     /// <summary>Excel and Word also save web pages and plain XML.</summary>
     private static bool IsMarkup(string text) =>
@@ -115,7 +116,10 @@ internal static class ListFiles
         {
             null => (null, ListFileError.NoTable),
             { Table.Exceeded: { } limit } => (null, limit),
-            var (table, text, _) => (new(text, table.Name, [.. names.Where(it => it != table.Name)], table.Unseen) { Around = table.Around }, null),
+            var (table, text, _) => (
+                new(text, table.Name, [.. names.Where(it => it != table.Name)], table.Unseen) { Around = table.Around },
+                null
+            ),
         };
     }
 }

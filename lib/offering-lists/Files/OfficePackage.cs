@@ -16,7 +16,12 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
     /// <summary>In bytes, for all parts that are read. A small file may contain very large ones.</summary>
     public const int LargestUnpacked = 20_000_000;
 
-    private static readonly XmlReaderSettings settings = new() { CloseInput = true, IgnoreComments = true, MaxCharactersInDocument = LargestUnpacked };
+    private static readonly XmlReaderSettings settings = new()
+    {
+        CloseInput = true,
+        IgnoreComments = true,
+        MaxCharactersInDocument = LargestUnpacked,
+    };
 
     private readonly ZipArchive zip = new(new MemoryStream(file), ZipArchiveMode.Read);
     private readonly HashSet<ZipArchiveEntry> counted = [];
@@ -24,7 +29,11 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
 
     /// <summary>The path of the workbook or document; null for other archives.</summary>
     public string? MainPart() =>
-        RelationsOf("").FirstOrDefault(it => it.Kind == "officeDocument" && it.Path.EndsWith(".xml", StringComparison.OrdinalIgnoreCase))?.Path;
+        RelationsOf("")
+            .FirstOrDefault(it =>
+                it.Kind == "officeDocument" && it.Path.EndsWith(".xml", StringComparison.OrdinalIgnoreCase)
+            )
+            ?.Path;
 
     /// <summary>The name of a part's outermost element.</summary>
     public string RootOf(string path)
@@ -45,8 +54,12 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
         using var xml = Open(path);
         return
         [
-            .. xml.Children().Select(_ => new PartRelation(
-                xml.Attribute("Id") ?? "", (xml.Attribute("Type") ?? "").Split('/')[^1], Resolved(folder, xml.Attribute("Target") ?? ""))),
+            .. xml.Children()
+                .Select(_ => new PartRelation(
+                    xml.Attribute("Id") ?? "",
+                    (xml.Attribute("Type") ?? "").Split('/')[^1],
+                    Resolved(folder, xml.Attribute("Target") ?? "")
+                )),
         ];
     }
 
@@ -74,7 +87,9 @@ internal sealed class OfficePackage(byte[] file) : IDisposable
     private bool Has(string path) => EntryAt(path) is not null;
 
     private ZipArchiveEntry? EntryAt(string path) =>
-        zip.Entries.FirstOrDefault(it => it.FullName.Replace('\\', '/').TrimStart('/').Equals(path, StringComparison.OrdinalIgnoreCase));
+        zip.Entries.FirstOrDefault(it =>
+            it.FullName.Replace('\\', '/').TrimStart('/').Equals(path, StringComparison.OrdinalIgnoreCase)
+        );
 
     private static string Resolved(string folder, string target)
     {

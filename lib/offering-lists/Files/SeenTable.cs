@@ -10,7 +10,12 @@ namespace NetworkBackend.Lists.Files;
 /// <param name="Columns">The numbers of hidden columns with text, from 0.</param>
 /// <param name="RowsWithText">The numbers of visible rows with hidden text.</param>
 /// <param name="HasRules">True if conditional formatting can strike out text. Only Excel can tell where it does, so that text is read.</param>
-internal sealed record UnseenParts(ImmutableArray<int> Rows, ImmutableArray<int> Columns, ImmutableArray<int> RowsWithText, bool HasRules)
+internal sealed record UnseenParts(
+    ImmutableArray<int> Rows,
+    ImmutableArray<int> Columns,
+    ImmutableArray<int> RowsWithText,
+    bool HasRules
+)
 {
     public static UnseenParts None { get; } = new([], [], [], HasRules: false);
 }
@@ -56,9 +61,11 @@ internal sealed class SeenTable(string name)
         }
 
         characters += cells.Sum(it => (long)it.Length);
-        Exceeded ??= rows.Count >= ListText.MostRows ? ListFileError.TooManyRows
+        Exceeded ??=
+            rows.Count >= ListText.MostRows ? ListFileError.TooManyRows
             : characters > MostCharacters ? ListFileError.TooMuchText
-            : width > MostColumns ? ListFileError.TooManyColumns : null;
+            : width > MostColumns ? ListFileError.TooManyColumns
+            : null;
         if (rows.Count < ListText.MostRows && characters <= MostCharacters)
         {
             rows.Add((number, cells[..Math.Min(Array.FindLastIndex(cells, it => it.Length > 0) + 1, MostColumns)]));
@@ -88,7 +95,9 @@ internal sealed class SeenTable(string name)
         var last = text.Length > 0 ? 1 : 0;
         foreach (var (number, cells) in rows)
         {
-            text.Append('\n', (int)Math.Clamp((long)number - last - 1, 0, MostEmptyRows)).AppendJoin('\t', cells.Select(Quoted)).Append('\n');
+            text.Append('\n', (int)Math.Clamp((long)number - last - 1, 0, MostEmptyRows))
+                .AppendJoin('\t', cells.Select(Quoted))
+                .Append('\n');
             last = number;
         }
 
@@ -98,6 +107,8 @@ internal sealed class SeenTable(string name)
     private static string Quoted(string cell)
     {
         var lines = ListText.Tidy(cell);
-        return lines.AsSpan().ContainsAny('"', '\n') ? $"\"{lines.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : lines;
+        return lines.AsSpan().ContainsAny('"', '\n')
+            ? $"\"{lines.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
+            : lines;
     }
 }

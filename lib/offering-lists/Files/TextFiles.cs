@@ -34,15 +34,28 @@ internal static class TextFiles
             return file.Length % 2 == 0 ? Checked(() => new UnicodeEncoding(isBig, false, true).GetString(file)) : null;
         }
 
-        return file is [(byte)'%', (byte)'P', (byte)'D', (byte)'F', ..] or [(byte)'{', (byte)'\\', (byte)'r', (byte)'t', (byte)'f', ..] ? null
+        return
+            file
+                is [(byte)'%', (byte)'P', (byte)'D', (byte)'F', ..]
+                    or [(byte)'{', (byte)'\\', (byte)'r', (byte)'t', (byte)'f', ..]
+            ? null
             : Checked(() => strict.GetString(file)) ?? Likeliest(file);
     }
 
     /// <summary>Decodes older encodings, and UTF-8 with a broken character, which the row then asks about.</summary>
     private static string? Likeliest(byte[] file)
     {
-        var texts = codePages.Select(it => CodePagesEncodingProvider.Instance.GetEncoding(it)!).Append(Encoding.UTF8).Select(it => it.GetString(file));
-        var best = texts.MaxBy(it => it.Sum(letter => letter < 128 ? 0 : UsualLetters.Contains(letter, StringComparison.Ordinal) ? 1 : -1))!;
+        var texts = codePages
+            .Select(it => CodePagesEncodingProvider.Instance.GetEncoding(it)!)
+            .Append(Encoding.UTF8)
+            .Select(it => it.GetString(file));
+        var best = texts.MaxBy(it =>
+            it.Sum(letter =>
+                letter < 128 ? 0
+                : UsualLetters.Contains(letter, StringComparison.Ordinal) ? 1
+                : -1
+            )
+        )!;
         return best.Any(it => char.IsControl(it) && !char.IsWhiteSpace(it)) ? null : best;
     }
 

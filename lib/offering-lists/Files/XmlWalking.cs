@@ -24,7 +24,8 @@ internal static class XmlWalking
     }
 
     /// <summary>Stops at each child of this name.</summary>
-    public static IEnumerable<string> Children(this XmlReader xml, string name) => xml.Children().Where(it => it == name);
+    public static IEnumerable<string> Children(this XmlReader xml, string name) =>
+        xml.Children().Where(it => it == name);
 
     /// <summary>Reads the text in the current element.</summary>
     public static string Text(this XmlReader xml)
@@ -51,9 +52,11 @@ internal static class XmlWalking
         return value;
     }
 
-    public static int? Number(this XmlReader xml, string name) => int.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var it) ? it : null;
+    public static int? Number(this XmlReader xml, string name) =>
+        int.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var it) ? it : null;
 
-    public static bool IsZero(this XmlReader xml, string name) => double.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var it) && it == 0;
+    public static bool IsZero(this XmlReader xml, string name) =>
+        double.TryParse(xml.Attribute(name), CultureInfo.InvariantCulture, out var it) && it == 0;
 
     public static bool Flag(this XmlReader xml, string name) => xml.Attribute(name) is "1" or "true";
 

@@ -15,7 +15,10 @@ internal static partial class CellWords
     {
         var whom = ImmutableArray.CreateBuilder<ForWhom>();
         var isAll = true;
-        foreach (var word in text.ToLowerInvariant().Split([' ', '\n', ',', '/', '&', '+', '.', ';'], StringSplitOptions.RemoveEmptyEntries))
+        foreach (
+            var word in text.ToLowerInvariant()
+                .Split([' ', '\n', ',', '/', '&', '+', '.', ';'], StringSplitOptions.RemoveEmptyEntries)
+        )
         {
             ForWhom? one = word switch
             {
@@ -25,7 +28,8 @@ internal static partial class CellWords
                 "ansatte" or "tilsette" or "fagfolk" => ForWhom.Staff,
                 _ => null,
             };
-            isAll &= one is not null || word is "og" or "for" or "alle" or "åpent" or "ope" or "-" or "everybody" or "all";
+            isAll &=
+                one is not null || word is "og" or "for" or "alle" or "åpent" or "ope" or "-" or "everybody" or "all";
             if (one is { } known && !whom.Contains(known))
             {
                 whom.Add(known);
@@ -36,17 +40,36 @@ internal static partial class CellWords
     }
 
     /// <summary>How people come, and whether that is all that the text says.</summary>
-    public static (OfferingAccess Access, bool IsClear) AccessOf(string text, OfferingAccess usual) => text.ToLowerInvariant().Trim('.', ' ', '!') switch
-    {
-        "" or "-" or "–" => (usual, true),
-        "nei" or "ingen" or "ingen påmelding" or "uten påmelding" or "utan påmelding" or "drop-in" or "drop in" or "dropin" or "bare kom" or "berre kom"
-            or "bare møt opp" or "berre møt opp" or "åpent" or "ope" => (OfferingAccess.WalkIn, true),
-        "ja" or "påmelding" or "påmelding nødvendig" or "meld deg på" => (OfferingAccess.SignUp, true),
-        "ring" or "ring først" or "ring før du kommer" or "ring før du kjem" or "ta kontakt" or "ta kontakt først" or "etter avtale" or "avtale" =>
-            (OfferingAccess.ContactFirst, true),
-        "henvisning" or "tilvising" => (OfferingAccess.Referral, true),
-        _ => (OfferingAccess.ContactFirst, false), // people read the list's own words, and nobody comes in vain
-    };
+    public static (OfferingAccess Access, bool IsClear) AccessOf(string text, OfferingAccess usual) =>
+        text.ToLowerInvariant().Trim('.', ' ', '!') switch
+        {
+            "" or "-" or "–" => (usual, true),
+            "nei"
+            or "ingen"
+            or "ingen påmelding"
+            or "uten påmelding"
+            or "utan påmelding"
+            or "drop-in"
+            or "drop in"
+            or "dropin"
+            or "bare kom"
+            or "berre kom"
+            or "bare møt opp"
+            or "berre møt opp"
+            or "åpent"
+            or "ope" => (OfferingAccess.WalkIn, true),
+            "ja" or "påmelding" or "påmelding nødvendig" or "meld deg på" => (OfferingAccess.SignUp, true),
+            "ring"
+            or "ring først"
+            or "ring før du kommer"
+            or "ring før du kjem"
+            or "ta kontakt"
+            or "ta kontakt først"
+            or "etter avtale"
+            or "avtale" => (OfferingAccess.ContactFirst, true),
+            "henvisning" or "tilvising" => (OfferingAccess.Referral, true),
+            _ => (OfferingAccess.ContactFirst, false), // people read the list's own words, and nobody comes in vain
+        };
 
     public static OfferingKind KindOf(string text)
     {
@@ -78,16 +101,22 @@ internal static partial class CellWords
     }
 
     /// <summary>The word by which a text says that something does not take place; null if it has none.</summary>
-    public static string? CalledOffIn(string text) => CalledOff().Match(text) is { Success: true } found ? found.Value : null;
+    public static string? CalledOffIn(string text) =>
+        CalledOff().Match(text) is { Success: true } found ? found.Value : null;
 
     /// <summary>The same for a description, which may say "utgår i skoleferien" and is published with it. It has to be short or begin with the word.</summary>
     public static string? CalledOffInDescription(string text) =>
-        CalledOff().Match(text) is { Success: true } found && (text.Count(' ') < 2 || !text[..found.Index].Any(char.IsLetter))
-        && !Sometimes().IsMatch(text, found.Index + found.Length) ? found.Value : null;
+        CalledOff().Match(text) is { Success: true } found
+        && (text.Count(' ') < 2 || !text[..found.Index].Any(char.IsLetter))
+        && !Sometimes().IsMatch(text, found.Index + found.Length)
+            ? found.Value
+            : null;
 
     /// <summary>The same for a line above rows: "Avsluttede tilbud" is about them, but "Kor (avlyst)" and "Stengt i jula" are not.</summary>
     public static string? CalledOffInHeading(string text) =>
-        CalledOffIn(text) is { } word && (SeveralOfferings().IsMatch(text) || text.Trim(':', '.', '!') == word) ? text : null;
+        CalledOffIn(text) is { } word && (SeveralOfferings().IsMatch(text) || text.Trim(':', '.', '!') == word)
+            ? text
+            : null;
 
     /// <summary>The amount of money that a text names; null if it has none.</summary>
     public static string? PriceIn(string text) => Money().Match(text) is { Success: true } found ? found.Value : null;
@@ -102,33 +131,49 @@ internal static partial class CellWords
     private static string Amount(string typed)
     {
         var cut = typed.LastIndexOfAny(['.', ',']);
-        var (whole, cents) = cut >= 0 && typed.Length - cut <= 3 ? (typed[..cut], typed[(cut + 1)..].PadRight(2, '0')) : (typed, "00");
+        var (whole, cents) =
+            cut >= 0 && typed.Length - cut <= 3 ? (typed[..cut], typed[(cut + 1)..].PadRight(2, '0')) : (typed, "00");
         return whole.Replace('.', ' ').Replace(',', ' ').Replace('\'', ' ') + (cents == "00" ? "" : $",{cents}");
     }
 
-    [GeneratedRegex("""
-        ^(?<currency>(?:kr|nok)\.?\ ?)?
-        (?:(?<amount>(?:[1-9][0-9]{0,2}(?:[\ .,'][0-9]{3})+|[0-9]+)(?:[.,][0-9]{1,2})?)(?:[.,][-–])?(?:\ ?[-–]\ ?(?=[0-9])|(?![0-9]))){1,2}
-        (?<currency>\ ?(?:kr|kroner|nok))?\.?$
-        """, RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            ^(?<currency>(?:kr|nok)\.?\ ?)?
+            (?:(?<amount>(?:[1-9][0-9]{0,2}(?:[\ .,'][0-9]{3})+|[0-9]+)(?:[.,][0-9]{1,2})?)(?:[.,][-–])?(?:\ ?[-–]\ ?(?=[0-9])|(?![0-9]))){1,2}
+            (?<currency>\ ?(?:kr|kroner|nok))?\.?$
+            """,
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Price();
 
-    [GeneratedRegex(@"\b(?:avlyste?|utgår|utgåtte?|innstilte?|avslutt(?:et|a|ede)|nedlagte?|lagt ned|på pause|inaktive?|ikke aktive?|cancelled)\b"
-        + @"|^(?:(?:midlertidig|mellombels) )?(?:stengt|(?:ingen|ikke noe|ikkje noko) (?:aktivitet\w*|tilb[uo]d|program))\b|^pause$|(?<=\()pause(?=\))",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\b(?:avlyste?|utgår|utgåtte?|innstilte?|avslutt(?:et|a|ede)|nedlagte?|lagt ned|på pause|inaktive?|ikke aktive?|cancelled)\b"
+            + @"|^(?:(?:midlertidig|mellombels) )?(?:stengt|(?:ingen|ikke noe|ikkje noko) (?:aktivitet\w*|tilb[uo]d|program))\b|^pause$|(?<=\()pause(?=\))",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex CalledOff();
 
-    [GeneratedRegex(@"\G (?:i \w*ferie|på (?:hellig|heilag|røde|raude)|(?:ved|hvis|dersom|når)\b)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\G (?:i \w*ferie|på (?:hellig|heilag|røde|raude)|(?:ved|hvis|dersom|når)\b)",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex Sometimes();
 
-    [GeneratedRegex(@"\b(?:tilb[uo]d(?:ene|a)?|aktivitet[ea]r|grupper|disse|desse)\b", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\b(?:tilb[uo]d(?:ene|a)?|aktivitet[ea]r|grupper|disse|desse)\b",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex SeveralOfferings();
 
-    [GeneratedRegex(@"\b[1-9][0-9 .,–-]{0,10}?(?:(?:kr|kroner|nok)\b|,[-–])|\b(?:kr|nok)\.? ?[1-9][0-9]*",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\b[1-9][0-9 .,–-]{0,10}?(?:(?:kr|kroner|nok)\b|,[-–])|\b(?:kr|nok)\.? ?[1-9][0-9]*",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex Money();
 
-    [GeneratedRegex(@"\b(?=\p{Lu})(?<!\b(?:til|med|hos) |v/ ?|\S \p{Lu}\p{Ll}+ (?<!Oppmøte |Avdeling |Nav ))\p{L}{2,50}(?:-\p{Lu}\p{L}{1,40})?",
-        RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\b(?=\p{Lu})(?<!\b(?:til|med|hos) |v/ ?|\S \p{Lu}\p{Ll}+ (?<!Oppmøte |Avdeling |Nav ))\p{L}{2,50}(?:-\p{Lu}\p{L}{1,40})?",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex Name();
 }

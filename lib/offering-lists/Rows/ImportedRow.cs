@@ -53,19 +53,21 @@ public sealed record ImportedRow(int Number, string Name, string Source, RowFiel
     internal bool IsListed => State is ImportedState.Ready or ImportedState.Stored;
 
     /// <summary>The row after the comparison with the centre's offerings.</summary>
-    internal ImportedRow Compared(OfferingMatch match) => match switch
-    {
-        OfferingMatch.Duplicate => this with { State = ImportedState.Stored },
-        OfferingMatch.Namesake => this with { Remarks = Remarks.Add(new(RemarkKind.HasOtherTimes)) },
-        _ => this,
-    };
+    internal ImportedRow Compared(OfferingMatch match) =>
+        match switch
+        {
+            OfferingMatch.Duplicate => this with { State = ImportedState.Stored },
+            OfferingMatch.Namesake => this with { Remarks = Remarks.Add(new(RemarkKind.HasOtherTimes)) },
+            _ => this,
+        };
 
     /// <summary>The row after the import.</summary>
-    internal ImportedRow Imported(Outcome<OfferingView> result) => result switch
-    {
-        { Refusal.Code: "offering.duplicate" } => this with { State = ImportedState.Stored },
-        { Refusal: { } refusal } => this with { State = ImportedState.Asked, Refusal = refusal },
-        { Value.State: OfferingState.Draft } => this with { State = ImportedState.Drafted },
-        _ => this with { State = ImportedState.Published },
-    };
+    internal ImportedRow Imported(Outcome<OfferingView> result) =>
+        result switch
+        {
+            { Refusal.Code: "offering.duplicate" } => this with { State = ImportedState.Stored },
+            { Refusal: { } refusal } => this with { State = ImportedState.Asked, Refusal = refusal },
+            { Value.State: OfferingState.Draft } => this with { State = ImportedState.Drafted },
+            _ => this with { State = ImportedState.Published },
+        };
 }

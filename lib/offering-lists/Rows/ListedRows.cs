@@ -11,7 +11,10 @@ internal static class ListedRows
 
     /// <summary>Applies one result to each listed row, in order.</summary>
     public static ImmutableArray<ImportedRow> WithResults<T>(
-        this IEnumerable<ImportedRow> rows, ImmutableArray<T> results, Func<ImportedRow, T, ImportedRow> apply)
+        this IEnumerable<ImportedRow> rows,
+        ImmutableArray<T> results,
+        Func<ImportedRow, T, ImportedRow> apply
+    )
     {
         Queue<T> remaining = new(results);
         return [.. rows.Select(it => it.IsListed ? apply(it, remaining.Dequeue()) : it)];

@@ -19,7 +19,11 @@ internal sealed record KnownTown(ImmutableArray<string> Names, int? Distance)
 }
 
 /// <summary>Where a row takes place, or what is not clear about it.</summary>
-internal sealed record RowPlace(OfferingPlace? Place, RowQuestion? Question = null, params ImmutableArray<RowRemark> Remarks);
+internal sealed record RowPlace(
+    OfferingPlace? Place,
+    RowQuestion? Question = null,
+    params ImmutableArray<RowRemark> Remarks
+);
 
 /// <summary>Says where rows take place. Only what is in the centre's own house gets the centre's address.</summary>
 /// <param name="centre">The centre.</param>
@@ -37,15 +41,22 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     private string? Home { get; } = HomeOf(centre);
 
     /// <summary>The centre's town with its county, if it needs one. Another address than the centre's may have no postcode that says which it is.</summary>
-    private string? FullHome => Home is { } home && !home.Contains(',') ? towns.GetValueOrDefault(NameIn(home))?.Nearest ?? home : Home;
+    private string? FullHome =>
+        Home is { } home && !home.Contains(',') ? towns.GetValueOrDefault(NameIn(home))?.Nearest ?? home : Home;
 
     /// <summary>The name of the centre's town, which also has to be looked up.</summary>
-    public static IEnumerable<string> ToLookUp(CentreProfile? centre) => HomeOf(centre) is { } home ? [NameIn(home)] : [];
+    public static IEnumerable<string> ToLookUp(CentreProfile? centre) =>
+        HomeOf(centre) is { } home ? [NameIn(home)] : [];
 
     /// <summary>The texts of a row that may name a town.</summary>
     public static IEnumerable<string> ToLookUp(string place, string address, string town, string[] around) =>
-        (town.Length > 0 ? [NameIn(town)] : Mentions(address).Concat(Mentions(place)).Select(it => NameIn(it.Text)).Concat(Names(place, around)))
-        .Concat(new[] { town, address, place }.Select(PostcodeIn).OfType<string>()).Where(it => it.Length is > 0 and <= 100);
+        (
+            town.Length > 0
+                ? [NameIn(town)]
+                : Mentions(address).Concat(Mentions(place)).Select(it => NameIn(it.Text)).Concat(Names(place, around))
+        )
+            .Concat(new[] { town, address, place }.Select(PostcodeIn).OfType<string>())
+            .Where(it => it.Length is > 0 and <= 100);
 
     /// <summary>Reads the cells of a row about the house, the street address and the town, and the words around them that may be a town.</summary>
     public RowPlace Of(string place, string address, string town, params string[] around)
@@ -63,12 +74,20 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         }
 
         var isHome = named is null || IsHome(named);
-        var venue = Parts(place).All(it => it.Length == 0 || IsOnlyTown(it, there) || Counties().IsMatch(it)) ? null : place;
-        var isInHouse = address.Length == 0 && (venue is null || Parts(venue).All(it => Room().IsMatch(it) || IsOnlyTown(it, there) || IsCentre(it)));
-        OfferingPlace found = address.Length > 0 ? new(there, Short(venue, LongestVenue), Short(address, LongestAddress), [])
+        var venue = Parts(place).All(it => it.Length == 0 || IsOnlyTown(it, there) || Counties().IsMatch(it))
+            ? null
+            : place;
+        var isInHouse =
+            address.Length == 0
+            && (venue is null || Parts(venue).All(it => Room().IsMatch(it) || IsOnlyTown(it, there) || IsCentre(it)));
+        OfferingPlace found =
+            address.Length > 0 ? new(there, Short(venue, LongestVenue), Short(address, LongestAddress), [])
             : isInHouse ? new(isHome ? Home : there, Short(venue, LongestVenue), isHome ? ownAddress : null, [])
             : new(there, null, Short(venue, LongestAddress), []);
-        remark ??= isInHouse && isHome && ownAddress is not null ? new(RemarkKind.AddressOfCentre) : named is null ? new(RemarkKind.TownOfCentre, there) : null;
+        remark ??=
+            isInHouse && isHome && ownAddress is not null ? new(RemarkKind.AddressOfCentre)
+            : named is null ? new(RemarkKind.TownOfCentre, there)
+            : null;
         return new(found, null, remark is null ? [] : [remark]);
     }
 
@@ -76,7 +95,8 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     private (string? Town, RowQuestion? Question, RowRemark? Remark) Named(string text, string beside)
     {
         var postcode = PostcodeIn(text) ?? PostcodeIn(beside);
-        var known = towns.GetValueOrDefault(NameIn(text)) ?? (PostcodeIn(text) is { } own ? towns.GetValueOrDefault(own) : null);
+        var known = towns.GetValueOrDefault(NameIn(text))
+            ?? (PostcodeIn(text) is { } own ? towns.GetValueOrDefault(own) : null);
         if (known is null)
         {
             return (null, new(Unclear.NoSuchTown, text), null);
@@ -84,10 +104,18 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
 
         // The county stays in the name, and the postcode in the address: without them, it would be the first place of that name again.
         var county = County().Match(WithoutPostcode(text)).Groups["county"].Value;
-        var town = known.Names is [var only] ? only
+        var town = known.Names is [var only]
+            ? only
             : known.Names.FirstOrDefault(it => Same(it, $"{known.Name}, {county}"))
-                ?? (postcode is not null && towns.ContainsKey(postcode) ? PostcodeIn(beside) == postcode ? known.Name : $"{postcode} {known.Name}"
-                    : county.Length == 0 && Home is { } home && Same(NameIn(home), known.Name) ? FullHome : null);
+                ?? (
+                    postcode is not null && towns.ContainsKey(postcode)
+                        ? PostcodeIn(beside) == postcode
+                            ? known.Name
+                            : $"{postcode} {known.Name}"
+                        : county.Length == 0 && Home is { } home && Same(NameIn(home), known.Name)
+                            ? FullHome
+                            : null
+                );
         return (town, town is null ? new(Unclear.WhichTown, [known.Name, .. known.Names]) : null, null);
     }
 
@@ -112,7 +140,17 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
             if (known.Distance <= Near || (isSure && (!isFar || hasStreet)))
             {
                 var (town, question, _) = Named(text, "");
-                return (town, question, isFar ? new(RemarkKind.FarAway, known.Name, known.Distance!.Value.ToString(CultureInfo.InvariantCulture)) : null);
+                return (
+                    town,
+                    question,
+                    isFar
+                        ? new(
+                            RemarkKind.FarAway,
+                            known.Name,
+                            known.Distance!.Value.ToString(CultureInfo.InvariantCulture)
+                        )
+                        : null
+                );
             }
 
             doubt ??= IsOwn(known) ? null : new(Unclear.MaybeTown, known.Name);
@@ -123,16 +161,22 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
 
     /// <summary>Asks about the first of these words that is a town, unless it is the centre's.</summary>
     private RowQuestion? AboutOtherTown(IEnumerable<string> words) =>
-        words.Select(TownCalled).FirstOrDefault(it => it is not null) is { } known && !IsOwn(known) ? new(Unclear.MaybeTown, known.Name) : null;
+        words.Select(TownCalled).FirstOrDefault(it => it is not null) is { } known && !IsOwn(known)
+            ? new(Unclear.MaybeTown, known.Name)
+            : null;
 
-    private KnownTown? TownCalled(string name) => towns.GetValueOrDefault(name) is { } known && Same(known.Name, name) ? known : null;
+    private KnownTown? TownCalled(string name) =>
+        towns.GetValueOrDefault(name) is { } known && Same(known.Name, name) ? known : null;
 
     /// <summary>True for the centre's town, and for a district that the centre has in its name.</summary>
-    private bool IsOwn(KnownTown town) => (Home is { } home && Same(NameIn(home), town.Name)) || centre?.Name.Split(' ').Any(it => Same(it, town.Name)) == true;
+    private bool IsOwn(KnownTown town) =>
+        (Home is { } home && Same(NameIn(home), town.Name))
+        || centre?.Name.Split(' ').Any(it => Same(it, town.Name)) == true;
 
     private bool IsInHouse(string place) => Parts(place).All(it => Room().IsMatch(it) || IsCentre(it));
 
-    private static IEnumerable<string> Names(string place, string[] around) => CellWords.NamesIn(place, hasFirst: false).Concat(around);
+    private static IEnumerable<string> Names(string place, string[] around) =>
+        CellWords.NamesIn(place, hasFirst: false).Concat(around);
 
     /// <summary>The parts of a text that may be a town, the likeliest first, and whether they stand where a town does.</summary>
     private static IEnumerable<(string Text, bool IsSure)> Mentions(string text)
@@ -143,29 +187,54 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
         }
 
         var parts = Parts(text);
-        IEnumerable<(string Text, bool IsSure)> all = parts.Length == 0 ? [] :
-        [
-            (parts.Length > 1 ? $"{parts[^2]}, {parts[^1]}" : "", true), (parts[^1], true), (AfterStreet().Match(parts[^1]).Groups["town"].Value, true),
-            (parts[^1].Split(' ')[^1], false), (parts[0].Split(' ')[0], false),
-        ];
+        IEnumerable<(string Text, bool IsSure)> all =
+            parts.Length == 0
+                ? []
+                :
+                [
+                    (parts.Length > 1 ? $"{parts[^2]}, {parts[^1]}" : "", true),
+                    (parts[^1], true),
+                    (AfterStreet().Match(parts[^1]).Groups["town"].Value, true),
+                    (parts[^1].Split(' ')[^1], false),
+                    (parts[0].Split(' ')[0], false),
+                ];
 
         // "Våler, Innlandet" is a town with its county, but in "Parken, Hamar" the town comes last.
-        foreach (var mention in all.Where((it, index) => it.Text.Length > 1 && !it.Text.Any(char.IsDigit) && (index > 0 || Counties().IsMatch(parts[^1]))))
+        foreach (
+            var mention in all.Where(
+                (it, index) =>
+                    it.Text.Length > 1 && !it.Text.Any(char.IsDigit) && (index > 0 || Counties().IsMatch(parts[^1]))
+            )
+        )
         {
             yield return mention;
         }
     }
 
-    private static string? HomeOf(CentreProfile? centre) => centre?.Place
-        ?? (centre?.Contact?.Address is { } address && WithoutPostcode(Parts(address)[^1]) is [_, ..] town && !town.Any(char.IsDigit) ? town : null);
+    private static string? HomeOf(CentreProfile? centre) =>
+        centre?.Place
+        ?? (
+            centre?.Contact?.Address is { } address
+            && WithoutPostcode(Parts(address)[^1]) is [_, ..] town
+            && !town.Any(char.IsDigit)
+                ? town
+                : null
+        );
 
-    private bool IsHome(string town) => Same(town, Home) || Same(town, FullHome)
-        || (Home is { } home && Same(NameIn(home), NameIn(town)) && towns.GetValueOrDefault(NameIn(town)) is { Names.Length: 1 });
+    private bool IsHome(string town) =>
+        Same(town, Home)
+        || Same(town, FullHome)
+        || (
+            Home is { } home
+            && Same(NameIn(home), NameIn(town))
+            && towns.GetValueOrDefault(NameIn(town)) is { Names.Length: 1 }
+        );
 
     private bool IsCentre(string part) => Same(part, centre?.Name);
 
     private bool IsOnline(string text) =>
-        Online().Match(text) is { Success: true } found && !Street().IsMatch(text[found.Length..])
+        Online().Match(text) is { Success: true } found
+        && !Street().IsMatch(text[found.Length..])
         && !Mentions(text).Any(it => it.IsSure && towns.GetValueOrDefault(NameIn(it.Text)) is not null);
 
     private static bool IsOnlyTown(string part, string town) => Parts(town).Any(it => Same(NameIn(it), NameIn(part)));
@@ -173,14 +242,18 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     private static bool Same(string one, string? other) => one.Equals(other, StringComparison.OrdinalIgnoreCase);
 
     private static string[] Parts(string text) =>
-        text.Split([',', '(', ')'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries) is { Length: > 0 } parts ? parts : [""];
+        text.Split([',', '(', ')'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+            is { Length: > 0 } parts
+            ? parts
+            : [""];
 
     /// <summary>The name of a town without its postcode and its county.</summary>
     private static string NameIn(string town) => Municipality().Replace(Parts(WithoutPostcode(town))[0], "");
 
     private static string WithoutPostcode(string text) => Postcode().Replace(text, "").Trim();
 
-    private static string? PostcodeIn(string text) => Postcode().Match(text) is { Success: true } found ? found.Value : null;
+    private static string? PostcodeIn(string text) =>
+        Postcode().Match(text) is { Success: true } found ? found.Value : null;
 
     private static string? Short(string? text, int most) => text?.Length > most ? text[..(most - 1)] + "…" : text;
 
@@ -191,8 +264,10 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     [GeneratedRegex(@"[,(] ?(?<county>[^,()]+?)(?: fylke)?\)?$", RegexOptions.CultureInvariant)]
     private static partial Regex County();
 
-    [GeneratedRegex("^(?:Agder|Akershus|Buskerud|Finnmark|Innlandet|Møre og Romsdal|Nordland|Rogaland|Telemark|Troms|Trøndelag|Vestfold|Vestland|Østfold)$",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        "^(?:Agder|Akershus|Buskerud|Finnmark|Innlandet|Møre og Romsdal|Nordland|Rogaland|Telemark|Troms|Trøndelag|Vestfold|Vestland|Østfold)$",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex Counties();
 
     [GeneratedRegex(" (?:kommune|sentrum)$", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
@@ -203,22 +278,29 @@ internal sealed partial class RowPlaces(CentreProfile? centre, IReadOnlyDictiona
     private static partial Regex AfterStreet();
 
     /// <summary>A word with the number of a house. A telephone number, a code and a time are none.</summary>
-    [GeneratedRegex(@"\b(?!\w*(?:kode|rom|ring|telefon|klokk[ae]n?)\b)(?:\p{L}{4,}|gt|vei|veg|vn)\.? [0-9]{1,3}[a-z]?\b(?! ?[0-9]|[.:][0-9])",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"\b(?!\w*(?:kode|rom|ring|telefon|klokk[ae]n?)\b)(?:\p{L}{4,}|gt|vei|veg|vn)\.? [0-9]{1,3}[a-z]?\b(?! ?[0-9]|[.:][0-9])",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex Street();
 
     /// <summary>Only whole words at the beginning: "Storgata 5 og på Teams", "Videoverkstedet" and "Digital kafé på biblioteket" are somewhere.</summary>
-    [GeneratedRegex("""
-        ^(?:(?:på|via|over|per|pr\.?|microsoft|google)\ )?
-        (?:(?:digital[te]?|video|nett(?:et|basert)?|online|teams|zoom|meet|telefon)[\ -]?(?:møte|samtale|treff|gruppe|konferanse|lenke|link)r?
-        |(?:digital[te]?|video)(?!\ (?!(?:via|over|og|eller|på\ (?:nett|teams|zoom)\w*)\b)\p{L})
-        |nett(?:et|basert)?|online|teams|zoom|meet|telefon|https?)\b(?!-\p{L})
-        """, RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            ^(?:(?:på|via|over|per|pr\.?|microsoft|google)\ )?
+            (?:(?:digital[te]?|video|nett(?:et|basert)?|online|teams|zoom|meet|telefon)[\ -]?(?:møte|samtale|treff|gruppe|konferanse|lenke|link)r?
+            |(?:digital[te]?|video)(?!\ (?!(?:via|over|og|eller|på\ (?:nett|teams|zoom)\w*)\b)\p{L})
+            |nett(?:et|basert)?|online|teams|zoom|meet|telefon|https?)\b(?!-\p{L})
+            """,
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Online();
 
     /// <summary>All of a part: "Frivillighetens hus, 2. etasje" is another house.</summary>
-    [GeneratedRegex(@"^(?:(?:på|i|her på) )?(?:senteret|hos oss|huset|(?:store |lille )?(?:møte|gruppe|kurs|felles)rom\w*(?: \w{1,3})?"
-        + @"|salen|stua|stuen|stova|kjøkkenet|[0-9]+\. ?et(?:asje|g\.?)|rom \w+)$",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"^(?:(?:på|i|her på) )?(?:senteret|hos oss|huset|(?:store |lille )?(?:møte|gruppe|kurs|felles)rom\w*(?: \w{1,3})?"
+            + @"|salen|stua|stuen|stova|kjøkkenet|[0-9]+\. ?et(?:asje|g\.?)|rom \w+)$",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex Room();
 }

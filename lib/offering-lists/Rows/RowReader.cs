@@ -21,8 +21,13 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     {
         var title = Joined(row, ListColumn.Title, " ");
         return new(
-            title, RowTimes.Of(table, row, today), Joined(row, ListColumn.Place), Joined(row, ListColumn.Town), Joined(row, ListColumn.Price),
-            CellWords.KindOf($"{Joined(row, ListColumn.Kind)} {title}"));
+            title,
+            RowTimes.Of(table, row, today),
+            Joined(row, ListColumn.Place),
+            Joined(row, ListColumn.Town),
+            Joined(row, ListColumn.Price),
+            CellWords.KindOf($"{Joined(row, ListColumn.Kind)} {title}")
+        );
     }
 
     /// <summary>The texts that <see cref="RowPlaces"/> needs the register's answers for.</summary>
@@ -37,7 +42,11 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     {
         var when = WhenInWords.Read(fields.When, today);
         var place = places.Of(fields.Place, Joined(row, ListColumn.Address), fields.Town, NamesAround(row, fields));
-        var question = AboutTexts(row, fields) ?? when.Question ?? AboutTimes(row, fields, when.Times) ?? AboutStrokes(row, fields) ?? place.Question
+        var question = AboutTexts(row, fields)
+            ?? when.Question
+            ?? AboutTimes(row, fields, when.Times)
+            ?? AboutStrokes(row, fields)
+            ?? place.Question
             ?? AboutPrice(row, fields);
         return new(row.Number, row.Name, string.Join(" | ", row.Texts), fields)
         {
@@ -54,8 +63,25 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
 
     private RowQuestion? AboutTexts(ListedRow row, RowFields fields)
     {
-        ListColumn[] others = [ListColumn.Address, ListColumn.About, ListColumn.ForWhom, ListColumn.Contact, ListColumn.Access];
-        var shown = string.Join('\n', [fields.Title, fields.When, fields.Place, fields.Town, fields.Price, .. others.Select(it => Joined(row, it))]);
+        ListColumn[] others =
+        [
+            ListColumn.Address,
+            ListColumn.About,
+            ListColumn.ForWhom,
+            ListColumn.Contact,
+            ListColumn.Access,
+        ];
+        var shown = string.Join(
+            '\n',
+            [
+                fields.Title,
+                fields.When,
+                fields.Place,
+                fields.Town,
+                fields.Price,
+                .. others.Select(it => Joined(row, it)),
+            ]
+        );
         return CellMarks.DamageIn(shown) is { } damage ? new(Unclear.DamagedCell, damage)
             : fields.Title.Length > LongestTitle || !fields.Title.Any(char.IsLetterOrDigit) ? new(Unclear.NoName)
             : shown.Contains('\uFFFD') ? new(Unclear.BrokenCharacter)
@@ -64,16 +90,31 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
 
     private RowQuestion? AboutTimes(ListedRow row, RowFields fields, WeeklyTimes times)
     {
-        bool HasLines(params ListColumn[] about) => about.SelectMany(it => table.Texts(row, it)).Any(it => it.Contains('\n'));
+        bool HasLines(params ListColumn[] about) =>
+            about.SelectMany(it => table.Texts(row, it)).Any(it => it.Contains('\n'));
         var isSeveral = times.Times.Length > 1 || times.Times.Any(it => it.Days.Length > 1);
-        if (isSeveral && HasLines(ListColumn.Title) && HasLines(ListColumn.When, ListColumn.Starts) && fields.Title == FieldsOf(row).Title
-            && !WhenInWords.SaysEveryWeek(fields.When))
+        if (
+            isSeveral
+            && HasLines(ListColumn.Title)
+            && HasLines(ListColumn.When, ListColumn.Starts)
+            && fields.Title == FieldsOf(row).Title
+            && !WhenInWords.SaysEveryWeek(fields.When)
+        )
         {
             return new(Unclear.SeveralInRow);
         }
 
-        string[] elsewhere = [fields.Title, row.Section ?? "", .. table.Texts(row, ListColumn.About), .. table.Texts(row, null)];
-        var isWeekly = !times.Times.IsEmpty && times.Times.All(it => it is { Every: 1, OfMonth: null }) && !WhenInWords.SaysEveryWeek(fields.When);
+        string[] elsewhere =
+        [
+            fields.Title,
+            row.Section ?? "",
+            .. table.Texts(row, ListColumn.About),
+            .. table.Texts(row, null),
+        ];
+        var isWeekly =
+            !times.Times.IsEmpty
+            && times.Times.All(it => it is { Every: 1, OfMonth: null })
+            && !WhenInWords.SaysEveryWeek(fields.When);
         var rhythm = isWeekly ? elsewhere.Select(WhenInWords.RhythmIn).FirstOrDefault(it => it is not null) : null;
         var period = isWeekly && times is { From: null, Until: null } ? WhenInWords.PeriodIn(fields.Title) : null;
         return (rhythm ?? period) is { } said ? new(Unclear.RhythmElsewhere, said) : null;
@@ -82,16 +123,29 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     /// <summary>An empty cell means free, unless another text names a price.</summary>
     private RowQuestion? AboutPrice(ListedRow row, RowFields fields)
     {
-        string[] elsewhere = [fields.Title, row.Heading, .. table.Texts(row, ListColumn.About), .. table.Texts(row, null)];
-        return fields.Price.Length == 0 && elsewhere.Select(CellWords.PriceIn).FirstOrDefault(it => it is not null) is { } price
-            ? new(Unclear.PriceElsewhere, price) : null;
+        string[] elsewhere =
+        [
+            fields.Title,
+            row.Heading,
+            .. table.Texts(row, ListColumn.About),
+            .. table.Texts(row, null),
+        ];
+        return
+            fields.Price.Length == 0
+            && elsewhere.Select(CellWords.PriceIn).FirstOrDefault(it => it is not null) is { } price
+            ? new(Unclear.PriceElsewhere, price)
+            : null;
     }
 
     /// <summary>An empty cell means the centre's house, or free. A struck-out one does not.</summary>
     private RowQuestion? AboutStrokes(ListedRow row, RowFields fields) =>
-        fields.Place.Length == 0 && Joined(row, ListColumn.Address).Length == 0
-        && (table.IsStruck(row, ListColumn.Place) || table.IsStruck(row, ListColumn.Address)
-            || (fields.Town.Length == 0 && table.IsStruck(row, ListColumn.Town)))
+        fields.Place.Length == 0
+        && Joined(row, ListColumn.Address).Length == 0
+        && (
+            table.IsStruck(row, ListColumn.Place)
+            || table.IsStruck(row, ListColumn.Address)
+            || (fields.Town.Length == 0 && table.IsStruck(row, ListColumn.Town))
+        )
             ? new(Unclear.StruckPlace)
         : fields.Price.Length == 0 && table.IsStruck(row, ListColumn.Price) ? new(Unclear.StruckPrice)
         : null;
@@ -99,7 +153,8 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
     private IEnumerable<RowRemark> RemarksOn(ListedRow row, RowFields fields)
     {
         string[] said = [fields.Title, fields.When, fields.Place, .. table.Texts(row, null)];
-        var calledOff = said.Select(CellWords.CalledOffIn).Concat(table.Texts(row, ListColumn.About).Select(CellWords.CalledOffInDescription))
+        var calledOff = said.Select(CellWords.CalledOffIn)
+            .Concat(table.Texts(row, ListColumn.About).Select(CellWords.CalledOffInDescription))
             .Concat(row.Heading.Split('\n').Select(CellWords.CalledOffInHeading));
         if (calledOff.FirstOrDefault(it => it is not null) is { } word)
         {
@@ -111,7 +166,9 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
             yield return new(RemarkKind.EndAssumed);
         }
 
-        if (table.Unheaded(row).Where(it => it.Any(char.IsLetter) || it.Length > 3).ToArray() is { Length: > 0 } outside)
+        if (
+            table.Unheaded(row).Where(it => it.Any(char.IsLetter) || it.Length > 3).ToArray() is { Length: > 0 } outside
+        )
         {
             yield return new(RemarkKind.OutsideColumns, [.. outside]);
         }
@@ -126,15 +183,33 @@ internal sealed class RowReader(ListedTable table, string language, DateOnly tod
         // What no field can hold, people read in the list's own words. These labels are the same in Bokmål and Nynorsk.
         string?[] about =
         [
-            .. table.Texts(row, ListColumn.About).SelectMany(it => it.Split('\n')), isAll ? null : $"For: {Joined(row, ListColumn.ForWhom)}",
-            isClear ? null : $"Påmelding: {Joined(row, ListColumn.Access)}", contact.Length == 0 ? null : $"Kontakt: {contact}",
+            .. table.Texts(row, ListColumn.About).SelectMany(it => it.Split('\n')),
+            isAll ? null : $"For: {Joined(row, ListColumn.ForWhom)}",
+            isClear ? null : $"Påmelding: {Joined(row, ListColumn.Access)}",
+            contact.Length == 0 ? null : $"Kontakt: {contact}",
             price?.Length > LongestPrice ? price : null,
         ];
         UpdateText text = new(language, fields.Title, string.Join("\n\n", about.OfType<string>()));
-        return new(fields.Kind, [text], [], forWhom, [], price?.Length > LongestPrice ? $"{price[..(LongestPrice - 1)]}…" : price, times, way, place, null);
+        return new(
+            fields.Kind,
+            [text],
+            [],
+            forWhom,
+            [],
+            price?.Length > LongestPrice ? $"{price[..(LongestPrice - 1)]}…" : price,
+            times,
+            way,
+            place,
+            null
+        );
     }
 
-    private string Joined(ListedRow row, ListColumn about, string betweenLines = ", ") => string.Join(
-        ", ", table.Texts(row, about).Where(it => it is not ("-" or "–"))
-            .Select(it => string.Join(betweenLines, it.Split('\n').Select(line => line.TrimEnd(',')))));
+    private string Joined(ListedRow row, ListColumn about, string betweenLines = ", ") =>
+        string.Join(
+            ", ",
+            table
+                .Texts(row, about)
+                .Where(it => it is not ("-" or "–"))
+                .Select(it => string.Join(betweenLines, it.Split('\n').Select(line => line.TrimEnd(','))))
+        );
 }

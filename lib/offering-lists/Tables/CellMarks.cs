@@ -28,8 +28,10 @@ internal static partial class CellMarks
     [GeneratedRegex("~~.+?~~", RegexOptions.CultureInvariant | RegexOptions.Singleline)]
     private static partial Regex StruckText();
 
-    [GeneratedRegex("""^(?:[-–— ]*(?:["”“«»〃]|'')[-–— ]*|ditto|do\.|samme|same|samme som over|som over|se over)$""",
-        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        """^(?:[-–— ]*(?:["”“«»〃]|'')[-–— ]*|ditto|do\.|samme|same|samme som over|som over|se over)$""",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex DittoText();
 
     [GeneratedRegex(@"#(?:[A-Z/0]{3,12}[!?]|N/A|I/T|###+)|\b[0-9][.,][0-9]+E\+[0-9]+\b", RegexOptions.CultureInvariant)]

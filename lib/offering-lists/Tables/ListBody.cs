@@ -63,7 +63,10 @@ internal sealed class ListBody
         }
 
         // After a struck-out day, or "Tirsdag 5. januar", the day before does not go on.
-        day = (texts.Length == 0 && row.Struck.Length == 1) || (texts is [var one] && ListHeadings.DayOf(one) is not null) ? null : day;
+        day =
+            (texts.Length == 0 && row.Struck.Length == 1) || (texts is [var one] && ListHeadings.DayOf(one) is not null)
+                ? null
+                : day;
         if (texts is [var text] && (WhenInWords.RhythmIn(text) is not null || WhenInWords.SaysEveryWeek(text)))
         {
             section = text;
@@ -78,9 +81,15 @@ internal sealed class ListBody
     }
 
     private static bool AreHeadings(ListedRow row) =>
-        ListHeadings.Meanings(row.Cells) is var meanings && meanings.Contains(ListColumn.Title)
-        && (meanings.Contains(ListColumn.When) || meanings.Contains(ListColumn.Starts) || meanings.Contains(ListColumn.Weekday))
-        && meanings.Count(it => it is not null) * 2 > row.Texts.Count() && !row.Texts.Any(it => it.Any(char.IsDigit))
+        ListHeadings.Meanings(row.Cells) is var meanings
+        && meanings.Contains(ListColumn.Title)
+        && (
+            meanings.Contains(ListColumn.When)
+            || meanings.Contains(ListColumn.Starts)
+            || meanings.Contains(ListColumn.Weekday)
+        )
+        && meanings.Count(it => it is not null) * 2 > row.Texts.Count()
+        && !row.Texts.Any(it => it.Any(char.IsDigit))
         && row.Texts.All(it => it.Count(' ') < 3);
 
     private void Arrange(ImmutableArray<string> cells)
@@ -90,9 +99,15 @@ internal sealed class ListBody
         foreach (var (index, cell) in cells.Index())
         {
             var heading = cell == CellMarks.Merged && index > 0 ? headings[taken[^1]] : cell;
-            var place = Enumerable.Range(0, headings.Count).FirstOrDefault(
-                it => !taken.Contains(it) && columns[it] == meanings[index] && headings[it].Equals(heading, StringComparison.OrdinalIgnoreCase),
-                headings.Count);
+            var place = Enumerable
+                .Range(0, headings.Count)
+                .FirstOrDefault(
+                    it =>
+                        !taken.Contains(it)
+                        && columns[it] == meanings[index]
+                        && headings[it].Equals(heading, StringComparison.OrdinalIgnoreCase),
+                    headings.Count
+                );
             if (place == headings.Count)
             {
                 headings.Add(heading);
@@ -119,10 +134,20 @@ internal sealed class ListBody
         foreach (var (cell, place) in row.Cells.Zip(places))
         {
             // A merged cell says its text once, except under several weekdays.
-            left = cell == CellMarks.Merged ? left : CellMarks.IsDitto(cell) && rows.Count > 0 ? rows[^1][place] : cell;
+            left =
+                cell == CellMarks.Merged ? left
+                : CellMarks.IsDitto(cell) && rows.Count > 0 ? rows[^1][place]
+                : cell;
             cells[place] = cell == CellMarks.Merged && columns[place] != ListColumn.Weekday ? "" : left;
         }
 
-        return row with { Cells = [.. cells], Struck = [.. row.Struck.Select(it => places[it])], Day = day, Section = section, Heading = above.Current };
+        return row with
+        {
+            Cells = [.. cells],
+            Struck = [.. row.Struck.Select(it => places[it])],
+            Day = day,
+            Section = section,
+            Heading = above.Current,
+        };
     }
 }

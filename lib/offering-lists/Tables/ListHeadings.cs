@@ -47,16 +47,25 @@ internal static partial class ListHeadings
     private const int MostWords = 5;
 
     private static readonly Dictionary<string, ListColumn> names = Names(
-        (ListColumn.Title, "navn namn tittel tilbud tilbod tilbudet tilbodet aktivitet aktiviteter aktivitetar hva kva gruppe kurs "
-            + "name title activity event what"),
-        (ListColumn.When, "dag dager dagar ukedag ukedager vekedag vekedagar når tid tider tidspunkt klokkeslett kl klokka klokken hyppighet frekvens "
-            + "dato datoer datoar periode åpningstid åpningstider opningstid møtetid møtedag day days weekday when time times hours date"),
+        (
+            ListColumn.Title,
+            "navn namn tittel tilbud tilbod tilbudet tilbodet aktivitet aktiviteter aktivitetar hva kva gruppe kurs "
+                + "name title activity event what"
+        ),
+        (
+            ListColumn.When,
+            "dag dager dagar ukedag ukedager vekedag vekedagar når tid tider tidspunkt klokkeslett kl klokka klokken hyppighet frekvens "
+                + "dato datoer datoar periode åpningstid åpningstider opningstid møtetid møtedag day days weekday when time times hours date"
+        ),
         (ListColumn.Weeks, "uke uker veke veker ukenr ukenummer week weeks"),
         (ListColumn.Starts, "fra frå start starter startar begynner byrjar starttid starttidspunkt from starts"),
         (ListColumn.Ends, "til slutt slutter sluttar sluttid sluttidspunkt end ends to"),
         (ListColumn.First, "startdato oppstart"),
         (ListColumn.Last, "sluttdato"),
-        (ListColumn.Place, "sted stedet møtested møtestad oppmøtested stad stede staden hvor kvar lokale rom place where location venue room"),
+        (
+            ListColumn.Place,
+            "sted stedet møtested møtestad oppmøtested stad stede staden hvor kvar lokale rom place where location venue room"
+        ),
         (ListColumn.Address, "adresse gateadresse besøksadresse address"),
         (ListColumn.Town, "by kommune poststed tettsted tettstad town city municipality"),
         (ListColumn.ForWhom, "målgruppe målgrupper hvem kven audience"),
@@ -64,7 +73,11 @@ internal static partial class ListHeadings
         (ListColumn.Contact, "kontakt kontaktperson kontaktinfo telefon tlf mobil epost contact phone email"),
         (ListColumn.Access, "påmelding oppmøte access registration"),
         (ListColumn.Kind, "type kategori slag kind category"),
-        (ListColumn.About, "beskrivelse beskriving skildring omtale om info informasjon innhold innhald description about"));
+        (
+            ListColumn.About,
+            "beskrivelse beskriving skildring omtale om info informasjon innhold innhald description about"
+        )
+    );
 
     // csharpier-ignore
     /// <summary>Headings of several words that mean something else than their first word.</summary>
@@ -104,11 +117,14 @@ internal static partial class ListHeadings
 
     /// <summary>True for a row with a column for each weekday.</summary>
     public static bool HasDays(ImmutableArray<string> headings) =>
-        headings.Select(it => DayWords.DayOf(Word().Match(it).Value)).OfType<DayOfWeek>().Distinct().Count() >= FewestDays;
+        headings.Select(it => DayWords.DayOf(Word().Match(it).Value)).OfType<DayOfWeek>().Distinct().Count()
+        >= FewestDays;
 
     /// <summary>The day or days of a heading, without a date beside them; null if it begins with none.</summary>
-    public static string? DayOf(string heading) => WhenInWords.IsOnlyDays(heading) ? heading.ReplaceLineEndings(" ")
-        : Word().Match(heading).Value is var word && DayWords.DayOf(word) is not null ? word : null;
+    public static string? DayOf(string heading) =>
+        WhenInWords.IsOnlyDays(heading) ? heading.ReplaceLineEndings(" ")
+        : Word().Match(heading).Value is var word && DayWords.DayOf(word) is not null ? word
+        : null;
 
     private static ListColumn? Meaning(string heading)
     {
@@ -116,7 +132,9 @@ internal static partial class ListHeadings
         return words switch
         {
             [] or { Length: > MostWords } => null,
-            _ when words.Any(it => it is "intern" or "internt" or "interne" or "privat" or "internal" or "private" or "ikke" or "ikkje") => null,
+            _ when words.Any(it =>
+                    it is "intern" or "internt" or "interne" or "privat" or "internal" or "private" or "ikke" or "ikkje"
+                ) => null,
             ["navn" or "namn" or "name", ..] when words.Any(IsPerson) => ListColumn.Contact,
             ["e", "post" or "mail", ..] => ListColumn.Contact,
             [var one, var two, ..] when phrases.TryGetValue($"{one} {two}", out var phrase) => phrase,
@@ -125,10 +143,12 @@ internal static partial class ListHeadings
         };
     }
 
-    private static bool IsPerson(string word) => word is "kontakt" or "kontaktperson" or "leder" or "leiar" or "gruppeleder" or "ansvarlig" or "ansvarleg";
+    private static bool IsPerson(string word) =>
+        word is "kontakt" or "kontaktperson" or "leder" or "leiar" or "gruppeleder" or "ansvarlig" or "ansvarleg";
 
     private static Dictionary<string, ListColumn> Names(params (ListColumn Column, string Words)[] all) =>
-        all.SelectMany(it => it.Words.Split(' ').Select(word => (word, it.Column))).ToDictionary(StringComparer.Ordinal);
+        all.SelectMany(it => it.Words.Split(' ').Select(word => (word, it.Column)))
+            .ToDictionary(StringComparer.Ordinal);
 
     [GeneratedRegex(@"\p{L}+", RegexOptions.CultureInvariant)]
     private static partial Regex Word();

@@ -51,41 +51,78 @@ internal static partial class ListText
 
         // A stray quotation mark makes a single cell of what follows. In a sentence, a comma has a blank after it.
         var isOdd = text.Count('"') % 2 == 1;
-        var isStray = cells.SelectMany(it => it.Cells).Any(cell => cell.Contains('\n')
-            && cell.Split(separator).Skip(1).Any(it => isOdd || separator == '\t' || it is not [' ' or '\n' or (>= '0' and <= '9'), ..]));
+        var isStray = cells
+            .SelectMany(it => it.Cells)
+            .Any(cell =>
+                cell.Contains('\n')
+                && cell.Split(separator)
+                    .Skip(1)
+                    .Any(it => isOdd || separator == '\t' || it is not [' ' or '\n' or (>= '0' and <= '9'), ..])
+            );
         if (isStray)
         {
             cells = Parse(LoneQuote().Replace(text, CellMarks.Ditto), separator, hasLongCells: false);
         }
 
-        return [.. cells.Select(row => new ListedRow(row.Number, [.. row.Cells.Select(it => Plain(CellMarks.WithoutStruck(it)))])
-        {
-            Struck = [.. row.Cells.Index().Where(it => CellMarks.WithoutStruck(it.Item) != it.Item).Select(it => it.Index)],
-        }).Where(it => it.Texts.Any() || !it.Struck.IsEmpty)];
+        return
+        [
+            .. cells
+                .Select(row => new ListedRow(
+                    row.Number,
+                    [.. row.Cells.Select(it => Plain(CellMarks.WithoutStruck(it)))]
+                )
+                {
+                    Struck =
+                    [
+                        .. row
+                            .Cells.Index()
+                            .Where(it => CellMarks.WithoutStruck(it.Item) != it.Item)
+                            .Select(it => it.Index),
+                    ],
+                })
+                .Where(it => it.Texts.Any() || !it.Struck.IsEmpty),
+        ];
     }
 
     /// <summary>A cell with single blanks and without empty lines. Macs write "å" as two characters, and web pages have characters that nobody sees.</summary>
     public static string Tidy(string cell)
     {
-        var whole = string.Concat(cell.ReplaceLineEndings("\n").Replace('\v', '\n').EnumerateRunes().Where(IsSeen)).Normalize();
-        return string.Join('\n', whole.Split('\n').Select(it => string.Join(' ', it.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)))
-            .Where(it => it.Length > 0));
+        var whole = string.Concat(cell.ReplaceLineEndings("\n").Replace('\v', '\n').EnumerateRunes().Where(IsSeen))
+            .Normalize();
+        return string.Join(
+            '\n',
+            whole
+                .Split('\n')
+                .Select(it => string.Join(' ', it.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)))
+                .Where(it => it.Length > 0)
+        );
     }
 
     private static bool IsSeen(Rune letter) =>
-        letter.Value is not (0xAD or 0x200B or 0x200E or 0x200F or (>= 0x202A and <= 0x202E) or 0x2060 or 0xFEFF or 0xFFFE)
+        letter.Value
+            is not (0xAD or 0x200B or 0x200E or 0x200F or (>= 0x202A and <= 0x202E) or 0x2060 or 0xFEFF or 0xFFFE)
         && (!Rune.IsControl(letter) || Rune.IsWhiteSpace(letter));
 
     private static List<(int Number, string[] Cells)> Parse(string text, char separator, bool hasLongCells)
     {
         List<(int, string[])> rows = [];
-        using var reader = CsvReader.FromText(text + "\n", new()
-        {
-            Separator = separator, HasHeader = false, SkipEmptyLines = false, TrimWhitespace = true, AllowLineBreaksInQuotes = hasLongCells,
-        });
+        using var reader = CsvReader.FromText(
+            text + "\n",
+            new()
+            {
+                Separator = separator,
+                HasHeader = false,
+                SkipEmptyLines = false,
+                TrimWhitespace = true,
+                AllowLineBreaksInQuotes = hasLongCells,
+            }
+        );
         for (var number = 1; rows.Count <= MostRows && reader.Read(); number++)
         {
-            string[] cells = [.. Enumerable.Range(0, Math.Min(reader.FieldCount, MostCells)).Select(it => reader.GetString(it))];
+            string[] cells =
+            [
+                .. Enumerable.Range(0, Math.Min(reader.FieldCount, MostCells)).Select(it => reader.GetString(it)),
+            ];
             if (!cells.All(string.IsNullOrWhiteSpace))
             {
                 rows.Add((number, cells));
@@ -98,7 +135,10 @@ internal static partial class ListText
     private static string Plain(string cell) => cell.Length == 0 ? cell : KeptAsText().Replace(Tidy(cell), "$1");
 
     /// <summary>A pasted cell such as <c>"Åpen dør" for alle</c>, whose quotation marks are not those of CSV.</summary>
-    [GeneratedRegex("""(?<=^|\t)"[^"\t\n]+" +[^"\s;,|][^"\t\r\n]*(?=\t)""", RegexOptions.CultureInvariant | RegexOptions.Multiline)]
+    [GeneratedRegex(
+        """(?<=^|\t)"[^"\t\n]+" +[^"\s;,|][^"\t\r\n]*(?=\t)""",
+        RegexOptions.CultureInvariant | RegexOptions.Multiline
+    )]
     private static partial Regex QuotedBeginning();
 
     /// <summary>A cell that is only a quotation mark, which means the same as above.</summary>

@@ -6,7 +6,11 @@ namespace NetworkBackend.Lists.Tables;
 /// <param name="Headings">The texts above the columns.</param>
 /// <param name="Columns">What each column is about; null for an unknown heading.</param>
 /// <param name="Rows">The rows below, without empty and struck-out ones.</param>
-internal sealed record ListedTable(ImmutableArray<string> Headings, ImmutableArray<ListColumn?> Columns, ImmutableArray<ListedRow> Rows)
+internal sealed record ListedTable(
+    ImmutableArray<string> Headings,
+    ImmutableArray<ListColumn?> Columns,
+    ImmutableArray<ListedRow> Rows
+)
 {
     public const int MostRows = 500;
 
@@ -28,30 +32,42 @@ internal sealed record ListedTable(ImmutableArray<string> Headings, ImmutableArr
     public int Known => Columns.Count(it => it is not null);
 
     /// <summary>The headings of columns with text that are not known.</summary>
-    public IEnumerable<string> Unused => Headings.Where((heading, column) =>
-        heading.Length > 0 && Columns[column] is null && Rows.Any(row => row[column].Length > 0)).Distinct();
+    public IEnumerable<string> Unused =>
+        Headings
+            .Where(
+                (heading, column) =>
+                    heading.Length > 0 && Columns[column] is null && Rows.Any(row => row[column].Length > 0)
+            )
+            .Distinct();
 
     /// <summary>Finds the list in a text, with whatever separates its cells. Null if nothing looks like headings.</summary>
-    public static ListedTable? In(string text) => separators.Where(text.Contains).Select(it => In(ListText.RowsOf(text, it))).MaxBy(it => it?.Known ?? 0);
+    public static ListedTable? In(string text) =>
+        separators.Where(text.Contains).Select(it => In(ListText.RowsOf(text, it))).MaxBy(it => it?.Known ?? 0);
 
     /// <summary>The texts of a row in columns about something, in their order.</summary>
     public IEnumerable<string> Texts(ListedRow row, ListColumn? about) =>
-        Columns.Zip(row.Cells).Where(it => it.First == about && it.Second.Length > 0).Select(it => it.Second).Distinct();
+        Columns
+            .Zip(row.Cells)
+            .Where(it => it.First == about && it.Second.Length > 0)
+            .Select(it => it.Second)
+            .Distinct();
 
     /// <summary>The texts of a row in columns without a heading.</summary>
     public IEnumerable<string> Unheaded(ListedRow row) =>
         row.Cells.Where((cell, column) => cell.Length > 0 && string.IsNullOrEmpty(Headings.ElementAtOrDefault(column)));
 
     /// <summary>True if the row has text about something only under a stroke.</summary>
-    public bool IsStruck(ListedRow row, ListColumn about) => row.Struck.Any(it => Columns.ElementAtOrDefault(it) == about) && !Texts(row, about).Any();
+    public bool IsStruck(ListedRow row, ListColumn about) =>
+        row.Struck.Any(it => Columns.ElementAtOrDefault(it) == about) && !Texts(row, about).Any();
 
-    private static ListedTable? In(List<ListedRow> all) => (WeekPlan.In(all) ?? AsList(all)) is { } table
-        ? table with
-        {
-            StruckRows = [.. all.Where(it => !it.Struck.IsEmpty).Select(it => it.Number)],
-            IsTooLong = table.IsTooLong || all.Count > ListText.MostRows || table.Rows.Length > MostRows,
-        }
-        : null;
+    private static ListedTable? In(List<ListedRow> all) =>
+        (WeekPlan.In(all) ?? AsList(all)) is { } table
+            ? table with
+            {
+                StruckRows = [.. all.Where(it => !it.Struck.IsEmpty).Select(it => it.Number)],
+                IsTooLong = table.IsTooLong || all.Count > ListText.MostRows || table.Rows.Length > MostRows,
+            }
+            : null;
 
     private static ListedTable? AsList(List<ListedRow> all)
     {
@@ -61,27 +77,44 @@ internal sealed record ListedTable(ImmutableArray<string> Headings, ImmutableArr
             return null;
         }
 
-        var (above, below) = (all.TakeWhile(it => it != top).ToArray(), all.SkipWhile(it => it != top).Skip(1).ToList());
+        var (above, below) = (
+            all.TakeWhile(it => it != top).ToArray(),
+            all.SkipWhile(it => it != top).Skip(1).ToList()
+        );
         var headings = top.Cells;
         if (below is [var second, ..] && IsSecondTier(second))
         {
-            headings = [.. Enumerable.Range(0, Math.Max(top.Cells.Length, second.Cells.Length)).Select(it => second[it].Length > 0 ? second[it] : top[it])];
+            headings =
+            [
+                .. Enumerable
+                    .Range(0, Math.Max(top.Cells.Length, second.Cells.Length))
+                    .Select(it => second[it].Length > 0 ? second[it] : top[it]),
+            ];
             below.RemoveAt(0);
         }
 
         ListBody body = new(headings, top.Cells);
         var outside = above.Where(it => !body.TakeDay(it) && Fitness(it) < 2).ToArray();
         below.ForEach(body.Add);
-        return body.AsTable() with { Outside = [.. outside.SelectMany(it => it.Texts).Where(it => !it.StartsWith("sep=", StringComparison.Ordinal))] };
+        return body.AsTable() with
+        {
+            Outside =
+            [
+                .. outside.SelectMany(it => it.Texts).Where(it => !it.StartsWith("sep=", StringComparison.Ordinal)),
+            ],
+        };
     }
 
     /// <summary>The number of known headings in a row; 0 if none of them is for the name.</summary>
     private static int Fitness(ListedRow row) =>
         ListHeadings.Meanings(row.Cells) is var columns && columns.Contains(ListColumn.Title)
-            ? columns.Zip(row.Cells).Count(it => it.First is not null && it.Second != CellMarks.Merged) : 0;
+            ? columns.Zip(row.Cells).Count(it => it.First is not null && it.Second != CellMarks.Merged)
+            : 0;
 
     /// <summary>"Fra" and "Til" under "Tid".</summary>
     private static bool IsSecondTier(ListedRow row) =>
-        ListHeadings.Meanings(row.Cells) is var columns && columns.Contains(ListColumn.Starts) && columns.Contains(ListColumn.Ends)
+        ListHeadings.Meanings(row.Cells) is var columns
+        && columns.Contains(ListColumn.Starts)
+        && columns.Contains(ListColumn.Ends)
         && !row.Texts.Any(it => it.Any(char.IsDigit));
 }

@@ -6,13 +6,15 @@ namespace NetworkBackend.Lists.Tables;
 /// <summary>Finds and compares the times in a <see cref="WeekPlan"/>, where they stand among other words and numbers.</summary>
 internal static partial class PlanTimes
 {
-    private const int Hour = 60, Day = 24 * Hour;
+    private const int Hour = 60,
+        Day = 24 * Hour;
 
     /// <summary>After a longer gap between two rows, nobody can tell when the first one ends.</summary>
     private const int LongestRow = 3 * Hour;
 
     /// <summary>The time of day that is all of a cell, without "kl."; null for other cells.</summary>
-    public static string? StartIn(string cell) => Start().Match(cell) is { Success: true } found ? found.Groups["at"].Value : null;
+    public static string? StartIn(string cell) =>
+        Start().Match(cell) is { Success: true } found ? found.Groups["at"].Value : null;
 
     /// <summary>True if the start of the next row can be taken for the end of a row.</summary>
     public static bool CanEnd(string start, string next) => Minutes(next) - Minutes(start) is > 0 and <= LongestRow;
@@ -34,11 +36,14 @@ internal static partial class PlanTimes
     }
 
     /// <summary>"18–25 år", "uke 2–12", "12.1–23.3", "5–26. mai" and "50–100 kr" are none.</summary>
-    [GeneratedRegex("""
-        (?:kl\.?\s*)?(?<![0-9][.:/]?|(?<!(?:hver|kvar|andre)\ )\b(?:uke|veke)(?:ne|\ ?nr\.?)?:?\s*)
-        (?<from>[0-9]{1,2}(?:[.:]?[0-9]{2})?)\s*(?:[-\u2010-\u2015\u2212]|til)\s*(?<to>[0-9]{1,2}(?:[.:]?[0-9]{2})?)
-        (?![.:]?[0-9]|\s*(?:år|kr|kroner)\b|\.\s*(?:jan|januar|feb|februar|mars|apr|april|mai|juni|juli|aug|august|sept?|okt|nov|des|\w+(?:ember|ober))\b)
-        """, RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            (?:kl\.?\s*)?(?<![0-9][.:/]?|(?<!(?:hver|kvar|andre)\ )\b(?:uke|veke)(?:ne|\ ?nr\.?)?:?\s*)
+            (?<from>[0-9]{1,2}(?:[.:]?[0-9]{2})?)\s*(?:[-\u2010-\u2015\u2212]|til)\s*(?<to>[0-9]{1,2}(?:[.:]?[0-9]{2})?)
+            (?![.:]?[0-9]|\s*(?:år|kr|kroner)\b|\.\s*(?:jan|januar|feb|februar|mars|apr|april|mai|juni|juli|aug|august|sept?|okt|nov|des|\w+(?:ember|ober))\b)
+            """,
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase | RegexOptions.IgnorePatternWhitespace
+    )]
     public static partial Regex Span();
 
     private static (int From, int To) MinutesOf(Match span)
@@ -53,6 +58,9 @@ internal static partial class PlanTimes
         return time.Length <= 2 ? number * Hour : (number / 100 * Hour) + (number % 100);
     }
 
-    [GeneratedRegex(@"^(?:kl\.?\s*)?(?<at>[0-9]{1,2}(?:[.:]?[0-9]{2})?)(?::00)?$", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"^(?:kl\.?\s*)?(?<at>[0-9]{1,2}(?:[.:]?[0-9]{2})?)(?::00)?$",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex Start();
 }

@@ -15,8 +15,18 @@ internal sealed class WeekPlan
 
     private static readonly ListColumn?[] aboutWholeRow =
     [
-        ListColumn.Weeks, ListColumn.First, ListColumn.Last, ListColumn.Place, ListColumn.Address, ListColumn.Town, ListColumn.ForWhom, ListColumn.Price,
-        ListColumn.Contact, ListColumn.Access, ListColumn.Kind, ListColumn.About,
+        ListColumn.Weeks,
+        ListColumn.First,
+        ListColumn.Last,
+        ListColumn.Place,
+        ListColumn.Address,
+        ListColumn.Town,
+        ListColumn.ForWhom,
+        ListColumn.Price,
+        ListColumn.Contact,
+        ListColumn.Access,
+        ListColumn.Kind,
+        ListColumn.About,
     ];
 
     private readonly SectionHeadings above = new();
@@ -37,7 +47,9 @@ internal sealed class WeekPlan
         (top, days) = (headings, DaysOf(headings));
         shared =
         [
-            .. ListHeadings.Meanings(top.Cells).Select((about, column) => (Column: column, Heading: top[column], About: about))
+            .. ListHeadings
+                .Meanings(top.Cells)
+                .Select((about, column) => (Column: column, Heading: top[column], About: about))
                 .Where(it => aboutWholeRow.Contains(it.About)),
         ];
     }
@@ -73,7 +85,10 @@ internal sealed class WeekPlan
         var cells = row.Cells.ToArray();
         for (var column = 1; column < cells.Length; column++)
         {
-            cells[column] = cells[column] == CellMarks.Merged && DayOf(column) is not null && DayOf(column - 1) is not null ? cells[column - 1] : cells[column];
+            cells[column] =
+                cells[column] == CellMarks.Merged && DayOf(column) is not null && DayOf(column - 1) is not null
+                    ? cells[column - 1]
+                    : cells[column];
         }
 
         var count = added;
@@ -84,7 +99,10 @@ internal sealed class WeekPlan
 
         if (added == count)
         {
-            string[] said = [.. row.Texts.Where(it => PlanTimes.StartIn(it) is null && !IsClosed(PlanTimes.Span().Replace(it, "")))];
+            string[] said =
+            [
+                .. row.Texts.Where(it => PlanTimes.StartIn(it) is null && !IsClosed(PlanTimes.Span().Replace(it, ""))),
+            ];
             outside.AddRange(said);
             NoteSection(said);
             Array.ForEach(said, above.Note);
@@ -96,18 +114,27 @@ internal sealed class WeekPlan
     }
 
     private void NoteSection(IEnumerable<string> texts) =>
-        section = texts.FirstOrDefault(it => WhenInWords.RhythmIn(it) is not null || WhenInWords.SaysEveryWeek(it)) ?? section;
+        section = texts.FirstOrDefault(it => WhenInWords.RhythmIn(it) is not null || WhenInWords.SaysEveryWeek(it))
+            ?? section;
 
     private void AddEntries(ListedRow row, ListedRow? next)
     {
         var (time, rest) = Beside(row);
-        var end = PlanTimes.StartIn(time) is { } start && next is not null && PlanTimes.StartIn(Beside(next).Time) is { } then && PlanTimes.CanEnd(start, then)
-            ? then : null;
+        var end =
+            PlanTimes.StartIn(time) is { } start
+            && next is not null
+            && PlanTimes.StartIn(Beside(next).Time) is { } then
+            && PlanTimes.CanEnd(start, then)
+                ? then
+                : null;
         time = end is null ? time : $"{time}–{end}";
         ImmutableArray<string> more = [.. shared.Select(it => row[it.Column])];
         foreach (var (column, cell) in row.Cells.Index().Where(it => DayOf(it.Index) is not null))
         {
-            Entry entry = new(row.Name, DayOf(column)!, rest, time, more.Add(""), section, above.Current) { IsEndAssumed = end is not null };
+            Entry entry = new(row.Name, DayOf(column)!, rest, time, more.Add(""), section, above.Current)
+            {
+                IsEndAssumed = end is not null,
+            };
 
             // With only a tick or a time under the day, the name stands at the beginning of the row.
             var isTick = CellMarks.IsTick(cell);
@@ -117,11 +144,25 @@ internal sealed class WeekPlan
                 continue;
             }
 
-            foreach (var (title, own) in IsClosed(cell) ? [] : EntriesIn(cell).Where(it => it.Title.Length == 0 || !IsClosed(it.Title)))
+            foreach (
+                var (title, own) in IsClosed(cell)
+                    ? []
+                    : EntriesIn(cell).Where(it => it.Title.Length == 0 || !IsClosed(it.Title))
+            )
             {
                 var named = entry with { Title = title, More = more.Add(rest) };
-                Join(own is not null && PlanTimes.Agree(own, time, hasEnd: end is null)
-                    ? named with { Time = own, IsEndAssumed = false } : named with { OtherTime = own });
+                Join(
+                    own is not null && PlanTimes.Agree(own, time, hasEnd: end is null)
+                        ? named with
+                        {
+                            Time = own,
+                            IsEndAssumed = false,
+                        }
+                        : named with
+                        {
+                            OtherTime = own,
+                        }
+                );
             }
         }
     }
@@ -129,16 +170,33 @@ internal sealed class WeekPlan
     /// <summary>What a row says beside the days: its time or only its start, and anything else.</summary>
     private (string Time, string Other) Beside(ListedRow row)
     {
-        bool IsBeside(int column) => DayOf(column) is null && !top.Struck.Contains(column) && shared.All(it => it.Column != column);
-        int[] columns = [.. Enumerable.Range(0, row.Cells.Length).Where(it => row[it] is not ("" or CellMarks.Merged) && IsBeside(it))];
+        bool IsBeside(int column) =>
+            DayOf(column) is null && !top.Struck.Contains(column) && shared.All(it => it.Column != column);
+        int[] columns =
+        [
+            .. Enumerable
+                .Range(0, row.Cells.Length)
+                .Where(it => row[it] is not ("" or CellMarks.Merged) && IsBeside(it)),
+        ];
         string[] cells = [.. columns.Select(it => row[it])];
-        var said = cells is [var from, var to, .. var rest] && ClockWords.IsOneTime(from) && ClockWords.IsOneTime(to)
-            ? string.Join(' ', [$"{from}–{to}", .. rest]) : string.Join(' ', cells);
+        var said =
+            cells is [var from, var to, .. var rest] && ClockWords.IsOneTime(from) && ClockWords.IsOneTime(to)
+                ? string.Join(' ', [$"{from}–{to}", .. rest])
+                : string.Join(' ', cells);
         var time = PlanTimes.Span().Match(said);
 
         // Without a heading that says so, "1" and "2" may as well count the rows.
-        if (!time.Success && cells.Length > 0 && PlanTimes.StartIn(cells[0]) is { } start
-            && (cells[0].Length > 2 || ListHeadings.Meanings(top.Cells).ElementAtOrDefault(columns[0]) is ListColumn.When or ListColumn.Starts))
+        if (
+            !time.Success
+            && cells.Length > 0
+            && PlanTimes.StartIn(cells[0]) is { } start
+            && (
+                cells[0].Length > 2
+                || ListHeadings.Meanings(top.Cells).ElementAtOrDefault(columns[0])
+                    is ListColumn.When
+                        or ListColumn.Starts
+            )
+        )
         {
             return (start, string.Join(' ', cells[1..]));
         }
@@ -157,7 +215,11 @@ internal sealed class WeekPlan
 
         var now = PlanTimes.Span().Match(entry.Time);
         var start = now.Success ? now.Groups["from"].Value : PlanTimes.StartIn(entry.Time);
-        var index = start is null ? -1 : entries.FindLastIndex(it => it.IsSameThing(entry) && PlanTimes.Span().Match(it.Time).Groups["to"].Value == start);
+        var index = start is null
+            ? -1
+            : entries.FindLastIndex(it =>
+                it.IsSameThing(entry) && PlanTimes.Span().Match(it.Time).Groups["to"].Value == start
+            );
         if (index < 0)
         {
             entries.Add(entry);
@@ -167,24 +229,37 @@ internal sealed class WeekPlan
         var from = PlanTimes.Span().Match(entries[index].Time).Groups["from"].Value;
         entries[index] = entries[index] with
         {
-            Time = now.Success ? $"{from}–{entry.Time[now.Groups["to"].Index..]}" : from, IsEndAssumed = entry.IsEndAssumed,
+            Time = now.Success ? $"{from}–{entry.Time[now.Groups["to"].Index..]}" : from,
+            IsEndAssumed = entry.IsEndAssumed,
         };
     }
 
-    private ListedTable AsTable() => new(
-        ["Navn", "Når", .. shared.Select(it => it.Heading), ""], [ListColumn.Title, ListColumn.When, .. shared.Select(it => it.About), null],
-        [
-            .. entries.GroupBy(it => it.Key).Select((same, index) =>
-            {
-                var (first, all) = (same.First(), string.Join(", ", same.Select(it => it.Day).Distinct()));
-                return new ListedRow(index + 1, [first.Title, $"{all} {first.When}".Trim(), .. first.More])
-                {
-                    Name = $"{first.Row}, {first.Day.ToLowerInvariant()}", Section = first.Section, Heading = first.Heading,
-                    IsEndAssumed = first is { IsEndAssumed: true, OtherTime: null },
-                };
-            }),
-        ])
-    { Outside = [.. outside], IsTooLong = entries.Count > MostEntries };
+    private ListedTable AsTable() =>
+        new(
+            ["Navn", "Når", .. shared.Select(it => it.Heading), ""],
+            [ListColumn.Title, ListColumn.When, .. shared.Select(it => it.About), null],
+            [
+                .. entries
+                    .GroupBy(it => it.Key)
+                    .Select(
+                        (same, index) =>
+                        {
+                            var (first, all) = (same.First(), string.Join(", ", same.Select(it => it.Day).Distinct()));
+                            return new ListedRow(index + 1, [first.Title, $"{all} {first.When}".Trim(), .. first.More])
+                            {
+                                Name = $"{first.Row}, {first.Day.ToLowerInvariant()}",
+                                Section = first.Section,
+                                Heading = first.Heading,
+                                IsEndAssumed = first is { IsEndAssumed: true, OtherTime: null },
+                            };
+                        }
+                    ),
+            ]
+        )
+        {
+            Outside = [.. outside],
+            IsTooLong = entries.Count > MostEntries,
+        };
 
     private string? DayOf(int column) => days.ElementAtOrDefault(column);
 
@@ -209,17 +284,39 @@ internal sealed class WeekPlan
         }
 
         string Before(int index) =>
-            cell[(index == 0 ? 0 : times[index - 1].Index + times[index - 1].Length)..(index < times.Count ? times[index].Index : cell.Length)];
+            cell[
+                (index == 0 ? 0 : times[index - 1].Index + times[index - 1].Length)..(
+                    index < times.Count ? times[index].Index : cell.Length
+                )
+            ];
         string Tidy(string text) => text.Trim(aroundTitle).TrimStart(')').TrimEnd('(').Trim(aroundTitle);
         var isTimeFirst = Tidy(Before(0)).Length == 0;
-        return times.Select((time, index) => isTimeFirst ? (Tidy(Before(index + 1)), time.Value)
-            : (Tidy(Before(index)), (string?)(index == times.Count - 1 ? $"{time.Value} {Tidy(Before(index + 1))}".Trim() : time.Value)));
+        return times.Select(
+            (time, index) =>
+                isTimeFirst
+                    ? (Tidy(Before(index + 1)), time.Value)
+                    : (
+                        Tidy(Before(index)),
+                        (string?)(
+                            index == times.Count - 1 ? $"{time.Value} {Tidy(Before(index + 1))}".Trim() : time.Value
+                        )
+                    )
+        );
     }
 
     private static bool IsClosed(string cell) =>
-        !cell.Any(char.IsLetter) || cell.Trim('.', '!', ' ').ToLowerInvariant() is "stengt" or "lukket" or "lukka" or "fri" or "closed";
+        !cell.Any(char.IsLetter)
+        || cell.Trim('.', '!', ' ').ToLowerInvariant() is "stengt" or "lukket" or "lukka" or "fri" or "closed";
 
-    private sealed record Entry(string Row, string Day, string Title, string Time, ImmutableArray<string> More, string? Section, string Heading)
+    private sealed record Entry(
+        string Row,
+        string Day,
+        string Title,
+        string Time,
+        ImmutableArray<string> More,
+        string? Section,
+        string Heading
+    )
     {
         /// <summary>Numbers in the cell that look like a time, but lie outside that of its row. They may be ages.</summary>
         public string? OtherTime { get; init; }
@@ -227,13 +324,18 @@ internal sealed class WeekPlan
         public bool IsEndAssumed { get; init; }
 
         /// <summary>With both times if they disagree, so that somebody has to choose. A cell over several rows can agree with all of them together.</summary>
-        public string When => OtherTime is null ? Time : PlanTimes.Agree(OtherTime, Time, hasEnd: !IsEndAssumed) ? OtherTime : $"{Time} eller {OtherTime}";
+        public string When =>
+            OtherTime is null ? Time
+            : PlanTimes.Agree(OtherTime, Time, hasEnd: !IsEndAssumed) ? OtherTime
+            : $"{Time} eller {OtherTime}";
 
         /// <summary>Entries with the same key differ only in their days.</summary>
-        public (string, string, string, string?, string) Key => (Title.ToLowerInvariant(), When, string.Join('\t', More), Section, Heading);
+        public (string, string, string, string?, string) Key =>
+            (Title.ToLowerInvariant(), When, string.Join('\t', More), Section, Heading);
 
         public bool IsSameThing(Entry other) =>
-            (Day, Title, Section, Heading, OtherTime) == (other.Day, other.Title, other.Section, other.Heading, other.OtherTime)
+            (Day, Title, Section, Heading, OtherTime)
+                == (other.Day, other.Title, other.Section, other.Heading, other.OtherTime)
             && More.SequenceEqual(other.More);
     }
 }

@@ -13,7 +13,8 @@ internal static partial class ClockWords
     private const int FirstClearHour = 8;
 
     /// <summary>What goes on overnight begins at this hour or later, and ends by the other. Otherwise, it is more likely a slip.</summary>
-    private const int Evening = 17, Morning = 9;
+    private const int Evening = 17,
+        Morning = 9;
 
     /// <summary>Reads the times at a position of a text in lower case. The length is 0 if there are none.</summary>
     /// <param name="text">The text.</param>
@@ -29,7 +30,9 @@ internal static partial class ClockWords
         var found = Span().Match(text, at);
         if (!found.Success)
         {
-            return OneTime().Match(text, at) is { Success: true } one ? (one.Length, null, new(Unclear.NoEnd, one.Value.Trim())) : default;
+            return OneTime().Match(text, at) is { Success: true } one
+                ? (one.Length, null, new(Unclear.NoEnd, one.Value.Trim()))
+                : default;
         }
 
         if ((Clock(found, 1), Clock(found, 2)) is not (({ } from, var isSure), ({ } to, var isEndSure)))
@@ -37,7 +40,12 @@ internal static partial class ClockWords
             return (found.Length, null, new(Unclear.UnknownWord, found.Value.Trim()));
         }
 
-        if (found.Groups["a2"].Value.StartsWith('p') && !found.Groups["a1"].Success && from.Hour < Noon && from.AddHours(Noon) < to)
+        if (
+            found.Groups["a2"].Value.StartsWith('p')
+            && !found.Groups["a1"].Success
+            && from.Hour < Noon
+            && from.AddHours(Noon) < to
+        )
         {
             from = from.AddHours(Noon); // "6-8 pm"
         }
@@ -62,26 +70,39 @@ internal static partial class ClockWords
         var mayBeEvening = !isEndSure && Later(to) > from;
         if (to == TimeOnly.MinValue)
         {
-            return !isSure && from.Hour is > 0 and < FirstClearHour ? new(Unclear.MorningOrEvening, said, Said(Later(from), to)) : null;
+            return !isSure && from.Hour is > 0 and < FirstClearHour
+                ? new(Unclear.MorningOrEvening, said, Said(Later(from), to))
+                : null;
         }
 
         return from.Hour >= Evening && to <= new TimeOnly(Morning, 0) && !mayBeEvening ? null
-            : from.Hour <= Noon && from != to && Later(to) > from ? new(Unclear.MorningOrEvening, said, Said(from, Later(to)))
-            : new(Unclear.EndsBeforeItStarts, said, from == to ? Said(from, from.AddHours(2)) : mayBeEvening ? Said(from, Later(to)) : Said(to, from));
+            : from.Hour <= Noon && from != to && Later(to) > from
+                ? new(Unclear.MorningOrEvening, said, Said(from, Later(to)))
+            : new(
+                Unclear.EndsBeforeItStarts,
+                said,
+                from == to ? Said(from, from.AddHours(2))
+                    : mayBeEvening ? Said(from, Later(to))
+                    : Said(to, from)
+            );
     }
 
     private static TimeOnly Later(TimeOnly time) => time.Hour < Noon ? time.AddHours(Noon) : time;
 
-    private static string Said(TimeOnly from, TimeOnly to) => $"{Said(from)}–{(to == TimeOnly.MinValue ? "24" : Said(to))}";
+    private static string Said(TimeOnly from, TimeOnly to) =>
+        $"{Said(from)}–{(to == TimeOnly.MinValue ? "24" : Said(to))}";
 
-    private static string Said(TimeOnly time) => time.ToString(time.Minute == 0 ? "%H" : "H.mm", CultureInfo.InvariantCulture);
+    private static string Said(TimeOnly time) =>
+        time.ToString(time.Minute == 0 ? "%H" : "H.mm", CultureInfo.InvariantCulture);
 
     /// <summary>A time of day, and whether it says itself that it is in the morning: "06", "6.30 am".</summary>
     private static (TimeOnly? Time, bool IsSure) Clock(Match found, int number)
     {
         var (hours, half) = (found.Groups[$"h{number}"].Value, found.Groups[$"a{number}"].Value);
         var hour = int.Parse(hours, CultureInfo.InvariantCulture);
-        var minute = found.Groups[$"m{number}"] is { Success: true } minutes ? int.Parse(minutes.Value, CultureInfo.InvariantCulture) : 0;
+        var minute = found.Groups[$"m{number}"] is { Success: true } minutes
+            ? int.Parse(minutes.Value, CultureInfo.InvariantCulture)
+            : 0;
         hour = (half, hour) switch
         {
             (['p', ..], < Noon) => hour + Noon,
@@ -93,23 +114,35 @@ internal static partial class ClockWords
     }
 
     /// <summary>"kl. 18.00-20", "fra 18 til 20", "mellom 18 og 20", "1800-2000", "6-8 pm". Excel shows "18.30" with a comma, as in "10-12,15-17".</summary>
-    [GeneratedRegex("""
-        \G(?:kl[.:]?|klokk[ae]n?)?\s*(?:(?<both>mellom|between)|fra|frå|from)?\s*(?:kl\.?\s*)?
-        (?<h1>[0-9]{1,2}?)(?:[.:,]?(?<m1>[0-9]{2}))?(?:[.:]00)?(?![0-9])\s*(?<a1>[ap]\.?m\.?)?
-        \s*(?:-+|til|to|(?(both)(?:og|and)|(?!)))\s*(?:kl\.?\s*)?
-        (?<h2>[0-9]{1,2}?)(?:[.:]?(?<m2>[0-9]{2})|,(?<m2>[0-9]{2})(?![.:]?[0-9]|\s*(?:-|til)\s*[0-9]))?(?:[.:]00)?(?![0-9])\s*(?<a2>[ap]\.?m\.?)?
-        (?<next>[\s,(]*(?:neste\ (?:dag|morgen|morgon)|dagen\ etter|next\ day))?
-        """, RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            \G(?:kl[.:]?|klokk[ae]n?)?\s*(?:(?<both>mellom|between)|fra|frå|from)?\s*(?:kl\.?\s*)?
+            (?<h1>[0-9]{1,2}?)(?:[.:,]?(?<m1>[0-9]{2}))?(?:[.:]00)?(?![0-9])\s*(?<a1>[ap]\.?m\.?)?
+            \s*(?:-+|til|to|(?(both)(?:og|and)|(?!)))\s*(?:kl\.?\s*)?
+            (?<h2>[0-9]{1,2}?)(?:[.:]?(?<m2>[0-9]{2})|,(?<m2>[0-9]{2})(?![.:]?[0-9]|\s*(?:-|til)\s*[0-9]))?(?:[.:]00)?(?![0-9])\s*(?<a2>[ap]\.?m\.?)?
+            (?<next>[\s,(]*(?:neste\ (?:dag|morgen|morgon)|dagen\ etter|next\ day))?
+            """,
+        RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Span();
 
     /// <summary>Excel makes the number 18,3 of "18,30", and others mean half an hour by ",5".</summary>
-    [GeneratedRegex(@"\G(?:[0-9]{1,2}[.,][0-9] ?- ?[0-9.,]+|[0-9]{1,2} ?- ?[0-9]{1,2}[.,][0-9](?![0-9.-]))", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\G(?:[0-9]{1,2}[.,][0-9] ?- ?[0-9.,]+|[0-9]{1,2} ?- ?[0-9]{1,2}[.,][0-9](?![0-9.-]))",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex CutMinutes();
 
     /// <summary>A number that is not "1. mandag".</summary>
-    [GeneratedRegex(@"\G(?:kl\.?\s*)?[0-9]{1,2}(?:[.:]?[0-9]{2})?(?![0-9])(?!\.\s*(?:og|,|&|/|\+)?\s*(?:[0-9]\.\s*)*\p{L})", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\G(?:kl\.?\s*)?[0-9]{1,2}(?:[.:]?[0-9]{2})?(?![0-9])(?!\.\s*(?:og|,|&|/|\+)?\s*(?:[0-9]\.\s*)*\p{L})",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex OneTime();
 
-    [GeneratedRegex(@"^(?:kl\.?\s*)?[0-9]{1,2}(?:[.:,]?[0-9]{2}(?::00)?)?(?:\s*[ap]\.?m\.?)?$", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"^(?:kl\.?\s*)?[0-9]{1,2}(?:[.:,]?[0-9]{2}(?::00)?)?(?:\s*[ap]\.?m\.?)?$",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex OnlyTime();
 }

@@ -15,13 +15,17 @@ internal sealed record TypedDate(string Text, int Day, int Month, int? Year)
 
     /// <summary>The date in a year; null if that year does not have it.</summary>
     public DateOnly? In(int year) =>
-        Month is >= 1 and <= 12 && year is >= 1900 and <= 2200 && Day >= 1 && Day <= DateTime.DaysInMonth(year, Month) ? new(year, Month, Day) : null;
+        Month is >= 1 and <= 12 && year is >= 1900 and <= 2200 && Day >= 1 && Day <= DateTime.DaysInMonth(year, Month)
+            ? new(year, Month, Day)
+            : null;
 
     /// <summary>The date as English programs mean "1/12/2027"; null for other forms.</summary>
-    public DateOnly? WithMonthFirst => Year is { } year && Text.IndexOf('/') is 1 or 2 ? (this with { Day = Month, Month = Day }).In(year) : null;
+    public DateOnly? WithMonthFirst =>
+        Year is { } year && Text.IndexOf('/') is 1 or 2 ? (this with { Day = Month, Month = Day }).In(year) : null;
 
     /// <summary>The dates that it can be: its own, or those in the years around one.</summary>
-    public DateOnly[] Around(int year) => [.. (Year is { } own ? [own] : new[] { year - 1, year, year + 1 }).Select(In).OfType<DateOnly>()];
+    public DateOnly[] Around(int year) =>
+        [.. (Year is { } own ? [own] : new[] { year - 1, year, year + 1 }).Select(In).OfType<DateOnly>()];
 }
 
 /// <summary>Dates as people write them.</summary>
@@ -30,10 +34,25 @@ internal static partial class DateWords
     /// <summary>Any year with a 29 February.</summary>
     private const int LeapYear = 2028;
 
-    private const string Months = "jan(?:uary?)?|feb(?:ruary?)?|mar(?:s|ch)?|apr(?:il)?|ma[iy]|jun[ie]?|jul[iy]?|aug(?:ust)?|sep(?:t|tember)?"
+    private const string Months =
+        "jan(?:uary?)?|feb(?:ruary?)?|mar(?:s|ch)?|apr(?:il)?|ma[iy]|jun[ie]?|jul[iy]?|aug(?:ust)?|sep(?:t|tember)?"
         + "|o[kc]t(?:ober)?|nov(?:ember)?|de[sc](?:ember)?";
 
-    private static readonly string[] months = ["jan", "feb", "mar", "apr", "mai", "jun", "jul", "aug", "sep", "okt", "nov", "des"];
+    private static readonly string[] months =
+    [
+        "jan",
+        "feb",
+        "mar",
+        "apr",
+        "mai",
+        "jun",
+        "jul",
+        "aug",
+        "sep",
+        "okt",
+        "nov",
+        "des",
+    ];
 
     public static string NameOfMonth(int month) => months[month - 1];
 
@@ -55,21 +74,37 @@ internal static partial class DateWords
 
     /// <summary>The hours that Excel has made a month of: "10-14" becomes "okt.14". Null if the text has no such month at this position.</summary>
     public static (string Text, int From, int To)? MonthAt(string text, int at) =>
-        MonthAndYear().Match(text, at) is { Success: true } found ? (found.Value, MonthOf(found), Number(found, "year") % 100) : null;
+        MonthAndYear().Match(text, at) is { Success: true } found
+            ? (found.Value, MonthOf(found), Number(found, "year") % 100)
+            : null;
 
-    private static int Number(Match found, string group) => int.Parse(found.Groups[group].Value, CultureInfo.InvariantCulture);
+    private static int Number(Match found, string group) =>
+        int.Parse(found.Groups[group].Value, CultureInfo.InvariantCulture);
 
-    private static int MonthOf(Match found) => found.Groups["name"] is { Success: true } name
-        ? Array.IndexOf(months, name.Value[..3] switch { "may" => "mai", "oct" => "okt", "dec" => "des", var it => it }) + 1
-        : Number(found, "month");
+    private static int MonthOf(Match found) =>
+        found.Groups["name"] is { Success: true } name
+            ? Array.IndexOf(
+                months,
+                name.Value[..3] switch
+                {
+                    "may" => "mai",
+                    "oct" => "okt",
+                    "dec" => "des",
+                    var it => it,
+                }
+            ) + 1
+            : Number(found, "month");
 
     /// <summary>A year of two digits is joined to the month's name, because "12. januar 18 til 20" has none; so has "12. januar 1800-2000".</summary>
-    [GeneratedRegex($$"""
-        \G(?:(?:(?<year>[0-9]{4})(?<sign>[./-])(?<month>[0-9]{2})\k<sign>(?<day>[0-9]{2})
-            |(?<day>[0-9]{1,2})(?<sign>[./-])(?<month>[0-9]{1,2})\k<sign>(?<year>[0-9]{4}|[0-9]{2}))(?:[t\ ]0?0:00(?::00)?(?!\s*-))?
-        |(?<day>[0-9]{1,2})\.?[\ -]?(?<name>{{Months}})(?!\p{L})(?:\.?[\ -]?(?<year>20[2-9][0-9])(?!\s*-\s*[0-9]{4})|[.-](?<year>[0-9]{2})(?![0-9.:-])|\.)?
-        |(?<day>[0-9]{1,2})[./](?<month>[0-9]{1,2})(?:\.|(?!\.[0-9])))(?![0-9:])
-        """, RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        $$"""
+            \G(?:(?:(?<year>[0-9]{4})(?<sign>[./-])(?<month>[0-9]{2})\k<sign>(?<day>[0-9]{2})
+                |(?<day>[0-9]{1,2})(?<sign>[./-])(?<month>[0-9]{1,2})\k<sign>(?<year>[0-9]{4}|[0-9]{2}))(?:[t\ ]0?0:00(?::00)?(?!\s*-))?
+            |(?<day>[0-9]{1,2})\.?[\ -]?(?<name>{{Months}})(?!\p{L})(?:\.?[\ -]?(?<year>20[2-9][0-9])(?!\s*-\s*[0-9]{4})|[.-](?<year>[0-9]{2})(?![0-9.:-])|\.)?
+            |(?<day>[0-9]{1,2})[./](?<month>[0-9]{1,2})(?:\.|(?!\.[0-9])))(?![0-9:])
+            """,
+        RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Date();
 
     [GeneratedRegex($@"\G(?<name>{Months})[.-]\s?(?<year>(?:20)?[0-9][0-9])(?![0-9])", RegexOptions.CultureInvariant)]

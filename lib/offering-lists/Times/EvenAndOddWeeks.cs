@@ -16,7 +16,11 @@ internal static class EvenAndOddWeeks
     {
         bool IsRight(DateOnly day) => ISOWeek.GetWeekOfYear(day) % 2 == (isEven ? 0 : 1);
         var days = times.Times.Where(it => it.Every == 2).SelectMany(it => it.Days).ToHashSet();
-        DateOnly Next(DateOnly from) => Enumerable.Range(0, 4 * DayWords.Week).Select(from.AddDays).First(it => days.Contains(it.DayOfWeek) && IsRight(it));
+        DateOnly Next(DateOnly from) =>
+            Enumerable
+                .Range(0, 4 * DayWords.Week)
+                .Select(from.AddDays)
+                .First(it => days.Contains(it.DayOfWeek) && IsRight(it));
 
         var start = times.From > today ? times.From.Value : today;
         if (times.From is { } first && days.Contains(first.DayOfWeek) && !IsRight(first))
@@ -26,7 +30,10 @@ internal static class EvenAndOddWeeks
         }
 
         // Other times in the row must not wait for that week. What has begun can as well have begun a week earlier.
-        var from = times.Times.All(it => it.Every == 2) ? Next(start) : IsRight(start) || start > today ? start : start.AddDays(-DayWords.Week);
+        var from =
+            times.Times.All(it => it.Every == 2) ? Next(start)
+            : IsRight(start) || start > today ? start
+            : start.AddDays(-DayWords.Week);
         if (!IsRight(from))
         {
             return WhenInWords.Ask(Unclear.OwnRows);
@@ -37,7 +44,8 @@ internal static class EvenAndOddWeeks
         var (number, last) = (year.ToString(CultureInfo.InvariantCulture), DateWords.Written(end));
         return from > times.Until ? WhenInWords.Ask(Unclear.IsOver, DateWords.Written(times.Until.Value))
             : times.Until <= end ? new(times with { From = from })
-            : end.DayNumber - from.DayNumber < Shortest ? WhenInWords.Ask(Unclear.Week53, number, last, DateWords.Written(Next(end.AddDays(1))))
+            : end.DayNumber - from.DayNumber < Shortest
+                ? WhenInWords.Ask(Unclear.Week53, number, last, DateWords.Written(Next(end.AddDays(1))))
             : new(times with { From = from, Until = end }) { Remarks = [new(RemarkKind.EndsWithWeek53, number, last)] };
     }
 }

@@ -7,7 +7,9 @@ namespace NetworkBackend.Lists.Times;
 internal sealed record ListedPeriod(DateOnly? First, DateOnly? Last, RowQuestion? Question = null)
 {
     /// <summary>A list is about the current term or the next. Further from today, a date without a year can be last year's as well as next year's.</summary>
-    private const int MonthsBack = 3, MonthsAhead = 6, MonthsToEnd = 9;
+    private const int MonthsBack = 3,
+        MonthsAhead = 6,
+        MonthsToEnd = 9;
 
     /// <summary>A period that is about to begin again may be meant, although the last one has not ended.</summary>
     private const int MonthsToNext = 2;
@@ -23,17 +25,29 @@ internal sealed record ListedPeriod(DateOnly? First, DateOnly? Last, RowQuestion
         var period = (first, last) switch
         {
             (null, null) => new(null, null),
-            (_, null) => One(first, today.AddMonths(-MonthsBack), today.AddMonths(MonthsAhead), today, it => new(it, null)),
+            (_, null) => One(first, today.AddMonths(-MonthsBack), today.AddMonths(MonthsAhead), today, it =>
+                new(it, null)
+            ),
             (null, _) => One(last, today, today.AddMonths(MonthsToEnd), today, it => new(null, it)),
             _ => Both(first, last, today),
         };
-        return period.Last is { } end && (end < today || end < period.First) ? Ask(Unclear.IsOver, DateWords.Written(end)) : period;
+        return period.Last is { } end && (end < today || end < period.First)
+            ? Ask(Unclear.IsOver, DateWords.Written(end))
+            : period;
     }
 
-    private static ListedPeriod One(TypedDate date, DateOnly earliest, DateOnly latest, DateOnly today, Func<DateOnly, ListedPeriod> period)
+    private static ListedPeriod One(
+        TypedDate date,
+        DateOnly earliest,
+        DateOnly latest,
+        DateOnly today,
+        Func<DateOnly, ListedPeriod> period
+    )
     {
         var all = date.Around(today.Year);
-        return all.Where(it => date.Year is not null || (earliest <= it && it <= latest)).ToArray() is [var only] ? period(only) : Which(date, all, today);
+        return all.Where(it => date.Year is not null || (earliest <= it && it <= latest)).ToArray() is [var only]
+            ? period(only)
+            : Which(date, all, today);
     }
 
     private static ListedPeriod Both(TypedDate first, TypedDate last, DateOnly today)
@@ -42,8 +56,8 @@ internal sealed record ListedPeriod(DateOnly? First, DateOnly? Last, RowQuestion
         ListedPeriod[] all =
         [
             .. from start in starts
-               from end in last.Around(start.Year).Where(it => it >= start || last.Year is not null).Take(1)
-               select new ListedPeriod(start, end),
+            from end in last.Around(start.Year).Where(it => it >= start || last.Year is not null).Take(1)
+            select new ListedPeriod(start, end),
         ];
         if (all.Length > 0 && (first.Year is not null || last.Year is not null))
         {
@@ -51,12 +65,23 @@ internal sealed record ListedPeriod(DateOnly? First, DateOnly? Last, RowQuestion
         }
 
         var current = all.FirstOrDefault(it => it.First <= today && today <= it.Last);
-        var next = all.FirstOrDefault(it => today < it.First && it.First <= today.AddMonths(current is null ? MonthsAhead : MonthsToNext));
+        var next = all.FirstOrDefault(it =>
+            today < it.First && it.First <= today.AddMonths(current is null ? MonthsAhead : MonthsToNext)
+        );
         return (current is null) != (next is null) ? (current ?? next)! : Which(first, starts, today);
     }
 
     private static ListedPeriod Which(TypedDate date, DateOnly[] all, DateOnly today) =>
-        Ask(Unclear.WhichDate, [date.Text, .. all.OrderBy(it => Math.Abs(it.DayNumber - today.DayNumber)).Take(2).Order().Select(DateWords.Written)]);
+        Ask(
+            Unclear.WhichDate,
+            [
+                date.Text,
+                .. all.OrderBy(it => Math.Abs(it.DayNumber - today.DayNumber))
+                    .Take(2)
+                    .Order()
+                    .Select(DateWords.Written),
+            ]
+        );
 
     private static ListedPeriod Ask(Unclear kind, params string[] about) => new(null, null, new(kind, [.. about]));
 }

@@ -29,12 +29,21 @@ internal sealed class WhenPart
     public bool HasRhythmLast { get; set; }
 
     /// <summary>In "10–14 (11–12)", the second time is about something else.</summary>
-    public bool HasOverlap => Times.Exists(one => Times.Exists(other => one != other && one.Starts <= other.Starts && other.Starts < one.Ends));
+    public bool HasOverlap =>
+        Times.Exists(one =>
+            Times.Exists(other => one != other && one.Starts <= other.Starts && other.Starts < one.Ends)
+        );
 
     public bool HasNight => Times.Exists(it => it.Ends < it.Starts && it.Ends != TimeOnly.MinValue);
 
     public IEnumerable<WeeklyTime> AsTimes() =>
         from time in Times.Distinct()
         from week in Weeks.Count == 0 ? [null] : Weeks.Distinct().Cast<WeekOfMonth?>()
-        select new WeeklyTime([.. Days.Distinct().OrderBy(DayWords.PlaceInWeek)], time.Starts, time.Ends, Rhythm == WeekRhythm.Every ? 1 : 2, week);
+        select new WeeklyTime(
+            [.. Days.Distinct().OrderBy(DayWords.PlaceInWeek)],
+            time.Starts,
+            time.Ends,
+            Rhythm == WeekRhythm.Every ? 1 : 2,
+            week
+        );
 }

@@ -17,14 +17,19 @@ internal sealed partial class WhenReader
     [GeneratedRegex("kveld|ettermiddag", RegexOptions.CultureInvariant)]
     private static partial Regex LateWord();
 
-    [GeneratedRegex(@"\G(?:døgnåpent?|døgnope[nt]?|(?:åpent |ope )?(?:hei?le døgnet|døgnet rundt)|24/7(?!/))\b", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\G(?:døgnåpent?|døgnope[nt]?|(?:åpent |ope )?(?:hei?le døgnet|døgnet rundt)|24/7(?!/))\b",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex AllDay();
 
     [GeneratedRegex(@"\G(?:(?:hver|kvar|every) (?:dag|day)|alle (?:dager|dagar))\b", RegexOptions.CultureInvariant)]
     private static partial Regex EveryDay();
 
-    [GeneratedRegex($@"\G(?:(?:(?<first>fra\ og\ med|frå\ og\ med|f\.?o\.?m\.?|fra|frå|from|starter|startar|oppstart)|(?<last>{UntilWord})):?\ {DayOfDate})?",
-        Long)]
+    [GeneratedRegex(
+        $@"\G(?:(?:(?<first>fra\ og\ med|frå\ og\ med|f\.?o\.?m\.?|fra|frå|from|starter|startar|oppstart)|(?<last>{UntilWord})):?\ {DayOfDate})?",
+        Long
+    )]
     private static partial Regex BeforeDate();
 
     [GeneratedRegex($@"\G\ ?(?:-|{UntilWord})\ ?{DayOfDate}", Long)]
@@ -34,19 +39,25 @@ internal sealed partial class WhenReader
     [GeneratedRegex(@"\G ?(?:-|til) ?(?:kl\.? ?)?[0-9]", RegexOptions.CultureInvariant)]
     private static partial Regex TimeAhead();
 
-    [GeneratedRegex("""
-        \G(?:ann(?:en|an|a)\ ?(?:hver|kvar)|(?<second>(?:hver|kvar)\ (?:andre|annen|anna|2\.))|every\ (?:other|second)|(?:hver|kvar)\ 14\.?\ dag
-        |(?<even>partall?s?[\ -]?(?:uke[rn]?e?|veke[rn]?e?)?|(?:like|jevne|jamne)\ (?:uker|veker)|even\ weeks)
-        |(?<odd>oddetall?s?[\ -]?(?:uke[rn]?e?|veke[rn]?e?)?|(?:ulike|odde)\ ?(?:uker|veker)|odd\ weeks))(?!\p{L})
-        """, Long)]
+    [GeneratedRegex(
+        """
+            \G(?:ann(?:en|an|a)\ ?(?:hver|kvar)|(?<second>(?:hver|kvar)\ (?:andre|annen|anna|2\.))|every\ (?:other|second)|(?:hver|kvar)\ 14\.?\ dag
+            |(?<even>partall?s?[\ -]?(?:uke[rn]?e?|veke[rn]?e?)?|(?:like|jevne|jamne)\ (?:uker|veker)|even\ weeks)
+            |(?<odd>oddetall?s?[\ -]?(?:uke[rn]?e?|veke[rn]?e?)?|(?:ulike|odde)\ ?(?:uker|veker)|odd\ weeks))(?!\p{L})
+            """,
+        Long
+    )]
     private static partial Regex EveryOther();
 
     /// <summary>Rhythms that weekly times cannot have, and numbers of weeks, which look like hours: "uke 10-20", but not "hver uke 10-20".</summary>
-    [GeneratedRegex("""
-        \G(?:(?:hver|kvar)\ (?:tredje|fjerde|femte|[3-9]\.)\ (?:uke|veke)
-        |(?:ann(?:en|an|a)\ ?(?:hver|kvar)|(?:hver|kvar)\ (?:andre|tredje|[2-9]\.))\ (?:måned|månad|mnd|dag\b)
-        |(?<numbers>(?<!(?:hver|kvar|andre|annen|anna|2\.|every|other|second|alle)\ )(?:uke|uker|ukene|veke|veker|week|weeks):?\ ?[0-9]+(?:\ ?-\ ?[0-9]+)?))
-        """, Long)]
+    [GeneratedRegex(
+        """
+            \G(?:(?:hver|kvar)\ (?:tredje|fjerde|femte|[3-9]\.)\ (?:uke|veke)
+            |(?:ann(?:en|an|a)\ ?(?:hver|kvar)|(?:hver|kvar)\ (?:andre|tredje|[2-9]\.))\ (?:måned|månad|mnd|dag\b)
+            |(?<numbers>(?<!(?:hver|kvar|andre|annen|anna|2\.|every|other|second|alle)\ )(?:uke|uker|ukene|veke|veker|week|weeks):?\ ?[0-9]+(?:\ ?-\ ?[0-9]+)?))
+            """,
+        Long
+    )]
     private static partial Regex OtherRhythm();
 
     [GeneratedRegex(@"\G[ .,;:/&+()|*-]+", RegexOptions.CultureInvariant)]
@@ -60,7 +71,9 @@ internal sealed partial class WhenReader
     private static partial Regex UntilDay();
 
     /// <summary>The word that a rhythm is about, after more weeks of the month ("1. og 3. mandag") or "uke på".</summary>
-    [GeneratedRegex(@"\G(?:[ .,&/+]*(?:og )?(?:[1-4]\.|andre|tredje|fjerde|siste))*[ .:]*(?:(?:uke|veke|week):? )?(?:på )?(?<day>\p{L}+)",
-        RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\G(?:[ .,&/+]*(?:og )?(?:[1-4]\.|andre|tredje|fjerde|siste))*[ .:]*(?:(?:uke|veke|week):? )?(?:på )?(?<day>\p{L}+)",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex DayAhead();
 }

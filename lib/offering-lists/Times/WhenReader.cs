@@ -10,10 +10,14 @@ namespace NetworkBackend.Lists.Times;
 internal sealed partial class WhenReader(string text, DateOnly today)
 {
     /// <summary>Words that change nothing.</summary>
-    private static readonly HashSet<string> others = [..
-        ("hver hvert kvar kvart alle og samt i på uke uka uken uker veke veka veker ukentlig vekentleg måned måneden månad månaden mnd kl klokka klokken "
-        + "fra frå mellom også òg every each week weeks weekly month of the in at on and between "
-        + "kveld kvelden ettermiddag ettermiddagen formiddag formiddagen").Split(' ')];
+    private static readonly HashSet<string> others =
+    [
+        .. (
+            "hver hvert kvar kvart alle og samt i på uke uka uken uker veke veka veker ukentlig vekentleg måned måneden månad månaden mnd kl klokka klokken "
+            + "fra frå mellom også òg every each week weeks weekly month of the in at on and between "
+            + "kveld kvelden ettermiddag ettermiddagen formiddag formiddagen"
+        ).Split(' '),
+    ];
 
     private readonly List<WhenPart> parts = [new()];
     private readonly bool isOfMonth = MonthWord().IsMatch(text);
@@ -38,15 +42,27 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     {
         ReadAll();
         var period = ListedPeriod.Of(first, last, today);
-        if ((question ?? WhatIsMissing() ?? AboutOrder(first) ?? AboutOrder(last) ?? period.Question ?? AboutFirstDay(period.First)) is { } asked)
+        if (
+            (
+                question
+                ?? WhatIsMissing()
+                ?? AboutOrder(first)
+                ?? AboutOrder(last)
+                ?? period.Question
+                ?? AboutFirstDay(period.First)
+            ) is
+            { } asked
+        )
         {
             return new(WeeklyTimes.None, asked);
         }
 
         WeeklyTimes times = new([.. parts.SelectMany(it => it.AsTimes())], [], period.First, period.Last);
         var read = parts.Find(it => it.Rhythm is WeekRhythm.Even or WeekRhythm.Odd) is { } numbered
-            ? EvenAndOddWeeks.Of(times, numbered.Rhythm == WeekRhythm.Even, today) : new(times);
-        var years = new[] { (Typed: first, Day: period.First), (Typed: last, Day: period.Last) }.Where(it => it.Typed is { Year: null })
+            ? EvenAndOddWeeks.Of(times, numbered.Rhythm == WeekRhythm.Even, today)
+            : new(times);
+        var years = new[] { (Typed: first, Day: period.First), (Typed: last, Day: period.Last) }
+            .Where(it => it.Typed is { Year: null })
             .Select(it => new RowRemark(RemarkKind.YearAssumed, it.Typed!.Text, DateWords.Written(it.Day!.Value)));
         return read with { Remarks = [.. years, .. read.Remarks] };
     }
@@ -78,19 +94,25 @@ internal sealed partial class WhenReader(string text, DateOnly today)
         var hasDays = parts.Exists(it => it.Days.Count > 0);
         if (bare is var (date, from, to))
         {
-            return hasDays && !HasTimes ? new(Unclear.TimeAsDate, string.Create(CultureInfo.InvariantCulture, $"{from}–{to}"))
+            return hasDays && !HasTimes
+                ? new(Unclear.TimeAsDate, string.Create(CultureInfo.InvariantCulture, $"{from}–{to}"))
                 : new(Unclear.OneDate, date);
         }
 
         return !hasDays ? new(Unclear.NoDay)
             : parts.Exists(it => it.Times.Count == 0) ? new(Unclear.NoTime)
             : parts.Exists(it => it.Days.Count == 0) ? new(Unclear.NoDay)
-            : parts.Exists(it => it.Times.Distinct().Count() > 1 && (it.Days.Distinct().Count() > 1 || parts.Count(one => one.Times == it.Times) > 1))
+            : parts.Exists(it =>
+                it.Times.Distinct().Count() > 1
+                && (it.Days.Distinct().Count() > 1 || parts.Count(one => one.Times == it.Times) > 1)
+            )
                 ? new(Unclear.WhichTimes)
-            : parts.Exists(it => it.HasOverlap || (hasDayUntilNext && it.Days.Count == 2 && it.HasNight)) ? new(Unclear.WhichTimes)
+            : parts.Exists(it => it.HasOverlap || (hasDayUntilNext && it.Days.Count == 2 && it.HasNight))
+                ? new(Unclear.WhichTimes)
             : parts.Exists(it => it.Weeks.Count > 0) != isOfMonth ? new(Unclear.OfMonth)
             : parts.Exists(it => it.Weeks.Count > 0 && it.Rhythm != WeekRhythm.Every) ? new(Unclear.OtherRhythm, text)
-            : parts.Select(it => it.Rhythm).Where(it => it != WeekRhythm.Every).Distinct().Count() > 1 ? new(Unclear.OwnRows)
+            : parts.Select(it => it.Rhythm).Where(it => it != WeekRhythm.Every).Distinct().Count() > 1
+                ? new(Unclear.OwnRows)
             : null;
     }
 
@@ -98,8 +120,14 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     private RowQuestion? AboutOrder(TypedDate? date)
     {
         bool IsOn(DateOnly day) => parts.Exists(it => it.Days.Contains(day.DayOfWeek));
-        return date is { WithMonthFirst: { } other, Year: { } year } && date.In(year) is { } read && read != other && (read > today || other > today)
-            && (IsOn(other) || !IsOn(read)) ? new(Unclear.WhichDate, date.Text, DateWords.Written(read), DateWords.Written(other)) : null;
+        return
+            date is { WithMonthFirst: { } other, Year: { } year }
+            && date.In(year) is { } read
+            && read != other
+            && (read > today || other > today)
+            && (IsOn(other) || !IsOn(read))
+            ? new(Unclear.WhichDate, date.Text, DateWords.Written(read), DateWords.Written(other))
+            : null;
     }
 
     private RowQuestion? AboutFirstDay(DateOnly? day)
@@ -111,7 +139,10 @@ internal sealed partial class WhenReader(string text, DateOnly today)
             return null;
         }
 
-        var next = Enumerable.Range(0, DayWords.Week).Select((day > today ? day.Value : today).AddDays).First(it => it.DayOfWeek == days[0]);
+        var next = Enumerable
+            .Range(0, DayWords.Week)
+            .Select((day > today ? day.Value : today).AddDays)
+            .First(it => it.DayOfWeek == days[0]);
         return new(Unclear.FirstWeek, DateWords.Written(next), DateWords.Written(next.AddDays(DayWords.Week)));
     }
 
@@ -134,7 +165,10 @@ internal sealed partial class WhenReader(string text, DateOnly today)
             return ReadPeriod(date, second, end + until.Length + second.Text.Length);
         }
 
-        if ((date.MayBeTime && !isFirst && !isLast) || (date.Year is null && !date.Text.EndsWith('.') && TimeAhead().IsMatch(text, end)))
+        if (
+            (date.MayBeTime && !isFirst && !isLast)
+            || (date.Year is null && !date.Text.EndsWith('.') && TimeAhead().IsMatch(text, end))
+        )
         {
             return false;
         }
@@ -174,7 +208,10 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     {
         if (OtherRhythm().Match(text, at) is { Success: true } unknown)
         {
-            question = new(unknown.Groups["numbers"].Success ? Unclear.WeekNumbers : Unclear.OtherRhythm, unknown.Value);
+            question = new(
+                unknown.Groups["numbers"].Success ? Unclear.WeekNumbers : Unclear.OtherRhythm,
+                unknown.Value
+            );
             return true;
         }
 
@@ -186,10 +223,16 @@ internal sealed partial class WhenReader(string text, DateOnly today)
 
         at += found.Length;
         var part = PartForRhythm();
-        var rhythm = found.Groups["even"].Success ? WeekRhythm.Even : found.Groups["odd"].Success ? WeekRhythm.Odd : WeekRhythm.EveryOther;
+        var rhythm =
+            found.Groups["even"].Success ? WeekRhythm.Even
+            : found.Groups["odd"].Success ? WeekRhythm.Odd
+            : WeekRhythm.EveryOther;
 
         // "Annenhver uke, partallsuker" is one rhythm.
-        question = part.Rhythm > WeekRhythm.EveryOther && rhythm > WeekRhythm.EveryOther && part.Rhythm != rhythm ? new(Unclear.WhichTimes) : null;
+        question =
+            part.Rhythm > WeekRhythm.EveryOther && rhythm > WeekRhythm.EveryOther && part.Rhythm != rhythm
+                ? new(Unclear.WhichTimes)
+                : null;
         part.Rhythm = rhythm > part.Rhythm ? rhythm : part.Rhythm;
         return true;
     }
@@ -252,7 +295,10 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     private DayOfWeek[] FromDay(DayOfWeek start)
     {
         List<DayOfWeek> named = [start];
-        while (UntilDay().Match(text, at) is { Success: true } until && DayWords.DayOf(until.Groups["day"].Value) is { } next)
+        while (
+            UntilDay().Match(text, at) is { Success: true } until
+            && DayWords.DayOf(until.Groups["day"].Value) is { } next
+        )
         {
             at += until.Length;
             named.Add(next);
@@ -282,7 +328,11 @@ internal sealed partial class WhenReader(string text, DateOnly today)
     /// <summary>The part that "annenhver" or "første" is about: the days right after it, else the ones before.</summary>
     private WhenPart PartForRhythm()
     {
-        if (Now.Days.Count > 0 && DayAhead().Match(text, at) is { Success: true } ahead && DayWords.DaysOf(ahead.Groups["day"].Value).Length > 0)
+        if (
+            Now.Days.Count > 0
+            && DayAhead().Match(text, at) is { Success: true } ahead
+            && DayWords.DaysOf(ahead.Groups["day"].Value).Length > 0
+        )
         {
             parts.Add(Now.Times.Count == 0 || Now.HasTimesFirst ? new() { Times = Now.Times } : new());
         }
@@ -298,13 +348,14 @@ internal sealed partial class WhenReader(string text, DateOnly today)
         return found;
     }
 
-    private static WeekOfMonth? WeekOf(string word) => word switch
-    {
-        "første" or "fyrste" or "1" or "first" => WeekOfMonth.First,
-        "andre" or "2" or "second" => WeekOfMonth.Second,
-        "tredje" or "3" or "third" => WeekOfMonth.Third,
-        "fjerde" or "4" or "fourth" => WeekOfMonth.Fourth,
-        "siste" or "last" => WeekOfMonth.Last,
-        _ => null,
-    };
+    private static WeekOfMonth? WeekOf(string word) =>
+        word switch
+        {
+            "første" or "fyrste" or "1" or "first" => WeekOfMonth.First,
+            "andre" or "2" or "second" => WeekOfMonth.Second,
+            "tredje" or "3" or "third" => WeekOfMonth.Third,
+            "fjerde" or "4" or "fourth" => WeekOfMonth.Fourth,
+            "siste" or "last" => WeekOfMonth.Last,
+            _ => null,
+        };
 }

@@ -31,7 +31,14 @@ internal sealed class NamedSilos(ImmutableArray<SiloName> names, Func<string, Ta
             await Task.WhenAll(_lookups.Values);
         }
 
-        return [.. names.SelectMany(name => _addresses.GetValueOrDefault(name.Host, []).Select(it => new IPEndPoint(it, name.Port))).Distinct()];
+        return
+        [
+            .. names
+                .SelectMany(name =>
+                    _addresses.GetValueOrDefault(name.Host, []).Select(it => new IPEndPoint(it, name.Port))
+                )
+                .Distinct(),
+        ];
     }
 
     private async Task Resolve(string host)

@@ -15,10 +15,17 @@ internal static class ProbeResponder
     public static ReadOnlyMemory<byte> Question { get; } = "who?"u8.ToArray();
 
     /// <summary>Serves a probe's connection until it ends, and passes every other one on with all its bytes.</summary>
-    public static async Task Serve(ConnectionContext connection, ConnectionDelegate next, Func<ProbeResult.Responded> report)
+    public static async Task Serve(
+        ConnectionContext connection,
+        ConnectionDelegate next,
+        Func<ProbeResult.Responded> report
+    )
     {
         var (input, output) = (connection.Transport.Input, connection.Transport.Output);
-        while (await input.ReadAtLeastAsync(Question.Length) is { IsCanceled: false, Buffer: var received } && received.Length >= Question.Length)
+        while (
+            await input.ReadAtLeastAsync(Question.Length) is { IsCanceled: false, Buffer: var received }
+            && received.Length >= Question.Length
+        )
         {
             var start = received.Slice(0, Question.Length);
             if (!Question.Span.SequenceEqual(start.ToArray()))

@@ -9,8 +9,12 @@ namespace NetworkBackend.Silo.Engine.Probes;
 /// Gives Orleans' client the silos that respond. By itself, the client leaves a silo only when its connection breaks, which that of a hanging process never
 /// does. When a silo is missing from this list, the client closes the connection and sends the calls for its grains through the others.
 /// </summary>
-internal sealed partial class RespondingSilos(NamedSilos named, TimeProvider clock, ILogger<RespondingSilos> log, CancellationToken stopping)
-    : IGatewayListProvider, IDisposable
+internal sealed partial class RespondingSilos(
+    NamedSilos named,
+    TimeProvider clock,
+    ILogger<RespondingSilos> log,
+    CancellationToken stopping
+) : IGatewayListProvider, IDisposable
 {
     private readonly Lock _gate = new();
     private readonly ConcurrentDictionary<IPEndPoint, SiloProbe> _probes = new();

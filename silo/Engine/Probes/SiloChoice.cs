@@ -37,13 +37,24 @@ internal sealed record SiloChoice
         var living = Where(it => it is ProbeResult.Responded responded && !dead.Contains(responded.Silo));
         if (!living.IsEmpty)
         {
-            return new() { Used = living, IsConfirmed = true, Dead = dead };
+            return new()
+            {
+                Used = living,
+                IsConfirmed = true,
+                Dead = dead,
+            };
         }
 
         var slow = Where(it => it is ProbeResult.TimedOut);
-        ImmutableArray<IPEndPoint>[] guesses = [[.. slow.Intersect(Used)], slow, Where(_ => true)];
+        ImmutableArray<IPEndPoint>[] guesses =
+        [
+            [.. slow.Intersect(Used)],
+            slow,
+            Where(_ => true),
+        ];
         return new() { Used = guesses.FirstOrDefault(it => !it.IsEmpty, []), Dead = dead };
 
-        ImmutableArray<IPEndPoint> Where(Func<ProbeResult, bool> holds) => [.. probes.Where(it => holds(it.Result)).Select(it => it.Silo)];
+        ImmutableArray<IPEndPoint> Where(Func<ProbeResult, bool> holds) =>
+            [.. probes.Where(it => holds(it.Result)).Select(it => it.Silo)];
     }
 }

@@ -40,7 +40,9 @@ internal sealed class SiloProbe(IPEndPoint silo) : IDisposable
             }
 
             await socket.SendAsync(ProbeResponder.Question, timeout);
-            return await Read(socket, timeout) is [var own, .. var dead] ? new ProbeResult.Responded(own, [.. dead]) : new ProbeResult.Refused();
+            return await Read(socket, timeout) is [var own, .. var dead]
+                ? new ProbeResult.Responded(own, [.. dead])
+                : new ProbeResult.Refused();
         }
         catch (OperationCanceledException)
         {

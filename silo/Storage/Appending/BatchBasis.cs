@@ -42,7 +42,12 @@ internal sealed class BatchBasis
 
     /// <summary>Takes the lock if the items have events, and reads their basis, in one round trip.</summary>
     /// <exception cref="Journals.StorageException">This process has lost the database.</exception>
-    public static async ValueTask<BatchBasis> Read(ISession session, IReadOnlyList<WriteItem> items, StreamHeads cache, DatabaseClaim claim)
+    public static async ValueTask<BatchBasis> Read(
+        ISession session,
+        IReadOnlyList<WriteItem> items,
+        StreamHeads cache,
+        DatabaseClaim claim
+    )
     {
         BatchBasis basis = new(cache);
         var newest = claim.Known.Newest;
@@ -68,7 +73,11 @@ internal sealed class BatchBasis
             queries.Add(JournalSql.Tail(stream));
         }
 
-        foreach (var row in await session.Query<object>(queries, row => JournalSql.IsEnd(row) ? JournalSql.ToEnd(row, newest) : JournalSql.ToHead(row)))
+        foreach (
+            var row in await session.Query<object>(queries, row =>
+                JournalSql.IsEnd(row) ? JournalSql.ToEnd(row, newest) : JournalSql.ToHead(row)
+            )
+        )
         {
             if (row is JournalEnd end)
             {
@@ -107,12 +116,15 @@ internal sealed class BatchBasis
         return true;
     }
 
-    private static IEnumerable<AppendRequest> Requests(IEnumerable<WriteItem> items) => items.OfType<AppendItem>().Select(item => item.Request);
+    private static IEnumerable<AppendRequest> Requests(IEnumerable<WriteItem> items) =>
+        items.OfType<AppendItem>().Select(item => item.Request);
 
-    private static bool HasEvents(IEnumerable<WriteItem> items) => Requests(items).Any(request => !request.IsWithoutEvents);
+    private static bool HasEvents(IEnumerable<WriteItem> items) =>
+        Requests(items).Any(request => !request.IsWithoutEvents);
 
     /// <summary>The last event that the request writes to its own stream; version 0 for none.</summary>
-    private static (string, long) EndOf(AppendRequest request) => (request.Stream, request.Events.IsEmpty ? 0 : request.Expected + request.Events.Length);
+    private static (string, long) EndOf(AppendRequest request) =>
+        (request.Stream, request.Events.IsEmpty ? 0 : request.Expected + request.Events.Length);
 
     /// <summary>The streams that get shared events, or a command without events. For other events, the insert itself checks the version.</summary>
     private static IEnumerable<string> NeedTails(AppendRequest request) =>

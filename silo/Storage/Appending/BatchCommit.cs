@@ -8,8 +8,13 @@ namespace NetworkBackend.Silo.Storage.Appending;
 internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis basis, byte[] key, IInserts inserts)
 {
     private readonly AppendResult[] results = new AppendResult[items.Count];
-    private readonly Dictionary<(string Stream, long Version), StreamHead> known = basis.Heads.ToDictionary(it => (it.Stream, it.Version));
-    private readonly Dictionary<string, StreamHead> tails = basis.Tails.ToDictionary(it => it.Stream, StringComparer.Ordinal);
+    private readonly Dictionary<(string Stream, long Version), StreamHead> known = basis.Heads.ToDictionary(it =>
+        (it.Stream, it.Version)
+    );
+    private readonly Dictionary<string, StreamHead> tails = basis.Tails.ToDictionary(
+        it => it.Stream,
+        StringComparer.Ordinal
+    );
     private readonly HashSet<(string Stream, long Version)> written = [];
     private readonly WriteBatch batch = new();
 
@@ -42,7 +47,10 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         {
             if (items[i] is AppendItem { Request: var request } && !IsCurrent(request))
             {
-                return new([], basis.Check is null ? new(i, null, null) { MayBeRepeated = true } : FailedItem.Overtaken);
+                return new(
+                    [],
+                    basis.Check is null ? new(i, null, null) { MayBeRepeated = true } : FailedItem.Overtaken
+                );
             }
 
             position = Add(i, position);
@@ -51,7 +59,9 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         List<BatchStatement> steps =
         [
             .. basis.Check is { } check ? [new(null, Expectation.AssumedBasis, check)] : Array.Empty<BatchStatement>(),
-            .. position > basis.End ? [new(null, Expectation.Nothing, JournalSql.EndAt(position))] : Array.Empty<BatchStatement>(),
+            .. position > basis.End
+                ? [new(null, Expectation.Nothing, JournalSql.EndAt(position))]
+                : Array.Empty<BatchStatement>(),
             .. batch.Steps(inserts),
         ];
         return await Commit(session, steps) is { } failed ? new([], failed) : new(results, null);
@@ -85,8 +95,15 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     /// insert itself checks the version of requests with events.
     /// </summary>
     private bool IsCurrent(AppendRequest request) =>
-        (!request.Events.IsEmpty || request.Expected == AppendRequest.AnyVersion || (tails.GetValueOrDefault(request.Stream)?.Version ?? 0) == request.Expected)
-        && (request.Follows is not { } follows || (known.TryGetValue((request.Stream, request.Expected), out var head) && head.Append == follows));
+        (
+            !request.Events.IsEmpty
+            || request.Expected == AppendRequest.AnyVersion
+            || (tails.GetValueOrDefault(request.Stream)?.Version ?? 0) == request.Expected
+        )
+        && (
+            request.Follows is not { } follows
+            || (known.TryGetValue((request.Stream, request.Expected), out var head) && head.Append == follows)
+        );
 
     private long Add(int item, long position)
     {
@@ -98,7 +115,10 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         }
 
         var request = ((AppendItem)items[item]).Request;
-        var at = new DateTimeOffset(request.At.UtcTicks - (request.At.UtcTicks % TimeSpan.TicksPerMicrosecond), TimeSpan.Zero);
+        var at = new DateTimeOffset(
+            request.At.UtcTicks - (request.At.UtcTicks % TimeSpan.TicksPerMicrosecond),
+            TimeSpan.Zero
+        );
         position = AddEvents(item, request, position, at);
         position = AddShared(item, request, position, at);
         var (version, last) = tails.TryGetValue(request.Stream, out var tail) ? (tail.Version, tail.Position) : (0, 0);
@@ -123,16 +143,22 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         var version = request.Expected;
         foreach (var change in request.Events)
         {
-            Add(item, new(
-                Stream: request.Stream,
-                Version: ++version,
-                Type: change.Type,
-                Payload: change.Payload,
-                Person: request.By.Person?.Value,
-                Organisation: request.By.Organisation?.Value,
-                Role: Roles.ToText(request.By.Role),
-                Command: request.Command?.Id,
-                At: at), ++position, change.Rows);
+            Add(
+                item,
+                new(
+                    Stream: request.Stream,
+                    Version: ++version,
+                    Type: change.Type,
+                    Payload: change.Payload,
+                    Person: request.By.Person?.Value,
+                    Organisation: request.By.Organisation?.Value,
+                    Role: Roles.ToText(request.By.Role),
+                    Command: request.Command?.Id,
+                    At: at
+                ),
+                ++position,
+                change.Rows
+            );
         }
 
         return position;
@@ -144,16 +170,22 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         foreach (var change in request.Shared)
         {
             var version = (tails.GetValueOrDefault(change.Stream)?.Version ?? 0) + 1;
-            Add(item, new(
-                Stream: change.Stream,
-                Version: version,
-                Type: change.Type,
-                Payload: change.Payload,
-                Person: change.By.Person?.Value,
-                Organisation: change.By.Organisation?.Value,
-                Role: Roles.ToText(change.By.Role),
-                Command: request.Command?.Id,
-                At: at), ++position, change.Rows(version));
+            Add(
+                item,
+                new(
+                    Stream: change.Stream,
+                    Version: version,
+                    Type: change.Type,
+                    Payload: change.Payload,
+                    Person: change.By.Person?.Value,
+                    Organisation: change.By.Organisation?.Value,
+                    Role: Roles.ToText(change.By.Role),
+                    Command: request.Command?.Id,
+                    At: at
+                ),
+                ++position,
+                change.Rows(version)
+            );
         }
 
         return position;
@@ -163,10 +195,18 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     {
         var previous = known.TryGetValue((it.Stream, it.Version - 1), out var head) ? head.Hash : HashedEvent.Beginning;
         var hash = it.Hash(key, previous);
-        batch.Events.Add(new(item, position, it, hash, previous, Follows: written.Contains((it.Stream, it.Version - 1))));
+        batch.Events.Add(
+            new(item, position, it, hash, previous, Follows: written.Contains((it.Stream, it.Version - 1)))
+        );
         batch.Rows.AddRange(rows.Select(statement => BatchStatement.Of(item, statement, position)));
         written.Add((it.Stream, it.Version));
-        tails[it.Stream] = known[(it.Stream, it.Version)] = new(it.Stream, it.Version, position, hash, new(it.Command ?? string.Empty, it.At));
+        tails[it.Stream] = known[(it.Stream, it.Version)] = new(
+            it.Stream,
+            it.Version,
+            position,
+            hash,
+            new(it.Command ?? string.Empty, it.At)
+        );
     }
 
     private async ValueTask<FailedItem?> Commit(ISession session, List<BatchStatement> steps)
@@ -175,7 +215,10 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
         FailurePoint.Reach("in-transaction", isRecorded);
         try
         {
-            if (await session.CommitIfExpected(steps, () => FailurePoint.Reach("before-commit", isRecorded)) is { } unmet)
+            if (
+                await session.CommitIfExpected(steps, () => FailurePoint.Reach("before-commit", isRecorded)) is
+                { } unmet
+            )
             {
                 return Unmet(steps[unmet]);
             }
@@ -193,20 +236,22 @@ internal sealed class BatchCommit(IReadOnlyList<WriteItem> items, BatchBasis bas
     }
 
     /// <summary>What it means that a statement affected too few rows.</summary>
-    private static FailedItem Unmet(BatchStatement step) => step switch
-    {
-        { Expectation: Expectation.AssumedBasis } => FailedItem.Overtaken,
-        { Item: null } => new(null, null, null),
-        { Item: var item, Expectation: Expectation.NewCommand } => new(item, null, null) { MayBeRepeated = true },
-        { Item: var item, Expectation: Expectation.CurrentVersion } => new(item, new AppendResult.Stale(), null),
-        { Item: var item, Statement.Rule: var rule } => new(item, new AppendResult.Broken(rule!), null),
-    };
+    private static FailedItem Unmet(BatchStatement step) =>
+        step switch
+        {
+            { Expectation: Expectation.AssumedBasis } => FailedItem.Overtaken,
+            { Item: null } => new(null, null, null),
+            { Item: var item, Expectation: Expectation.NewCommand } => new(item, null, null) { MayBeRepeated = true },
+            { Item: var item, Expectation: Expectation.CurrentVersion } => new(item, new AppendResult.Stale(), null),
+            { Item: var item, Statement.Rule: var rule } => new(item, new AppendResult.Broken(rule!), null),
+        };
 
     /// <summary>
     /// The result of the first time that an item's command was carried out; stale if this is the first time. In a transaction of its own, without the lock.
     /// </summary>
     public async ValueTask<AppendResult> FirstOrStale(ISession session, int item) =>
         ((AppendItem)items[item]).Request.Command is { } command
-            && await session.Query([JournalSql.FindCommand(command.Id)], JournalSql.ToCommand) is [var first]
-            ? new AppendResult.Repeated(first) : new AppendResult.Stale();
+        && await session.Query([JournalSql.FindCommand(command.Id)], JournalSql.ToCommand) is [var first]
+            ? new AppendResult.Repeated(first)
+            : new AppendResult.Stale();
 }

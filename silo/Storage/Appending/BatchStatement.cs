@@ -20,8 +20,6 @@ internal enum Expectation
 internal sealed record BatchStatement(int? Item, Expectation Expectation, Statement Statement, int Rows = 1)
 {
     /// <summary>A row of the read model or of personal data that belongs to an event.</summary>
-    public static BatchStatement Of(int work, Statement statement, long position) => new(
-        work,
-        statement.Rule is null ? Expectation.Nothing : Expectation.Rule,
-        statement.At(position));
+    public static BatchStatement Of(int work, Statement statement, long position) =>
+        new(work, statement.Rule is null ? Expectation.Nothing : Expectation.Rule, statement.At(position));
 }

@@ -52,7 +52,9 @@ internal sealed class CommitQueue : IAsyncDisposable
     public Task<AppendResult> Add(WriteItem item, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        return !claim.Lost.IsCancellationRequested && waiting.Reader.Count < MostWaiting && waiting.Writer.TryWrite(item) ? item.Outcome(cancellation)
+        return
+            !claim.Lost.IsCancellationRequested && waiting.Reader.Count < MostWaiting && waiting.Writer.TryWrite(item)
+            ? item.Outcome(cancellation)
             : throw Fault.Unavailable.ToException();
     }
 
@@ -83,7 +85,12 @@ internal sealed class CommitQueue : IAsyncDisposable
     /// <summary>Moves waiting items to a batch, in their order, until one does not fit.</summary>
     private void TakeWaiting(List<WriteItem> batch, Func<WriteItem, bool> fits)
     {
-        while (batch.Count < LargestBatch && waiting.Reader.TryPeek(out var item) && fits(item) && waiting.Reader.TryRead(out _))
+        while (
+            batch.Count < LargestBatch
+            && waiting.Reader.TryPeek(out var item)
+            && fits(item)
+            && waiting.Reader.TryRead(out _)
+        )
         {
             if (item.TryTake())
             {
@@ -159,9 +166,13 @@ internal sealed class CommitQueue : IAsyncDisposable
         using var span = diagnostics.BeginCommit(Spans(items));
         try
         {
-            FailurePoint.Reach("before-transaction", items.Any(it => it is AppendItem { Request.IsWithoutEvents: false }));
+            FailurePoint.Reach(
+                "before-transaction",
+                items.Any(it => it is AppendItem { Request.IsWithoutEvents: false })
+            );
             var taken = items.Count;
-            var (commit, outcome) = await CommitAssuming(items) ?? await database.WriteWithRetry(session => ReadAndCommit(items, mayGrow, session));
+            var (commit, outcome) = await CommitAssuming(items)
+                ?? await database.WriteWithRetry(session => ReadAndCommit(items, mayGrow, session));
             foreach (var late in Spans(items.Skip(taken)))
             {
                 span?.AddLink(new(late));
@@ -171,12 +182,19 @@ internal sealed class CommitQueue : IAsyncDisposable
             {
                 commit.Forget(heads);
                 return failed is { MayBeRepeated: true, Item: { } repeated }
-                    ? failed with { Result = await database.WriteWithRetry(session => commit.FirstOrStale(session, repeated)) } : failed;
+                    ? failed with
+                    {
+                        Result = await database.WriteWithRetry(session => commit.FirstOrStale(session, repeated)),
+                    }
+                    : failed;
             }
 
             commit.Remember(heads, claim.Known);
             isOnlyWriter = commit.Basis.End is null ? isOnlyWriter : !commit.Basis.FoundOthers;
-            assumesUntil = !isOnlyWriter ? 0 : waiting.Reader.Count > 0 ? long.MaxValue : Stopwatch.GetTimestamp() + busyFor;
+            assumesUntil =
+                !isOnlyWriter ? 0
+                : waiting.Reader.Count > 0 ? long.MaxValue
+                : Stopwatch.GetTimestamp() + busyFor;
             for (var i = 0; i < items.Count; i++)
             {
                 items[i].Finish(outcome.Results[i]);
@@ -221,11 +239,17 @@ internal sealed class CommitQueue : IAsyncDisposable
         });
 
         // What overtook a second attempt can be the first one.
-        return outcome.Failed is not { IsOvertaken: true } ? (commit, outcome) : attempts == 1 ? null : throw Fault.Unavailable.ToException();
+        return outcome.Failed is not { IsOvertaken: true } ? (commit, outcome)
+            : attempts == 1 ? null
+            : throw Fault.Unavailable.ToException();
     }
 
     /// <summary>Begins anew each time, because another process may have taken the positions of an earlier attempt.</summary>
-    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> ReadAndCommit(List<WriteItem> items, bool mayGrow, ISession session)
+    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> ReadAndCommit(
+        List<WriteItem> items,
+        bool mayGrow,
+        ISession session
+    )
     {
         var basis = await BatchBasis.Read(session, items, heads, claim);
         if (mayGrow && basis.End is not null)
@@ -242,7 +266,11 @@ internal sealed class CommitQueue : IAsyncDisposable
         return await Commit(items, basis, session);
     }
 
-    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> Commit(List<WriteItem> items, BatchBasis basis, ISession session)
+    private async ValueTask<(BatchCommit Commit, BatchCommit.Outcome Outcome)> Commit(
+        List<WriteItem> items,
+        BatchBasis basis,
+        ISession session
+    )
     {
         BatchCommit commit = new(items, basis, key.Bytes, database.Inserts);
         return (commit, await commit.Run(session));

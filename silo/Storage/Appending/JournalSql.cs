@@ -9,16 +9,22 @@ internal static class JournalSql
 {
     /// <summary>Takes the lock of all appends, and reads the end of the log. It is held until the commit, so positions become visible in order.</summary>
     /// <param name="known">An event that the log must contain.</param>
-    public static Statement Lock(KnownEvent known) => Statement.Of($"""
-        UPDATE journal_head SET holder = holder
-        RETURNING NULL AS stream, position, holder, (SELECT hash FROM journal WHERE position = {known.Position}) AS known
-        """);
+    public static Statement Lock(KnownEvent known) =>
+        Statement.Of(
+            $"""
+            UPDATE journal_head SET holder = holder
+            RETURNING NULL AS stream, position, holder, (SELECT hash FROM journal WHERE position = {known.Position}) AS known
+            """
+        );
 
     /// <summary>Takes the same lock. Affects no row unless the log ends with this event, and the database still belongs to this holder.</summary>
-    public static Statement LockIfEndsWith(KnownEvent last, string holder) => Statement.Of($"""
-        UPDATE journal_head SET holder = holder
-        WHERE position = {last.Position} AND holder = {holder} AND (SELECT hash FROM journal WHERE position = {last.Position}) = {last.Hash}
-        """);
+    public static Statement LockIfEndsWith(KnownEvent last, string holder) =>
+        Statement.Of(
+            $"""
+            UPDATE journal_head SET holder = holder
+            WHERE position = {last.Position} AND holder = {holder} AND (SELECT hash FROM journal WHERE position = {last.Position}) = {last.Hash}
+            """
+        );
 
     /// <summary>Moves the end of the log; needs the lock.</summary>
     public static Statement EndAt(long position) => Statement.Of($"UPDATE journal_head SET position = {position}");
@@ -28,17 +34,20 @@ internal static class JournalSql
         Statement.Of($"SELECT position, hash FROM journal ORDER BY position DESC LIMIT 1");
 
     public static Statement Head(string stream, long version) =>
-        Statement.Of($"SELECT stream, version, position, hash, command, at FROM journal WHERE stream = {stream} AND version = {version}");
+        Statement.Of(
+            $"SELECT stream, version, position, hash, command, at FROM journal WHERE stream = {stream} AND version = {version}"
+        );
 
     public static Statement Tail(string stream) =>
-        Statement.Of($"SELECT stream, version, position, hash, command, at FROM journal WHERE stream = {stream} ORDER BY version DESC LIMIT 1");
+        Statement.Of(
+            $"SELECT stream, version, position, hash, command, at FROM journal WHERE stream = {stream} ORDER BY version DESC LIMIT 1"
+        );
 
     public static Statement FindCommand(string id) =>
         Statement.Of($"SELECT id, stream, fingerprint, version, position FROM command WHERE id = {id}");
 
     /// <summary>Changes no data. PostgreSQL waits for a standby only if a commit has changed a row, so this one does.</summary>
-    public static Statement Confirm() =>
-        Statement.Of($"UPDATE journal_head SET position = position");
+    public static Statement Confirm() => Statement.Of($"UPDATE journal_head SET position = position");
 
     public static Statement MarkDelivered(string stream, long version) =>
         Statement.Of($"DELETE FROM untold WHERE stream = {stream} AND version = {version}");
@@ -48,7 +57,8 @@ internal static class JournalSql
         new(row.Text("stream"), row.Long("version"), row.Long("position"), row.Bytes("hash"), ToPredecessor(row));
 
     /// <summary>Identifies the append that wrote an event. An append without a command can never be a predecessor.</summary>
-    private static Predecessor ToPredecessor(IRow row) => new(row.TextOrNull("command") ?? string.Empty, row.Time("at"));
+    private static Predecessor ToPredecessor(IRow row) =>
+        new(row.TextOrNull("command") ?? string.Empty, row.Time("at"));
 
     /// <summary>Tells the row of <see cref="Lock"/> from those of events.</summary>
     public static bool IsEnd(IRow row) => row.TextOrNull("stream") is null;

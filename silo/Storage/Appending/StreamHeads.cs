@@ -28,7 +28,9 @@ internal sealed class StreamHeads(int capacity)
 
     /// <summary>The last event of a stream; null if another process may have appended since.</summary>
     public StreamHead? Last(string stream) =>
-        heads.TryGetValue(stream, out var node) && node.Value.Position > doubtful ? Find(stream, node.Value.Version) : null;
+        heads.TryGetValue(stream, out var node) && node.Value.Position > doubtful
+            ? Find(stream, node.Value.Version)
+            : null;
 
     /// <summary>Notes that another process has appended, up to this position.</summary>
     public void Doubt(long position) => doubtful = position;

@@ -12,7 +12,14 @@ namespace NetworkBackend.Silo.Storage.Appending;
 /// <param name="Follows">True if the same batch inserts the event before it.</param>
 internal sealed record EventRow(int Item, long Position, HashedEvent It, byte[] Hash, byte[] Previous, bool Follows);
 
-internal sealed record CommandRow(int Item, string Stream, NewCommand Command, long Version, long Position, DateTimeOffset At);
+internal sealed record CommandRow(
+    int Item,
+    string Stream,
+    NewCommand Command,
+    long Version,
+    long Position,
+    DateTimeOffset At
+);
 
 internal sealed record TextRow(int Item, string Stream, StoredText Text);
 
@@ -34,11 +41,11 @@ internal sealed class WriteBatch
 
     /// <summary>Commands first, so that a repeated command is detected before anything else; then the rows that others refer to; then the rest.</summary>
     public List<BatchStatement> Steps(IInserts inserts) =>
-    [
-        .. inserts.Commands(Commands),
-        .. inserts.Texts(Texts),
-        .. inserts.Events(Events),
-        .. inserts.Rows(Increments.Summed(Rows)),
-        .. inserts.Messages(Messages),
-    ];
+        [
+            .. inserts.Commands(Commands),
+            .. inserts.Texts(Texts),
+            .. inserts.Events(Events),
+            .. inserts.Rows(Increments.Summed(Rows)),
+            .. inserts.Messages(Messages),
+        ];
 }

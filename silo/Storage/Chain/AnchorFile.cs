@@ -82,7 +82,7 @@ internal sealed class AnchorFile(string file)
         {
             using var from = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
             using var to = PrivateFile.Open(other, FileMode.CreateNew);
-            for (var left = length; left > 0;)
+            for (var left = length; left > 0; )
             {
                 var some = new byte[Math.Min(left, 65_536)];
                 from.ReadExactly(some);
@@ -120,7 +120,8 @@ internal sealed class AnchorFile(string file)
     }
 
     private static Anchor? Parse(string line) =>
-        line.Split(' ') is [var position, var digest, .. var rest] && long.TryParse(position, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        line.Split(' ') is [var position, var digest, .. var rest]
+        && long.TryParse(position, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? new(number, digest, rest is [_, "restored", ..])
             : null;
 

@@ -11,8 +11,14 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// the data folder instead, because the process may be killed before the database is back.
 /// </summary>
 internal sealed partial class AnchorService(
-    StorageOptions options, StorageStart start, IDatabase database, Anchors anchors, DatabaseClaim claim, TimeProvider clock,
-    ILogger<AnchorService> log) : BackgroundService
+    StorageOptions options,
+    StorageStart start,
+    IDatabase database,
+    Anchors anchors,
+    DatabaseClaim claim,
+    TimeProvider clock,
+    ILogger<AnchorService> log
+) : BackgroundService
 {
     private static readonly TimeSpan look = TimeSpan.FromSeconds(5);
 
@@ -37,7 +43,10 @@ internal sealed partial class AnchorService(
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             var head = await Head(stoppingToken) ?? last;
-            if (head - last >= options.AnchorEvents || (head != last && clock.GetElapsedTime(written) >= options.AnchorDelay))
+            if (
+                head - last >= options.AnchorEvents
+                || (head != last && clock.GetElapsedTime(written) >= options.AnchorDelay)
+            )
             {
                 last = await Write(stoppingToken) ? head : last;
                 written = clock.GetTimestamp();
@@ -49,7 +58,13 @@ internal sealed partial class AnchorService(
     {
         try
         {
-            return (await database.Read(Statement.Of($"SELECT position FROM journal_head"), row => row.Long("position"), cancellation))[0];
+            return (
+                await database.Read(
+                    Statement.Of($"SELECT position FROM journal_head"),
+                    row => row.Long("position"),
+                    cancellation
+                )
+            )[0];
         }
         catch (StorageException)
         {

@@ -9,7 +9,13 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// Anchors prove the state of the event log at some positions. They are outside of the database, in <c>anchors.log</c>, and reveal a truncated log and a
 /// database that was replaced by an older copy.
 /// </summary>
-internal sealed class Anchors(StorageOptions options, IDatabase database, JournalKey key, RestoreDue due, TimeProvider clock) : IDisposable
+internal sealed class Anchors(
+    StorageOptions options,
+    IDatabase database,
+    JournalKey key,
+    RestoreDue due,
+    TimeProvider clock
+) : IDisposable
 {
     /// <summary>The one doubt that says nothing about the database.</summary>
     public const string Unreadable = "a line at the end of that file is unreadable";
@@ -28,7 +34,9 @@ internal sealed class Anchors(StorageOptions options, IDatabase database, Journa
         await writing.WaitAsync(cancellation);
         try
         {
-            var last = file.Last() is [.., var line] ? line ?? throw new InvalidDataException("the last line of anchors.log is unreadable") : Anchor.Beginning;
+            var last = file.Last() is [.., var line]
+                ? line ?? throw new InvalidDataException("the last line of anchors.log is unreadable")
+                : Anchor.Beginning;
             var head = await Head(cancellation);
             if (head < last.Position)
             {
@@ -67,7 +75,9 @@ internal sealed class Anchors(StorageOptions options, IDatabase database, Journa
         }
 
         var before = last.IsFirst || lines.Length == 1 ? Anchor.Beginning : lines[0]!;
-        return await Digest(before, last.Position, cancellation) == last.Digest ? null : $"the events up to position {last.Position} do not match their anchor";
+        return await Digest(before, last.Position, cancellation) == last.Digest
+            ? null
+            : $"the events up to position {last.Position} do not match their anchor";
     }
 
     /// <summary>Starts a new chain of anchors after a restore.</summary>
@@ -76,7 +86,9 @@ internal sealed class Anchors(StorageOptions options, IDatabase database, Journa
     {
         var head = await Head(cancellation);
         var digest = await Digest(Anchor.Beginning, head, cancellation)
-            ?? throw new StartRefusedException("The event log in this database is not intact: --verify shows the first problem.");
+            ?? throw new StartRefusedException(
+                "The event log in this database is not intact: --verify shows the first problem."
+            );
         file.Append($"{head} {digest} {clock.GetUtcNow():O} restored {epoch}");
     }
 
@@ -86,7 +98,12 @@ internal sealed class Anchors(StorageOptions options, IDatabase database, Journa
     /// <param name="isLate">Called after each anchor; true stops.</param>
     /// <param name="cancellation">Stops the comparison.</param>
     /// <returns>The position to continue after, if there are more; a skipped anchor; and the first mismatch.</returns>
-    public async Task<(long? Next, long? Left, JournalBreak? Break)> Verify(long after, long largest, Func<bool> isLate, CancellationToken cancellation)
+    public async Task<(long? Next, long? Left, JournalBreak? Break)> Verify(
+        long after,
+        long largest,
+        Func<bool> isLate,
+        CancellationToken cancellation
+    )
     {
         // In this order: anchors that are added meanwhile may be beyond this head.
         var length = due.Anchored ?? file.Length();
@@ -107,7 +124,16 @@ internal sealed class Anchors(StorageOptions options, IDatabase database, Journa
 
             if (anchor.Position > head)
             {
-                return (null, left, new(head + 1, null, null, $"The event log ends at position {head}, but there is an anchor at {anchor.Position}."));
+                return (
+                    null,
+                    left,
+                    new(
+                        head + 1,
+                        null,
+                        null,
+                        $"The event log ends at position {head}, but there is an anchor at {anchor.Position}."
+                    )
+                );
             }
 
             if (anchor.Position > after)
@@ -123,8 +149,16 @@ internal sealed class Anchors(StorageOptions options, IDatabase database, Journa
                 }
                 else if (await Digest(last, anchor.Position, cancellation) != anchor.Digest)
                 {
-                    return (null, left, new(last.Position + 1, null, null,
-                        $"The events from {last.Position + 1} to {anchor.Position} do not match their anchor."));
+                    return (
+                        null,
+                        left,
+                        new(
+                            last.Position + 1,
+                            null,
+                            null,
+                            $"The events from {last.Position + 1} to {anchor.Position} do not match their anchor."
+                        )
+                    );
                 }
             }
 
@@ -136,7 +170,8 @@ internal sealed class Anchors(StorageOptions options, IDatabase database, Journa
 
     public void Dispose() => writing.Dispose();
 
-    private int LastRestore(long length) => file.All(length).Index().Where(it => it.Item is { IsFirst: true }).Select(it => it.Index).LastOrDefault();
+    private int LastRestore(long length) =>
+        file.All(length).Index().Where(it => it.Item is { IsFirst: true }).Select(it => it.Index).LastOrDefault();
 
     /// <summary>The keyed digest over an anchor and the hashes after it; null if an event is missing.</summary>
     private async Task<string?> Digest(Anchor from, long to, CancellationToken cancellation)
@@ -147,8 +182,12 @@ internal sealed class Anchors(StorageOptions options, IDatabase database, Journa
         {
             var until = Math.Min(after + Page, to);
             var hashes = await database.Read(
-                Statement.Of($"SELECT hash FROM journal WHERE position > {after} AND position <= {until} ORDER BY position"), row => row.Bytes("hash"),
-                cancellation);
+                Statement.Of(
+                    $"SELECT hash FROM journal WHERE position > {after} AND position <= {until} ORDER BY position"
+                ),
+                row => row.Bytes("hash"),
+                cancellation
+            );
             if (hashes.Length != until - after)
             {
                 return null;
@@ -164,5 +203,11 @@ internal sealed class Anchors(StorageOptions options, IDatabase database, Journa
     }
 
     private async Task<long> Head(CancellationToken cancellation) =>
-        (await database.Read(Statement.Of($"SELECT position FROM journal_head"), row => row.Long("position"), cancellation))[0];
+        (
+            await database.Read(
+                Statement.Of($"SELECT position FROM journal_head"),
+                row => row.Long("position"),
+                cancellation
+            )
+        )[0];
 }

@@ -12,7 +12,8 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
     private static readonly string columns =
         $"SELECT position, stream, version, type, payload, person, organisation, role, command, at, hash, {EventTexts.LackedBy("journal")} AS lacks FROM journal";
 
-    private static readonly string all = $"{columns} WHERE (stream, version) > (@p0, @p1) ORDER BY stream, version LIMIT @p2";
+    private static readonly string all =
+        $"{columns} WHERE (stream, version) > (@p0, @p1) ORDER BY stream, version LIMIT @p2";
 
     private static readonly string ofOne = $"{columns} WHERE stream = @p0 AND version > @p1 ORDER BY version LIMIT @p2";
 
@@ -24,8 +25,17 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
     {
         var page = await database.Read(
             new(only is null ? all : ofOne, [only ?? last.Stream, last.Version, Page]),
-            row => (Position: row.Long("position"), Hash: row.Bytes("hash"), Event: ToHashed(row), Lacks: row.Bool("lacks")), cancellation);
-        long events = 0, streams = 0;
+            row =>
+                (
+                    Position: row.Long("position"),
+                    Hash: row.Bytes("hash"),
+                    Event: ToHashed(row),
+                    Lacks: row.Bool("lacks")
+                ),
+            cancellation
+        );
+        long events = 0,
+            streams = 0;
         foreach (var (position, hash, it, lacks) in page)
         {
             if (it.Stream != last.Stream || last.Version == 0)
@@ -47,11 +57,16 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
     }
 
     /// <summary>The event after which an earlier verification stopped; null if it no longer exists.</summary>
-    public async Task<Link?> LinkAt(string stream, long version, CancellationToken cancellation) => version == 0
-        ? new(stream, 0, 0, HashedEvent.Beginning)
-        : (await database.Read(
-            Statement.Of($"SELECT position, hash FROM journal WHERE stream = {stream} AND version = {version}"),
-            row => new Link(stream, version, row.Long("position"), row.Bytes("hash")), cancellation)).FirstOrDefault();
+    public async Task<Link?> LinkAt(string stream, long version, CancellationToken cancellation) =>
+        version == 0
+            ? new(stream, 0, 0, HashedEvent.Beginning)
+            : (
+                await database.Read(
+                    Statement.Of($"SELECT position, hash FROM journal WHERE stream = {stream} AND version = {version}"),
+                    row => new Link(stream, version, row.Long("position"), row.Bytes("hash")),
+                    cancellation
+                )
+            ).FirstOrDefault();
 
     private string? Broken(Link last, long position, byte[] hash, HashedEvent it)
     {
@@ -65,20 +80,24 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
             return "The event has a lower position than its predecessor.";
         }
 
-        return hash.AsSpan().SequenceEqual(it.Hash(key.Bytes, last.Hash)) ? null : "The event was changed after it was written.";
+        return hash.AsSpan().SequenceEqual(it.Hash(key.Bytes, last.Hash))
+            ? null
+            : "The event was changed after it was written.";
     }
 
     /// <summary>The fields of an event that its hash covers.</summary>
-    public static HashedEvent ToHashed(DatabaseRow row) => new(
-        Stream: row.Text("stream"),
-        Version: row.Long("version"),
-        Type: row.Text("type"),
-        Payload: row.Text("payload"),
-        Person: row.TextOrNull("person"),
-        Organisation: row.TextOrNull("organisation"),
-        Role: row.Text("role"),
-        Command: row.TextOrNull("command"),
-        At: row.Time("at"));
+    public static HashedEvent ToHashed(DatabaseRow row) =>
+        new(
+            Stream: row.Text("stream"),
+            Version: row.Long("version"),
+            Type: row.Text("type"),
+            Payload: row.Text("payload"),
+            Person: row.TextOrNull("person"),
+            Organisation: row.TextOrNull("organisation"),
+            Role: row.Text("role"),
+            Command: row.TextOrNull("command"),
+            At: row.Time("at")
+        );
 
     /// <summary>The last verified event of a stream.</summary>
     internal sealed record Link(string Stream, long Version, long Position, byte[] Hash);
@@ -90,5 +109,12 @@ internal sealed class ChainWalk(IDatabase database, JournalKey key)
     /// <param name="Payloads">The payloads of the events.</param>
     /// <param name="Break">The first event that is not intact.</param>
     /// <param name="IsLast">True if there are no more events.</param>
-    internal sealed record Found(Link Last, long Events, long Streams, ImmutableArray<string> Payloads, JournalBreak? Break, bool IsLast);
+    internal sealed record Found(
+        Link Last,
+        long Events,
+        long Streams,
+        ImmutableArray<string> Payloads,
+        JournalBreak? Break,
+        bool IsLast
+    );
 }

@@ -21,10 +21,12 @@ internal static class CommitLoss
     /// <param name="epoch">The epoch of the missing events. In a later one, an operator has accepted the loss.</param>
     public static async ValueTask Mark(ISession session, long epoch)
     {
-        var marked = await session.Execute($"""
+        var marked = await session.Execute(
+            $"""
             UPDATE journal_head SET holder = {Holder}
             WHERE holder <> {Holder} AND (SELECT value FROM installation WHERE name = 'epoch')::bigint <= {epoch}
-            """);
+            """
+        );
         if (marked is [> 0])
         {
             await session.InterruptOthers();

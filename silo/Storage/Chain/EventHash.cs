@@ -7,7 +7,16 @@ namespace NetworkBackend.Silo.Storage.Chain;
 
 /// <summary>The fields of an event that its hash covers, besides the previous hash.</summary>
 internal sealed record HashedEvent(
-    string Stream, long Version, string Type, string Payload, string? Person, string? Organisation, string Role, string? Command, DateTimeOffset At)
+    string Stream,
+    long Version,
+    string Type,
+    string Payload,
+    string? Person,
+    string? Organisation,
+    string Role,
+    string? Command,
+    DateTimeOffset At
+)
 {
     /// <summary>The previous hash of the first event in a stream.</summary>
     public static readonly byte[] Beginning = new byte[HMACSHA256.HashSizeInBytes];

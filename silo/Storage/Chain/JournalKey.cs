@@ -7,7 +7,11 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// <summary>The key of the event log's hash chain, stored outside of the database.</summary>
 internal sealed class JournalKey(StorageOptions options, IDatabase database)
 {
-    private readonly ProvenSecret secret = new("journal-key", Path.Combine(options.DataFolder, DataFiles.JournalKey), options.JournalKey)
+    private readonly ProvenSecret secret = new(
+        "journal-key",
+        Path.Combine(options.DataFolder, DataFiles.JournalKey),
+        options.JournalKey
+    )
     {
         Missing =
             $"The database has an event log, but the journal key is missing: put it into '{Path.Combine(options.DataFolder, DataFiles.JournalKey)}' or in NETWORK_JOURNAL_KEY.",
@@ -30,12 +34,16 @@ internal sealed class JournalKey(StorageOptions options, IDatabase database)
     /// <exception cref="StartRefusedException">The right key is available.</exception>
     public async Task<Statement> Replace()
     {
-        (key, var proof) = await secret.Replace(database, "The journal key is the right one, so there is nothing to replace.");
+        (key, var proof) = await secret.Replace(
+            database,
+            "The journal key is the right one, so there is nothing to replace."
+        );
         return proof;
     }
 
     /// <summary>Reads the key of an existing event log.</summary>
     /// <exception cref="StartRefusedException">The key is missing, malformed or the wrong one.</exception>
     public async Task Find() =>
-        key = await secret.Find(database) ?? throw new StartRefusedException("The database has no event log with a key.");
+        key = await secret.Find(database)
+            ?? throw new StartRefusedException("The database has no event log with a key.");
 }

@@ -9,7 +9,12 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// anchors depend on it, too, so the next start begins a new epoch, as after a restore. The old hashes are not kept, because a row in the database would have
 /// to say where the new ones begin, and the verification would have to trust it.
 /// </summary>
-internal sealed class JournalKeyReplacement(StorageOptions options, DatabaseClaim claim, IDatabase database, JournalKey key)
+internal sealed class JournalKeyReplacement(
+    StorageOptions options,
+    DatabaseClaim claim,
+    IDatabase database,
+    JournalKey key
+)
 {
     private const int Page = 1000;
 
@@ -35,7 +40,8 @@ internal sealed class JournalKeyReplacement(StorageOptions options, DatabaseClai
                 await session.Commit();
                 return true;
             },
-            hasNoTimeLimit: true);
+            hasNoTimeLimit: true
+        );
     }
 
     private async ValueTask Hash(ISession session, Action<long, long> progress)
@@ -58,7 +64,13 @@ internal sealed class JournalKeyReplacement(StorageOptions options, DatabaseClai
         }
     }
 
-    private static ValueTask<ImmutableArray<(long Position, HashedEvent Event)>> Next(ISession session, string stream, long version) => session.Query(
-        $"SELECT position, stream, version, type, payload, person, organisation, role, command, at FROM journal WHERE (stream, version) > ({stream}, {version}) ORDER BY stream, version LIMIT {Page}",
-        row => (row.Long("position"), ChainWalk.ToHashed(row)));
+    private static ValueTask<ImmutableArray<(long Position, HashedEvent Event)>> Next(
+        ISession session,
+        string stream,
+        long version
+    ) =>
+        session.Query(
+            $"SELECT position, stream, version, type, payload, person, organisation, role, command, at FROM journal WHERE (stream, version) > ({stream}, {version}) ORDER BY stream, version LIMIT {Page}",
+            row => (row.Long("position"), ChainWalk.ToHashed(row))
+        );
 }

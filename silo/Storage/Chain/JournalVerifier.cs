@@ -21,7 +21,13 @@ internal sealed record Verification(long Events, long Streams, long Texts, Journ
 /// Verifies the hash chains, the sequence of positions, the anchors and the texts, in one run or in slices. Appends can continue meanwhile.
 /// </summary>
 internal sealed partial class JournalVerifier(
-    StorageOptions options, IDatabase database, ChainWalk chains, Anchors anchors, TextVerifier texts, TimeProvider clock) : IVerification
+    StorageOptions options,
+    IDatabase database,
+    ChainWalk chains,
+    Anchors anchors,
+    TextVerifier texts,
+    TimeProvider clock
+) : IVerification
 {
     private const int PositionsAtOnce = 10_000;
 
@@ -44,7 +50,10 @@ internal sealed partial class JournalVerifier(
     /// <param name="seen">Called after each event with their number so far.</param>
     public async Task<Verification> Verify(CancellationToken cancellation, Action<long>? seen = null)
     {
-        Walk walk = new(new(Part.Chains, 0, ""), await Head(cancellation), null, long.MaxValue, () => false) { Seen = seen };
+        Walk walk = new(new(Part.Chains, 0, ""), await Head(cancellation), null, long.MaxValue, () => false)
+        {
+            Seen = seen,
+        };
         while (walk is { Break: null, At.Part: not Part.End })
         {
             await Step(walk, cancellation);
@@ -56,15 +65,18 @@ internal sealed partial class JournalVerifier(
     public async Task<VerifiedSlice> Verify(string? stream, string? place, CancellationToken cancellation)
     {
         var began = clock.GetTimestamp();
-        var from = VerificationCursor.Read(place) is { } known && (stream is null || known is { Part: Part.Chains } && known.Name == stream)
-            ? known
-            : new(Part.Chains, 0, stream ?? ""); // a caller who may see one stream cannot continue in another
-        Walk walk = new(from, await Head(cancellation), stream, LargestAnchor, () => clock.GetElapsedTime(began) >= options.SlicePatience);
+        var from =
+            VerificationCursor.Read(place) is { } known
+            && (stream is null || known is { Part: Part.Chains } && known.Name == stream)
+                ? known
+                : new(Part.Chains, 0, stream ?? ""); // a caller who may see one stream cannot continue in another
+        Walk walk = new(from, await Head(cancellation), stream, LargestAnchor, () =>
+            clock.GetElapsedTime(began) >= options.SlicePatience
+        );
         do
         {
             await Step(walk, cancellation);
-        }
-        while (walk is { Break: null, At.Part: not Part.End } && !walk.IsLate());
+        } while (walk is { Break: null, At.Part: not Part.End } && !walk.IsLate());
 
         return new(
             walk.Streams,
@@ -73,17 +85,19 @@ internal sealed partial class JournalVerifier(
             from is { Part: Part.Chains, Name: { Length: > 0 } name } ? name : null,
             walk is { Break: null, At.Part: not Part.End } ? walk.At.ToString() : null,
             walk.Break is { } it ? new(it.Stream, it.Version, it.Position, it.What) : null,
-            walk.Left);
+            walk.Left
+        );
     }
 
-    private Task Step(Walk walk, CancellationToken cancellation) => walk.At.Part switch
-    {
-        Part.Chains => Chains(walk, cancellation),
-        Part.Positions => Positions(walk, cancellation),
-        Part.Anchors => AllAnchors(walk, cancellation),
-        Part.Texts => AllTexts(walk, cancellation),
-        _ => AllSaid(walk, cancellation),
-    };
+    private Task Step(Walk walk, CancellationToken cancellation) =>
+        walk.At.Part switch
+        {
+            Part.Chains => Chains(walk, cancellation),
+            Part.Positions => Positions(walk, cancellation),
+            Part.Anchors => AllAnchors(walk, cancellation),
+            Part.Texts => AllTexts(walk, cancellation),
+            _ => AllSaid(walk, cancellation),
+        };
 
     private async Task Chains(Walk walk, CancellationToken cancellation)
     {
@@ -104,22 +118,36 @@ internal sealed partial class JournalVerifier(
         (walk.Last, walk.Streams, walk.Break) = (page.Last, walk.Streams + page.Streams, page.Break);
         if (walk is { Only: { } stream, Break: null })
         {
-            var (compared, wrong) = await texts.Verify(stream, page.Payloads.SelectMany(it => Hash().Matches(it)).Select(it => it.Value), cancellation);
+            var (compared, wrong) = await texts.Verify(
+                stream,
+                page.Payloads.SelectMany(it => Hash().Matches(it)).Select(it => it.Value),
+                cancellation
+            );
             (walk.Texts, walk.Break) = (walk.Texts + compared, wrong);
         }
 
-        walk.At = !page.IsLast ? new(Part.Chains, page.Last.Version, page.Last.Stream) : new(walk.Only is null ? Part.Positions : Part.End, 0, "");
+        walk.At = !page.IsLast
+            ? new(Part.Chains, page.Last.Version, page.Last.Stream)
+            : new(walk.Only is null ? Part.Positions : Part.End, 0, "");
     }
 
     private async Task Positions(Walk walk, CancellationToken cancellation)
     {
         var (after, until) = (walk.At.Number, Math.Min(walk.At.Number + PositionsAtOnce, walk.Head));
         var found = await database.Read(
-            Statement.Of($"SELECT position FROM journal WHERE position > {after} AND position <= {until} ORDER BY position"), row => row.Long("position"),
-            cancellation);
+            Statement.Of(
+                $"SELECT position FROM journal WHERE position > {after} AND position <= {until} ORDER BY position"
+            ),
+            row => row.Long("position"),
+            cancellation
+        );
         if (found.Length != until - after)
         {
-            var missing = found.Index().Where(it => it.Item != after + it.Index + 1).Select(it => after + it.Index + 1).DefaultIfEmpty(after + found.Length + 1)
+            var missing = found
+                .Index()
+                .Where(it => it.Item != after + it.Index + 1)
+                .Select(it => after + it.Index + 1)
+                .DefaultIfEmpty(after + found.Length + 1)
                 .First();
             walk.Break = new(missing, null, null, "An event is missing: positions have no gaps.");
         }
@@ -131,7 +159,9 @@ internal sealed partial class JournalVerifier(
     {
         var found = await anchors.Verify(walk.At.Number, walk.LargestAnchor, walk.IsLate, cancellation);
         walk.Break = found.Break;
-        walk.Left ??= found.Left is { } position ? $"The anchor at {position} covers too many events for a request: --verify compares it." : null;
+        walk.Left ??= found.Left is { } position
+            ? $"The anchor at {position} covers too many events for a request: --verify compares it."
+            : null;
         walk.At = found.Next is { } next ? new(Part.Anchors, next, "") : new(Part.Texts, 0, "");
     }
 
@@ -150,7 +180,13 @@ internal sealed partial class JournalVerifier(
     }
 
     private async Task<long> Head(CancellationToken cancellation) =>
-        (await database.Read(Statement.Of($"SELECT position FROM journal_head"), row => row.Long("position"), cancellation))[0];
+        (
+            await database.Read(
+                Statement.Of($"SELECT position FROM journal_head"),
+                row => row.Long("position"),
+                cancellation
+            )
+        )[0];
 
     [GeneratedRegex("(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])")]
     private static partial Regex Hash();
@@ -163,12 +199,16 @@ internal sealed partial class JournalVerifier(
     {
         /// <summary>Parses a cursor; null if it is invalid.</summary>
         public static VerificationCursor? Read(string? text) =>
-            text?.Split(' ', 3) is [var part, var number, var name] && Enum.TryParse<Part>(part, out var known) && Enum.IsDefined(known) && known != Part.End
-                && long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
+            text?.Split(' ', 3) is [var part, var number, var name]
+            && Enum.TryParse<Part>(part, out var known)
+            && Enum.IsDefined(known)
+            && known != Part.End
+            && long.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
                 ? new(known, value, name)
                 : null;
 
-        public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{(int)Part} {Number} {Name}");
+        public override string ToString() =>
+            string.Create(CultureInfo.InvariantCulture, $"{(int)Part} {Number} {Name}");
     }
 
     /// <summary>The state of a running verification.</summary>

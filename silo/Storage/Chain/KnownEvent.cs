@@ -10,11 +10,13 @@ internal sealed record KnownEvent(long Position, byte[] Hash)
 
     /// <summary>Parses the result of <see cref="ToString"/>.</summary>
     /// <exception cref="FormatException">The text is something else.</exception>
-    public static KnownEvent Read(string line) => line.Trim().Split(' ') is [var position, var hash]
-        ? new(long.Parse(position, NumberStyles.None, CultureInfo.InvariantCulture), Convert.FromHexString(hash))
-        : throw new FormatException();
+    public static KnownEvent Read(string line) =>
+        line.Trim().Split(' ') is [var position, var hash]
+            ? new(long.Parse(position, NumberStyles.None, CultureInfo.InvariantCulture), Convert.FromHexString(hash))
+            : throw new FormatException();
 
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Position} {Convert.ToHexStringLower(Hash)}");
+    public override string ToString() =>
+        string.Create(CultureInfo.InvariantCulture, $"{Position} {Convert.ToHexStringLower(Hash)}");
 }
 
 /// <summary>The end of the event log, as a writer sees it when it takes the lock.</summary>
@@ -27,10 +29,18 @@ internal sealed record JournalEnd(long Position, string Holder, string? Doubt)
     /// <param name="holder">The name of the process that may write.</param>
     /// <param name="known">An event that the log must contain.</param>
     /// <param name="there">The hash of the event at that position, if there is one.</param>
-    public static JournalEnd Of(long position, string holder, KnownEvent known, byte[]? there) => new(position, holder, known.Position switch
-    {
-        0 => null,
-        var last when position < last => $"the event log ends at position {position}, but had events up to {last}",
-        var last => there is not null && known.Hash.AsSpan().SequenceEqual(there) ? null : $"the event at position {last} is not the one that was written",
-    });
+    public static JournalEnd Of(long position, string holder, KnownEvent known, byte[]? there) =>
+        new(
+            position,
+            holder,
+            known.Position switch
+            {
+                0 => null,
+                var last when position < last =>
+                    $"the event log ends at position {position}, but had events up to {last}",
+                var last => there is not null && known.Hash.AsSpan().SequenceEqual(there)
+                    ? null
+                    : $"the event at position {last} is not the one that was written",
+            }
+        );
 }

@@ -10,7 +10,12 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// (docs/design/storage.md#restores).
 /// </summary>
 internal sealed partial class KnownJournal(
-    StorageOptions options, IDatabase database, Anchors anchors, SiloEpoch siloEpoch, ILogger<KnownJournal> log)
+    StorageOptions options,
+    IDatabase database,
+    Anchors anchors,
+    SiloEpoch siloEpoch,
+    ILogger<KnownJournal> log
+)
 {
     private const string Process = "the events known to this server";
 
@@ -53,15 +58,17 @@ internal sealed partial class KnownJournal(
     public void Remember(KnownEvent it) => newest = it;
 
     /// <summary>Why nothing may be recorded on the database any more, as a sentence; null if the event log matches.</summary>
-    public async Task<string?> Contradiction(CancellationToken cancellation) => hasBegun ? await Contradiction(Process, newest, cancellation) : null;
+    public async Task<string?> Contradiction(CancellationToken cancellation) =>
+        hasBegun ? await Contradiction(Process, newest, cancellation) : null;
 
     /// <summary>The same for the end of the log that an append has seen.</summary>
-    public string? Contradiction(JournalEnd end) => end switch
-    {
-        { Doubt: { } doubt } => Sentence(Process, doubt, Remedy()),
-        { Holder: CommitLoss.Holder } => CommitLoss.Sentence,
-        _ => null,
-    };
+    public string? Contradiction(JournalEnd end) =>
+        end switch
+        {
+            { Doubt: { } doubt } => Sentence(Process, doubt, Remedy()),
+            { Holder: CommitLoss.Holder } => CommitLoss.Sentence,
+            _ => null,
+        };
 
     /// <summary>Writes the newest event to a file for the next start, when no anchor can be written. Does nothing if it is already there.</summary>
     public void Keep()
@@ -108,22 +115,28 @@ internal sealed partial class KnownJournal(
     }
 
     /// <summary>Uses a write transaction in any case, because a standby does not accept one.</summary>
-    private Task<JournalEnd> CompareAndMark(KnownEvent known, bool lacksAnchor) => database.Write(async session =>
-    {
-        var end = (await session.Query([JournalSql.Lock(known)], row => JournalSql.ToEnd(row, known)))[0];
-        var lacksEvents = lacksAnchor || end.Doubt is not null;
-        if (lacksEvents && siloEpoch.Last() is { } epoch)
+    private Task<JournalEnd> CompareAndMark(KnownEvent known, bool lacksAnchor) =>
+        database.Write(async session =>
         {
-            await CommitLoss.Mark(session, epoch);
-        }
+            var end = (await session.Query([JournalSql.Lock(known)], row => JournalSql.ToEnd(row, known)))[0];
+            var lacksEvents = lacksAnchor || end.Doubt is not null;
+            if (lacksEvents && siloEpoch.Last() is { } epoch)
+            {
+                await CommitLoss.Mark(session, epoch);
+            }
 
-        return end;
-    });
+            return end;
+        });
 
     private async Task TakeIn(CancellationToken cancellation)
     {
-        newest = (await database.Read(JournalSql.Newest(), row => new KnownEvent(row.Long("position"), row.Bytes("hash")), cancellation))
-            .FirstOrDefault(KnownEvent.None);
+        newest = (
+            await database.Read(
+                JournalSql.Newest(),
+                row => new KnownEvent(row.Long("position"), row.Bytes("hash")),
+                cancellation
+            )
+        ).FirstOrDefault(KnownEvent.None);
         await siloEpoch.Store(cancellation);
         File.Delete(file);
         kept = KnownEvent.None;
@@ -143,6 +156,9 @@ internal sealed partial class KnownJournal(
         }
     }
 
-    [LoggerMessage(LogLevel.Error, "The newest known position, {Position}, could not be stored for the next start. Check the data folder")]
+    [LoggerMessage(
+        LogLevel.Error,
+        "The newest known position, {Position}, could not be stored for the next start. Check the data folder"
+    )]
     private partial void NotKept(Exception error, long position);
 }

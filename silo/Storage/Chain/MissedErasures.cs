@@ -22,8 +22,9 @@ internal sealed class MissedErasures(StorageOptions options, IDatabase database,
         {
             throw new StartRefusedException(
                 $"The restore has missed erasures or revocations that '{path}' lists, so that data is back. "
-                + "Stop all silos now, join their erased.log files and start once with --restored: "
-                + "see docs/operate/postgresql.md#lost-commits.");
+                    + "Stop all silos now, join their erased.log files and start once with --restored: "
+                    + "see docs/operate/postgresql.md#lost-commits."
+            );
         }
     }
 

@@ -9,8 +9,15 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// begin, which makes them resync (docs/design/storage.md#restores).
 /// </summary>
 internal sealed class Restore(
-    StorageOptions options, IDatabase database, DatabaseClaim claim, RestoreDue due, RestoreErasures erasures,
-    MissedErasures missed, RestoreRecord record, TimeProvider clock)
+    StorageOptions options,
+    IDatabase database,
+    DatabaseClaim claim,
+    RestoreDue due,
+    RestoreErasures erasures,
+    MissedErasures missed,
+    RestoreRecord record,
+    TimeProvider clock
+)
 {
     /// <inheritdoc cref="RestoreDue.DemandWhole"/>
     public void DemandWhole() => due.DemandWhole();
@@ -63,13 +70,21 @@ internal sealed class Restore(
     /// <summary>
     /// An epoch is the second in which it began. A counter could repeat: the copy may be older than another restore, whose epoch it does not know.
     /// </summary>
-    private Task<long> Raise() => database.Write(async session =>
-    {
-        var known = (await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value")))[0];
-        var epoch = Math.Max(long.Parse(known, CultureInfo.InvariantCulture) + 1, clock.GetUtcNow().ToUnixTimeSeconds());
-        await session.Execute($"UPDATE installation SET value = {epoch.ToString(CultureInfo.InvariantCulture)} WHERE name = {"epoch"}");
-        await session.Execute([RestoreDue.Begun, CommitLoss.Accept(claim.Name)]);
-        await session.Commit();
-        return epoch;
-    });
+    private Task<long> Raise() =>
+        database.Write(async session =>
+        {
+            var known = (
+                await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value"))
+            )[0];
+            var epoch = Math.Max(
+                long.Parse(known, CultureInfo.InvariantCulture) + 1,
+                clock.GetUtcNow().ToUnixTimeSeconds()
+            );
+            await session.Execute(
+                $"UPDATE installation SET value = {epoch.ToString(CultureInfo.InvariantCulture)} WHERE name = {"epoch"}"
+            );
+            await session.Execute([RestoreDue.Begun, CommitLoss.Accept(claim.Name)]);
+            await session.Commit();
+            return epoch;
+        });
 }

@@ -20,13 +20,17 @@ internal sealed class RestoreDue(StorageOptions options, IDatabase database)
     private string File => Path.Combine(options.DataFolder, DataFiles.RestoreDue);
 
     /// <summary>Marks the epoch as begun. Belongs in the transaction that raises it.</summary>
-    public static Statement Begun => Statement.Of($"UPDATE installation SET value = replace(value, {Due}, '') WHERE name = {Row}");
+    public static Statement Begun =>
+        Statement.Of($"UPDATE installation SET value = replace(value, {Due}, '') WHERE name = {Row}");
 
     /// <summary>True until the epoch has begun. Anchors beyond the end of the event log are no problem until then.</summary>
     public bool IsThere => System.IO.File.Exists(File);
 
     /// <summary>The length of the anchors that apply to the restored event log, in bytes, until the epoch has begun; null for all.</summary>
-    public long? Anchored => IsThere && Word() is [_, var length] ? long.Parse(length, NumberStyles.None, CultureInfo.InvariantCulture) : null;
+    public long? Anchored =>
+        IsThere && Word() is [_, var length]
+            ? long.Parse(length, NumberStyles.None, CultureInfo.InvariantCulture)
+            : null;
 
     /// <summary>True if the epoch begins only because the journal key was replaced, so that nothing was lost.</summary>
     public bool IsOnlyNewKey => IsThere && Word()[0].StartsWith(OfNewKey, StringComparison.Ordinal);
@@ -36,22 +40,33 @@ internal sealed class RestoreDue(StorageOptions options, IDatabase database)
 
     /// <summary>Writes the name of a restore to the database.</summary>
     public static Statement Named(string name) =>
-        Statement.Of($"INSERT INTO installation (name, value) VALUES ({Row}, {name + Due}) ON CONFLICT (name) DO UPDATE SET value = excluded.value");
+        Statement.Of(
+            $"INSERT INTO installation (name, value) VALUES ({Row}, {name + Due}) ON CONFLICT (name) DO UPDATE SET value = excluded.value"
+        );
 
     /// <summary>Writes the file.</summary>
     /// <param name="folder">The data folder.</param>
     /// <param name="name">The name of the restore, which the database has, too.</param>
     /// <param name="anchored">The length of the anchors that apply to it, in bytes; null for all.</param>
     public static void Write(string folder, string name, long? anchored = null) =>
-        PrivateFile.Write(Path.Combine(folder, DataFiles.RestoreDue), string.Create(CultureInfo.InvariantCulture, $"{name} {anchored}").TrimEnd());
+        PrivateFile.Write(
+            Path.Combine(folder, DataFiles.RestoreDue),
+            string.Create(CultureInfo.InvariantCulture, $"{name} {anchored}").TrimEnd()
+        );
 
     /// <summary>Called before a missing SQLite file is created.</summary>
     /// <exception cref="StartRefusedException">A restore was interrupted before the database was in place.</exception>
     public void DemandWhole()
     {
-        if (IsThere && options.Database is null && !System.IO.File.Exists(Path.Combine(options.DataFolder, DataFiles.Sqlite)))
+        if (
+            IsThere
+            && options.Database is null
+            && !System.IO.File.Exists(Path.Combine(options.DataFolder, DataFiles.Sqlite))
+        )
         {
-            throw new StartRefusedException($"The data folder '{options.DataFolder}' contains an incomplete restore: run deploy/restore.sh again.");
+            throw new StartRefusedException(
+                $"The data folder '{options.DataFolder}' contains an incomplete restore: run deploy/restore.sh again."
+            );
         }
     }
 
@@ -69,7 +84,8 @@ internal sealed class RestoreDue(StorageOptions options, IDatabase database)
         return known == name || known == name + Due
             ? true
             : throw new StartRefusedException(
-                $"'{File}' belongs to the restore of another database: start with the database that was restored, or remove the file if this one was not restored.");
+                $"'{File}' belongs to the restore of another database: start with the database that was restored, or remove the file if this one was not restored."
+            );
     }
 
     /// <summary>Called when there is no file: the database may have been moved here without it.</summary>
@@ -79,7 +95,8 @@ internal sealed class RestoreDue(StorageOptions options, IDatabase database)
         if ((await Known(cancellation))?.EndsWith(Due, StringComparison.Ordinal) == true)
         {
             throw new StartRefusedException(
-                $"This database was restored, and its new epoch has not begun: copy {DataFiles.RestoreDue} here from the data folder that deploy/restore.sh was given, or start once with --restored.");
+                $"This database was restored, and its new epoch has not begun: copy {DataFiles.RestoreDue} here from the data folder that deploy/restore.sh was given, or start once with --restored."
+            );
         }
     }
 
@@ -89,5 +106,11 @@ internal sealed class RestoreDue(StorageOptions options, IDatabase database)
     private string[] Word() => System.IO.File.ReadAllText(File).Trim().Split(' ');
 
     private async Task<string?> Known(CancellationToken cancellation) =>
-        (await database.Read(Statement.Of($"SELECT value FROM installation WHERE name = {Row}"), row => row.Text("value"), cancellation)).FirstOrDefault();
+        (
+            await database.Read(
+                Statement.Of($"SELECT value FROM installation WHERE name = {Row}"),
+                row => row.Text("value"),
+                cancellation
+            )
+        ).FirstOrDefault();
 }

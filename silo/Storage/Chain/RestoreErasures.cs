@@ -16,7 +16,12 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// Repeats on a restored database what was erased after the copy was made, as <c>erased.log</c> in the data folder lists it. This happens before anybody can
 /// read the database. The event log follows when the grains run, see <see cref="Hosting.RepeatedErasures"/>.
 /// </summary>
-internal sealed partial class RestoreErasures(StorageOptions options, IDatabase database, TimeProvider clock, ILogger<RestoreErasures> log)
+internal sealed partial class RestoreErasures(
+    StorageOptions options,
+    IDatabase database,
+    TimeProvider clock,
+    ILogger<RestoreErasures> log
+)
 {
     private const int Page = 200;
 
@@ -31,7 +36,10 @@ internal sealed partial class RestoreErasures(StorageOptions options, IDatabase 
         }
 
         // Above every number in the file, so that it continues with these.
-        var number = Math.Max(clock.GetUtcNow().ToUnixTimeSeconds() * 1_000_000, file.All().Select(it => it.Number).DefaultIfEmpty().Max());
+        var number = Math.Max(
+            clock.GetUtcNow().ToUnixTimeSeconds() * 1_000_000,
+            file.All().Select(it => it.Number).DefaultIfEmpty().Max()
+        );
         foreach (var page in file.All().Chunk(Page))
         {
             cancellation.ThrowIfCancellationRequested();
@@ -44,28 +52,46 @@ internal sealed partial class RestoreErasures(StorageOptions options, IDatabase 
             cancellation.ThrowIfCancellationRequested();
         }
 
-        var counts = (await database.Read(
-            Statement.Of($"SELECT kind, COUNT(*) AS number FROM erasure WHERE due GROUP BY kind"), row => (Kind: row.Text("kind"), Number: row.Long("number")),
-            cancellation)).ToDictionary(it => it.Kind, it => it.Number);
+        var counts = (
+            await database.Read(
+                Statement.Of($"SELECT kind, COUNT(*) AS number FROM erasure WHERE due GROUP BY kind"),
+                row => (Kind: row.Text("kind"), Number: row.Long("number")),
+                cancellation
+            )
+        ).ToDictionary(it => it.Kind, it => it.Number);
         Repeated(
-            counts.GetValueOrDefault(Erasure.Person), counts.GetValueOrDefault(Erasure.Registration), Erasure.Notes.Sum(it => counts.GetValueOrDefault(it)),
+            counts.GetValueOrDefault(Erasure.Person),
+            counts.GetValueOrDefault(Erasure.Registration),
+            Erasure.Notes.Sum(it => counts.GetValueOrDefault(it)),
             counts.GetValueOrDefault(Erasure.Text) + counts.GetValueOrDefault(Erasure.Replaced),
-            counts.GetValueOrDefault(Erasure.Picture), counts.GetValueOrDefault(Erasure.File));
+            counts.GetValueOrDefault(Erasure.Picture),
+            counts.GetValueOrDefault(Erasure.File)
+        );
     }
 
-    private Task<long> Remember(Erasure[] page, long number) => database.Write(async session =>
-    {
-        var known = (await session.Query([Statements.In("SELECT number, kind, owner, id FROM erasure WHERE id IN", page.Select(it => it.Id))], Erasure.Of))
-            .ToDictionary(it => it with { Number = 0 }, it => it.Number);
-        foreach (var it in page.Where(it => known.GetValueOrDefault(it with { Number = 0 }) < it.Number))
+    private Task<long> Remember(Erasure[] page, long number) =>
+        database.Write(async session =>
         {
-            known[it with { Number = 0 }] = ++number;
-            await session.Execute([Remember(it with { Number = number })]);
-        }
+            var known = (
+                await session.Query(
+                    [
+                        Statements.In(
+                            "SELECT number, kind, owner, id FROM erasure WHERE id IN",
+                            page.Select(it => it.Id)
+                        ),
+                    ],
+                    Erasure.Of
+                )
+            ).ToDictionary(it => it with { Number = 0 }, it => it.Number);
+            foreach (var it in page.Where(it => known.GetValueOrDefault(it with { Number = 0 }) < it.Number))
+            {
+                known[it with { Number = 0 }] = ++number;
+                await session.Execute([Remember(it with { Number = number })]);
+            }
 
-        await session.Commit();
-        return number;
-    });
+            await session.Commit();
+            return number;
+        });
 
     /// <summary>Notes whether there is something to erase.</summary>
     private static Statement Remember(Erasure it)
@@ -80,67 +106,95 @@ internal sealed partial class RestoreErasures(StorageOptions options, IDatabase 
             _ when Erasure.Notes.Contains(it.Kind) => $"registrant WHERE {it.Kind} IS NOT NULL AND registration = @p3",
             _ => "installation WHERE FALSE",
         };
-        return new($"""
+        return new(
+            $"""
             INSERT INTO erasure (number, kind, owner, id, due) VALUES (@p0, @p1, @p2, @p3, EXISTS (SELECT 1 FROM {there}))
             ON CONFLICT (kind, owner, id) DO UPDATE SET number = excluded.number, due = excluded.due OR erasure.due
-            """, [it.Number, it.Kind, it.Owner, it.Id]);
+            """,
+            [it.Number, it.Kind, it.Owner, it.Id]
+        );
     }
 
     /// <summary>Returns the number of the last erasure, or null if there are no more.</summary>
-    private Task<long?> EraseDue(long after) => database.Write<long?>(async session =>
-    {
-        var due = await session.Query(
-            [Statement.Of($"SELECT number, kind, owner, id FROM erasure WHERE due AND number > {after} ORDER BY number LIMIT {(long)Page}")], Erasure.Of);
-        await session.Execute([.. due.SelectMany(it => Erase(it))]);
-        await session.Commit();
-        return due is [.., var last] ? last.Number : null;
-    });
+    private Task<long?> EraseDue(long after) =>
+        database.Write<long?>(async session =>
+        {
+            var due = await session.Query(
+                [
+                    Statement.Of(
+                        $"SELECT number, kind, owner, id FROM erasure WHERE due AND number > {after} ORDER BY number LIMIT {(long)Page}"
+                    ),
+                ],
+                Erasure.Of
+            );
+            await session.Execute([.. due.SelectMany(it => Erase(it))]);
+            await session.Commit();
+            return due is [.., var last] ? last.Number : null;
+        });
 
-    private static ImmutableArray<Statement> Erase(Erasure it) => it.Kind switch
-    {
-        Erasure.Registration => Registrants.Forget([new RegistrationId(it.Id)]),
-        Erasure.Person =>
-        [
-            Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {it.Id}"),
-            Statement.Of($"DELETE FROM identity WHERE person = {it.Id}"),
-            Statement.Of($"DELETE FROM attention WHERE person = {it.Id}"),
-            SignInAddressRows.Forget(new(it.Id)),
-            UnsavedTextGrain.Forget(new(it.Id)),
-            .. Registrants.Forget(new PersonId(it.Id)),
-            .. KeyLabels.Forget(new(it.Id)),
-        ],
-        Erasure.Text =>
-        [
-            // Rows and snapshots repeat the texts of events, and a text can have become current again.
-            new($"""
-                INSERT INTO installation (name, value) SELECT @p0, '1' WHERE EXISTS (
-                  SELECT 1 FROM journal j JOIN content c ON c.stream = j.stream WHERE j.stream = @p1 AND c.hash = @p2 AND NOT c.redacted AND {EventTexts.HashIn("j")} = c.hash)
-                ON CONFLICT (name) DO NOTHING
-                """, [ReadModelRebuild.Due, it.Owner, it.Id]),
-            Statement.Of($"DELETE FROM grain_state WHERE name = {it.Owner.Split('/')[0]}"),
-            Statement.Of($"UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = {it.Owner} AND hash = {it.Id}"),
-            UnsavedCopies.Delete(it.Owner),
-        ],
-        Erasure.Replaced => [.. ErasedTexts.Delete(it.Owner, [it.Id]), UnsavedCopies.Delete(it.Owner)],
-        Erasure.Picture => StoredPictures.Erase(new PictureId(it.Id)),
-        Erasure.File =>
-        [
-            // The search has its words.
-            new("""
-                INSERT INTO installation (name, value) SELECT @p0, '1' WHERE EXISTS (SELECT 1 FROM file_use WHERE file = @p1 AND shown)
-                ON CONFLICT (name) DO NOTHING
-                """, [ReadModelRebuild.Due, it.Id]),
-            .. FileTables.Erase(new FileId(it.Id)),
-        ],
-        _ when Erasure.Notes.Contains(it.Kind) => [new($"UPDATE registrant SET {it.Kind} = NULL WHERE registration = @p0", [it.Id])],
-        _ => [],
-    };
+    private static ImmutableArray<Statement> Erase(Erasure it) =>
+        it.Kind switch
+        {
+            Erasure.Registration => Registrants.Forget([new RegistrationId(it.Id)]),
+            Erasure.Person =>
+            [
+                Statement.Of($"UPDATE person SET name = NULL, email = NULL WHERE id = {it.Id}"),
+                Statement.Of($"DELETE FROM identity WHERE person = {it.Id}"),
+                Statement.Of($"DELETE FROM attention WHERE person = {it.Id}"),
+                SignInAddressRows.Forget(new(it.Id)),
+                UnsavedTextGrain.Forget(new(it.Id)),
+                .. Registrants.Forget(new PersonId(it.Id)),
+                .. KeyLabels.Forget(new(it.Id)),
+            ],
+            Erasure.Text =>
+            [
+                // Rows and snapshots repeat the texts of events, and a text can have become current again.
+                new(
+                    $"""
+                    INSERT INTO installation (name, value) SELECT @p0, '1' WHERE EXISTS (
+                      SELECT 1 FROM journal j JOIN content c ON c.stream = j.stream WHERE j.stream = @p1 AND c.hash = @p2 AND NOT c.redacted AND {EventTexts.HashIn(
+                        "j"
+                    )} = c.hash)
+                    ON CONFLICT (name) DO NOTHING
+                    """,
+                    [ReadModelRebuild.Due, it.Owner, it.Id]
+                ),
+                Statement.Of($"DELETE FROM grain_state WHERE name = {it.Owner.Split('/')[0]}"),
+                Statement.Of(
+                    $"UPDATE content SET title = '', summary = '', body = '', terms = '', redacted = TRUE WHERE stream = {it.Owner} AND hash = {it.Id}"
+                ),
+                UnsavedCopies.Delete(it.Owner),
+            ],
+            Erasure.Replaced => [.. ErasedTexts.Delete(it.Owner, [it.Id]), UnsavedCopies.Delete(it.Owner)],
+            Erasure.Picture => StoredPictures.Erase(new PictureId(it.Id)),
+            Erasure.File =>
+            [
+                // The search has its words.
+                new(
+                    """
+                    INSERT INTO installation (name, value) SELECT @p0, '1' WHERE EXISTS (SELECT 1 FROM file_use WHERE file = @p1 AND shown)
+                    ON CONFLICT (name) DO NOTHING
+                    """,
+                    [ReadModelRebuild.Due, it.Id]
+                ),
+                .. FileTables.Erase(new FileId(it.Id)),
+            ],
+            _ when Erasure.Notes.Contains(it.Kind) =>
+            [
+                new($"UPDATE registrant SET {it.Kind} = NULL WHERE registration = @p0", [it.Id]),
+            ],
+            _ => [],
+        };
 
-    [LoggerMessage(LogLevel.Warning,
-        "After the restore, this was erased again: {Persons} people with a role, {Registrations} participants, {Notes} notes, {Texts} texts, {Pictures} pictures and {Files} files")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "After the restore, this was erased again: {Persons} people with a role, {Registrations} participants, {Notes} notes, {Texts} texts, {Pictures} pictures and {Files} files"
+    )]
     private partial void Repeated(long persons, long registrations, long notes, long texts, long pictures, long files);
 
-    [LoggerMessage(LogLevel.Warning,
-        "There is no erased.log in '{Folder}', so everything that was erased, revoked, withdrawn or cancelled after this copy of the database was made is back. If you have that file, stop the server, copy the file there, and start once with --restored")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "There is no erased.log in '{Folder}', so everything that was erased, revoked, withdrawn or cancelled after this copy of the database was made is back. If you have that file, stop the server, copy the file there, and start once with --restored"
+    )]
     private partial void NoFile(string folder);
 }

@@ -11,7 +11,13 @@ namespace NetworkBackend.Silo.Storage.Chain;
 /// Notes in a restored database which period it lacks, and which steps of <c>erased.log</c> are due.
 /// <see cref="Hosting.RepeatedRemovals"/> goes on when the grains run.
 /// </summary>
-internal sealed class RestoreRecord(StorageOptions options, IDatabase database, IReadModel readModel, LastRestore last, TimeProvider clock)
+internal sealed class RestoreRecord(
+    StorageOptions options,
+    IDatabase database,
+    IReadModel readModel,
+    LastRestore last,
+    TimeProvider clock
+)
 {
     /// <summary>The row of <c>installation</c> that has the time of a restore until its steps are repeated.</summary>
     public const string Unfinished = "restore-unfinished";
@@ -40,8 +46,7 @@ internal sealed class RestoreRecord(StorageOptions options, IDatabase database, 
         if (!await ContinuesEarlier(now, cancellation))
         {
             var known = await ClockWatch.LastKnown(readModel, cancellation);
-            await Write(
-            [
+            await Write([
                 InstallationTimes.Set(LostFrom, known < now ? known.Value : now),
                 Statement.Of($"UPDATE removal SET repeated = FALSE WHERE repeated"),
             ]);
@@ -61,26 +66,33 @@ internal sealed class RestoreRecord(StorageOptions options, IDatabase database, 
     }
 
     /// <summary>Only what the backup does not know is due, and only for items that it has.</summary>
-    private static Statement Remember(LoggedRemoval line) => Statement.Of($"""
-        INSERT INTO removal (stream, step, number, reversed, due)
-        VALUES ({line.Stream}, {line.Step}, {line.Number}, {line.IsReversed},
-          {!line.IsReversed} AND EXISTS (SELECT 1 FROM journal WHERE stream = {line.Stream}))
-        ON CONFLICT (stream, step) DO UPDATE SET number = excluded.number, reversed = excluded.reversed, due = excluded.due
-        WHERE removal.number < excluded.number
-        """);
+    private static Statement Remember(LoggedRemoval line) =>
+        Statement.Of(
+            $"""
+            INSERT INTO removal (stream, step, number, reversed, due)
+            VALUES ({line.Stream}, {line.Step}, {line.Number}, {line.IsReversed},
+              {!line.IsReversed} AND EXISTS (SELECT 1 FROM journal WHERE stream = {line.Stream}))
+            ON CONFLICT (stream, step) DO UPDATE SET number = excluded.number, reversed = excluded.reversed, due = excluded.due
+            WHERE removal.number < excluded.number
+            """
+        );
 
     /// <summary>True if staff are still checking a recent restore, as when <c>erased.log</c> was found only after it.</summary>
     private async Task<bool> ContinuesEarlier(DateTimeOffset now, CancellationToken cancellation)
     {
         var open = await readModel.Query(
-            $"SELECT type FROM restore_task WHERE type = {RestoreTaskTypes.Check} LIMIT 1", row => row.Text("type"), cancellation);
+            $"SELECT type FROM restore_task WHERE type = {RestoreTaskTypes.Check} LIMIT 1",
+            row => row.Text("type"),
+            cancellation
+        );
         return !open.IsEmpty && now - last.Lost?.Until < LastRestore.LongestDoubt;
     }
 
-    private Task<bool> Write(Statement[] statements) => database.Write(async session =>
-    {
-        await session.Execute(statements);
-        await session.Commit();
-        return true;
-    });
+    private Task<bool> Write(Statement[] statements) =>
+        database.Write(async session =>
+        {
+            await session.Execute(statements);
+            await session.Commit();
+            return true;
+        });
 }

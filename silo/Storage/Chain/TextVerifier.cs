@@ -27,21 +27,36 @@ internal sealed class TextVerifier(IDatabase database)
     /// <param name="after">The last text of the previous page; empty to begin.</param>
     /// <param name="cancellation">Stops the query.</param>
     /// <returns>The number of compared texts, the last one if there are more, and the first mismatch.</returns>
-    public async Task<(long Texts, string? Last, JournalBreak? Break)> Next(string after, CancellationToken cancellation)
+    public async Task<(long Texts, string? Last, JournalBreak? Break)> Next(
+        string after,
+        CancellationToken cancellation
+    )
     {
         var (hash, stream) = after.Split(' ') is [var one, var other] ? (one, other) : ("", "");
-        var page = await Read(new($"{Select} WHERE (hash, stream) > (@p0, @p1) ORDER BY hash, stream LIMIT @p2", [hash, stream, Page]), cancellation);
-        return Broken(page) is { } found ? (0, null, found) : (page.Length, page.Length == Page ? $"{page[^1].Hash} {page[^1].Stream}" : null, null);
+        var page = await Read(
+            new($"{Select} WHERE (hash, stream) > (@p0, @p1) ORDER BY hash, stream LIMIT @p2", [hash, stream, Page]),
+            cancellation
+        );
+        return Broken(page) is { } found
+            ? (0, null, found)
+            : (page.Length, page.Length == Page ? $"{page[^1].Hash} {page[^1].Stream}" : null, null);
     }
 
     /// <summary>Verifies texts of one stream by their hashes.</summary>
-    public async Task<(long Texts, JournalBreak? Break)> Verify(string stream, IEnumerable<string> hashes, CancellationToken cancellation)
+    public async Task<(long Texts, JournalBreak? Break)> Verify(
+        string stream,
+        IEnumerable<string> hashes,
+        CancellationToken cancellation
+    )
     {
         long texts = 0;
         foreach (var some in hashes.Distinct().Chunk(HashesAtOnce))
         {
             var places = string.Join(", ", Enumerable.Range(1, some.Length).Select(place => $"@p{place}"));
-            var page = await Read(new($"{Select} WHERE stream = @p0 AND hash IN ({places})", [stream, .. some]), cancellation);
+            var page = await Read(
+                new($"{Select} WHERE stream = @p0 AND hash IN ({places})", [stream, .. some]),
+                cancellation
+            );
             if (Broken(page) is { } found)
             {
                 return (texts, found);
@@ -59,29 +74,66 @@ internal sealed class TextVerifier(IDatabase database)
     /// <returns>The last entry if there are more, and the first missing text.</returns>
     public async Task<(string? Last, JournalBreak? Break)> NextSaid(string after, CancellationToken cancellation)
     {
-        var place = after.Split(' ') is [var id, var number, var which] ? (Id: id, Revision: Number(number), At: Number(which)) : ("", 0, 0);
+        var place = after.Split(' ') is [var id, var number, var which]
+            ? (Id: id, Revision: Number(number), At: Number(which))
+            : ("", 0, 0);
         var page = await database.Read(
-            Statement.Of($"""
+            Statement.Of(
+                $"""
                 SELECT v.update_id, v.revision, v.place, v.hash, NOT EXISTS (
                   SELECT 1 FROM content c WHERE c.hash = v.hash AND c.stream = 'update/u:' || v.update_id) AS missing
                 FROM update_variant v WHERE (v.update_id, v.revision, v.place) > ({place.Id}, {place.Revision}, {place.At})
                 ORDER BY v.update_id, v.revision, v.place LIMIT {Page}
-                """),
-            row => (Update: row.Text("update_id"), Revision: row.Long("revision"), At: row.Long("place"), Hash: row.Text("hash"),
-                IsMissing: row.Bool("missing")),
-            cancellation);
+                """
+            ),
+            row =>
+                (
+                    Update: row.Text("update_id"),
+                    Revision: row.Long("revision"),
+                    At: row.Long("place"),
+                    Hash: row.Text("hash"),
+                    IsMissing: row.Bool("missing")
+                ),
+            cancellation
+        );
         return page.FirstOrDefault(it => it.IsMissing) is { IsMissing: true } missing
-            ? (null, new(null, $"update/u:{missing.Update}", null, $"The text {missing.Hash} of revision {missing.Revision} is missing."))
-            : (page.Length == Page ? string.Create(CultureInfo.InvariantCulture, $"{page[^1].Update} {page[^1].Revision} {page[^1].At}") : null, null);
+            ? (
+                null,
+                new(
+                    null,
+                    $"update/u:{missing.Update}",
+                    null,
+                    $"The text {missing.Hash} of revision {missing.Revision} is missing."
+                )
+            )
+            : (
+                page.Length == Page
+                    ? string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{page[^1].Update} {page[^1].Revision} {page[^1].At}"
+                    )
+                    : null,
+                null
+            );
 
-        static long Number(string text) => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+        static long Number(string text) =>
+            long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
     }
 
-    private async Task<ImmutableArray<(string Hash, string Stream, string? Wrong)>> Read(Statement query, CancellationToken cancellation) =>
-        await database.Read(query, row => (Hash: row.Text("hash"), Stream: row.Text("stream"), Wrong: Wrong(row)), cancellation);
+    private async Task<ImmutableArray<(string Hash, string Stream, string? Wrong)>> Read(
+        Statement query,
+        CancellationToken cancellation
+    ) =>
+        await database.Read(
+            query,
+            row => (Hash: row.Text("hash"), Stream: row.Text("stream"), Wrong: Wrong(row)),
+            cancellation
+        );
 
     private static JournalBreak? Broken(ImmutableArray<(string Hash, string Stream, string? Wrong)> page) =>
-        page.FirstOrDefault(it => it.Wrong is not null) is { Wrong: { } wrong } it ? new(null, it.Stream, null, $"The text {it.Hash} {wrong}.") : null;
+        page.FirstOrDefault(it => it.Wrong is not null) is { Wrong: { } wrong } it
+            ? new(null, it.Stream, null, $"The text {it.Hash} {wrong}.")
+            : null;
 
     private static string? Wrong(DatabaseRow row) =>
         row.Bool("redacted") && !row.Bool("listed") ? "was removed without a redaction"

@@ -24,7 +24,8 @@ internal abstract class DatabaseRow(DbDataReader reader) : IRow
 
     public byte[] Bytes(string column) => reader.GetFieldValue<byte[]>(reader.GetOrdinal(column));
 
-    public byte[]? BytesOrNull(string column) => Place(column) is { } place ? reader.GetFieldValue<byte[]>(place) : null;
+    public byte[]? BytesOrNull(string column) =>
+        Place(column) is { } place ? reader.GetFieldValue<byte[]>(place) : null;
 
     /// <summary>All values in the order of the columns, with the driver's types.</summary>
     public object[] Values()

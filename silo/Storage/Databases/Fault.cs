@@ -20,9 +20,16 @@ internal enum Fault
 
 internal static class Faults
 {
-    public static StorageException ToException(this Fault fault) => fault == Fault.Full
-        ? new("storage.full", "The server's disk is full, and nothing was written. Tell the operator, and send the same request again later.")
-        : new("storage.unavailable", "The database is unavailable. Send the same request again, with the same `Idempotency-Key`. It is carried out only once.");
+    public static StorageException ToException(this Fault fault) =>
+        fault == Fault.Full
+            ? new(
+                "storage.full",
+                "The server's disk is full, and nothing was written. Tell the operator, and send the same request again later."
+            )
+            : new(
+                "storage.unavailable",
+                "The database is unavailable. Send the same request again, with the same `Idempotency-Key`. It is carried out only once."
+            );
 
     /// <summary>The same with PostgreSQL's error code, if any. It is in the message, because gateways cannot deserialise the driver's types.</summary>
     public static StorageException ToException(this Fault fault, string? sqlState)

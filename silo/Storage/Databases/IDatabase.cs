@@ -83,9 +83,7 @@ internal interface IProcessLock : IAsyncDisposable
 internal interface ISession
 {
     /// <summary>Lets <see cref="IDatabase.WriteWithRetry"/> run the work again also if the connection broke after the commit was sent.</summary>
-    void AllowRepeat()
-    {
-    }
+    void AllowRepeat() { }
 
     /// <summary>Runs statements in order, on PostgreSQL in one round trip, and returns the number of rows that each affected.</summary>
     /// <exception cref="StatementFailedException">A statement failed; the transaction can only be rolled back.</exception>
@@ -123,7 +121,8 @@ internal interface ISession
 }
 
 /// <summary>A statement violated a constraint or is invalid. Has its index in the list.</summary>
-internal sealed class StatementFailedException(int index, bool constraint, Exception inner) : Exception(inner.Message, inner)
+internal sealed class StatementFailedException(int index, bool constraint, Exception inner)
+    : Exception(inner.Message, inner)
 {
     public int Index => index;
 
@@ -133,8 +132,11 @@ internal sealed class StatementFailedException(int index, bool constraint, Excep
 
 internal static class SessionQueries
 {
-    public static ValueTask<ImmutableArray<T>> Query<T>(this ISession session, FormattableString query, Func<DatabaseRow, T> view) =>
-        session.Query([Statement.Of(query)], view);
+    public static ValueTask<ImmutableArray<T>> Query<T>(
+        this ISession session,
+        FormattableString query,
+        Func<DatabaseRow, T> view
+    ) => session.Query([Statement.Of(query)], view);
 
     public static ValueTask<int[]> Execute(this ISession session, FormattableString statement) =>
         session.Execute([Statement.Of(statement)]);

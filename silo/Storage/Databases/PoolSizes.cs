@@ -29,7 +29,10 @@ internal sealed record PoolSizes(int Reads, int Writes)
     /// <param name="chosenReads">The operator's choice, which replaces the assumptions, but no known limit.</param>
     public static PoolSizes Within(ConnectionLimits limits, bool isAlone, int? chosenReads)
     {
-        var available = limits.IsBehindPooler && chosenReads is null ? Math.Min(limits.Available, AssumedPoolerLimit) : limits.Available;
+        var available =
+            limits.IsBehindPooler && chosenReads is null
+                ? Math.Min(limits.Available, AssumedPoolerLimit)
+                : limits.Available;
         var processes = isAlone || chosenReads is not null ? 1 : Math.Max(AssumedSilos, limits.RunningSilos + 1);
         var share = (available - Math.Min(Spare, available / 2)) / processes;
         var writes = Math.Clamp(share / 4, Smallest, Usual.Writes);

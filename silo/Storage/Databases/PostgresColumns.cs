@@ -19,7 +19,10 @@ internal sealed class PostgresColumns(InsertedRow row)
     {
         for (var place = 0; place < types.Length; place++)
         {
-            if (types[place] is null && rows.Select(values => values[place]).FirstOrDefault(it => it is not null) is { } value)
+            if (
+                types[place] is null
+                && rows.Select(values => values[place]).FirstOrDefault(it => it is not null) is { } value
+            )
             {
                 (types[place], sql) = (value.GetType(), null);
             }
@@ -33,7 +36,10 @@ internal sealed class PostgresColumns(InsertedRow row)
     private string Text()
     {
         var values = row.Values.Select(it =>
-            it.Place is not { } place ? it.Text : types[place] is null ? "NULL" : string.Create(CultureInfo.InvariantCulture, $"n.v{place}"));
+            it.Place is not { } place ? it.Text
+            : types[place] is null ? "NULL"
+            : string.Create(CultureInfo.InvariantCulture, $"n.v{place}")
+        );
         var columns = Known.Select(place => string.Create(CultureInfo.InvariantCulture, $"v{place}"));
         var places = Known.Select((_, i) => string.Create(CultureInfo.InvariantCulture, $"@p{i}"));
         return $"""
@@ -50,6 +56,7 @@ internal sealed class PostgresColumns(InsertedRow row)
             : type == typeof(byte[]) ? Of(it => (byte[])it)
             : Of<long?>(it => Convert.ToInt64(it, CultureInfo.InvariantCulture));
 
-        T?[] Of<T>(Func<object, T> read) => [.. rows.Select(values => values[place] is { } value ? read(value) : default)];
+        T?[] Of<T>(Func<object, T> read) =>
+            [.. rows.Select(values => values[place] is { } value ? read(value) : default)];
     }
 }

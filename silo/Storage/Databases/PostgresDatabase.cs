@@ -84,15 +84,20 @@ internal sealed partial class PostgresDatabase : IDatabase
 
     public string Translate(string script) => PostgresDialect.Translate(script);
 
-    public Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) => Write(work, hasNoTimeLimit, mayRetry: false);
+    public Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) =>
+        Write(work, hasNoTimeLimit, mayRetry: false);
 
-    public Task<T> WriteWithRetry<T>(Func<ISession, ValueTask<T>> work) => Write(work, hasNoTimeLimit: false, mayRetry: true);
+    public Task<T> WriteWithRetry<T>(Func<ISession, ValueTask<T>> work) =>
+        Write(work, hasNoTimeLimit: false, mayRetry: true);
 
     /// <summary>Does nothing: <see cref="ErasedTables"/> writes the tables anew at night, because that blocks everybody.</summary>
     public Task<bool> TryForget() => Task.FromResult(true);
 
-    public ValueTask<ImmutableArray<T>> Read<T>(Statement query, Func<DatabaseRow, T> view, CancellationToken cancellation) =>
-        Read(connection => PostgresSession.Query(connection, null, [query], view, cancellation), cancellation);
+    public ValueTask<ImmutableArray<T>> Read<T>(
+        Statement query,
+        Func<DatabaseRow, T> view,
+        CancellationToken cancellation
+    ) => Read(connection => PostgresSession.Query(connection, null, [query], view, cancellation), cancellation);
 
     public async ValueTask DisposeAsync()
     {
@@ -111,7 +116,9 @@ internal sealed partial class PostgresDatabase : IDatabase
             {
                 if (hasNoTimeLimit)
                 {
-                    await session.Script("SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; SET LOCAL lock_timeout = 0");
+                    await session.Script(
+                        "SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; SET LOCAL lock_timeout = 0"
+                    );
                     await session.Script(StalledSessions.Exempt);
                 }
 
@@ -127,20 +134,31 @@ internal sealed partial class PostgresDatabase : IDatabase
             var hasFreedLock = state == PostgresErrorCodes.LockNotAvailable && await EndStalledSessions();
 
             // After any other time-out, a second attempt would only keep all waiting writes twice as long.
-            var willRetry = mayRetry && canBeRepeated && fault == Fault.Unavailable && (hasFreedLock || !IsTimeout(error));
+            var willRetry =
+                mayRetry && canBeRepeated && fault == Fault.Unavailable && (hasFreedLock || !IsTimeout(error));
             Failed(willRetry ? LogLevel.Warning : LogLevel.Error, error);
             Recover(source, error);
             return willRetry ? await Write(work, hasNoTimeLimit, mayRetry: false) : throw fault.ToException(state);
         }
     }
 
-    private static bool IsTimeout(Exception error) => error is TimeoutException or { InnerException: TimeoutException }
-        or PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable or PostgresErrorCodes.QueryCanceled };
+    private static bool IsTimeout(Exception error) =>
+        error
+            is TimeoutException
+                or { InnerException: TimeoutException }
+                or PostgresException
+                {
+                    SqlState: PostgresErrorCodes.LockNotAvailable or PostgresErrorCodes.QueryCanceled
+                };
 
     /// <summary>True if there were any.</summary>
     private async Task<bool> EndStalledSessions()
     {
-        var places = await Read(StalledSessions.End(options.TransactionPatience), row => row.Text("place"), CancellationToken.None);
+        var places = await Read(
+            StalledSessions.End(options.TransactionPatience),
+            row => row.Text("place"),
+            CancellationToken.None
+        );
         foreach (var place in places)
         {
             EndedStalled(place);
@@ -183,8 +201,10 @@ internal sealed partial class PostgresDatabase : IDatabase
             PostgresException => false,
 
             // All connections are busy, not broken. The driver has no other sign of it.
-            NpgsqlException { InnerException: TimeoutException } =>
-                !error.Message.StartsWith("The connection pool has been exhausted", StringComparison.Ordinal),
+            NpgsqlException { InnerException: TimeoutException } => !error.Message.StartsWith(
+                "The connection pool has been exhausted",
+                StringComparison.Ordinal
+            ),
             _ => true,
         };
         if (isLost)
@@ -195,12 +215,18 @@ internal sealed partial class PostgresDatabase : IDatabase
         return isLost;
     }
 
-    [LoggerMessage(LogLevel.Information, "PostgreSQL allows {Available} connections. This server takes up to {Reads} for reads and {Writes} for writes")]
+    [LoggerMessage(
+        LogLevel.Information,
+        "PostgreSQL allows {Available} connections. This server takes up to {Reads} for reads and {Writes} for writes"
+    )]
     private partial void Sized(int available, int reads, int writes);
 
     [LoggerMessage("A database operation failed")]
     private partial void Failed(LogLevel level, Exception error);
 
-    [LoggerMessage(LogLevel.Warning, "The server on {Place} hung in a transaction and kept others from writing, so its transaction was rolled back")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The server on {Place} hung in a transaction and kept others from writing, so its transaction was rolled back"
+    )]
     private partial void EndedStalled(string place);
 }

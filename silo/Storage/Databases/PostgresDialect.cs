@@ -22,7 +22,12 @@ internal static partial class PostgresDialect
 
     private static readonly (string Token, string Word)[] words =
     [
-        ("{text}", "text COLLATE \"C\""), ("{big}", "bigint"), ("{int}", "integer"), ("{bool}", "boolean"), ("{time}", "timestamptz"), ("{bytes}", "bytea"),
+        ("{text}", "text COLLATE \"C\""),
+        ("{big}", "bigint"),
+        ("{int}", "integer"),
+        ("{bool}", "boolean"),
+        ("{time}", "timestamptz"),
+        ("{bytes}", "bytea"),
     ];
 
     public static string Translate(string script) =>
@@ -30,38 +35,50 @@ internal static partial class PostgresDialect
 
     /// <summary>Converts named parameters to positional ones, which saves the driver a lookup.</summary>
     public static string ByPlace(string sql) =>
-        Name().Replace(sql, static name => "$" + (
-            int.Parse(name.Groups[1].ValueSpan, CultureInfo.InvariantCulture) + 1).ToString(CultureInfo.InvariantCulture));
+        Name()
+            .Replace(sql, static name =>
+                "$"
+                + (int.Parse(name.Groups[1].ValueSpan, CultureInfo.InvariantCulture) + 1).ToString(
+                    CultureInfo.InvariantCulture
+                )
+            );
 
-    public static NpgsqlParameter ToParameter(object? value) => value switch
-    {
-        null => new() { Value = DBNull.Value },
-        string text => new NpgsqlParameter<string> { TypedValue = text },
-        long number => new NpgsqlParameter<long> { TypedValue = number },
-        int number => new NpgsqlParameter<int> { TypedValue = number },
-        bool flag => new NpgsqlParameter<bool> { TypedValue = flag },
-        DateTimeOffset time => new NpgsqlParameter<DateTime> { TypedValue = time.UtcDateTime },
-        byte[] bytes => new NpgsqlParameter<byte[]> { TypedValue = bytes },
-        string[] column => new NpgsqlParameter<string[]> { TypedValue = column },
-        long[] column => new NpgsqlParameter<long[]> { TypedValue = column },
-        DateTime[] column => new NpgsqlParameter<DateTime[]> { TypedValue = column },
-        long?[] column => new NpgsqlParameter<long?[]> { TypedValue = column },
-        bool?[] column => new NpgsqlParameter<bool?[]> { TypedValue = column },
+    public static NpgsqlParameter ToParameter(object? value) =>
+        value switch
+        {
+            null => new() { Value = DBNull.Value },
+            string text => new NpgsqlParameter<string> { TypedValue = text },
+            long number => new NpgsqlParameter<long> { TypedValue = number },
+            int number => new NpgsqlParameter<int> { TypedValue = number },
+            bool flag => new NpgsqlParameter<bool> { TypedValue = flag },
+            DateTimeOffset time => new NpgsqlParameter<DateTime> { TypedValue = time.UtcDateTime },
+            byte[] bytes => new NpgsqlParameter<byte[]> { TypedValue = bytes },
+            string[] column => new NpgsqlParameter<string[]> { TypedValue = column },
+            long[] column => new NpgsqlParameter<long[]> { TypedValue = column },
+            DateTime[] column => new NpgsqlParameter<DateTime[]> { TypedValue = column },
+            long?[] column => new NpgsqlParameter<long?[]> { TypedValue = column },
+            bool?[] column => new NpgsqlParameter<bool?[]> { TypedValue = column },
 
-        // Without a value, the driver would take it for timestamps without a time zone, and could not use the prepared statement.
-        DateTime?[] column => new NpgsqlParameter<DateTime?[]> { TypedValue = column, NpgsqlDbType = NpgsqlDbType.Array | NpgsqlDbType.TimestampTz },
-        byte[][] column => new NpgsqlParameter<byte[][]> { TypedValue = column },
-        _ => throw new ArgumentException($"a statement cannot have a {value.GetType().Name} as a value"),
-    };
+            // Without a value, the driver would take it for timestamps without a time zone, and could not use the prepared statement.
+            DateTime?[] column => new NpgsqlParameter<DateTime?[]>
+            {
+                TypedValue = column,
+                NpgsqlDbType = NpgsqlDbType.Array | NpgsqlDbType.TimestampTz,
+            },
+            byte[][] column => new NpgsqlParameter<byte[][]> { TypedValue = column },
+            _ => throw new ArgumentException($"a statement cannot have a {value.GetType().Name} as a value"),
+        };
 
-    public static Fault ToFault(Exception error) => error switch
-    {
-        PostgresException { SqlState: PostgresErrorCodes.DiskFull } => Fault.Full,
-        PostgresException { SqlState: ['2', '3', ..] } => Fault.Constraint,
-        PostgresException { SqlState: ['2', '2', ..] or ['4', '2', ..] or ['0', 'A', ..] or ['5', '4', ..] } => Fault.Wrong,
-        NpgsqlException or TimeoutException or SocketException or IOException => Fault.Unavailable,
-        _ => Fault.Wrong,
-    };
+    public static Fault ToFault(Exception error) =>
+        error switch
+        {
+            PostgresException { SqlState: PostgresErrorCodes.DiskFull } => Fault.Full,
+            PostgresException { SqlState: ['2', '3', ..] } => Fault.Constraint,
+            PostgresException { SqlState: ['2', '2', ..] or ['4', '2', ..] or ['0', 'A', ..] or ['5', '4', ..] } =>
+                Fault.Wrong,
+            NpgsqlException or TimeoutException or SocketException or IOException => Fault.Unavailable,
+            _ => Fault.Wrong,
+        };
 
     /// <summary>The connection string for reads. Sessions are not reset, so they keep what <see cref="PostgresPool"/> has set.</summary>
     public static NpgsqlConnectionStringBuilder Connection(StorageOptions options)
@@ -75,7 +92,9 @@ internal static partial class PostgresDialect
         };
         Unless(builder, "Application Name", () => builder.ApplicationName = "network-backend");
         Unless(builder, "Maximum Pool Size", () => builder.MaxPoolSize = PoolSizes.Usual.Reads);
-        Unless(builder, "Command Timeout", () => builder.CommandTimeout = (int)options.StatementPatience.TotalSeconds + 5);
+        Unless(builder, "Command Timeout", () =>
+            builder.CommandTimeout = (int)options.StatementPatience.TotalSeconds + 5
+        );
         Unless(builder, "Keepalive", () => builder.KeepAlive = 30);
         if (HasSeveralHosts(builder))
         {

@@ -70,7 +70,8 @@ internal sealed class PostgresLock : IProcessLock
                 await command.ExecuteNonQueryAsync(cancellation);
             }
         }
-        catch (Exception error) when (error is NpgsqlException or IOException or SocketException or InvalidOperationException)
+        catch (Exception error)
+            when (error is NpgsqlException or IOException or SocketException or InvalidOperationException)
         {
             // The connection is broken, and the lock with it.
         }

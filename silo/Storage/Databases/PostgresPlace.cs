@@ -12,7 +12,11 @@ internal readonly record struct PostgresPlace(string Host, int Port)
     /// follows.
     /// </summary>
     public static ImmutableArray<PostgresPlace> All(NpgsqlConnectionStringBuilder connection) =>
-        [.. (connection.Host ?? "").Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Select(it => Of(it, connection.Port))];
+        [
+            .. (connection.Host ?? "")
+                .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+                .Select(it => Of(it, connection.Port)),
+        ];
 
     /// <summary>As in a list of hosts.</summary>
     public override string ToString() => Host.Contains(':') ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
@@ -21,7 +25,9 @@ internal readonly record struct PostgresPlace(string Host, int Port)
     {
         var colon = text.LastIndexOf(':');
         var hasPort = colon > 0 && (text.IndexOf(':', StringComparison.Ordinal) == colon || text[colon - 1] == ']');
-        return hasPort && int.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
+        return
+            hasPort
+            && int.TryParse(text.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
             ? new(text[..colon].Trim('[', ']'), port)
             : new(text.Trim('[', ']'), usual);
     }

@@ -49,19 +49,23 @@ internal sealed class PostgresPool : DbDataSource
     /// Statements find rows by key, and a cached plan from when a table was small must not scan it after it has grown.
     /// PostgreSQL reports a cancelled wait for a standby with a warning, which no setting may suppress.
     /// </summary>
-    public static PostgresPool ForWrites(StorageOptions options) => new(
-        "writes",
-        PostgresDialect.WriterConnection(options),
-        $"{CommonSettings(options)} SET enable_seqscan = off; SET jit = off; SET client_min_messages = warning");
+    public static PostgresPool ForWrites(StorageOptions options) =>
+        new(
+            "writes",
+            PostgresDialect.WriterConnection(options),
+            $"{CommonSettings(options)} SET enable_seqscan = off; SET jit = off; SET client_min_messages = warning"
+        );
 
     /// <summary>PostgreSQL must not close the idle session of a lock, and must release that of a lost machine within seconds.</summary>
-    public static PostgresPool ForLocks(StorageOptions options) => new(
-        "locks",
-        PostgresDialect.LockConnection(options),
-        $"""
-        {CommonSettings(options)} SET idle_session_timeout = 0;
-        SET tcp_keepalives_idle = 2; SET tcp_keepalives_interval = 1; SET tcp_keepalives_count = 2
-        """);
+    public static PostgresPool ForLocks(StorageOptions options) =>
+        new(
+            "locks",
+            PostgresDialect.LockConnection(options),
+            $"""
+            {CommonSettings(options)} SET idle_session_timeout = 0;
+            SET tcp_keepalives_idle = 2; SET tcp_keepalives_interval = 1; SET tcp_keepalives_count = 2
+            """
+        );
 
     /// <summary>Connections that leave no setting or prepared statement in a session, which a pooler might share.</summary>
     public static PostgresPool ForInspection(StorageOptions options)
@@ -121,13 +125,16 @@ internal sealed class PostgresPool : DbDataSource
     }
 
     /// <summary>Random reads are cheap on SSDs, and the planner must know that: otherwise it scans and joins whole tables.</summary>
-    private static string CommonSettings(StorageOptions options) => FormattableString.Invariant($"""
-        SET timezone = 'UTC'; SET random_page_cost = 1.1;
-        SET idle_in_transaction_session_timeout = {options.TransactionPatience.TotalMilliseconds:F0};
-        SET lock_timeout = {options.LockPatience.TotalMilliseconds:F0};
-        SET statement_timeout = {options.StatementPatience.TotalMilliseconds:F0};
-        {(options.ReadOnly ? "SET default_transaction_read_only = on;" : "")}
-        """);
+    private static string CommonSettings(StorageOptions options) =>
+        FormattableString.Invariant(
+            $"""
+            SET timezone = 'UTC'; SET random_page_cost = 1.1;
+            SET idle_in_transaction_session_timeout = {options.TransactionPatience.TotalMilliseconds:F0};
+            SET lock_timeout = {options.LockPatience.TotalMilliseconds:F0};
+            SET statement_timeout = {options.StatementPatience.TotalMilliseconds:F0};
+            {(options.ReadOnly ? "SET default_transaction_read_only = on;" : "")}
+            """
+        );
 
     private NpgsqlConnectionStringBuilder TargetFor(PostgresPlace primary)
     {
@@ -169,5 +176,6 @@ internal sealed class PostgresPool : DbDataSource
     }
 
     /// <summary>It has the time limit for connecting, because a full pooler accepts a client and lets its first statement wait.</summary>
-    private NpgsqlCommand SettingsCommand(NpgsqlConnection connection) => new(settings, connection) { CommandTimeout = target.Timeout };
+    private NpgsqlCommand SettingsCommand(NpgsqlConnection connection) =>
+        new(settings, connection) { CommandTimeout = target.Timeout };
 }

@@ -27,7 +27,10 @@ internal sealed class PostgresRows
     /// <summary>Merges the inserts among the statements of a batch.</summary>
     /// <param name="statements">The statements in order.</param>
     /// <param name="columns">Returns the multi-row form of an insert, by its text.</param>
-    public static IEnumerable<BatchStatement> Together(IReadOnlyList<BatchStatement> statements, Func<string, InsertedRow, PostgresColumns> columns)
+    public static IEnumerable<BatchStatement> Together(
+        IReadOnlyList<BatchStatement> statements,
+        Func<string, InsertedRow, PostgresColumns> columns
+    )
     {
         List<(BatchStatement? Alone, PostgresRows? Rows)> steps = [];
         Dictionary<string, PostgresRows> open = new(StringComparer.Ordinal);
@@ -60,8 +63,12 @@ internal sealed class PostgresRows
     private bool TryAdd(BatchStatement it)
     {
         var values = it.Statement.Values;
-        if (isClosed || it.Statement.Sql != first.Sql || it.Statement.Rule != first.Rule
-            || between.Any(change => change.Item == it.Item || Value(values, change.Column) as string == change.Value))
+        if (
+            isClosed
+            || it.Statement.Sql != first.Sql
+            || it.Statement.Rule != first.Rule
+            || between.Any(change => change.Item == it.Item || Value(values, change.Column) as string == change.Value)
+        )
         {
             return false;
         }
@@ -69,7 +76,10 @@ internal sealed class PostgresRows
         var round = 0;
         if (row.Replaces)
         {
-            var key = string.Join('\n', row.Key.Select(column => Convert.ToString(Value(values, column), CultureInfo.InvariantCulture)));
+            var key = string.Join(
+                '\n',
+                row.Key.Select(column => Convert.ToString(Value(values, column), CultureInfo.InvariantCulture))
+            );
             roundsOfKeys[key] = (round = roundsOfKeys.GetValueOrDefault(key)) + 1;
         }
 
@@ -89,8 +99,12 @@ internal sealed class PostgresRows
     private void Pass(ChangedRows? changed, BatchStatement it)
     {
         var column = changed is null ? -1 : row.Columns.IndexOf(changed.Column);
-        if (column >= 0 && row.Values[column].Place is not null && (row.Key.IsEmpty || row.Key.Contains(column))
-            && it.Statement.Values[changed!.Value] is string value)
+        if (
+            column >= 0
+            && row.Values[column].Place is not null
+            && (row.Key.IsEmpty || row.Key.Contains(column))
+            && it.Statement.Values[changed!.Value] is string value
+        )
         {
             between.Add((column, value, it.Item));
         }
@@ -102,7 +116,11 @@ internal sealed class PostgresRows
 
     private object? Value(ImmutableArray<object?> values, int column) => values[row.Values[column].Place!.Value];
 
-    private IEnumerable<BatchStatement> Statements(Func<string, InsertedRow, PostgresColumns> columns) => rounds.Select(rows => new BatchStatement(
-        rows.All(it => it.Item == rows[0].Item) ? rows[0].Item : null, rows[0].Expectation,
-        columns(first.Sql, row).Insert([.. rows.Select(it => it.Statement.Values)], first.Rule), rows.Count));
+    private IEnumerable<BatchStatement> Statements(Func<string, InsertedRow, PostgresColumns> columns) =>
+        rounds.Select(rows => new BatchStatement(
+            rows.All(it => it.Item == rows[0].Item) ? rows[0].Item : null,
+            rows[0].Expectation,
+            columns(first.Sql, row).Insert([.. rows.Select(it => it.Statement.Values)], first.Rule),
+            rows.Count
+        ));
 }

@@ -10,8 +10,12 @@ namespace NetworkBackend.Silo.Storage.Databases;
 /// <param name="transaction">The transaction.</param>
 /// <param name="hasNoTimeLimit">True for statements without a time limit.</param>
 /// <param name="held">The lock of this process, if it has one.</param>
-internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransaction transaction, bool hasNoTimeLimit, PostgresLock? held)
-    : ISession, IAsyncDisposable
+internal sealed class PostgresSession(
+    NpgsqlConnection connection,
+    NpgsqlTransaction transaction,
+    bool hasNoTimeLimit,
+    PostgresLock? held
+) : ISession, IAsyncDisposable
 {
     private const int MostTexts = 5_000;
 
@@ -62,7 +66,11 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
         }
         catch (PostgresException error) when (PostgresDialect.ToFault(error) is Fault.Constraint or Fault.Wrong)
         {
-            throw new StatementFailedException(FailedIn(batch, error) ?? 0, PostgresDialect.ToFault(error) == Fault.Constraint, error);
+            throw new StatementFailedException(
+                FailedIn(batch, error) ?? 0,
+                PostgresDialect.ToFault(error) == Fault.Constraint,
+                error
+            );
         }
 
         return [.. batch.BatchCommands.Select<NpgsqlBatchCommand, int>(command => (int)command.Rows)];
@@ -82,7 +90,8 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
         await command.ExecuteNonQueryAsync();
     }
 
-    public async ValueTask LockSchema() => await Query([Statement.Of($"SELECT pg_advisory_xact_lock({PostgresDialect.SchemaLock})")], _ => 0);
+    public async ValueTask LockSchema() =>
+        await Query([Statement.Of($"SELECT pg_advisory_xact_lock({PostgresDialect.SchemaLock})")], _ => 0);
 
     public async ValueTask<ImmutableArray<string>> Others()
     {
@@ -94,9 +103,12 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
             WHERE l.locktype = 'advisory' AND l.database = (SELECT oid FROM pg_database WHERE datname = current_database()) AND l.pid <> {own}
               AND ((l.classid::bigint << 32) | l.objid::bigint) = CASE WHEN l.granted THEN {PostgresDialect.ProcessLock} ELSE {PostgresDialect.SchemaLock} END
             """,
-            row => (Place: row.Text("place"), Runs: row.Bool("granted")));
+            row => (Place: row.Text("place"), Runs: row.Bool("granted"))
+        );
         var running = processes.Where(it => it.Runs).ToImmutableArray();
-        return running.Length > processes.Length - running.Length ? [.. running.Select(it => it.Place).Order(StringComparer.Ordinal)] : [];
+        return running.Length > processes.Length - running.Length
+            ? [.. running.Select(it => it.Place).Order(StringComparer.Ordinal)]
+            : [];
     }
 
     public ValueTask InterruptOthers() => Script($"NOTIFY {PostgresLock.Channel}, '{held?.Session}'");
@@ -125,18 +137,21 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
     /// False if the connection ended. A pooler reports that with an error of its own, which the driver blames on the first
     /// unanswered statement, although the commit may have run.
     /// </summary>
-    internal static bool ProvesRollback(PostgresException error) => error switch
-    {
-        // PostgreSQL itself sends these, after the answers to all statements that it has run.
-        { SqlState: IdleInTransaction or PostgresErrorCodes.AdminShutdown } => true,
-        { SqlState: ['0', '8', ..] } => false,
-        _ => (error.InvariantSeverity ?? error.Severity) is not ("FATAL" or "PANIC"),
-    };
+    internal static bool ProvesRollback(PostgresException error) =>
+        error switch
+        {
+            // PostgreSQL itself sends these, after the answers to all statements that it has run.
+            { SqlState: IdleInTransaction or PostgresErrorCodes.AdminShutdown } => true,
+            { SqlState: ['0', '8', ..] } => false,
+            _ => (error.InvariantSeverity ?? error.Severity) is not ("FATAL" or "PANIC"),
+        };
 
     /// <summary>The same statement, but it fails if it affects too few rows. PostgreSQL then skips the rest, also the commit, and releases the locks.</summary>
-    private static Statement Checked(BatchStatement step) => new(
-        $"WITH done AS ({step.Statement.Sql} RETURNING 1) SELECT too_few_rows() FROM done HAVING count(*) < @p{step.Statement.Values.Length}",
-        step.Statement.Values.Add(step.Rows));
+    private static Statement Checked(BatchStatement step) =>
+        new(
+            $"WITH done AS ({step.Statement.Sql} RETURNING 1) SELECT too_few_rows() FROM done HAVING count(*) < @p{step.Statement.Values.Length}",
+            step.Statement.Values.Add(step.Rows)
+        );
 
     private static int? FailedIn(NpgsqlBatch batch, PostgresException error) =>
         error.BatchCommand is NpgsqlBatchCommand command ? batch.BatchCommands.IndexOf(command) : null;
@@ -154,8 +169,13 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
         var sent = CommitPatiently([.. before, commit]);
         committing = sent;
         var unmet = await sent.WaitAsync(
-            hasNoTimeLimit || connection.CommandTimeout == 0 ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(connection.CommandTimeout));
-        return unmet is null && warning is not null ? throw new NpgsqlException($"The outcome of the commit is unknown: {warning}") : unmet;
+            hasNoTimeLimit || connection.CommandTimeout == 0
+                ? Timeout.InfiniteTimeSpan
+                : TimeSpan.FromSeconds(connection.CommandTimeout)
+        );
+        return unmet is null && warning is not null
+            ? throw new NpgsqlException($"The outcome of the commit is unknown: {warning}")
+            : unmet;
     }
 
     /// <summary>Sends statements that end with COMMIT, without the driver's time-out, which would cancel it. PostgreSQL limits the others.</summary>
@@ -167,7 +187,8 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
             await batch.ExecuteNonQueryAsync();
             return null;
         }
-        catch (PostgresException error) when (ProvesRollback(error) && FailedIn(batch, error) is { } failed && failed < statements.Count - 1)
+        catch (PostgresException error)
+            when (ProvesRollback(error) && FailedIn(batch, error) is { } failed && failed < statements.Count - 1)
         {
             hasFailedBeforeCommit = true;
             if (error.SqlState == TooFewRows)
@@ -198,9 +219,13 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
     }
 
     public static async ValueTask<ImmutableArray<T>> Query<T>(
-        NpgsqlConnection connection, NpgsqlTransaction? transaction, IReadOnlyList<Statement> queries, Func<DatabaseRow, T> view,
+        NpgsqlConnection connection,
+        NpgsqlTransaction? transaction,
+        IReadOnlyList<Statement> queries,
+        Func<DatabaseRow, T> view,
         CancellationToken cancellation,
-        bool hasNoTimeLimit = false)
+        bool hasNoTimeLimit = false
+    )
     {
         var answer = ImmutableArray.CreateBuilder<T>();
         if (queries.Count == 0)
@@ -217,12 +242,16 @@ internal sealed class PostgresSession(NpgsqlConnection connection, NpgsqlTransac
             {
                 answer.Add(view(row));
             }
-        }
-        while (await reader.NextResultAsync(cancellation));
+        } while (await reader.NextResultAsync(cancellation));
         return answer.DrainToImmutable();
     }
 
-    private static NpgsqlBatch Batch(NpgsqlConnection connection, NpgsqlTransaction? transaction, IReadOnlyList<Statement> statements, bool hasNoTimeLimit)
+    private static NpgsqlBatch Batch(
+        NpgsqlConnection connection,
+        NpgsqlTransaction? transaction,
+        IReadOnlyList<Statement> statements,
+        bool hasNoTimeLimit
+    )
     {
         var batch = new NpgsqlBatch(connection, transaction);
         batch.Timeout = hasNoTimeLimit ? 0 : batch.Timeout;

@@ -26,7 +26,12 @@ internal sealed class SqliteCheckpoints(Func<PreparedConnection> open) : IAsyncD
         if (written >= PagesBetween && running.IsCompleted)
         {
             written = 0;
-            running = Task.Factory.StartNew(Copy, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            running = Task.Factory.StartNew(
+                Copy,
+                CancellationToken.None,
+                TaskCreationOptions.LongRunning,
+                TaskScheduler.Default
+            );
         }
     }
 

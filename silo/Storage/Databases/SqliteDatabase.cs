@@ -64,88 +64,112 @@ internal sealed partial class SqliteDatabase : IDatabase
 
     public IInserts Inserts { get; } = new SqliteInserts();
 
-    public Task Open(CancellationToken cancellation) => thread.Do<object?>(() =>
-    {
-        try
+    public Task Open(CancellationToken cancellation) =>
+        thread.Do<object?>(() =>
         {
-            MakePrivate();
-            var found = SqliteDialect.Unsafe(Writer.Connection);
-            return found is null ? null
-                : throw new StartRefusedException($"The SQLite file could lose acknowledged data: {found}, but must be wal and 2 (full).");
-        }
-        catch (SqliteException error) when (SqliteDialect.ToFault(error) == Fault.Full)
-        {
-            throw new StartRefusedException($"The disk with the data folder '{options.DataFolder}' is full: make room, and start again.", error);
-        }
-        catch (SqliteException error)
-        {
-            throw new StartRefusedException($"The SQLite file in '{options.DataFolder}' cannot be opened: {error.Message}", error);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw new StartRefusedException($"The SQLite file in '{options.DataFolder}' cannot be made private: {error.Message}", error);
-        }
-    });
+            try
+            {
+                MakePrivate();
+                var found = SqliteDialect.Unsafe(Writer.Connection);
+                return found is null
+                    ? null
+                    : throw new StartRefusedException(
+                        $"The SQLite file could lose acknowledged data: {found}, but must be wal and 2 (full)."
+                    );
+            }
+            catch (SqliteException error) when (SqliteDialect.ToFault(error) == Fault.Full)
+            {
+                throw new StartRefusedException(
+                    $"The disk with the data folder '{options.DataFolder}' is full: make room, and start again.",
+                    error
+                );
+            }
+            catch (SqliteException error)
+            {
+                throw new StartRefusedException(
+                    $"The SQLite file in '{options.DataFolder}' cannot be opened: {error.Message}",
+                    error
+                );
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                throw new StartRefusedException(
+                    $"The SQLite file in '{options.DataFolder}' cannot be made private: {error.Message}",
+                    error
+                );
+            }
+        });
 
     /// <summary>Always succeeds: the start has already locked the data folder, and the file with it.</summary>
-    public Task<IProcessLock?> TryLock(bool alone, CancellationToken cancellation) => Task.FromResult<IProcessLock?>(new FolderLock());
+    public Task<IProcessLock?> TryLock(bool alone, CancellationToken cancellation) =>
+        Task.FromResult<IProcessLock?>(new FolderLock());
 
     public string Translate(string script) => SqliteDialect.Translate(script);
 
-    public Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) => Write(work, Activity.Current);
+    public Task<T> Write<T>(Func<ISession, ValueTask<T>> work, bool hasNoTimeLimit = false) =>
+        Write(work, Activity.Current);
 
     /// <summary>The writer's thread does not inherit the caller's span.</summary>
-    private Task<T> Write<T>(Func<ISession, ValueTask<T>> work, Activity? callerSpan) => thread.Do(() =>
-    {
-        try
+    private Task<T> Write<T>(Func<ISession, ValueTask<T>> work, Activity? callerSpan) =>
+        thread.Do(() =>
         {
-            var session = new SqliteSession(Writer, callerSpan);
             try
             {
-                session.Begin();
-                var running = work(session);
-                var result = running.IsCompleted ? running.GetAwaiter().GetResult()
-                    : throw new InvalidOperationException("work on SQLite may await its session only");
-                checkpoints.Committed(Writer.Connection.Handle!);
-                return result;
+                var session = new SqliteSession(Writer, callerSpan);
+                try
+                {
+                    session.Begin();
+                    var running = work(session);
+                    var result = running.IsCompleted
+                        ? running.GetAwaiter().GetResult()
+                        : throw new InvalidOperationException("work on SQLite may await its session only");
+                    checkpoints.Committed(Writer.Connection.Handle!);
+                    return result;
+                }
+                finally
+                {
+                    session.End();
+                }
             }
-            finally
+            catch (Exception error) when (SqliteDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
             {
-                session.End();
+                // The next write opens a new connection.
+                CloseWriter();
+                Failed(error);
+                throw SqliteDialect.ToFault(error).ToException();
             }
-        }
-        catch (Exception error) when (SqliteDialect.ToFault(error) is Fault.Unavailable or Fault.Full)
-        {
-            // The next write opens a new connection.
-            CloseWriter();
-            Failed(error);
-            throw SqliteDialect.ToFault(error).ToException();
-        }
-    });
+        });
 
-    public Task<bool> TryForget() => thread.Do(() =>
-    {
-        try
+    public Task<bool> TryForget() =>
+        thread.Do(() =>
         {
-            return SqliteDialect.TryTruncateLog(Writer.Connection, options);
-        }
-        catch (SqliteException error)
-        {
-            CloseWriter();
-            Failed(error);
-            return false;
-        }
-    });
+            try
+            {
+                return SqliteDialect.TryTruncateLog(Writer.Connection, options);
+            }
+            catch (SqliteException error)
+            {
+                CloseWriter();
+                Failed(error);
+                return false;
+            }
+        });
 
-    public ValueTask<ImmutableArray<T>> Read<T>(Statement query, Func<DatabaseRow, T> view, CancellationToken cancellation) => Read(
-        reader =>
-        {
-            using var span = SqliteSpans.Start(Activity.Current, [query.Sql]);
-            var answer = ImmutableArray.CreateBuilder<T>();
-            reader.Query(query, view, answer);
-            return new ValueTask<ImmutableArray<T>>(answer.DrainToImmutable());
-        },
-        cancellation);
+    public ValueTask<ImmutableArray<T>> Read<T>(
+        Statement query,
+        Func<DatabaseRow, T> view,
+        CancellationToken cancellation
+    ) =>
+        Read(
+            reader =>
+            {
+                using var span = SqliteSpans.Start(Activity.Current, [query.Sql]);
+                var answer = ImmutableArray.CreateBuilder<T>();
+                reader.Query(query, view, answer);
+                return new ValueTask<ImmutableArray<T>>(answer.DrainToImmutable());
+            },
+            cancellation
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -174,7 +198,9 @@ internal sealed partial class SqliteDatabase : IDatabase
         PreparedConnection? reader = null;
         try
         {
-            reader = readers.TryTake(out var free) ? free : new(Unpooled, SqliteDialect.Settings(options) + "PRAGMA query_only = 1;");
+            reader = readers.TryTake(out var free)
+                ? free
+                : new(Unpooled, SqliteDialect.Settings(options) + "PRAGMA query_only = 1;");
             var answer = await work(reader);
             readers.Add(reader);
             reader = null;

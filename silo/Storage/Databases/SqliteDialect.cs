@@ -10,54 +10,74 @@ internal static class SqliteDialect
 
     private static readonly (string Token, string Word)[] words =
     [
-        ("{text}", "TEXT"), ("{big}", "INTEGER"), ("{int}", "INTEGER"), ("{bool}", "INTEGER"), ("{time}", "TEXT"), ("{bytes}", "BLOB"),
+        ("{text}", "TEXT"),
+        ("{big}", "INTEGER"),
+        ("{int}", "INTEGER"),
+        ("{bool}", "INTEGER"),
+        ("{time}", "TEXT"),
+        ("{bytes}", "BLOB"),
     ];
 
     public static string Translate(string script) =>
         words.Aggregate(script, (text, word) => text.Replace(word.Token, word.Word, StringComparison.Ordinal));
 
     /// <summary>Times are text in UTC with a fixed length, so that they sort correctly.</summary>
-    public static object ToParameter(object? value) => value switch
-    {
-        null => DBNull.Value,
-        DateTimeOffset time => time.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture),
-        bool flag => flag ? 1L : 0L,
-        string or long or int or byte[] => value,
-        _ => throw new ArgumentException($"a statement cannot have a {value.GetType().Name} as a value"),
-    };
+    public static object ToParameter(object? value) =>
+        value switch
+        {
+            null => DBNull.Value,
+            DateTimeOffset time => time.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture),
+            bool flag => flag ? 1L : 0L,
+            string or long or int or byte[] => value,
+            _ => throw new ArgumentException($"a statement cannot have a {value.GetType().Name} as a value"),
+        };
 
     public static DateTimeOffset ToTime(string text) =>
         DateTimeOffset.ParseExact(text, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal);
 
-    public static Fault ToFault(Exception error) => error switch
-    {
-        SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_FULL } => Fault.Full,
+    public static Fault ToFault(Exception error) =>
+        error switch
+        {
+            SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_FULL } => Fault.Full,
 
-        // SQLite has no space for the index of its write-ahead log. This is the first thing that it needs.
-        SqliteException { SqliteExtendedErrorCode: SQLitePCL.raw.SQLITE_IOERR_SHMSIZE } => Fault.Full,
-        SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_CONSTRAINT } => Fault.Constraint,
-        SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_ERROR or SQLitePCL.raw.SQLITE_MISMATCH or SQLitePCL.raw.SQLITE_RANGE
-            or SQLitePCL.raw.SQLITE_TOOBIG } => Fault.Wrong,
-        SqliteException or IOException => Fault.Unavailable,
-        _ => Fault.Wrong,
-    };
+            // SQLite has no space for the index of its write-ahead log. This is the first thing that it needs.
+            SqliteException { SqliteExtendedErrorCode: SQLitePCL.raw.SQLITE_IOERR_SHMSIZE } => Fault.Full,
+            SqliteException { SqliteErrorCode: SQLitePCL.raw.SQLITE_CONSTRAINT } => Fault.Constraint,
+            SqliteException
+            {
+                SqliteErrorCode: SQLitePCL.raw.SQLITE_ERROR
+                    or SQLitePCL.raw.SQLITE_MISMATCH
+                    or SQLitePCL.raw.SQLITE_RANGE
+                    or SQLitePCL.raw.SQLITE_TOOBIG
+            } => Fault.Wrong,
+            SqliteException or IOException => Fault.Unavailable,
+            _ => Fault.Wrong,
+        };
 
     /// <summary>The settings of every connection. The journal mode is stored in the file, the others apply to one connection.</summary>
-    public static string Settings(StorageOptions options) => options.ReadOnly ? Patience(options) : string.Create(CultureInfo.InvariantCulture,
-        $"PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; {Patience(options)} PRAGMA journal_size_limit = 67108864;");
+    public static string Settings(StorageOptions options) =>
+        options.ReadOnly
+            ? Patience(options)
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; {Patience(options)} PRAGMA journal_size_limit = 67108864;"
+            );
 
     /// <summary>
     /// The settings of the writing connection: also a page cache of 16 MB for the indexes that every append checks, and a checkpoint after 64 MB of
     /// write-ahead log, most of which <see cref="SqliteCheckpoints"/> has copied by then.
     /// </summary>
-    public static string WriterSettings(StorageOptions options) => $"{Settings(options)} PRAGMA cache_size = -16384; PRAGMA wal_autocheckpoint = 16384;";
+    public static string WriterSettings(StorageOptions options) =>
+        $"{Settings(options)} PRAGMA cache_size = -16384; PRAGMA wal_autocheckpoint = 16384;";
 
     /// <summary>Settings that could lose acknowledged data; null if there are none.</summary>
     public static string? Unsafe(SqliteConnection connection)
     {
         var journal = Setting(connection, "PRAGMA journal_mode");
         var synchronous = Setting(connection, "PRAGMA synchronous");
-        return (journal, synchronous) == ("wal", "2") ? null : $"journal_mode is {journal} and synchronous is {synchronous}";
+        return (journal, synchronous) == ("wal", "2")
+            ? null
+            : $"journal_mode is {journal} and synchronous is {synchronous}";
     }
 
     /// <summary>Moves everything from the write-ahead log into the file and empties the log. Returns false if a reader still needs it.</summary>
@@ -75,10 +95,14 @@ internal static class SqliteDialect
         }
     }
 
-    public static bool InTransaction(SqliteConnection connection) => SQLitePCL.raw.sqlite3_get_autocommit(connection.Handle) == 0;
+    public static bool InTransaction(SqliteConnection connection) =>
+        SQLitePCL.raw.sqlite3_get_autocommit(connection.Handle) == 0;
 
     private static string Patience(StorageOptions options) =>
-        string.Create(CultureInfo.InvariantCulture, $"PRAGMA busy_timeout = {options.LockPatience.TotalMilliseconds:F0};");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"PRAGMA busy_timeout = {options.LockPatience.TotalMilliseconds:F0};"
+        );
 
     private static string Setting(SqliteConnection connection, string pragma)
     {

@@ -13,7 +13,8 @@ internal sealed class SqliteSearchIndex(ISession session, ImmutableArray<string>
     {
         var triggers = await session.Query(
             $"SELECT name, sql FROM sqlite_schema WHERE type = 'trigger' AND tbl_name = 'search_document'",
-            row => (Name: row.Text("name"), Sql: row.Text("sql")));
+            row => (Name: row.Text("name"), Sql: row.Text("sql"))
+        );
         foreach (var (name, _) in triggers)
         {
             await session.Script($"DROP TRIGGER {name}");

@@ -52,8 +52,7 @@ internal sealed class SqliteWriteStatement : IDisposable
             {
                 result = raw.sqlite3_step(statement);
                 Check(result);
-            }
-            while (result == raw.SQLITE_ROW);
+            } while (result == raw.SQLITE_ROW);
 
             return raw.sqlite3_changes(database);
         }
@@ -66,15 +65,16 @@ internal sealed class SqliteWriteStatement : IDisposable
 
     public void Dispose() => statement.Dispose();
 
-    private int Bind(int place, object value) => value switch
-    {
-        string { Length: 0 } => raw.sqlite3_bind_text(statement, place, ""),
-        string it => BindText(place, it),
-        long it => raw.sqlite3_bind_int64(statement, place, it),
-        int it => raw.sqlite3_bind_int64(statement, place, it),
-        byte[] it => raw.sqlite3_bind_blob(statement, place, it),
-        _ => raw.sqlite3_bind_null(statement, place),
-    };
+    private int Bind(int place, object value) =>
+        value switch
+        {
+            string { Length: 0 } => raw.sqlite3_bind_text(statement, place, ""),
+            string it => BindText(place, it),
+            long it => raw.sqlite3_bind_int64(statement, place, it),
+            int it => raw.sqlite3_bind_int64(statement, place, it),
+            byte[] it => raw.sqlite3_bind_blob(statement, place, it),
+            _ => raw.sqlite3_bind_null(statement, place),
+        };
 
     private int BindText(int place, string value)
     {

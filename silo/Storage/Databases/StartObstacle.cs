@@ -20,13 +20,19 @@ internal static class StartObstacle
     /// <summary>Exists since an installation that was migrated to this database returned to its source.</summary>
     public const string TakenBack = "taken_back";
 
-    private static readonly ImmutableDictionary<string, string> sentences = new Dictionary<string, string>(StringComparer.Ordinal)
+    private static readonly ImmutableDictionary<string, string> sentences = new Dictionary<string, string>(
+        StringComparer.Ordinal
+    )
     {
-        [Restoring] = "This database contains an incomplete restore: create it again, empty, and run deploy/restore.sh again.",
-        [Trial] = "This database contains the copy of a trial restore: choose another one, or run --try-restore again, which empties it.",
+        [Restoring] =
+            "This database contains an incomplete restore: create it again, empty, and run deploy/restore.sh again.",
+        [Trial] =
+            "This database contains the copy of a trial restore: choose another one, or run --try-restore again, which empties it.",
         [Moving] = "This database contains an incomplete migration: run deploy/migrate.sh again, which continues it.",
-        [Moved] = "This installation was migrated to PostgreSQL, or is being migrated: start the new one, or return to this one with deploy/migrate.sh --take-back.",
-        [TakenBack] = "The installation in this database has returned to SQLite: start that one, and drop this database.",
+        [Moved] =
+            "This installation was migrated to PostgreSQL, or is being migrated: start the new one, or return to this one with deploy/migrate.sh --take-back.",
+        [TakenBack] =
+            "The installation in this database has returned to SQLite: start that one, and drop this database.",
     }.ToImmutableDictionary();
 
     /// <summary>The names of these tables.</summary>
@@ -34,6 +40,8 @@ internal static class StartObstacle
 
     /// <summary>Why no server may start on the database, as a sentence; null if one may.</summary>
     public static async Task<string?> Find(IDatabase database, CancellationToken cancellation, bool isTrial = false) =>
-        (await Tables.Of(database, cancellation)).Where(it => !isTrial || it != Trial)
-            .Select(it => sentences.GetValueOrDefault(it)).FirstOrDefault(it => it is not null);
+        (await Tables.Of(database, cancellation))
+            .Where(it => !isTrial || it != Trial)
+            .Select(it => sentences.GetValueOrDefault(it))
+            .FirstOrDefault(it => it is not null);
 }

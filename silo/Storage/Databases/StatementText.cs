@@ -38,24 +38,29 @@ internal sealed partial class StatementText
     public ChangedRows? Changed { get; }
 
     public static StatementText Of(string sql) => known.GetOrAdd(sql, static it =>
-    {
-        if (known.Count > MostTexts)
         {
-            known.Clear();
-        }
+            if (known.Count > MostTexts)
+            {
+                known.Clear();
+            }
 
-        return new(it);
-    });
+            return new(it);
+        });
 
     /// <summary>True if it may read or write this table.</summary>
-    public bool Concerns(string table) => (Inserted?.Table ?? Changed?.Table) is { } only ? only == table : words.Contains(table);
+    public bool Concerns(string table) =>
+        (Inserted?.Table ?? Changed?.Table) is { } only ? only == table : words.Contains(table);
 
     [GeneratedRegex(
-        @"^\s*INSERT INTO (?<table>\w+) \((?<columns>[\w\s,]+)\)\s+VALUES \((?<values>[^()]+)\)\s*(?<rest>(?:ON CONFLICT \((?<key>[\w\s,]+)\) DO (?:NOTHING|(?<update>UPDATE SET) [^@]+))?)\s*$", RegexOptions.CultureInvariant)]
+        @"^\s*INSERT INTO (?<table>\w+) \((?<columns>[\w\s,]+)\)\s+VALUES \((?<values>[^()]+)\)\s*(?<rest>(?:ON CONFLICT \((?<key>[\w\s,]+)\) DO (?:NOTHING|(?<update>UPDATE SET) [^@]+))?)\s*$",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex Insert();
 
-    [GeneratedRegex(@"^\s*(?:DELETE FROM (?<table>\w+)|UPDATE (?<table>\w+) SET (?<set>.+?))\s+WHERE (?<column>\w+) = (?<value>@p\d+)(?: AND .+)?\s*$",
-        RegexOptions.CultureInvariant | RegexOptions.Singleline)]
+    [GeneratedRegex(
+        @"^\s*(?:DELETE FROM (?<table>\w+)|UPDATE (?<table>\w+) SET (?<set>.+?))\s+WHERE (?<column>\w+) = (?<value>@p\d+)(?: AND .+)?\s*$",
+        RegexOptions.CultureInvariant | RegexOptions.Singleline
+    )]
     private static partial Regex Change();
 
     [GeneratedRegex(@"\w+", RegexOptions.CultureInvariant)]
@@ -69,9 +74,14 @@ internal sealed partial class StatementText
 internal sealed record ChangedRows(string Table, string Column, int Value)
 {
     /// <summary>Null if the statement changes that column.</summary>
-    public static ChangedRows? Of(Match change) => change.Groups["set"].Value.Contains($"{change.Groups["column"].Value} =", StringComparison.Ordinal)
-        ? null
-        : new(change.Groups["table"].Value, change.Groups["column"].Value, int.Parse(change.Groups["value"].ValueSpan[2..], CultureInfo.InvariantCulture));
+    public static ChangedRows? Of(Match change) =>
+        change.Groups["set"].Value.Contains($"{change.Groups["column"].Value} =", StringComparison.Ordinal)
+            ? null
+            : new(
+                change.Groups["table"].Value,
+                change.Groups["column"].Value,
+                int.Parse(change.Groups["value"].ValueSpan[2..], CultureInfo.InvariantCulture)
+            );
 }
 
 /// <summary>The row of an insert or upsert.</summary>
@@ -82,21 +92,43 @@ internal sealed record ChangedRows(string Table, string Column, int Value)
 /// <param name="Replaces">True for an upsert.</param>
 /// <param name="Rest">The <c>ON CONFLICT</c> clause, or empty.</param>
 internal sealed record InsertedRow(
-    string Table, ImmutableArray<string> Columns, ImmutableArray<(int? Place, string Text)> Values, ImmutableArray<int> Key, bool Replaces, string Rest)
+    string Table,
+    ImmutableArray<string> Columns,
+    ImmutableArray<(int? Place, string Text)> Values,
+    ImmutableArray<int> Key,
+    bool Replaces,
+    string Rest
+)
 {
     /// <summary>Null if a value is an expression.</summary>
     public static InsertedRow? Of(Match insert)
     {
         var columns = Names(insert.Groups["columns"].Value);
-        ImmutableArray<(int? Place, string Text)> values = [.. Names(insert.Groups["values"].Value).Select(it => (Place(it), it))];
-        ImmutableArray<int> key = insert.Groups["key"].Success ? [.. Names(insert.Groups["key"].Value).Select(it => columns.IndexOf(it))] : [];
-        return columns.Length == values.Length && values.Any(it => it.Place is not null) && values.All(it => it.Place is not null || !it.Text.Contains('@'))
+        ImmutableArray<(int? Place, string Text)> values =
+        [
+            .. Names(insert.Groups["values"].Value).Select(it => (Place(it), it)),
+        ];
+        ImmutableArray<int> key = insert.Groups["key"].Success
+            ? [.. Names(insert.Groups["key"].Value).Select(it => columns.IndexOf(it))]
+            : [];
+        return
+            columns.Length == values.Length
+            && values.Any(it => it.Place is not null)
+            && values.All(it => it.Place is not null || !it.Text.Contains('@'))
             && key.All(it => it >= 0 && values[it].Place is not null)
-            ? new(insert.Groups["table"].Value, columns, values, key, insert.Groups["update"].Success, insert.Groups["rest"].Value)
+            ? new(
+                insert.Groups["table"].Value,
+                columns,
+                values,
+                key,
+                insert.Groups["update"].Success,
+                insert.Groups["rest"].Value
+            )
             : null;
     }
 
-    private static int? Place(string value) => value.StartsWith("@p", StringComparison.Ordinal) && int.TryParse(value.AsSpan(2), out var place) ? place : null;
+    private static int? Place(string value) =>
+        value.StartsWith("@p", StringComparison.Ordinal) && int.TryParse(value.AsSpan(2), out var place) ? place : null;
 
     private static ImmutableArray<string> Names(string list) => [.. list.Split(',', StringSplitOptions.TrimEntries)];
 }

@@ -7,7 +7,9 @@ namespace NetworkBackend.Silo.Storage.Databases;
 internal static class Tables
 {
     private static readonly Statement sqlite = new(
-        "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name", []);
+        "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND name NOT LIKE 'sqlite_%' ORDER BY name",
+        []
+    );
 
     private static readonly Statement postgres = new(
         """
@@ -16,7 +18,8 @@ internal static class Tables
           AND NOT EXISTS (SELECT 1 FROM pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype = 'e')
         ORDER BY relname
         """,
-        []);
+        []
+    );
 
     /// <summary>Their names in alphabetical order.</summary>
     public static async Task<ImmutableArray<string>> Of(IDatabase database, CancellationToken cancellation) =>

@@ -22,58 +22,82 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
     /// <param name="progress">Hears of each migration before it runs, unless the database is empty.</param>
     /// <returns>The schema version, and whether the database was empty.</returns>
     /// <exception cref="StartRefusedException">The database has other migrations than this server, or one needs all other servers to stop.</exception>
-    public Task<(int Version, bool Fresh)> Apply(
-        Action<Script>? tell = null, PreparationProgress? progress = null) => database.Write(async session =>
-    {
-        await session.LockSchema();
-        await session.Script(database.Translate(
-            "CREATE TABLE IF NOT EXISTS schema_script (number {int} NOT NULL PRIMARY KEY, name {text} NOT NULL, checksum {text} NOT NULL, form {int} NOT NULL, applied_at {time} NOT NULL)"));
-        var applied = await session.Query(
-            $"SELECT number, name, checksum, form FROM schema_script ORDER BY number",
-            row => (Script: new Script((int)row.Long("number"), row.Text("name"), string.Empty), Checksum: row.Text("checksum"), Form: row.Long("form")));
-        foreach (var (script, checksum, form) in applied)
-        {
-            Compare(script, checksum, form);
-        }
-
-        var last = applied.IsEmpty ? 0 : applied[^1].Script.Number;
-        var missing = scripts.Where(script => !applied.Any(one => one.Script.Number == script.Number)).ToImmutableArray();
-        if (missing.FirstOrDefault(script => !applied.IsEmpty && (script.Rebuilds || script.Form > applied.Max(one => one.Form))) is { } alone)
-        {
-            await DemandStopped(session, alone);
-        }
-
-        foreach (var script in missing)
-        {
-            if (script.Number < last)
+    public Task<(int Version, bool Fresh)> Apply(Action<Script>? tell = null, PreparationProgress? progress = null) =>
+        database.Write(
+            async session =>
             {
-                throw new StartRefusedException($"The schema migration {script.Number:D4}-{script.Name} comes before {last:D4}, which the database already has.");
-            }
+                await session.LockSchema();
+                await session.Script(
+                    database.Translate(
+                        "CREATE TABLE IF NOT EXISTS schema_script (number {int} NOT NULL PRIMARY KEY, name {text} NOT NULL, checksum {text} NOT NULL, form {int} NOT NULL, applied_at {time} NOT NULL)"
+                    )
+                );
+                var applied = await session.Query(
+                    $"SELECT number, name, checksum, form FROM schema_script ORDER BY number",
+                    row =>
+                        (
+                            Script: new Script((int)row.Long("number"), row.Text("name"), string.Empty),
+                            Checksum: row.Text("checksum"),
+                            Form: row.Long("form")
+                        )
+                );
+                foreach (var (script, checksum, form) in applied)
+                {
+                    Compare(script, checksum, form);
+                }
 
-            if (!applied.IsEmpty)
-            {
-                progress?.Step($"Applying the schema migration {script.Number:D4}-{script.Name}.");
-            }
+                var last = applied.IsEmpty ? 0 : applied[^1].Script.Number;
+                var missing = scripts
+                    .Where(script => !applied.Any(one => one.Script.Number == script.Number))
+                    .ToImmutableArray();
+                if (
+                    missing.FirstOrDefault(script =>
+                        !applied.IsEmpty && (script.Rebuilds || script.Form > applied.Max(one => one.Form))
+                    ) is
+                    { } alone
+                )
+                {
+                    await DemandStopped(session, alone);
+                }
 
-            await session.Script(database.Translate(script.Text));
-            if (script.Number == PictureEncryption.Migration)
-            {
-                await PictureEncryption.Run(database, session);
-            }
+                foreach (var script in missing)
+                {
+                    if (script.Number < last)
+                    {
+                        throw new StartRefusedException(
+                            $"The schema migration {script.Number:D4}-{script.Name} comes before {last:D4}, which the database already has."
+                        );
+                    }
 
-            await session.Execute(
-                $"INSERT INTO schema_script (number, name, checksum, form, applied_at) VALUES ({script.Number}, {script.Name}, {script.Checksum}, {script.Form}, {clock.GetUtcNow()})");
-            tell?.Invoke(script);
-        }
+                    if (!applied.IsEmpty)
+                    {
+                        progress?.Step($"Applying the schema migration {script.Number:D4}-{script.Name}.");
+                    }
 
-        if (!applied.IsEmpty && missing.Any(script => script.Rebuilds))
-        {
-            await session.Execute($"INSERT INTO installation (name, value) VALUES ({ReadModelRebuild.Due}, {"1"}) ON CONFLICT (name) DO NOTHING");
-        }
+                    await session.Script(database.Translate(script.Text));
+                    if (script.Number == PictureEncryption.Migration)
+                    {
+                        await PictureEncryption.Run(database, session);
+                    }
 
-        await session.Commit();
-        return (scripts.IsEmpty ? 0 : scripts[^1].Number, applied.IsEmpty);
-    }, hasNoTimeLimit: true);
+                    await session.Execute(
+                        $"INSERT INTO schema_script (number, name, checksum, form, applied_at) VALUES ({script.Number}, {script.Name}, {script.Checksum}, {script.Form}, {clock.GetUtcNow()})"
+                    );
+                    tell?.Invoke(script);
+                }
+
+                if (!applied.IsEmpty && missing.Any(script => script.Rebuilds))
+                {
+                    await session.Execute(
+                        $"INSERT INTO installation (name, value) VALUES ({ReadModelRebuild.Due}, {"1"}) ON CONFLICT (name) DO NOTHING"
+                    );
+                }
+
+                await session.Commit();
+                return (scripts.IsEmpty ? 0 : scripts[^1].Number, applied.IsEmpty);
+            },
+            hasNoTimeLimit: true
+        );
 
     /// <summary>Waits until no other server runs: a running one would continue to write rows in the old form.</summary>
     private async ValueTask DemandStopped(ISession session, Script script)
@@ -84,7 +108,8 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
             if (clock.GetElapsedTime(began) > Patience)
             {
                 throw new StartRefusedException(
-                    $"The schema migration {script.Number:D4}-{script.Name} cannot be applied while older servers run: stop every server on this PostgreSQL database first. Other servers: {others.Length}, on {string.Join(", ", others.Distinct())}.");
+                    $"The schema migration {script.Number:D4}-{script.Name} cannot be applied while older servers run: stop every server on this PostgreSQL database first. Other servers: {others.Length}, on {string.Join(", ", others.Distinct())}."
+                );
             }
 
             // The others may already have ended; nothing signals when the database notices.
@@ -98,10 +123,12 @@ internal sealed class Migrations(IDatabase database, ImmutableArray<Script> scri
         var last = scripts.IsEmpty ? 0 : scripts[^1].Number;
         var sentence = scripts.FirstOrDefault(script => script.Number == applied.Number) switch
         {
-            null when applied.Number < last => $"The database has the schema migration {applied.Number:D4}-{applied.Name}, which this version lacks.",
+            null when applied.Number < last =>
+                $"The database has the schema migration {applied.Number:D4}-{applied.Name}, which this version lacks.",
             null when form > Form =>
                 $"The database has the schema migration {applied.Number:D4}-{applied.Name} of a newer version, and needs compatibility level {form}; this version has {Form}.",
-            { } known when known.Checksum != checksum => $"The schema migration {known.Number:D4}-{known.Name} was changed after it was applied.",
+            { } known when known.Checksum != checksum =>
+                $"The schema migration {known.Number:D4}-{known.Name} was changed after it was applied.",
             _ => null,
         };
         StartRefusedException.ThrowIf(sentence);

@@ -19,7 +19,9 @@ internal static class PictureEncryption
         foreach (var id in await session.Query($"SELECT id FROM picture ORDER BY id", row => row.Text("id")))
         {
             var files = await session.Query(
-                $"SELECT width, height, content FROM picture_file WHERE picture = {id} ORDER BY width", FileOf);
+                $"SELECT width, height, content FROM picture_file WHERE picture = {id} ORDER BY width",
+                FileOf
+            );
             if (files.IsEmpty)
             {
                 continue;

@@ -15,7 +15,10 @@ namespace NetworkBackend.Silo.Storage.Schema;
 internal sealed partial record Script(int Number, string Name, string Text)
 {
     /// <summary>The lowest compatibility level of a server that can use the database after this migration.</summary>
-    public int Form => FormLine().Match(Text) is { Success: true } line ? int.Parse(line.Groups[1].ValueSpan, CultureInfo.InvariantCulture) : 1;
+    public int Form =>
+        FormLine().Match(Text) is { Success: true } line
+            ? int.Parse(line.Groups[1].ValueSpan, CultureInfo.InvariantCulture)
+            : 1;
 
     /// <summary>True if the read model has to be rebuilt afterwards.</summary>
     public bool Rebuilds => RebuildLine().IsMatch(Text);
@@ -29,7 +32,8 @@ internal sealed partial record Script(int Number, string Name, string Text)
         var assembly = typeof(Script).Assembly;
         return
         [
-            .. assembly.GetManifestResourceNames()
+            .. assembly
+                .GetManifestResourceNames()
                 .Where(name => name.EndsWith(".sql", StringComparison.Ordinal) && char.IsAsciiDigit(name[0]))
                 .Where(name => name.Split('.') is [_, _] || name.Split('.') is [_, var own, _] && own == dialect)
                 .Select(name =>

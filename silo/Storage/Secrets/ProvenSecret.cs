@@ -33,13 +33,20 @@ internal sealed record ProvenSecret(string Name, string File, string? Given)
     {
         var secret = await Find(database) ?? MakeOrFind();
         var check = Check(secret);
-        var kept = await database.Write(async session =>
-        {
-            await session.Execute($"INSERT INTO installation (name, value) VALUES ({Proof}, {check}) ON CONFLICT (name) DO NOTHING");
-            var value = await session.Query($"SELECT value FROM installation WHERE name = {Proof}", row => row.Text("value"));
-            await session.Commit();
-            return value[0];
-        }, hasNoTimeLimit: true);
+        var kept = await database.Write(
+            async session =>
+            {
+                await session.Execute(
+                    $"INSERT INTO installation (name, value) VALUES ({Proof}, {check}) ON CONFLICT (name) DO NOTHING"
+                );
+                var value = await session.Query($"SELECT value FROM installation WHERE name = {Proof}", row =>
+                    row.Text("value")
+                );
+                await session.Commit();
+                return value[0];
+            },
+            hasNoTimeLimit: true
+        );
         return kept == check ? secret : throw new StartRefusedException(Wrong);
     }
 
@@ -47,7 +54,11 @@ internal sealed record ProvenSecret(string Name, string File, string? Given)
     /// <exception cref="StartRefusedException">It is missing, malformed or the wrong one.</exception>
     public async Task<byte[]?> Find(IDatabase database)
     {
-        var known = await database.Read(Statement.Of($"SELECT value FROM installation WHERE name = {Proof}"), row => row.Text("value"), CancellationToken.None);
+        var known = await database.Read(
+            Statement.Of($"SELECT value FROM installation WHERE name = {Proof}"),
+            row => row.Text("value"),
+            CancellationToken.None
+        );
         var found = Read();
         return (known, found) switch
         {
@@ -69,8 +80,13 @@ internal sealed record ProvenSecret(string Name, string File, string? Given)
 
         if (System.IO.File.Exists(File))
         {
-            return string.Equals(System.IO.File.ReadAllText(File, Encoding.ASCII).Trim(), Convert.ToHexStringLower(secret), StringComparison.OrdinalIgnoreCase)
-                ? KeptSecret.There : KeptSecret.Another;
+            return string.Equals(
+                System.IO.File.ReadAllText(File, Encoding.ASCII).Trim(),
+                Convert.ToHexStringLower(secret),
+                StringComparison.OrdinalIgnoreCase
+            )
+                ? KeptSecret.There
+                : KeptSecret.Another;
         }
 
         PrivateFile.Write(File, Convert.ToHexStringLower(secret));
@@ -83,7 +99,11 @@ internal sealed record ProvenSecret(string Name, string File, string? Given)
     /// <exception cref="StartRefusedException">The right secret is available.</exception>
     public async Task<(byte[] Secret, Statement Proof)> Replace(IDatabase database, string needless)
     {
-        var known = await database.Read(Statement.Of($"SELECT value FROM installation WHERE name = {Proof}"), row => row.Text("value"), CancellationToken.None);
+        var known = await database.Read(
+            Statement.Of($"SELECT value FROM installation WHERE name = {Proof}"),
+            row => row.Text("value"),
+            CancellationToken.None
+        );
         var found = Read();
         if (found is not null && known.Contains(Check(found)))
         {
@@ -91,21 +111,29 @@ internal sealed record ProvenSecret(string Name, string File, string? Given)
         }
 
         var secret = found ?? Make();
-        return (secret, Statement.Of(
-            $"INSERT INTO installation (name, value) VALUES ({Proof}, {Check(secret)}) ON CONFLICT (name) DO UPDATE SET value = excluded.value"));
+        return (
+            secret,
+            Statement.Of(
+                $"INSERT INTO installation (name, value) VALUES ({Proof}, {Check(secret)}) ON CONFLICT (name) DO UPDATE SET value = excluded.value"
+            )
+        );
     }
 
-    private string Check(byte[] secret) => Convert.ToHexStringLower(HMACSHA256.HashData(secret, Encoding.ASCII.GetBytes($"{Name} check")));
+    private string Check(byte[] secret) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(secret, Encoding.ASCII.GetBytes($"{Name} check")));
 
     private byte[]? Read()
     {
-        var text = Given ?? (System.IO.File.Exists(File) ? System.IO.File.ReadAllText(File, Encoding.ASCII).Trim() : null);
+        var text = Given
+            ?? (System.IO.File.Exists(File) ? System.IO.File.ReadAllText(File, Encoding.ASCII).Trim() : null);
         if (text is null)
         {
             return null;
         }
 
-        return text.Length == Size * 2 && text.All(char.IsAsciiHexDigit) ? Convert.FromHexString(text) : throw new StartRefusedException(Malformed);
+        return text.Length == Size * 2 && text.All(char.IsAsciiHexDigit)
+            ? Convert.FromHexString(text)
+            : throw new StartRefusedException(Malformed);
     }
 
     /// <summary>If several processes start in one folder, one creates the secret and the others read it.</summary>

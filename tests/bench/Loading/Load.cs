@@ -20,9 +20,24 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
     {
         (string Id, object Body)[] networks = [.. _plan.Networks()];
         (string Network, string Part, object Body)[] memberships = [.. _plan.Memberships()];
-        await Each("centres", size.Centres, it => Put($"centres/{_plan.Centre(it)}", Plan.CentreBody(it), cancellation), cancellation);
-        await Each("members", size.Members, it => Put($"members/{_plan.Member(it)}", _plan.MemberBody(it), cancellation), cancellation);
-        await Each("networks", networks.Length, it => Put($"networks/{networks[it].Id}", networks[it].Body, cancellation), cancellation);
+        await Each(
+            "centres",
+            size.Centres,
+            it => Put($"centres/{_plan.Centre(it)}", Plan.CentreBody(it), cancellation),
+            cancellation
+        );
+        await Each(
+            "members",
+            size.Members,
+            it => Put($"members/{_plan.Member(it)}", _plan.MemberBody(it), cancellation),
+            cancellation
+        );
+        await Each(
+            "networks",
+            networks.Length,
+            it => Put($"networks/{networks[it].Id}", networks[it].Body, cancellation),
+            cancellation
+        );
         await Each("memberships", memberships.Length, it => Sync(memberships[it], cancellation), cancellation);
         await Each("updates", size.Updates, it => Update(it, cancellation), cancellation);
     }
@@ -31,18 +46,30 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
     {
         var done = 0;
         report(new(what, 0, count));
-        await Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation }, async (it, _) =>
-        {
-            await make(it);
-            report(new(what, Interlocked.Increment(ref done), count));
-        });
+        await Parallel.ForAsync(
+            0,
+            count,
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation },
+            async (it, _) =>
+            {
+                await make(it);
+                report(new(what, Interlocked.Increment(ref done), count));
+            }
+        );
     }
 
     private async Task Put(string path, object body, CancellationToken cancellation) =>
         await Send(HttpMethod.Put, $"/v1/{path}", $"{size.Seed}/{path}", body, ("If-None-Match", "*"), cancellation);
 
     private async Task Sync((string Network, string Part, object Body) list, CancellationToken cancellation) =>
-        await Send(HttpMethod.Put, $"/v1/networks/{list.Network}/members:sync", $"{size.Seed}/{list.Network}/{list.Part}", list.Body, null, cancellation);
+        await Send(
+            HttpMethod.Put,
+            $"/v1/networks/{list.Network}/members:sync",
+            $"{size.Seed}/{list.Network}/{list.Part}",
+            list.Body,
+            null,
+            cancellation
+        );
 
     private async Task Update(int n, CancellationToken cancellation)
     {
@@ -50,29 +77,62 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
         var (address, tag) = await Send(HttpMethod.Post, "/v1/updates", key, draft.Body, null, cancellation);
         foreach (var (centre, answer) in draft.Answers)
         {
-            (_, tag) = await Send(HttpMethod.Post, $"{address}/consents/{centre}", $"{key}/{centre}", new { answer }, ("If-Match", tag!), cancellation);
+            (_, tag) = await Send(
+                HttpMethod.Post,
+                $"{address}/consents/{centre}",
+                $"{key}/{centre}",
+                new { answer },
+                ("If-Match", tag!),
+                cancellation
+            );
         }
 
         if (draft.IsPublished)
         {
-            (_, tag) = await Send(HttpMethod.Post, $"{address}/publish", $"{key}/publish", null, ("If-Match", tag!), cancellation);
+            (_, tag) = await Send(
+                HttpMethod.Post,
+                $"{address}/publish",
+                $"{key}/publish",
+                null,
+                ("If-Match", tag!),
+                cancellation
+            );
         }
 
         if (draft.Revision is { } revision)
         {
-            (_, tag) = await Send(HttpMethod.Patch, address!, $"{key}/revise", revision, ("If-Match", tag!), cancellation);
+            (_, tag) = await Send(
+                HttpMethod.Patch,
+                address!,
+                $"{key}/revise",
+                revision,
+                ("If-Match", tag!),
+                cancellation
+            );
         }
 
         if (draft.IsWithdrawn)
         {
-            await Send(HttpMethod.Post, $"{address}/withdraw", $"{key}/withdraw", new { reason = "Laget for å trekkes tilbake" }, ("If-Match", tag!),
-                cancellation);
+            await Send(
+                HttpMethod.Post,
+                $"{address}/withdraw",
+                $"{key}/withdraw",
+                new { reason = "Laget for å trekkes tilbake" },
+                ("If-Match", tag!),
+                cancellation
+            );
         }
     }
 
     /// <summary>Repeats a request until it succeeds: after rate limiting, while the server is unavailable, and after a lost connection.</summary>
     private async Task<(string? Address, string? Tag)> Send(
-        HttpMethod method, string address, string key, object? body, (string Name, string Value)? condition, CancellationToken cancellation)
+        HttpMethod method,
+        string address,
+        string key,
+        object? body,
+        (string Name, string Value)? condition,
+        CancellationToken cancellation
+    )
     {
         var (pause, waited) = (shortest, TimeSpan.Zero);
         while (true)
@@ -95,7 +155,8 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
                     return (answer.Headers.Location?.ToString(), answer.Headers.ETag?.ToString());
                 }
 
-                problem = $"{method} {address}: {(int)answer.StatusCode} {await answer.Content.ReadAsStringAsync(cancellation)}";
+                problem =
+                    $"{method} {address}: {(int)answer.StatusCode} {await answer.Content.ReadAsStringAsync(cancellation)}";
                 if (!IsForNow(answer.StatusCode, problem))
                 {
                     throw new LoadException(problem);
@@ -122,7 +183,11 @@ internal sealed class Load(HttpClient client, Size size, Action<Progress> report
     }
 
     private static bool IsForNow(HttpStatusCode status, string problem) =>
-        status is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable or HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout
+        status
+            is HttpStatusCode.TooManyRequests
+                or HttpStatusCode.ServiceUnavailable
+                or HttpStatusCode.BadGateway
+                or HttpStatusCode.GatewayTimeout
         || (status == HttpStatusCode.Conflict && problem.Contains("idempotency.", StringComparison.Ordinal));
 }
 

@@ -11,7 +11,14 @@ internal static class LoadProgram
     private static readonly Lock writing = new();
     private static readonly bool isTerminal = !Console.IsErrorRedirected;
 
-    public static async Task<int> Run(string address, string keyFile, string centres, string members, string updates, string seed)
+    public static async Task<int> Run(
+        string address,
+        string keyFile,
+        string centres,
+        string members,
+        string updates,
+        string seed
+    )
     {
         Size size = new(Number(centres), Number(members), Number(updates), Number(seed));
         if (size.Problem is { } problem)
@@ -26,16 +33,25 @@ internal static class LoadProgram
             pressed.Cancel = true;
             over.Cancel();
         };
-        using HttpClient client = new(
-            new SocketsHttpHandler { MaxConnectionsPerServer = 64 }) { BaseAddress = new(address), Timeout = TimeSpan.FromSeconds(100) };
-        client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", (await File.ReadAllTextAsync(keyFile)).Trim());
+        using HttpClient client = new(new SocketsHttpHandler { MaxConnectionsPerServer = 64 })
+        {
+            BaseAddress = new(address),
+            Timeout = TimeSpan.FromSeconds(100),
+        };
+        client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+            "Bearer",
+            (await File.ReadAllTextAsync(keyFile)).Trim()
+        );
         var clock = Stopwatch.StartNew();
         try
         {
             await new Load(client, size, Show).Run(over.Token);
-            Console.WriteLine(string.Create(
-                CultureInfo.InvariantCulture,
-                $"{size.Centres} centres, {size.Members} members and {size.Updates} updates exist after {clock.Elapsed.TotalSeconds:0.0} s."));
+            Console.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{size.Centres} centres, {size.Members} members and {size.Updates} updates exist after {clock.Elapsed.TotalSeconds:0.0} s."
+                )
+            );
             return 0;
         }
         catch (OperationCanceledException)
@@ -45,7 +61,9 @@ internal static class LoadProgram
         }
         catch (LoadException e)
         {
-            await Console.Error.WriteLineAsync($"\n{e.Message}\nThe load is incomplete. Solve the problem, and run it again to continue.");
+            await Console.Error.WriteLineAsync(
+                $"\n{e.Message}\nThe load is incomplete. Solve the problem, and run it again to continue."
+            );
             return 1;
         }
     }
@@ -59,7 +77,8 @@ internal static class LoadProgram
             {
                 var filled = it.Of == 0 ? Width : (int)((long)Width * it.Done / it.Of);
                 Console.Error.Write(
-                    $"\r{it.What,-12} [{new string('#', filled)}{new string('.', Width - filled)}] {it.Done} of {it.Of}  {(it.Done == it.Of ? "\n" : "")}");
+                    $"\r{it.What, -12} [{new string('#', filled)}{new string('.', Width - filled)}] {it.Done} of {it.Of}  {(it.Done == it.Of ? "\n" : "")}"
+                );
             }
             else if (isTenth)
             {

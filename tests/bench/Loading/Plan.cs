@@ -27,24 +27,57 @@ internal sealed class Plan(Size size)
     private static readonly string[] places = [
         "Alta", "Bodø", "Drammen", "Egersund", "Florø", "Gjøvik", "Halden", "Kongsberg", "Lillehammer", "Molde", "Narvik", "Odda", "Røros", "Skien", "Tromsø",
         "Voss"];
-    private static readonly string[] regions = ["Innlandet", "Midt-Norge", "Agder", "Nord-Norge", "Vestland", "Rogaland", "Telemark", "Østfold"];
+    private static readonly string[] regions =
+    [
+        "Innlandet",
+        "Midt-Norge",
+        "Agder",
+        "Nord-Norge",
+        "Vestland",
+        "Rogaland",
+        "Telemark",
+        "Østfold",
+    ];
     private static readonly string[] municipalities = ["0301", "1103", "3407", "4204", "4601", "5001", "5501", "5601"];
     private static readonly string[] topics = ["belonging", "identity", "hope", "empowerment", "meaning"];
-    private static readonly string[] tags = ["åpent-hus", "kurs", "høring", "fagdag", "selvhjelp", "brukerstyring", "likeperson", "samling"];
-    private static readonly string[] matters = [
-        "Åpent hus", "Nytt kurs i egenmakt", "Felles høringssvar", "Fagdag om håp", "Selvhjelpsgruppe starter", "Samling om brukerstyring", "Sommerprogram",
-        "Takk for innsatsen"];
+    private static readonly string[] tags =
+    [
+        "åpent-hus",
+        "kurs",
+        "høring",
+        "fagdag",
+        "selvhjelp",
+        "brukerstyring",
+        "likeperson",
+        "samling",
+    ];
+    private static readonly string[] matters =
+    [
+        "Åpent hus",
+        "Nytt kurs i egenmakt",
+        "Felles høringssvar",
+        "Fagdag om håp",
+        "Selvhjelpsgruppe starter",
+        "Samling om brukerstyring",
+        "Sommerprogram",
+        "Takk for innsatsen",
+    ];
 
     private static readonly (string Kind, string Name)[] kinds =
     [
-        ("municipality", "Kommunen"), ("health-trust", "Helseforetaket"), ("user-organisation", "Brukerorganisasjonen"),
+        ("municipality", "Kommunen"),
+        ("health-trust", "Helseforetaket"),
+        ("user-organisation", "Brukerorganisasjonen"),
         ("carer-organisation", "Pårørendelaget"),
-        ("competence-centre", "Kompetansesenteret"), ("education", "Skolen"), ("ngo", "Foreningen"),
+        ("competence-centre", "Kompetansesenteret"),
+        ("education", "Skolen"),
+        ("ngo", "Foreningen"),
     ];
 
     public string National => $"last{size.Seed}-nasjonalt";
 
-    public int Regions => Math.Max((size.Centres + Region - 1) / Region, (size.Members + MembersOfRegion - 1) / MembersOfRegion);
+    public int Regions =>
+        Math.Max((size.Centres + Region - 1) / Region, (size.Members + MembersOfRegion - 1) / MembersOfRegion);
 
     /// <summary>The number of centres from which the owner of an update is chosen.</summary>
     private int CentresFor(int update) => Math.Min(5 + (int)Math.Sqrt(update), size.Centres);
@@ -60,46 +93,82 @@ internal sealed class Plan(Size size)
     /// </summary>
     public IEnumerable<(string Id, object Body)> Networks()
     {
-        yield return (National, new { kind = "national", name = $"Nasjonalt nettverk {size.Seed}", goals = new[] { "Erfaring anerkjennes og brukes" } });
+        yield return (
+            National,
+            new
+            {
+                kind = "national",
+                name = $"Nasjonalt nettverk {size.Seed}",
+                goals = new[] { "Erfaring anerkjennes og brukes" },
+            }
+        );
         for (var i = 0; i < Regions; i++)
         {
-            yield return (Regional(i), i % 2 == 0
-                ? new { kind = "regional", name = $"Recoverynettverk {regions[i % regions.Length]} {i}", goals = new[] { "Dele det som virker" } }
-                : (object)new { kind = "learning", name = $"Læringsnettverk {regions[i % regions.Length]} {i}",
-                    goals = new[] { "Erfaring i bruk", "Bedre samhandling" }, from = "2026-01-01", to = "2099-12-31" });
+            yield return (
+                Regional(i),
+                i % 2 == 0
+                    ? new
+                    {
+                        kind = "regional",
+                        name = $"Recoverynettverk {regions[i % regions.Length]} {i}",
+                        goals = new[] { "Dele det som virker" },
+                    }
+                    : (object)
+                        new
+                        {
+                            kind = "learning",
+                            name = $"Læringsnettverk {regions[i % regions.Length]} {i}",
+                            goals = new[] { "Erfaring i bruk", "Bedre samhandling" },
+                            from = "2026-01-01",
+                            to = "2099-12-31",
+                        }
+            );
         }
     }
 
-    public static object CentreBody(int n) => new
-    {
-        kind = n < 5 ? "regional" : "local",
-        name = $"{places[n % places.Length]} recoverysenter {n}",
-        summary = "Møteplass drevet av dem som bruker den, med aktiviteter, kurs og samtaler.",
-        place = places[n % places.Length],
-        region = regions[n / Region % regions.Length],
-        site = $"https://senter-{n}.example",
-        departments = n % 3 == 0 ? ["Aktivitetshuset", "Kursavdelingen"] : Array.Empty<string>(),
-        values = new[] { "egenmakt", "håp", "likeverd" },
-    };
+    public static object CentreBody(int n) =>
+        new
+        {
+            kind = n < 5 ? "regional" : "local",
+            name = $"{places[n % places.Length]} recoverysenter {n}",
+            summary = "Møteplass drevet av dem som bruker den, med aktiviteter, kurs og samtaler.",
+            place = places[n % places.Length],
+            region = regions[n / Region % regions.Length],
+            site = $"https://senter-{n}.example",
+            departments = n % 3 == 0 ? ["Aktivitetshuset", "Kursavdelingen"] : Array.Empty<string>(),
+            values = new[] { "egenmakt", "håp", "likeverd" },
+        };
 
     public object MemberBody(int n)
     {
         var (kind, name) = kinds[Draw("kind", n, kinds.Length)];
-        return new { kind, name = $"{name} i {places[Draw("place", n, places.Length)]} {n}", organisationNumber = OrganisationNumber(n),
-            municipality = municipalities[Draw("municipality", n, municipalities.Length)] };
+        return new
+        {
+            kind,
+            name = $"{name} i {places[Draw("place", n, places.Length)]} {n}",
+            organisationNumber = OrganisationNumber(n),
+            municipality = municipalities[Draw("municipality", n, municipalities.Length)],
+        };
     }
 
     /// <summary>The memberships of each network, in lists of a size that one request accepts.</summary>
     public IEnumerable<(string Network, string Part, object Body)> Memberships()
     {
-        foreach (var (network, members) in Enumerable.Range(0, Regions).Select(it => (Regional(it), MembersOf(it))).Prepend((National, OfNational())))
+        foreach (
+            var (network, members) in Enumerable
+                .Range(0, Regions)
+                .Select(it => (Regional(it), MembersOf(it)))
+                .Prepend((National, OfNational()))
+        )
         {
             foreach (var (part, i) in members.Chunk(Sync).Select((part, i) => (part, i)))
             {
                 // The last part may have grown since the previous load. Then it is a new request.
                 yield return (
-                    network, $"{i}-{part.Length}-{Math.Abs(string.Concat(part.Select(it => it.Member)).Aggregate(17, (hash, c) => unchecked((hash * 31) + c)) % 1_000_000)}",
-                    new { members = part.Select(it => new { member = it.Member, role = it.Role }) });
+                    network,
+                    $"{i}-{part.Length}-{Math.Abs(string.Concat(part.Select(it => it.Member)).Aggregate(17, (hash, c) => unchecked((hash * 31) + c)) % 1_000_000)}",
+                    new { members = part.Select(it => new { member = it.Member, role = it.Role }) }
+                );
             }
         }
     }
@@ -110,9 +179,19 @@ internal sealed class Plan(Size size)
         var owner = Draw("owner", n, among);
         var regional = Regional(owner / Region);
         var isForMembers = Draw("audience", n, 10) == 0;
-        var networks = isForMembers || Draw("network", n, 2) == 0 ? [regional] : Draw("national", n, 3) == 0 ? [National] : Array.Empty<string>();
-        int[] invited = Draw("joint", n, 4) == 0
-            ? [.. new[] { Draw("first", n, among), Draw("second", n, among), Draw("third", n, among) }.Distinct().Where(it => it != owner)] : [];
+        var networks =
+            isForMembers || Draw("network", n, 2) == 0 ? [regional]
+            : Draw("national", n, 3) == 0 ? [National]
+            : Array.Empty<string>();
+        int[] invited =
+            Draw("joint", n, 4) == 0
+                ?
+                [
+                    .. new[] { Draw("first", n, among), Draw("second", n, among), Draw("third", n, among) }
+                        .Distinct()
+                        .Where(it => it != owner),
+                ]
+                : [];
         var title = $"{matters[Draw("matter", n, matters.Length)]} ({n})";
         List<object> texts = [Text("nb", title, n)];
         texts.AddRange(Draw("nn", n, 6) == 0 ? [Text("nn", title, n)] : []);
@@ -129,11 +208,27 @@ internal sealed class Plan(Size size)
                 inviteCentres = invited.Select(Centre),
                 audience = isForMembers ? "members" : "public",
             },
-            [.. invited.Select(it => (Centre(it), Draw($"answer{it}", n, 5) switch { 0 => "decline", 1 => "", _ => "accept" }))
-                .Where(it => it.Item2.Length > 0)],
+            [
+                .. invited
+                    .Select(it =>
+                        (
+                            Centre(it),
+                            Draw($"answer{it}", n, 5) switch
+                            {
+                                0 => "decline",
+                                1 => "",
+                                _ => "accept",
+                            }
+                        )
+                    )
+                    .Where(it => it.Item2.Length > 0),
+            ],
             Draw("draft", n, 40) != 0,
-            Draw("revised", n, 6) == 0 ? new { texts = texts.Prepend(Text("nb", $"{title}, rettet", n)).Where((_, i) => i != 1) } : null,
-            Draw("withdrawn", n, 50) == 0);
+            Draw("revised", n, 6) == 0
+                ? new { texts = texts.Prepend(Text("nb", $"{title}, rettet", n)).Where((_, i) => i != 1) }
+                : null,
+            Draw("withdrawn", n, 50) == 0
+        );
     }
 
     /// <summary>
@@ -149,24 +244,38 @@ internal sealed class Plan(Size size)
     private static string? Checked(int stem)
     {
         var digits = stem.ToString(CultureInfo.InvariantCulture);
-        var check = (11 - (digits.Zip([3, 2, 7, 6, 5, 4, 3, 2], (digit, weight) => (digit - '0') * weight).Sum() % 11)) % 11;
+        var check =
+            (11 - (digits.Zip([3, 2, 7, 6, 5, 4, 3, 2], (digit, weight) => (digit - '0') * weight).Sum() % 11)) % 11;
         return check == 10 ? null : $"{digits}{check}";
     }
 
     private IEnumerable<(string Member, string Role)> OfNational() =>
-        Enumerable.Range(0, size.Centres).Select(it => (Centre(it), it < 5 ? "coordinator" : "member"))
-        .Concat(Enumerable.Range(0, size.Members).Where(it => it % 10 == 0).Select(it => (Member(it), "supporter")));
+        Enumerable
+            .Range(0, size.Centres)
+            .Select(it => (Centre(it), it < 5 ? "coordinator" : "member"))
+            .Concat(
+                Enumerable.Range(0, size.Members).Where(it => it % 10 == 0).Select(it => (Member(it), "supporter"))
+            );
 
     private IEnumerable<(string Member, string Role)> MembersOf(int region) =>
-        Enumerable.Range(region * Region, Region).Where(it => it < size.Centres).Select(it => (Centre(it), it % Region == 0 ? "coordinator" : "member"))
-            .Concat(Enumerable.Range(region * MembersOfRegion, MembersOfRegion).Where(it => it < size.Members).Select(
-                it => (Member(it), it % 7 == 0 ? "observer" : "member")));
+        Enumerable
+            .Range(region * Region, Region)
+            .Where(it => it < size.Centres)
+            .Select(it => (Centre(it), it % Region == 0 ? "coordinator" : "member"))
+            .Concat(
+                Enumerable
+                    .Range(region * MembersOfRegion, MembersOfRegion)
+                    .Where(it => it < size.Members)
+                    .Select(it => (Member(it), it % 7 == 0 ? "observer" : "member"))
+            );
 
-    private static object Text(string language, string title, int n) => new
-    {
-        language, title,
-        body = $"Vi inviterer til noe som betyr noe for dem det gjelder. **Alle er velkomne.**\n\nDette er nyhet nummer {n}, og den er laget for å fylle et nettverk.",
-    };
+    private static object Text(string language, string title, int n) =>
+        new
+        {
+            language,
+            title,
+            body = $"Vi inviterer til noe som betyr noe for dem det gjelder. **Alle er velkomne.**\n\nDette er nyhet nummer {n}, og den er laget for å fylle et nettverk.",
+        };
 
     /// <summary>A pseudo-random number that depends only on seed, word and number.</summary>
     private int Draw(string what, int n, int below)
@@ -187,4 +296,10 @@ internal sealed class Plan(Size size)
 /// <param name="IsPublished">True if it is published.</param>
 /// <param name="Revision">The request body of its revision, if there is one.</param>
 /// <param name="IsWithdrawn">True if it is withdrawn at the end.</param>
-internal sealed record Draft(object Body, IReadOnlyList<(string Centre, string Answer)> Answers, bool IsPublished, object? Revision, bool IsWithdrawn);
+internal sealed record Draft(
+    object Body,
+    IReadOnlyList<(string Centre, string Answer)> Answers,
+    bool IsPublished,
+    object? Revision,
+    bool IsWithdrawn
+);

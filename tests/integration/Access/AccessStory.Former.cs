@@ -19,7 +19,9 @@ public sealed partial class AccessStory
         (await gateway.Operator.Post($"{ActivityPath}/organisers/{names["left"]}/leave", null)).IsStatus(200);
         return
         [
-            new("seat link", null, "", names["home"], seatCode), await Volunteer("door link"), new("former link", null, "", names["home"], replacedCode),
+            new("seat link", null, "", names["home"], seatCode),
+            await Volunteer("door link"),
+            new("former link", null, "", names["home"], replacedCode),
             formerVolunteer,
         ];
     }
@@ -34,7 +36,9 @@ public sealed partial class AccessStory
         await signedOut.Press("Logg ut");
         return
         [
-            new("former key", key.Key, "", names["home"], null), new("former session", null, cookies, names["home"], null), await FormerPartner(),
+            new("former key", key.Key, "", names["home"], null),
+            new("former session", null, cookies, names["home"], null),
+            await FormerPartner(),
             await Leader("former organiser", names["left"]),
         ];
     }
@@ -43,22 +47,46 @@ public sealed partial class AccessStory
     {
         var link = (await gateway.Operator.Post($"{ActivityPath}/door-link", null)).IsStatus(201).Text("link");
         using Visitor volunteer = new(gateway.Public.Http.BaseAddress!);
-        await volunteer.Send(new(HttpMethod.Post, link) { Content = new FormUrlEncodedContent([new("knapp", "apne")]) });
+        await volunteer.Send(
+            new(HttpMethod.Post, link) { Content = new FormUrlEncodedContent([new("knapp", "apne")]) }
+        );
         return new(name, null, volunteer.CookiesFor(link), names["home"], link.Split('/')[^1]);
     }
 
     private async Task<Asking> FormerPartner()
     {
         var municipality = await gateway.Member();
-        async Task Partners(params object[] more) => (await gateway.Operator.Patch(ActivityPath, new
-        {
-            profile = new { kind = "course", title = "Kurs", partners = (object[])[new { id = names["partner"], role = "commissioner" }, .. more] },
-        }, anyVersion)).IsStatus(200);
+        async Task Partners(params object[] more) =>
+            (
+                await gateway.Operator.Patch(
+                    ActivityPath,
+                    new
+                    {
+                        profile = new
+                        {
+                            kind = "course",
+                            title = "Kurs",
+                            partners = (object[])[new { id = names["partner"], role = "commissioner" }, .. more],
+                        },
+                    },
+                    anyVersion
+                )
+            ).IsStatus(200);
 
         await Partners(new { id = municipality, role = "co-organiser" });
         var leader = await Leader("former partner", municipality);
-        var sent = await gateway.Public.With(leader.Key).Post(
-            $"{ActivityPath}/registrations", new { mode = "physical", name = "Perolav Strand", note = "Penicillinallergi", externalId = "17" });
+        var sent = await gateway
+            .Public.With(leader.Key)
+            .Post(
+                $"{ActivityPath}/registrations",
+                new
+                {
+                    mode = "physical",
+                    name = "Perolav Strand",
+                    note = "Penicillinallergi",
+                    externalId = "17",
+                }
+            );
         await Partners();
         return leader with { Code = sent.IsStatus(201).Text("privateLink").Split('/')[^1] };
     }

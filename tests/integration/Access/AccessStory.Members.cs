@@ -13,7 +13,13 @@ public sealed partial class AccessStory
         var members = new[] { owner, coOrganiser, invited, former }.Select(member => new { member, role = "member" });
         (await gateway.Operator.Put($"{network}/members:sync", new { members })).IsStatus(200);
 
-        (await gateway.Operator.Patch(ActivityPath, new { inviteMembers = new[] { coOrganiser, invited, former } }, anyVersion)).IsStatus(200);
+        (
+            await gateway.Operator.Patch(
+                ActivityPath,
+                new { inviteMembers = new[] { coOrganiser, invited, former } },
+                anyVersion
+            )
+        ).IsStatus(200);
         (await gateway.Operator.Post($"{ActivityPath}/organisers/{coOrganiser}/accept", null)).IsStatus(200);
         (await gateway.Operator.Post($"{ActivityPath}/organisers/{former}/accept", null)).IsStatus(200);
         (await gateway.Operator.Post($"{ActivityPath}/organisers/{former}/leave", null)).IsStatus(200);
@@ -32,17 +38,38 @@ public sealed partial class AccessStory
     /// <summary>A member's own activity, with a participant.</summary>
     private async Task Hosted(string owner, string coOrganiser, string invited)
     {
-        names["hosted"] = await Made("/v1/activities", new
-        {
-            owner, network = names["network"], kind = "seminar", title = "Fagdag", format = "digital", starts = later, ends = later.AddHours(1),
-            inviteMembers = new[] { coOrganiser, invited }, organisers = new[] { names["declined"] }, pools = new { digital = new { } },
-        });
+        names["hosted"] = await Made(
+            "/v1/activities",
+            new
+            {
+                owner,
+                network = names["network"],
+                kind = "seminar",
+                title = "Fagdag",
+                format = "digital",
+                starts = later,
+                ends = later.AddHours(1),
+                inviteMembers = new[] { coOrganiser, invited },
+                organisers = new[] { names["declined"] },
+                pools = new { digital = new { } },
+            }
+        );
         var path = $"/v1/activities/{names["hosted"]}";
         (await gateway.Operator.Post($"{path}/organisers/{coOrganiser}/accept", null)).IsStatus(200);
-        (await gateway.Operator.Patch(path, new { meetingUrl = "https://example.org/hemmelig-rom" }, anyVersion)).IsStatus(200);
+        (
+            await gateway.Operator.Patch(path, new { meetingUrl = "https://example.org/hemmelig-rom" }, anyVersion)
+        ).IsStatus(200);
         (await gateway.Operator.Post($"{path}/organisers/{names["declined"]}/leave", null)).IsStatus(200);
         (await gateway.Operator.Post($"{path}/confirm", null, anyVersion)).IsStatus(200);
         (await gateway.Operator.Post($"{path}/open", null, anyVersion)).IsStatus(200);
-        await Made($"{path}/registrations", new { mode = "digital", name = "Perolav Strand", note = "Penicillinallergi" });
+        await Made(
+            $"{path}/registrations",
+            new
+            {
+                mode = "digital",
+                name = "Perolav Strand",
+                note = "Penicillinallergi",
+            }
+        );
     }
 }

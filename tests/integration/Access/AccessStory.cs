@@ -5,8 +5,8 @@ using System.Text;
 using System.Text.RegularExpressions;
 using NetworkBackend.Tests.Activities;
 using NetworkBackend.Tests.Desk;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Files;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Webhooks;
 
@@ -32,8 +32,13 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     /// <summary>The secrets, with the words that the table has for them.</summary>
     private static readonly (string Word, string Secret)[] secrets =
     [
-        ("name", "Karianne Fjell"), ("address", "karianne.fjell@"), ("draft", "Utkastet"), ("participant", "Perolav Strand"), ("note", "Penicillinallergi"),
-        ("uncorrected", "Uredigert"), ("meeting", "hemmelig-rom"),
+        ("name", "Karianne Fjell"),
+        ("address", "karianne.fjell@"),
+        ("draft", "Utkastet"),
+        ("participant", "Perolav Strand"),
+        ("note", "Penicillinallergi"),
+        ("uncorrected", "Uredigert"),
+        ("meeting", "hemmelig-rom"),
     ];
 
     private readonly Dictionary<string, string> names = [];
@@ -60,9 +65,20 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         var (participant, left, key) = await Activity();
         await Corrected();
         await Others();
-        Callers = [.. await Everybody(participant, left, key), .. await WithLinks(), .. await Former(), .. await Members()];
+        Callers =
+        [
+            .. await Everybody(participant, left, key),
+            .. await WithLinks(),
+            .. await Former(),
+            .. await Members(),
+        ];
         await gateway.Begin($"/v1/activities/{names["activity"]}");
-        (await gateway.Operator.Post($"/v1/activities/{names["activity"]}/registrations/{names["registration"]}/attend", null)).IsStatus(200);
+        (
+            await gateway.Operator.Post(
+                $"/v1/activities/{names["activity"]}/registrations/{names["registration"]}/attend",
+                null
+            )
+        ).IsStatus(200);
     }
 
     public async Task DisposeAsync()
@@ -83,7 +99,9 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
             return AccessTable.Nothing; // without a private link there is nothing to open
         }
 
-        var (method, path) = request.Split(' ') is [var first, var second] ? (first, second) : throw new ArgumentException($"no request: {request}");
+        var (method, path) = request.Split(' ') is [var first, var second]
+            ? (first, second)
+            : throw new ArgumentException($"no request: {request}");
         path = PathOf(who, path);
         using HttpRequestMessage message = new(new(method), path);
         if (who.Key is not null)
@@ -104,23 +122,36 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         }
 
         using var response = await gateway.Public.Http.SendAsync(message, HttpCompletionOption.ResponseHeadersRead);
-        Assert.True((int)response.StatusCode is < 500 and not 429 and not 400, $"{who.Name}, {request}: {response.StatusCode}");
+        Assert.True(
+            (int)response.StatusCode is < 500 and not 429 and not 400,
+            $"{who.Name}, {request}: {response.StatusCode}"
+        );
         if (response.Content.Headers.ContentType?.MediaType == "text/event-stream")
         {
             return AccessTable.Nothing; // endless, and begins with what happens next
         }
 
         var text = TextOf(await response.Content.ReadAsByteArrayAsync());
-        return Together(secrets.Where(it => text.Contains(it.Secret, StringComparison.Ordinal)).Select(it => it.Word).ToHashSet());
+        return Together(
+            secrets.Where(it => text.Contains(it.Secret, StringComparison.Ordinal)).Select(it => it.Word).ToHashSet()
+        );
     }
 
     /// <summary>A path of the table with the ids of this story.</summary>
     internal string PathOf(Asking who, string path) =>
-        Placeholder().Replace(path, it => it.Groups[1].Value switch { "self" => who.Self, "code" => who.Code!, var name => names[name] });
+        Placeholder()
+            .Replace(path, it => it.Groups[1].Value switch
+                {
+                    "self" => who.Self,
+                    "code" => who.Code!,
+                    var name => names[name],
+                });
 
     /// <summary>The words as a cell of the table has them.</summary>
     internal static string Together(IReadOnlySet<string> words) =>
-        string.Join(", ", secrets.Select(it => it.Word).Where(words.Contains)) is { Length: > 0 } cell ? cell : AccessTable.Nothing;
+        string.Join(", ", secrets.Select(it => it.Word).Where(words.Contains)) is { Length: > 0 } cell
+            ? cell
+            : AccessTable.Nothing;
 
     /// <summary>The text of a response; of Word's files that of all their parts.</summary>
     private static string TextOf(byte[] body)
@@ -141,66 +172,159 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         return text.ToString();
     }
 
-    private async Task<string> Made(string path, object body) => (await gateway.Operator.Post(path, body)).IsStatus(201).Text("id");
+    private async Task<string> Made(string path, object body) =>
+        (await gateway.Operator.Post(path, body)).IsStatus(201).Text("id");
 
     private async Task Person()
     {
-        names["person"] = await Made("/v1/persons", new { name = "Karianne Fjell", email = "karianne.fjell@senteret.example" });
-        (await gateway.Operator.Put($"/v1/centres/{names["home"]}/staff/{names["person"]}", new { role = "editor" })).IsStatus(200);
+        names["person"] = await Made(
+            "/v1/persons",
+            new { name = "Karianne Fjell", email = "karianne.fjell@senteret.example" }
+        );
+        (
+            await gateway.Operator.Put($"/v1/centres/{names["home"]}/staff/{names["person"]}", new { role = "editor" })
+        ).IsStatus(200);
     }
 
     private async Task Drafts()
     {
         var (home, declined) = (names["home"], names["declined"]);
         var picture = await gateway.Operator.Send(
-            "POST", $"/v1/pictures?owner={home}&alt=Utkastet", new ByteArrayContent(Drawings.Png(8, 6)) { Headers = { ContentType = new("image/png") } });
+            "POST",
+            $"/v1/pictures?owner={home}&alt=Utkastet",
+            new ByteArrayContent(Drawings.Png(8, 6)) { Headers = { ContentType = new("image/png") } }
+        );
         names["picture"] = picture.IsStatus(201).Text("id");
         var file = await gateway.Operator.Send(
-            "POST", $"/v1/files?owner={home}&name=Utkastet.pdf", new ByteArrayContent(Papers.Pdf("Utkastet")) { Headers = { ContentType = new("application/pdf") } });
+            "POST",
+            $"/v1/files?owner={home}&name=Utkastet.pdf",
+            new ByteArrayContent(Papers.Pdf("Utkastet")) { Headers = { ContentType = new("application/pdf") } }
+        );
         names["file"] = file.IsStatus(201).Text("id");
-        names["draft"] = await Made("/v1/updates", new
-        {
-            owner = home, inviteCentres = new[] { declined }, picture = names["picture"], files = new[] { names["file"] },
-            material = new { kind = "report" },
-            texts = new[] { new { language = "nb", title = "Utkastet til en sak", body = "Tekst." } },
-        });
+        names["draft"] = await Made(
+            "/v1/updates",
+            new
+            {
+                owner = home,
+                inviteCentres = new[] { declined },
+                picture = names["picture"],
+                files = new[] { names["file"] },
+                material = new { kind = "report" },
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Utkastet til en sak",
+                        body = "Tekst.",
+                    },
+                },
+            }
+        );
         var recommended = new { items = new[] { new { text = "Utkastet", name = "Klinikken" } } };
         (await gateway.Operator.Put($"/v1/updates/{names["draft"]}/recommendations", recommended, isNew)).IsStatus(201);
-        (await gateway.Operator.Post($"/v1/updates/{names["draft"]}/consents/{declined}", new { answer = "decline" })).IsStatus(200);
-        var post = new { publish = false, texts = new[] { new { language = "nb", title = "Utkastet fra nettstedet", body = "" } } };
+        (
+            await gateway.Operator.Post($"/v1/updates/{names["draft"]}/consents/{declined}", new { answer = "decline" })
+        ).IsStatus(200);
+        var post = new
+        {
+            publish = false,
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title = "Utkastet fra nettstedet",
+                    body = "",
+                },
+            },
+        };
         (await gateway.Operator.Put($"/v1/external-updates/{home}/Utkastet", post)).IsStatus(201);
         (await gateway.Operator.Put($"/v1/external-updates/{home}/post-17", post)).IsStatus(201);
         names["deleted"] = (await RunningGateway.Draft(gateway.Operator, home, "Utkastet som ble slettet")).Text("id");
         using var editor = await Visitor.For(gateway, home);
         await editor.Open($"/desk/{home}/saker/{names["deleted"]}/fjern");
         await editor.Press("Slett utkastet");
-        names["proposed"] = await Made("/v1/activities", new
-        {
-            owner = home, kind = "course", title = "Utkastet til et kurs", format = "digital", starts = later, ends = later.AddHours(1),
-            organisers = new[] { declined }, partners = new[] { new { id = names["partner"], role = "speaker" } }, pools = new { digital = new { } },
-        });
+        names["proposed"] = await Made(
+            "/v1/activities",
+            new
+            {
+                owner = home,
+                kind = "course",
+                title = "Utkastet til et kurs",
+                format = "digital",
+                starts = later,
+                ends = later.AddHours(1),
+                organisers = new[] { declined },
+                partners = new[] { new { id = names["partner"], role = "speaker" } },
+                pools = new { digital = new { } },
+            }
+        );
         var edit = new { summary = "Endret etter invitasjonen." };
         (await gateway.Operator.Patch($"/v1/activities/{names["proposed"]}", edit, anyVersion)).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{names["proposed"]}/organisers/{declined}/leave", null)).IsStatus(200);
-        names["offering"] = await Made("/v1/offerings", new
-        {
-            owner = home, kind = "drop-in", access = "walk-in", texts = new[] { new { language = "nb", title = "Utkastet til et tilbud", body = "" } },
-        });
+        (await gateway.Operator.Post($"/v1/activities/{names["proposed"]}/organisers/{declined}/leave", null)).IsStatus(
+            200
+        );
+        names["offering"] = await Made(
+            "/v1/offerings",
+            new
+            {
+                owner = home,
+                kind = "drop-in",
+                access = "walk-in",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Utkastet til et tilbud",
+                        body = "",
+                    },
+                },
+            }
+        );
     }
 
     /// <summary>A joint response that is being written.</summary>
     private async Task<string> Response(string name, string text)
     {
-        names[name] = await Made("/v1/consultations", new { owner = names["home"], title = "NOU", issuer = "Departementet", deadline = "2099-03-01T12:00" });
+        names[name] = await Made(
+            "/v1/consultations",
+            new
+            {
+                owner = names["home"],
+                title = "NOU",
+                issuer = "Departementet",
+                deadline = "2099-03-01T12:00",
+            }
+        );
         var there = $"/v1/consultations/{names[name]}";
         (await gateway.Operator.Post($"{there}/open", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{there}/response", new
-        {
-            lead = names["home"], centres = Array.Empty<string>(), quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
-            sections = new[] { new { title = "En", text } },
-        })).IsStatus(201);
+        (
+            await gateway.Operator.Post(
+                $"{there}/response",
+                new
+                {
+                    lead = names["home"],
+                    centres = Array.Empty<string>(),
+                    quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
+                    sections = new[] { new { title = "En", text } },
+                }
+            )
+        ).IsStatus(201);
         (await gateway.Operator.Post($"{there}/response/sections/1/comments", new { text })).IsStatus(201);
-        (await gateway.Operator.Post($"{there}/response/sections/1/amendments", new { basedOn = 1, from = 0, to = 2, replacement = text })).IsStatus(201);
+        (
+            await gateway.Operator.Post(
+                $"{there}/response/sections/1/amendments",
+                new
+                {
+                    basedOn = 1,
+                    from = 0,
+                    to = 2,
+                    replacement = text,
+                }
+            )
+        ).IsStatus(201);
         return there;
     }
 
@@ -211,13 +335,26 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         (await gateway.Operator.Post($"{there}/amendments/1/reject", new { reason = "Nei" })).IsStatus(200);
         (await gateway.Operator.Post($"{there}/comments/1/resolve", null)).IsStatus(200);
         var version = (await gateway.Operator.Get($"{there}/sections/1")).Tag!;
-        (await gateway.Operator.Put($"{there}/sections/1", new { title = "En", text = "Rettet mening." }, ("If-Match", version))).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"{there}/sections/1",
+                new { title = "En", text = "Rettet mening." },
+                ("If-Match", version)
+            )
+        ).IsStatus(200);
         var leader = await gateway.PersonFor(names["home"], "leader");
         (await leader.Post($"{there}/freeze", null)).IsStatus(200);
         (await leader.Post($"{there}/signing", null)).IsStatus(200);
         var hash = (await leader.Get($"{there}/sections/1")).Text("hash");
-        (await leader.Put($"{there}/verdicts/{names["home"]}", new { verdict = "sign", read = new[] { new { section = 1, hash } } })).IsStatus(200);
-        names["hash"] = (await leader.Post($"{there}/submit", new { channel = "regjeringen.no" })).IsStatus(201).Text("sha256");
+        (
+            await leader.Put(
+                $"{there}/verdicts/{names["home"]}",
+                new { verdict = "sign", read = new[] { new { section = 1, hash } } }
+            )
+        ).IsStatus(200);
+        names["hash"] = (await leader.Post($"{there}/submit", new { channel = "regjeringen.no" }))
+            .IsStatus(201)
+            .Text("sha256");
     }
 
     /// <summary>An activity with somebody who signed up and somebody who signed off again, both with a private link.</summary>
@@ -225,12 +362,21 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     {
         var seat = await gateway.PersonFor(names["elsewhere"], "reader");
         var starts = TestClock.Now.AddDays(1);
-        names["activity"] = await Made("/v1/activities", new
-        {
-            owner = names["home"], kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
-            organisers = new[] { names["declined"], names["left"] }, partners = new[] { new { id = names["partner"], role = "commissioner" } },
-            pools = new { physical = new { capacity = 10 } },
-        });
+        names["activity"] = await Made(
+            "/v1/activities",
+            new
+            {
+                owner = names["home"],
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts,
+                ends = starts.AddHours(1),
+                organisers = new[] { names["declined"], names["left"] },
+                partners = new[] { new { id = names["partner"], role = "commissioner" } },
+                pools = new { physical = new { capacity = 10 } },
+            }
+        );
         var there = $"/v1/activities/{names["activity"]}";
         (await gateway.Operator.Post($"{there}/organisers/{names["declined"]}/leave", null)).IsStatus(200);
         (await gateway.Operator.Post($"{there}/organisers/{names["left"]}/accept", null)).IsStatus(200);
@@ -242,8 +388,10 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         await participant.Press("Lag ny lenke");
         using var left = await SignUp("Olaug Vik", "olaug@senteret.example");
         await left.Press("Jeg kan ikke komme");
-        names["registration"] = (await gateway.Operator.Get($"{there}/registrations")).Items.First(
-            it => it.ToString().Contains("Perolav Strand", StringComparison.Ordinal)).GetProperty("id").GetString()!;
+        names["registration"] = (await gateway.Operator.Get($"{there}/registrations"))
+            .Items.First(it => it.ToString().Contains("Perolav Strand", StringComparison.Ordinal))
+            .GetProperty("id")
+            .GetString()!;
         await Minutes(there);
         return (CodeOf(participant), CodeOf(left), seat.Key);
     }
@@ -261,21 +409,57 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     /// <summary>Minutes and notes, corrected after the first version.</summary>
     private async Task Minutes(string there)
     {
-        (await gateway.Operator.Put($"{there}/minutes", new { title = "Referat", text = "Uredigert referat." }, isNew)).IsStatus(201);
-        (await gateway.Operator.Put($"{there}/minutes", new { title = "Referat", text = "Rettet referat." }, ("If-Match", "\"1\""))).IsStatus(200);
-        (await gateway.Operator.Put($"{there}/groupwork/1", new { question = "Uredigert spørsmål?" }, isNew)).IsStatus(201);
-        (await gateway.Operator.Put($"{there}/groupwork/1", new { question = "Hva er mulig?" }, ("If-Match", "\"1\""))).IsStatus(200);
-        (await gateway.Operator.Put($"{there}/groupwork/1/tables/1", new { notes = "Uredigert notat." }, isNew)).IsStatus(201);
-        (await gateway.Operator.Put($"{there}/groupwork/1/tables/1", new { notes = "Rettet notat." }, ("If-Match", "\"1\""))).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"{there}/minutes",
+                new { title = "Referat", text = "Uredigert referat." },
+                isNew
+            )
+        ).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"{there}/minutes",
+                new { title = "Referat", text = "Rettet referat." },
+                ("If-Match", "\"1\"")
+            )
+        ).IsStatus(200);
+        (await gateway.Operator.Put($"{there}/groupwork/1", new { question = "Uredigert spørsmål?" }, isNew)).IsStatus(
+            201
+        );
+        (
+            await gateway.Operator.Put(
+                $"{there}/groupwork/1",
+                new { question = "Hva er mulig?" },
+                ("If-Match", "\"1\"")
+            )
+        ).IsStatus(200);
+        (
+            await gateway.Operator.Put($"{there}/groupwork/1/tables/1", new { notes = "Uredigert notat." }, isNew)
+        ).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"{there}/groupwork/1/tables/1",
+                new { notes = "Rettet notat." },
+                ("If-Match", "\"1\"")
+            )
+        ).IsStatus(200);
     }
 
     /// <summary>An activity whose texts were corrected before its report, and an update that was corrected before its publication.</summary>
     private async Task Corrected()
     {
-        names["reported"] = await Made("/v1/activities", new
-        {
-            owner = names["home"], kind = "course", title = "Fjorårets kurs", format = "digital", period = "2020-01", pools = new { digital = new { } },
-        });
+        names["reported"] = await Made(
+            "/v1/activities",
+            new
+            {
+                owner = names["home"],
+                kind = "course",
+                title = "Fjorårets kurs",
+                format = "digital",
+                period = "2020-01",
+                pools = new { digital = new { } },
+            }
+        );
         var there = $"/v1/activities/{names["reported"]}";
         (await gateway.Operator.Post($"{there}/confirm", null, anyVersion)).IsStatus(200);
         await Minutes(there);
@@ -284,7 +468,24 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
 
         names["corrected"] = (await RunningGateway.Draft(gateway.Operator, names["home"], "Uredigert sak")).Text("id");
         var update = $"/v1/updates/{names["corrected"]}";
-        (await gateway.Operator.Patch(update, new { texts = new[] { new { language = "nb", title = "Rettet sak", body = "" } } }, anyVersion)).IsStatus(200);
+        (
+            await gateway.Operator.Patch(
+                update,
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Rettet sak",
+                            body = "",
+                        },
+                    },
+                },
+                anyVersion
+            )
+        ).IsStatus(200);
         (await gateway.Operator.Post($"{update}/publish", null, anyVersion)).IsStatus(200);
     }
 
@@ -293,11 +494,33 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     {
         receiver = await Receiver.Start();
         names["webhook"] = await Made("/v1/webhooks", new { url = receiver.Address(), organisation = names["home"] });
-        names["source"] = await Made($"/v1/centres/{names["home"]}/sources", new { address = receiver.Address(), label = "Nettsiden" });
-        names["export"] = (await gateway.Public.Get("/v1/export?limit=100")).Items.Last().GetProperty("address").GetString()!;
+        names["source"] = await Made(
+            $"/v1/centres/{names["home"]}/sources",
+            new { address = receiver.Address(), label = "Nettsiden" }
+        );
+        names["export"] = (await gateway.Public.Get("/v1/export?limit=100"))
+            .Items.Last()
+            .GetProperty("address")
+            .GetString()!;
         names["page"] = gateway.Name("side");
-        (await gateway.Operator.Put($"/v1/pages/{names["page"]}", new { texts = new[] { new { language = "nb", title = "Om oss", body = "Tekst." } } }, isNew))
-            .IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"/v1/pages/{names["page"]}",
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Om oss",
+                            body = "Tekst.",
+                        },
+                    },
+                },
+                isNew
+            )
+        ).IsStatus(201);
     }
 
     private async Task<ImmutableArray<Asking>> Everybody(string participant, string left, string? key)
@@ -305,9 +528,18 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
         var home = names["home"];
         return
         [
-            await Leader("own leader", home), await Leader("leader elsewhere", names["elsewhere"]), await Leader("declined centre", names["declined"]),
-            await Leader("partner", names["partner"]), await Removed(), (await With("webhooks.read")) with { Name = "key for webhooks" },
-            new("participant", key, "", home, participant), new("old link", null, "", home, left), new("public", null, "", home, null),
+            await Leader("own leader", home),
+            await Leader("leader elsewhere", names["elsewhere"]),
+            await Leader("declined centre", names["declined"]),
+            await Leader("partner", names["partner"]),
+            await Removed(),
+            (await With("webhooks.read")) with
+            {
+                Name = "key for webhooks",
+            },
+            new("participant", key, "", home, participant),
+            new("old link", null, "", home, left),
+            new("public", null, "", home, null),
         ];
     }
 
@@ -332,7 +564,11 @@ public sealed partial class AccessStory(RunningGateway gateway) : IAsyncLifetime
     }
 
     private async Task<string[]> Staff() =>
-        [.. (await gateway.Operator.Get($"/v1/centres/{names["home"]}/staff?limit=100")).Items.Select(it => it.GetProperty("person").GetString()!)];
+        [
+            .. (await gateway.Operator.Get($"/v1/centres/{names["home"]}/staff?limit=100")).Items.Select(it =>
+                it.GetProperty("person").GetString()!
+            ),
+        ];
 
     [GeneratedRegex(@"\{([a-z]+)\}")]
     private static partial Regex Placeholder();

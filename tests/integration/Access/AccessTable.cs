@@ -47,7 +47,14 @@ internal sealed partial class AccessTable
                 }
                 else if (columns[0] == "operation")
                 {
-                    Add(heading, new(cells[0], cells[1].Trim('`'), columns.Skip(2).Zip(cells.Skip(2)).ToDictionary(it => it.First, it => it.Second)));
+                    Add(
+                        heading,
+                        new(
+                            cells[0],
+                            cells[1].Trim('`'),
+                            columns.Skip(2).Zip(cells.Skip(2)).ToDictionary(it => it.First, it => it.Second)
+                        )
+                    );
                 }
             }
         }
@@ -64,7 +71,8 @@ internal sealed partial class AccessTable
     /// <summary>The operations and forms that only change something.</summary>
     public List<string> Changing { get; } = [];
 
-    public static AccessTable Read() => new(File.ReadLines(Path.Combine(Repository.Root, "tests", "integration", "Access", "who-sees-what.md")));
+    public static AccessTable Read() =>
+        new(File.ReadLines(Path.Combine(Repository.Root, "tests", "integration", "Access", "who-sees-what.md")));
 
     private void Add(string heading, AccessRow row)
     {

@@ -18,10 +18,33 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
         var there = $"/v1/updates/{(await RunningGateway.Published(gateway.Operator, owner, "Riktig")).Text("id")}";
-        (await writer.Patch(there, new { texts = new[] { new { language = "nb", title = "Feil", body = "" } } }, anyVersion)).IsProblem(403, OutOfScope);
-        (await writer.Put($"{there}/texts/nn", new { title = "Feil", body = "" }, anyVersion)).IsProblem(403, OutOfScope);
+        (
+            await writer.Patch(
+                there,
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Feil",
+                            body = "",
+                        },
+                    },
+                },
+                anyVersion
+            )
+        ).IsProblem(403, OutOfScope);
+        (await writer.Put($"{there}/texts/nn", new { title = "Feil", body = "" }, anyVersion)).IsProblem(
+            403,
+            OutOfScope
+        );
         (await writer.Patch(there, new { inviteCentres = new[] { other } }, anyVersion)).IsProblem(403, OutOfScope);
-        Assert.Equal("Riktig", (await gateway.Public.Get(there)).Json.GetProperty("texts")[0].GetProperty("title").GetString());
+        Assert.Equal(
+            "Riktig",
+            (await gateway.Public.Get(there)).Json.GetProperty("texts")[0].GetProperty("title").GetString()
+        );
 
         var publisher = await gateway.KeyFor(owner, "editor", "updates.write", "updates.publish");
         (await publisher.Patch(there, new { tags = new[] { "nytt" } }, anyVersion)).IsStatus(200);
@@ -34,7 +57,9 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
         var there = $"/v1/updates/{(await RunningGateway.Draft(writer, owner)).Text("id")}";
         (await writer.Patch(there, new { tags = new[] { "en" } }, anyVersion)).IsStatus(200);
-        (await gateway.Operator.Put($"{there}/schedule", new { publishAt = "2099-01-01T09:00" }, anyVersion)).IsStatus(200);
+        (await gateway.Operator.Put($"{there}/schedule", new { publishAt = "2099-01-01T09:00" }, anyVersion)).IsStatus(
+            200
+        );
         (await writer.Patch(there, new { tags = new[] { "to" } }, anyVersion)).IsProblem(403, OutOfScope);
     }
 
@@ -44,16 +69,36 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         var owner = await gateway.Centre();
         var arranger = await gateway.KeyFor(owner, "editor", "activities.write");
         var activity = await Confirmed(gateway.Operator, owner);
-        foreach (var profile in new[] { Profile(title: "Feil"), Profile(summary: "Feil"), Profile(url: "https://example.org/feil") })
+        foreach (
+            var profile in new[]
+            {
+                Profile(title: "Feil"),
+                Profile(summary: "Feil"),
+                Profile(url: "https://example.org/feil"),
+            }
+        )
         {
             (await arranger.Patch(activity, new { profile }, anyVersion)).IsProblem(403, OutOfScope);
         }
 
         (await arranger.Patch(activity, new { profile = Profile(place: "Biblioteket") }, anyVersion)).IsStatus(200);
         await Announces(activity, "Sommerkurs", "Biblioteket");
-        (await arranger.Post($"{activity}/shape", new { to = "physical", starts = starts.AddDays(1), reason = "Maling" }, anyVersion)).IsStatus(200);
+        (
+            await arranger.Post(
+                $"{activity}/shape",
+                new
+                {
+                    to = "physical",
+                    starts = starts.AddDays(1),
+                    reason = "Maling",
+                },
+                anyVersion
+            )
+        ).IsStatus(200);
         await Announces(activity, "Sommerkurs", "21. mai");
-        (await arranger.Post($"{activity}/shape", new { to = "cancelled", reason = "Sykdom" }, anyVersion)).IsStatus(200);
+        (await arranger.Post($"{activity}/shape", new { to = "cancelled", reason = "Sykdom" }, anyVersion)).IsStatus(
+            200
+        );
         await Announces(activity, "Avlyst: Sommerkurs", "Sykdom");
     }
 
@@ -73,27 +118,55 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
         var owner = await gateway.Centre();
         await using ScriptedServer server = new();
         var keeper = await gateway.KeyFor(owner, "editor", "sources.write", "sources.read");
-        var added = await keeper.Post($"/v1/centres/{owner}/sources", new { address = server.At("/en").AbsoluteUri, label = "Nettsiden" });
+        var added = await keeper.Post(
+            $"/v1/centres/{owner}/sources",
+            new { address = server.At("/en").AbsoluteUri, label = "Nettsiden" }
+        );
         Assert.True(added.IsStatus(201).Json.GetProperty("held").GetBoolean());
         var there = $"/v1/sources/{added.Text("id")}";
         (await keeper.Patch(there, new { address = server.At("/to").AbsoluteUri }, anyVersion)).IsStatus(200);
         (await keeper.Patch(there, new { held = false }, anyVersion)).IsProblem(403, OutOfScope);
 
         (await gateway.Operator.Patch(there, new { held = false }, anyVersion)).IsStatus(200);
-        (await keeper.Patch(there, new { address = server.At("/tre").AbsoluteUri }, anyVersion)).IsProblem(403, OutOfScope);
+        (await keeper.Patch(there, new { address = server.At("/tre").AbsoluteUri }, anyVersion)).IsProblem(
+            403,
+            OutOfScope
+        );
         (await keeper.Patch(there, new { label = "Bloggen" }, anyVersion)).IsStatus(200);
     }
 
-    private static object Profile(string title = "Sommerkurs", string summary = "Vi lager mat.", string place = "Elva", string? url = null) =>
-        new { kind = "course", title, summary, place, url };
+    private static object Profile(
+        string title = "Sommerkurs",
+        string summary = "Vi lager mat.",
+        string place = "Elva",
+        string? url = null
+    ) =>
+        new
+        {
+            kind = "course",
+            title,
+            summary,
+            place,
+            url,
+        };
 
     private static async Task<string> Confirmed(Client by, string owner)
     {
-        var proposed = await by.Post("/v1/activities", new
-        {
-            owner, kind = "course", title = "Sommerkurs", summary = "Vi lager mat.", place = "Elva", format = "physical", starts, ends = starts.AddHours(2),
-            pools = new { physical = new { capacity = 10 } },
-        });
+        var proposed = await by.Post(
+            "/v1/activities",
+            new
+            {
+                owner,
+                kind = "course",
+                title = "Sommerkurs",
+                summary = "Vi lager mat.",
+                place = "Elva",
+                format = "physical",
+                starts,
+                ends = starts.AddHours(2),
+                pools = new { physical = new { capacity = 10 } },
+            }
+        );
         var there = $"/v1/activities/{proposed.IsStatus(201).Text("id")}";
         (await by.Post($"{there}/confirm", null, anyVersion)).IsStatus(200);
         return there;
@@ -103,8 +176,11 @@ public class ChangingWhatIsPublished(RunningGateway gateway)
     private async Task Announces(string activity, string title, string words)
     {
         var announcement = $"/v1/updates/{ActivityAnnouncement.IdFor(new(activity.Split('/')[^1]))}";
-        await Waiting.Until(async () => (await gateway.Public.Get(announcement)) is { Status: 200 } it
-            && it.Json.GetProperty("texts")[0] is var text && text.GetProperty("title").GetString() == title
-            && text.GetProperty("body").GetString()!.Contains(words, StringComparison.Ordinal));
+        await Waiting.Until(async () =>
+            (await gateway.Public.Get(announcement)) is { Status: 200 } it
+            && it.Json.GetProperty("texts")[0] is var text
+            && text.GetProperty("title").GetString() == title
+            && text.GetProperty("body").GetString()!.Contains(words, StringComparison.Ordinal)
+        );
     }
 }

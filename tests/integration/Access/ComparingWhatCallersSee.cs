@@ -14,8 +14,15 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
     public void has_every_operation_and_page_and_no_other()
     {
         HashSet<string> known = [.. table.Rows.Select(it => it.Name), .. table.Changing];
-        HashSet<string> there = [.. ApiConcepts.Operations.All.Select(it => it.Name), .. gateway.DeskPages.Select(it => it.Name)];
-        Assert.True(there.IsSubsetOf(known), $"Write into who-sees-what.md what callers see with: {string.Join(", ", there.Except(known))}");
+        HashSet<string> there =
+        [
+            .. ApiConcepts.Operations.All.Select(it => it.Name),
+            .. gateway.DeskPages.Select(it => it.Name),
+        ];
+        Assert.True(
+            there.IsSubsetOf(known),
+            $"Write into who-sees-what.md what callers see with: {string.Join(", ", there.Except(known))}"
+        );
         Assert.Empty(known.Except(there));
     }
 
@@ -32,7 +39,8 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
     }
 
     [Fact]
-    public Task shows_each_link_what_its_kind_allows() => Compare(table.Rows.Where(it => it.Request.Contains("{code}", StringComparison.Ordinal)));
+    public Task shows_each_link_what_its_kind_allows() =>
+        Compare(table.Rows.Where(it => it.Request.Contains("{code}", StringComparison.Ordinal)));
 
     [Fact]
     public Task hides_in_the_audit_log_what_the_activity_hides() =>
@@ -45,7 +53,8 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
     public Task shows_a_key_what_its_permission_says() => ComparePermissions(["registrations.read"]);
 
     [Fact, Trait("Size", "long")]
-    public Task shows_every_key_what_its_permission_says() => ComparePermissions(ApiConcepts.Operations.PermissionsOf(Role.Leader));
+    public Task shows_every_key_what_its_permission_says() =>
+        ComparePermissions(ApiConcepts.Operations.PermissionsOf(Role.Leader));
 
     private async Task Compare(IEnumerable<AccessRow> rows)
     {
@@ -87,6 +96,9 @@ public class ComparingWhatCallersSee(RunningGateway gateway, AccessStory story) 
             }
         }
 
-        Assert.True(otherwise.Count == 0, $"These permissions show something else now:\n{string.Join('\n', otherwise)}");
+        Assert.True(
+            otherwise.Count == 0,
+            $"These permissions show something else now:\n{string.Join('\n', otherwise)}"
+        );
     }
 }

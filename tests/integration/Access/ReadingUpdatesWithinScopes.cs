@@ -54,21 +54,54 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
         var centre = await gateway.Centre();
         await RunningGateway.Draft(gateway.Operator, centre, "Hemmelig");
         var tasks = $"/v1/centres/{centre}/waiting";
-        Assert.Equal("", (await (await gateway.KeyFor(centre, "reader", "notices.read")).Get(tasks)).Items.Single().GetProperty("title").GetString());
-        Assert.Equal("Hemmelig", (await (await gateway.KeyFor(centre, "reader", "notices.read", "updates.read")).Get(tasks)).Items.Single()
-            .GetProperty("title").GetString());
+        Assert.Equal(
+            "",
+            (await (await gateway.KeyFor(centre, "reader", "notices.read")).Get(tasks))
+                .Items.Single()
+                .GetProperty("title")
+                .GetString()
+        );
+        Assert.Equal(
+            "Hemmelig",
+            (await (await gateway.KeyFor(centre, "reader", "notices.read", "updates.read")).Get(tasks))
+                .Items.Single()
+                .GetProperty("title")
+                .GetString()
+        );
     }
 
     [Fact]
     public async Task does_not_copy_unreported_minutes_into_a_draft()
     {
         var centre = await gateway.Centre();
-        var proposed = new { owner = centre, kind = "course", title = "Kurs", format = "digital", period = "2020-01", pools = new { digital = new { } } };
+        var proposed = new
+        {
+            owner = centre,
+            kind = "course",
+            title = "Kurs",
+            format = "digital",
+            period = "2020-01",
+            pools = new { digital = new { } },
+        };
         var activity = (await gateway.Operator.Post("/v1/activities", proposed)).IsStatus(201).Text("id");
-        (await gateway.Operator.Put($"/v1/activities/{activity}/minutes", new { title = "Referat", text = "Hemmelig." }, ("If-None-Match", "*"))).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"/v1/activities/{activity}/minutes",
+                new { title = "Referat", text = "Hemmelig." },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
         var draft = new { owner = centre, source = new { activity, part = "minutes" } };
-        Assert.Equal(404, (await (await gateway.KeyFor(centre, "editor", "updates.write")).Post("/v1/updates", draft)).Status);
-        (await (await gateway.KeyFor(centre, "editor", "updates.write", "activities.write")).Post("/v1/updates", draft)).IsStatus(201);
+        Assert.Equal(
+            404,
+            (await (await gateway.KeyFor(centre, "editor", "updates.write")).Post("/v1/updates", draft)).Status
+        );
+        (
+            await (await gateway.KeyFor(centre, "editor", "updates.write", "activities.write")).Post(
+                "/v1/updates",
+                draft
+            )
+        ).IsStatus(201);
     }
 
     private async Task Sees(string permission, bool sees)
@@ -77,25 +110,55 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
         var members = new[] { new { member = centre, role = "member" } };
         (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members })).IsStatus(200);
         var draft = (await RunningGateway.Draft(gateway.Operator, centre)).Text("id");
-        var inside = (await gateway.Operator.Post("/v1/updates", new
-        {
-            owner = centre, networks = new[] { network }, audience = "members", publish = true,
-            texts = new[] { new { language = "nb", title = centre, body = "Tekst." } },
-        })).IsStatus(201).Text("id");
+        var inside = (
+            await gateway.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner = centre,
+                    networks = new[] { network },
+                    audience = "members",
+                    publish = true,
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = centre,
+                            body = "Tekst.",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
         var key = await gateway.KeyFor(centre, "leader", permission);
-        foreach (var path in new[]
-        {
-            $"/v1/updates/{draft}", $"/v1/updates/{draft}/revisions", $"/v1/updates/{draft}/revisions/1", $"/v1/updates/{inside}",
-            $"/v1/feeds/networks/{network}/members", $"/feeds/networks/{network}/members.atom", $"/v1/feeds/networks/{network}/members/stream",
-            $"/v1/changes/networks/{network}/members",
-        })
+        foreach (
+            var path in new[]
+            {
+                $"/v1/updates/{draft}",
+                $"/v1/updates/{draft}/revisions",
+                $"/v1/updates/{draft}/revisions/1",
+                $"/v1/updates/{inside}",
+                $"/v1/feeds/networks/{network}/members",
+                $"/feeds/networks/{network}/members.atom",
+                $"/v1/feeds/networks/{network}/members/stream",
+                $"/v1/changes/networks/{network}/members",
+            }
+        )
         {
             var (answer, toThePublic) = (await key.Get(path), await gateway.Public.Get(path));
             Assert.Equal((permission, path, sees ? 200 : toThePublic.Status), (permission, path, answer.Status));
             Assert.Equal(404, toThePublic.Status);
         }
 
-        foreach (var path in new[] { $"/v1/updates?owner={centre}", $"/v1/updates?owner={centre}&state=draft", $"/v1/search?q={centre}&kind=update" })
+        foreach (
+            var path in new[]
+            {
+                $"/v1/updates?owner={centre}",
+                $"/v1/updates?owner={centre}&state=draft",
+                $"/v1/search?q={centre}&kind=update",
+            }
+        )
         {
             Assert.Equal((permission, path, sees), (permission, path, (await key.Get(path)).Items.Any()));
         }
@@ -105,7 +168,7 @@ public class ReadingUpdatesWithinScopes(RunningGateway gateway)
 
     private static async Task<bool> Lists(Client key, string feed)
     {
-        for (var next = "/v1/feeds?limit=100"; next is not null;)
+        for (var next = "/v1/feeds?limit=100"; next is not null; )
         {
             var page = await key.Get(next);
             if (page.Items.Any(it => it.GetProperty("feed").GetString() == feed))

@@ -24,14 +24,26 @@ public class JudgingByOneClock
 
         // Another silo, whose clock is right, has just written that it is alive.
         var now = TestClock.Real.GetUtcNow().UtcDateTime;
-        kept.Entries.Add(new() { SiloAddress = silo, IAmAliveTime = now, StartTime = now, SuspectTimes = [Tuple.Create(silo, now)] });
+        kept.Entries.Add(
+            new()
+            {
+                SiloAddress = silo,
+                IAmAliveTime = now,
+                StartTime = now,
+                SuspectTimes = [Tuple.Create(silo, now)],
+            }
+        );
         var seen = Assert.Single((await members.ReadAllAsync(CancellationToken.None)).Members).Item1;
 
-        Assert.All([seen.IAmAliveTime, seen.StartTime, seen.SuspectTimes![0].Item2],
-            it => Assert.InRange(it, ahead.GetUtcNow().UtcDateTime - minute, ahead.GetUtcNow().UtcDateTime + minute));
+        Assert.All([seen.IAmAliveTime, seen.StartTime, seen.SuspectTimes![0].Item2], it =>
+            Assert.InRange(it, ahead.GetUtcNow().UtcDateTime - minute, ahead.GetUtcNow().UtcDateTime + minute)
+        );
 
         // What this one writes, the others compare with their clocks.
-        await members.UpdateIAmAliveAsync(new() { SiloAddress = silo, IAmAliveTime = ahead.GetUtcNow().UtcDateTime }, CancellationToken.None);
+        await members.UpdateIAmAliveAsync(
+            new() { SiloAddress = silo, IAmAliveTime = ahead.GetUtcNow().UtcDateTime },
+            CancellationToken.None
+        );
         Assert.InRange(kept.Entries[^1].IAmAliveTime, now - minute, now + minute);
     }
 
@@ -43,16 +55,21 @@ public class JudgingByOneClock
         await using var storage = await OpenStorage.Open(database);
         LocalSilo silo = new();
         var later = silo.SiloAddress.Generation + 1;
-        await storage.Run($"""
+        await storage.Run(
+            $"""
             INSERT INTO membership (deployment, address, port, generation, silo_name, host_name, status, proxy_port, start_time, alive_time) VALUES
               ('network', '127.0.0.1', 11111, {later}, 'a', 'a', 6, 0, now(), now()), ('network', '127.0.0.1', 11111, 5, 'a', 'a', 6, 0, now(), now()),
               ('network', '127.0.0.1', 11112, {later}, 'a', 'a', 6, 0, now(), now())
-            """);
+            """
+        );
         SiloSettings settings = new() { DataFolder = database.Folder, Cluster = new(IPAddress.Loopback, 11111, 30000) };
 
         await new ClusterJoinDelay(settings, silo, storage.Database, TestClock.Real).Wait(CancellationToken.None);
 
-        Assert.Equal(new long[] { 5, later }, await storage.Numbers("SELECT generation::bigint AS number FROM membership ORDER BY generation"));
+        Assert.Equal(
+            new long[] { 5, later },
+            await storage.Numbers("SELECT generation::bigint AS number FROM membership ORDER BY generation")
+        );
     }
 
     [PostgresFact]
@@ -60,17 +77,24 @@ public class JudgingByOneClock
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
-        await storage.Run($"""
+        await storage.Run(
+            $"""
             INSERT INTO membership (deployment, address, port, generation, silo_name, host_name, status, proxy_port, start_time, alive_time)
             SELECT 'network', '127.0.0.1', 11111, status * 10 + days, 'a', 'a', status, 0, now(), now() - days * INTERVAL '1 day' FROM generate_series(1, 6) status, generate_series(0, 2, 2) days
-            """);
+            """
+        );
         MembershipByDatabaseClock members = new(new KeptMembers(), storage.Database, TestClock.Real);
         await members.ReadAllAsync(CancellationToken.None);
 
-        await members.CleanupDefunctSiloEntriesAsync(TestClock.Real.GetUtcNow() - TimeSpan.FromDays(1), CancellationToken.None);
+        await members.CleanupDefunctSiloEntriesAsync(
+            TestClock.Real.GetUtcNow() - TimeSpan.FromDays(1),
+            CancellationToken.None
+        );
 
-        Assert.Equal(new long[] { 10, 20, 30, 32, 40, 50, 60 },
-            await storage.Numbers("SELECT generation::bigint AS number FROM membership ORDER BY generation"));
+        Assert.Equal(
+            new long[] { 10, 20, 30, 32, 40, 50, 60 },
+            await storage.Numbers("SELECT generation::bigint AS number FROM membership ORDER BY generation")
+        );
     }
 
     private sealed class KeptMembers : IMembershipTable
@@ -85,7 +109,8 @@ public class JudgingByOneClock
 
         public Task<MembershipTableData> ReadRow(SiloAddress key) => ReadAll();
 
-        public Task<MembershipTableData> ReadAll() => Task.FromResult(new MembershipTableData([.. Entries.Select(it => Tuple.Create(it, ""))], new(1, "")));
+        public Task<MembershipTableData> ReadAll() =>
+            Task.FromResult(new MembershipTableData([.. Entries.Select(it => Tuple.Create(it, ""))], new(1, "")));
 
         public Task<bool> InsertRow(MembershipEntry entry, TableVersion tableVersion) => Keep(entry);
 
@@ -102,7 +127,8 @@ public class JudgingByOneClock
 
     private sealed class LocalSilo : ILocalSiloDetails
     {
-        public SiloAddress SiloAddress { get; } = SiloAddress.New(IPAddress.Loopback, 11111, SiloAddress.AllocateNewGeneration());
+        public SiloAddress SiloAddress { get; } =
+            SiloAddress.New(IPAddress.Loopback, 11111, SiloAddress.AllocateNewGeneration());
 
         public SiloAddress GatewayAddress => SiloAddress;
 

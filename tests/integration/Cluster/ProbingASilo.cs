@@ -98,7 +98,8 @@ public sealed class ProbingASilo : IDisposable
         _port.Dispose();
     }
 
-    private static string[] Names(ProbeResult result) => result is ProbeResult.Responded it ? [it.Silo, .. it.Dead] : [];
+    private static string[] Names(ProbeResult result) =>
+        result is ProbeResult.Responded it ? [it.Silo, .. it.Dead] : [];
 
     /// <summary>Serves one connection, and returns what Orleans would have read of it.</summary>
     private async Task<string?> Serve(ProbeResult.Responded report)

@@ -19,13 +19,25 @@ public class PublishingAcrossSilos
         await CreateCentre(cluster, "fjord");
         await CreateCentre(cluster, "fjell");
 
-        var update = await Post(cluster, "/v1/updates", new
-        {
-            owner = "fjord",
-            inviteCentres = new[] { "fjell" },
-            publish = true,
-            texts = new[] { new { language = "nb", title = "Åpen dag", body = "Velkommen!" } },
-        });
+        var update = await Post(
+            cluster,
+            "/v1/updates",
+            new
+            {
+                owner = "fjord",
+                inviteCentres = new[] { "fjell" },
+                publish = true,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Åpen dag",
+                        body = "Velkommen!",
+                    },
+                },
+            }
+        );
         var id = update.GetProperty("id").GetString()!;
         Assert.Equal([id], await Reader.Feed(cluster.Client, "centres/fjord"));
         Assert.Empty(await Reader.Feed(cluster.Client, "centres/fjell"));
@@ -37,11 +49,12 @@ public class PublishingAcrossSilos
     }
 
     /// <summary>A busy silo can answer 503 and still create the centre. The next attempt then gets 412.</summary>
-    private static Task CreateCentre(Cluster cluster, string id) => Waiting.Until(async () =>
-    {
-        using var response = await Story.PutCentre(cluster.Operator, id);
-        return response.StatusCode is HttpStatusCode.Created or HttpStatusCode.PreconditionFailed;
-    });
+    private static Task CreateCentre(Cluster cluster, string id) =>
+        Waiting.Until(async () =>
+        {
+            using var response = await Story.PutCentre(cluster.Operator, id);
+            return response.StatusCode is HttpStatusCode.Created or HttpStatusCode.PreconditionFailed;
+        });
 
     private static async Task<JsonElement> Post(Cluster cluster, string path, object body)
     {

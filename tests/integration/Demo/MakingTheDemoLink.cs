@@ -39,7 +39,9 @@ public sealed class MakingTheDemoLink
         Assert.True((await person.Grant(ByOperator("lower"), new("eksempel-midt"), Role.Editor, none)).Succeeded);
         Assert.True((await person.Revoke(ByOperator("revoke"), new("eksempel-fjell"), none)).Succeeded);
         var codes = SignInChain.From((await silo.Get<DemoLeader>().Link(none))!).Take(4);
-        var targets = await Task.WhenAll(codes.Select(it => silo.Grains.ApiKey(KeyId.In(it)!.Value).LinkTarget(it, none)));
+        var targets = await Task.WhenAll(
+            codes.Select(it => silo.Grains.ApiKey(KeyId.In(it)!.Value).LinkTarget(it, none))
+        );
         var centres = targets[..3].Select(it => $"{it.Value?.Organisation}");
         Assert.Equal(["eksempel-mjosa", "eksempel-lagen", "eksempel-kommune"], centres);
         Assert.False(targets[3].Succeeded);
@@ -50,6 +52,13 @@ public sealed class MakingTheDemoLink
 
     private static Command ByOperator(string id) => new(Caller.System, id, "");
 
-    private static async Task<long> Events(SiloHost silo) => (await silo.Get<IReadModel>().Query(
-        $"SELECT COUNT(*) AS events FROM journal WHERE command LIKE {"demo:%"}", row => row.Long("events"), none)).Single();
+    private static async Task<long> Events(SiloHost silo) =>
+        (
+            await silo.Get<IReadModel>()
+                .Query(
+                    $"SELECT COUNT(*) AS events FROM journal WHERE command LIKE {"demo:%"}",
+                    row => row.Long("events"),
+                    none
+                )
+        ).Single();
 }

@@ -69,8 +69,15 @@ public sealed class TryingTheDemo : IAsyncLifetime
 
             var tasks = (await Grains.WaitingQueries.List(Caller.System, new(centre), null, 100, none)).Value;
             Assert.Equal(
-                [WaitingTypes.Call, WaitingTypes.Invitation, WaitingTypes.Section, WaitingTypes.Signature, WaitingTypes.Consent],
-                tasks.Select(it => it.Type).Order(StringComparer.Ordinal));
+                [
+                    WaitingTypes.Call,
+                    WaitingTypes.Invitation,
+                    WaitingTypes.Section,
+                    WaitingTypes.Signature,
+                    WaitingTypes.Consent,
+                ],
+                tasks.Select(it => it.Type).Order(StringComparer.Ordinal)
+            );
             Assert.DoesNotContain(tasks, it => it.Deadline <= gateway.Loaded);
             Assert.All(tasks, it => Assert.StartsWith("Eksempel: ", it.Title, StringComparison.Ordinal));
             var course = tasks.Single(it => it.Type == WaitingTypes.Call).Activity!.Value;
@@ -92,7 +99,11 @@ public sealed class TryingTheDemo : IAsyncLifetime
         Assert.DoesNotContain(await TitlesInFeed("sagatun"), it => it.Contains("Eksempel", StringComparison.Ordinal));
         var open = (await gateway.Public.Get("/v1/activities?state=open")).Items.First().GetProperty("id");
         AreMarked(await InCalendar($"appointments/{open}", "LOCATION"));
-        Assert.Contains("Ikke skriv ekte navn", await gateway.Public.Http.GetStringAsync($"/pamelding/{open}"), StringComparison.Ordinal);
+        Assert.Contains(
+            "Ikke skriv ekte navn",
+            await gateway.Public.Http.GetStringAsync($"/pamelding/{open}"),
+            StringComparison.Ordinal
+        );
 
         static void AreMarked(string[] titles)
         {
@@ -109,7 +120,10 @@ public sealed class TryingTheDemo : IAsyncLifetime
         await newcomer.Open(DemoSignInPages.LinkFor(codes, "nn"));
         await newcomer.Press("Logg inn");
         await newcomer.Follow("Fjell");
-        Assert.Equal(("/desk/eksempel-fjell", "nn"), (newcomer.Address, newcomer.Page.DocumentElement.GetAttribute("lang")));
+        Assert.Equal(
+            ("/desk/eksempel-fjell", "nn"),
+            (newcomer.Address, newcomer.Page.DocumentElement.GetAttribute("lang"))
+        );
 
         await second.Press("Logg inn");
         Assert.Equal((401, ""), (second.Status, second.Cookies));
@@ -122,7 +136,12 @@ public sealed class TryingTheDemo : IAsyncLifetime
         await newcomer.Follow("Skriv en felles sak.");
         var offered = newcomer.Page.QuerySelectorAll("[open] input[name=spor]").Select(it => it.GetAttribute("value"));
         Assert.Equal(["eksempel-fjell", "eksempel-lagen", "eksempel-midt", "eksempel-kommune"], offered);
-        await newcomer.Press("Publiser", ("tittel-nb", "Vi prøver"), ("tekst-nb", "Sammen."), ("spor", "eksempel-midt"));
+        await newcomer.Press(
+            "Publiser",
+            ("tittel-nb", "Vi prøver"),
+            ("tekst-nb", "Sammen."),
+            ("spor", "eksempel-midt")
+        );
         Assert.DoesNotContain("Vi prøver", await TitlesInFeed("eksempel-midt"));
         await newcomer.Follow("Midt");
         var tasks = newcomer.Page.QuerySelectorAll(".tasks h2 a").Select(it => it.TextContent);
@@ -146,8 +165,9 @@ public sealed class TryingTheDemo : IAsyncLifetime
 
         await newcomer.Press("Lag det ferdige svaret");
         await newcomer.Press("Vi har sendt svaret");
-        await Tests.Waiting.Until(
-            async () => (await TitlesInFeed("eksempel-lagen")).Any(it => it.Contains("Åpent om kvelden", StringComparison.Ordinal)));
+        await Tests.Waiting.Until(async () =>
+            (await TitlesInFeed("eksempel-lagen")).Any(it => it.Contains("Åpent om kvelden", StringComparison.Ordinal))
+        );
     }
 
     private async Task OrganisesTogether(Visitor newcomer)
@@ -157,8 +177,13 @@ public sealed class TryingTheDemo : IAsyncLifetime
         await newcomer.Follow("Arranger noe sammen.");
         Assert.Equal("eksempel-lagen", newcomer.Page.QuerySelector("input[name=spor]")!.GetAttribute("value"));
         await newcomer.PublishActivity(
-            ("tittel", "Vaffeldag"), ("fra", $"{day}T12:00"), ("til", $"{day}T14:00"),
-            ("hvor", "annet"), ("sted", "Fagernes"), ("spor", "eksempel-midt"));
+            ("tittel", "Vaffeldag"),
+            ("fra", $"{day}T12:00"),
+            ("til", $"{day}T14:00"),
+            ("hvor", "annet"),
+            ("sted", "Fagernes"),
+            ("spor", "eksempel-midt")
+        );
         await newcomer.Follow("Midt");
         await newcomer.Follow("Vaffeldag");
         await newcomer.Press("Ja, vi er med og arrangerer");
@@ -204,13 +229,18 @@ public sealed class TryingTheDemo : IAsyncLifetime
     private static async Task HidesExamplesFromSearchEngines(Visitor visitor)
     {
         await visitor.Open("/");
-        var links = visitor.Page.QuerySelectorAll("main a[href*='-upd-'], main a[href*='-act-'], main a[href*='-con-']");
+        var links = visitor.Page.QuerySelectorAll(
+            "main a[href*='-upd-'], main a[href*='-act-'], main a[href*='-con-']"
+        );
         Assert.NotEmpty(links);
         foreach (var address in links.Select(it => it.GetAttribute("href")!))
         {
             await visitor.Open(address);
             var isExample = visitor.Page.Title!.StartsWith("Eksempel: ", StringComparison.Ordinal);
-            Assert.Equal((address, isExample), (address, visitor.Page.QuerySelector("meta[name=robots][content*=noindex]") is not null));
+            Assert.Equal(
+                (address, isExample),
+                (address, visitor.Page.QuerySelector("meta[name=robots][content*=noindex]") is not null)
+            );
         }
     }
 

@@ -11,7 +11,13 @@ public class AnsweringAHearing(RunningGateway gateway)
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
-        await lead.Press("Lagre", ("tittel", gateway.Name("Ny lov")), ("fra", "Departementet"), ("frist", "2099-03-01"), ("sporsmal", "Hva mener dere?"));
+        await lead.Press(
+            "Lagre",
+            ("tittel", gateway.Name("Ny lov")),
+            ("fra", "Departementet"),
+            ("frist", "2099-03-01"),
+            ("sporsmal", "Hva mener dere?")
+        );
         var path = lead.Address.Split('?')[0][$"/desk/{centre}".Length..];
         await PlannedText.Begin(gateway, lead, [other, .. partners]);
         Assert.Contains("Teksten skrives", lead.Text, StringComparison.Ordinal);
@@ -77,7 +83,11 @@ public class AnsweringAHearing(RunningGateway gateway)
         using var disposed = lead;
         using var alsoDisposed = other;
         await lead.Follow("Hva mener dere?");
-        await lead.Press("Lagre", ("tittel-del", "Kort sagt"), ("tekst-del", "Vi vil ha mindre tvang. Ring 912 34 567."));
+        await lead.Press(
+            "Lagre",
+            ("tittel-del", "Kort sagt"),
+            ("tekst-del", "Vi vil ha mindre tvang. Ring 912 34 567.")
+        );
         await other.Follow("Hva mener dere?");
         await other.Press("Foreslå endring", ("tekst-del", "Vi vil ha **ingen** tvang. Ring 912 34 567."));
         Assert.Contains("Forslaget er sendt", other.Text, StringComparison.Ordinal);
@@ -115,8 +125,15 @@ public class AnsweringAHearing(RunningGateway gateway)
         Assert.Contains("ingen tvang", other.Page.Body!.TextContent, StringComparison.Ordinal);
         await lead.Open(path.Replace("/svar/", "/horingssvar/", StringComparison.Ordinal));
         Assert.Equal(2, lead.Page.QuerySelectorAll(".signatures li").Length);
-        Assert.StartsWith("Kort sagt Vi vil ha ingen tvang", string.Join(
-            ' ', lead.Page.QuerySelector(".text section")!.TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Kort sagt Vi vil ha ingen tvang",
+            string.Join(
+                ' ',
+                lead.Page.QuerySelector(".text section")!
+                    .TextContent.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+            ),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -124,8 +141,15 @@ public class AnsweringAHearing(RunningGateway gateway)
     {
         var organisation = gateway.Name("kommune");
         Assert.Equal(
-            201, (await gateway.Operator.Put(
-                $"/v1/members/{organisation}", new { kind = "municipality", name = "Lillevik kommune" }, ("If-None-Match", "*"))).Status);
+            201,
+            (
+                await gateway.Operator.Put(
+                    $"/v1/members/{organisation}",
+                    new { kind = "municipality", name = "Lillevik kommune" },
+                    ("If-None-Match", "*")
+                )
+            ).Status
+        );
         var (lead, other, path) = await Begun(organisation);
         using var disposed = lead;
         using var alsoDisposed = other;
@@ -166,7 +190,11 @@ public class AnsweringAHearing(RunningGateway gateway)
         await lead.Press("Vi har sendt svaret");
         await lead.Open(path.Replace("/svar/", "/horingssvar/", StringComparison.Ordinal));
         Assert.Equal(3, lead.Page.QuerySelectorAll(".signatures li").Length);
-        Assert.Contains("Lillevik kommune", lead.Page.QuerySelector(".signatures")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "Lillevik kommune",
+            lead.Page.QuerySelector(".signatures")!.TextContent,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -191,8 +219,14 @@ public class AnsweringAHearing(RunningGateway gateway)
         foreach (var chooses in new[] { null, "valgt" })
         {
             var version = Typist.ValueOf(lead, "fra-versjon");
-            await SendingFormsOfAnEarlierRelease.Post(lead, [("fra-versjon", version), ("tekst-del", "Ja."), ("skribenter", chooses)]);
-            Assert.Equal((200, chooses is null), (lead.Status, lead.Page.QuerySelector("[name=skriver][checked]") is not null));
+            await SendingFormsOfAnEarlierRelease.Post(
+                lead,
+                [("fra-versjon", version), ("tekst-del", "Ja."), ("skribenter", chooses)]
+            );
+            Assert.Equal(
+                (200, chooses is null),
+                (lead.Status, lead.Page.QuerySelector("[name=skriver][checked]") is not null)
+            );
         }
     }
 
@@ -211,8 +245,14 @@ public class AnsweringAHearing(RunningGateway gateway)
 
         Assert.Contains($"{OrganisationOf(lead)} lagret her mens du skrev", other.Text, StringComparison.Ordinal);
         Assert.Contains("kanskje", other.Page.QuerySelector(".theirs")!.TextContent, StringComparison.Ordinal);
-        await other.Press("Lagre", ("velg-tekst-del", other.Page.QuerySelector("[name=velg-tekst-del][value^=deres]")!.GetAttribute("value")));
-        Assert.Equal("Første avsnitt.\n\nVi sier kanskje.", other.Page.QuerySelector("[name=tekst-del]")!.TextContent.Trim());
+        await other.Press(
+            "Lagre",
+            ("velg-tekst-del", other.Page.QuerySelector("[name=velg-tekst-del][value^=deres]")!.GetAttribute("value"))
+        );
+        Assert.Equal(
+            "Første avsnitt.\n\nVi sier kanskje.",
+            other.Page.QuerySelector("[name=tekst-del]")!.TextContent.Trim()
+        );
     }
 
     [Fact]
@@ -260,7 +300,13 @@ public class AnsweringAHearing(RunningGateway gateway)
         using var one = await Visitor.For(gateway, centre);
         using var other = await Visitor.For(gateway, centre);
         await one.Open($"/desk/{centre}/svar/ny");
-        await one.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Departementet"), ("frist", "2099-03-01"), ("saksnummer", "26/1"));
+        await one.Press(
+            "Lagre",
+            ("tittel", "Ny lov"),
+            ("fra", "Departementet"),
+            ("frist", "2099-03-01"),
+            ("saksnummer", "26/1")
+        );
         await one.Follow("Rett høringen");
         await other.Open(one.Address);
         await one.Press("Lagre", ("saksnummer", ""));
@@ -277,7 +323,14 @@ public class AnsweringAHearing(RunningGateway gateway)
         using var disposed = lead;
         using var alsoDisposed = other;
         var there = $"/desk/{OrganisationOf(lead)}{path}";
-        foreach (var (title, text) in new[] { ("Innledning", "Vi er to sentre."), ("Uten innhold", ""), ("Feil", "Dette skal bort.") })
+        foreach (
+            var (title, text) in new[]
+            {
+                ("Innledning", "Vi er to sentre."),
+                ("Uten innhold", ""),
+                ("Feil", "Dette skal bort."),
+            }
+        )
         {
             await lead.Open(there);
             await lead.Follow("Ny del");
@@ -306,12 +359,24 @@ public class AnsweringAHearing(RunningGateway gateway)
         }
 
         await lead.Open(there);
-        await lead.Press("Lag det ferdige svaret", ("kanal", "E-post"), ("kontakt", "Ola Nordmann"), ("telefon", "73 00 00 00"));
+        await lead.Press(
+            "Lag det ferdige svaret",
+            ("kanal", "E-post"),
+            ("kontakt", "Ola Nordmann"),
+            ("telefon", "73 00 00 00")
+        );
         await lead.Open($"{there}/brev");
 
         Assert.StartsWith("Høringssvar: ", lead.Page.QuerySelector("h1")!.TextContent, StringComparison.Ordinal);
-        Assert.Equal(["1. Innledning", "2. Hva mener dere?"], lead.Page.QuerySelectorAll("main h2").Take(2).Select(it => it.TextContent));
-        Assert.Contains("KontaktpersonOla NordmannTelefon73 00 00 00", lead.Page.QuerySelector("header")!.TextContent, StringComparison.Ordinal);
+        Assert.Equal(
+            ["1. Innledning", "2. Hva mener dere?"],
+            lead.Page.QuerySelectorAll("main h2").Take(2).Select(it => it.TextContent)
+        );
+        Assert.Contains(
+            "KontaktpersonOla NordmannTelefon73 00 00 00",
+            lead.Page.QuerySelector("header")!.TextContent,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -13,7 +13,12 @@ public class AnsweringQuestions(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
-            "Lagre", ("tittel", "Samling"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-20T20:00"), ("sporsmal", new[] { "Food", "Overnight" }));
+            "Lagre",
+            ("tittel", "Samling"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-20T20:00"),
+            ("sporsmal", new[] { "Food", "Overnight" })
+        );
         await organiser.PublishActivity();
         var path = organiser.Address.Split('?')[0];
         async Task<Visitor> SignUp(string name, params (string, object?)[] answers)
@@ -28,10 +33,15 @@ public class AnsweringQuestions(RunningGateway gateway)
         using var kari = await SignUp("Kari", ("mat", "Glutenfritt"), ("overnatting", "ja"), ("antall", "2"));
         using var ola = await SignUp("Ola", ("mat", "glutenfritt"));
         using var again = await SignUp("Ola", ("mat", "Nøtteallergi"));
-        string[] Summary() => [.. organiser.Page.QuerySelectorAll("main > ul:not(.tasks) > li").Select(it => it.TextContent)];
+        string[] Summary() =>
+            [.. organiser.Page.QuerySelectorAll("main > ul:not(.tasks) > li").Select(it => it.TextContent)];
         await organiser.Open($"{path}/folk");
         Assert.Equal(["Mat: Glutenfritt (2) · Nøtteallergi", "Overnatting: 2 personer, 2 har ikke svart"], Summary());
-        Assert.Contains("Mat: Glutenfritt · Overnatting: ja", organiser.Page.QuerySelector(".paper")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "Mat: Glutenfritt · Overnatting: ja",
+            organiser.Page.QuerySelector(".paper")!.TextContent,
+            StringComparison.Ordinal
+        );
 
         // The activity asks something else now. What people have answered stays, and they can still correct it.
         await organiser.Open(path);
@@ -40,7 +50,10 @@ public class AnsweringQuestions(RunningGateway gateway)
         Assert.Equal("Glutenfritt", kari.Page.QuerySelector("[name=mat]")!.GetAttribute("value"));
         await kari.Press("Lagre det jeg har rettet", ("mat", "Vegetar"), ("transport", "Skyss fra Hamar"));
         await organiser.Open($"{path}/folk");
-        Assert.Equal(["Mat: glutenfritt · Nøtteallergi · Vegetar", "Overnatting: 2 personer", "Transport: Skyss fra Hamar"], Summary());
+        Assert.Equal(
+            ["Mat: glutenfritt · Nøtteallergi · Vegetar", "Overnatting: 2 personer", "Transport: Skyss fra Hamar"],
+            Summary()
+        );
 
         await kari.Press("Jeg kan ikke komme");
         await organiser.Open($"{path}/folk");

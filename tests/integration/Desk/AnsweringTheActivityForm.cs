@@ -96,7 +96,12 @@ public sealed class AnsweringTheActivityForm(RunningGateway gateway) : IDisposab
         await Publish(("program", "18.00–20.00 Te"), ("sporsmal", "Food"));
         using var guest = await SignUp();
         await staff.Press(
-            "Lagre", ("tittel", "Kort"), ("til", "2099-01-19T19:00"), ("program", "18.00–19.00 Saft"), ("hvor", "nett"));
+            "Lagre",
+            ("tittel", "Kort"),
+            ("til", "2099-01-19T19:00"),
+            ("program", "18.00–19.00 Saft"),
+            ("hvor", "nett")
+        );
         Says("Ola");
         await staff.Press("Lagre og gi beskjed", ("grunn", " "));
         Assert.Equal("Kaffe", await Stored("title"));

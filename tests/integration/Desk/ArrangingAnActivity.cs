@@ -13,7 +13,14 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         var centre = await gateway.Centre();
         var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
-        await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("sted", "Hamar"), ("plasser", seats));
+        await organiser.Press(
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("sted", "Hamar"),
+            ("plasser", seats)
+        );
         await organiser.PublishActivity();
         Assert.Contains("Åpen for påmelding", organiser.Text, StringComparison.Ordinal);
         var path = organiser.Address.Split('?')[0];
@@ -36,7 +43,10 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         using var disposed = organiser;
         using var visitor = await SignUp(activity, "", "");
         Assert.StartsWith("Ikke sendt: ", visitor.Page.Title!, StringComparison.Ordinal);
-        Assert.Equal(["navn", "kontakt"], visitor.Page.QuerySelectorAll("[aria-invalid=true]").Select(it => it.GetAttribute("name")));
+        Assert.Equal(
+            ["navn", "kontakt"],
+            visitor.Page.QuerySelectorAll("[aria-invalid=true]").Select(it => it.GetAttribute("name"))
+        );
         Assert.Equal(2, visitor.Page.QuerySelectorAll("label .wrong").Length);
         Assert.Equal("navn", visitor.Page.QuerySelector("[autofocus]")!.GetAttribute("name"));
     }
@@ -54,10 +64,16 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         List<string> pages = [];
         for (var i = 0; i < 3; i++)
         {
-            var (status, address) = await visitor.Send(new(HttpMethod.Post, $"/pamelding/{activity}")
-            {
-                Content = new FormUrlEncodedContent([new("nr", number), new("navn", "Ola"), new("kontakt", "ola@senteret.example")]),
-            });
+            var (status, address) = await visitor.Send(
+                new(HttpMethod.Post, $"/pamelding/{activity}")
+                {
+                    Content = new FormUrlEncodedContent([
+                        new("nr", number),
+                        new("navn", "Ola"),
+                        new("kontakt", "ola@senteret.example"),
+                    ]),
+                }
+            );
             Assert.Equal(200, status);
             pages.Add(address.Split('?')[0]);
         }
@@ -84,8 +100,12 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
 
         await organiser.Open($"{path}/folk");
         Assert.Equal(["Eva"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
-        await Waiting.Until(() => gateway.Post.Sent.Any(
-            it => it.Address == "eva@senteret.example" && it.Text.Contains($"/pamelding/{activity}/", StringComparison.Ordinal)));
+        await Waiting.Until(() =>
+            gateway.Post.Sent.Any(it =>
+                it.Address == "eva@senteret.example"
+                && it.Text.Contains($"/pamelding/{activity}/", StringComparison.Ordinal)
+            )
+        );
     }
 
     [Fact]
@@ -143,7 +163,6 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
 
         Assert.Contains("19. februar 2099", somebody.Text, StringComparison.Ordinal);
         Assert.Contains("Snøstorm", somebody.Text, StringComparison.Ordinal);
-
     }
 
     [Fact]
@@ -153,7 +172,13 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         using var asked = await Visitor.For(gateway, other);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
-        await organiser.Press("Lagre", ("tittel", "Fagdag"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("spor", new[] { other }));
+        await organiser.Press(
+            "Lagre",
+            ("tittel", "Fagdag"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("spor", new[] { other })
+        );
         await organiser.Press("Legg til datoen", ("dato-fra", "2099-02-19T18:00"), ("dato-til", "2099-02-19T20:00"));
         var path = organiser.Address.Split('?')[0][$"/desk/{centre}".Length..];
         await asked.Open($"/desk/{other}{path}");
@@ -163,7 +188,11 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         Assert.Contains($"({other})", organiser.Text, StringComparison.Ordinal);
         await organiser.Press("Velg torsdag 19. februar 2099 kl. 18");
 
-        Assert.Contains("torsdag 19. februar 2099 kl. 18", organiser.Page.QuerySelector(".lead")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "torsdag 19. februar 2099 kl. 18",
+            organiser.Page.QuerySelector(".lead")!.TextContent,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -174,8 +203,13 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         using var asked = await Visitor.For(gateway, other);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
-            "Lagre", ("tittel", "Samling om håp"), ("fra", "2099-02-19T18:00"), ("til", "2099-02-19T20:00"),
-            ("spor", new[] { other, partner }), ("bare-nevn", "*"));
+            "Lagre",
+            ("tittel", "Samling om håp"),
+            ("fra", "2099-02-19T18:00"),
+            ("til", "2099-02-19T20:00"),
+            ("spor", new[] { other, partner }),
+            ("bare-nevn", "*")
+        );
         var path = organiser.Address.Split('?')[0];
         await asked.Open($"/desk/{other}");
         await asked.Press("Ja, vi er med og arrangerer");
@@ -196,7 +230,9 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
 
         await organiser.Open($"/aktiviteter/{path.Split('/')[^1]}");
         Assert.Contains("Last ned rapporten", organiser.Text, StringComparison.Ordinal);
-        Assert.All(new[] { centre, other, partner }, it => Assert.Contains(it, organiser.Text, StringComparison.Ordinal));
+        Assert.All(new[] { centre, other, partner }, it =>
+            Assert.Contains(it, organiser.Text, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -206,7 +242,13 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
-            "Lagre", ("tittel", "Samling"), ("fra", "2099-02-19T18:00"), ("til", "2099-02-19T20:00"), ("format", "Hybrid"), ("plasser", "10"));
+            "Lagre",
+            ("tittel", "Samling"),
+            ("fra", "2099-02-19T18:00"),
+            ("til", "2099-02-19T20:00"),
+            ("format", "Hybrid"),
+            ("plasser", "10")
+        );
 
         await organiser.Press("Lagre utkastet", ("nettplasser", "40"));
 
@@ -221,13 +263,21 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         using var disposed = organiser;
         await organiser.Open(path);
         await organiser.Press("Lagre", ("program", "18.00-18.30 Kaffe\nkl. 19 – 20 Samtale"));
-        Assert.Equal("18.00–18.30 Kaffe\n19.00–20.00 Samtale", organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim());
+        Assert.Equal(
+            "18.00–18.30 Kaffe\n19.00–20.00 Samtale",
+            organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim()
+        );
 
         await organiser.Press("Lagre", ("program", "Først kaffe"), ("tittel", "Kaffe og prat"));
 
         Assert.Contains("på en egen linje", organiser.Text, StringComparison.Ordinal);
-        Assert.Equal(("Først kaffe", "Kaffe og prat"),
-            (organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim(), organiser.Page.QuerySelector("[name=tittel]")!.GetAttribute("value")));
+        Assert.Equal(
+            ("Først kaffe", "Kaffe og prat"),
+            (
+                organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim(),
+                organiser.Page.QuerySelector("[name=tittel]")!.GetAttribute("value")
+            )
+        );
     }
 
     [Fact]
@@ -236,11 +286,21 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
-        await organiser.Press("Lagre", ("tittel", "Kurs"), ("fra", "2099-01-19T10:00"), ("til", "2099-01-19T14:00"), ("program", "10.00–11.00 Velkommen"));
+        await organiser.Press(
+            "Lagre",
+            ("tittel", "Kurs"),
+            ("fra", "2099-01-19T10:00"),
+            ("til", "2099-01-19T14:00"),
+            ("program", "10.00–11.00 Velkommen")
+        );
 
         await organiser.Press("Lagre utkastet", ("fra", "2099-02-20T10:00"), ("til", "2099-02-20T14:00"));
 
-        Assert.Contains("20. februar 2099", organiser.Page.QuerySelector(".lead")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "20. februar 2099",
+            organiser.Page.QuerySelector(".lead")!.TextContent,
+            StringComparison.Ordinal
+        );
         Assert.Equal("10.00–11.00 Velkommen", organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim());
     }
 
@@ -251,7 +311,12 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
-            "Lagre", ("tittel", "Kurs"), ("fra", "2099-01-19T10:00"), ("til", "2099-01-19T14:00"), ("program", "10.00–11.00 Te"));
+            "Lagre",
+            ("tittel", "Kurs"),
+            ("fra", "2099-01-19T10:00"),
+            ("til", "2099-01-19T14:00"),
+            ("program", "10.00–11.00 Te")
+        );
         var path = organiser.Address.Split('?')[0];
         await organiser.Open(path);
         var norwegian = organiser.Page;
@@ -273,18 +338,28 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         var (organiser, path, activity) = await Open(seats.ToString(CultureInfo.InvariantCulture));
         using var disposed = organiser;
 
-        var states = await Task.WhenAll(Enumerable.Range(0, many).Select(async number =>
-        {
-            using var somebody = await SignUp(activity, $"Person {number}", $"912 {number:00000}");
-            return somebody.Text.Contains("Du har plass", StringComparison.Ordinal) ? 0
-                : Queue().Match(somebody.Text) is { Success: true } place ? int.Parse(place.Groups[1].Value, CultureInfo.InvariantCulture)
-                : throw new InvalidOperationException($"{somebody.Status} {somebody.Address} {somebody.Text}{somebody.Page.Body?.TextContent}");
-        }));
+        var states = await Task.WhenAll(
+            Enumerable
+                .Range(0, many)
+                .Select(async number =>
+                {
+                    using var somebody = await SignUp(activity, $"Person {number}", $"912 {number:00000}");
+                    return somebody.Text.Contains("Du har plass", StringComparison.Ordinal) ? 0
+                        : Queue().Match(somebody.Text) is { Success: true } place
+                            ? int.Parse(place.Groups[1].Value, CultureInfo.InvariantCulture)
+                        : throw new InvalidOperationException(
+                            $"{somebody.Status} {somebody.Address} {somebody.Text}{somebody.Page.Body?.TextContent}"
+                        );
+                })
+        );
 
         Assert.Equal(seats, states.Count(it => it == 0));
         Assert.Equal(Enumerable.Range(1, many - seats), states.Where(it => it > 0).Order());
         await organiser.Open($"{path}/folk");
-        Assert.Equal(many, organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent).Distinct().Count());
+        Assert.Equal(
+            many,
+            organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent).Distinct().Count()
+        );
     }
 
     [GeneratedRegex("nummer (\\d+)")]
@@ -297,7 +372,15 @@ public partial class ArrangingAnActivity(RunningGateway gateway)
         using var disposed = organiser;
         using var somebody = await SignUp(activity, "Hemmelig Person", "912 34 567");
         using var stranger = await Visitor.For(gateway, await gateway.Centre(), "leader");
-        foreach (var address in new[] { $"/aktiviteter/{activity}", $"/pamelding/{activity}", $"/pamelding/{activity}/{new string('a', 40)}", $"{path}/folk" })
+        foreach (
+            var address in new[]
+            {
+                $"/aktiviteter/{activity}",
+                $"/pamelding/{activity}",
+                $"/pamelding/{activity}/{new string('a', 40)}",
+                $"{path}/folk",
+            }
+        )
         {
             await stranger.Open(address);
             Assert.DoesNotContain("Hemmelig", stranger.Text, StringComparison.Ordinal);

@@ -72,14 +72,28 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         await Register("ny");
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         (await gateway.Operator.Post($"/v1/consultations/{id}/open", null)).IsStatus(200);
-        (await gateway.Operator.Post(Response, new { lead = partyId, centres = new[] { partyId }, quorum })).IsStatus(201);
+        (
+            await gateway.Operator.Post(
+                Response,
+                new
+                {
+                    lead = partyId,
+                    centres = new[] { partyId },
+                    quorum,
+                }
+            )
+        ).IsStatus(201);
 
         await lead.Press("Be om svar", ("tekst-del", Draft));
 
         Assert.Matches($"(?s)allerede begynt.*{partyId} leder arbeidet.*{Draft}", lead.Text);
         (await gateway.Operator.Post($"{Response}/abandon", new { reason = "Ingen tid" })).IsStatus(200);
         await lead.Open($"/desk/{leadId}/svar/{id}");
-        Assert.Contains($"{partyId} begynte på et felles svar, men arbeidet er gitt opp", lead.Text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"{partyId} begynte på et felles svar, men arbeidet er gitt opp",
+            lead.Text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -119,7 +133,13 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("nothing", 204), InlineData("verdict", 403), InlineData("comment", 403), InlineData("amendment", 403), InlineData("section", 403)]
+    [
+        InlineData("nothing", 204),
+        InlineData("verdict", 403),
+        InlineData("comment", 403),
+        InlineData("amendment", 403),
+        InlineData("section", 403)
+    ]
     public async Task the_leads_editor_removes_only_a_party_without_a_contribution(string contribution, int status)
     {
         await Ask(button: contribution == "section" ? "Skriv sammen først" : "Be om svar");
@@ -129,7 +149,16 @@ public sealed class AskingAWholeNetwork(RunningGateway gateway) : IAsyncLifetime
         {
             "verdict" => await key.Put($"{Response}/verdicts/{partyId}", new { verdict = "abstain" }),
             "comment" => await key.Post($"{section}/comments", new { text = "For lite." }),
-            "amendment" => await key.Post($"{section}/amendments", new { basedOn = 1, from = 0, to = 2, replacement = "Alle" }),
+            "amendment" => await key.Post(
+                $"{section}/amendments",
+                new
+                {
+                    basedOn = 1,
+                    from = 0,
+                    to = 2,
+                    replacement = "Alle",
+                }
+            ),
             "section" => await key.Put(section, new { title = "Svaret", text = "Nei." }, ("If-Match", "\"1\"")),
             _ => await key.Get(section),
         };

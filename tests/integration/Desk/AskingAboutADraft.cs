@@ -78,7 +78,9 @@ public sealed class AskingAboutADraft(RunningGateway gateway) : IAsyncLifetime
         Assert.Matches($@"har skrevet under\s*{leadId}\s*Signert\s*Har ikke skrevet under\s*{partyId}", party.Text);
         Assert.DoesNotMatch("Uten standpunkt|Avstår", party.Text);
         Assert.Matches(
-            @"^\s*Kort sagt\s+Vi støtter forslaget.\s*$", party.Page.QuerySelector(".text section")!.TextContent);
+            @"^\s*Kort sagt\s+Vi støtter forslaget.\s*$",
+            party.Page.QuerySelector(".text section")!.TextContent
+        );
     }
 
     [Fact]

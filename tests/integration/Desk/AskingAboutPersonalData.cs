@@ -17,7 +17,12 @@ public class AskingAboutPersonalData(RunningGateway gateway)
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
         await writer.Press(
-            "Publiser", ("tittel-nb", "Møte"), ("tekst-nb", $"Velkommen.\n\n{Diagnosis}"), ("bilde", WritingTogether.Picture()), ("alt", "Et bål"));
+            "Publiser",
+            ("tittel-nb", "Møte"),
+            ("tekst-nb", $"Velkommen.\n\n{Diagnosis}"),
+            ("bilde", WritingTogether.Picture()),
+            ("alt", "Et bål")
+        );
         Assert.Contains(Question, writer.Text, StringComparison.Ordinal);
         Assert.StartsWith("Kari Hansen", writer.Page.QuerySelector("mark")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(404, (await gateway.Public.Get($"/v1/updates/{writer.Address.Split('/')[^1]}")).Status);
@@ -44,10 +49,17 @@ public class AskingAboutPersonalData(RunningGateway gateway)
 
         await writer.Press("Lagre endringen", ("tekst-nb", $"{Diagnosis} Velkommen!"));
         Assert.Contains("Lagret.", writer.Text, StringComparison.Ordinal);
-        await writer.Press("Lagre endringen", ("tekst-nb", $"{Diagnosis} Velkommen! Ola Nordmann har bipolar lidelse."));
+        await writer.Press(
+            "Lagre endringen",
+            ("tekst-nb", $"{Diagnosis} Velkommen! Ola Nordmann har bipolar lidelse.")
+        );
 
         Assert.Contains(Question, writer.Text, StringComparison.Ordinal);
-        Assert.StartsWith("Ola Nordmann", Assert.Single(writer.Page.QuerySelectorAll("mark")).TextContent, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Ola Nordmann",
+            Assert.Single(writer.Page.QuerySelectorAll("mark")).TextContent,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -56,13 +68,21 @@ public class AskingAboutPersonalData(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
         await writer.Open($"/desk/{centre}/senteret");
-        await writer.Press("Lagre", ("telefon", "62 55 44 33"), ("om", "Ring oss på 62554433."), ("nettsted", "https://www.senteret.example"));
+        await writer.Press(
+            "Lagre",
+            ("telefon", "62 55 44 33"),
+            ("om", "Ring oss på 62554433."),
+            ("nettsted", "https://www.senteret.example")
+        );
         Assert.Contains("Lagret.", writer.Text, StringComparison.Ordinal);
         await writer.Open($"/desk/{centre}/saker/ny");
         await writer.Press("Lagre uten å publisere", ("tittel-nb", "Kurs"), ("tekst-nb", "Ring Anne på 912 34 567."));
         Assert.Contains("Lagret.", writer.Text, StringComparison.Ordinal);
 
-        await writer.Press("Publiser", ("tekst-nb", "Ring 62 55 44 33 eller 912 34 567, eller skriv til anne@senteret.example."));
+        await writer.Press(
+            "Publiser",
+            ("tekst-nb", "Ring 62 55 44 33 eller 912 34 567, eller skriv til anne@senteret.example.")
+        );
         Assert.Equal(["912 34 567"], writer.Page.QuerySelectorAll("mark").Select(it => it.TextContent));
         await writer.Press(Yes);
         await writer.Open($"/desk/{centre}/saker/ny");
@@ -76,11 +96,20 @@ public class AskingAboutPersonalData(RunningGateway gateway)
     {
         var centre = await gateway.Centre("regional");
         using var writer = await Visitor.For(gateway, centre);
-        foreach (var (page, button, field) in new[]
-            { ("senteret", "Lagre", "om"), ("apningstider", "Lagre", "forste"), ("sider/ny", "Publiser", "tekst-side") })
+        foreach (
+            var (page, button, field) in new[]
+            {
+                ("senteret", "Lagre", "om"),
+                ("apningstider", "Lagre", "forste"),
+                ("sider/ny", "Publiser", "tekst-side"),
+            }
+        )
         {
             await writer.Open($"/desk/{centre}/{page}");
-            await writer.Press(button, page == "sider/ny" ? [("tittel-side", "Om oss"), (field, Diagnosis)] : [(field, Diagnosis)]);
+            await writer.Press(
+                button,
+                page == "sider/ny" ? [("tittel-side", "Om oss"), (field, Diagnosis)] : [(field, Diagnosis)]
+            );
             Assert.Contains(Question, writer.Text, StringComparison.Ordinal);
             await writer.Press("Rett teksten");
             Assert.Equal(Diagnosis, writer.Page.QuerySelector($"[name={field}]")!.TextContent.Trim());
@@ -93,7 +122,14 @@ public class AskingAboutPersonalData(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
-        await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2026-01-19T18:00"), ("til", "2026-01-19T20:00"), ("sted", "Hamar"), ("om", Diagnosis));
+        await organiser.Press(
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("fra", "2026-01-19T18:00"),
+            ("til", "2026-01-19T20:00"),
+            ("sted", "Hamar"),
+            ("om", Diagnosis)
+        );
         Assert.DoesNotContain(Question, organiser.Text, StringComparison.Ordinal);
         await organiser.PublishActivity();
         Assert.Contains(Question, organiser.Text, StringComparison.Ordinal);
@@ -125,7 +161,13 @@ public class AskingAboutPersonalData(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
-        await lead.Press("Lagre", ("tittel", gateway.Name("Ny lov")), ("fra", "Departementet"), ("frist", "2099-03-01"), ("sporsmal", "Hva mener dere?"));
+        await lead.Press(
+            "Lagre",
+            ("tittel", gateway.Name("Ny lov")),
+            ("fra", "Departementet"),
+            ("frist", "2099-03-01"),
+            ("sporsmal", "Hva mener dere?")
+        );
         await PlannedText.Begin(gateway, lead);
         var path = lead.Address.Split('?')[0];
         await lead.Follow("Hva mener dere?");
@@ -153,7 +195,13 @@ public class AskingAboutPersonalData(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
-        await lead.Press("Lagre", ("tittel", gateway.Name("Ny lov")), ("fra", "Departementet"), ("frist", "2099-03-01"), ("sporsmal", "Hva mener dere?"));
+        await lead.Press(
+            "Lagre",
+            ("tittel", gateway.Name("Ny lov")),
+            ("fra", "Departementet"),
+            ("frist", "2099-03-01"),
+            ("sporsmal", "Hva mener dere?")
+        );
         await PlannedText.Begin(gateway, lead);
         var path = lead.Address.Split('?')[0];
         await lead.Follow("Hva mener dere?");

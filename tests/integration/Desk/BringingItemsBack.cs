@@ -19,7 +19,9 @@ public class BringingItemsBack(RunningGateway gateway)
 
         Assert.Contains("Det blir borte for godt", writer.Text, StringComparison.Ordinal);
         Assert.Equal((410, "update.deleted"), await Refusal($"/v1/updates/{update}"));
-        Assert.DoesNotContain((await gateway.Operator.Get($"/v1/updates?owner={centre}")).Items, it => it.GetProperty("id").GetString() == update);
+        Assert.DoesNotContain((await gateway.Operator.Get($"/v1/updates?owner={centre}")).Items, it =>
+            it.GetProperty("id").GetString() == update
+        );
         await writer.Open($"/desk/{centre}/saker");
         Assert.DoesNotContain("Halvferdig", writer.Text, StringComparison.Ordinal);
         await writer.Follow("Slettet");
@@ -72,7 +74,12 @@ public class BringingItemsBack(RunningGateway gateway)
 
         await writer.Open($"/desk/{centre}/saker?sok=navngitt");
         Assert.Contains("Vi fant ingen saker", writer.Text, StringComparison.Ordinal);
-        Assert.Empty((await gateway.Operator.Get($"/v1/updates/{update}")).IsStatus(200).Json.GetProperty("texts").EnumerateArray());
+        Assert.Empty(
+            (await gateway.Operator.Get($"/v1/updates/{update}"))
+                .IsStatus(200)
+                .Json.GetProperty("texts")
+                .EnumerateArray()
+        );
     }
 
     [Fact]
@@ -96,10 +103,22 @@ public class BringingItemsBack(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
         await writer.Follow("Skriv en sak");
-        await writer.Press("Publiser", ("tittel-nb", "Sommerfest"), ("tekst-nb", "Kom, alle sammen."), ("bilde", Drawings.Jpeg(900, 600)), ("alt", "Et bål"),
-            ("tema", new[] { "hope" }));
+        await writer.Press(
+            "Publiser",
+            ("tittel-nb", "Sommerfest"),
+            ("tekst-nb", "Kom, alle sammen."),
+            ("bilde", Drawings.Jpeg(900, 600)),
+            ("alt", "Et bål"),
+            ("tema", new[] { "hope" })
+        );
         var old = IdOf(writer);
-        (await gateway.Operator.Put($"/v1/updates/{old}/texts/nn", new { title = "Sommarfest", body = "Kom." }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/updates/{old}/texts/nn",
+                new { title = "Sommarfest", body = "Kom." },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
         await writer.Follow("Trekk saken tilbake");
         await writer.Press("Trekk saken tilbake", ("grunn", "Feil dato"));
         Assert.Contains("Kom, alle sammen.", writer.Text, StringComparison.Ordinal);
@@ -110,9 +129,14 @@ public class BringingItemsBack(RunningGateway gateway)
         var copy = IdOf(writer);
         Assert.NotEqual(old, copy);
         Assert.Equal("Sommerfest", writer.Page.QuerySelector("[name=tittel-nb]")!.GetAttribute("value"));
-        var (before, after) = ((await gateway.Operator.Get($"/v1/updates/{old}")).Json, (await gateway.Operator.Get($"/v1/updates/{copy}")).Json);
+        var (before, after) = (
+            (await gateway.Operator.Get($"/v1/updates/{old}")).Json,
+            (await gateway.Operator.Get($"/v1/updates/{copy}")).Json
+        );
         Assert.Equal("draft", after.GetProperty("state").GetString());
-        Assert.All(new[] { "texts", "topics", "picture", "audience" }, it => Assert.Equal(before.GetProperty(it).ToString(), after.GetProperty(it).ToString()));
+        Assert.All(new[] { "texts", "topics", "picture", "audience" }, it =>
+            Assert.Equal(before.GetProperty(it).ToString(), after.GetProperty(it).ToString())
+        );
         (await gateway.Public.Get($"/v1/updates/{old}")).IsStatus(410);
     }
 

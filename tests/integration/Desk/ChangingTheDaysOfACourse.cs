@@ -21,11 +21,17 @@ public sealed class ChangingTheDaysOfACourse(RunningGateway gateway) : IDisposab
     [InlineData("start-2099-03-19=17:00&slutt-2099-03-19=19:00&senere-dager=on", "19.3 17-19, 26.3 17-19, 2.4 17-19")]
     [InlineData("start-2099-03-26=21:00&slutt-2099-03-26=01:00&senere-dager=on", "19.3 18-20, 26.3 21-1, 2.4 21-1")]
     [InlineData("slutt-2099-03-19=21:00", "19.3 18-21, 26.3 18-20, 2.4 18-20")]
-    [InlineData("dag-2099-03-19=2099-03-24&slutt-2099-03-26=19:00&senere-dager=on", "24.3 18-20, 31.3 18-19, 7.4 18-19")]
+    [InlineData(
+        "dag-2099-03-19=2099-03-24&slutt-2099-03-26=19:00&senere-dager=on",
+        "24.3 18-20, 31.3 18-19, 7.4 18-19"
+    )]
     [InlineData("dag-ny=2099-04-09&slutt-2099-04-02=21:00", "19.3 18-20, 26.3 18-20, 2.4 18-21, 9.4 18-21")]
     [InlineData("dag-ny=2099-03-12&start-ny=19:00", $"12.3 19-20, {Unchanged}")]
     [InlineData("program=19.3. 17–19 A\n26.3. 17–19 B\n2.4. 17–19 C", "19.3 17-19, 26.3 17-19, 2.4 17-19")]
-    [InlineData("program=19.3. 17–20 A\n26.3. 18–20 B&start-2099-03-19=17:00&senere-dager=on", "19.3 17-20, 26.3 17-20")]
+    [InlineData(
+        "program=19.3. 17–20 A\n26.3. 18–20 B&start-2099-03-19=17:00&senere-dager=on",
+        "19.3 17-20, 26.3 17-20"
+    )]
     [InlineData("program=19.3. 18–20 A\n27.3. 18–20 B&dag-2099-03-26=2099-03-27", "19.3 18-20, 27.3 18-20")]
     public async Task one_save_gives_the_typed_days(string typed, string days)
     {

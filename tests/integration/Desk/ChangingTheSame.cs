@@ -15,7 +15,14 @@ public class ChangingTheSame(RunningGateway gateway)
         using var disposed = one;
         using var alsoDisposed = other;
         await one.Open($"{one.Address.Split('?')[0]}/aktiviteter/ny");
-        await one.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("plasser", "8"), ("om", "Vi prater."));
+        await one.Press(
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("plasser", "8"),
+            ("om", "Vi prater.")
+        );
         await other.Open(one.Address);
 
         await one.Press("Lagre utkastet", ("plasser", "12"), ("fra", "2099-01-20T18:00"), ("til", "2099-01-20T20:00"));
@@ -33,7 +40,13 @@ public class ChangingTheSame(RunningGateway gateway)
         using var disposed = one;
         using var alsoDisposed = other;
         await one.Open($"{one.Address.Split('?')[0]}/aktiviteter/ny");
-        await one.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("plasser", "8"));
+        await one.Press(
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("plasser", "8")
+        );
         await other.Open(one.Address);
         await one.Press("Lagre utkastet", ("tittel", "Te"), ("plasser", "12"));
 
@@ -57,7 +70,12 @@ public class ChangingTheSame(RunningGateway gateway)
         await other.Open(one.Address);
         await one.PublishActivity();
 
-        await other.Press("Lagre utkastet", ("fra", "2099-01-20T18:00"), ("til", "2099-01-20T20:00"), ("om", "Vi prater."));
+        await other.Press(
+            "Lagre utkastet",
+            ("fra", "2099-01-20T18:00"),
+            ("til", "2099-01-20T20:00"),
+            ("om", "Vi prater.")
+        );
         Assert.Contains("Aktiviteten er publisert i mellomtiden", other.Text, StringComparison.Ordinal);
         await other.Press("Lagre");
 
@@ -107,11 +125,20 @@ public class ChangingTheSame(RunningGateway gateway)
         var (one, other) = await Colleagues();
         using var disposed = one;
         using var alsoDisposed = other;
-        var activity = (await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = one.Address.Split('/')[2].Split('?')[0], kind = "gathering", title = "Gruppe", format = "physical", period = "2025-10",
-            pools = new { physical = new { } },
-        })).IsStatus(201).Text("id");
+        var activity = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = one.Address.Split('/')[2].Split('?')[0],
+                    kind = "gathering",
+                    title = "Gruppe",
+                    format = "physical",
+                    period = "2025-10",
+                    pools = new { physical = new { } },
+                }
+            )
+        ).IsStatus(201).Text("id");
         await one.Open($"{one.Address.Split('?')[0]}/aktiviteter/{activity}/referat");
         await one.Press("Lagre", ("tekst-tekst", "Først.\n\nSå.\n\nTil slutt."));
         await other.Open(one.Address);
@@ -123,9 +150,15 @@ public class ChangingTheSame(RunningGateway gateway)
         await one.Press("Lagre", ("tekst-tekst", "Først hilste vi.\n\nSå spiste vi.\n\nTil slutt sang vi."));
         await other.Press("Lagre", ("tekst-tekst", "Først hilste vi.\n\nSå gikk vi.\n\nTil slutt sang vi."));
 
-        Assert.Equal("Først hilste vi.\n\nSå gikk vi.\n\nSå spiste vi.\n\nTil slutt sang vi.", Field(other, "tekst-tekst"));
+        Assert.Equal(
+            "Først hilste vi.\n\nSå gikk vi.\n\nSå spiste vi.\n\nTil slutt sang vi.",
+            Field(other, "tekst-tekst")
+        );
         Assert.DoesNotContain("sang", Theirs(other), StringComparison.Ordinal);
-        await other.Press("Lagre", ("velg-tekst-tekst", other.Page.QuerySelector("[name=velg-tekst-tekst][value^=min]")!.GetAttribute("value")));
+        await other.Press(
+            "Lagre",
+            ("velg-tekst-tekst", other.Page.QuerySelector("[name=velg-tekst-tekst][value^=min]")!.GetAttribute("value"))
+        );
         Assert.Equal("Først hilste vi.\n\nSå gikk vi.\n\nTil slutt sang vi.", Field(other, "tekst-tekst"));
     }
 
@@ -142,7 +175,10 @@ public class ChangingTheSame(RunningGateway gateway)
 
         await other.Press("Lagre", ("til-4", "12:00"), ("forste", "Ring på."));
 
-        Assert.Equal(("10:00", "12:00", "Ring på."), (Field(other, "fra-0"), Field(other, "til-4"), Field(other, "forste")));
+        Assert.Equal(
+            ("10:00", "12:00", "Ring på."),
+            (Field(other, "fra-0"), Field(other, "til-4"), Field(other, "forste"))
+        );
         await one.Press("Lagre", ("til-4", "13:00"));
         Assert.Contains("12:00", Theirs(one), StringComparison.Ordinal);
     }
@@ -167,8 +203,10 @@ public class ChangingTheSame(RunningGateway gateway)
         await Entry(other, second, ("navn-0", "Ring"));
 
         Assert.DoesNotContain(first, other.Text, StringComparison.Ordinal);
-        Assert.Contains(Forms(other), it => it.QuerySelector("[name=ord]")!.TextContent.Trim() == second
-            && it.QuerySelector("[name=navn-0]")!.GetAttribute("value") == "Ring");
+        Assert.Contains(Forms(other), it =>
+            it.QuerySelector("[name=ord]")!.TextContent.Trim() == second
+            && it.QuerySelector("[name=navn-0]")!.GetAttribute("value") == "Ring"
+        );
     }
 
     private static IEnumerable<IElement> Forms(Visitor visitor) =>
@@ -189,8 +227,11 @@ public class ChangingTheSame(RunningGateway gateway)
     }
 
     /// <summary>What the page shows of both versions.</summary>
-    private static string Theirs(Visitor visitor) => string.Join('\n', visitor.Page.QuerySelectorAll(".theirs .as-written").Select(it => it.TextContent));
+    private static string Theirs(Visitor visitor) =>
+        string.Join('\n', visitor.Page.QuerySelectorAll(".theirs .as-written").Select(it => it.TextContent));
 
     private static string? Field(Visitor visitor, string name) =>
-        visitor.Page.QuerySelector($"[name='{name}']") is { } field ? field.GetAttribute("value") ?? field.TextContent.Trim('\n') : null;
+        visitor.Page.QuerySelector($"[name='{name}']") is { } field
+            ? field.GetAttribute("value") ?? field.TextContent.Trim('\n')
+            : null;
 }

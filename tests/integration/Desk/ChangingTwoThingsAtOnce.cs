@@ -13,7 +13,13 @@ namespace NetworkBackend.Tests.Desk;
 [Collection("desk")]
 public class ChangingTwoThingsAtOnce(RunningGateway gateway)
 {
-    private static readonly RegistrantDetails kari = new("Kari", Email: null, Phone: null, Note: null, ExternalId: null);
+    private static readonly RegistrantDetails kari = new(
+        "Kari",
+        Email: null,
+        Phone: null,
+        Note: null,
+        ExternalId: null
+    );
 
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
@@ -21,8 +27,20 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
     public async Task gives_a_colleague_the_missing_link()
     {
         var (centre, command, id) = (await gateway.Centre(), NewCommand(), Guid.NewGuid().ToString("N")[..24]);
-        NewColleague colleague = new(new($"per-{id}"), new("Kari", Email: null), new(new(centre), Role.Editor), new($"key-{id}"), "Lenke");
-        Assert.True((await Grains.Person(colleague.Person).RegisterAs(command, colleague.Details, colleague.Authority, default)).Succeeded);
+        NewColleague colleague = new(
+            new($"per-{id}"),
+            new("Kari", Email: null),
+            new(new(centre), Role.Editor),
+            new($"key-{id}"),
+            "Lenke"
+        );
+        Assert.True(
+            (
+                await Grains
+                    .Person(colleague.Person)
+                    .RegisterAs(command, colleague.Details, colleague.Authority, default)
+            ).Succeeded
+        );
 
         var secret = (await Grains.Colleagues.Add(command, colleague, default)).Value?.Secret;
 
@@ -36,19 +54,41 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
     {
         var (centre, command, starts) = (await gateway.Centre(), NewCommand(), TestClock.Now.AddHours(2));
         var physical = new { capacity = 5, shares = new[] { new { centre, seats = 2 } } };
-        var course = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddDays(4),
-            pools = new { physical, sharesUntil = starts.AddMinutes(-1) },
-        });
+        var course = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner = centre,
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts,
+                ends = starts.AddDays(4),
+                pools = new { physical, sharesUntil = starts.AddMinutes(-1) },
+            }
+        );
         var path = $"/v1/activities/{course.IsStatus(201).Text("id")}";
         (await gateway.Operator.Post($"{path}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
         (await gateway.Operator.Post($"{path}/open", null, ("If-Match", "*"))).IsStatus(200);
         var activity = SendingPeopleWhoSignedUp.Grain(gateway, path);
-        var entered = await activity.Enter(command, new(AttendanceMode.Physical, 1, new(centre), Organisation: null, Person: null, kari), default);
+        var entered = await activity.Enter(
+            command,
+            new(AttendanceMode.Physical, 1, new(centre), Organisation: null, Person: null, kari),
+            default
+        );
 
         var admitted = (await activity.Admit(command, new(centre), kari, party: 1, day: null, default)).Value;
-        var later = await activity.Admit(NewCommand(), new(centre), kari with { Name = "Ola" }, party: 1, Oslo.DayOf(starts).AddDays(2), default);
+        var later = await activity.Admit(
+            NewCommand(),
+            new(centre),
+            kari with
+            {
+                Name = "Ola",
+            },
+            party: 1,
+            Oslo.DayOf(starts).AddDays(2),
+            default
+        );
 
         Assert.Equal((entered.Value!.Id, RegistrationState.Attended), (admitted!.Id, admitted.State));
         Assert.Null(later.Refusal);
@@ -61,7 +101,16 @@ public class ChangingTwoThingsAtOnce(RunningGateway gateway)
     {
         var (editor, _, path) = await RegisteringByName.Open(gateway, seats: 3);
         (await editor.Post($"{path}/registrations", new { mode = "physical", name = "Ola" })).IsStatus(201);
-        var entered = await editor.Post($"{path}/registrations", new { mode = "physical", name = "Kari", phone = "912 34 567", note = "Nei" });
+        var entered = await editor.Post(
+            $"{path}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Kari",
+                phone = "912 34 567",
+                note = "Nei",
+            }
+        );
         var registration = $"{path}/registrations/{entered.Text("id")}";
         Dictionary<string, object> Change(int party) => new() { [field] = value, ["party"] = party };
 

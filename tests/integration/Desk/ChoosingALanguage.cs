@@ -65,7 +65,9 @@ public class ChoosingALanguage(RunningGateway gateway)
 
         await organiser.Open($"{path}/folk");
         await organiser.Press("Kryss av");
-        await using ZipArchive certificate = new(new MemoryStream(await gateway.Public.Http.GetByteArrayAsync($"{link.AbsolutePath}/kursbevis.docx")));
+        await using ZipArchive certificate = new(
+            new MemoryStream(await gateway.Public.Http.GetByteArrayAsync($"{link.AbsolutePath}/kursbevis.docx"))
+        );
         using StreamReader document = new(await certificate.GetEntry("word/document.xml")!.OpenAsync());
         Assert.Contains("Certificate of attendance", await document.ReadToEndAsync(), StringComparison.Ordinal);
     }

@@ -43,8 +43,9 @@ public class ChoosingOrganisations(RunningGateway gateway)
         var town = gateway.Name("Åsen");
         var anyVersion = ("If-Match", "*");
         (await gateway.Operator.Patch($"/v1/centres/{centre}", new { place = town }, anyVersion)).IsStatus(200);
-        (await gateway.Operator.Patch($"/v1/members/{member}", new { name = $"{town} kommune" }, anyVersion))
-            .IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/members/{member}", new { name = $"{town} kommune" }, anyVersion)).IsStatus(
+            200
+        );
         using var writer = await Visitor.For(gateway, centre);
 
         await writer.Follow("Skriv en sak");

@@ -49,7 +49,8 @@ public class ConnectingAProgram(RunningGateway gateway)
         (await Draft(first)).IsStatus(201);
         Assert.Equal(2, leader.Page.QuerySelectorAll(".tasks .state").Length);
 
-        Task<Reply> Draft(Client program) => program.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "post-17"));
+        Task<Reply> Draft(Client program) =>
+            program.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "post-17"));
     }
 
     [Fact]
@@ -58,7 +59,10 @@ public class ConnectingAProgram(RunningGateway gateway)
         var centre = await gateway.Centre();
         var program = await gateway.KeyFor(centre, "editor");
         await using var receiver = await Receiver.Start();
-        var webhook = await program.Post("/v1/webhooks", new { url = receiver.Address(), types = new[] { "update.merged" } });
+        var webhook = await program.Post(
+            "/v1/webhooks",
+            new { url = receiver.Address(), types = new[] { "update.merged" } }
+        );
         using var leader = await Leader(centre);
         Assert.Matches("(?s)Kan lese deltakerlister.*sist brukt", leader.Text);
 

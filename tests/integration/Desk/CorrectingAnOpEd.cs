@@ -36,18 +36,28 @@ public class CorrectingAnOpEd(RunningGateway gateway)
         using var leader = await Visitor.For(gateway, network.Centre, "leader");
         var id = await Sign(network, leader);
         var path = $"/v1/consultations/{id}";
-        var printed = await network.Coordinator.Post($"{path}/response/submit", new { format = "markdown", channel = "Avisa" });
+        var printed = await network.Coordinator.Post(
+            $"{path}/response/submit",
+            new { format = "markdown", channel = "Avisa" }
+        );
         var update = $"/v1/updates/{printed.IsStatus(201).Text("update")}";
         string[] outputs =
         [
-            path, $"{path}/response/export.md", $"/feeds/responses.rss?kind=op-ed&network={network.Id}",
-            $"/nettverk/{network.Id}", update, $"/feeds/networks/{network.Id}.rss", $"/v1/search?q=historien&network={network.Id}",
+            path,
+            $"{path}/response/export.md",
+            $"/feeds/responses.rss?kind=op-ed&network={network.Id}",
+            $"/nettverk/{network.Id}",
+            update,
+            $"/feeds/networks/{network.Id}.rss",
+            $"/v1/search?q=historien&network={network.Id}",
         ];
 
         await leader.Open($"/desk/{network.Centre}/svar/{id}/rett");
         await leader.Press("Lagre", ("nettverk", network.Id));
         Assert.Equal(network.Id, (await gateway.Public.Get(path)).Text("network"));
-        await Tests.Waiting.Until(async () => (await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items.Any());
+        await Tests.Waiting.Until(async () =>
+            (await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items.Any()
+        );
         await SmallNetwork.Expect(gateway, Name, isListed: true, outputs);
 
         await leader.Press("Slett overskriften", ("grunn", "Bedt om det"));
@@ -63,7 +73,11 @@ public class CorrectingAnOpEd(RunningGateway gateway)
     {
         var opEd = new
         {
-            owner = network.Centre, kind = "op-ed", title = $"Historien til {Name}", issuer = "Avisa", deadline = "2098-06-01T12:00",
+            owner = network.Centre,
+            kind = "op-ed",
+            title = $"Historien til {Name}",
+            issuer = "Avisa",
+            deadline = "2098-06-01T12:00",
         };
         var id = (await network.Coordinator.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
         var path = $"/v1/consultations/{id}";

@@ -14,14 +14,37 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     private async Task<(string Centre, string Activity)> Open(int? seats = null)
     {
         var centre = await gateway.Centre();
-        object profile = new { kind = "local", name = centre, contact = new { telephone = "62 50 97 55", address = "Storgata 1, Hamar" } };
+        object profile = new
+        {
+            kind = "local",
+            name = centre,
+            contact = new { telephone = "62 50 97 55", address = "Storgata 1, Hamar" },
+        };
         (await gateway.Operator.Put($"/v1/centres/{centre}", profile, ("If-Match", "*"))).IsStatus(200);
         DateTimeOffset starts = new(2099, 1, 19, 17, 0, 0, TimeSpan.Zero);
-        var activity = (await gateway.Operator.Post(
-            "/v1/activities",
-            new { owner = centre, kind = "course", title = "Selvhjelp", format = "physical", place = "Hamar", starts, ends = starts.AddHours(2),
-                pools = new { physical = new { capacity = seats } } })).IsStatus(201).Text("id");
-        (await gateway.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
+        var activity = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "course",
+                    title = "Selvhjelp",
+                    format = "physical",
+                    place = "Hamar",
+                    starts,
+                    ends = starts.AddHours(2),
+                    pools = new { physical = new { capacity = seats } },
+                }
+            )
+        ).IsStatus(201).Text("id");
+        (
+            await gateway.Operator.Post(
+                $"/v1/activities/{activity}/confirm",
+                new { announce = false },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
         (await gateway.Operator.Post($"/v1/activities/{activity}/open", null, ("If-Match", "*"))).IsStatus(200);
         return (centre, activity);
     }
@@ -35,7 +58,9 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     }
 
     private static string? Field(Visitor visitor, string name) =>
-        visitor.Page.QuerySelector($"[name={name}]") is { } field ? field.GetAttribute("value") ?? field.TextContent.Trim() : null;
+        visitor.Page.QuerySelector($"[name={name}]") is { } field
+            ? field.GetAttribute("value") ?? field.TextContent.Trim()
+            : null;
 
     [Fact]
     public async Task shows_who_reads_it_and_whom_to_call()
@@ -56,7 +81,10 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     {
         var (centre, activity) = await Open();
         using var eva = await SignUp(activity, "eva", "Bruker rullestol");
-        Assert.Equal(("eva", "eva@example.org", "Bruker rullestol"), (Field(eva, "navn"), Field(eva, "epost"), Field(eva, "merknad")));
+        Assert.Equal(
+            ("eva", "eva@example.org", "Bruker rullestol"),
+            (Field(eva, "navn"), Field(eva, "epost"), Field(eva, "merknad"))
+        );
 
         await eva.Press("Lagre det jeg har rettet", ("navn", "Eva Riktig"), ("merknad", ""));
         Assert.Equal(("Eva Riktig", ""), (Field(eva, "navn"), Field(eva, "merknad")));
@@ -101,15 +129,31 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
     {
         var (_, activity) = await Open(seats: 1);
         var there = $"/v1/activities/{activity}/registrations";
-        var first = (await gateway.Operator.Post(there, new { mode = "physical", name = "Ola" })).IsStatus(201).Text("id");
+        var first = (await gateway.Operator.Post(there, new { mode = "physical", name = "Ola" }))
+            .IsStatus(201)
+            .Text("id");
         var address = $"{gateway.Name("eva")}@example.org";
-        var second = (await gateway.Operator.Post(there, new { mode = "physical", name = "Eva", email = address })).IsStatus(201).Text("id");
-        await gateway.Services.GetRequiredService<IDatabase>().Write(async session =>
-        {
-            await session.Execute($"UPDATE registrant SET link = NULL WHERE registration = {(isFromEarlierRelease ? second : "")}");
-            await session.Commit();
-            return true;
-        });
+        var second = (
+            await gateway.Operator.Post(
+                there,
+                new
+                {
+                    mode = "physical",
+                    name = "Eva",
+                    email = address,
+                }
+            )
+        ).IsStatus(201).Text("id");
+        await gateway
+            .Services.GetRequiredService<IDatabase>()
+            .Write(async session =>
+            {
+                await session.Execute(
+                    $"UPDATE registrant SET link = NULL WHERE registration = {(isFromEarlierRelease ? second : "")}"
+                );
+                await session.Commit();
+                return true;
+            });
         (await gateway.Operator.Post($"{there}/{first}/cancel", null)).IsStatus(200);
 
         var mailer = gateway.Services.GetRequiredService<IGrainFactory>().Mailer;
@@ -159,10 +203,12 @@ public class DecidingOverOnesDetails(RunningGateway gateway)
         async Task<Visitor> Send()
         {
             Visitor visitor = new(gateway.Public.Http.BaseAddress!);
-            await visitor.Send(new(HttpMethod.Post, $"/pamelding/{activity}")
-            {
-                Content = new FormUrlEncodedContent([new("navn", "Eva"), new("kontakt", "912 34 567")]),
-            });
+            await visitor.Send(
+                new(HttpMethod.Post, $"/pamelding/{activity}")
+                {
+                    Content = new FormUrlEncodedContent([new("navn", "Eva"), new("kontakt", "912 34 567")]),
+                }
+            );
             return visitor;
         }
 

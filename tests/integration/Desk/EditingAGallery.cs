@@ -19,7 +19,13 @@ public class EditingAGallery(RunningGateway gateway)
         await kari.Follow("Skriv en sak");
         NamedFile[] files = [photo, new(new byte[length], "feil.jpg"), photo];
 
-        await kari.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Vi gikk."), ("bilde", files), ("alt", "Et fjell"));
+        await kari.Press(
+            "Publiser",
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Vi gikk."),
+            ("bilde", files),
+            ("alt", "Et fjell")
+        );
 
         Assert.Contains("feil.jpg", kari.Text, StringComparison.Ordinal);
         Assert.Equal(("Tur", 2), (Typist.ValueOf(kari, "tittel-nb"), Rows(kari).Length));
@@ -45,7 +51,10 @@ public class EditingAGallery(RunningGateway gateway)
         await kari.Press(Save, ("alt", "Første"), ($"alt-{ids[1]}", "Andre"), ($"bildetekst-{ids[0]}", "Ny"));
 
         Assert.Equal(["B", "Ny"], Captions(kari));
-        Assert.Equal(["Andre", "Første"], kari.Page.QuerySelectorAll(".preview img").Select(it => it.GetAttribute("alt")));
+        Assert.Equal(
+            ["Andre", "Første"],
+            kari.Page.QuerySelectorAll(".preview img").Select(it => it.GetAttribute("alt"))
+        );
     }
 
     [Fact]
@@ -81,10 +90,17 @@ public class EditingAGallery(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
         var ids = await Publish(kari);
-        await kari.Press(Save, ($"bildetekst-{ids[1]}", "Åse taler"), ($"foto-{ids[2]}", "Knipsrud"), ("skrevet-av", "Av Pennestad"));
+        await kari.Press(
+            Save,
+            ($"bildetekst-{ids[1]}", "Åse taler"),
+            ($"foto-{ids[2]}", "Knipsrud"),
+            ("skrevet-av", "Av Pennestad")
+        );
         Assert.DoesNotContain("Tekst: Av", kari.Text, StringComparison.Ordinal);
 
-        foreach (var (name, isFound) in new[] { ("åse", true), ("knips", true), ("pennestad", true), ("caption", false) })
+        foreach (
+            var (name, isFound) in new[] { ("åse", true), ("knips", true), ("pennestad", true), ("caption", false) }
+        )
         {
             await kari.Open($"/desk/{centre}/saker?sok={name}");
             Assert.Equal(isFound, kari.Page.QuerySelector("main a[href*='/saker/upd-']") is not null);
@@ -94,14 +110,25 @@ public class EditingAGallery(RunningGateway gateway)
     private static async Task<string[]> Publish(Visitor writer)
     {
         await writer.Follow("Skriv en sak");
-        await writer.Press("Forhåndsvis", ("tittel-nb", "Tur"), ("tekst-nb", "Vi gikk."), ("bilde", new[] { photo, photo, photo }));
+        await writer.Press(
+            "Forhåndsvis",
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Vi gikk."),
+            ("bilde", new[] { photo, photo, photo })
+        );
         var ids = Rows(writer);
-        await writer.Press("Publiser", ($"bildetekst-{ids[0]}", "A"), ($"bildetekst-{ids[1]}", "B"), ($"bildetekst-{ids[2]}", "C"));
+        await writer.Press(
+            "Publiser",
+            ($"bildetekst-{ids[0]}", "A"),
+            ($"bildetekst-{ids[1]}", "B"),
+            ($"bildetekst-{ids[2]}", "C")
+        );
         Assert.Equal(["A", "B", "C"], Captions(writer));
         return ids;
     }
 
     private static string[] Rows(Visitor writer) => Typist.ValueOf(writer, "bilder")!.Split(' ');
 
-    private static IEnumerable<string> Captions(Visitor writer) => writer.Page.QuerySelectorAll("figcaption").Select(it => it.TextContent.Trim());
+    private static IEnumerable<string> Captions(Visitor writer) =>
+        writer.Page.QuerySelectorAll("figcaption").Select(it => it.TextContent.Trim());
 }

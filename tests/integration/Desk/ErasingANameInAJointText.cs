@@ -41,7 +41,18 @@ public class ErasingANameInAJointText(RunningGateway shared)
             await Sign();
             await Submit();
             var found = await Search(desk, name);
-            string[] expected = ["Hele", "Hele", "Tidligere", "Kontaktpersonen,", "Det", "Det", "Forslag", "Forslag", "Kommentar"];
+            string[] expected =
+            [
+                "Hele",
+                "Hele",
+                "Tidligere",
+                "Kontaktpersonen,",
+                "Det",
+                "Det",
+                "Forslag",
+                "Forslag",
+                "Kommentar",
+            ];
             Assert.Equal([.. expected, "Begrunnelsene", "Kvitteringen"], found.Select(it => it.Split(' ')[0]));
 
             await CorrectReceipt();
@@ -68,12 +79,25 @@ public class ErasingANameInAJointText(RunningGateway shared)
         await Suggest(section: 2, version: 1, "Snart. ");
         await Post(lead, "abandon", new { reason = "For sent" });
 
-        await Post(lead, "redactions", new { part = "section", number = 1, version = 2, reason = "Et navn" });
+        await Post(
+            lead,
+            "redactions",
+            new
+            {
+                part = "section",
+                number = 1,
+                version = 2,
+                reason = "Et navn",
+            }
+        );
 
         var amendments = await party.Get($"{Response}/amendments");
         Assert.DoesNotContain(name, amendments.Json.ToString(), StringComparison.Ordinal);
         Assert.Contains("Snart.", amendments.Json.ToString(), StringComparison.Ordinal);
-        Assert.Equal(["accepted", "rejected", "rejected", "open"], amendments.Items.Select(it => it.GetProperty("state").GetString()));
+        Assert.Equal(
+            ["accepted", "rejected", "rejected", "open"],
+            amendments.Items.Select(it => it.GetProperty("state").GetString())
+        );
     }
 
     [Fact]
@@ -118,7 +142,14 @@ public class ErasingANameInAJointText(RunningGateway shared)
     public async Task a_headline_and_a_section_title_stay_out_of_the_browsers_history()
     {
         await Begin("Austbakk");
-        var opEd = new { owner = leadId, kind = "op-ed", title = $"Hør på Siri {name}", issuer = "Avisa", deadline = TestClock.Now.AddDays(20) };
+        var opEd = new
+        {
+            owner = leadId,
+            kind = "op-ed",
+            title = $"Hør på Siri {name}",
+            issuer = "Avisa",
+            deadline = TestClock.Now.AddDays(20),
+        };
         var opEdId = (await lead.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
         using var desk = await Visitor.For(gateway, leadId);
 
@@ -139,11 +170,19 @@ public class ErasingANameInAJointText(RunningGateway shared)
         partyId = await gateway.Centre();
         lead = await gateway.KeyFor(leadId, "leader");
         party = await gateway.KeyFor(partyId, "leader");
-        var created = await lead.Post("/v1/consultations", new
-        {
-            owner = leadId, title = $"Lex {name}", issuer = $"Utvalget {name}", reference = name, questions = new[] { $"Hva med {name}?" },
-            documents = new[] { new { title = name, url = "https://departementet.example/notat" } }, deadline = TestClock.Now.AddDays(200),
-        });
+        var created = await lead.Post(
+            "/v1/consultations",
+            new
+            {
+                owner = leadId,
+                title = $"Lex {name}",
+                issuer = $"Utvalget {name}",
+                reference = name,
+                questions = new[] { $"Hva med {name}?" },
+                documents = new[] { new { title = name, url = "https://departementet.example/notat" } },
+                deadline = TestClock.Now.AddDays(200),
+            }
+        );
         id = created.IsStatus(201).Text("id");
         (await lead.Post($"{Hearing}/open", null)).IsStatus(200);
         object[] sections =
@@ -153,7 +192,19 @@ public class ErasingANameInAJointText(RunningGateway shared)
             new { title = "Vedlegg", text = $"Brev fra Siri {name}." },
         ];
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
-        (await lead.Post(Response, new { lead = leadId, centres = new[] { partyId }, quorum, sections, hidesVerdicts })).IsStatus(201);
+        (
+            await lead.Post(
+                Response,
+                new
+                {
+                    lead = leadId,
+                    centres = new[] { partyId },
+                    quorum,
+                    sections,
+                    hidesVerdicts,
+                }
+            )
+        ).IsStatus(201);
     }
 
     private async Task Discuss()
@@ -181,23 +232,61 @@ public class ErasingANameInAJointText(RunningGateway shared)
 
     private async Task Submit()
     {
-        var contact = new { name = $"Siri {name}", telephone = "91 23 45 67", email = "siri@privat.example" };
-        await Post(lead, "submit", new { channel = $"Med Siri {name}", receipt = $"Takk, Siri {name}", reference = $"Siri {name} 1", contact });
-        object[] points = [new { asked = $"Hør Siri {name}", outcome = "adopted", note = $"Siri {name} ble hørt" }];
+        var contact = new
+        {
+            name = $"Siri {name}",
+            telephone = "91 23 45 67",
+            email = "siri@privat.example",
+        };
+        await Post(
+            lead,
+            "submit",
+            new
+            {
+                channel = $"Med Siri {name}",
+                receipt = $"Takk, Siri {name}",
+                reference = $"Siri {name} 1",
+                contact,
+            }
+        );
+        object[] points =
+        [
+            new
+            {
+                asked = $"Hør Siri {name}",
+                outcome = "adopted",
+                note = $"Siri {name} ble hørt",
+            },
+        ];
         (await lead.Put($"{Hearing}/submission/outcome", new { points }, anyVersion)).IsStatus(200);
     }
 
     private async Task CorrectDescription()
     {
         object[] none = [];
-        var description = new { title = "Ny lov", issuer = "Utvalget", reference = "1", questions = none, documents = none };
+        var description = new
+        {
+            title = "Ny lov",
+            issuer = "Utvalget",
+            reference = "1",
+            questions = none,
+            documents = none,
+        };
         (await lead.Patch(Hearing, description, anyVersion)).IsStatus(200);
     }
 
     private async Task CorrectReceipt()
     {
-        (await lead.Put($"{Hearing}/submission/outcome", new { points = Array.Empty<object>() }, anyVersion)).IsStatus(200);
-        var receipt = new { channel = "Post", receipt = "Takk", reference = "1", eraseEarlier = true };
+        (await lead.Put($"{Hearing}/submission/outcome", new { points = Array.Empty<object>() }, anyVersion)).IsStatus(
+            200
+        );
+        var receipt = new
+        {
+            channel = "Post",
+            receipt = "Takk",
+            reference = "1",
+            eraseEarlier = true,
+        };
         (await lead.Patch($"{Hearing}/submission", receipt, anyVersion)).IsStatus(200);
     }
 
@@ -211,7 +300,9 @@ public class ErasingANameInAJointText(RunningGateway shared)
     private async Task Erase(Visitor desk, string part)
     {
         await desk.Open(DeskPage);
-        var choice = desk.Page.QuerySelectorAll("input[name=hva]").SingleOrDefault(it => it.Parent!.TextContent.Trim() == part);
+        var choice = desk
+            .Page.QuerySelectorAll("input[name=hva]")
+            .SingleOrDefault(it => it.Parent!.TextContent.Trim() == part);
         Assert.True(choice is not null, $"The page does not offer to erase: {part}");
         await desk.Press("Slett dette for godt", ("hva", choice.GetAttribute("value")));
         Assert.Contains("slettet for godt", desk.Text, StringComparison.Ordinal);
@@ -220,16 +311,31 @@ public class ErasingANameInAJointText(RunningGateway shared)
     /// <summary>Asks every reading operation of a consultation, for each number, and the pages, feeds and announcement.</summary>
     private async Task<List<string>> ResponsesWithName(Visitor desk)
     {
-        var operations = (await gateway.Public.Get("/openapi/v1.json")).Json.GetProperty("paths").EnumerateObject()
-            .Where(it => it.Name.StartsWith("/v1/consultations/{id}", StringComparison.Ordinal) && it.Value.TryGetProperty("get", out _));
+        var operations = (await gateway.Public.Get("/openapi/v1.json"))
+            .Json.GetProperty("paths")
+            .EnumerateObject()
+            .Where(it =>
+                it.Name.StartsWith("/v1/consultations/{id}", StringComparison.Ordinal)
+                && it.Value.TryGetProperty("get", out _)
+            );
         var paths =
             from operation in operations
             from number in Enumerable.Range(1, 3)
             from version in Enumerable.Range(1, 2)
-            select new StringBuilder(operation.Name).Replace("{id}", id).Replace("{centre}", partyId)
-                .Replace("{number}", $"{number}").Replace("{version}", $"{version}").ToString();
+            select new StringBuilder(operation.Name)
+                .Replace("{id}", id)
+                .Replace("{centre}", partyId)
+                .Replace("{number}", $"{number}")
+                .Replace("{version}", $"{version}")
+                .ToString();
         var announcement = (await lead.Get($"{Hearing}/submission")).Text("update");
-        string[] others = [$"/v1/updates/{announcement}", $"/v1/updates/{announcement}/revisions", "/feeds/consultations.atom", "/feeds/all.atom"];
+        string[] others =
+        [
+            $"/v1/updates/{announcement}",
+            $"/v1/updates/{announcement}/revisions",
+            "/feeds/consultations.atom",
+            "/feeds/all.atom",
+        ];
         List<string> found = [];
         foreach (var path in paths.Union(others))
         {
@@ -240,14 +346,26 @@ public class ErasingANameInAJointText(RunningGateway shared)
         foreach (var path in new[] { DeskPage, $"{DeskPage}/brev", $"{DeskPage}/del/1", $"/horingssvar/{id}" })
         {
             await desk.Open(path);
-            found.AddRange(desk.Page.DocumentElement.OuterHtml.Contains(name, StringComparison.OrdinalIgnoreCase) ? [path] : []);
+            found.AddRange(
+                desk.Page.DocumentElement.OuterHtml.Contains(name, StringComparison.OrdinalIgnoreCase) ? [path] : []
+            );
         }
 
         return found;
     }
 
     private Task Suggest(int section, int version, string replacement) =>
-        Post(party, $"sections/{section}/amendments", new { basedOn = version, from = 0, to = 0, replacement });
+        Post(
+            party,
+            $"sections/{section}/amendments",
+            new
+            {
+                basedOn = version,
+                from = 0,
+                to = 0,
+                replacement,
+            }
+        );
 
     private async Task Dissent(string text) =>
         (await party.Put($"{Response}/verdicts/{partyId}", new { verdict = "dissent", text })).IsStatus(200);

@@ -29,14 +29,23 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
         using (writer)
         {
             var picture = (await gateway.Public.Get($"/v1/updates/{update}")).Text("picture");
-            await writer.Press("Lagre endringen", ("tekst-nb", $"{Named} Retting."), ("bilde", Drawings.Jpeg(900, 600)), ("alt", "Et tomt rom"));
+            await writer.Press(
+                "Lagre endringen",
+                ("tekst-nb", $"{Named} Retting."),
+                ("bilde", Drawings.Jpeg(900, 600)),
+                ("alt", "Et tomt rom")
+            );
             (await gateway.Operator.Get($"/v1/pictures/{picture}")).IsStatus(200);
             Assert.Equal(404, (await gateway.Public.Get($"/pictures/{picture}-960.jpg")).Status);
 
             await writer.Press("Lagre endringen", ("tekst-nb", "En deltaker fortalte."), ("slett-gammelt", "on"));
 
             Assert.Contains("Lagret", writer.Text, StringComparison.Ordinal);
-            Assert.DoesNotContain("Navngitt", await Earlier(update, 1) + await Earlier(update, 2), StringComparison.Ordinal);
+            Assert.DoesNotContain(
+                "Navngitt",
+                await Earlier(update, 1) + await Earlier(update, 2),
+                StringComparison.Ordinal
+            );
             (await gateway.Operator.Get($"/v1/pictures/{picture}")).IsStatus(404);
             var now = await gateway.Public.Get($"/v1/updates/{update}");
             (await gateway.Public.Get($"/pictures/{now.Text("picture")}-960.jpg")).IsStatus(200);
@@ -94,7 +103,11 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
             await writer.Press("Ta tilbake");
 
             Assert.Contains("Lagret.", writer.Text, StringComparison.Ordinal);
-            Assert.Contains("To.", (await gateway.Public.Get($"/v1/updates/{update}")).Said(), StringComparison.Ordinal);
+            Assert.Contains(
+                "To.",
+                (await gateway.Public.Get($"/v1/updates/{update}")).Said(),
+                StringComparison.Ordinal
+            );
             Assert.Contains("Tre.", await Earlier(update, 3), StringComparison.Ordinal);
         }
     }
@@ -106,7 +119,12 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
         using var writer = await Visitor.For(gateway, centre);
         await writer.Follow("Skriv en sak");
         await writer.Press(
-            "Lagre uten å publisere", ("tittel-nb", "Utkast"), ("tekst-nb", "Ikke ennå."), ("bilde", Drawings.Jpeg(900, 600)), ("alt", "Kari"));
+            "Lagre uten å publisere",
+            ("tittel-nb", "Utkast"),
+            ("tekst-nb", "Ikke ennå."),
+            ("bilde", Drawings.Jpeg(900, 600)),
+            ("alt", "Kari")
+        );
         await writer.Open(writer.Address);
         var address = writer.Page.QuerySelector("form img")!.GetAttribute("src")!;
 
@@ -118,7 +136,9 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
         await nobody.Open(address);
         Assert.StartsWith("/logg-inn", nobody.Address, StringComparison.Ordinal);
         using var others = await Visitor.For(gateway, await gateway.Centre());
-        await others.Open(address.Replace(centre, others.Address.Split('/')[2].Split('?')[0], StringComparison.Ordinal));
+        await others.Open(
+            address.Replace(centre, others.Address.Split('/')[2].Split('?')[0], StringComparison.Ordinal)
+        );
         Assert.Equal(404, others.Status);
     }
 
@@ -127,10 +147,20 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
-        var activity = (await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "gathering", title = "Gruppe", format = "physical", period = "2025-10", pools = new { physical = new { } },
-        })).IsStatus(201).Text("id");
+        var activity = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "gathering",
+                    title = "Gruppe",
+                    format = "physical",
+                    period = "2025-10",
+                    pools = new { physical = new { } },
+                }
+            )
+        ).IsStatus(201).Text("id");
         await writer.Open($"/desk/{centre}/aktiviteter/{activity}/referat");
         await writer.Press("Lagre", ("tekst-tekst", Named));
 
@@ -139,7 +169,10 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
         Assert.Contains("Lagret", writer.Text, StringComparison.Ordinal);
         var versions = (await gateway.Operator.Get($"/v1/activities/{activity}/minutes/versions")).Items;
         Assert.Equal([true, false], versions.Select(it => it.TryGetProperty("redacted", out _)));
-        Assert.Equal("En deltaker fortalte.\n", (await gateway.Operator.Get($"/v1/activities/{activity}/minutes")).Text("text"));
+        Assert.Equal(
+            "En deltaker fortalte.\n",
+            (await gateway.Operator.Get($"/v1/activities/{activity}/minutes")).Text("text")
+        );
     }
 
     /// <summary>An item with a picture that names a person, on its page at the desk.</summary>
@@ -147,11 +180,19 @@ public class ErasingWhatWasCorrected(RunningGateway gateway)
     {
         var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
-        await writer.Press("Publiser", ("tittel-nb", "Første"), ("tekst-nb", Named), ("bilde", Drawings.Jpeg(900, 600)), ("alt", "Kari"));
+        await writer.Press(
+            "Publiser",
+            ("tittel-nb", "Første"),
+            ("tekst-nb", Named),
+            ("bilde", Drawings.Jpeg(900, 600)),
+            ("alt", "Kari")
+        );
         await writer.Press(AskingAboutPersonalData.Yes);
         return (writer, writer.Address.Split('/')[4].Split('?')[0]);
     }
 
     private async Task<string> Earlier(string update, int revision) =>
-        System.Text.Encoding.UTF8.GetString((await gateway.Public.Get($"/v1/updates/{update}/revisions/{revision}")).IsStatus(200).Body);
+        System.Text.Encoding.UTF8.GetString(
+            (await gateway.Public.Get($"/v1/updates/{update}/revisions/{revision}")).IsStatus(200).Body
+        );
 }

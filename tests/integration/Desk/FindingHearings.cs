@@ -13,26 +13,54 @@ public sealed class AnnouncedHearings : RunningGateway
 {
     internal ScriptedServer Government { get; } = ScriptedServer.Start();
 
-    protected override SiloSettings Settings(SiloSettings usual) => usual with { Hearings = [Government.At("/rss"), Government.At("/eksport/horinger")] };
+    protected override SiloSettings Settings(SiloSettings usual) =>
+        usual with
+        {
+            Hearings = [Government.At("/rss"), Government.At("/eksport/horinger")],
+        };
 
     internal void Announce(string deadline)
     {
-        Government.Answers("/rss", "200 OK\nContent-Type: application/rss+xml", Encoding.UTF8.GetBytes($"""
-            <rss version="2.0"><channel><title>Høringer</title>
-            <item><title>Høring – ettervern etter rusbehandling</title><link>{Government.At("/ettervern")}</link></item>
-            <item><title>Høring – tvang i barnevernet</title><link>{Government.At("/tvang")}?utm_source=regjeringen.no</link></item>
-            <item><title>Høring – fiskekvoter</title><link>{Government.At("/fisk")}</link></item></channel></rss>
-            """));
-        Government.Answers("/eksport/horinger", "200 OK\nContent-Type: application/json", """
+        Government.Answers(
+            "/rss",
+            "200 OK\nContent-Type: application/rss+xml",
+            Encoding.UTF8.GetBytes(
+                $"""
+                <rss version="2.0"><channel><title>Høringer</title>
+                <item><title>Høring – ettervern etter rusbehandling</title><link>{Government.At(
+                    "/ettervern"
+                )}</link></item>
+                <item><title>Høring – tvang i barnevernet</title><link>{Government.At(
+                    "/tvang"
+                )}?utm_source=regjeringen.no</link></item>
+                <item><title>Høring – fiskekvoter</title><link>{Government.At("/fisk")}</link></item></channel></rss>
+                """
+            )
+        );
+        Government.Answers(
+            "/eksport/horinger",
+            "200 OK\nContent-Type: application/json",
+            """
             { "horinger_liste": [{ "id": 1, "anmodningsfrist_dato_tid": "/Date(4075000000000+0100)/", "innspillsfrist": "/Date(4076000000000+0100)/",
               "horingstidspunkt_liste": [{ "tidspunkt": "/Date(4076211600000+0100)/" }],
               "komite": { "navn": "Helse- og omsorgskomiteen" }, "horing_sak_info_liste": [{ "sak_korttittel": "Statsbudsjettet 2099" }] }] }
-            """u8.ToArray());
-        Government.Answers("/tvang", "200 OK\nContent-Type: text/html", Encoding.UTF8.GetBytes($"<p>Høringsfrist: {deadline}</p>"));
-        Government.Answers("/ettervern", "200 OK\nContent-Type: text/html", Encoding.UTF8.GetBytes($"""
-            <a>Helse- og omsorgsdepartementet</a> <a>Finansdepartementet</a><p>Helse- og omsorgsdepartementet</p><p>Høringsfrist: {deadline}</p>
-            <p>Vår ref.: 26/4711</p>
-            """));
+            """u8.ToArray()
+        );
+        Government.Answers(
+            "/tvang",
+            "200 OK\nContent-Type: text/html",
+            Encoding.UTF8.GetBytes($"<p>Høringsfrist: {deadline}</p>")
+        );
+        Government.Answers(
+            "/ettervern",
+            "200 OK\nContent-Type: text/html",
+            Encoding.UTF8.GetBytes(
+                $"""
+                <a>Helse- og omsorgsdepartementet</a> <a>Finansdepartementet</a><p>Helse- og omsorgsdepartementet</p><p>Høringsfrist: {deadline}</p>
+                <p>Vår ref.: 26/4711</p>
+                """
+            )
+        );
     }
 }
 
@@ -43,18 +71,41 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
     public async Task offers_them_to_each_coordinating_centre_with_their_deadline()
     {
         gateway.Announce("01.03.2099");
-        var (centre, other, local) = (await gateway.Centre("regional"), await gateway.Centre("regional"), await gateway.Centre());
+        var (centre, other, local) = (
+            await gateway.Centre("regional"),
+            await gateway.Centre("regional"),
+            await gateway.Centre()
+        );
         var network = gateway.Name("national");
-        Assert.Equal(201, (await gateway.Operator.Put($"/v1/networks/{network}", new { kind = "national", name = network }, ("If-None-Match", "*"))).Status);
         Assert.Equal(
-            200, (await gateway.Operator.Put(
-                $"/v1/networks/{network}/members:sync",
-                new { members = new[] { centre, other }.Select(it => new { member = it, role = "coordinator" }) })).Status);
+            201,
+            (
+                await gateway.Operator.Put(
+                    $"/v1/networks/{network}",
+                    new { kind = "national", name = network },
+                    ("If-None-Match", "*")
+                )
+            ).Status
+        );
+        Assert.Equal(
+            200,
+            (
+                await gateway.Operator.Put(
+                    $"/v1/networks/{network}/members:sync",
+                    new { members = new[] { centre, other }.Select(it => new { member = it, role = "coordinator" }) }
+                )
+            ).Status
+        );
 
         // Found by an earlier release, which kept the address as it was in the list.
         var (address, now) = ($"{gateway.Government.At("/tvang")}?utm_source=regjeringen.no", TestClock.Now);
-        await gateway.Services.GetRequiredService<IEventStore>().Write(
-            [Statement.Of($"INSERT INTO hearing_seen (address, looked) VALUES ({address}, {now})")], now, CancellationToken.None);
+        await gateway
+            .Services.GetRequiredService<IEventStore>()
+            .Write(
+                [Statement.Of($"INSERT INTO hearing_seen (address, looked) VALUES ({address}, {now})")],
+                now,
+                CancellationToken.None
+            );
 
         await gateway.Services.GetRequiredService<IGrainFactory>().HearingWatch.Start(CancellationToken.None);
         using var person = await Visitor.For(gateway, centre);
@@ -66,7 +117,10 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         await person.Follow("Statsbudsjettet 2099");
         Assert.Matches("be om å delta: .*17. februar 2099.*skriftlig notat: .*28. februar 2099", person.Text);
         await person.Press("Skriv sammen først");
-        Assert.Matches($"(?s)Muntlig høring.* 3. mars 2099 kl. 10.*Har ordet: .*{centre}.*Dette vil vi si", person.Text);
+        Assert.Matches(
+            $"(?s)Muntlig høring.* 3. mars 2099 kl. 10.*Har ordet: .*{centre}.*Dette vil vi si",
+            person.Text
+        );
         await person.Open($"/desk/{centre}");
         await person.Follow("Høring – ettervern etter rusbehandling");
         Assert.Contains("Helse- og omsorgsdepartementet · 26/4711 · Frist", person.Text, StringComparison.Ordinal);
@@ -83,7 +137,13 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         // A local centre that enters it again is led to it, and sees who can begin.
         using var neighbour = await Visitor.For(gateway, local);
         await neighbour.Open($"/desk/{local}/svar/ny");
-        await neighbour.Press("Lagre", ("tittel", "Ettervern"), ("fra", "HOD"), ("frist", "2099-03-01"), ("saksnummer", "26/4711-3"));
+        await neighbour.Press(
+            "Lagre",
+            ("tittel", "Ettervern"),
+            ("fra", "HOD"),
+            ("frist", "2099-03-01"),
+            ("saksnummer", "26/4711-3")
+        );
         Assert.Contains("Er det denne?", neighbour.Text, StringComparison.Ordinal);
         await neighbour.Follow("Høring – ettervern etter rusbehandling");
         Assert.Contains("Ingen har begynt på et svar ennå", neighbour.Text, StringComparison.Ordinal);
@@ -97,18 +157,34 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         Assert.Contains("Teksten skrives", colleague.Text, StringComparison.Ordinal);
 
         // Programs look for it before they register one.
-        Assert.Equal(other, Assert.Single((await gateway.Public.Get("/v1/consultations?reference=26%2F4711")).Items).GetProperty("owner").GetString());
-        Assert.Empty((await gateway.Public.Get($"/v1/consultations?url={Uri.EscapeDataString(gateway.Government.At("/annet").AbsoluteUri)}")).Items);
+        Assert.Equal(
+            other,
+            Assert
+                .Single((await gateway.Public.Get("/v1/consultations?reference=26%2F4711")).Items)
+                .GetProperty("owner")
+                .GetString()
+        );
+        Assert.Empty(
+            (
+                await gateway.Public.Get(
+                    $"/v1/consultations?url={Uri.EscapeDataString(gateway.Government.At("/annet").AbsoluteUri)}"
+                )
+            ).Items
+        );
 
         await FollowsACancellation(person, centre);
     }
 
     private async Task FollowsACancellation(Visitor lead, string centre)
     {
-        gateway.Government.Answers("/eksport/horinger", "200 OK\nContent-Type: application/json", """
+        gateway.Government.Answers(
+            "/eksport/horinger",
+            "200 OK\nContent-Type: application/json",
+            """
             { "horinger_liste": [{ "id": 1, "horing_status": "Avlyst", "komite": { "navn": "Helse- og omsorgskomiteen" },
               "horing_sak_info_liste": [{ "sak_korttittel": "Statsbudsjettet 2099" }] }] }
-            """u8.ToArray());
+            """u8.ToArray()
+        );
 
         // A new activation reads the lists at once.
         var watch = gateway.Services.GetRequiredService<IGrainFactory>().HearingWatch;
@@ -116,8 +192,9 @@ public class FindingHearings(AnnouncedHearings gateway) : IClassFixture<Announce
         await watch.Start(CancellationToken.None);
 
         await lead.Open($"/desk/{centre}");
-        var task = Assert.Single(
-            lead.Page.QuerySelectorAll("main li"), it => it.TextContent.Contains("Statsbudsjettet", StringComparison.Ordinal));
+        var task = Assert.Single(lead.Page.QuerySelectorAll("main li"), it =>
+            it.TextContent.Contains("Statsbudsjettet", StringComparison.Ordinal)
+        );
         Assert.Contains("Høringen er avlyst", task.TextContent, StringComparison.Ordinal);
         await SmallNetwork.Expect(gateway, "STATUS:CANCELLED", isListed: true, "/calendars/consultations.ics");
         await SmallNetwork.Expect(gateway, "er avlyst", isListed: true, "/feeds/consultations.rss", "/horingssvar");

@@ -49,7 +49,11 @@ public class FindingItems(RunningGateway gateway)
         await Seek(writer, $"https://network.example/nyheter/apen-dag-{published.Text("id")}");
 
         Assert.Empty(Titles(writer));
-        Assert.Contains($"Saken er til {(await gateway.Public.Get($"/v1/centres/{other}")).Text("name")}", writer.Text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"Saken er til {(await gateway.Public.Get($"/v1/centres/{other}")).Text("name")}",
+            writer.Text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -79,7 +83,14 @@ public class FindingItems(RunningGateway gateway)
         var planned = writer.Page.QuerySelectorAll("h2").Single(it => it.TextContent == "Planlagt").NextElementSibling!;
         Assert.Equal(["Påske", "Julebord"], planned.QuerySelectorAll("a").Select(it => it.TextContent));
         Assert.Contains("Publiseres søndag 1. mars 2099", planned.TextContent, StringComparison.Ordinal);
-        Assert.Equal("Utkast", writer.Page.QuerySelectorAll("h2").Single(it => it.TextContent == "Utkast").NextElementSibling!.QuerySelector("a")!.TextContent);
+        Assert.Equal(
+            "Utkast",
+            writer
+                .Page.QuerySelectorAll("h2")
+                .Single(it => it.TextContent == "Utkast")
+                .NextElementSibling!.QuerySelector("a")!
+                .TextContent
+        );
     }
 
     [Fact]
@@ -130,9 +141,16 @@ public class FindingItems(RunningGateway gateway)
         await writer.Press("Søk", ("sok", typed));
     }
 
-    private static string[] Titles(Visitor writer) => [.. writer.Page.QuerySelectorAll(".found a").Select(it => it.TextContent)];
+    private static string[] Titles(Visitor writer) =>
+        [.. writer.Page.QuerySelectorAll(".found a").Select(it => it.TextContent)];
 
-    private static async Task<string> Write(Visitor writer, string title, string text, string button, string? time = null)
+    private static async Task<string> Write(
+        Visitor writer,
+        string title,
+        string text,
+        string button,
+        string? time = null
+    )
     {
         await writer.Open($"/desk/{writer.Address.Split('/')[2].Split('?')[0]}/saker/ny");
         await writer.Press(button, ("tittel-nb", title), ("tekst-nb", text), ("nar", time ?? ""));

@@ -110,7 +110,9 @@ public class ForgettingUnsavedText(RunningGateway gateway)
         await leader.Open($"/desk/{centre}/kolleger");
         await leader.Press("Lag lenke", ("navn", name));
         using Visitor colleague = new(gateway.Public.Http.BaseAddress!);
-        await colleague.Open(new Uri(leader.Page.QuerySelector<IHtmlInputElement>("main input[value*='kode=']")!.Value).PathAndQuery);
+        await colleague.Open(
+            new Uri(leader.Page.QuerySelector<IHtmlInputElement>("main input[value*='kode=']")!.Value).PathAndQuery
+        );
         await colleague.Press("Logg inn");
         await colleague.Open($"/desk/{centre}/svar/ny");
         await Typist.Type(colleague, "tittel", ("tittel", "Uferdig om høringen"));

@@ -16,18 +16,27 @@ public class GettingHelp(RunningGateway gateway)
             await leader.Follow(language);
         }
 
-        var menu = leader.Page.QuerySelectorAll("header nav li:not(.overflow) > a").Where(it => it.TextContent != "Hjelp").ToArray();
+        var menu = leader
+            .Page.QuerySelectorAll("header nav li:not(.overflow) > a")
+            .Where(it => it.TextContent != "Hjelp")
+            .ToArray();
         Assert.Equal(11, menu.Length);
         foreach (var entry in menu)
         {
             await leader.Open(entry.GetAttribute("href")!);
-            var address = leader.Page.QuerySelectorAll("header nav a").Single(it => it.TextContent == "Hjelp").GetAttribute("href")!;
+            var address = leader
+                .Page.QuerySelectorAll("header nav a")
+                .Single(it => it.TextContent == "Hjelp")
+                .GetAttribute("href")!;
             await leader.Open(address);
 
             var part = leader.Page.GetElementById(address.Split('#')[1]);
             Assert.Equal(entry.TextContent, part!.QuerySelector("h2")!.TextContent);
             Assert.NotEmpty(part.QuerySelectorAll("h3 + ul > li"));
-            Assert.Equal("Hjelp", leader.Page.QuerySelector(part.QuerySelector("h2 + p > a")!.GetAttribute("href")!)!.TextContent);
+            Assert.Equal(
+                "Hjelp",
+                leader.Page.QuerySelector(part.QuerySelector("h2 + p > a")!.GetAttribute("href")!)!.TextContent
+            );
         }
     }
 
@@ -40,7 +49,10 @@ public class GettingHelp(RunningGateway gateway)
 
         var links = leader.Page.QuerySelectorAll("main li li > a[href^='#']");
         Assert.Contains(links, it => it.TextContent == "Vite hvor lenge navnene blir lagret");
-        Assert.Equal(leader.Page.QuerySelectorAll("section h3"), links.Select(it => leader.Page.GetElementById(it.GetAttribute("href")![1..])));
+        Assert.Equal(
+            leader.Page.QuerySelectorAll("section h3"),
+            links.Select(it => leader.Page.GetElementById(it.GetAttribute("href")![1..]))
+        );
     }
 
     [Fact]
@@ -51,6 +63,9 @@ public class GettingHelp(RunningGateway gateway)
 
         await partner.Follow("Hjelp");
 
-        Assert.Equal(["oppgaver", "saker", "aktiviteter", "nettverk", "svar", "kolleger", "meg"], partner.Page.QuerySelectorAll("section").Select(it => it.Id));
+        Assert.Equal(
+            ["oppgaver", "saker", "aktiviteter", "nettverk", "svar", "kolleger", "meg"],
+            partner.Page.QuerySelectorAll("section").Select(it => it.Id)
+        );
     }
 }

@@ -32,7 +32,11 @@ public class GettingStarted(RunningGateway gateway)
     }
 
     [Theory]
-    [InlineData("Skriv en sak", "saker/"), InlineData("Planlegg en aktivitet", "aktiviteter"), InlineData("Svar på en høring", "svar")]
+    [
+        InlineData("Skriv en sak", "saker/"),
+        InlineData("Planlegg en aktivitet", "aktiviteter"),
+        InlineData("Svar på en høring", "svar")
+    ]
     public async Task the_first_page_offers_each_main_job_to_editors_but_not_to_readers(string job, string path)
     {
         var centre = await gateway.Centre();

@@ -11,7 +11,13 @@ public sealed class GivingADeadlineItsHour(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
-        await lead.Press("Lagre", ("tittel", "Budsjettet"), ("fra", "Stortinget"), ("frist", "2099-03-02"), ("frist-kl", "08:30"));
+        await lead.Press(
+            "Lagre",
+            ("tittel", "Budsjettet"),
+            ("fra", "Stortinget"),
+            ("frist", "2099-03-02"),
+            ("frist-kl", "08:30")
+        );
         var form = lead.Page.QuerySelector("a[href$='/rett']")!.GetAttribute("href")!;
         await lead.Press("Be om svar", ("tekst-del", "Øk tilskuddet."));
         await lead.Open(form);
@@ -24,7 +30,9 @@ public sealed class GivingADeadlineItsHour(RunningGateway gateway)
             Assert.Contains("3. mars 2099 kl. 8.30", lead.Text, StringComparison.Ordinal);
         }
 
-        var calendar = await gateway.Public.Http.GetStringAsync(new Uri("/calendars/consultations.ics?from=2099-03-03&to=2099-03-03", UriKind.Relative));
+        var calendar = await gateway.Public.Http.GetStringAsync(
+            new Uri("/calendars/consultations.ics?from=2099-03-03&to=2099-03-03", UriKind.Relative)
+        );
         Assert.Contains("Frist kl. 8.30: Budsjettet", calendar, StringComparison.Ordinal);
 
         await lead.Open(form);
@@ -44,7 +52,13 @@ public sealed class GivingADeadlineItsHour(RunningGateway gateway)
         await lead.Open($"/desk/{centre}/svar/ny-muntlig");
 
         await lead.Press(
-            "Lagre", ("tittel", "Budsjettet"), ("fra", "Stortinget"), ("tid", "2099-03-09T10:00"), ("notatfrist", day), ("notatfrist-kl", hour));
+            "Lagre",
+            ("tittel", "Budsjettet"),
+            ("fra", "Stortinget"),
+            ("tid", "2099-03-09T10:00"),
+            ("notatfrist", day),
+            ("notatfrist-kl", hour)
+        );
 
         Assert.Contains(expected, lead.Text, StringComparison.Ordinal);
     }

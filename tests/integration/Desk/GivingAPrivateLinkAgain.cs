@@ -12,7 +12,13 @@ public class GivingAPrivateLinkAgain(RunningGateway gateway)
         var (centre, later) = (await gateway.Centre(), await gateway.Centre());
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
-        await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("spor", new[] { later }));
+        await organiser.Press(
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("spor", new[] { later })
+        );
         await organiser.PublishActivity();
         var id = organiser.Address.Split('?')[0].Split('/')[^1];
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
@@ -30,7 +36,11 @@ public class GivingAPrivateLinkAgain(RunningGateway gateway)
         Assert.DoesNotContain("912 34 567", visitor.Page.DocumentElement.OuterHtml, StringComparison.Ordinal);
         var registration = organiser.Page.QuerySelector("[name=hvem]")!.GetAttribute("value");
         var history = await (await gateway.KeyFor(centre, "leader")).Get("/v1/audit");
-        Assert.Contains($"saw the private link of {registration}", history.IsStatus(200).Json.ToString(), StringComparison.Ordinal);
+        Assert.Contains(
+            $"saw the private link of {registration}",
+            history.IsStatus(200).Json.ToString(),
+            StringComparison.Ordinal
+        );
 
         using var joined = await Visitor.For(gateway, later);
         await joined.Open($"/desk/{later}");

@@ -13,17 +13,30 @@ public class HelpingAtTheDoor(RunningGateway gateway)
         var centre = await gateway.Centre();
         var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
-        await organiser.Press("Lagre", ("tittel", "Kaffe"), ("sted", "Hamar"), ("plasser", "9"), ("fra", Local(0)), ("til", Local(2)));
+        await organiser.Press(
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("sted", "Hamar"),
+            ("plasser", "9"),
+            ("fra", Local(0)),
+            ("til", Local(2))
+        );
         await organiser.PublishActivity();
         var path = organiser.Address.Split('?')[0];
         using Visitor participant = new(gateway.Public.Http.BaseAddress!);
         await participant.Open($"/pamelding/{path.Split('/')[^1]}");
-        await participant.Press("Meld meg på", ("navn", "Åse Berg"), ("kontakt", "912 34 567"), ("merknad", "Rullestol"));
+        await participant.Press(
+            "Meld meg på",
+            ("navn", "Åse Berg"),
+            ("kontakt", "912 34 567"),
+            ("merknad", "Rullestol")
+        );
         await organiser.Open($"{path}/folk");
         return (organiser, path.Split('/')[^1]);
     }
 
-    private static string LinkIn(Visitor organiser) => new Uri(organiser.Page.QuerySelector("#dor input[readonly]")!.GetAttribute("value")!).AbsolutePath;
+    private static string LinkIn(Visitor organiser) =>
+        new Uri(organiser.Page.QuerySelector("#dor input[readonly]")!.GetAttribute("value")!).AbsolutePath;
 
     private async Task<Visitor> Volunteer(string link)
     {
@@ -46,16 +59,24 @@ public class HelpingAtTheDoor(RunningGateway gateway)
         Assert.Equal("strict-origin", one.Headers.GetValues("Referrer-Policy").Single());
         await one.Press("Åpne lista");
         Assert.Contains("0 av 1 har møtt", one.Text, StringComparison.Ordinal);
-        Assert.All(["912 34 567", "91234567", "Rullestol"], it => Assert.DoesNotContain(it, one.Page.Source.Text, StringComparison.Ordinal));
-        Assert.DoesNotContain(one.Page.QuerySelectorAll("a"), it => it.GetAttribute("href")!.StartsWith("/desk", StringComparison.Ordinal));
+        Assert.All(["912 34 567", "91234567", "Rullestol"], it =>
+            Assert.DoesNotContain(it, one.Page.Source.Text, StringComparison.Ordinal)
+        );
+        Assert.DoesNotContain(one.Page.QuerySelectorAll("a"), it =>
+            it.GetAttribute("href")!.StartsWith("/desk", StringComparison.Ordinal)
+        );
         await one.Press("Kryss av");
         await two.Press("Åpne lista");
         Assert.Contains("1 av 1 har møtt", two.Text, StringComparison.Ordinal);
         await two.Press("Angre");
         Assert.Contains("0 av 1 har møtt", two.Text, StringComparison.Ordinal);
 
-        var log = (await gateway.Operator.Get($"/v1/audit?stream=activity/{activity}&limit=2")).Items.Select(it => it.GetProperty("sentence").GetString()!);
-        Assert.All(log, it => Assert.Matches("^Somebody who is not named .* with the link for the door that per-[a-z0-9]+ made\\.$", it));
+        var log = (await gateway.Operator.Get($"/v1/audit?stream=activity/{activity}&limit=2")).Items.Select(it =>
+            it.GetProperty("sentence").GetString()!
+        );
+        Assert.All(log, it =>
+            Assert.Matches("^Somebody who is not named .* with the link for the door that per-[a-z0-9]+ made\\.$", it)
+        );
     }
 
     [Fact]
@@ -77,7 +98,10 @@ public class HelpingAtTheDoor(RunningGateway gateway)
         await Expect(volunteer, (second, 404), (third, 200));
 
         var centre = organiser.Address.Split('/')[2];
-        var maker = (await gateway.Operator.Get($"/v1/centres/{centre}/staff")).Items.Single().GetProperty("person").GetString();
+        var maker = (await gateway.Operator.Get($"/v1/centres/{centre}/staff"))
+            .Items.Single()
+            .GetProperty("person")
+            .GetString();
         (await gateway.Operator.Delete($"/v1/centres/{centre}/staff/{maker}")).IsStatus(204);
         await Expect(volunteer, (third, 404));
     }
@@ -89,7 +113,10 @@ public class HelpingAtTheDoor(RunningGateway gateway)
         using var disposed = organiser;
         var centre = organiser.Address.Split('/')[2];
         var there = $"/v1/activities/{activity}/door-link";
-        (await (await gateway.KeyFor(centre, "editor", "activities.write")).Post(there, null)).IsProblem(403, "registration.names_out_of_scope");
+        (await (await gateway.KeyFor(centre, "editor", "activities.write")).Post(there, null)).IsProblem(
+            403,
+            "registration.names_out_of_scope"
+        );
         var key = await gateway.KeyFor(centre, "editor", "activities.write", "registrations.read");
         var link = (await key.Post(there, null)).IsStatus(201).Text("link");
         using var volunteer = await Volunteer(link);

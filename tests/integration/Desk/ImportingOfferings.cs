@@ -8,7 +8,8 @@ namespace NetworkBackend.Tests.Desk;
 [Trait("Size", "rest")]
 public class ImportingOfferings(RunningGateway gateway)
 {
-    private const string List = "Ukeplan\n\nNavn\tDag\tTid\tSted\nÅpen kafé\tmandag og torsdag\t10-14\tStorgata 5, Hamar\nTurgruppe\ttirsdag\tkl. 12\tHamar";
+    private const string List =
+        "Ukeplan\n\nNavn\tDag\tTid\tSted\nÅpen kafé\tmandag og torsdag\t10-14\tStorgata 5, Hamar\nTurgruppe\ttirsdag\tkl. 12\tHamar";
 
     [Fact]
     public async Task stores_nothing_before_somebody_says_so_and_asks_about_what_is_not_clear()
@@ -45,10 +46,15 @@ public class ImportingOfferings(RunningGateway gateway)
             await first.Press("Publiser 1 tilbud");
         }
 
-        using var again = await Read(centre, List.Replace("mandag og torsdag\t10-14", "tors. og man.\tkl. 10.00–14.00", StringComparison.Ordinal));
+        using var again = await Read(
+            centre,
+            List.Replace("mandag og torsdag\t10-14", "tors. og man.\tkl. 10.00–14.00", StringComparison.Ordinal)
+        );
 
         Assert.Contains("Finnes fra før", again.Text, StringComparison.Ordinal);
-        Assert.DoesNotContain(again.Page.QuerySelectorAll("button"), it => it.TextContent.StartsWith("Publiser", StringComparison.Ordinal));
+        Assert.DoesNotContain(again.Page.QuerySelectorAll("button"), it =>
+            it.TextContent.StartsWith("Publiser", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -74,8 +80,17 @@ public class ImportingOfferings(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
         await writer.Open($"/desk/{centre}/tilbud/liste");
-        await writer.Press("Les listen", ("fil", CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetBytes(
-            "Navn;Dag;Tid;Sted\r\nÅpen kafé;mandag;10-14;Hamar\r\nGammel gruppe;tirsdag;10-14;Hamar\r\n")));
+        await writer.Press(
+            "Les listen",
+            (
+                "fil",
+                CodePagesEncodingProvider
+                    .Instance.GetEncoding(1252)!
+                    .GetBytes(
+                        "Navn;Dag;Tid;Sted\r\nÅpen kafé;mandag;10-14;Hamar\r\nGammel gruppe;tirsdag;10-14;Hamar\r\n"
+                    )
+            )
+        );
 
         await writer.Press("Publiser 2 tilbud", ("uten", "3"));
 
@@ -101,17 +116,26 @@ public class ImportingOfferings(RunningGateway gateway)
     [Fact]
     public async Task shows_every_fact_and_what_is_left_out()
     {
-        using var writer = await Read(await gateway.Centre(), """
+        using var writer = await Read(
+            await gateway.Centre(),
+            """
             Navn;Når;Kommune;Pris;For hvem;Status
             Natt;fredag 22-02 fra 8.1.2100 til 26.3.2100;Elverum;1.200;pårørende
             ~~Kor~~;tirsdag 18-20;Elverum
             Tur;onsdag 12-14;Elverum;;;Avlyst
-            """);
+            """
+        );
 
         string[] shown =
         [
-            "Hver fredag 22–2 neste dag", "Fra fredag 8. januar 2100 til og med fredag 26. mars 2100", "Adressen får folk når de tar kontakt", "1 200 kr",
-            "Pårørende", "Overstrøket tekst blir ikke tatt med. Den står i rad 3.", "Rad 4 · Blir ikke tatt med", "Publiser 1 tilbud",
+            "Hver fredag 22–2 neste dag",
+            "Fra fredag 8. januar 2100 til og med fredag 26. mars 2100",
+            "Adressen får folk når de tar kontakt",
+            "1 200 kr",
+            "Pårørende",
+            "Overstrøket tekst blir ikke tatt med. Den står i rad 3.",
+            "Rad 4 · Blir ikke tatt med",
+            "Publiser 1 tilbud",
         ];
         Assert.All(shown, it => Assert.Contains(it, writer.Text, StringComparison.Ordinal));
     }
@@ -131,7 +155,10 @@ public class ImportingOfferings(RunningGateway gateway)
     }
 
     [Theory]
-    [InlineData("liste", "Navn;Når;Sted\nKor;mandag 18-20;Hamar"), InlineData("nar-4", "mandag i partallsuker 10-14 fra 1.6.2100")]
+    [
+        InlineData("liste", "Navn;Når;Sted\nKor;mandag 18-20;Hamar"),
+        InlineData("nar-4", "mandag i partallsuker 10-14 fra 1.6.2100")
+    ]
     public async Task shows_a_new_text_or_a_new_assumption_before_it_publishes(string field, string value)
     {
         var centre = await gateway.Centre();
@@ -164,8 +191,11 @@ public class ImportingOfferings(RunningGateway gateway)
     }
 
     private async Task<string[]> Titles(string centre) =>
-    [
-        .. (await gateway.Public.Get($"/v1/offerings?centre={centre}")).Json.GetProperty("items").EnumerateArray()
-            .Select(it => it.GetProperty("texts")[0].GetProperty("title").GetString()!).Order(StringComparer.Ordinal),
-    ];
+        [
+            .. (await gateway.Public.Get($"/v1/offerings?centre={centre}"))
+                .Json.GetProperty("items")
+                .EnumerateArray()
+                .Select(it => it.GetProperty("texts")[0].GetProperty("title").GetString()!)
+                .Order(StringComparer.Ordinal),
+        ];
 }

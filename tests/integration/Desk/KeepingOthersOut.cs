@@ -18,15 +18,31 @@ public class KeepingOthersOut(RunningGateway gateway)
     public async Task answers_everybody_as_the_table_says(Role role, bool isOwn)
     {
         var centre = await gateway.Centre();
-        using var visitor = role == Role.None ? new(gateway.Public.Http.BaseAddress!)
-            : await Visitor.For(gateway, isOwn ? centre : await gateway.Centre(), role.ToString().ToLowerInvariant());
+        using var visitor =
+            role == Role.None
+                ? new(gateway.Public.Http.BaseAddress!)
+                : await Visitor.For(
+                    gateway,
+                    isOwn ? centre : await gateway.Centre(),
+                    role.ToString().ToLowerInvariant()
+                );
         List<string> otherwise = [];
         foreach (var page in gateway.DeskPages.OrderBy(it => it.Name == "signOut"))
         {
             var may = page.Least == Role.None || (page.IsOfAnOrganisation && isOwn && role >= page.Least);
             var (status, address) = await Ask(visitor, page, centre);
-            if (may == (status is 401 or 403
-                || (page.Least != Role.None && address.StartsWith("/logg-inn", StringComparison.Ordinal) && page.Name != "signOut")) && !CountsAsGuess(page))
+            if (
+                may
+                    == (
+                        status is 401 or 403
+                        || (
+                            page.Least != Role.None
+                            && address.StartsWith("/logg-inn", StringComparison.Ordinal)
+                            && page.Name != "signOut"
+                        )
+                    )
+                && !CountsAsGuess(page)
+            )
             {
                 otherwise.Add($"{page.Name}: {status} {address}");
             }
@@ -41,10 +57,19 @@ public class KeepingOthersOut(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre, "leader");
         foreach (
-            var (name, value) in new[] { ("Origin", "https://other.example"), ("Origin", "null"), ("Sec-Fetch-Site", "cross-site"),
-                ("Sec-Fetch-Site", "same-site") })
+            var (name, value) in new[]
+            {
+                ("Origin", "https://other.example"),
+                ("Origin", "null"),
+                ("Sec-Fetch-Site", "cross-site"),
+                ("Sec-Fetch-Site", "same-site"),
+            }
+        )
         {
-            HttpRequestMessage request = new(HttpMethod.Post, $"/desk/{centre}/kolleger") { Content = new FormUrlEncodedContent([new("navn", "Ingen")]) };
+            HttpRequestMessage request = new(HttpMethod.Post, $"/desk/{centre}/kolleger")
+            {
+                Content = new FormUrlEncodedContent([new("navn", "Ingen")]),
+            };
             request.Headers.Add(name, value);
             Assert.Equal(403, (await person.Send(request)).Status);
         }
@@ -59,7 +84,11 @@ public class KeepingOthersOut(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var person = await Visitor.For(gateway, centre);
         Assert.Equal("no-store", person.Headers.CacheControl!.ToString());
-        Assert.Contains("frame-ancestors 'none'", person.Headers.GetValues("Content-Security-Policy").Single(), StringComparison.Ordinal);
+        Assert.Contains(
+            "frame-ancestors 'none'",
+            person.Headers.GetValues("Content-Security-Policy").Single(),
+            StringComparison.Ordinal
+        );
         Assert.False(person.Headers.Contains("Access-Control-Allow-Origin"));
     }
 
@@ -68,7 +97,9 @@ public class KeepingOthersOut(RunningGateway gateway)
 
     private static Task<(int Status, string Address)> Ask(Visitor visitor, DeskPage page, string centre)
     {
-        var address = page.Pattern.Replace("{organisation}", centre, StringComparison.Ordinal).Replace("{id}", "xyz", StringComparison.Ordinal);
+        var address = page
+            .Pattern.Replace("{organisation}", centre, StringComparison.Ordinal)
+            .Replace("{id}", "xyz", StringComparison.Ordinal);
         HttpRequestMessage request = new(new(page.Method), address);
         request.Headers.Add("Accept", "text/html");
         if (page.Method == "POST")

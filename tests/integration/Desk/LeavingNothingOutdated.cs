@@ -18,7 +18,13 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         await kari.Open($"/desk/{centre}/{page}");
         foreach (var (number, opens) in new[] { ("62 00 00 01", "09:00"), ("62 00 00 02", "10:00") })
         {
-            await kari.Press("Lagre", ("telefon", number), ("om", $"Fra {opens}"), ("fra-alle", opens), ("til-alle", "15:00"));
+            await kari.Press(
+                "Lagre",
+                ("telefon", number),
+                ("om", $"Fra {opens}"),
+                ("fra-alle", opens),
+                ("til-alle", "15:00")
+            );
 
             var hours = await gateway.Public.Get($"/v1/centres/{centre}/hours");
             Assert.Contains("Lagret.", kari.Text, StringComparison.Ordinal);
@@ -28,7 +34,12 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         }
     }
 
-    [Theory, InlineData("senteret", "til-alle", "04:00"), InlineData("apningstider", "til-alle", "04:00"), InlineData("senteret", "epost", "post@")]
+    [
+        Theory,
+        InlineData("senteret", "til-alle", "04:00"),
+        InlineData("apningstider", "til-alle", "04:00"),
+        InlineData("senteret", "epost", "post@")
+    ]
     public async Task saves_neither_profile_nor_hours_if_one_is_refused(string page, string field, string wrong)
     {
         var centre = await gateway.Centre();
@@ -38,12 +49,20 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         var email = field == "epost" ? wrong : "";
 
         await kari.Press("Lagre", ("om", "Kaffe"), ("fra-alle", "09:00"), ("til-alle", closes), ("epost", email));
-        Assert.DoesNotContain("Kaffe", (await gateway.Public.Get($"/v1/centres/{centre}")).Said(), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "Kaffe",
+            (await gateway.Public.Get($"/v1/centres/{centre}")).Said(),
+            StringComparison.Ordinal
+        );
         (await gateway.Public.Get($"/v1/centres/{centre}/hours")).IsStatus(404);
 
         await kari.Press("Lagre", ("til-alle", "16:00"), ("epost", ""));
         Assert.Equal("Kaffe", (await gateway.Public.Get($"/v1/centres/{centre}")).Text("summary"));
-        Assert.Contains("09:00", (await gateway.Public.Get($"/v1/centres/{centre}/hours")).Said(), StringComparison.Ordinal);
+        Assert.Contains(
+            "09:00",
+            (await gateway.Public.Get($"/v1/centres/{centre}/hours")).Said(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -52,7 +71,13 @@ public class LeavingNothingOutdated(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open($"/desk/{centre}/tilbud/ny");
-        await kari.Press("Publiser", ("tittel-nb", "Prat"), ("tittel-en", "Chat"), ("uten-tider", "on"), ("nett", "on"));
+        await kari.Press(
+            "Publiser",
+            ("tittel-nb", "Prat"),
+            ("tittel-en", "Chat"),
+            ("uten-tider", "on"),
+            ("nett", "on")
+        );
         await kari.Follow("Prat");
 
         await kari.Press("Lagre", ("tittel-nb", "Prat for unge"));
@@ -75,30 +100,53 @@ public class LeavingNothingOutdated(RunningGateway gateway)
     }
 
     [Theory, OnDatabases]
-    public Task renames_a_centre_in_announcements_whose_text_nobody_edited(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
-    {
-        var owner = await on.Centre();
-        var tagged = await Announce(new { tags = new[] { owner } });
-        var edited = await Announce(new { texts = new[] { new { language = "nb", title = "Fagdag", body = "Egne ord." } } });
-
-        (await on.Operator.Patch($"/v1/centres/{owner}", new { name = "Nyhuset" }, anyVersion)).IsStatus(200);
-
-        Assert.Contains("Nyhuset", $"{(await on.Public.Get(tagged)).Json}", StringComparison.Ordinal);
-        Assert.Contains("Egne ord.", $"{(await on.Public.Get(edited)).Json}", StringComparison.Ordinal);
-
-        async Task<string> Announce(object change)
+    public Task renames_a_centre_in_announcements_whose_text_nobody_edited(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
         {
-            var activity = await on.Operator.Post("/v1/activities", new
+            var owner = await on.Centre();
+            var tagged = await Announce(new { tags = new[] { owner } });
+            var edited = await Announce(
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Fagdag",
+                            body = "Egne ord.",
+                        },
+                    },
+                }
+            );
+
+            (await on.Operator.Patch($"/v1/centres/{owner}", new { name = "Nyhuset" }, anyVersion)).IsStatus(200);
+
+            Assert.Contains("Nyhuset", $"{(await on.Public.Get(tagged)).Json}", StringComparison.Ordinal);
+            Assert.Contains("Egne ord.", $"{(await on.Public.Get(edited)).Json}", StringComparison.Ordinal);
+
+            async Task<string> Announce(object change)
             {
-                owner, kind = "seminar", title = "Fagdag", format = "physical", place = "Hamar",
-                starts = "2099-09-15T09:00", ends = "2099-09-15T15:00", pools = new { physical = new { } },
-            });
-            var id = activity.IsStatus(201).Text("id");
-            (await on.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
-            var path = $"/v1/updates/{ActivityAnnouncement.IdFor(new(id))}";
-            await Tests.Waiting.Until(async () => (await on.Public.Get(path)).Status == 200);
-            (await on.Operator.Patch(path, change, anyVersion)).IsStatus(200);
-            return path;
-        }
-    });
+                var activity = await on.Operator.Post(
+                    "/v1/activities",
+                    new
+                    {
+                        owner,
+                        kind = "seminar",
+                        title = "Fagdag",
+                        format = "physical",
+                        place = "Hamar",
+                        starts = "2099-09-15T09:00",
+                        ends = "2099-09-15T15:00",
+                        pools = new { physical = new { } },
+                    }
+                );
+                var id = activity.IsStatus(201).Text("id");
+                (await on.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
+                var path = $"/v1/updates/{ActivityAnnouncement.IdFor(new(id))}";
+                await Tests.Waiting.Until(async () => (await on.Public.Get(path)).Status == 200);
+                (await on.Operator.Patch(path, change, anyVersion)).IsStatus(200);
+                return path;
+            }
+        });
 }

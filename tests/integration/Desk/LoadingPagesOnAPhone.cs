@@ -38,12 +38,34 @@ public sealed class LoadingPagesOnAPhone(RunningGateway gateway)
     {
         var owner = await gateway.Centre();
         using ByteArrayContent drawing = new(Drawings.Png(1600, 40));
-        var uploaded =
-            await gateway.Operator.Send(
-                "POST", $"/v1/pictures?owner={owner}&alt=Fjell", drawing, ("Content-Type", "image/png"));
+        var uploaded = await gateway.Operator.Send(
+            "POST",
+            $"/v1/pictures?owner={owner}&alt=Fjell",
+            drawing,
+            ("Content-Type", "image/png")
+        );
         var picture = uploaded.Text("id");
-        var texts = new[] { new { language = "nb", title = "Tur", body = "Vi gikk." } };
-        var id = (await gateway.Operator.Post("/v1/updates", new { owner, texts, picture, publish = true })).Text("id");
+        var texts = new[]
+        {
+            new
+            {
+                language = "nb",
+                title = "Tur",
+                body = "Vi gikk.",
+            },
+        };
+        var id = (
+            await gateway.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner,
+                    texts,
+                    picture,
+                    publish = true,
+                }
+            )
+        ).Text("id");
         using var editor = await Visitor.For(gateway, owner);
 
         Assert.Equal("1600w", await WidestOn($"/nyheter/{id}"));

@@ -33,11 +33,18 @@ public class ManagingColleagues(RunningGateway gateway)
         await leader.Follow("Kolleger");
         Only(leader, "Siri");
 
-        Assert.Equal(["Reader"], leader.Page.QuerySelectorAll(".tasks button[name=rolle]").Select(it => it.GetAttribute("value")));
+        Assert.Equal(
+            ["Reader"],
+            leader.Page.QuerySelectorAll(".tasks button[name=rolle]").Select(it => it.GetAttribute("value"))
+        );
         Assert.Contains("Be den driftsansvarlige om det", leader.Text, StringComparison.Ordinal);
     }
 
     /// <summary>Leaves only one colleague on the page.</summary>
-    private static void Only(Visitor leader, string name) => leader.Page.QuerySelectorAll(".tasks > li")
-        .Where(it => !it.TextContent.Contains(name, StringComparison.Ordinal)).ToList().ForEach(it => it.Remove());
+    private static void Only(Visitor leader, string name) =>
+        leader
+            .Page.QuerySelectorAll(".tasks > li")
+            .Where(it => !it.TextContent.Contains(name, StringComparison.Ordinal))
+            .ToList()
+            .ForEach(it => it.Remove());
 }

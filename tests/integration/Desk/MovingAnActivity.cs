@@ -23,7 +23,9 @@ public class MovingAnActivity(RunningGateway gateway)
 
         using Visitor stranger = new(gateway.Public.Http.BaseAddress!);
         await stranger.Open($"/aktiviteter/{path.Split('/')[^1]}");
-        Assert.All(["Flyttet fra mandag 19. januar 2099 kl. 18.", "Snøstorm"], it => Assert.Contains(it, stranger.Text, StringComparison.Ordinal));
+        Assert.All(["Flyttet fra mandag 19. januar 2099 kl. 18.", "Snøstorm"], it =>
+            Assert.Contains(it, stranger.Text, StringComparison.Ordinal)
+        );
         await organiser.Open($"{path}/folk");
         Assert.Contains("1 har ikke svart på endringen ennå.", organiser.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("Kryss av", organiser.Text, StringComparison.Ordinal);
@@ -40,7 +42,13 @@ public class MovingAnActivity(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
-        await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("plasser", "1"));
+        await organiser.Press(
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("plasser", "1")
+        );
         await organiser.PublishActivity();
         var path = organiser.Address.Split('?')[0];
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
@@ -75,7 +83,13 @@ public class MovingAnActivity(RunningGateway gateway)
         using var owner = await Visitor.For(gateway, centre);
         using var partner = await Visitor.For(gateway, other);
         await owner.Open($"/desk/{centre}/aktiviteter/ny");
-        await owner.Press("Lagre", ("tittel", "Samling"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("spor", new[] { other }));
+        await owner.Press(
+            "Lagre",
+            ("tittel", "Samling"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("spor", new[] { other })
+        );
         await owner.PublishActivity();
         var id = owner.Address.Split('?')[0].Split('/')[^1];
         await partner.Open($"/desk/{other}");
@@ -89,7 +103,8 @@ public class MovingAnActivity(RunningGateway gateway)
         await partner.Open($"/desk/{other}");
         Assert.All(
             [Changed, "Begynner onsdag 21. januar 2099 kl. 18. Flyttet fra mandag 19. januar 2099 kl. 18."],
-            it => Assert.Contains(it, partner.Text, StringComparison.Ordinal));
+            it => Assert.Contains(it, partner.Text, StringComparison.Ordinal)
+        );
 
         // Nobody dismisses a change that they were not shown.
         await owner.Open($"/desk/{centre}/aktiviteter/{id}/endre");
@@ -116,7 +131,12 @@ public class MovingAnActivity(RunningGateway gateway)
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
-            "Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("frist", "2020-01-10"));
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("frist", "2020-01-10")
+        );
         Assert.Contains("Siste dag for påmelding har vært", organiser.Text, StringComparison.Ordinal);
         await organiser.PublishActivity(("frist", "2099-01-10"));
         var path = organiser.Address.Split('?')[0];
@@ -136,11 +156,20 @@ public class MovingAnActivity(RunningGateway gateway)
     {
         var other = await gateway.Centre();
         var owner = await gateway.Centre();
-        var created = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner, organisers = new[] { other }, kind = "seminar", title = "Fagdag", format = "physical",
-            starts = "2099-03-03T12:00", ends = "2099-03-03T14:00", pools = new { physical = new { } },
-        });
+        var created = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner,
+                organisers = new[] { other },
+                kind = "seminar",
+                title = "Fagdag",
+                format = "physical",
+                starts = "2099-03-03T12:00",
+                ends = "2099-03-03T14:00",
+                pools = new { physical = new { } },
+            }
+        );
         var id = created.IsStatus(201).Text("id");
         (await gateway.Operator.Post($"/v1/activities/{id}/organisers/{other}/accept", null)).IsStatus(200);
         (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
@@ -149,7 +178,11 @@ public class MovingAnActivity(RunningGateway gateway)
         // Another organiser stands in while the owner has no number.
         foreach (var (centre, telephone) in new[] { (other, "400 00 001"), (owner, "400 00 002") })
         {
-            var saved = await gateway.Operator.Patch($"/v1/centres/{centre}", new { contact = new { telephone } }, ("If-Match", "*"));
+            var saved = await gateway.Operator.Patch(
+                $"/v1/centres/{centre}",
+                new { contact = new { telephone } },
+                ("If-Match", "*")
+            );
             await visitor.Open($"/aktiviteter/{id}");
 
             var button = visitor.Page.QuerySelector(".buttons a[href^='tel:']")!;
@@ -166,8 +199,13 @@ public class MovingAnActivity(RunningGateway gateway)
         using var asked = await Visitor.For(gateway, other, "leader");
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
-            "Lagre", ("tittel", "Samling"), ("fra", "2099-02-19T18:00"), ("til", "2099-02-19T20:00"), ("om", "Vi snakker om håp."),
-            ("spor", new[] { other }));
+            "Lagre",
+            ("tittel", "Samling"),
+            ("fra", "2099-02-19T18:00"),
+            ("til", "2099-02-19T20:00"),
+            ("om", "Vi snakker om håp."),
+            ("spor", new[] { other })
+        );
         var path = $"/desk/{other}/aktiviteter/{organiser.Address.Split('?')[0].Split('/')[^1]}";
 
         await asked.Open(path);

@@ -9,32 +9,37 @@ namespace NetworkBackend.Tests.Desk;
 public class OpeningAnAnnouncement(RunningGateway gateway)
 {
     [Theory, OnDatabases]
-    public Task leads_to_the_activity_and_can_erase(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
-    {
-        var owner = await on.Centre();
-        var (activity, update) = await Dinner(on, owner);
-        using var kari = await Visitor.For(on, owner);
-        foreach (var list in new[] { "", "?sok=middag", "?vis=publisert" })
+    public Task leads_to_the_activity_and_can_erase(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
         {
-            await kari.Open($"/desk/{owner}/saker{list}");
-            Assert.DoesNotContain("Middag for alle", kari.Text, StringComparison.Ordinal);
-        }
+            var owner = await on.Centre();
+            var (activity, update) = await Dinner(on, owner);
+            using var kari = await Visitor.For(on, owner);
+            foreach (var list in new[] { "", "?sok=middag", "?vis=publisert" })
+            {
+                await kari.Open($"/desk/{owner}/saker{list}");
+                Assert.DoesNotContain("Middag for alle", kari.Text, StringComparison.Ordinal);
+            }
 
-        foreach (var page in new[] { "fjern", "versjoner", "versjoner/1" })
-        {
-            await kari.Open($"/desk/{owner}/saker/{update}/{page}");
+            foreach (var page in new[] { "fjern", "versjoner", "versjoner/1" })
+            {
+                await kari.Open($"/desk/{owner}/saker/{update}/{page}");
+                await kari.Follow("Nyheten om aktiviteten");
+            }
+
+            await kari.Follow("Gå til aktiviteten");
             await kari.Follow("Nyheten om aktiviteten");
-        }
+            Assert.Contains("Dette avlyser ikke aktiviteten", kari.Text, StringComparison.Ordinal);
+            await kari.Press("Slett for godt");
 
-        await kari.Follow("Gå til aktiviteten");
-        await kari.Follow("Nyheten om aktiviteten");
-        Assert.Contains("Dette avlyser ikke aktiviteten", kari.Text, StringComparison.Ordinal);
-        await kari.Press("Slett for godt");
-
-        Assert.Contains("Aktiviteten og siden dens er som før", kari.Text, StringComparison.Ordinal);
-        Assert.DoesNotContain("Middag", $"{(await on.Operator.Get($"/v1/updates/{update}")).Json}", StringComparison.Ordinal);
-        Assert.Equal("confirmed", (await on.Public.Get($"/v1/activities/{activity}")).Text("state"));
-    });
+            Assert.Contains("Aktiviteten og siden dens er som før", kari.Text, StringComparison.Ordinal);
+            Assert.DoesNotContain(
+                "Middag",
+                $"{(await on.Operator.Get($"/v1/updates/{update}")).Json}",
+                StringComparison.Ordinal
+            );
+            Assert.Equal("confirmed", (await on.Public.Get($"/v1/activities/{activity}")).Text("state"));
+        });
 
     [Fact]
     public async Task shows_an_unlisted_activity_only_to_its_owner()

@@ -15,7 +15,13 @@ public class PastingANoncharacter(RunningGateway gateway)
     public async Task leaves_the_pages_of_an_update_readable()
     {
         var owner = await gateway.Centre();
-        var update = new { owner, byline = Pasted, texts = RestartedServer.InBokmal(Pasted, Pasted), publish = true };
+        var update = new
+        {
+            owner,
+            byline = Pasted,
+            texts = RestartedServer.InBokmal(Pasted, Pasted),
+            publish = true,
+        };
         var id = (await gateway.Operator.Post("/v1/updates", update)).IsStatus(201).Text("id");
         using var editor = await Visitor.For(gateway, owner);
 

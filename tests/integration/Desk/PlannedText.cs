@@ -15,7 +15,18 @@ internal static class PlannedText
         var quorum = new { atLeast = centres.Length + 1, ifMissed = "submit-for-signers" };
         object[] sections = [new { title = "Hva mener dere?", text = "" }];
         (await gateway.Operator.Post($"{hearing}/open", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{hearing}/response", new { lead, centres, quorum, sections })).IsStatus(201);
+        (
+            await gateway.Operator.Post(
+                $"{hearing}/response",
+                new
+                {
+                    lead,
+                    centres,
+                    quorum,
+                    sections,
+                }
+            )
+        ).IsStatus(201);
         await desk.Open(page);
     }
 }

@@ -20,7 +20,10 @@ public class PressingButtons(RunningGateway gateway)
 
         Assert.Contains("Ingenting er endret", kari.Text, StringComparison.Ordinal);
         var stored = await gateway.Operator.Get($"/v1/updates/{item.Split('/')[^1]}");
-        Assert.Equal(("draft", "Tur"), (stored.Text("state"), stored.Json.GetProperty("texts")[0].GetProperty("title").GetString()));
+        Assert.Equal(
+            ("draft", "Tur"),
+            (stored.Text("state"), stored.Json.GetProperty("texts")[0].GetProperty("title").GetString())
+        );
         await kari.Open(item);
         Assert.Equal("Lang tur", Typist.ValueOf(kari, "tittel-nb"));
     }
@@ -42,7 +45,10 @@ public class PressingButtons(RunningGateway gateway)
             await kari.Open(response);
         }
 
-        Assert.Equal("Begynn å skrive", kari.Page.QuerySelectorAll("main :is(button, .button):not(.quiet):not([hidden])").Single().TextContent);
+        Assert.Equal(
+            "Begynn å skrive",
+            kari.Page.QuerySelectorAll("main :is(button, .button):not(.quiet):not([hidden])").Single().TextContent
+        );
         Assert.DoesNotContain("Hvem har svart", kari.Text, StringComparison.Ordinal);
 
         await kari.Press("Send kommentar", ("kommentar", "Spør Navngitt."));
@@ -64,7 +70,12 @@ public class PressingButtons(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, centre);
         await kari.Follow("Det som skjer");
         await kari.Follow("Flere ganger");
-        await kari.PublishActivity(("tittel", "Mestring"), ("spor", other), ("emneord", "rus"), ("nye-emneord", "Søvn, Rus"));
+        await kari.PublishActivity(
+            ("tittel", "Mestring"),
+            ("spor", other),
+            ("emneord", "rus"),
+            ("nye-emneord", "Søvn, Rus")
+        );
         Assert.Equal(422, kari.Status);
         await kari.PublishActivity(("fra", "2099-03-17T10:00"), ("til", "2099-03-17T13:00"), ("dato-2", "2099-03-10"));
         Assert.Contains("må komme etter", kari.Text, StringComparison.Ordinal);
@@ -74,8 +85,14 @@ public class PressingButtons(RunningGateway gateway)
 
         var course = await gateway.Public.Get($"/v1/activities/{kari.Address.Split('/', '?')[4]}");
         Assert.Equal("open", course.IsStatus(200).Text("state"));
-        Assert.Equal(["rus", "søvn"], course.Json.GetProperty("tags").EnumerateArray().Select(it => it.GetString()!.ToLowerInvariant()));
-        Assert.Matches(@"(?s)17\. mars.*26\. mars.*2\. april\s+10\.00–13\.00 3\. gang", kari.Page.QuerySelector(".preview")!.TextContent);
+        Assert.Equal(
+            ["rus", "søvn"],
+            course.Json.GetProperty("tags").EnumerateArray().Select(it => it.GetString()!.ToLowerInvariant())
+        );
+        Assert.Matches(
+            @"(?s)17\. mars.*26\. mars.*2\. april\s+10\.00–13\.00 3\. gang",
+            kari.Page.QuerySelector(".preview")!.TextContent
+        );
         Assert.Single(kari.Page.QuerySelectorAll("a[href^='sms:']"));
         await kari.Follow("Det som skjer");
         Assert.Single(kari.Page.QuerySelectorAll("main h3"));
@@ -118,7 +135,11 @@ public class PressingButtons(RunningGateway gateway)
         await kari.Open($"{activity}/lapper");
         await kari.Press(kari.Page.QuerySelector("[value=lukk]")!.TextContent);
         await kari.Press("Slett for godt");
-        Assert.Equal(2, kari.Page.QuerySelectorAll(".as-written").Count(it => it.TextContent.StartsWith("Navngitt", StringComparison.Ordinal)));
+        Assert.Equal(
+            2,
+            kari.Page.QuerySelectorAll(".as-written")
+                .Count(it => it.TextContent.StartsWith("Navngitt", StringComparison.Ordinal))
+        );
     }
 
     [Fact]

@@ -44,22 +44,40 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
         await PressAll(gateway, JointTextKind.Response, leadFinishes: true, isLate: false, [TextStage.FileFixed]);
 
     internal static async Task PressAll(
-        RunningGateway gateway, JointTextKind kind, bool leadFinishes, bool isLate, TextStage[] stages)
+        RunningGateway gateway,
+        JointTextKind kind,
+        bool leadFinishes,
+        bool isLate,
+        TextStage[] stages
+    )
     {
         var lead = await gateway.Centre();
         var party = await gateway.Centre();
         var outsider = await gateway.Centre();
-        StagedJointText texts = new(gateway, new(lead), new(party)) { Kind = kind, LeadFinishes = leadFinishes, IsLate = isLate };
+        StagedJointText texts = new(gateway, new(lead), new(party))
+        {
+            Kind = kind,
+            LeadFinishes = leadFinishes,
+            IsLate = isLate,
+        };
         (string Centre, string Role)[] roles =
         [
-            (lead, "leader"), (lead, "editor"), (lead, "reader"), (lead, "operator"),
-            (party, "leader"), (party, "editor"), (party, "reader"), (outsider, "leader"),
+            (lead, "leader"),
+            (lead, "editor"),
+            (lead, "reader"),
+            (lead, "operator"),
+            (party, "leader"),
+            (party, "editor"),
+            (party, "reader"),
+            (outsider, "leader"),
         ];
         List<string> refused = [];
         var pressed = 0;
         foreach (var (centre, role) in roles)
         {
-            using var staff = await (role == "operator" ? SignedInOperator.At(gateway) : Visitor.For(gateway, centre, role));
+            using var staff = await (
+                role == "operator" ? SignedInOperator.At(gateway) : Visitor.For(gateway, centre, role)
+            );
             foreach (var stage in stages)
             {
                 foreach (var (page, index) in await Offered(staff, $"/desk/{centre}/svar/{await texts.Create(stage)}"))
@@ -71,7 +89,9 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
                     if (!await IsAccepted(staff))
                     {
                         var message = staff.Page.QuerySelector("[role=alert]")?.TextContent;
-                        refused.Add($"{stage}, {role} of {(centre == lead ? "the lead" : "another")}, {page} «{button.TextContent}»: {message}");
+                        refused.Add(
+                            $"{stage}, {role} of {(centre == lead ? "the lead" : "another")}, {page} «{button.TextContent}»: {message}"
+                        );
                     }
                 }
             }
@@ -97,28 +117,32 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
     }
 
     private static IHtmlButtonElement[] ButtonsOf(Visitor staff) =>
-    [
-        .. staff.Page.QuerySelectorAll<IHtmlButtonElement>(
-            "main form[method=post][action*='/svar/con-'] button:not([hidden]):not([aria-hidden]):not([type=button])"),
-    ];
+        [
+            .. staff.Page.QuerySelectorAll<IHtmlButtonElement>(
+                "main form[method=post][action*='/svar/con-'] button:not([hidden]):not([aria-hidden]):not([type=button])"
+            ),
+        ];
 
     private static async Task Press(Visitor staff, IHtmlButtonElement button, string party, string outsider)
     {
-        var fields = button.Form!.QuerySelectorAll("[name]:not([type=hidden])").DistinctBy(it => it.GetAttribute("name"));
+        var fields = button
+            .Form!.QuerySelectorAll("[name]:not([type=hidden])")
+            .DistinctBy(it => it.GetAttribute("name"));
         var typed = fields.Select(it => (Name: it.GetAttribute("name")!, Value: (object?)ValueFor(it)));
         await staff.Press(button, [.. typed.Where(it => it.Value is not null)]);
 
-        string? ValueFor(IElement field) => field.GetAttribute("name") switch
-        {
-            "grunn" or "kommentar" or "kontakt" or "tekst-del" or "tittel-del" => "Noe annet",
-            "svar" or "hva" => field.GetAttribute("value"),
-            "ny-part" => outsider,
-            "feil-part" => field.LastElementChild!.GetAttribute("value"),
-            "ny-leder" or "med" => party,
-            "lases" => Shifted(field, days: -1),
-            "frist" => Shifted(field, days: 1),
-            _ => null,
-        };
+        string? ValueFor(IElement field) =>
+            field.GetAttribute("name") switch
+            {
+                "grunn" or "kommentar" or "kontakt" or "tekst-del" or "tittel-del" => "Noe annet",
+                "svar" or "hva" => field.GetAttribute("value"),
+                "ny-part" => outsider,
+                "feil-part" => field.LastElementChild!.GetAttribute("value"),
+                "ny-leder" or "med" => party,
+                "lases" => Shifted(field, days: -1),
+                "frist" => Shifted(field, days: 1),
+                _ => null,
+            };
     }
 
     /// <summary>The question about personal data is no refusal, but its answer must be accepted.</summary>
@@ -149,7 +173,10 @@ public class PressingEveryOfferedButton(RunningGateway gateway)
     }
 
     private static string Shifted(IElement date, int days) =>
-        DateOnly.Parse(date.GetAttribute("value")!, CultureInfo.InvariantCulture).AddDays(days).ToString("O", CultureInfo.InvariantCulture);
+        DateOnly
+            .Parse(date.GetAttribute("value")!, CultureInfo.InvariantCulture)
+            .AddDays(days)
+            .ToString("O", CultureInfo.InvariantCulture);
 }
 
 [Trait("Size", "long")]

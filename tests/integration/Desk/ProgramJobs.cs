@@ -9,30 +9,55 @@ namespace NetworkBackend.Tests.Desk;
 /// <summary>The whole job that each key from the desk is named for.</summary>
 internal sealed class ProgramJobs(RunningGateway gateway, Client program, string owner)
 {
-    private static readonly object[] texts = [new { language = "nb", title = "Tur", body = "Tekst." }];
+    private static readonly object[] texts =
+    [
+        new
+        {
+            language = "nb",
+            title = "Tur",
+            body = "Tekst.",
+        },
+    ];
 
-    private object Seminar => new
-    {
-        owner, kind = "seminar", title = "Fagdag", format = "physical", place = "Hamar",
-        starts = "2099-05-05T10:00", ends = "2099-05-05T14:00", pools = new { physical = new { capacity = 5 } },
-    };
+    private object Seminar =>
+        new
+        {
+            owner,
+            kind = "seminar",
+            title = "Fagdag",
+            format = "physical",
+            place = "Hamar",
+            starts = "2099-05-05T10:00",
+            ends = "2099-05-05T14:00",
+            pools = new { physical = new { capacity = 5 } },
+        };
 
-    public Task Do(string purpose) => purpose switch
-    {
-        "nettsted" => SendPosts(),
-        "endringer" => HearOfChanges(),
-        "aktiviteter" => KeepActivities(),
-        "tilbud" => KeepOfferings(),
-        "pamelding" => RegisterPeople(readsAll: false),
-        "deltakere" => RegisterPeople(readsAll: true),
-        _ => throw new ArgumentOutOfRangeException(nameof(purpose)),
-    };
+    public Task Do(string purpose) =>
+        purpose switch
+        {
+            "nettsted" => SendPosts(),
+            "endringer" => HearOfChanges(),
+            "aktiviteter" => KeepActivities(),
+            "tilbud" => KeepOfferings(),
+            "pamelding" => RegisterPeople(readsAll: false),
+            "deltakere" => RegisterPeople(readsAll: true),
+            _ => throw new ArgumentOutOfRangeException(nameof(purpose)),
+        };
 
     private async Task SendPosts()
     {
         var posts = $"/v1/external-updates/{owner}";
         string[] files = [await program.Upload($"/v1/files?owner={owner}&name=a.pdf", Papers.Pdf("Hei"))];
-        await Send("PUT", $"{posts}/1", new { texts, files, picture = await program.UploadPicture(owner) });
+        await Send(
+            "PUT",
+            $"{posts}/1",
+            new
+            {
+                texts,
+                files,
+                picture = await program.UploadPicture(owner),
+            }
+        );
         await Send("PUT", $"{posts}/1", new { texts, eraseEarlier = true });
         Assert.Single((await Send("GET", posts)).Items);
         await Send("DELETE", $"{posts}/1");
@@ -41,11 +66,16 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
     private async Task HearOfChanges()
     {
         await using var receiver = await Receiver.Start();
-        var webhook =
-            await Create("/v1/webhooks", new { url = receiver.Address(), types = new[] { "update.published" } });
+        var webhook = await Create(
+            "/v1/webhooks",
+            new { url = receiver.Address(), types = new[] { "update.published" } }
+        );
         await RunningGateway.Published(gateway.Operator, owner, "Nytt");
-        await Waiting.Until(async () => (await Send("GET", $"{webhook}/deliveries")).Items
-            .Any(it => it.GetProperty("state").ValueEquals("delivered")));
+        await Waiting.Until(async () =>
+            (await Send("GET", $"{webhook}/deliveries")).Items.Any(it =>
+                it.GetProperty("state").ValueEquals("delivered")
+            )
+        );
         await Send("GET", "/v1/changes?limit=1");
         await Send("POST", $"{webhook}/rotate", new { overlapHours = 1 });
         await Send("DELETE", webhook);
@@ -58,17 +88,38 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
         await Send("POST", $"{activity}/confirm");
         await Send("POST", $"{activity}/open");
         await Send("PATCH", activity, new { title = "Boligdag", picture = await program.UploadPicture(owner) });
-        await Waiting.Until(async () => (await gateway.Public.Get($"/v1/feeds/centres/{owner}")).Items
-            .Any(it => it.GetProperty("title").ValueEquals("Boligdag")));
+        await Waiting.Until(async () =>
+            (await gateway.Public.Get($"/v1/feeds/centres/{owner}")).Items.Any(it =>
+                it.GetProperty("title").ValueEquals("Boligdag")
+            )
+        );
         await Send("POST", $"{activity}/again", new { starts = "2099-06-05T10:00" });
         await Send("POST", $"{activity}/shape", new { to = "cancelled", reason = "Sykdom" });
     }
 
     private async Task KeepOfferings()
     {
-        var times = new[] { new { days = new[] { "mon" }, starts = "18:00", ends = "20:00" } };
+        var times = new[]
+        {
+            new
+            {
+                days = new[] { "mon" },
+                starts = "18:00",
+                ends = "20:00",
+            },
+        };
         var offering = await Create(
-            "/v1/offerings", new { owner, kind = "open-group", access = "walk-in", town = "Hamar", texts, times });
+            "/v1/offerings",
+            new
+            {
+                owner,
+                kind = "open-group",
+                access = "walk-in",
+                town = "Hamar",
+                texts,
+                times,
+            }
+        );
         await Send("GET", offering);
         await Send("POST", $"{offering}/publish");
         await Send("PATCH", offering, new { price = "20 kroner" });
@@ -86,7 +137,15 @@ internal sealed class ProgramJobs(RunningGateway gateway, Client program, string
         await gateway.Operator.Write("POST", $"{activity}/open", body: null);
         var ofStaff = (await gateway.Operator.Post(list, new { mode = "physical", name = "Kari" })).Header("Location")!;
 
-        var own = await Create(list, new { mode = "physical", name = "Ola", externalId = "17" });
+        var own = await Create(
+            list,
+            new
+            {
+                mode = "physical",
+                name = "Ola",
+                externalId = "17",
+            }
+        );
         await Send("PATCH", own, new { phone = "22334455" });
         await Send("POST", $"{list}/list", new { registrations = new[] { new { mode = "physical", name = "Per" } } });
         Assert.Equal(readsAll, (await program.Get(ofStaff)).Status == 200);

@@ -70,8 +70,24 @@ public class RemovingAnUpdate(RunningGateway gateway)
     private async Task<(string Owner, string Id)> Story(bool isPublished)
     {
         var owner = await gateway.Centre();
-        object[] texts = [new { language = "nb", title = "Tur", body = "Navngitt var med." }];
-        var story = await gateway.Operator.Post("/v1/updates", new { owner, texts, publish = isPublished });
+        object[] texts =
+        [
+            new
+            {
+                language = "nb",
+                title = "Tur",
+                body = "Navngitt var med.",
+            },
+        ];
+        var story = await gateway.Operator.Post(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts,
+                publish = isPublished,
+            }
+        );
         return (owner, story.IsStatus(201).Text("id"));
     }
 }

@@ -17,21 +17,40 @@ public class SavingATextAsItIs(RunningGateway gateway)
         using var writer = await Visitor.For(gateway, centre);
         foreach (var texts in WrittenTexts.All(20).Where(it => it.Trim().Length > 0).Chunk(languages.Length))
         {
-            var draft = await gateway.Operator.Post("/v1/updates", new
-            {
-                owner = centre, texts = texts.Select((body, i) => new { language = languages[i], title = "Før", body }), inviteCentres = Array.Empty<string>(),
-                topics = Array.Empty<string>(),
-            });
+            var draft = await gateway.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner = centre,
+                    texts = texts.Select(
+                        (body, i) =>
+                            new
+                            {
+                                language = languages[i],
+                                title = "Før",
+                                body,
+                            }
+                    ),
+                    inviteCentres = Array.Empty<string>(),
+                    topics = Array.Empty<string>(),
+                }
+            );
             var before = Bodies(draft.IsStatus(201));
 
             await writer.Open($"/desk/{centre}/saker/{draft.Text("id")}");
-            await writer.Press("Lagre uten å publisere", [.. texts.Select((_, i) => ($"tittel-{languages[i]}", (object?)"Etter"))]);
+            await writer.Press(
+                "Lagre uten å publisere",
+                [.. texts.Select((_, i) => ($"tittel-{languages[i]}", (object?)"Etter"))]
+            );
 
             var after = await gateway.Operator.Get($"/v1/updates/{draft.Text("id")}");
-            Assert.All(after.Json.GetProperty("texts").EnumerateArray(), it => Assert.Equal("Etter", it.GetProperty("title").GetString()));
+            Assert.All(after.Json.GetProperty("texts").EnumerateArray(), it =>
+                Assert.Equal("Etter", it.GetProperty("title").GetString())
+            );
             Assert.Equal(before, Bodies(after));
         }
     }
 
-    private static string[] Bodies(Reply of) => [.. of.Json.GetProperty("texts").EnumerateArray().Select(it => it.GetProperty("body").GetString()!)];
+    private static string[] Bodies(Reply of) =>
+        [.. of.Json.GetProperty("texts").EnumerateArray().Select(it => it.GetProperty("body").GetString()!)];
 }

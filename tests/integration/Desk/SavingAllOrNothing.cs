@@ -19,34 +19,35 @@ public class SavingAllOrNothing(RunningGateway gateway)
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
     [Theory, OnDatabases]
-    public Task shows_a_description_and_a_new_file_only_with_the_update(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
-    {
-        var centre = await on.Centre();
-        using var kari = await Visitor.For(on, centre);
-        var (picture, file) = await PublishWithAttachments(kari);
-
-        await kari.Press("Forhåndsvis", ("alt", "Et fjell"), ($"fil-ny-{file}", Pdf("andre")));
-        Assert.Equal(("Et bål", 1), await Shown());
-        await kari.Press("Lagre endringen", ("tittel-nb", ""));
-        Assert.Contains("Saken trenger en tittel", kari.Text, StringComparison.Ordinal);
-        Assert.Equal(("Et bål", 1), await Shown());
-        await kari.Press("Lagre endringen", ("tittel-nb", "Fjelltur"));
-        Assert.Equal(("Et fjell", 2), await Shown());
-
-        // The update itself has no event then.
-        await kari.Press("Lagre endringen", ("alt", "En topp"));
-        Assert.Equal(("En topp", 2), await Shown());
-        await kari.Press("Lagre endringen", ("alt", "En varde"), ("slett-gammelt", "on"));
-        Assert.Equal(("En varde", 2), await Shown());
-
-        async Task<(string, int)> Shown()
+    public Task shows_a_description_and_a_new_file_only_with_the_update(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
         {
-            var alt = await AltOf(on, picture);
-            Assert.Equal(alt, await AltInFeed(on, centre));
-            var files = on.Services.GetRequiredService<IGrainFactory>().FileQueries;
-            return (alt, (await files.Serve(Caller.Public, new(file), number: null, default))!.File.Number);
-        }
-    });
+            var centre = await on.Centre();
+            using var kari = await Visitor.For(on, centre);
+            var (picture, file) = await PublishWithAttachments(kari);
+
+            await kari.Press("Forhåndsvis", ("alt", "Et fjell"), ($"fil-ny-{file}", Pdf("andre")));
+            Assert.Equal(("Et bål", 1), await Shown());
+            await kari.Press("Lagre endringen", ("tittel-nb", ""));
+            Assert.Contains("Saken trenger en tittel", kari.Text, StringComparison.Ordinal);
+            Assert.Equal(("Et bål", 1), await Shown());
+            await kari.Press("Lagre endringen", ("tittel-nb", "Fjelltur"));
+            Assert.Equal(("Et fjell", 2), await Shown());
+
+            // The update itself has no event then.
+            await kari.Press("Lagre endringen", ("alt", "En topp"));
+            Assert.Equal(("En topp", 2), await Shown());
+            await kari.Press("Lagre endringen", ("alt", "En varde"), ("slett-gammelt", "on"));
+            Assert.Equal(("En varde", 2), await Shown());
+
+            async Task<(string, int)> Shown()
+            {
+                var alt = await AltOf(on, picture);
+                Assert.Equal(alt, await AltInFeed(on, centre));
+                var files = on.Services.GetRequiredService<IGrainFactory>().FileQueries;
+                return (alt, (await files.Serve(Caller.Public, new(file), number: null, default))!.File.Number);
+            }
+        });
 
     [Fact]
     public async Task brings_a_description_into_the_feeds_after_a_crash_behind_the_commit()
@@ -136,7 +137,8 @@ public class SavingAllOrNothing(RunningGateway gateway)
         }
 
         (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, anyVersion)).IsStatus(200);
-        var refused = await Grains.Update(new("upd-fromminutes2"))
+        var refused = await Grains
+            .Update(new("upd-fromminutes2"))
             .DraftFromMinutes(command.Step("closed"), new(centre), source with { Version = 2 }, text, default);
         Assert.Equal("centre.closed", refused.Refusal?.Code);
         Assert.Equal("Andre.", (await minutes.Get(command.By, source.Part, version: null, default)).Value?.Text.Trim());
@@ -159,7 +161,9 @@ public class SavingAllOrNothing(RunningGateway gateway)
         await kari.Press("Lag en sak av teksten");
 
         Assert.Equal(
-            "Om Referat\n\n## Hva\n\nOm Hva\n\n### Bord\n\nOm Bord\n\n## Hvem\n\nOm Hvem", Typist.ValueOf(kari, "tekst-nb")?.Trim());
+            "Om Referat\n\n## Hva\n\nOm Hva\n\n### Bord\n\nOm Bord\n\n## Hvem\n\nOm Hvem",
+            Typist.ValueOf(kari, "tekst-nb")?.Trim()
+        );
     }
 
     [Fact]
@@ -175,7 +179,17 @@ public class SavingAllOrNothing(RunningGateway gateway)
         Assert.Equal((picture, file), (Typist.ValueOf(kari, "bilde-id"), Typist.ValueOf(kari, "fil-id")));
 
         (await gateway.Operator.Delete($"/v1/pictures/{picture}")).IsStatus(204);
-        var copy = (await gateway.Operator.Post("/v1/updates", new { owner, copyOf, texts = Texts("Ny dato.") })).IsStatus(201).Json;
+        var copy = (
+            await gateway.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner,
+                    copyOf,
+                    texts = Texts("Ny dato."),
+                }
+            )
+        ).IsStatus(201).Json;
         Assert.Equal("Ny dato.", copy.GetProperty("texts")[0].GetProperty("body").GetString());
         Assert.Equal((1, false), (copy.GetProperty("files").GetArrayLength(), copy.TryGetProperty("picture", out _)));
         var foreign = await gateway.Operator.Post("/v1/updates", new { owner = await gateway.Centre(), copyOf });
@@ -186,32 +200,80 @@ public class SavingAllOrNothing(RunningGateway gateway)
     public async Task gives_programs_the_rules_of_the_desk_only_if_they_ask()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
-        var empty = await gateway.Operator.Post("/v1/updates", new { owner, texts = Texts(" "), requireBody = true });
+        var empty = await gateway.Operator.Post(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = Texts(" "),
+                requireBody = true,
+            }
+        );
         Assert.Equal("update.no_body", empty.Text("code"));
-        var draft = await gateway.Operator.Post("/v1/updates", new { owner, texts = Texts(""), inviteCentres = new[] { other } });
+        var draft = await gateway.Operator.Post(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = Texts(""),
+                inviteCentres = new[] { other },
+            }
+        );
         var path = $"/v1/updates/{draft.IsStatus(201).Text("id")}";
         Assert.Null(await Refusal(new { texts = Texts("En"), requireChangeKind = true }));
         (await gateway.Operator.Post($"{path}/consents/{other}", new { answer = "accept" })).IsStatus(200);
 
         Assert.Equal("update.no_body", await Refusal(new { texts = Texts(""), requireBody = true }));
-        Assert.Equal("update.change_kind_required", await Refusal(new { texts = Texts("To"), requireChangeKind = true }));
-        Assert.Null(await Refusal(new { texts = Texts("En"), tags = new[] { owner }, requireChangeKind = true }));
-        Assert.Null(await Refusal(new { texts = Texts("To"), requireChangeKind = true, newContent = false }));
+        Assert.Equal(
+            "update.change_kind_required",
+            await Refusal(new { texts = Texts("To"), requireChangeKind = true })
+        );
+        Assert.Null(
+            await Refusal(
+                new
+                {
+                    texts = Texts("En"),
+                    tags = new[] { owner },
+                    requireChangeKind = true,
+                }
+            )
+        );
+        Assert.Null(
+            await Refusal(
+                new
+                {
+                    texts = Texts("To"),
+                    requireChangeKind = true,
+                    newContent = false,
+                }
+            )
+        );
         Assert.Null(await Refusal(new { texts = Texts("") }));
 
         async Task<string?> Refusal(object patch) =>
-            await gateway.Operator.Patch(path, patch, anyVersion) is { Status: not 200 } reply ? reply.Text("code") : null;
+            await gateway.Operator.Patch(path, patch, anyVersion) is { Status: not 200 } reply
+                ? reply.Text("code")
+                : null;
     }
 
     [Fact]
     public async Task loses_no_recommendation_that_is_added_at_the_same_time()
     {
         var report = await gateway.Operator.Post(
-            "/v1/updates", new { owner = await gateway.Centre(), texts = Texts("Les."), material = new { kind = "report" } });
+            "/v1/updates",
+            new
+            {
+                owner = await gateway.Centre(),
+                texts = Texts("Les."),
+                material = new { kind = "report" },
+            }
+        );
         var list = Grains.Recommendations(new(report.IsStatus(201).Text("id")));
         Command command = new(Caller.System, gateway.Name("recommend"), "");
 
-        await Task.WhenAll("abca".Select(it => list.Put(command.Step($"{it}"), new(null, $"Gjør {it}", null, "Kommunen"), default)));
+        await Task.WhenAll(
+            "abca".Select(it => list.Put(command.Step($"{it}"), new(null, $"Gjør {it}", null, "Kommunen"), default))
+        );
         var removed = await list.Remove(command.Step("remove"), 2, default);
         var late = await list.Put(command.Step("late"), new(2, "Rettet", null, "Kommunen"), default);
 
@@ -223,8 +285,13 @@ public class SavingAllOrNothing(RunningGateway gateway)
     {
         await writer.Follow("Skriv en sak");
         await writer.Press(
-            "Forhåndsvis", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("bilde", WritingTogether.Picture()), ("alt", "Bål"),
-            ("fil", Pdf("første")));
+            "Forhåndsvis",
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Bli med."),
+            ("bilde", WritingTogether.Picture()),
+            ("alt", "Bål"),
+            ("fil", Pdf("første"))
+        );
         await writer.Press("Publiser", ("alt", "Et bål"));
         return (Typist.ValueOf(writer, "bilde-id")!, Typist.ValueOf(writer, "fil-id")!);
     }
@@ -233,9 +300,21 @@ public class SavingAllOrNothing(RunningGateway gateway)
         (await on.Operator.Get($"/v1/pictures/{picture}")).Text("alt");
 
     private static async Task<string?> AltInFeed(RunningGateway on, string centre) =>
-        (await on.Public.Get($"/v1/feeds/centres/{centre}")).Items.Single().GetProperty("picture").GetProperty("alt").GetString();
+        (await on.Public.Get($"/v1/feeds/centres/{centre}"))
+            .Items.Single()
+            .GetProperty("picture")
+            .GetProperty("alt")
+            .GetString();
 
-    private static object[] Texts(string body) => [new { language = "nb", title = "Tur", body }];
+    private static object[] Texts(string body) =>
+        [
+            new
+            {
+                language = "nb",
+                title = "Tur",
+                body,
+            },
+        ];
 
     private static NamedFile Pdf(string content) => new(Encoding.UTF8.GetBytes($"%PDF-1.4 {content}"), "plan.pdf");
 

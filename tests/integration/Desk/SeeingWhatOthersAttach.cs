@@ -14,11 +14,21 @@ public class SeeingWhatOthersAttach(RunningGateway gateway)
         using var asked = await Visitor.For(gateway, other);
         await writer.Follow("Skriv en sak");
         var item = $"/desk/{other}/saker/{writer.Address.Split('/')[^1]}";
-        await writer.Press("Forhåndsvis", ("tittel-nb", "Om rus"), ("tekst-nb", "Les."), ("fil", File("plan.pdf")), ("spor", other));
+        await writer.Press(
+            "Forhåndsvis",
+            ("tittel-nb", "Om rus"),
+            ("tekst-nb", "Les."),
+            ("fil", File("plan.pdf")),
+            ("spor", other)
+        );
         Assert.Contains("plan.pdf", writer.Page.QuerySelector(".preview")!.TextContent, StringComparison.Ordinal);
         await writer.Press("Lagre uten å publisere");
         var message = Uri.UnescapeDataString(writer.Page.QuerySelector("a[href^='sms:']")!.GetAttribute("href")!);
-        Assert.EndsWith($"body=Hei! Vi har et spørsmål til dere: {writer.Origin}/desk", message, StringComparison.Ordinal);
+        Assert.EndsWith(
+            $"body=Hei! Vi har et spørsmål til dere: {writer.Origin}/desk",
+            message,
+            StringComparison.Ordinal
+        );
         await asked.Open(item);
         await asked.Follow("plan.pdf");
         Assert.Equal("%PDF-1.4 plan.pdf", asked.Page.Body!.TextContent);
@@ -30,12 +40,29 @@ public class SeeingWhatOthersAttach(RunningGateway gateway)
         await writer.Press("Dette kan stå, publiser"); // the file has no text that could be checked
         Assert.Equal(["Ny fil: budsjett.pdf"], await Changes());
         await writer.Press(
-            "Lagre endringen", ("uten-fil", Typist.ValueOf(writer, "fil-id")), ("bilde", WritingTogether.Picture()), ("alt", "Et bål"),
-            ("lenke-0", "https://film.example/1"), ("endring", "retting"));
-        Assert.Equal(["Nytt bilde.", "Ny fil: budsjett.pdf", "Tatt bort: plan.pdf", "Ny eller endret lenke: https://film.example/1"], await Changes());
+            "Lagre endringen",
+            ("uten-fil", Typist.ValueOf(writer, "fil-id")),
+            ("bilde", WritingTogether.Picture()),
+            ("alt", "Et bål"),
+            ("lenke-0", "https://film.example/1"),
+            ("endring", "retting")
+        );
+        Assert.Equal(
+            [
+                "Nytt bilde.",
+                "Ny fil: budsjett.pdf",
+                "Tatt bort: plan.pdf",
+                "Ny eller endret lenke: https://film.example/1",
+            ],
+            await Changes()
+        );
 
         await writer.Press(
-            "Lagre endringen", ("uten-fil", Typist.ValueOf(writer, "fil-id")), ("slett-gammelt", "on"), ("endring", "retting"));
+            "Lagre endringen",
+            ("uten-fil", Typist.ValueOf(writer, "fil-id")),
+            ("slett-gammelt", "on"),
+            ("endring", "retting")
+        );
         Assert.Contains("Tatt bort: en fil", await Changes());
         Assert.DoesNotContain("plan.pdf", asked.Text, StringComparison.Ordinal);
 

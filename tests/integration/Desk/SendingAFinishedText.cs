@@ -16,7 +16,11 @@ public class SendingAFinishedText(RunningGateway gateway)
 
     [Theory, InlineData(JointTextKind.Response, Finish, Sent)]
     [InlineData(JointTextKind.OralHearing, "Lag det ferdige notatet", "Vi har sendt notatet")]
-    public async Task the_downloaded_file_is_public_only_after_the_confirmation(JointTextKind kind, string finish, string sent)
+    public async Task the_downloaded_file_is_public_only_after_the_confirmation(
+        JointTextKind kind,
+        string finish,
+        string sent
+    )
     {
         var text = await Staged.On(gateway, TextStage.WithSignature, kind);
         using var lead = await text.Open(text.Lead);
@@ -25,8 +29,11 @@ public class SendingAFinishedText(RunningGateway gateway)
         var file = (await gateway.Operator.Get($"{text.Api}/response/export.docx")).Body;
         string[] addresses =
         [
-            $"{text.Api}/submission", $"{text.Api}/submission/file", $"{text.Api}/response/export.html",
-            $"/v1/submissions/{await text.FixedFile()}", $"/v1/updates/{SubmissionAnnouncement.IdFor(text.Id)}",
+            $"{text.Api}/submission",
+            $"{text.Api}/submission/file",
+            $"{text.Api}/response/export.html",
+            $"/v1/submissions/{await text.FixedFile()}",
+            $"/v1/updates/{SubmissionAnnouncement.IdFor(text.Id)}",
         ];
         Assert.All(await Task.WhenAll(addresses.Select(it => gateway.Public.Get(it))), it => it.IsStatus(404));
         await party.Press("Gi svar", ("svar", "Dissent"), ("ord", "For kort."));
@@ -50,7 +57,9 @@ public class SendingAFinishedText(RunningGateway gateway)
         Assert.DoesNotContain(Warning, lead.Text, StringComparison.Ordinal);
         var deadline = (await gateway.Operator.Get(text.Api)).Json.GetProperty("deadline").GetDateTimeOffset();
 
-        (await gateway.Operator.Patch(text.Api, new { heldAt = deadline.AddDays(17) }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Patch(text.Api, new { heldAt = deadline.AddDays(17) }, ("If-Match", "*"))).IsStatus(
+            200
+        );
 
         await lead.Open($"/desk/{text.Lead}/svar/{text.Id}");
         Assert.Contains(Warning, lead.Text, StringComparison.Ordinal);
@@ -78,7 +87,14 @@ public class SendingAFinishedText(RunningGateway gateway)
     {
         var text = await Staged.On(gateway, TextStage.FileFixed);
         Assert.Equal(2, await text.StoredFilesAndContacts());
-        object body = part is null ? new { reason = "Feil" } : new { reason = "Feil", part, number };
+        object body = part is null
+            ? new { reason = "Feil" }
+            : new
+            {
+                reason = "Feil",
+                part,
+                number,
+            };
 
         var response = (await gateway.Operator.Post($"{text.Api}/response/{step}", body)).IsStatus(200);
 
@@ -103,7 +119,11 @@ public class SendingAFinishedText(RunningGateway gateway)
         discarded = discarded with { Gateway = server.Gateway };
         Assert.Null(await discarded.FixedFile());
         Assert.Equal(0, await discarded.StoredFilesAndContacts());
-        Assert.Contains("response.sending", await server.Text($"/v1/centres/{kept.Lead}/waiting"), StringComparison.Ordinal);
+        Assert.Contains(
+            "response.sending",
+            await server.Text($"/v1/centres/{kept.Lead}/waiting"),
+            StringComparison.Ordinal
+        );
         var sent = await server.Do("PATCH", $"{kept.Api}/submission", new { sent = true, receipt = "Takk" });
         Assert.StartsWith(RestartedServer.Day(90), sent.Text("at"), StringComparison.Ordinal);
         Assert.Equal(letter, await server.Text($"{kept.Api}/response/export.md"));
@@ -118,22 +138,34 @@ public class SendingAFinishedText(RunningGateway gateway)
         var text = await Staged.On(gateway, TextStage.FileFixed);
         var program = await gateway.KeyFor(text.Lead, "editor");
         var file = await text.FixedFile();
-        (await program.Post($"{text.Api}/response/submit", new { channel = "Post" })).IsProblem(409, "response.file_fixed");
+        (await program.Post($"{text.Api}/response/submit", new { channel = "Post" })).IsProblem(
+            409,
+            "response.file_fixed"
+        );
         Assert.Contains("response.sending", await Tasks(), StringComparison.Ordinal);
 
-        var sent = await program.Patch($"{text.Api}/submission", new { sent = true, receipt = "Takk" }, ("If-Match", "*"));
+        var sent = await program.Patch(
+            $"{text.Api}/submission",
+            new { sent = true, receipt = "Takk" },
+            ("If-Match", "*")
+        );
 
         Assert.Equal((file, "Takk"), (sent.IsStatus(200).Text("sha256"), sent.Text("receipt")));
         Assert.DoesNotContain("response.sending", await Tasks(), StringComparison.Ordinal);
 
-        async Task<string> Tasks() => Encoding.UTF8.GetString((await program.Get($"/v1/centres/{text.Lead}/waiting")).Body);
+        async Task<string> Tasks() =>
+            Encoding.UTF8.GetString((await program.Get($"/v1/centres/{text.Lead}/waiting")).Body);
     }
 
     private sealed record Staged(RunningGateway Gateway, ConsultationId Id, string Lead, string Party)
     {
         public string Api => $"/v1/consultations/{Id}";
 
-        public static async Task<Staged> On(RunningGateway gateway, TextStage stage, JointTextKind kind = JointTextKind.Response)
+        public static async Task<Staged> On(
+            RunningGateway gateway,
+            TextStage stage,
+            JointTextKind kind = JointTextKind.Response
+        )
         {
             var lead = await gateway.Centre();
             var party = await gateway.Centre();
@@ -149,15 +181,21 @@ public class SendingAFinishedText(RunningGateway gateway)
         }
 
         public async Task<string?> FixedFile() =>
-            (await Gateway.Operator.Get($"{Api}/response")).Json.TryGetProperty("fixedFile", out var hash) ? hash.GetString() : null;
+            (await Gateway.Operator.Get($"{Api}/response")).Json.TryGetProperty("fixedFile", out var hash)
+                ? hash.GetString()
+                : null;
 
         /// <summary>A Word file begins with "UEsD" in Base64.</summary>
         public async Task<int> StoredFilesAndContacts()
         {
             var stream = $"consultation/h:{Id}";
-            var found = await Gateway.Services.GetRequiredService<IReadModel>().Query(
-                $"SELECT hash FROM content WHERE stream = {stream} AND (body LIKE 'UEsD%' OR body LIKE '%Gunnvor%')",
-                row => row.Text("hash"), CancellationToken.None);
+            var found = await Gateway
+                .Services.GetRequiredService<IReadModel>()
+                .Query(
+                    $"SELECT hash FROM content WHERE stream = {stream} AND (body LIKE 'UEsD%' OR body LIKE '%Gunnvor%')",
+                    row => row.Text("hash"),
+                    CancellationToken.None
+                );
             return found.Length;
         }
     }

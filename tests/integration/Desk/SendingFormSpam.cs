@@ -15,7 +15,12 @@ public sealed class SendingFormSpam(RunningGateway gateway)
         var hidden = visitor.Page.QuerySelector("form [hidden] input")!.GetAttribute("name")!;
 
         await visitor.Press(
-            "Meld meg på", ("navn", "Per"), ("kontakt", "00 00 00 00"), ("merknad", "Rullestol"), (hidden, "Hamar"));
+            "Meld meg på",
+            ("navn", "Per"),
+            ("kontakt", "00 00 00 00"),
+            ("merknad", "Rullestol"),
+            (hidden, "Hamar")
+        );
 
         Assert.Contains("Du er ikke påmeldt ennå.", visitor.Text, StringComparison.Ordinal);
         Assert.Null(visitor.Page.QuerySelector($"[name={hidden}]"));

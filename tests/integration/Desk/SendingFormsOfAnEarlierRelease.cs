@@ -9,7 +9,8 @@ namespace NetworkBackend.Tests.Desk;
 [Trait("Size", "rest")]
 public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
 {
-    private const string SaveDraft = "Lagre uten å publisere", Film = "https://example.org/film";
+    private const string SaveDraft = "Lagre uten å publisere",
+        Film = "https://example.org/film";
 
     /// <summary>The request is that of release 0.4: the digests are of empty fields, and news had hidden fields of their own.</summary>
     [Fact]
@@ -21,10 +22,17 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
         var item = kari.Address;
         Dictionary<string, string> fields = new()
         {
-            ["nr"] = "0123456789abcdef", ["fra-nb"] = "0011223344556677", ["tittel-nb"] = "Tur", ["tekst-nb"] = "Bli med.", ["tema"] = "hope",
-            ["opphav"] = $"{item}|{item}#{item.Split('/')[^1]}||fra-nb!e3b0c442|tittel-nb=e3b0c442|tekst-nb=e3b0c442|tema~e3b0c442",
+            ["nr"] = "0123456789abcdef",
+            ["fra-nb"] = "0011223344556677",
+            ["tittel-nb"] = "Tur",
+            ["tekst-nb"] = "Bli med.",
+            ["tema"] = "hope",
+            ["opphav"] =
+                $"{item}|{item}#{item.Split('/')[^1]}||fra-nb!e3b0c442|tittel-nb=e3b0c442|tekst-nb=e3b0c442|tema~e3b0c442",
         };
-        await kari.Send(new(HttpMethod.Post, $"/desk/{centre}/ulagret?tur=1") { Content = new FormUrlEncodedContent(fields) });
+        await kari.Send(
+            new(HttpMethod.Post, $"/desk/{centre}/ulagret?tur=1") { Content = new FormUrlEncodedContent(fields) }
+        );
 
         await kari.Open(item);
         Assert.DoesNotContain("0011223344556677", kari.Text, StringComparison.Ordinal);
@@ -41,14 +49,25 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
         var form = await NewsForm(kari);
 
         await Post(
-            kari, form, ("tittel-nb", "Fjelltur"), ("tekst-nb", "Kl. 11."), ("tema", null), ("alt", "En topp"),
-            ("slag", "Guide"), ("for-hvem", null), ("lengde-0", "2:00"),
-            ("fra-nb-x-lettlest", ""), ("tittel-nb-x-lettlest", "Vi går"), ("tekst-nb-x-lettlest", "Bli med."));
+            kari,
+            form,
+            ("tittel-nb", "Fjelltur"),
+            ("tekst-nb", "Kl. 11."),
+            ("tema", null),
+            ("alt", "En topp"),
+            ("slag", "Guide"),
+            ("for-hvem", null),
+            ("lengde-0", "2:00"),
+            ("fra-nb-x-lettlest", ""),
+            ("tittel-nb-x-lettlest", "Vi går"),
+            ("tekst-nb-x-lettlest", "Bli med.")
+        );
 
         Assert.Equal(200, kari.Status);
         Assert.Equal(
             ["Fjelltur", "Kl. 11.", "Bli med.", "En topp", "2:00"],
-            Values(kari, "tittel-nb", "tekst-nb", "tekst-nb-x-lettlest", "alt", "lengde-0"));
+            Values(kari, "tittel-nb", "tekst-nb", "tekst-nb-x-lettlest", "alt", "lengde-0")
+        );
         Assert.Equal(["vafler", "Guide"], Ticked(kari));
     }
 
@@ -58,13 +77,22 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, await gateway.Centre());
         var form = await NewsForm(kari);
         await kari.Press(
-            SaveDraft, ("tekst-nb", "Kl. 12."), ("tema", "meaning"), ("slag", "Report"), ("lenke-0", $"{Film}2"),
-            ("bilde", Drawings.Png(6, 8)), ("alt", "En sjø"));
+            SaveDraft,
+            ("tekst-nb", "Kl. 12."),
+            ("tema", "meaning"),
+            ("slag", "Report"),
+            ("lenke-0", $"{Film}2"),
+            ("bilde", Drawings.Png(6, 8)),
+            ("alt", "En sjø")
+        );
         var picture = Typist.ValueOf(kari, "bilde-id");
 
         await Post(kari, form);
         Assert.Equal(200, kari.Status);
-        Assert.Equal(["Kl. 12.", picture, "En sjø", $"{Film}2"], Values(kari, "tekst-nb", "bilde-id", "alt", "lenke-0"));
+        Assert.Equal(
+            ["Kl. 12.", picture, "En sjø", $"{Film}2"],
+            Values(kari, "tekst-nb", "bilde-id", "alt", "lenke-0")
+        );
         Assert.Equal(["vafler", "meaning", "Report", "Relatives"], Ticked(kari));
 
         await Post(kari, form, ("tema", "belonging"), ("uten-bilde", "on"));
@@ -72,7 +100,10 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
         Assert.Equal(["vafler", "belonging", "Report", "Relatives"], Ticked(kari));
 
         await Post(kari, form, ("tekst-nb", "Kl. 11."));
-        Assert.Equal(["Kl. 11.", "Kl. 12."], kari.Page.QuerySelectorAll(".theirs .as-written").Select(it => it.TextContent));
+        Assert.Equal(
+            ["Kl. 11.", "Kl. 12."],
+            kari.Page.QuerySelectorAll(".theirs .as-written").Select(it => it.TextContent)
+        );
     }
 
     [Fact]
@@ -82,8 +113,13 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open($"/desk/{centre}/aktiviteter/ny");
         await kari.Press(
-            "Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"),
-            ("sporsmal", "Food"), ("nye-emneord", "vafler"));
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("sporsmal", "Food"),
+            ("nye-emneord", "vafler")
+        );
         Assert.Contains("Food", Ticked(kari));
 
         await Post(kari, [], ("versjon", Typist.ValueOf(kari, "versjon")), ("tittel", "Te"));
@@ -94,10 +130,16 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     }
 
     /// <summary>Sends a form to the open page, with other values in some fields. A null leaves one out.</summary>
-    internal static Task Post(Visitor visitor, (string Name, string? Value)[] form, params (string Name, string? Value)[] typed)
+    internal static Task Post(
+        Visitor visitor,
+        (string Name, string? Value)[] form,
+        params (string Name, string? Value)[] typed
+    )
     {
         var fields = typed.UnionBy(form, it => it.Name).Where(it => it.Value is not null).ToDictionary();
-        return visitor.Send(new(HttpMethod.Post, visitor.Address.Split('?')[0]) { Content = new FormUrlEncodedContent(fields) });
+        return visitor.Send(
+            new(HttpMethod.Post, visitor.Address.Split('?')[0]) { Content = new FormUrlEncodedContent(fields) }
+        );
     }
 
     /// <summary>Saves a draft, and returns what its untouched form sent in release 0.4.</summary>
@@ -105,8 +147,15 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
     {
         (string Name, string? Value)[] visible =
         [
-            ("tittel-nb", "Tur"), ("tekst-nb", "Kl. 10.\r\nTa med mat."), ("alt", "Et fjell"), ("tema", "hope"),
-            ("slag", "Film"), ("for-hvem", "Relatives"), ("lenke-0", Film), ("lengde-0", "1:30"), ("nar", ""),
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Kl. 10.\r\nTa med mat."),
+            ("alt", "Et fjell"),
+            ("tema", "hope"),
+            ("slag", "Film"),
+            ("for-hvem", "Relatives"),
+            ("lenke-0", Film),
+            ("lengde-0", "1:30"),
+            ("nar", ""),
         ];
         await writer.Follow("Skriv en sak");
         await writer.Press(SaveDraft, [.. visible, ("bilde", Drawings.Png(8, 6)), ("nye-emneord", "vafler")]);
@@ -114,8 +163,15 @@ public class SendingFormsOfAnEarlierRelease(RunningGateway gateway)
         var digest = Convert.ToHexStringLower(SHA256.HashData("Tur\nKl. 10.\nTa med mat."u8))[..16];
         return
         [
-            .. visible, ("nr", "0123456789abcdef"), ("knapp", "lagre"), ("fra-nb", digest), ("bilde-id", picture),
-            ("var-bilde", picture), ("var-tema", "hope"), ("var-nettverk", ""), ("var-filer", ""),
+            .. visible,
+            ("nr", "0123456789abcdef"),
+            ("knapp", "lagre"),
+            ("fra-nb", digest),
+            ("bilde-id", picture),
+            ("var-bilde", picture),
+            ("var-tema", "hope"),
+            ("var-nettverk", ""),
+            ("var-filer", ""),
             ("var-slag", $"Film|Relatives|Film {Film} 90 False"),
         ];
     }

@@ -16,20 +16,34 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
         var program = await gateway.KeyFor(centre, "editor");
         using var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
-        await lead.Press("Lagre", ("tittel", gateway.Name("Ny lov")), ("fra", "Departementet"), ("frist", "2099-03-01"));
+        await lead.Press(
+            "Lagre",
+            ("tittel", gateway.Name("Ny lov")),
+            ("fra", "Departementet"),
+            ("frist", "2099-03-01")
+        );
         await lead.Press("Skriv sammen først", ("med", null));
         var page = lead.Address.Split('?')[0];
         var api = $"/v1/consultations/{page.Split('/')[^1]}";
 
         // One more finding than a question shows.
         await lead.Open($"{page}/del/1");
-        await lead.Press("Lagre", ("tekst-del", string.Join("\n\n", Enumerable.Range(0, 101).Select(it => $"kari{it}@example.org"))));
+        await lead.Press(
+            "Lagre",
+            ("tekst-del", string.Join("\n\n", Enumerable.Range(0, 101).Select(it => $"kari{it}@example.org")))
+        );
         await lead.Press("Slett for godt", ("hva", "ukjent"));
         Assert.Equal(422, lead.Status);
 
-        (await program.Post($"{api}/response/freeze?requireReview=true", null)).IsProblem(409, "response.findings_open");
+        (await program.Post($"{api}/response/freeze?requireReview=true", null)).IsProblem(
+            409,
+            "response.findings_open"
+        );
         (await program.Post($"{api}/response/freeze", null)).IsStatus(200);
-        (await program.Post($"{api}/response/signing?requireReview=true", null)).IsProblem(409, "response.findings_open");
+        (await program.Post($"{api}/response/signing?requireReview=true", null)).IsProblem(
+            409,
+            "response.findings_open"
+        );
         await lead.Open(page);
         await lead.Press("Be om svar");
         await lead.Press("Dette kan stå, gå videre");
@@ -38,14 +52,27 @@ public class SharingAResponseWithAProgram(RunningGateway gateway)
         await lead.Open($"{page}/signer");
         await lead.Press("Gi svar", ("svar", "Sign"));
 
-        var submission = new { format = "html", channel = "E-post", publishedUrl = "https://example.org/svar", unsent = true };
+        var submission = new
+        {
+            format = "html",
+            channel = "E-post",
+            publishedUrl = "https://example.org/svar",
+            unsent = true,
+        };
         (await program.Post($"{api}/response/submit", submission)).IsStatus(201);
         await lead.Open(page);
-        await lead.Press("Lagre", ("punkt-0", "Mindre tvang"), ("utfall-0", lead.Page.QuerySelector("[name=utfall-0]")!.GetAttribute("value")));
+        await lead.Press(
+            "Lagre",
+            ("punkt-0", "Mindre tvang"),
+            ("utfall-0", lead.Page.QuerySelector("[name=utfall-0]")!.GetAttribute("value"))
+        );
         await lead.Press("Vi har sendt svaret", ("knapp", null));
         Assert.NotNull(lead.Page.QuerySelector("[value=sendt]"));
         var sent = (await program.Patch($"{api}/submission", new { sent = true }, any)).IsStatus(200);
-        Assert.Equal((submission.publishedUrl, 1), (sent.Text("publishedUrl"), sent.Json.GetProperty("outcome").GetArrayLength()));
+        Assert.Equal(
+            (submission.publishedUrl, 1),
+            (sent.Text("publishedUrl"), sent.Json.GetProperty("outcome").GetArrayLength())
+        );
 
         await lead.Open(page);
         Assert.Null(lead.Page.QuerySelector("[value=sendt]"));

@@ -52,7 +52,10 @@ public class SigningIn(RunningGateway gateway)
     public async Task opens_the_desk_with_an_old_link_for_somebody_who_is_signed_in_there()
     {
         var (one, other) = (await gateway.Centre(), await gateway.Centre());
-        var (code, elsewhere) = (await Visitor.Link(gateway, one, "editor"), await Visitor.Link(gateway, other, "editor"));
+        var (code, elsewhere) = (
+            await Visitor.Link(gateway, one, "editor"),
+            await Visitor.Link(gateway, other, "editor")
+        );
         using Visitor person = new(gateway.Public.Http.BaseAddress!);
         using Visitor colleague = new(gateway.Public.Http.BaseAddress!);
         await person.Open($"/logg-inn?kode={code}");
@@ -106,7 +109,9 @@ public class SigningIn(RunningGateway gateway)
         using var leader = await Visitor.For(gateway, centre, "leader");
         using var person = await Visitor.For(gateway, centre);
         await leader.Follow("Kolleger");
-        var colleague = leader.Page.QuerySelectorAll(".tasks > li").Single(it => it.TextContent.Contains("Kan skrive og svare", StringComparison.Ordinal));
+        var colleague = leader
+            .Page.QuerySelectorAll(".tasks > li")
+            .Single(it => it.TextContent.Contains("Kan skrive og svare", StringComparison.Ordinal));
         leader.Page.QuerySelectorAll(".tasks > li").Where(it => it != colleague).ToList().ForEach(it => it.Remove());
 
         await leader.Follow("Fjern fra senteret");
@@ -144,7 +149,12 @@ public class SigningIn(RunningGateway gateway)
         await person.Press("Logg ut");
 
         Assert.Equal("", person.Cookies);
-        Assert.All(before.Split("; "), it => Assert.Equal(401, gateway.Public.With(it.Split('=')[1]).Get("/v1/keys/current").GetAwaiter().GetResult().Status));
+        Assert.All(before.Split("; "), it =>
+            Assert.Equal(
+                401,
+                gateway.Public.With(it.Split('=')[1]).Get("/v1/keys/current").GetAwaiter().GetResult().Status
+            )
+        );
     }
 
     [Fact]
@@ -159,7 +169,11 @@ public class SigningIn(RunningGateway gateway)
         await telephone.Open(new Uri(link).PathAndQuery);
         await telephone.Press("Logg inn");
         await leader.Follow("Tilbake");
-        leader.Page.QuerySelectorAll(".tasks > li").Where(it => !it.TextContent.Contains("Ola", StringComparison.Ordinal)).ToList().ForEach(it => it.Remove());
+        leader
+            .Page.QuerySelectorAll(".tasks > li")
+            .Where(it => !it.TextContent.Contains("Ola", StringComparison.Ordinal))
+            .ToList()
+            .ForEach(it => it.Remove());
         await leader.Press("Ny lenke");
         using Visitor machine = new(gateway.Public.Http.BaseAddress!);
         await machine.Open(new Uri(leader.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!).PathAndQuery);
@@ -181,8 +195,12 @@ public class SigningIn(RunningGateway gateway)
         await person.Open($"/logg-inn?kode={await Visitor.Link(gateway, other, "editor")}");
         await person.Press("Logg inn");
         await person.Open("/desk");
-        Assert.Equal([$"/desk/{one}", $"/desk/{other}"], person.Page.QuerySelectorAll(".choice a").Select(it => it.GetAttribute("href")).Order());
+        Assert.Equal(
+            [$"/desk/{one}", $"/desk/{other}"],
+            person.Page.QuerySelectorAll(".choice a").Select(it => it.GetAttribute("href")).Order()
+        );
     }
 
-    private async Task<string> NameOf(string centre) => (await gateway.Public.Get($"/v1/centres/{centre}")).Text("name");
+    private async Task<string> NameOf(string centre) =>
+        (await gateway.Public.Get($"/v1/centres/{centre}")).Text("name");
 }

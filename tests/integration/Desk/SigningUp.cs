@@ -5,19 +5,35 @@ namespace NetworkBackend.Tests.Desk;
 [Collection("desk")]
 public class SigningUp(RunningGateway gateway)
 {
-    private async Task<(Visitor Organiser, string Path, string Activity)> Open(string seats, params (string, object?)[] more)
+    private async Task<(Visitor Organiser, string Path, string Activity)> Open(
+        string seats,
+        params (string, object?)[] more
+    )
     {
         var centre = await gateway.Centre();
         var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
-            "Lagre", [("tittel", "Kaffe"), ("sted", "Hamar"), ("plasser", seats), .. more.Length > 0 ? more : [("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00")]]);
+            "Lagre",
+            [
+                ("tittel", "Kaffe"),
+                ("sted", "Hamar"),
+                ("plasser", seats),
+                .. more.Length > 0 ? more : [("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00")],
+            ]
+        );
         await organiser.PublishActivity();
         var path = organiser.Address.Split('?')[0];
         return (organiser, path, path.Split('/')[^1]);
     }
 
-    private async Task<Visitor> SignUp(string activity, string name, string contact, string number = "1", string note = "")
+    private async Task<Visitor> SignUp(
+        string activity,
+        string name,
+        string contact,
+        string number = "1",
+        string note = ""
+    )
     {
         Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         await visitor.Open($"/pamelding/{activity}");
@@ -41,13 +57,24 @@ public class SigningUp(RunningGateway gateway)
         await group.Press("Lagre det jeg har rettet", ("antall", "4"));
         Assert.Contains("Dere beholder plassene dere har", group.Text, StringComparison.Ordinal);
         await organiser.Open($"{path}/folk");
-        Assert.Equal(["Kari + 1", "Ola + 1"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
+        Assert.Equal(
+            ["Kari + 1", "Ola + 1"],
+            organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent)
+        );
     }
 
     /// <summary>The next day, somebody is unsure whether it worked.</summary>
     [Theory]
-    [InlineData("Kari Prøve", "kari@senteret.example", "kari prøve", "Kari@Senteret.example"), InlineData("Kari Prøve", "912 34 567", "Kari", "+4791234567")]
-    public async Task asks_the_organisers_about_somebody_who_signs_up_again(string name, string contact, string laterName, string laterContact)
+    [
+        InlineData("Kari Prøve", "kari@senteret.example", "kari prøve", "Kari@Senteret.example"),
+        InlineData("Kari Prøve", "912 34 567", "Kari", "+4791234567")
+    ]
+    public async Task asks_the_organisers_about_somebody_who_signs_up_again(
+        string name,
+        string contact,
+        string laterName,
+        string laterContact
+    )
     {
         var (organiser, path, activity) = await Open("2");
         using var disposed = organiser;
@@ -108,16 +135,29 @@ public class SigningUp(RunningGateway gateway)
         using var disposed = organiser;
         using var somebody = await SignUp(activity, "Lise", "mailto:lise@senteret.example");
         var sent = await gateway.Operator.Post(
-            $"/v1/activities/{activity}/registrations", new { mode = "physical", name = "Åse", email = "Åse <aase@senteret.example>" });
+            $"/v1/activities/{activity}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Åse",
+                email = "Åse <aase@senteret.example>",
+            }
+        );
         Assert.Contains("Lise · lise@senteret.example", somebody.Text, StringComparison.Ordinal);
         Assert.Equal("aase@senteret.example", sent.Text("email"));
 
         await organiser.Open($"{path}/folk");
         await organiser.Press("Legg til", ("navn", "Ola"), ("kontakt", "ola.@senteret.example"));
-        Assert.Equal((422, "ola.@senteret.example"), (organiser.Status, organiser.Page.QuerySelector("[name=kontakt]")!.GetAttribute("value")));
+        Assert.Equal(
+            (422, "ola.@senteret.example"),
+            (organiser.Status, organiser.Page.QuerySelector("[name=kontakt]")!.GetAttribute("value"))
+        );
         await organiser.Press("Lagre endringen", ("epost", "lise@senteret.e"), ("merknad", "Trenger tolk"));
         Assert.Contains("E-postadressen er ikke hel.", organiser.Text, StringComparison.Ordinal);
-        Assert.Equal(["Trenger tolk", ""], organiser.Page.QuerySelectorAll("[name=merknad]").Select(it => it.TextContent.Trim()));
+        Assert.Equal(
+            ["Trenger tolk", ""],
+            organiser.Page.QuerySelectorAll("[name=merknad]").Select(it => it.TextContent.Trim())
+        );
     }
 
     [Fact]
@@ -128,7 +168,13 @@ public class SigningUp(RunningGateway gateway)
         using var asked = await Visitor.For(gateway, other);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
-            "Lagre", ("tittel", "Samling"), ("fra", "2099-02-19T18:00"), ("til", "2099-02-19T20:00"), ("plasser", "2"), ("spor", new[] { other }));
+            "Lagre",
+            ("tittel", "Samling"),
+            ("fra", "2099-02-19T18:00"),
+            ("til", "2099-02-19T20:00"),
+            ("plasser", "2"),
+            ("spor", new[] { other })
+        );
         var path = organiser.Address.Split('?')[0];
         await asked.Open($"/desk/{other}");
         await asked.Press("Ja, vi er med og arrangerer");
@@ -146,7 +192,10 @@ public class SigningUp(RunningGateway gateway)
         await organiser.Press("Lagre og gi beskjed", ("grunn", "Snøstorm"));
 
         await organiser.Open($"{path}/folk");
-        Assert.Equal(["Anna", "Bjørn", "Cecilie"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
+        Assert.Equal(
+            ["Anna", "Bjørn", "Cecilie"],
+            organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent)
+        );
         await organiser.Open(path);
         await organiser.Press("Lagre", ("plasser", "1"));
         Assert.Contains("mister plassen, og kommer på venteliste: Anna", organiser.Text, StringComparison.Ordinal);
@@ -165,8 +214,13 @@ public class SigningUp(RunningGateway gateway)
         await colleague.Press("Lagre", ("tittel", "Kaffe og prat"));
 
         Assert.Contains("Lagret", colleague.Text, StringComparison.Ordinal);
-        Assert.Equal(("12", "Kaffe og prat"), (
-            colleague.Page.QuerySelector("[name=plasser]")!.GetAttribute("value"), colleague.Page.QuerySelector("[name=tittel]")!.GetAttribute("value")));
+        Assert.Equal(
+            ("12", "Kaffe og prat"),
+            (
+                colleague.Page.QuerySelector("[name=plasser]")!.GetAttribute("value"),
+                colleague.Page.QuerySelector("[name=tittel]")!.GetAttribute("value")
+            )
+        );
     }
 
     [Fact]
@@ -177,14 +231,21 @@ public class SigningUp(RunningGateway gateway)
         const string programme = "27. april\n10.00–11.00 Velkommen\n\n28. april\n09.00–11.00 Gruppearbeid";
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
         await organiser.Press(
-            "Lagre", ("tittel", "Samling"), ("fra", "2099-04-27T10:00"), ("til", "2099-04-28T14:00"),
-            ("program", "10.00–11.00 Velkommen\nTirsdag\n09.00–11.00 Gruppearbeid"));
+            "Lagre",
+            ("tittel", "Samling"),
+            ("fra", "2099-04-27T10:00"),
+            ("til", "2099-04-28T14:00"),
+            ("program", "10.00–11.00 Velkommen\nTirsdag\n09.00–11.00 Gruppearbeid")
+        );
         Assert.Equal(programme, organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim());
 
         await organiser.PublishActivity();
         Assert.Equal(programme, organiser.Page.QuerySelector("[name=program]")!.TextContent.Trim());
         await organiser.Follow("Vis på nettstedet");
-        Assert.Equal(["Mandag 27. april 2099", "Tirsdag 28. april 2099"], organiser.Page.QuerySelectorAll("h3:has(+ dl)").Select(it => it.TextContent));
+        Assert.Equal(
+            ["Mandag 27. april 2099", "Tirsdag 28. april 2099"],
+            organiser.Page.QuerySelectorAll("h3:has(+ dl)").Select(it => it.TextContent)
+        );
     }
 
     [Theory]
@@ -226,12 +287,19 @@ public class SigningUp(RunningGateway gateway)
         using var reached = await SignUp(activity, "Ola", address);
         using var called = await SignUp(activity, "Eva", "923 45 678");
         await organiser.Open($"{path}/folk");
-        Assert.Equal("tel:+4792345678", Assert.Single(organiser.Page.QuerySelectorAll("#beskjed li a")).GetAttribute("href"));
+        Assert.Equal(
+            "tel:+4792345678",
+            Assert.Single(organiser.Page.QuerySelectorAll("#beskjed li a")).GetAttribute("href")
+        );
 
         await organiser.Press("Send til alle", ("beskjed", "Ta med varme klær"));
 
         Assert.Contains("Beskjeden er på vei", organiser.Text, StringComparison.Ordinal);
-        await Waiting.Until(() => gateway.Post.Sent.Any(it => it.Address == address && it.Text.Contains("Ta med varme klær", StringComparison.Ordinal)));
+        await Waiting.Until(() =>
+            gateway.Post.Sent.Any(it =>
+                it.Address == address && it.Text.Contains("Ta med varme klær", StringComparison.Ordinal)
+            )
+        );
     }
 
     [Fact]
@@ -251,7 +319,11 @@ public class SigningUp(RunningGateway gateway)
         await organiser.Open($"/desk/{centre}/aktiviteter/{activity}");
         await organiser.Press("Velg torsdag 19. februar 2099 kl. 18");
 
-        Assert.Contains("torsdag 19. februar 2099 kl. 18", organiser.Page.QuerySelector(".lead")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "torsdag 19. februar 2099 kl. 18",
+            organiser.Page.QuerySelector(".lead")!.TextContent,
+            StringComparison.Ordinal
+        );
     }
 
     /// <summary>It begins in an hour, and is full.</summary>
@@ -267,8 +339,15 @@ public class SigningUp(RunningGateway gateway)
 
         await organiser.Press("Legg til", ("navn", "Eva"));
 
-        Assert.Contains("Har møtt", organiser.Page.QuerySelectorAll(".tasks li").Single(it => it.QuerySelector("h3")!.TextContent == "Eva")
-            .QuerySelector(".state")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "Har møtt",
+            organiser
+                .Page.QuerySelectorAll(".tasks li")
+                .Single(it => it.QuerySelector("h3")!.TextContent == "Eva")
+                .QuerySelector(".state")!
+                .TextContent,
+            StringComparison.Ordinal
+        );
         await organiser.Press("Kryss av");
         await first.Open(first.Address);
         Assert.Contains("Last ned bevis", first.Text, StringComparison.Ordinal);
@@ -284,8 +363,14 @@ public class SigningUp(RunningGateway gateway)
         using var one = await SignUp(activity, "Kari Nilsen", "912 34 567");
         using var two = await SignUp(activity, "Åse Berg", "923 45 678");
         await organiser.Open($"{path}/folk");
-        Assert.Equal(["Kari Nilsen", "Åse Berg"], organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent));
-        Assert.Equal(["Kari Nilsen", "Åse Berg"], organiser.Page.QuerySelectorAll(".paper td:nth-child(2)").Select(it => it.TextContent).Take(2));
+        Assert.Equal(
+            ["Kari Nilsen", "Åse Berg"],
+            organiser.Page.QuerySelectorAll(".tasks h3").Select(it => it.TextContent)
+        );
+        Assert.Equal(
+            ["Kari Nilsen", "Åse Berg"],
+            organiser.Page.QuerySelectorAll(".paper td:nth-child(2)").Select(it => it.TextContent).Take(2)
+        );
         await organiser.Follow("Last ned lista til Excel");
         Assert.Equal(200, organiser.Status);
     }

@@ -129,7 +129,13 @@ public class SigningWithAMailedLink(AgeingSessions gateway)
     private async Task<string> Answer(Visitor leader, string centre)
     {
         var api = gateway.Operator;
-        var hearing = new { owner = centre, title = "Tilskudd", issuer = "HOD", deadline = "2099-03-01T12:00" };
+        var hearing = new
+        {
+            owner = centre,
+            title = "Tilskudd",
+            issuer = "HOD",
+            deadline = "2099-03-01T12:00",
+        };
         var id = (await api.Post("/v1/consultations", hearing)).Text("id");
         var text = $"/v1/consultations/{id}";
         var response = new

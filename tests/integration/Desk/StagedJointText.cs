@@ -93,7 +93,9 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
                 break;
             case TextStage.FileFixed:
                 await Reach(LeadFinishes ? TextStage.WithSignature : TextStage.Ready);
-                await Done(text.Submit(By(lead), Example.Finished with { OnlyFixesFile = Kind != JointTextKind.OpEd }, none));
+                await Done(
+                    text.Submit(By(lead), Example.Finished with { OnlyFixesFile = Kind != JointTextKind.OpEd }, none)
+                );
                 break;
             case TextStage.Submitted:
                 await Reach(TextStage.Ready);
@@ -134,7 +136,8 @@ internal sealed class StagedJointText(RunningGateway gateway, OrganisationId lea
 
     private static Command By(OrganisationId centre) => new(Example.Leader(centre), $"{Guid.NewGuid()}", "");
 
-    private static async Task<T> Done<T>(Task<Outcome<T>> call) where T : notnull
+    private static async Task<T> Done<T>(Task<Outcome<T>> call)
+        where T : notnull
     {
         var outcome = await call;
         return outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);

@@ -24,7 +24,11 @@ public class StandingBehindAnItem(RunningGateway gateway)
         await it.Asked.Open($"/desk/{it.Other}");
         Assert.Contains("Nytt innhold. Står dere bak det også?", it.Asked.Text, StringComparison.Ordinal);
         await it.Asked.Follow("Et godt tilbud");
-        Assert.Contains("Ikke", string.Concat(it.Asked.Page.QuerySelectorAll(".runs del").Select(run => run.TextContent)), StringComparison.Ordinal);
+        Assert.Contains(
+            "Ikke",
+            string.Concat(it.Asked.Page.QuerySelectorAll(".runs del").Select(run => run.TextContent)),
+            StringComparison.Ordinal
+        );
         await it.Asked.Press("Ja, vi står bak");
         Assert.Equal([it.Owner, it.Other], await it.Names());
     }
@@ -33,8 +37,16 @@ public class StandingBehindAnItem(RunningGateway gateway)
     public async Task asks_nobody_after_a_correction_and_shows_all_changes_since_the_answer()
     {
         using var it = await Accepted();
-        await it.Writer.Press("Lagre endringen", ("tekst-nb", "Ikke kutt i gode brukerstyrte tilbud."), ("endring", "retting"));
-        await it.Writer.Press("Lagre endringen", ("tekst-nb", "Ikke kutt i gode brukerstyrte tilbud, sier vi."), ("endring", "retting"));
+        await it.Writer.Press(
+            "Lagre endringen",
+            ("tekst-nb", "Ikke kutt i gode brukerstyrte tilbud."),
+            ("endring", "retting")
+        );
+        await it.Writer.Press(
+            "Lagre endringen",
+            ("tekst-nb", "Ikke kutt i gode brukerstyrte tilbud, sier vi."),
+            ("endring", "retting")
+        );
         Assert.Equal([it.Owner, it.Other], await it.Names());
 
         await it.Asked.Open($"/desk/{it.Other}");
@@ -81,7 +93,11 @@ public class StandingBehindAnItem(RunningGateway gateway)
         await it.Asked.Open($"/desk/{it.Other}");
         await it.Asked.Follow("Et godt tilbud");
 
-        Assert.Contains("Ikke", string.Concat(it.Asked.Page.QuerySelectorAll(".runs del").Select(run => run.TextContent)), StringComparison.Ordinal);
+        Assert.Contains(
+            "Ikke",
+            string.Concat(it.Asked.Page.QuerySelectorAll(".runs del").Select(run => run.TextContent)),
+            StringComparison.Ordinal
+        );
         Assert.Equal([it.Owner], await it.Names());
     }
 
@@ -179,7 +195,8 @@ public class StandingBehindAnItem(RunningGateway gateway)
         using var colleague = await Visitor.For(gateway, staffed);
         await writer.Follow("Skriv en sak");
 
-        string Label(string centre) => writer.Page.QuerySelector($"option[value='{centre}'], label:has(> input[value='{centre}'])")!.TextContent;
+        string Label(string centre) =>
+            writer.Page.QuerySelector($"option[value='{centre}'], label:has(> input[value='{centre}'])")!.TextContent;
         Assert.Equal(1, writer.Text.AsSpan().Count("* Ingen der bruker skrivebordet ennå"));
         Assert.EndsWith("*", Label(empty), StringComparison.Ordinal);
         Assert.DoesNotContain("*", Label(staffed), StringComparison.Ordinal);
@@ -208,12 +225,24 @@ public class StandingBehindAnItem(RunningGateway gateway)
     }
 
     /// <summary>An item, its writer, and somebody at the centre that was asked. Centres are called by their ids.</summary>
-    private sealed record Joint(RunningGateway Gateway, Visitor Writer, Visitor Asked, string Owner, string Other, string Item) : IDisposable
+    private sealed record Joint(
+        RunningGateway Gateway,
+        Visitor Writer,
+        Visitor Asked,
+        string Owner,
+        string Other,
+        string Item
+    ) : IDisposable
     {
         /// <summary>The names that the public sees on the item.</summary>
         public async Task<string[]> Names() =>
-            [.. (await Gateway.Public.Get($"/v1/updates/{Item.Split('/')[^1]}")).IsStatus(200).Json.GetProperty("centres").EnumerateArray()
-                .Select(it => it.GetProperty("id").GetString()!)];
+            [
+                .. (await Gateway.Public.Get($"/v1/updates/{Item.Split('/')[^1]}"))
+                    .IsStatus(200)
+                    .Json.GetProperty("centres")
+                    .EnumerateArray()
+                    .Select(it => it.GetProperty("id").GetString()!),
+            ];
 
         public void Dispose()
         {

@@ -12,8 +12,17 @@ public class StartingACourseAgain(RunningGateway gateway)
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
-        await organiser.Press("Lagre", ("tittel", "Kurs i fire dager"), ("fra", "2099-03-26T18:00"), ("til", "2099-03-29T20:00"), ("sted", "Hamar"),
-            ("plasser", "8"), ("bevis", "3"), ("mottak", "Anne tar imot deg"), ("synlig", "lenke"));
+        await organiser.Press(
+            "Lagre",
+            ("tittel", "Kurs i fire dager"),
+            ("fra", "2099-03-26T18:00"),
+            ("til", "2099-03-29T20:00"),
+            ("sted", "Hamar"),
+            ("plasser", "8"),
+            ("bevis", "3"),
+            ("mottak", "Anne tar imot deg"),
+            ("synlig", "lenke")
+        );
         var first = organiser.Address.Split('?')[0];
 
         await organiser.Press("Lag den", ("dag", "2099-04-02"));
@@ -21,7 +30,8 @@ public class StartingACourseAgain(RunningGateway gateway)
         Assert.NotEqual(first, organiser.Address.Split('?')[0]);
         Assert.Equal(
             ("2099-04-02T18:00", "2099-04-05T20:00", "Hamar", "8", "3", ""),
-            (Field("fra"), Field("til"), Field("sted"), Field("plasser"), Field("bevis"), Field("mottak")));
+            (Field("fra"), Field("til"), Field("sted"), Field("plasser"), Field("bevis"), Field("mottak"))
+        );
         Assert.Contains("Bare for dem som har lenken", organiser.Text, StringComparison.Ordinal);
 
         await organiser.Open($"/logg-inn?kode={await Visitor.Link(gateway, other, "editor")}");
@@ -31,6 +41,7 @@ public class StartingACourseAgain(RunningGateway gateway)
         Assert.StartsWith($"/desk/{other}/aktiviteter/act-", organiser.Address, StringComparison.Ordinal);
         Assert.Equal(("2099-04-02T18:00", ""), (Field("fra"), Field("sted")));
 
-        string Field(string name) => organiser.Page.QuerySelector($"form.writing [name={name}]")!.GetAttribute("value") ?? "";
+        string Field(string name) =>
+            organiser.Page.QuerySelector($"form.writing [name={name}]")!.GetAttribute("value") ?? "";
     }
 }

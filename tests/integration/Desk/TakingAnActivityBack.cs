@@ -17,7 +17,9 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     private const string Counts = "2 får e-post. 1 må ringes.";
 
     private Visitor staff = null!;
-    private string owner = "", partner = "", id = "";
+    private string owner = "",
+        partner = "",
+        id = "";
 
     private string Desk => $"/desk/{owner}/aktiviteter/{id}";
 
@@ -48,16 +50,18 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         await AssertPublic(shows, isDone: false);
         await staff.Open(Desk);
 
-        await (action switch
-        {
-            "cancel" => Change("Avlys", day: "alle"),
-            "cancel a day" => Change("Avlys", day: "2099-01-26"),
-            "postpone" => Change("Utsett"),
-            "postpone to Easter" => Change("Utsett", meetsHoliday: true),
-            "undo" => Change("Angre avlysningen"),
-            "erase" => EraseReason(),
-            _ => LeaveAsHost(),
-        });
+        await (
+            action switch
+            {
+                "cancel" => Change("Avlys", day: "alle"),
+                "cancel a day" => Change("Avlys", day: "2099-01-26"),
+                "postpone" => Change("Utsett"),
+                "postpone to Easter" => Change("Utsett", meetsHoliday: true),
+                "undo" => Change("Angre avlysningen"),
+                "erase" => EraseReason(),
+                _ => LeaveAsHost(),
+            }
+        );
 
         Assert.StartsWith(says, staff.Page.QuerySelector(".done")?.TextContent ?? staff.Text, StringComparison.Ordinal);
         await AssertPublic(shows, isDone: true);
@@ -98,10 +102,20 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     {
         (string Name, object? Value)[] filled =
         [
-            ("tittel", "Te"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T21:00"), ("om", "Vi prater."),
-            ("sted", "Salen"), ("pris", "50 kroner"), ("mottak", "Vi står i døra"), ("program", "18.00–19.00 Te"),
-            ("frist", "2099-01-10"), ("plasser", "9"), ("nettplasser", "4"), ("bevis", "1"),
-            ("mote", "https://mote.example/te"), ("pamelding", "https://kurs.example/te"),
+            ("tittel", "Te"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T21:00"),
+            ("om", "Vi prater."),
+            ("sted", "Salen"),
+            ("pris", "50 kroner"),
+            ("mottak", "Vi står i døra"),
+            ("program", "18.00–19.00 Te"),
+            ("frist", "2099-01-10"),
+            ("plasser", "9"),
+            ("nettplasser", "4"),
+            ("bevis", "1"),
+            ("mote", "https://mote.example/te"),
+            ("pamelding", "https://kurs.example/te"),
         ];
         await Publish([("format", "Hybrid"), .. filled]);
 
@@ -192,7 +206,11 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
         await Waiting.Until(() => Grain.Tell(default));
         using var guest = await gateway.Visit($"/aktiviteter/{id}");
         string[] outputs =
-            [guest.Text, await Read($"/feeds/centres/{owner}.rss"), await Read($"/calendars/appointments/{id}.ics")];
+        [
+            guest.Text,
+            await Read($"/feeds/centres/{owner}.rss"),
+            await Read($"/calendars/appointments/{id}.ics"),
+        ];
         Assert.All(outputs.Zip(shows.Split('|')), pair =>
         {
             var (output, sign) = pair;
@@ -204,7 +222,8 @@ public sealed class TakingAnActivityBack(RunningGateway gateway) : IDisposable
     }
 
     private async Task<string> Read(string path) =>
-        Encoding.UTF8.GetString((await gateway.Public.Get(path)).IsStatus(200).Body)
+        Encoding
+            .UTF8.GetString((await gateway.Public.Get(path)).IsStatus(200).Body)
             .Replace("\r\n ", "", StringComparison.Ordinal);
 
     private async Task Publish(params (string, object?)[] typed)

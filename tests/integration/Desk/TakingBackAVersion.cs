@@ -14,7 +14,13 @@ public class TakingBackAVersion(RunningGateway gateway)
         using var lead = await Visitor.For(gateway, centre, "leader");
         using var colleague = await Visitor.For(gateway, other, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
-        await lead.Press("Lagre", ("tittel", gateway.Name("Ny lov")), ("fra", "Departementet"), ("frist", "2099-03-01"), ("sporsmal", "Hva mener dere?"));
+        await lead.Press(
+            "Lagre",
+            ("tittel", gateway.Name("Ny lov")),
+            ("fra", "Departementet"),
+            ("frist", "2099-03-01"),
+            ("sporsmal", "Hva mener dere?")
+        );
         await lead.Press("Skriv sammen først", ("med", new[] { other }), ("minst", "alle"));
         var section = $"{lead.Address.Split('?')[0][$"/desk/{centre}".Length..]}/del/1";
         await lead.Open($"/desk/{centre}{section}");
@@ -42,10 +48,20 @@ public class TakingBackAVersion(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
-        var activity = (await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "gathering", title = "Gruppe", format = "physical", period = "2025-10", pools = new { physical = new { } },
-        })).IsStatus(201).Text("id");
+        var activity = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "gathering",
+                    title = "Gruppe",
+                    format = "physical",
+                    period = "2025-10",
+                    pools = new { physical = new { } },
+                }
+            )
+        ).IsStatus(201).Text("id");
         await writer.Open($"/desk/{centre}/aktiviteter/{activity}/referat");
         await writer.Press("Lagre", ("tekst-tekst", "Vi var ti."));
         await writer.Press("Lagre", ("tekst-tekst", "Vi var tolv."));
@@ -54,7 +70,10 @@ public class TakingBackAVersion(RunningGateway gateway)
         Assert.Contains("Kari", writer.Page.QuerySelector(".found li")!.TextContent, StringComparison.Ordinal);
         var list = writer.Address;
         await writer.Open($"{list}/2");
-        Assert.Equal(("ti", "tolv"), (writer.Page.QuerySelector(".runs del")!.TextContent, writer.Page.QuerySelector(".runs ins")!.TextContent));
+        Assert.Equal(
+            ("ti", "tolv"),
+            (writer.Page.QuerySelector(".runs del")!.TextContent, writer.Page.QuerySelector(".runs ins")!.TextContent)
+        );
 
         await writer.Open($"{list}/1");
         var earlier = writer.Page;
@@ -71,7 +90,9 @@ public class TakingBackAVersion(RunningGateway gateway)
         await writer.Open($"/desk/{centre}/aktiviteter/{activity}/referat");
         Assert.Equal("Vi var mange.", Field(writer, "tekst-tekst"));
         using var stranger = await Visitor.For(gateway, await gateway.Centre());
-        await stranger.Open(list.Replace(centre, stranger.Address.Split('/')[2].Split('?')[0], StringComparison.Ordinal));
+        await stranger.Open(
+            list.Replace(centre, stranger.Address.Split('/')[2].Split('?')[0], StringComparison.Ordinal)
+        );
         Assert.DoesNotContain("Tidligere versjoner", stranger.Text, StringComparison.Ordinal);
     }
 
@@ -101,25 +122,55 @@ public class TakingBackAVersion(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/ny");
-        await organiser.Press("Lagre", ("tittel", "Kaffe"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("plasser", "8"),
-            ("om", "Vi prater."), ("program", "18.00–18.30 Velkommen"));
-        await organiser.Press("Lagre utkastet", ("tittel", "Te"), ("om", "Vi tier."), ("program", ""), ("plasser", "12"));
+        await organiser.Press(
+            "Lagre",
+            ("tittel", "Kaffe"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("plasser", "8"),
+            ("om", "Vi prater."),
+            ("program", "18.00–18.30 Velkommen")
+        );
+        await organiser.Press(
+            "Lagre utkastet",
+            ("tittel", "Te"),
+            ("om", "Vi tier."),
+            ("program", ""),
+            ("plasser", "12")
+        );
 
         await organiser.Follow("Tidligere versjoner");
         await organiser.Open(organiser.Page.QuerySelectorAll(".found a")[^1].GetAttribute("href")!);
         await organiser.Press("Ta tilbake");
 
-        Assert.Equal(("Kaffe", "Vi prater.", "18.00–18.30 Velkommen", "12"),
-            (Field(organiser, "tittel"), Field(organiser, "om"), Field(organiser, "program"), Field(organiser, "plasser")));
+        Assert.Equal(
+            ("Kaffe", "Vi prater.", "18.00–18.30 Velkommen", "12"),
+            (
+                Field(organiser, "tittel"),
+                Field(organiser, "om"),
+                Field(organiser, "program"),
+                Field(organiser, "plasser")
+            )
+        );
     }
 
     [Fact]
     public async Task is_possible_for_pages_of_the_site_unless_their_text_was_erased()
     {
         var (centre, national) = (await gateway.Centre(), gateway.Name("nasjonalt"));
-        (await gateway.Operator.Put($"/v1/networks/{national}", new { kind = "national", name = national }, ("If-None-Match", "*"))).IsStatus(201);
-        (await gateway.Operator.Put($"/v1/networks/{national}/members:sync", new { members = new[] { new { member = centre, role = "coordinator" } } }))
-            .IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{national}",
+                new { kind = "national", name = national },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{national}/members:sync",
+                new { members = new[] { new { member = centre, role = "coordinator" } } }
+            )
+        ).IsStatus(200);
         using var editor = await Visitor.For(gateway, centre);
         var page = gateway.Name("side");
         await editor.Open($"/desk/{centre}/sider/ny");
@@ -159,7 +210,11 @@ public class TakingBackAVersion(RunningGateway gateway)
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
-        await writer.Press("Lagre uten å publisere", ("tittel-nb", "Tur"), ("tekst-nb", "Kari Hansen fra Hamar har schizofreni."));
+        await writer.Press(
+            "Lagre uten å publisere",
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Kari Hansen fra Hamar har schizofreni.")
+        );
         await writer.Press("Publiser", ("tekst-nb", "Bli med."), ("nar", "2099-01-19T18:00"));
         Assert.Contains("19. januar 2099", writer.Text, StringComparison.Ordinal);
 
@@ -171,8 +226,11 @@ public class TakingBackAVersion(RunningGateway gateway)
     }
 
     /// <summary>The answer that keeps one's own text alone.</summary>
-    private static string? Mine(Visitor visitor, string field) => visitor.Page.QuerySelector($"[name=velg-{field}][value^=min]")!.GetAttribute("value");
+    private static string? Mine(Visitor visitor, string field) =>
+        visitor.Page.QuerySelector($"[name=velg-{field}][value^=min]")!.GetAttribute("value");
 
     private static string? Field(Visitor visitor, string name) =>
-        visitor.Page.QuerySelector($"[name='{name}']") is { } field ? field.GetAttribute("value") ?? field.TextContent.Trim('\n') : null;
+        visitor.Page.QuerySelector($"[name='{name}']") is { } field
+            ? field.GetAttribute("value") ?? field.TextContent.Trim('\n')
+            : null;
 }

@@ -11,7 +11,8 @@ namespace NetworkBackend.Tests.Desk;
 [Trait("Size", "rest")]
 public class TakingOutAName(RunningGateway gateway)
 {
-    private const string Named = "Du møter Navngitt i døra.", Unnamed = "Du møter oss i døra.";
+    private const string Named = "Du møter Navngitt i døra.",
+        Unnamed = "Du møter oss i døra.";
 
     private static readonly (string, string) anyVersion = ("If-Match", "*");
 
@@ -25,7 +26,12 @@ public class TakingOutAName(RunningGateway gateway)
         (await gateway.Operator.Patch(resource, new { firstTime = $"{Named} Velkommen!" }, anyVersion)).IsStatus(200);
         (await gateway.Operator.Patch(resource, new { firstTime = Unnamed }, anyVersion)).IsStatus(200);
 
-        await Typist.Type(kari, "forste-gang", ("forste-gang", $"{Named} Vi går til Mjøsa."), ("om-nb", "Spør Navngitt"));
+        await Typist.Type(
+            kari,
+            "forste-gang",
+            ("forste-gang", $"{Named} Vi går til Mjøsa."),
+            ("om-nb", "Spør Navngitt")
+        );
         await kari.Open(page);
         Assert.Equal("Du møter […] i døra. Vi går til Mjøsa.", Typist.ValueOf(kari, "forste-gang"));
         Assert.Equal("Spør […]", Typist.ValueOf(kari, "om-nb"));
@@ -77,7 +83,10 @@ public class TakingOutAName(RunningGateway gateway)
         await kari.Press("Lagre endringen", ("forste-gang", Unnamed), ("grunn-2098-03-03-0", "Sykdom"));
 
         var stored = await gateway.Operator.Get(resource);
-        Assert.Equal(("ended", Unnamed, "20 kroner"), (stored.Text("state"), stored.Text("firstTime"), stored.Text("price")));
+        Assert.Equal(
+            ("ended", Unnamed, "20 kroner"),
+            (stored.Text("state"), stored.Text("firstTime"), stored.Text("price"))
+        );
         Assert.Equal("Sykdom", stored.Json.GetProperty("exceptions")[0].GetProperty("reason").GetString());
         (await gateway.Public.Get(resource)).IsStatus(404);
     }
@@ -107,16 +116,44 @@ public class TakingOutAName(RunningGateway gateway)
         const string Left = "[…] og […]\nlyttet til Ola.";
         string[] words = ["Ola"];
         (await gateway.Operator.Post($"{evaluation}/redactions", new { words, reason = "Et navn" })).IsStatus(422);
-        (await gateway.Operator.Post($"{evaluation}/redactions", new { text = "Ola var flink", words, reason = "Et navn" })).IsStatus(422);
-        (await gateway.Operator.Post($"{evaluation}/redactions", new { text = Left, words, reason = "Et navn" })).IsStatus(200);
+        (
+            await gateway.Operator.Post(
+                $"{evaluation}/redactions",
+                new
+                {
+                    text = "Ola var flink",
+                    words,
+                    reason = "Et navn",
+                }
+            )
+        ).IsStatus(422);
+        (
+            await gateway.Operator.Post(
+                $"{evaluation}/redactions",
+                new
+                {
+                    text = Left,
+                    words,
+                    reason = "Et navn",
+                }
+            )
+        ).IsStatus(200);
         await kari.Open(kari.Address);
-        Assert.Equal(Enumerable.Repeat("[…] og […]\nlyttet til […].", 3), kari.Page.QuerySelectorAll(".as-written").Select(it => it.TextContent));
+        Assert.Equal(
+            Enumerable.Repeat("[…] og […]\nlyttet til […].", 3),
+            kari.Page.QuerySelectorAll(".as-written").Select(it => it.TextContent)
+        );
         await kari.Press("Slett for godt");
         Assert.DoesNotContain("lyttet", kari.Text, StringComparison.Ordinal);
 
         // Whoever reads the log must not be able to confirm a guess of the name.
-        var events = await gateway.Services.GetRequiredService<IReadModel>().Query(
-            $"SELECT payload FROM journal WHERE type = {"evaluation.answered"}", row => row.Text("payload"), default);
+        var events = await gateway
+            .Services.GetRequiredService<IReadModel>()
+            .Query(
+                $"SELECT payload FROM journal WHERE type = {"evaluation.answered"}",
+                row => row.Text("payload"),
+                default
+            );
         Assert.NotEmpty(events);
         Assert.DoesNotContain(WrittenText.Hash("", Answer), string.Concat(events), StringComparison.Ordinal);
     }
@@ -124,11 +161,22 @@ public class TakingOutAName(RunningGateway gateway)
     private async Task<(string Centre, string Id)> Activity()
     {
         var centre = await gateway.Centre();
-        var id = (await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "gathering", title = "Samling", format = "physical", place = "Hamar",
-            starts = "2098-03-03T10:00", ends = "2098-03-03T14:00", pools = new { physical = new { } },
-        })).IsStatus(201).Text("id");
+        var id = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "gathering",
+                    title = "Samling",
+                    format = "physical",
+                    place = "Hamar",
+                    starts = "2098-03-03T10:00",
+                    ends = "2098-03-03T14:00",
+                    pools = new { physical = new { } },
+                }
+            )
+        ).IsStatus(201).Text("id");
         (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
         return (centre, id);
     }
@@ -136,13 +184,43 @@ public class TakingOutAName(RunningGateway gateway)
     private async Task<(string Centre, string Resource, string Page)> Offering()
     {
         var centre = await gateway.Centre();
-        string[] days = ["mon"], forWhom = ["relatives"], tags = ["kaffe"];
-        var id = (await gateway.Operator.Post("/v1/offerings", new
-        {
-            owner = centre, publish = true, kind = "drop-in", access = "walk-in", town = "Hamar", firstTime = Named, forWhom, tags,
-            texts = new[] { new { language = "nb", title = "Kafé", body = "Vafler." } },
-            times = new[] { new { days, starts = "18:00", ends = "20:00" } },
-        })).IsStatus(201).Text("id");
+        string[] days = ["mon"],
+            forWhom = ["relatives"],
+            tags = ["kaffe"];
+        var id = (
+            await gateway.Operator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner = centre,
+                    publish = true,
+                    kind = "drop-in",
+                    access = "walk-in",
+                    town = "Hamar",
+                    firstTime = Named,
+                    forWhom,
+                    tags,
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Kafé",
+                            body = "Vafler.",
+                        },
+                    },
+                    times = new[]
+                    {
+                        new
+                        {
+                            days,
+                            starts = "18:00",
+                            ends = "20:00",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
         return (centre, $"/v1/offerings/{id}", $"/desk/{centre}/tilbud/{id}");
     }
 }

@@ -38,16 +38,23 @@ public class TellingByMail(RunningGateway gateway)
 
         var mail = Assert.Single(gateway.Post.Sent, it => it.Address == address);
         Assert.Equal($"{centre}: 1 ny oppgave", mail.Subject);
-        Assert.Contains($"https://network.example/desk/{centre}/saker/{asked.Text("id")}", mail.Text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"https://network.example/desk/{centre}/saker/{asked.Text("id")}",
+            mail.Text,
+            StringComparison.Ordinal
+        );
     }
 
     /// <summary>The waits for the next attempt are over.</summary>
-    private async Task Wait() => await gateway.Services.GetRequiredService<IDatabase>().Write(async session =>
-    {
-        await session.Execute($"UPDATE mail SET next = at WHERE next IS NOT NULL");
-        await session.Commit();
-        return true;
-    });
+    private async Task Wait() =>
+        await gateway
+            .Services.GetRequiredService<IDatabase>()
+            .Write(async session =>
+            {
+                await session.Execute($"UPDATE mail SET next = at WHERE next IS NOT NULL");
+                await session.Commit();
+                return true;
+            });
 
     [Fact]
     public async Task tries_again_what_the_server_refused()

@@ -47,7 +47,9 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
         await Typist.Type(kari, "tittel", ("tittel", "Rettet i det andre vinduet"));
         await kari.Open($"/desk/{centre}");
         Assert.Equal(
-            ["Rettet i det andre vinduet", "Fra det første vinduet"], kari.Page.QuerySelectorAll("main a[href*='ulagret=']").Select(it => it.TextContent));
+            ["Rettet i det andre vinduet", "Fra det første vinduet"],
+            kari.Page.QuerySelectorAll("main a[href*='ulagret=']").Select(it => it.TextContent)
+        );
     }
 
     [Fact]
@@ -65,11 +67,20 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
 
         await kari.Open(item);
 
-        Assert.Equal(("Tur til fjells", "Kl. 11."), (Typist.ValueOf(kari, "tittel-nb"), Typist.ValueOf(kari, "tekst-nb")));
+        Assert.Equal(
+            ("Tur til fjells", "Kl. 11."),
+            (Typist.ValueOf(kari, "tittel-nb"), Typist.ValueOf(kari, "tekst-nb"))
+        );
         Assert.Equal("Kl. 12.", kari.Page.QuerySelector(".unsaved dd")!.TextContent);
         await kari.Press("Lagre uten å publisere");
-        Assert.Equal(["Kl. 11.", "Kl. 12."], kari.Page.QuerySelectorAll(".theirs .as-written").Select(it => it.TextContent));
-        await kari.Press("Lagre uten å publisere", ("velg-tekst-nb", kari.Page.QuerySelector("[value^=min-]")!.GetAttribute("value")));
+        Assert.Equal(
+            ["Kl. 11.", "Kl. 12."],
+            kari.Page.QuerySelectorAll(".theirs .as-written").Select(it => it.TextContent)
+        );
+        await kari.Press(
+            "Lagre uten å publisere",
+            ("velg-tekst-nb", kari.Page.QuerySelector("[value^=min-]")!.GetAttribute("value"))
+        );
         Assert.Contains("Lagret.", kari.Text, StringComparison.Ordinal);
         await kari.Open(item);
         Assert.Equal("Kl. 11.", Typist.ValueOf(kari, "tekst-nb"));
@@ -105,7 +116,16 @@ public class TypingInSeveralPlaces(RunningGateway gateway)
         for (var i = 0; i < 2; i++)
         {
             var link = await gateway.Operator.Post(
-                "/v1/keys", new { label = "link", organisation = centre, role = "editor", person, purpose = "sign-in-link" });
+                "/v1/keys",
+                new
+                {
+                    label = "link",
+                    organisation = centre,
+                    role = "editor",
+                    person,
+                    purpose = "sign-in-link",
+                }
+            );
             Visitor device = new(gateway.Public.Http.BaseAddress!);
             await device.Open($"/logg-inn?kode={link.IsStatus(201).Text("key")}");
             await device.Press("Logg inn");

@@ -15,8 +15,12 @@ public class TypingOnEveryPage(AccessStory story, RunningGateway gateway) : ICla
 
         // Some pages are only for member organisations.
         kari.Take($"{leader.Cookies}; {story.Callers.Single(it => it.Name == "partner").Cookies}");
-        var pages = AccessTable.Read().Rows.Select(it => it.Request).Where(it => it.StartsWith("GET /desk/", StringComparison.Ordinal))
-            .Select(it => story.PathOf(leader, it.Split(' ')[1])).Distinct();
+        var pages = AccessTable
+            .Read()
+            .Rows.Select(it => it.Request)
+            .Where(it => it.StartsWith("GET /desk/", StringComparison.Ordinal))
+            .Select(it => story.PathOf(leader, it.Split(' ')[1]))
+            .Distinct();
         await Typist.WalkThrough(kari, pages);
     }
 }

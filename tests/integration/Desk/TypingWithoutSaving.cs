@@ -9,7 +9,18 @@ namespace NetworkBackend.Tests.Desk;
 public class TypingWithoutSaving(RunningGateway gateway)
 {
     private static readonly string[] pagesOfANewCentre =
-        ["saker/ny", "aktiviteter/ny", "tilbud/ny", "svar/ny", "apningstider", "hjelpeord", "senteret", "sider/om", "kilder", "kolleger"];
+    [
+        "saker/ny",
+        "aktiviteter/ny",
+        "tilbud/ny",
+        "svar/ny",
+        "apningstider",
+        "hjelpeord",
+        "senteret",
+        "sider/om",
+        "kilder",
+        "kolleger",
+    ];
 
     [Fact]
     public async Task shows_the_text_again_in_every_form_of_a_new_centre()
@@ -26,7 +37,13 @@ public class TypingWithoutSaving(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, centre);
         await kari.Follow("Skriv en sak");
         var item = kari.Address;
-        await kari.Press("nynorsk", ("tittel-nb", "Tur"), ("tekst-nb", "Ikke nå."), ("bilde", Drawings.Png(8, 6)), ("alt", "Et fjell"));
+        await kari.Press(
+            "nynorsk",
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Ikke nå."),
+            ("bilde", Drawings.Png(8, 6)),
+            ("alt", "Et fjell")
+        );
         await Typist.Type(kari, "tekst-nb", ("tekst-nn", "Ikkje no."));
 
         await kari.Open(item);

@@ -25,13 +25,21 @@ internal static partial class Typist
             }
 
             var address = who.Address;
-            foreach (var form in who.Page.QuerySelectorAll<IHtmlFormElement>("main form[method=post]").Where(it => Written(it).Length > 0).ToArray())
+            foreach (
+                var form in who
+                    .Page.QuerySelectorAll<IHtmlFormElement>("main form[method=post]")
+                    .Where(it => Written(it).Length > 0)
+                    .ToArray()
+            )
             {
                 var name = form.GetAttribute("data-keep");
                 if (name is null || form.QuerySelector("[name=opphav]") is null)
                 {
-                    lost.AddRange(notKept.Any(it => form.GetAttribute("action")!.EndsWith(it, StringComparison.Ordinal)) ? []
-                        : [$"{address}: {form.GetAttribute("action")} takes no part"]);
+                    lost.AddRange(
+                        notKept.Any(it => form.GetAttribute("action")!.EndsWith(it, StringComparison.Ordinal))
+                            ? []
+                            : [$"{address}: {form.GetAttribute("action")} takes no part"]
+                    );
                     continue;
                 }
 
@@ -44,13 +52,22 @@ internal static partial class Typist
                 var typed = Written(form).Select(it => (it.Name, Other(it.Type, it.Value))).ToArray();
                 await Send(who, form, 1, typed);
                 await who.Open(address);
-                var again = who.Page.QuerySelectorAll<IHtmlFormElement>("form").Single(it => it.GetAttribute("data-keep") == name);
+                var again = who
+                    .Page.QuerySelectorAll<IHtmlFormElement>("form")
+                    .Single(it => it.GetAttribute("data-keep") == name);
                 var shown = Written(again).ToDictionary(it => it.Name, it => it.Value);
-                lost.AddRange(typed.Where(it => shown.GetValueOrDefault(it.Name) != it.Item2)
-                    .Select(it => $"{address}: {it.Name} of {name} is '{shown.GetValueOrDefault(it.Name)}', not '{it.Item2}'"));
+                lost.AddRange(
+                    typed
+                        .Where(it => shown.GetValueOrDefault(it.Name) != it.Item2)
+                        .Select(it =>
+                            $"{address}: {it.Name} of {name} is '{shown.GetValueOrDefault(it.Name)}', not '{it.Item2}'"
+                        )
+                );
                 await who.Press("Kast");
                 await who.Open(address);
-                lost.AddRange(who.Page.QuerySelector(".unsaved") is null ? [] : [$"{address}: {name} cannot be thrown away"]);
+                lost.AddRange(
+                    who.Page.QuerySelector(".unsaved") is null ? [] : [$"{address}: {name} cannot be thrown away"]
+                );
             }
         }
 
@@ -59,17 +76,25 @@ internal static partial class Typist
     }
 
     /// <summary>Types into the form that has a field, and waits until it is kept.</summary>
-    public static Task Type(Visitor who, string field, params (string Name, string Value)[] typed) => Type(who, field, 1, typed);
+    public static Task Type(Visitor who, string field, params (string Name, string Value)[] typed) =>
+        Type(who, field, 1, typed);
 
     public static Task Type(Visitor who, string field, int turn, params (string Name, string Value)[] typed) =>
-        Send(who, who.Page.QuerySelectorAll<IHtmlFormElement>("form[data-keep]").First(it => it.QuerySelector($"[name='{field}']") is not null), turn, typed);
+        Send(
+            who,
+            who.Page.QuerySelectorAll<IHtmlFormElement>("form[data-keep]")
+                .First(it => it.QuerySelector($"[name='{field}']") is not null),
+            turn,
+            typed
+        );
 
-    public static string? ValueOf(Visitor who, string field) => who.Page.QuerySelector($"main [name='{field}']") switch
-    {
-        IHtmlTextAreaElement text => text.Value,
-        IHtmlInputElement input => input.Value,
-        _ => null,
-    };
+    public static string? ValueOf(Visitor who, string field) =>
+        who.Page.QuerySelector($"main [name='{field}']") switch
+        {
+            IHtmlTextAreaElement text => text.Value,
+            IHtmlInputElement input => input.Value,
+            _ => null,
+        };
 
     private static async Task Send(Visitor who, IHtmlFormElement form, int turn, (string Name, string Value)[] typed)
     {
@@ -90,35 +115,49 @@ internal static partial class Typist
 
         var page = who.Page;
         var keep = page.Body!.GetAttribute("data-keep");
-        await who.Send(new(HttpMethod.Post, string.Create(CultureInfo.InvariantCulture, $"{keep}?tur={turn}"))
-        {
-            Content = new FormUrlEncodedContent(form.Elements.SelectMany(Visitor.Filled).Select(it => KeyValuePair.Create(it.Name, (string)it.Value!))),
-        });
+        await who.Send(
+            new(HttpMethod.Post, string.Create(CultureInfo.InvariantCulture, $"{keep}?tur={turn}"))
+            {
+                Content = new FormUrlEncodedContent(
+                    form.Elements.SelectMany(Visitor.Filled)
+                        .Select(it => KeyValuePair.Create(it.Name, (string)it.Value!))
+                ),
+            }
+        );
         Assert.Equal(200, who.Status);
         who.Page = page;
     }
 
     private static (string Name, string Type, string Value)[] Written(IHtmlFormElement form) =>
-    [
-        .. form.Elements.Where(it => !it.HasAttribute("disabled") && it.Closest("fieldset[disabled]") is null).Select(it => it switch
-        {
-            IHtmlTextAreaElement { IsHidden: false } text => (text.Name!, "textarea", text.Value),
-            IHtmlInputElement { Type: not ("hidden" or "file" or "checkbox" or "radio" or "submit") } input => (input.Name!, input.Type, input.Value),
-            _ => ("", "", ""),
-        }).Where(it => it.Item1.Length > 0),
-    ];
+        [
+            .. form
+                .Elements.Where(it => !it.HasAttribute("disabled") && it.Closest("fieldset[disabled]") is null)
+                .Select(it =>
+                    it switch
+                    {
+                        IHtmlTextAreaElement { IsHidden: false } text => (text.Name!, "textarea", text.Value),
+                        IHtmlInputElement
+                        {
+                            Type: not ("hidden" or "file" or "checkbox" or "radio" or "submit")
+                        } input => (input.Name!, input.Type, input.Value),
+                        _ => ("", "", ""),
+                    }
+                )
+                .Where(it => it.Item1.Length > 0),
+        ];
 
     /// <summary>Something else than the field has, with all that can go wrong in HTML.</summary>
-    private static string Other(string type, string value) => type switch
-    {
-        "textarea" => $"\n<b>«Ærlig» & \"to\"</b>\n\n  {Lines().Replace(value, " ")}ny",
-        "number" => "7",
-        "date" => "2098-03-04",
-        "time" => "04:32",
-        "datetime-local" => "2098-03-04T04:32",
-        "email" => "ny@example.org",
-        _ => $"Ny > «{value}» & \"annen\"",
-    };
+    private static string Other(string type, string value) =>
+        type switch
+        {
+            "textarea" => $"\n<b>«Ærlig» & \"to\"</b>\n\n  {Lines().Replace(value, " ")}ny",
+            "number" => "7",
+            "date" => "2098-03-04",
+            "time" => "04:32",
+            "datetime-local" => "2098-03-04T04:32",
+            "email" => "ny@example.org",
+            _ => $"Ny > «{value}» & \"annen\"",
+        };
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Lines();

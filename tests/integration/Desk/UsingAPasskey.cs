@@ -9,7 +9,13 @@ public class UsingAPasskey(RunningGateway gateway)
     public async Task works_for_an_organisation_with_the_longest_name()
     {
         var centre = gateway.Name("landsforeningen-for-parorende-innen-psykisk-helse").PadRight(64, 'x');
-        (await gateway.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = "Landsforeningen" }, ("If-None-Match", "*"))).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{centre}",
+                new { kind = "local", name = "Landsforeningen" },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
         using PasskeyDevice device = new();
         using var person = await WithPasskey(device, centre);
 

@@ -38,7 +38,15 @@ public class WritingJointTexts(RunningGateway gateway)
         Assert.DoesNotContain(critic, printed.Said(), StringComparison.Ordinal);
         Assert.False(await Has(gateway.Public, $"{text}/response/export.md", critic));
         Assert.True(await Has(gateway.Public, $"/v1/responses?kind=op-ed&q=ettervern&centre={lead}", id));
-        foreach (var list in new[] { changes, $"/v1/responses?centre={lead}", $"/v1/consultations?centre={lead}", $"/v1/search?q=ettervern&centre={lead}" })
+        foreach (
+            var list in new[]
+            {
+                changes,
+                $"/v1/responses?centre={lead}",
+                $"/v1/consultations?centre={lead}",
+                $"/v1/search?q=ettervern&centre={lead}",
+            }
+        )
         {
             Assert.False(await Has(gateway.Public, list, id), list);
         }
@@ -54,7 +62,18 @@ public class WritingJointTexts(RunningGateway gateway)
         await reader.Open($"/horingssvar/{id}");
         Assert.Contains("fire uker", reader.Text, StringComparison.Ordinal);
 
-        (await gateway.Operator.Post($"{text}/response/redactions", new { part = "section", number = 1, version = 1, reason = "Navn" })).IsStatus(200);
+        (
+            await gateway.Operator.Post(
+                $"{text}/response/redactions",
+                new
+                {
+                    part = "section",
+                    number = 1,
+                    version = 1,
+                    reason = "Navn",
+                }
+            )
+        ).IsStatus(200);
 
         await reader.Open($"/horingssvar/{id}");
         Assert.DoesNotContain("fire uker", reader.Text, StringComparison.Ordinal);
@@ -65,13 +84,28 @@ public class WritingJointTexts(RunningGateway gateway)
     {
         var (lead, critic, silent) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var network = gateway.Name("nettverk");
-        (await gateway.Operator.Put($"/v1/networks/{network}", new { kind = "regional", name = network }, ("If-None-Match", "*"))).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{network}",
+                new { kind = "regional", name = network },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
         var (id, text) = await Begin("response", lead, critic, silent);
         var editor = await gateway.PersonFor(lead, "editor");
         Assert.Equal("consultation.not_your_network", (await editor.Patch(text, new { network }, anyVersion)).Code);
-        (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members = new[] { new { member = lead, role = "member" } } })).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{network}/members:sync",
+                new { members = new[] { new { member = lead, role = "member" } } }
+            )
+        ).IsStatus(200);
         Assert.Equal(network, (await editor.Patch(text, new { network }, anyVersion)).Text("network"));
-        Assert.False((await editor.Patch(text, new { network = "" }, anyVersion)).IsStatus(200).Json.TryGetProperty("network", out _));
+        Assert.False(
+            (await editor.Patch(text, new { network = "" }, anyVersion))
+                .IsStatus(200)
+                .Json.TryGetProperty("network", out _)
+        );
         using var desk = await Visitor.For(gateway, lead);
         await desk.Open($"/desk/{lead}/svar/{id}/rett?nettverk={network}");
         await desk.Press("Lagre", ("tema", new[] { "hope" }));
@@ -79,9 +113,21 @@ public class WritingJointTexts(RunningGateway gateway)
 
         var sent = await Submit(text, (lead, "sign"), (critic, "dissent"), (silent, "abstain"));
 
-        Assert.Equal([lead, critic, silent], new[] { "supporters", "dissenters", "abstainers" }
-            .Select(it => sent.Json.GetProperty(it).EnumerateArray().Single().GetString()));
-        foreach (var list in new[] { "/v1/responses?", "/v1/consultations?", "/feeds/responses.rss?", "/v1/search?q=ettervern&" })
+        Assert.Equal(
+            [lead, critic, silent],
+            new[] { "supporters", "dissenters", "abstainers" }.Select(it =>
+                sent.Json.GetProperty(it).EnumerateArray().Single().GetString()
+            )
+        );
+        foreach (
+            var list in new[]
+            {
+                "/v1/responses?",
+                "/v1/consultations?",
+                "/feeds/responses.rss?",
+                "/v1/search?q=ettervern&",
+            }
+        )
         {
             Assert.True(await Has(gateway.Public, $"{list}network={network}&topic=hope", id), list);
             Assert.False(await Has(gateway.Public, $"{list}network={network}&topic=meaning", id), list);
@@ -96,7 +142,13 @@ public class WritingJointTexts(RunningGateway gateway)
         var (hidden, opEd) = await Begin("op-ed", lead);
         const string Period = "from=2098-10-26&to=2098-10-26&q=ettervern";
         string[] outputs = [$"/feeds/consultations.rss?{Period}", $"/calendars/consultations.ics?{Period}"];
-        (await gateway.Operator.Patch(hearing, new { deadline = "2098-10-26T00:30", heldAt = "2098-11-05T10:00" }, anyVersion)).IsStatus(200);
+        (
+            await gateway.Operator.Patch(
+                hearing,
+                new { deadline = "2098-10-26T00:30", heldAt = "2098-11-05T10:00" },
+                anyVersion
+            )
+        ).IsStatus(200);
         (await gateway.Operator.Patch(opEd, new { deadline = "2098-10-26T12:00" }, anyVersion)).IsStatus(200);
 
         using var webmaster = await Visitor.For(gateway, lead);
@@ -106,7 +158,10 @@ public class WritingJointTexts(RunningGateway gateway)
         Assert.True(await Has(gateway.Public, outputs[1], "DTSTART:20981105T090000Z"));
         foreach (var output in outputs)
         {
-            Assert.Equal((true, false), (await Has(gateway.Public, output, id), await Has(gateway.Public, output, hidden)));
+            Assert.Equal(
+                (true, false),
+                (await Has(gateway.Public, output, id), await Has(gateway.Public, output, hidden))
+            );
         }
 
         (await gateway.Operator.Post($"{hearing}/response/abandon", new { reason = "Avlyst" })).IsStatus(200);
@@ -158,7 +213,10 @@ public class WritingJointTexts(RunningGateway gateway)
 
         await Waiting.Until(async () => (await gateway.Operator.Get($"{shared}/response")).Text("lead") == successor);
         Assert.Equal(lead, (await gateway.Operator.Get($"{alone}/response")).Text("lead"));
-        Assert.Equal(successor, (await gateway.Operator.Put($"{alone}/response/centres/{successor}", null)).Text("lead"));
+        Assert.Equal(
+            successor,
+            (await gateway.Operator.Put($"{alone}/response/centres/{successor}", null)).Text("lead")
+        );
     }
 
     [Fact]
@@ -207,38 +265,62 @@ public class WritingJointTexts(RunningGateway gateway)
         await author.Open($"/desk/{other}/svar/{id}");
         await author.Press("Foreslå på nytt");
 
-        (await gateway.Operator.Post($"{first}/renew", new { basedOn = 2 })).IsProblem(409, "amendment.nothing_to_renew");
+        (await gateway.Operator.Post($"{first}/renew", new { basedOn = 2 })).IsProblem(
+            409,
+            "amendment.nothing_to_renew"
+        );
         (await editor.Post($"{text}/response/amendments/2/accept", null)).IsStatus(200);
-        Assert.Equal("Vi ber om åtte uker. Det brenner. Tusen takk.\n", (await editor.Get($"{text}/response/sections/1")).Text("text"));
+        Assert.Equal(
+            "Vi ber om åtte uker. Det brenner. Tusen takk.\n",
+            (await editor.Get($"{text}/response/sections/1")).Text("text")
+        );
         Assert.Empty((await editor.Get($"{text}/response/amendments?state=open")).Items);
     }
 
     [PostgresFact, Trait("Size", "long")]
     public Task works_on_postgres_too() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
-    {
-        WritingJointTexts texts = new(other);
-        await texts.shows_an_op_ed_only_to_its_parties_until_it_is_printed();
-        await texts.says_who_stands_behind_a_response_and_finds_it_by_network_and_topic();
-        await texts.lets_partners_follow_what_is_open();
-        await texts.tells_the_parties_of_each_new_time_of_a_hearing();
-        await texts.announces_an_op_ed_only_in_the_name_of_its_signers("sign", isPublished: true);
-        await texts.passes_the_lead_to_a_successor_once_it_takes_part();
-        await texts.adds_hands_over_leaves_and_resumes_at_the_desk();
-        await texts.proposes_again_after_a_collision_without_retyping(isRejected: false);
-    });
+        {
+            WritingJointTexts texts = new(other);
+            await texts.shows_an_op_ed_only_to_its_parties_until_it_is_printed();
+            await texts.says_who_stands_behind_a_response_and_finds_it_by_network_and_topic();
+            await texts.lets_partners_follow_what_is_open();
+            await texts.tells_the_parties_of_each_new_time_of_a_hearing();
+            await texts.announces_an_op_ed_only_in_the_name_of_its_signers("sign", isPublished: true);
+            await texts.passes_the_lead_to_a_successor_once_it_takes_part();
+            await texts.adds_hands_over_leaves_and_resumes_at_the_desk();
+            await texts.proposes_again_after_a_collision_without_retyping(isRejected: false);
+        });
 
     private static async Task<bool> Has(Client caller, string path, string text) =>
         Encoding.UTF8.GetString((await caller.Get(path)).IsStatus(200).Body).Contains(text, StringComparison.Ordinal);
 
     private async Task<(string Id, string Path)> Begin(string kind, string lead, params string[] centres)
     {
-        var consultation = new { kind, owner = lead, title = "Bedre ettervern", issuer = "Avsenderen", deadline = "2099-03-01T12:00" };
+        var consultation = new
+        {
+            kind,
+            owner = lead,
+            title = "Bedre ettervern",
+            issuer = "Avsenderen",
+            deadline = "2099-03-01T12:00",
+        };
         var id = (await gateway.Operator.Post("/v1/consultations", consultation)).IsStatus(201).Text("id");
         var path = $"/v1/consultations/{id}";
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         object[] sections = [new { title = "Frist", text = "Vi ber om fire uker. Det haster. Takk." }];
         (await gateway.Operator.Post($"{path}/open", null)).IsStatus(200);
-        (await gateway.Operator.Post($"{path}/response", new { lead, centres, quorum, sections })).IsStatus(201);
+        (
+            await gateway.Operator.Post(
+                $"{path}/response",
+                new
+                {
+                    lead,
+                    centres,
+                    quorum,
+                    sections,
+                }
+            )
+        ).IsStatus(201);
         return (id, path);
     }
 
@@ -246,13 +328,18 @@ public class WritingJointTexts(RunningGateway gateway)
     {
         (await gateway.Operator.Post($"{path}/response/freeze", null)).IsStatus(200);
         (await gateway.Operator.Post($"{path}/response/signing", null)).IsStatus(200);
-        object[] read = [new { section = 1, hash = (await gateway.Operator.Get($"{path}/response/sections/1")).Text("hash") }];
+        object[] read =
+        [
+            new { section = 1, hash = (await gateway.Operator.Get($"{path}/response/sections/1")).Text("hash") },
+        ];
         foreach (var (centre, verdict) in verdicts)
         {
             object given = verdict == "dissent" ? new { verdict, text = "For kort." } : new { verdict, read };
             (await gateway.Operator.Put($"{path}/response/verdicts/{centre}", given)).IsStatus(200);
         }
 
-        return (await gateway.Operator.Post($"{path}/response/submit", new { format = "markdown", channel = "E-post" })).IsStatus(201);
+        return (
+            await gateway.Operator.Post($"{path}/response/submit", new { format = "markdown", channel = "E-post" })
+        ).IsStatus(201);
     }
 }

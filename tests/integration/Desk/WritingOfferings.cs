@@ -9,7 +9,13 @@ namespace NetworkBackend.Tests.Desk;
 [Trait("Size", "rest")]
 public class WritingOfferings(RunningGateway gateway)
 {
-    private static readonly (string, object?)[] cafe = [("tittel-nb", "Kafé"), ("dag-0", "torsdag"), ("kl-fra-0", "18:00"), ("kl-til-0", "20:00")];
+    private static readonly (string, object?)[] cafe =
+    [
+        ("tittel-nb", "Kafé"),
+        ("dag-0", "torsdag"),
+        ("kl-fra-0", "18:00"),
+        ("kl-til-0", "20:00"),
+    ];
 
     [Fact]
     public async Task needs_a_name_a_day_and_a_time()
@@ -26,7 +32,8 @@ public class WritingOfferings(RunningGateway gateway)
         var offering = Assert.Single((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items);
         Assert.Equal(
             ("published", "drop-in", "walk-in", "Hamar", "Storgata 1, 2317 Hamar"),
-            (Text("state"), Text("kind"), Text("access"), Text("town"), Text("address")));
+            (Text("state"), Text("kind"), Text("access"), Text("town"), Text("address"))
+        );
 
         string? Text(string field) => offering.GetProperty(field).GetString();
     }
@@ -38,10 +45,19 @@ public class WritingOfferings(RunningGateway gateway)
         using var kari = await Visitor.For(gateway, centre);
         await kari.Open($"/desk/{centre}/tilbud/ny");
 
-        await kari.Press("Publiser", ("tittel-nb", "Kafé"), ("kl-fra-0", "18:00"), ("kl-til-0", "20:00"), ("om-nb", "Vi baker vafler."));
+        await kari.Press(
+            "Publiser",
+            ("tittel-nb", "Kafé"),
+            ("kl-fra-0", "18:00"),
+            ("kl-til-0", "20:00"),
+            ("om-nb", "Vi baker vafler.")
+        );
 
         Assert.Contains("Velg en dag", kari.Text, StringComparison.Ordinal);
-        Assert.Equal(("Kafé", "18:00", "Vi baker vafler."), (Field(kari, "tittel-nb"), Field(kari, "kl-fra-0"), Field(kari, "om-nb").Trim()));
+        Assert.Equal(
+            ("Kafé", "18:00", "Vi baker vafler."),
+            (Field(kari, "tittel-nb"), Field(kari, "kl-fra-0"), Field(kari, "om-nb").Trim())
+        );
         Assert.Empty((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items);
     }
 
@@ -59,7 +75,10 @@ public class WritingOfferings(RunningGateway gateway)
 
         Assert.Contains("Annenhver torsdag 18–20", kari.Text, StringComparison.Ordinal);
         var offering = Assert.Single((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items);
-        Assert.Equal(DayOfWeek.Thursday, DateOnly.Parse(offering.GetProperty("from").GetString()!, CultureInfo.InvariantCulture).DayOfWeek);
+        Assert.Equal(
+            DayOfWeek.Thursday,
+            DateOnly.Parse(offering.GetProperty("from").GetString()!, CultureInfo.InvariantCulture).DayOfWeek
+        );
     }
 
     [Fact]
@@ -71,7 +90,10 @@ public class WritingOfferings(RunningGateway gateway)
         Assert.Contains("«Vi er på tur»", kari.Text, StringComparison.Ordinal);
 
         await kari.Follow("Kafé");
-        Assert.Equal((8, 1), (kari.Page.QuerySelectorAll(".found > li").Length, kari.Page.QuerySelectorAll(".found s").Length));
+        Assert.Equal(
+            (8, 1),
+            (kari.Page.QuerySelectorAll(".found > li").Length, kari.Page.QuerySelectorAll(".found s").Length)
+        );
 
         await kari.Press("Angre");
         Assert.Empty(kari.Page.QuerySelectorAll(".found s"));
@@ -90,7 +112,12 @@ public class WritingOfferings(RunningGateway gateway)
         await kari.PressEnter((field, "12"));
 
         Assert.Equal("12", kari.Page.QuerySelector($"input[name='{field}']")!.GetAttribute("value"));
-        Assert.Empty(Assert.Single((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items).GetProperty("came").EnumerateArray());
+        Assert.Empty(
+            Assert
+                .Single((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items)
+                .GetProperty("came")
+                .EnumerateArray()
+        );
     }
 
     [Fact]
@@ -105,9 +132,20 @@ public class WritingOfferings(RunningGateway gateway)
         await kari.Press("Lagre", ("plasser", "8"));
         await kari.PublishActivity();
 
-        var offering = Assert.Single((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items).GetProperty("id").GetString();
-        Assert.Equal("Kafé", Assert.Single((await gateway.Public.Get($"/v1/activities?offering={offering}")).Items).GetProperty("title").GetString());
-        var page = Encoding.UTF8.GetString((await gateway.Public.Get($"/tilbud/{offering}", ("Accept", "text/html"))).IsStatus(200).Body);
+        var offering = Assert
+            .Single((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items)
+            .GetProperty("id")
+            .GetString();
+        Assert.Equal(
+            "Kafé",
+            Assert
+                .Single((await gateway.Public.Get($"/v1/activities?offering={offering}")).Items)
+                .GetProperty("title")
+                .GetString()
+        );
+        var page = Encoding.UTF8.GetString(
+            (await gateway.Public.Get($"/tilbud/{offering}", ("Accept", "text/html"))).IsStatus(200).Body
+        );
         Assert.Contains("8 plasser igjen", page, StringComparison.Ordinal);
     }
 
@@ -147,9 +185,30 @@ public class WritingOfferings(RunningGateway gateway)
         var centre = await Centre();
         var old = new
         {
-            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true, @checked = "2026-01-02",
-            texts = new[] { new { language = "nb", title = "Turgruppa", body = "" } },
-            times = new[] { new { days = new[] { "mon" }, starts = "10:00", ends = "12:00" } },
+            owner = centre,
+            kind = "drop-in",
+            access = "walk-in",
+            town = "Hamar",
+            publish = true,
+            @checked = "2026-01-02",
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title = "Turgruppa",
+                    body = "",
+                },
+            },
+            times = new[]
+            {
+                new
+                {
+                    days = new[] { "mon" },
+                    starts = "10:00",
+                    ends = "12:00",
+                },
+            },
         };
         (await gateway.Operator.Post("/v1/offerings", old)).IsStatus(201);
         using var kari = await Visitor.For(gateway, centre);
@@ -180,10 +239,12 @@ public class WritingOfferings(RunningGateway gateway)
 
         await stranger.Open($"/desk/{elsewhere}/tilbud/{id}");
         Assert.Equal($"/desk/{elsewhere}/tilbud", stranger.Address);
-        await stranger.Send(new(HttpMethod.Post, $"/desk/{elsewhere}/tilbud/{id}/avslutt")
-        {
-            Content = new FormUrlEncodedContent(new Dictionary<string, string> { ["til"] = "avslutt" }),
-        });
+        await stranger.Send(
+            new(HttpMethod.Post, $"/desk/{elsewhere}/tilbud/{id}/avslutt")
+            {
+                Content = new FormUrlEncodedContent(new Dictionary<string, string> { ["til"] = "avslutt" }),
+            }
+        );
         Assert.Equal("published", (await gateway.Public.Get($"/v1/offerings/{id}")).Text("state"));
     }
 
@@ -207,7 +268,13 @@ public class WritingOfferings(RunningGateway gateway)
     private async Task<string> Centre()
     {
         var id = await gateway.Centre();
-        var profile = new { kind = "local", name = id, place = "Hamar", contact = new { address = "Storgata 1, 2317 Hamar" } };
+        var profile = new
+        {
+            kind = "local",
+            name = id,
+            place = "Hamar",
+            contact = new { address = "Storgata 1, 2317 Hamar" },
+        };
         (await gateway.Operator.Put($"/v1/centres/{id}", profile, ("If-Match", "*"))).IsStatus(200);
         return id;
     }
@@ -222,7 +289,8 @@ public class WritingOfferings(RunningGateway gateway)
     }
 
     /// <summary>The button has the day in it.</summary>
-    private static string CancelButton(Visitor who) => who.Page.QuerySelector("button[value=avlys]")!.TextContent.Trim();
+    private static string CancelButton(Visitor who) =>
+        who.Page.QuerySelector("button[value=avlys]")!.TextContent.Trim();
 
     private static string Field(Visitor who, string name) => Typist.ValueOf(who, name) ?? "";
 }

@@ -16,8 +16,14 @@ public class WritingTogether(RunningGateway gateway)
         var title = gateway.Name("Bålkveld 4. mars <i>og</i> \"mer\"");
 
         await writer.Follow("Skriv en sak");
-        await writer.Press("Publiser", ("tittel-nb", title), ("tekst-nb", "Vi tenner bål **kl. 18**."), ("bilde", Picture()), ("alt", "Et bål"),
-            ("spor", new[] { "regionale" }));
+        await writer.Press(
+            "Publiser",
+            ("tittel-nb", title),
+            ("tekst-nb", "Vi tenner bål **kl. 18**."),
+            ("bilde", Picture()),
+            ("alt", "Et bål"),
+            ("spor", new[] { "regionale" })
+        );
         Assert.Contains("Saken er publisert", writer.Text, StringComparison.Ordinal);
         await asked.Open($"/desk/{other}");
         Assert.StartsWith("(1)", asked.Page.Title, StringComparison.Ordinal);
@@ -65,7 +71,12 @@ public class WritingTogether(RunningGateway gateway)
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
-        await writer.Press("Publiser", ("tittel-nb", "Uten ord for bildet"), ("tekst-nb", "Linje én\nlinje to"), ("bilde", Picture()));
+        await writer.Press(
+            "Publiser",
+            ("tittel-nb", "Uten ord for bildet"),
+            ("tekst-nb", "Linje én\nlinje to"),
+            ("bilde", Picture())
+        );
         Assert.Equal(422, writer.Status);
         Assert.Contains("Skriv hva bildet viser", writer.Text, StringComparison.Ordinal);
 
@@ -109,7 +120,10 @@ public class WritingTogether(RunningGateway gateway)
         Assert.Contains("lagret her mens du skrev", other.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("Noen andre", other.Text, StringComparison.Ordinal);
         Assert.Contains("Kl. 11.", other.Page.QuerySelector(".theirs")!.TextContent, StringComparison.Ordinal);
-        await other.Press("Lagre uten å publisere", ("velg-tekst-nb", other.Page.QuerySelector("[value^=min-]")!.GetAttribute("value")));
+        await other.Press(
+            "Lagre uten å publisere",
+            ("velg-tekst-nb", other.Page.QuerySelector("[value^=min-]")!.GetAttribute("value"))
+        );
         Assert.Equal("Kl. 12.", other.Page.QuerySelector("textarea")!.TextContent.Trim());
     }
 
@@ -167,7 +181,10 @@ public class WritingTogether(RunningGateway gateway)
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
         await writer.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Bli med."), ("nar", "2099-01-19T18:00"));
-        Assert.Equal("Lagre endringen", Assert.Single(writer.Page.QuerySelectorAll(".send button:not(.quiet)")).TextContent);
+        Assert.Equal(
+            "Lagre endringen",
+            Assert.Single(writer.Page.QuerySelectorAll(".send button:not(.quiet)")).TextContent
+        );
 
         await writer.Press("Lagre endringen", ("tekst-nb", "Bli med på tur."));
         await writer.Open(writer.Address);
@@ -190,10 +207,22 @@ public class WritingTogether(RunningGateway gateway)
         await writer.Press("Publiser", ("tittel-nn", "På tur"), ("tekst-nn", "Bli med."));
 
         Assert.Contains("Saken er publisert", writer.Text, StringComparison.Ordinal);
-        var update = (await gateway.Public.Get($"/v1/updates/{writer.Address.Split('/')[4].Split('?')[0]}")).IsStatus(200);
-        Assert.Equal(["nn"], update.Json.GetProperty("texts").EnumerateArray().Select(it => it.GetProperty("language").GetString()));
+        var update = (await gateway.Public.Get($"/v1/updates/{writer.Address.Split('/')[4].Split('?')[0]}")).IsStatus(
+            200
+        );
+        Assert.Equal(
+            ["nn"],
+            update.Json.GetProperty("texts").EnumerateArray().Select(it => it.GetProperty("language").GetString())
+        );
         await writer.Open($"/desk/{centre}/aktiviteter/ny");
-        await writer.Press("Lagre", ("tittel", "Kaffi"), ("fra", "2099-01-19T18:00"), ("til", "2099-01-19T20:00"), ("sted", "Hamar"), ("plasser", "8"));
+        await writer.Press(
+            "Lagre",
+            ("tittel", "Kaffi"),
+            ("fra", "2099-01-19T18:00"),
+            ("til", "2099-01-19T20:00"),
+            ("sted", "Hamar"),
+            ("plasser", "8")
+        );
         var activity = await gateway.Operator.Get($"/v1/activities/{writer.Address.Split('/')[4].Split('?')[0]}");
         Assert.Equal("nn", activity.IsStatus(200).Text("language"));
     }
@@ -224,14 +253,22 @@ public class WritingTogether(RunningGateway gateway)
         await writer.Follow("Skriv en sak");
         using Visitor signedOut = new(gateway.Public.Http.BaseAddress!) { Page = writer.Page };
 
-        await signedOut.Press("Publiser", ("tittel-nb", "Skrevet i en time"), ("tekst-nb", "\nMed \"mye\" <b>tekst</b>"));
+        await signedOut.Press(
+            "Publiser",
+            ("tittel-nb", "Skrevet i en time"),
+            ("tekst-nb", "\nMed \"mye\" <b>tekst</b>")
+        );
         Assert.Equal(401, signedOut.Status);
         using Visitor again = await Visitor.For(gateway, centre);
         again.Page = signedOut.Page;
         await again.Press("Send det du skrev");
 
         Assert.Contains("Saken er publisert", again.Text, StringComparison.Ordinal);
-        Assert.Contains("Med \"mye\" <b>tekst</b>", again.Page.QuerySelector("textarea")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "Med \"mye\" <b>tekst</b>",
+            again.Page.QuerySelector("textarea")!.TextContent,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

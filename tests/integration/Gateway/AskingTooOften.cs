@@ -8,7 +8,14 @@ namespace NetworkBackend.Tests.Gateway;
 /// <summary>A gateway with room for few requests.</summary>
 public class NarrowGateway : RunningGateway
 {
-    internal override GatewayOptions Options => new() { ReadsPerMinute = 5, WritesPerMinute = 30, RejectionsPerMinute = 3, SignUpsPerMinute = 1 };
+    internal override GatewayOptions Options =>
+        new()
+        {
+            ReadsPerMinute = 5,
+            WritesPerMinute = 30,
+            RejectionsPerMinute = 3,
+            SignUpsPerMinute = 1,
+        };
 }
 
 public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway>
@@ -34,7 +41,11 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
     {
         var centre = await gateway.Centre();
         var key = await gateway.KeyFor(centre, "editor");
-        Assert.StartsWith("\"read\";r=0;t=", (await key.Get("/v1/search?q=nytt")).IsStatus(200).Header("RateLimit"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "\"read\";r=0;t=",
+            (await key.Get("/v1/search?q=nytt")).IsStatus(200).Header("RateLimit"),
+            StringComparison.Ordinal
+        );
         (await key.Get("/v1/topics")).IsProblem(429, "rate.limited");
         await RunningGateway.Draft(key, centre);
     }
@@ -44,10 +55,11 @@ public class AskingTooOften(NarrowGateway gateway) : IClassFixture<NarrowGateway
     {
         var (_, _, there) = await RegisteringByName.Open(gateway, 5);
         using Visitor guest = new(gateway.Public.Http.BaseAddress!);
-        HttpRequestMessage WithoutContact() => new(HttpMethod.Post, $"/pamelding/{there.Split('/')[^1]}")
-        {
-            Content = new FormUrlEncodedContent([new("nr", "0123456789abcdef"), new("navn", "Ola")]),
-        };
+        HttpRequestMessage WithoutContact() =>
+            new(HttpMethod.Post, $"/pamelding/{there.Split('/')[^1]}")
+            {
+                Content = new FormUrlEncodedContent([new("nr", "0123456789abcdef"), new("navn", "Ola")]),
+            };
 
         Assert.NotEqual(429, (await guest.Send(WithoutContact())).Status);
         Assert.Equal(429, (await guest.Send(WithoutContact())).Status);
@@ -107,7 +119,10 @@ public class AskingThroughAProxy(ProxiedGateway gateway) : IClassFixture<Proxied
     {
         for (var i = 0; i < 6; i++)
         {
-            Assert.Equal(200, (await gateway.Public.Get("/v1/topics", ("X-Forwarded-For", $"10.0.1.{i}, 127.0.0.2"))).Status);
+            Assert.Equal(
+                200,
+                (await gateway.Public.Get("/v1/topics", ("X-Forwarded-For", $"10.0.1.{i}, 127.0.0.2"))).Status
+            );
         }
 
         // What a client writes there itself stands before that, and does not count.

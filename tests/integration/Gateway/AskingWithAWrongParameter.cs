@@ -31,13 +31,26 @@ public class AskingWithAWrongParameter(RunningGateway gateway)
     [InlineData("/v1/topics?limit=5", "limit")]
     [InlineData("/v1/updates/upd-aaaaaaaaaaaa/revisions/1?limit=5", "limit")]
     public async Task is_400_for_a_wrong_parameter(string path, string name) =>
-        Assert.Equal(name, (await gateway.Public.Get(path)).IsProblem(400, "query.invalid").Json.GetProperty("errors").EnumerateObject().Single().Name);
+        Assert.Equal(
+            name,
+            (await gateway.Public.Get(path))
+                .IsProblem(400, "query.invalid")
+                .Json.GetProperty("errors")
+                .EnumerateObject()
+                .Single()
+                .Name
+        );
 
     [Fact]
     public async Task says_which_parameters_there_are()
     {
-        var errors = (await gateway.Public.Get("/v1/centres?knid=local")).IsProblem(400, "query.invalid").Json.GetProperty("errors");
-        Assert.Equal("is unknown; the parameters are kind, region, closed, limit, cursor", errors.GetProperty("knid")[0].GetString());
+        var errors = (await gateway.Public.Get("/v1/centres?knid=local"))
+            .IsProblem(400, "query.invalid")
+            .Json.GetProperty("errors");
+        Assert.Equal(
+            "is unknown; the parameters are kind, region, closed, limit, cursor",
+            errors.GetProperty("knid")[0].GetString()
+        );
         (await gateway.Operator.Post("/v1/persons?dry=true", new { name = "n" })).IsProblem(400, "query.invalid");
     }
 
@@ -45,5 +58,6 @@ public class AskingWithAWrongParameter(RunningGateway gateway)
     [InlineData("/v1/centres?cursor=abc")]
     [InlineData("/v1/feeds/joint?cursor=abc")]
     [InlineData("/v1/changes?after=abc")]
-    public async Task is_400_for_a_wrong_cursor(string path) => (await gateway.Public.Get(path)).IsProblem(400, "cursor.invalid");
+    public async Task is_400_for_a_wrong_cursor(string path) =>
+        (await gateway.Public.Get(path)).IsProblem(400, "cursor.invalid");
 }

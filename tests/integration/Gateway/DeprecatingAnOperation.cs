@@ -27,7 +27,10 @@ public class DeprecatingAnOperation
         app.MapMethods("/old", Endpoints.Read, () => Results.StatusCode(404)).Is(old);
         app.MapMethods("/new", Endpoints.Read, () => Results.Ok()).Is(TopicOperations.ListTopics);
         await app.StartAsync();
-        using HttpClient client = new(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new(app.Urls.Single()) };
+        using HttpClient client = new(new SocketsHttpHandler { UseProxy = false })
+        {
+            BaseAddress = new(app.Urls.Single()),
+        };
 
         using var answer = await client.GetAsync("/old");
         using var other = await client.GetAsync("/new");

@@ -7,7 +7,9 @@ namespace NetworkBackend.Tests.Gateway;
 [Collection("gateway")]
 public class ExplainingAProblem(RunningGateway gateway)
 {
-    [Fact] public void says_something_in_each() => Assert.All(Explanations.All.Errors.Values, it => Assert.InRange(it.Text.Length, 15, 400));
+    [Fact]
+    public void says_something_in_each() =>
+        Assert.All(Explanations.All.Errors.Values, it => Assert.InRange(it.Text.Length, 15, 400));
 
     [Fact]
     public async Task has_a_page_for_each()
@@ -26,5 +28,6 @@ public class ExplainingAProblem(RunningGateway gateway)
     [InlineData("/problems/Nothing")]
     [InlineData("/problems/a.b.c")]
     [InlineData("/problems/no.such_rule")]
-    public async Task has_none_for_anything_else(string path) => (await gateway.Public.Get(path)).IsProblem(404, "route.not_found");
+    public async Task has_none_for_anything_else(string path) =>
+        (await gateway.Public.Get(path)).IsProblem(404, "route.not_found");
 }

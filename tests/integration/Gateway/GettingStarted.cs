@@ -14,9 +14,14 @@ public partial class GettingStarted(RunningGateway gateway)
     public async Task shows_what_a_key_is()
     {
         var centre = await gateway.Centre();
-        var current = (await (await gateway.KeyFor(centre, "editor", "updates.write", "consents.write")).Get("/v1/keys/current")).IsStatus(200);
+        var current = (
+            await (await gateway.KeyFor(centre, "editor", "updates.write", "consents.write")).Get("/v1/keys/current")
+        ).IsStatus(200);
         Assert.Equal((centre, "editor"), (current.Text("organisation"), current.Text("role")));
-        Assert.Equal(["consents.write", "updates.write"], current.Json.GetProperty("permissions").EnumerateArray().Select(it => it.GetString()!));
+        Assert.Equal(
+            ["consents.write", "updates.write"],
+            current.Json.GetProperty("permissions").EnumerateArray().Select(it => it.GetString()!)
+        );
         (await gateway.Public.Get("/v1/keys/current")).IsProblem(401, "auth.required");
     }
 
@@ -24,14 +29,48 @@ public partial class GettingStarted(RunningGateway gateway)
     public async Task writes_one_language_and_keeps_the_others()
     {
         var centre = await gateway.Centre();
-        object[] both = [new { language = "nb", title = "Kafé", body = "Vi åpner." }, new { language = "nn", title = "Kafé", body = "Vi opnar." }];
+        object[] both =
+        [
+            new
+            {
+                language = "nb",
+                title = "Kafé",
+                body = "Vi åpner.",
+            },
+            new
+            {
+                language = "nn",
+                title = "Kafé",
+                body = "Vi opnar.",
+            },
+        ];
         var draft = (await gateway.Operator.Post("/v1/updates", new { owner = centre, texts = both })).IsStatus(201);
         var there = $"/v1/updates/{draft.Text("id")}";
-        var changed = (await gateway.Operator.Put($"{there}/texts/nb", new { title = "Kafé", body = "Vi stenger." }, ("If-Match", draft.Tag!))).IsStatus(200);
-        Assert.Equal(["Vi stenger.", "Vi opnar."], changed.Json.GetProperty("texts").EnumerateArray().Select(it => it.GetProperty("body").GetString()!.Trim()));
-        (await gateway.Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, ("If-Match", draft.Tag!))).IsProblem(412, "precondition.failed");
-        (await gateway.Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, ("If-Match", "*"))).IsStatus(200);
-        (await gateway.Operator.Put($"{there}/texts/xx", new { title = "X", body = "" }, ("If-Match", "*"))).IsProblem(422, "update.unknown_language");
+        var changed = (
+            await gateway.Operator.Put(
+                $"{there}/texts/nb",
+                new { title = "Kafé", body = "Vi stenger." },
+                ("If-Match", draft.Tag!)
+            )
+        ).IsStatus(200);
+        Assert.Equal(
+            ["Vi stenger.", "Vi opnar."],
+            changed.Json.GetProperty("texts").EnumerateArray().Select(it => it.GetProperty("body").GetString()!.Trim())
+        );
+        (
+            await gateway.Operator.Put(
+                $"{there}/texts/se",
+                new { title = "Káfea", body = "" },
+                ("If-Match", draft.Tag!)
+            )
+        ).IsProblem(412, "precondition.failed");
+        (
+            await gateway.Operator.Put($"{there}/texts/se", new { title = "Káfea", body = "" }, ("If-Match", "*"))
+        ).IsStatus(200);
+        (await gateway.Operator.Put($"{there}/texts/xx", new { title = "X", body = "" }, ("If-Match", "*"))).IsProblem(
+            422,
+            "update.unknown_language"
+        );
         Assert.Equal(3, (await gateway.Operator.Get(there)).Json.GetProperty("texts").GetArrayLength());
     }
 
@@ -43,10 +82,17 @@ public partial class GettingStarted(RunningGateway gateway)
         var draft = await RunningGateway.Draft(gateway.Operator, centre, text);
         var there = $"/v1/updates/{draft.Text("id")}";
         (await gateway.Operator.Delete(there, ("If-Match", draft.Tag!))).IsStatus(204);
-        Assert.DoesNotContain(text, Encoding.UTF8.GetString((await gateway.Operator.Get(there)).Body), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            text,
+            Encoding.UTF8.GetString((await gateway.Operator.Get(there)).Body),
+            StringComparison.Ordinal
+        );
 
         var published = await RunningGateway.Published(gateway.Operator, centre);
-        (await gateway.Operator.Delete($"/v1/updates/{published.Text("id")}", ("If-Match", published.Tag!))).IsProblem(409, "update.was_published");
+        (await gateway.Operator.Delete($"/v1/updates/{published.Text("id")}", ("If-Match", published.Tag!))).IsProblem(
+            409,
+            "update.was_published"
+        );
     }
 
     [Fact]
@@ -63,22 +109,44 @@ public partial class GettingStarted(RunningGateway gateway)
     {
         var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre());
         var end = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
-        (await gateway.Operator.Post($"/v1/updates/{update.Text("id")}/withdraw", new { reason = "r" }, ("If-Match", update.Tag!))).IsStatus(200);
-        foreach (var change in (await gateway.Public.Get("/v1/changes?limit=100")).Items.Concat((await gateway.Public.Get(end)).Items))
+        (
+            await gateway.Operator.Post(
+                $"/v1/updates/{update.Text("id")}/withdraw",
+                new { reason = "r" },
+                ("If-Match", update.Tag!)
+            )
+        ).IsStatus(200);
+        foreach (
+            var change in (await gateway.Public.Get("/v1/changes?limit=100")).Items.Concat(
+                (await gateway.Public.Get(end)).Items
+            )
+        )
         {
-            Assert.Contains((await gateway.Public.Get(change.GetProperty("url").GetString()!)).Status, (int[])[200, 404, 410]);
+            Assert.Contains(
+                (await gateway.Public.Get(change.GetProperty("url").GetString()!)).Status,
+                (int[])[200, 404, 410]
+            );
         }
     }
 
     [Fact]
     public async Task says_what_an_export_leaves_out()
     {
-        var left = (await gateway.Public.Get("/v1/export?limit=1")).Json.GetProperty("leftOut").EnumerateArray().Select(
-            it => it.GetProperty("address").GetString()!).ToArray();
-        var described = gateway.Description.Document.GetProperty("paths").EnumerateObject().Select(it => it.Name).ToHashSet();
+        var left = (await gateway.Public.Get("/v1/export?limit=1"))
+            .Json.GetProperty("leftOut")
+            .EnumerateArray()
+            .Select(it => it.GetProperty("address").GetString()!)
+            .ToArray();
+        var described = gateway
+            .Description.Document.GetProperty("paths")
+            .EnumerateObject()
+            .Select(it => it.Name)
+            .ToHashSet();
         Assert.Contains("/v1/activities/{id}/minutes", left);
         Assert.All(left, it => Assert.Contains(it, described));
-        Assert.All(ChangedThing.All.Where(it => !it.IsPrivate && ExportedKind.Find(it.Name) is null), it => Assert.Contains(it.Url, left));
+        Assert.All(ChangedThing.All.Where(it => !it.IsPrivate && ExportedKind.Find(it.Name) is null), it =>
+            Assert.Contains(it.Url, left)
+        );
     }
 
     [Fact]

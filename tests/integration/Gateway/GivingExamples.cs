@@ -10,55 +10,96 @@ namespace NetworkBackend.Tests.Gateway;
 public class GivingExamples(RunningGateway gateway)
 {
     [Fact]
-    public void has_an_example_of_each_body_that_fits_it() => Says(
-        from operation in gateway.Description.Operations
-        where operation.Operation.TryGetProperty("requestBody", out var _)
-        from media in operation.Operation.GetProperty("requestBody").GetProperty("content").EnumerateObject()
-        where !gateway.Description.IsFile(media.Value)
-        let wrong = media.Value.TryGetProperty("example", out var example)
-            ? string.Join(", ", gateway.Description.Errors(example, media.Value.GetProperty("schema"))) : "there is none"
-        where wrong.Length > 0
-        select $"{operation.Name} has no example of its body that fits it ({wrong}): let the story in Walking send one.");
+    public void has_an_example_of_each_body_that_fits_it() =>
+        Says(
+            from operation in gateway.Description.Operations
+            where operation.Operation.TryGetProperty("requestBody", out var _)
+            from media in operation.Operation.GetProperty("requestBody").GetProperty("content").EnumerateObject()
+            where !gateway.Description.IsFile(media.Value)
+            let wrong = media.Value.TryGetProperty("example", out var example)
+                ? string.Join(", ", gateway.Description.Errors(example, media.Value.GetProperty("schema")))
+                : "there is none"
+            where wrong.Length > 0
+            select $"{operation.Name} has no example of its body that fits it ({wrong}): let the story in Walking send one."
+        );
 
     [Fact]
-    public void has_an_example_of_each_answer() => Says(
-        from operation in gateway.Description.Operations
-        from response in gateway.Description.Responses(operation)
-        where response.Status is "200" or "201" or "202" && response.Response.TryGetProperty("content", out var _)
-        from media in response.Response.GetProperty("content").EnumerateObject()
-        where !gateway.Description.IsFile(media.Value)
-        where !media.Value.TryGetProperty("example", out var _)
-            && !gateway.Description.Resolve(media.Value.GetProperty("schema")).TryGetProperty("examples", out var _)
-        select $"{operation.Name} has no example of its answer {response.Status}: let the story in Walking have such an answer.");
+    public void has_an_example_of_each_answer() =>
+        Says(
+            from operation in gateway.Description.Operations
+            from response in gateway.Description.Responses(operation)
+            where response.Status is "200" or "201" or "202" && response.Response.TryGetProperty("content", out var _)
+            from media in response.Response.GetProperty("content").EnumerateObject()
+            where !gateway.Description.IsFile(media.Value)
+            where
+                !media.Value.TryGetProperty("example", out var _)
+                && !gateway.Description.Resolve(media.Value.GetProperty("schema")).TryGetProperty("examples", out var _)
+            select $"{operation.Name} has no example of its answer {response.Status}: let the story in Walking have such an answer."
+        );
 
     [Fact]
-    public void has_an_example_of_each_parameter_that_is_neither_a_word_nor_a_limit() => Says(
-        from operation in gateway.Description.Operations
-        from parameter in operation.Operation.TryGetProperty("parameters", out var parameters) ? parameters.EnumerateArray() : []
-        where parameter.GetProperty("in").GetString() is "path" or "query" && parameter.GetProperty("name").GetString() != "limit"
-            && !parameter.GetProperty("schema").TryGetProperty("enum", out var _) && !IsWord(operation, parameter)
-            && (!parameter.TryGetProperty("example", out var example) || gateway.Description.Errors(example, parameter.GetProperty("schema")).Any())
-        select $"{operation.Name} has no example of its parameter {parameter.GetProperty("name")} that fits it: put one into ApiReference.");
+    public void has_an_example_of_each_parameter_that_is_neither_a_word_nor_a_limit() =>
+        Says(
+            from operation in gateway.Description.Operations
+            from parameter in operation.Operation.TryGetProperty("parameters", out var parameters)
+                ? parameters.EnumerateArray()
+                : []
+            where
+                parameter.GetProperty("in").GetString() is "path" or "query"
+                && parameter.GetProperty("name").GetString() != "limit"
+                && !parameter.GetProperty("schema").TryGetProperty("enum", out var _)
+                && !IsWord(operation, parameter)
+                && (
+                    !parameter.TryGetProperty("example", out var example)
+                    || gateway.Description.Errors(example, parameter.GetProperty("schema")).Any()
+                )
+            select $"{operation.Name} has no example of its parameter {parameter.GetProperty("name")} that fits it: put one into ApiReference."
+        );
 
     /// <summary>The kind of a feed is one of three words, which its address says.</summary>
     private static bool IsWord(DescribedOperation operation, JsonElement parameter) =>
-        operation.Name is "getFeedOf" or "getFeedFileOf" or "getFeedArchiveOf" or "streamFeedOf" or "pinEntryOf" or "unpinEntryOf"
+        operation.Name
+            is "getFeedOf"
+                or "getFeedFileOf"
+                or "getFeedArchiveOf"
+                or "streamFeedOf"
+                or "pinEntryOf"
+                or "unpinEntryOf"
         && parameter.GetProperty("name").GetString() == "kind";
 
     [Fact]
     public void has_no_example_of_what_is_gone()
     {
-        var file = JsonSerializer.Deserialize<JsonElement>(File.ReadAllBytes(Path.Combine(Repository.Root, "api", "examples.json")));
-        var records = gateway.Description.Document.GetProperty("components").GetProperty("schemas").EnumerateObject().Select(it => it.Name);
-        Assert.Empty(file.GetProperty("requests").EnumerateObject().Select(it => it.Name).Except(gateway.Description.Operations.Select(it => it.Name)));
+        var file = JsonSerializer.Deserialize<JsonElement>(
+            File.ReadAllBytes(Path.Combine(Repository.Root, "api", "examples.json"))
+        );
+        var records = gateway
+            .Description.Document.GetProperty("components")
+            .GetProperty("schemas")
+            .EnumerateObject()
+            .Select(it => it.Name);
+        Assert.Empty(
+            file.GetProperty("requests")
+                .EnumerateObject()
+                .Select(it => it.Name)
+                .Except(gateway.Description.Operations.Select(it => it.Name))
+        );
         Assert.Empty(file.GetProperty("responses").EnumerateObject().Select(it => it.Name).Except(records));
     }
 
     [Fact]
-    public void has_examples_of_records_that_fit_them() => Assert.All(
-        gateway.Description.Document.GetProperty("components").GetProperty("schemas").EnumerateObject().Where(
-            it => it.Value.TryGetProperty("examples", out var _)),
-        it => Assert.All(it.Value.GetProperty("examples").EnumerateArray(), example => Assert.Empty(gateway.Description.Errors(example, it.Value))));
+    public void has_examples_of_records_that_fit_them() =>
+        Assert.All(
+            gateway
+                .Description.Document.GetProperty("components")
+                .GetProperty("schemas")
+                .EnumerateObject()
+                .Where(it => it.Value.TryGetProperty("examples", out var _)),
+            it =>
+                Assert.All(it.Value.GetProperty("examples").EnumerateArray(), example =>
+                    Assert.Empty(gateway.Description.Errors(example, it.Value))
+                )
+        );
 
     [Fact]
     public void has_recorded_calls_whose_responses_fit_their_operations()
@@ -68,10 +109,14 @@ public class GivingExamples(RunningGateway gateway)
             from operation in gateway.Description.Operations
             let call = examples.CallOf(operation.Name)
             where call?.Response is not null
-            let described = gateway.Description.Responses(operation).Single(it => it.Status == $"{call.Status}").Response
+            let described = gateway
+                .Description.Responses(operation)
+                .Single(it => it.Status == $"{call.Status}")
+                .Response
             let schema = described.GetProperty("content").GetProperty("application/json").GetProperty("schema")
             from error in gateway.Description.Errors(JsonSerializer.SerializeToElement(call.Response), schema)
-            select $"The recorded call of {operation.Name} is outdated ({error}): let TheExamples write it anew.");
+            select $"The recorded call of {operation.Name} is outdated ({error}): let TheExamples write it anew."
+        );
     }
 
     internal static void Says(IEnumerable<string> lacks) => Assert.True(!lacks.Any(), string.Join('\n', lacks));

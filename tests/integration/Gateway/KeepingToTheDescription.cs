@@ -15,7 +15,10 @@ public class KeepingToTheDescription(RunningGateway gateway)
     {
         var headers = new Dictionary<string, string> { ["Content-Type"] = "application/json" };
         IEnumerable<string> Drift(int status, string body) =>
-            gateway.Description.Drift(new("GET", "/v1/centres/kbt", null, null), new(status, Encoding.UTF8.GetBytes(body), headers));
+            gateway.Description.Drift(
+                new("GET", "/v1/centres/kbt", null, null),
+                new(status, Encoding.UTF8.GetBytes(body), headers)
+            );
 
         const string Centre =
             """{"id":"kbt","kind":"local","name":"K","summary":null,"place":null,"region":null,"site":null,"departments":[],"values":[],"contact":null,"board":null}""";
@@ -26,8 +29,12 @@ public class KeepingToTheDescription(RunningGateway gateway)
         Assert.Single(Drift(200, Centre.Replace("\"local\"", "\"lokal\"", StringComparison.Ordinal)));
         Assert.Single(Drift(200, Centre.Replace("\"kbt\"", "\"KBT\"", StringComparison.Ordinal)));
         Assert.Single(Drift(200, Centre.Replace("[]", "[7]", StringComparison.Ordinal)).Distinct().Take(1));
-        Assert.Single(gateway.Description.Drift(
-            new("DELETE", "/v1/keys/key-aaaaaaaa", null, null), new(204, [], new Dictionary<string, string> { ["Link"] = "x" })));
+        Assert.Single(
+            gateway.Description.Drift(
+                new("DELETE", "/v1/keys/key-aaaaaaaa", null, null),
+                new(204, [], new Dictionary<string, string> { ["Link"] = "x" })
+            )
+        );
     }
 
     [Theory]

@@ -16,8 +16,10 @@ public class KeepingToTheLimits(RunningGateway gateway)
         List<string> wrong = [];
 
         // What other servers call finds out first whether it is for them.
-        var all = gateway.Description.Operations.Where(it => !it.Path.StartsWith("/websub", StringComparison.Ordinal))
-            .SelectMany(it => Limited(it.Operation).Select(parameter => (it.Method, Path: Filled(it), parameter))).ToArray();
+        var all = gateway
+            .Description.Operations.Where(it => !it.Path.StartsWith("/websub", StringComparison.Ordinal))
+            .SelectMany(it => Limited(it.Operation).Select(parameter => (it.Method, Path: Filled(it), parameter)))
+            .ToArray();
         foreach (var (method, path, parameter) in all)
         {
             var name = parameter.GetProperty("name").GetString()!;
@@ -54,7 +56,9 @@ public class KeepingToTheLimits(RunningGateway gateway)
         }
 
         var (least, most) = (schema.GetProperty("minimum").GetInt64(), schema.GetProperty("maximum").GetInt64());
-        foreach (var (number, isAllowed) in new[] { (least, true), (most, true), (least - 1, false), (most + 1, false) })
+        foreach (
+            var (number, isAllowed) in new[] { (least, true), (most, true), (least - 1, false), (most + 1, false) }
+        )
         {
             yield return (number.ToString(CultureInfo.InvariantCulture), isAllowed);
         }
@@ -62,12 +66,22 @@ public class KeepingToTheLimits(RunningGateway gateway)
 
     /// <summary>True if the parameter is wrong. A cursor, region or place of the right length can still be none.</summary>
     private static bool IsNamed(Reply reply, string name) =>
-        reply.Status == 400 && reply.Json.TryGetProperty("errors", out var errors) && errors.TryGetProperty(name, out var error)
+        reply.Status == 400
+        && reply.Json.TryGetProperty("errors", out var errors)
+        && errors.TryGetProperty(name, out var error)
         && !error[0].GetString()!.Contains("` is unknown.", StringComparison.Ordinal);
 
     /// <summary>The path with the ids of the examples, which need not exist.</summary>
-    private static string Filled(DescribedOperation operation) => operation.Operation.GetProperty("parameters").EnumerateArray()
-        .Where(it => it.TryGetProperty("in", out var place) && place.GetString() == "path")
-        .Aggregate(operation.Path, (path, it) => path.Replace(
-            $"{{{it.GetProperty("name").GetString()}}}", it.TryGetProperty("example", out var example) ? example.ToString() : "a", StringComparison.Ordinal));
+    private static string Filled(DescribedOperation operation) =>
+        operation
+            .Operation.GetProperty("parameters")
+            .EnumerateArray()
+            .Where(it => it.TryGetProperty("in", out var place) && place.GetString() == "path")
+            .Aggregate(operation.Path, (path, it) =>
+                path.Replace(
+                    $"{{{it.GetProperty("name").GetString()}}}",
+                    it.TryGetProperty("example", out var example) ? example.ToString() : "a",
+                    StringComparison.Ordinal
+                )
+            );
 }

@@ -11,7 +11,8 @@ namespace NetworkBackend.Tests.Gateway;
 
 /// <summary>A phone that loses its network in the middle of a request is no error of the server, and must not wake an operator.</summary>
 [Trait("Size", "rest")]
-public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway) : IClassFixture<LeavingABodyUnfinished.Watched>
+public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway)
+    : IClassFixture<LeavingABodyUnfinished.Watched>
 {
     public static TheoryData<string, string> Requests =>
         new() { { "/v1/updates", "application/json" }, { "/v1/files?owner={centre}&name=a.pdf", "application/pdf" } };
@@ -20,7 +21,10 @@ public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway) : IC
     public async Task is_answered_with_408_and_logs_no_error(string path, string type)
     {
         gateway.Errors.Clear();
-        using var socket = await Begun(path.Replace("{centre}", await gateway.Centre(), StringComparison.Ordinal), type);
+        using var socket = await Begun(
+            path.Replace("{centre}", await gateway.Centre(), StringComparison.Ordinal),
+            type
+        );
         using StreamReader answer = new(new NetworkStream(socket));
 
         Assert.StartsWith("HTTP/1.1 408 ", await answer.ReadLineAsync(), StringComparison.Ordinal);
@@ -62,8 +66,11 @@ public class LeavingABodyUnfinished(LeavingABodyUnfinished.Watched gateway) : IC
     {
         Socket socket = new(SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(gateway.Public.Http.BaseAddress!.Host, gateway.Public.Http.BaseAddress.Port);
-        await socket.SendAsync(Encoding.ASCII.GetBytes(
-            $"POST {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {gateway.Operator.Key}\r\nContent-Type: {type}\r\nContent-Length: 1000\r\n\r\n%PDF-"));
+        await socket.SendAsync(
+            Encoding.ASCII.GetBytes(
+                $"POST {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {gateway.Operator.Key}\r\nContent-Type: {type}\r\nContent-Length: 1000\r\n\r\n%PDF-"
+            )
+        );
         return socket;
     }
 

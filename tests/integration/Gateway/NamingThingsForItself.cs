@@ -22,20 +22,27 @@ public class NamingThingsForItself(RunningGateway gateway)
 
         Assert.Contains(seen, it => it.Name == "UpdateResponse");
         Assert.Contains(seen, it => it.Name == "CentreRequest");
-        Assert.Empty(seen.Where(it => it.Assembly == typeof(OrganisationId).Assembly && !it.IsEnum && !IsId(it)).Select(it => it.FullName));
+        Assert.Empty(
+            seen.Where(it => it.Assembly == typeof(OrganisationId).Assembly && !it.IsEnum && !IsId(it))
+                .Select(it => it.FullName)
+        );
     }
 
-    [Fact] public void has_a_word_for_every_kind_of_member() => Assert.Equal(Member.Kinds.Order(), EnumNames.All(typeof(Api.Members.MemberKind)).Order());
+    [Fact]
+    public void has_a_word_for_every_kind_of_member() =>
+        Assert.Equal(Member.Kinds.Order(), EnumNames.All(typeof(Api.Members.MemberKind)).Order());
 
-    [Fact] public void has_a_word_for_every_role_in_a_network() =>
+    [Fact]
+    public void has_a_word_for_every_role_in_a_network() =>
         Assert.Equal(Membership.Roles.Order(), EnumNames.All(typeof(Api.Networks.MembershipRole)).Order());
 
-    private static IEnumerable<Type> Described(object metadata) => metadata switch
-    {
-        IProducesResponseTypeMetadata { Type: { } type } => [type],
-        IAcceptsMetadata { RequestType: { } type } => [type],
-        _ => [],
-    };
+    private static IEnumerable<Type> Described(object metadata) =>
+        metadata switch
+        {
+            IProducesResponseTypeMetadata { Type: { } type } => [type],
+            IAcceptsMetadata { RequestType: { } type } => [type],
+            _ => [],
+        };
 
     private static void Collect(Type type, HashSet<Type> seen)
     {
@@ -58,5 +65,6 @@ public class NamingThingsForItself(RunningGateway gateway)
         }
     }
 
-    private static bool IsId(Type type) => type.GetInterfaces().Any(it => it.IsGenericType && it.GetGenericTypeDefinition() == typeof(IId<>));
+    private static bool IsId(Type type) =>
+        type.GetInterfaces().Any(it => it.IsGenericType && it.GetGenericTypeDefinition() == typeof(IId<>));
 }

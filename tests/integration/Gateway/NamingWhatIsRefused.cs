@@ -23,19 +23,31 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     /// <summary>What only the database sees, where the journal writes what was decided.</summary>
     private static readonly (string Operation, string Code)[] byTheDatabase =
     [
-        ("putCentre", "organisation.id_taken"), ("putMember", "organisation.id_taken"), ("putMember", "member.number_taken"),
-        ("patchMember", "member.number_taken"), ("putStaff", "staff.last_leader"), ("deleteStaff", "staff.last_leader"),
+        ("putCentre", "organisation.id_taken"),
+        ("putMember", "organisation.id_taken"),
+        ("putMember", "member.number_taken"),
+        ("patchMember", "member.number_taken"),
+        ("putStaff", "staff.last_leader"),
+        ("deleteStaff", "staff.last_leader"),
         ("registerSource", "source.address_taken"),
-        ("changeSource", "source.address_taken"), ("writeComment", "comment.no_open_thread"), ("resolveThread", "comment.no_open_thread"),
+        ("changeSource", "source.address_taken"),
+        ("writeComment", "comment.no_open_thread"),
+        ("resolveThread", "comment.no_open_thread"),
     ];
 
     /// <summary>Refusals of another grain, which the operation reads as an empty result.</summary>
     private static readonly (string Operation, string Code)[] discarded = [("closeCentre", "source.list_not_yours")];
 
-    private static readonly JsonSerializerOptions readable = new(JsonSerializerDefaults.Web) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions readable = new(JsonSerializerDefaults.Web)
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     // Made anew whenever somebody asks for them.
-    private readonly RouteEndpoint[] endpoints = [.. gateway.Endpoints.Where(it => it.Metadata.GetMetadata<Operation>() is not null)];
+    private readonly RouteEndpoint[] endpoints =
+    [
+        .. gateway.Endpoints.Where(it => it.Metadata.GetMetadata<Operation>() is not null),
+    ];
 
     /// <summary>With NETWORK_TEST_WRITE=1 it is written anew.</summary>
     [Fact]
@@ -48,42 +60,73 @@ public class NamingWhatIsRefused(RunningGateway gateway)
             await File.WriteAllTextAsync(file, text);
         }
 
-        Assert.True(text == await File.ReadAllTextAsync(file),
-            $"{file} is out of date: NETWORK_TEST_WRITE=1 dotnet test tests/integration --filter {nameof(NamingWhatIsRefused)} writes it anew.");
+        Assert.True(
+            text == await File.ReadAllTextAsync(file),
+            $"{file} is out of date: NETWORK_TEST_WRITE=1 dotnet test tests/integration --filter {nameof(NamingWhatIsRefused)} writes it anew."
+        );
     }
 
     /// <summary>Another method is no operation, and neither is the desk.</summary>
     [Fact]
-    public void names_every_code_somewhere() => Assert.Equal(
-        [
-            "activity.no_door_link", "activity.no_message", "auth.link_ended", "desk.other_site",
-            "mail.address_public", "mail.address_taken", "mail.address_unchanged", "mail.daily_limit",
-            "mail.link_ended", "mail.link_of_other_session", "mail.link_unavailable", "mail.no_address",
-            "mail.sign_in_again", "mail.unconfirmed", "membership.last_coordinator", "method.not_allowed",
-            "request.last_leader", "request.not_leader", "weekly.closed_days", "weekly.exception_past", "weekly.overlap",
-        ],
-        Explanations.All.Errors.Keys.Except(endpoints.SelectMany(Answered)).Order());
+    public void names_every_code_somewhere() =>
+        Assert.Equal(
+            [
+                "activity.no_door_link",
+                "activity.no_message",
+                "auth.link_ended",
+                "desk.other_site",
+                "mail.address_public",
+                "mail.address_taken",
+                "mail.address_unchanged",
+                "mail.daily_limit",
+                "mail.link_ended",
+                "mail.link_of_other_session",
+                "mail.link_unavailable",
+                "mail.no_address",
+                "mail.sign_in_again",
+                "mail.unconfirmed",
+                "membership.last_coordinator",
+                "method.not_allowed",
+                "request.last_leader",
+                "request.not_leader",
+                "weekly.closed_days",
+                "weekly.exception_past",
+                "weekly.overlap",
+            ],
+            Explanations.All.Errors.Keys.Except(endpoints.SelectMany(Answered)).Order()
+        );
 
     [Fact]
     public void finds_what_a_grain_refuses_and_what_a_parameter_does()
     {
         Reachable reachable = new();
-        Assert.Superset(new HashSet<string> { "update.not_owner", "update.withdrawn" }, Codes(reachable, "publishUpdate").ToHashSet());
+        Assert.Superset(
+            new HashSet<string> { "update.not_owner", "update.withdrawn" },
+            Codes(reachable, "publishUpdate").ToHashSet()
+        );
         Assert.Contains("cursor.invalid", Codes(reachable, "listUpdates"));
         Assert.DoesNotContain("update.not_owner", Codes(reachable, "getUpdate"));
     }
 
     [Theory]
     [InlineData("Consultations", "consultation response section verdict amendment comment finding submission", "")]
-    [InlineData("Activities", "activity registration certificate offering proceedings evaluation",
-        "draftUpdate beginResponse putSection")] // these can copy an activity's minutes
+    [InlineData(
+        "Activities",
+        "activity registration certificate offering proceedings evaluation",
+        "draftUpdate beginResponse putSection"
+    )] // these can copy an activity's minutes
     [InlineData("News", "update consent source recommendations", "changeActivity reshapeActivity")] // these change the announcement
     [InlineData("Operations", "webhook audit", "")]
-    public void the_codes_of_an_area_are_listed_only_for_related_operations(string area, string prefixes, string related)
+    public void the_codes_of_an_area_are_listed_only_for_related_operations(
+        string area,
+        string prefixes,
+        string related
+    )
     {
         Reachable reachable = new();
         var chapters = Api.ReferenceGroups.All.Single(it => it.Name == area).Tags;
-        var unrelated = endpoints.ExceptBy(related.Split(' '), NameOf)
+        var unrelated = endpoints
+            .ExceptBy(related.Split(' '), NameOf)
             .Where(it => !it.Metadata.GetRequiredMetadata<ITagsMetadata>().Tags.Any(chapters.Contains));
 
         var strays =
@@ -103,16 +146,23 @@ public class NamingWhatIsRefused(RunningGateway gateway)
             endpoints.Select(NameOf).Distinct().ToDictionary(it => it, it => Codes(reachable, it).Order(StringComparer.Ordinal)))}\n  }}\n}}\n";
     }
 
-    private static string Lines<T>(IEnumerable<KeyValuePair<string, T>> rows) => string.Join(",\n",
-        from row in rows
-        orderby row.Key
-        select $"    \"{row.Key}\": {JsonSerializer.Serialize(row.Value, readable)}");
+    private static string Lines<T>(IEnumerable<KeyValuePair<string, T>> rows) =>
+        string.Join(
+            ",\n",
+            from row in rows
+            orderby row.Key
+            select $"    \"{row.Key}\": {JsonSerializer.Serialize(row.Value, readable)}"
+        );
 
     private IEnumerable<string> Codes(Reachable reachable, string operation)
     {
         var of = endpoints.Where(it => NameOf(it) == operation).ToArray();
         var common = of.SelectMany(it => OperationErrors.Common(it.Metadata.GetMetadata<Operation>()!, MethodOf(it)));
-        return reachable.From(of.SelectMany(Begins)).Concat(ListedIn(byTheDatabase)).Except(ListedIn(discarded)).Except(common);
+        return reachable
+            .From(of.SelectMany(Begins))
+            .Concat(ListedIn(byTheDatabase))
+            .Except(ListedIn(discarded))
+            .Except(common);
 
         IEnumerable<string> ListedIn((string Operation, string Code)[] table) =>
             table.Where(it => it.Operation == operation).Select(it => it.Code);
@@ -125,7 +175,9 @@ public class NamingWhatIsRefused(RunningGateway gateway)
         var binders =
             from parameter in handler.GetParameters()
             let type = parameter.ParameterType
-            where type.IsAssignableTo(typeof(IBound)) && !(type.IsGenericType && type.GetGenericTypeDefinition() == typeof(Write<>))
+            where
+                type.IsAssignableTo(typeof(IBound))
+                && !(type.IsGenericType && type.GetGenericTypeDefinition() == typeof(Write<>))
             from method in type.GetMethods()
             where method.Name is "BindAsync" or "get_Problem"
             select method;
@@ -133,9 +185,14 @@ public class NamingWhatIsRefused(RunningGateway gateway)
     }
 
     private static IEnumerable<string> Answered(RouteEndpoint endpoint) =>
-        OperationErrors.Of(endpoint.Metadata.GetRequiredMetadata<Operation>(), MethodOf(endpoint), endpoint.RoutePattern.Parameters.Count > 0);
+        OperationErrors.Of(
+            endpoint.Metadata.GetRequiredMetadata<Operation>(),
+            MethodOf(endpoint),
+            endpoint.RoutePattern.Parameters.Count > 0
+        );
 
     private static string NameOf(RouteEndpoint endpoint) => endpoint.Metadata.GetRequiredMetadata<Operation>().Name;
 
-    private static string MethodOf(RouteEndpoint endpoint) => endpoint.Metadata.GetRequiredMetadata<HttpMethodMetadata>().HttpMethods[0];
+    private static string MethodOf(RouteEndpoint endpoint) =>
+        endpoint.Metadata.GetRequiredMetadata<HttpMethodMetadata>().HttpMethods[0];
 }

@@ -16,12 +16,19 @@ public class PatchingResources(RunningGateway gateway)
         var path = await Offering();
         await Changes(path, """{ "price": "50 kroner" }""");
         await Changes(path, """{ "tags": ["tur", "ute"], "access": "contact-first" }""");
-        await Changes(path, """{ "venue": "", "until": "", "tags": [] }""", """{ "venue": null, "until": null, "tags": [] }""");
+        await Changes(
+            path,
+            """{ "venue": "", "until": "", "tags": [] }""",
+            """{ "venue": null, "until": null, "tags": [] }"""
+        );
         (await gateway.Operator.Patch(path, new { until = "2099-02-31" }, any)).IsStatus(422);
         (await gateway.Operator.Patch(path, new { town = "Finnesikke" }, any)).IsProblem(422, "offering.no_such_place");
         (await gateway.Operator.Patch(path, new { price = new string('x', 201) }, any)).IsStatus(400);
         (await gateway.Operator.Patch(path, new { price = "1" }, ("If-Match", "\"1\""))).IsStatus(412);
-        (await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" })).IsProblem(409, "offering.not_ended");
+        (await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" })).IsProblem(
+            409,
+            "offering.not_ended"
+        );
     }
 
     [Fact]
@@ -41,7 +48,13 @@ public class PatchingResources(RunningGateway gateway)
     {
         var path = await Offering();
         string[] fields = ["price", "venue", "address", "firstTime"];
-        Task<Reply> Patch(string field) => gateway.Operator.Patch(path, new JsonObject { [field] = $"Ny {field}" }, any, ("Idempotency-Key", $"patch-{field}"));
+        Task<Reply> Patch(string field) =>
+            gateway.Operator.Patch(
+                path,
+                new JsonObject { [field] = $"Ny {field}" },
+                any,
+                ("Idempotency-Key", $"patch-{field}")
+            );
         Assert.All(await Task.WhenAll(fields.Select(Patch)), it => it.IsStatus(200));
         var read = await gateway.Operator.Get(path);
         Assert.All(fields, it => Assert.Equal($"Ny {it}", read.Text(it)));
@@ -55,14 +68,45 @@ public class PatchingResources(RunningGateway gateway)
     public async Task merges_the_parts_of_a_centre_and_its_hours()
     {
         var path = $"/v1/centres/{await gateway.Centre()}";
-        var contact = new { telephone = "62 50 97 55 (dagtid)", email = "post@example.org", address = "Storgata 1" };
-        (await gateway.Operator.Patch(path, new { contact, board = new { seats = 5 }, site = "https://example.org" }, any)).IsStatus(200);
+        var contact = new
+        {
+            telephone = "62 50 97 55 (dagtid)",
+            email = "post@example.org",
+            address = "Storgata 1",
+        };
+        (
+            await gateway.Operator.Patch(
+                path,
+                new
+                {
+                    contact,
+                    board = new { seats = 5 },
+                    site = "https://example.org",
+                },
+                any
+            )
+        ).IsStatus(200);
         await Changes(
-            path, """{ "contact": { "email": "" }, "site": "" }""",
-            """{ "contact": { "telephone": "62 50 97 55 (dagtid)", "email": null, "address": "Storgata 1", "openingHours": null }, "site": null }""");
-        (await gateway.Operator.Patch($"{path}/hours", new { visits = "walk-in" }, any)).IsProblem(404, "hours.not_found");
-        (await gateway.Operator.Put($"{path}/hours", new { visits = "walk-in", firstVisit = "Bare kom." }, ("If-None-Match", "*"))).IsStatus(201);
-        await Changes($"{path}/hours", """{ "holidays": "open", "address": "" }""", """{ "holidays": "open", "address": null }""");
+            path,
+            """{ "contact": { "email": "" }, "site": "" }""",
+            """{ "contact": { "telephone": "62 50 97 55 (dagtid)", "email": null, "address": "Storgata 1", "openingHours": null }, "site": null }"""
+        );
+        (await gateway.Operator.Patch($"{path}/hours", new { visits = "walk-in" }, any)).IsProblem(
+            404,
+            "hours.not_found"
+        );
+        (
+            await gateway.Operator.Put(
+                $"{path}/hours",
+                new { visits = "walk-in", firstVisit = "Bare kom." },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
+        await Changes(
+            $"{path}/hours",
+            """{ "holidays": "open", "address": "" }""",
+            """{ "holidays": "open", "address": null }"""
+        );
         await Changes($"/v1/members/{await gateway.Member()}", """{ "municipality": "0301" }""");
         await Changes($"/v1/networks/{await gateway.Network()}", """{ "goals": ["Dele"] }""");
     }
@@ -71,7 +115,10 @@ public class PatchingResources(RunningGateway gateway)
     public async Task takes_back_a_stored_text_that_it_would_refuse_as_a_new_one()
     {
         var id = await gateway.Centre();
-        var (path, centre) = ($"/v1/centres/{id}", gateway.Services.GetRequiredService<IGrainFactory>().Centre(new(id)));
+        var (path, centre) = (
+            $"/v1/centres/{id}",
+            gateway.Services.GetRequiredService<IGrainFactory>().Centre(new(id))
+        );
         var profile = (await centre.Get(default)).Value!.Profile with { Site = "HTTPS://example.org/a b" };
         Assert.True((await centre.Put(new(Caller.System, gateway.Name("stored"), ""), profile, default)).Succeeded);
 
@@ -98,11 +145,38 @@ public class PatchingResources(RunningGateway gateway)
         Assert.Equal(wanted.ToString(), after.ToString());
     }
 
-    private async Task<string> Offering() => (await gateway.Operator.Post("/v1/offerings", new
-    {
-        owner = await gateway.Centre(), kind = "drop-in", texts = new[] { new { language = "nb", title = "Kafé", body = "Kom." } },
-        access = "walk-in", town = "Hamar", venue = "Huset", until = "2099-12-31", tags = new[] { "kaffe" },
-        times = new[] { new { days = new[] { "mon" }, starts = "10:00", ends = "12:00" } },
-        exceptions = new[] { new { date = "2099-01-05", reason = "Ferie" } },
-    })).IsStatus(201).Header("Location")!;
+    private async Task<string> Offering() => (
+            await gateway.Operator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner = await gateway.Centre(),
+                    kind = "drop-in",
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Kafé",
+                            body = "Kom.",
+                        },
+                    },
+                    access = "walk-in",
+                    town = "Hamar",
+                    venue = "Huset",
+                    until = "2099-12-31",
+                    tags = new[] { "kaffe" },
+                    times = new[]
+                    {
+                        new
+                        {
+                            days = new[] { "mon" },
+                            starts = "10:00",
+                            ends = "12:00",
+                        },
+                    },
+                    exceptions = new[] { new { date = "2099-01-05", reason = "Ferie" } },
+                }
+            )
+        ).IsStatus(201).Header("Location")!;
 }

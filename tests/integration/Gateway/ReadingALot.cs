@@ -26,8 +26,15 @@ public class CrowdedGateway : RunningGateway
 
 public class ReadingALot(CrowdedGateway gateway) : IClassFixture<CrowdedGateway>
 {
-    private static readonly string[] dear = [
-        "/v1/search?q=nytt", "/v1/updates?limit=100", "/v1/changes?limit=100", "/v1/audit?limit=100", "/v1/audit/verify", "/v1/members"];
+    private static readonly string[] dear =
+    [
+        "/v1/search?q=nytt",
+        "/v1/updates?limit=100",
+        "/v1/changes?limit=100",
+        "/v1/audit?limit=100",
+        "/v1/audit/verify",
+        "/v1/members",
+    ];
 
     /// <summary>
     /// Four times as many as there is room for ask for what is dear, one after the other as fast as they are answered; some from where staff is, too.
@@ -53,8 +60,11 @@ public class ReadingALot(CrowdedGateway gateway) : IClassFixture<CrowdedGateway>
 
     private async Task Read(int number, ConcurrentDictionary<int, int> statuses, CancellationToken over)
     {
-        using SocketsHttpHandler handler =
-            new() { ConnectCallback = (context, cancellation) => Connect(IPAddress.Parse($"127.0.0.{1 + (number % 8)}"), context.DnsEndPoint, cancellation) };
+        using SocketsHttpHandler handler = new()
+        {
+            ConnectCallback = (context, cancellation) =>
+                Connect(IPAddress.Parse($"127.0.0.{1 + (number % 8)}"), context.DnsEndPoint, cancellation),
+        };
         using HttpClient http = new(handler) { BaseAddress = gateway.Public.Http.BaseAddress };
         Client client = new(http, gateway.Operator.Key);
         for (var i = number; !over.IsCancellationRequested; i++)

@@ -19,13 +19,17 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     public async Task leads_to_every_operation_and_nowhere_where_nothing_is()
     {
         var pages = await Pages();
-        var anchors = pages.ToDictionary(it => it.Key, it => it.Value.QuerySelectorAll("[id]").Select(element => element.Id).ToHashSet());
-        var wrong = from page in pages
-                    from link in page.Value.QuerySelectorAll("a[href]")
-                    let parts = Absolute(page.Key, link.GetAttribute("href")!).Split('#')
-                    where parts[0].StartsWith('/') && parts[0] != "/openapi/v1.json"
-                    where !anchors.TryGetValue(parts[0], out var there) || (parts.Length > 1 && !there.Contains(parts[1]))
-                    select $"{page.Key}: {link.OuterHtml}";
+        var anchors = pages.ToDictionary(
+            it => it.Key,
+            it => it.Value.QuerySelectorAll("[id]").Select(element => element.Id).ToHashSet()
+        );
+        var wrong =
+            from page in pages
+            from link in page.Value.QuerySelectorAll("a[href]")
+            let parts = Absolute(page.Key, link.GetAttribute("href")!).Split('#')
+            where parts[0].StartsWith('/') && parts[0] != "/openapi/v1.json"
+            where !anchors.TryGetValue(parts[0], out var there) || (parts.Length > 1 && !there.Contains(parts[1]))
+            select $"{page.Key}: {link.OuterHtml}";
 
         Assert.Empty(wrong.Distinct());
         var sections = pages.Values.SelectMany(it => it.QuerySelectorAll("section[id]")).Select(it => it.Id!).ToArray();
@@ -39,8 +43,13 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         var front = (await Pages())["/docs"];
         Assert.Equal("/docs/manual/api/quickstart", front.QuerySelector("main a")!.GetAttribute("href"));
         Assert.Equal(
-            ["Directory", "News", "Consultations", "Activities", "Operations"], front.QuerySelectorAll("h3.group").Select(it => it.TextContent));
-        Assert.Equal(Api.ApiConcepts.Chapters().Select(it => it.Name).Order(), front.QuerySelectorAll("main h4").Select(it => it.TextContent).Order());
+            ["Directory", "News", "Consultations", "Activities", "Operations"],
+            front.QuerySelectorAll("h3.group").Select(it => it.TextContent)
+        );
+        Assert.Equal(
+            Api.ApiConcepts.Chapters().Select(it => it.Name).Order(),
+            front.QuerySelectorAll("main h4").Select(it => it.TextContent).Order()
+        );
     }
 
     [Fact]
@@ -49,8 +58,13 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         var lists = (await Pages())["/docs"].QuerySelectorAll("ul.operations").Take(3);
 
         Assert.Equal(
-            ["/docs/updates#draftUpdate", "/docs/consultations#discoverConsultation", "/docs/activities#proposeActivity"],
-            lists.Select(it => it.QuerySelector("a")!.GetAttribute("href")));
+            [
+                "/docs/updates#draftUpdate",
+                "/docs/consultations#discoverConsultation",
+                "/docs/activities#proposeActivity",
+            ],
+            lists.Select(it => it.QuerySelector("a")!.GetAttribute("href"))
+        );
         Assert.Equal(Api.MainJobs.All.Select(it => it.Operations.Count), lists.Select(it => it.ChildElementCount));
     }
 
@@ -60,13 +74,19 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         Assert.All(await Pages(), page =>
         {
             Assert.Empty(page.Value.QuerySelectorAll("script, style, iframe, object, embed, img, [style], [src]"));
-            Assert.Equal(["/docs/style.css"], page.Value.QuerySelectorAll("link[rel=stylesheet]").Select(it => it.GetAttribute("href")));
+            Assert.Equal(
+                ["/docs/style.css"],
+                page.Value.QuerySelectorAll("link[rel=stylesheet]").Select(it => it.GetAttribute("href"))
+            );
         });
         var style = await gateway.Public.Get("/docs/style.css");
         Assert.Equal("text/css; charset=utf-8", style.Header("Content-Type"));
         Assert.DoesNotMatch("url\\(|@import", System.Text.Encoding.UTF8.GetString(style.Body));
         var policy = (await gateway.Public.Get("/docs")).Header("Content-Security-Policy");
-        Assert.Equal("default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'", policy);
+        Assert.Equal(
+            "default-src 'none'; style-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'",
+            policy
+        );
     }
 
     /// <summary>What screen readers go by (WCAG 2.2: 1.3.1, 2.4.1, 2.4.2, 3.1.1), and what keeps a page as wide as a phone.</summary>
@@ -78,11 +98,21 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
             var document = page.Value;
             Assert.Equal("en", document.DocumentElement.GetAttribute("lang"));
             Assert.NotEmpty(document.Title!);
-            Assert.Equal("width=device-width, initial-scale=1", document.QuerySelector("meta[name=viewport]")?.GetAttribute("content"));
-            Assert.All(new[] { "header", "main", "nav[aria-label]", "h1", "a.skip[href='#main']" }, it => Assert.Single(document.QuerySelectorAll(it)));
-            var levels = document.QuerySelectorAll("main h1, main h2, main h3, main h4").Select(it => it.LocalName[1] - '0').ToArray();
+            Assert.Equal(
+                "width=device-width, initial-scale=1",
+                document.QuerySelector("meta[name=viewport]")?.GetAttribute("content")
+            );
+            Assert.All(new[] { "header", "main", "nav[aria-label]", "h1", "a.skip[href='#main']" }, it =>
+                Assert.Single(document.QuerySelectorAll(it))
+            );
+            var levels = document
+                .QuerySelectorAll("main h1, main h2, main h3, main h4")
+                .Select(it => it.LocalName[1] - '0')
+                .ToArray();
             Assert.Equal(1, levels[0]);
-            Assert.All(levels.Zip(levels.Skip(1)), it => Assert.True(it.Second <= it.First + 1, $"{page.Key}: a heading is missing"));
+            Assert.All(levels.Zip(levels.Skip(1)), it =>
+                Assert.True(it.Second <= it.First + 1, $"{page.Key}: a heading is missing")
+            );
             var ids = document.QuerySelectorAll("[id]").Select(it => it.Id).ToArray();
             Assert.Equal(ids.Length, ids.Distinct().Count());
         });
@@ -98,13 +128,16 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_what_it_is_that_there_is_not() => (await gateway.Public.Get("/docs/nothing")).IsProblem(404, "route.not_found");
+    public async Task says_what_it_is_that_there_is_not() =>
+        (await gateway.Public.Get("/docs/nothing")).IsProblem(404, "route.not_found");
 
     [Fact]
     public async Task has_every_page_of_the_manual_in_its_menu()
     {
         var pages = await Pages();
-        var links = pages["/docs/manual"].QuerySelectorAll("nav a").Concat(pages["/docs/manual/design"].QuerySelectorAll("main a"));
+        var links = pages["/docs/manual"]
+            .QuerySelectorAll("nav a")
+            .Concat(pages["/docs/manual/design"].QuerySelectorAll("main a"));
 
         Assert.Empty(Manual.Pages.Values.Select(it => it.Address).Except(links.Select(it => it.GetAttribute("href"))));
     }
@@ -133,11 +166,24 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         var withdrawal = updates.GetElementById("withdrawUpdate")!;
 
         Assert.Equal(
-            ["Body", "Parameters", "Example request", "Response 200", "Rules"], withdrawal.QuerySelectorAll("h3").Select(it => it.TextContent));
+            ["Body", "Parameters", "Example request", "Response 200", "Rules"],
+            withdrawal.QuerySelectorAll("h3").Select(it => it.TextContent)
+        );
         Assert.Null(withdrawal.QuerySelector("table")!.Closest("details"));
-        Assert.Matches("(?s)^curl -X POST .*/withdraw.*Bearer.*If-Match.*--json.*reason", withdrawal.QuerySelector(".request")!.TextContent);
-        Assert.Contains("\"state\": \"withdrawn\"", withdrawal.QuerySelector(".response")!.TextContent, StringComparison.Ordinal);
-        Assert.Contains("consent.not_accepted", updates.QuerySelector("#answerInvitation .rules table")!.TextContent, StringComparison.Ordinal);
+        Assert.Matches(
+            "(?s)^curl -X POST .*/withdraw.*Bearer.*If-Match.*--json.*reason",
+            withdrawal.QuerySelector(".request")!.TextContent
+        );
+        Assert.Contains(
+            "\"state\": \"withdrawn\"",
+            withdrawal.QuerySelector(".response")!.TextContent,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "consent.not_accepted",
+            updates.QuerySelector("#answerInvitation .rules table")!.TextContent,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -145,7 +191,10 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
     {
         var calls = (await Pages()).Values.SelectMany(it => it.QuerySelectorAll("section .request")).ToArray();
 
-        Assert.Equal(gateway.Description.Operations.Select(it => it.Name).Order(), calls.Select(it => it.Closest("section")!.Id!).Order());
+        Assert.Equal(
+            gateway.Description.Operations.Select(it => it.Name).Order(),
+            calls.Select(it => it.Closest("section")!.Id!).Order()
+        );
         Assert.All(calls, it => Assert.Matches("""^curl (-X [A-Z]+ )?"\$api/[^{}\s"$`]+"( |$)""", it.TextContent));
     }
 
@@ -158,7 +207,10 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
         var reply = (await gateway.Public.Get($"/docs?q={Uri.EscapeDataString(filter)}")).IsStatus(200);
         var page = new HtmlParser().ParseDocument(System.Text.Encoding.UTF8.GetString(reply.Body));
 
-        Assert.Equal(expected, string.Join(' ', page.QuerySelectorAll(".operations a").Select(it => it.GetAttribute("href"))));
+        Assert.Equal(
+            expected,
+            string.Join(' ', page.QuerySelectorAll(".operations a").Select(it => it.GetAttribute("href")))
+        );
         Assert.Equal(filter, page.GetElementById("q")!.GetAttribute("value"));
     }
 
@@ -186,8 +238,11 @@ public partial class ReadingTheDocumentation(RunningGateway gateway)
 
             var reply = (await gateway.Public.Get(address)).IsStatus(200);
             var page = pages[address] = new HtmlParser().ParseDocument(System.Text.Encoding.UTF8.GetString(reply.Body));
-            foreach (var to in page.QuerySelectorAll("a[href]").Select(it => Absolute(address, it.GetAttribute("href")!).Split('#')[0])
-                .Where(it => Documentation().IsMatch(it)))
+            foreach (
+                var to in page.QuerySelectorAll("a[href]")
+                    .Select(it => Absolute(address, it.GetAttribute("href")!).Split('#')[0])
+                    .Where(it => Documentation().IsMatch(it))
+            )
             {
                 next.Enqueue(to);
             }

@@ -7,13 +7,14 @@ public class RefusingByRole(RunningGateway gateway)
 {
     private const string Missing = "upd-aaaaaaaaaaaaaaaaaaaaaaaa";
 
-    public static TheoryData<string, string, string> Writes() => new()
-    {
-        { "PATCH", "", """{"tags":["a"]}""" },
-        { "POST", "/publish", "{}" },
-        { "POST", "/withdraw", """{"reason":"r"}""" },
-        { "POST", "/consents/{other}", """{"answer":"accept"}""" },
-    };
+    public static TheoryData<string, string, string> Writes() =>
+        new()
+        {
+            { "PATCH", "", """{"tags":["a"]}""" },
+            { "POST", "/publish", "{}" },
+            { "POST", "/withdraw", """{"reason":"r"}""" },
+            { "POST", "/consents/{other}", """{"answer":"accept"}""" },
+        };
 
     [Theory]
     [MemberData(nameof(Writes))]
@@ -25,8 +26,18 @@ public class RefusingByRole(RunningGateway gateway)
         foreach (var role in new[] { "reader", "editor", "leader" })
         {
             var outsider = await gateway.KeyFor(other, role);
-            var hidden = await outsider.Send(method, $"/v1/updates/{draft.Text("id")}{there}", Client.Raw(body), ("If-Match", "\"1\""));
-            var missing = await outsider.Send(method, $"/v1/updates/{Missing}{there}", Client.Raw(body), ("If-Match", "\"1\""));
+            var hidden = await outsider.Send(
+                method,
+                $"/v1/updates/{draft.Text("id")}{there}",
+                Client.Raw(body),
+                ("If-Match", "\"1\"")
+            );
+            var missing = await outsider.Send(
+                method,
+                $"/v1/updates/{Missing}{there}",
+                Client.Raw(body),
+                ("If-Match", "\"1\"")
+            );
             hidden.IsProblem(404, "update.not_found");
             Assert.Equal(missing.Said(), hidden.Said());
             Assert.Equal(missing.Headers.Keys.Order(), hidden.Headers.Keys.Order());
@@ -47,7 +58,14 @@ public class RefusingByRole(RunningGateway gateway)
             Assert.Equal((await client.Get($"/v1/updates/{Missing}{path}")).Said(), hidden.Said());
         }
 
-        foreach (var client in new[] { await gateway.KeyFor(owner, "reader"), await gateway.KeyFor(invited, "reader"), gateway.Operator })
+        foreach (
+            var client in new[]
+            {
+                await gateway.KeyFor(owner, "reader"),
+                await gateway.KeyFor(invited, "reader"),
+                gateway.Operator,
+            }
+        )
         {
             Assert.Equal(200, (await client.Get(there)).Status);
         }
@@ -76,7 +94,12 @@ public class RefusingByRole(RunningGateway gateway)
         var owner = await gateway.Centre();
         var draft = await RunningGateway.Draft(gateway.Operator, owner);
         var reader = await gateway.KeyFor(owner, "reader");
-        var reply = await reader.Send(method, $"/v1/updates/{draft.Text("id")}{path}", Client.Raw(body), ("If-Match", draft.Tag!));
+        var reply = await reader.Send(
+            method,
+            $"/v1/updates/{draft.Text("id")}{path}",
+            Client.Raw(body),
+            ("If-Match", draft.Tag!)
+        );
         Assert.False(reply.IsProblem(403, "role.editor_required").Json.TryGetProperty("permission", out var _));
     }
 
@@ -94,9 +117,28 @@ public class RefusingByRole(RunningGateway gateway)
     public async Task lets_nobody_write_for_another_centre()
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
-        (await (await gateway.KeyFor(other, "leader")).Post("/v1/updates", RunningGateway.Drafted(owner))).IsProblem(403, "update.not_owner");
-        (await (await gateway.KeyFor(other, "leader")).Put($"/v1/centres/{owner}", new { kind = "local", name = "n" }, ("If-Match", "\"1\""))).IsStatus(403);
-        (await (await gateway.KeyFor(other, "leader")).Post("/v1/keys", new { label = "l", organisation = owner, role = "reader" })).IsStatus(403);
+        (await (await gateway.KeyFor(other, "leader")).Post("/v1/updates", RunningGateway.Drafted(owner))).IsProblem(
+            403,
+            "update.not_owner"
+        );
+        (
+            await (await gateway.KeyFor(other, "leader")).Put(
+                $"/v1/centres/{owner}",
+                new { kind = "local", name = "n" },
+                ("If-Match", "\"1\"")
+            )
+        ).IsStatus(403);
+        (
+            await (await gateway.KeyFor(other, "leader")).Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = owner,
+                    role = "reader",
+                }
+            )
+        ).IsStatus(403);
     }
 
     [Fact]
@@ -104,15 +146,34 @@ public class RefusingByRole(RunningGateway gateway)
     {
         var (owner, invited, other) = (await gateway.Centre(), await gateway.Centre(), await gateway.Centre());
         var draft = await RunningGateway.Draft(gateway.Operator, owner, invite: [invited]);
-        var published = await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
+        var published = await gateway.Operator.Post(
+            $"/v1/updates/{draft.Text("id")}/publish",
+            null,
+            ("If-Match", draft.Tag!)
+        );
         Assert.Equal(200, published.Status);
         var consents = $"/v1/updates/{draft.Text("id")}/consents";
         var accept = new { answer = "accept" };
-        (await (await gateway.KeyFor(other, "editor")).Post($"{consents}/{other}", accept)).IsProblem(403, "update.not_invited");
-        (await (await gateway.KeyFor(other, "editor")).Post($"{consents}/{invited}", accept)).IsProblem(403, "consent.not_your_centre");
-        (await (await gateway.KeyFor(owner, "editor")).Post($"{consents}/{invited}", accept)).IsProblem(403, "consent.not_your_centre");
-        (await (await gateway.KeyFor(invited, "reader")).Post($"{consents}/{invited}", accept)).IsProblem(403, "role.editor_required");
-        Assert.Equal(200, (await (await gateway.KeyFor(invited, "editor")).Post($"{consents}/{invited}", accept)).Status);
+        (await (await gateway.KeyFor(other, "editor")).Post($"{consents}/{other}", accept)).IsProblem(
+            403,
+            "update.not_invited"
+        );
+        (await (await gateway.KeyFor(other, "editor")).Post($"{consents}/{invited}", accept)).IsProblem(
+            403,
+            "consent.not_your_centre"
+        );
+        (await (await gateway.KeyFor(owner, "editor")).Post($"{consents}/{invited}", accept)).IsProblem(
+            403,
+            "consent.not_your_centre"
+        );
+        (await (await gateway.KeyFor(invited, "reader")).Post($"{consents}/{invited}", accept)).IsProblem(
+            403,
+            "role.editor_required"
+        );
+        Assert.Equal(
+            200,
+            (await (await gateway.KeyFor(invited, "editor")).Post($"{consents}/{invited}", accept)).Status
+        );
     }
 
     [Fact]
@@ -123,7 +184,10 @@ public class RefusingByRole(RunningGateway gateway)
         var there = $"/v1/updates/{draft.Text("id")}";
         await gateway.Operator.Post($"{there}/publish", null, ("If-Match", draft.Tag!));
         var (whole, part) = (await gateway.Operator.Get(there), await gateway.Public.Get(there));
-        Assert.Equal((2, 1), (whole.Json.GetProperty("centres").GetArrayLength(), part.Json.GetProperty("centres").GetArrayLength()));
+        Assert.Equal(
+            (2, 1),
+            (whole.Json.GetProperty("centres").GetArrayLength(), part.Json.GetProperty("centres").GetArrayLength())
+        );
         Assert.NotEqual(whole.Tag, part.Tag);
     }
 }

@@ -15,7 +15,10 @@ public class RepeatingARequest(RunningGateway gateway)
         Assert.Equal((201, null), (first.Status, first.Header("Idempotency-Replayed")));
         Assert.Equal((201, "true"), (again.Status, again.Header("Idempotency-Replayed")));
         Assert.Equal(first.Body, again.Body);
-        Assert.Equal((first.Tag, first.Header("Location"), first.Header("X-Position")), (again.Tag, again.Header("Location"), again.Header("X-Position")));
+        Assert.Equal(
+            (first.Tag, first.Header("Location"), first.Header("X-Position")),
+            (again.Tag, again.Header("Location"), again.Header("X-Position"))
+        );
     }
 
     [Fact]
@@ -24,7 +27,10 @@ public class RepeatingARequest(RunningGateway gateway)
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
         await editor.Post("/v1/updates", RunningGateway.Drafted(centre, "A"), ("Idempotency-Key", "k-1"));
-        (await editor.Post("/v1/updates", RunningGateway.Drafted(centre, "B"), ("Idempotency-Key", "k-1"))).IsProblem(422, "idempotency.mismatch");
+        (await editor.Post("/v1/updates", RunningGateway.Drafted(centre, "B"), ("Idempotency-Key", "k-1"))).IsProblem(
+            422,
+            "idempotency.mismatch"
+        );
     }
 
     [Theory]
@@ -37,11 +43,17 @@ public class RepeatingARequest(RunningGateway gateway)
         var path = $"/v1/networks/{network}/{what}";
         var replies = await Task.WhenAll(
             gateway.Operator.Post(path, new { member = one }, ("Idempotency-Key", network)),
-            gateway.Operator.Post(path, new { member = other }, ("Idempotency-Key", network)));
+            gateway.Operator.Post(path, new { member = other }, ("Idempotency-Key", network))
+        );
         var refused = Assert.Single(replies, reply => reply.Status != 201);
         refused.IsProblem(422, "idempotency.mismatch");
-        (await gateway.Operator.Post(path, new { member = refused == replies[0] ? one : other }, ("Idempotency-Key", network)))
-            .IsProblem(422, "idempotency.mismatch");
+        (
+            await gateway.Operator.Post(
+                path,
+                new { member = refused == replies[0] ? one : other },
+                ("Idempotency-Key", network)
+            )
+        ).IsProblem(422, "idempotency.mismatch");
         Assert.Single((await gateway.Operator.Get($"/v1/networks/{network}/members")).Items);
     }
 
@@ -49,8 +61,16 @@ public class RepeatingARequest(RunningGateway gateway)
     public async Task is_another_request_with_another_credential()
     {
         var centre = await gateway.Centre();
-        var one = await (await gateway.KeyFor(centre, "editor")).Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "k-1"));
-        var other = await (await gateway.KeyFor(centre, "editor")).Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "k-1"));
+        var one = await (await gateway.KeyFor(centre, "editor")).Post(
+            "/v1/updates",
+            RunningGateway.Drafted(centre),
+            ("Idempotency-Key", "k-1")
+        );
+        var other = await (await gateway.KeyFor(centre, "editor")).Post(
+            "/v1/updates",
+            RunningGateway.Drafted(centre),
+            ("Idempotency-Key", "k-1")
+        );
         Assert.NotEqual(one.Text("id"), other.Text("id"));
         Assert.Null(other.Header("Idempotency-Replayed"));
     }
@@ -75,8 +95,13 @@ public class RepeatingARequest(RunningGateway gateway)
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
         var replies = await Task.WhenAll(
-            Enumerable.Range(0, 16).Select(_ => editor.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "many"))));
-        Assert.All(replies, reply => Assert.True(reply.Status == 201 || reply.IsProblem(409, "idempotency.in_progress").Status == 409));
+            Enumerable
+                .Range(0, 16)
+                .Select(_ => editor.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "many")))
+        );
+        Assert.All(replies, reply =>
+            Assert.True(reply.Status == 201 || reply.IsProblem(409, "idempotency.in_progress").Status == 409)
+        );
         Assert.Single(replies.Where(reply => reply.Status == 201).Select(reply => reply.Text("id")).Distinct());
         Assert.Single((await editor.Get($"/v1/updates?owner={centre}")).Items);
     }
@@ -88,14 +113,21 @@ public class RepeatingARequest(RunningGateway gateway)
     public async Task is_refused_with_a_key_that_is_none(string key)
     {
         var centre = await gateway.Centre();
-        (await gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", key))).IsProblem(400, "idempotency.key_invalid");
+        (
+            await gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", key))
+        ).IsProblem(400, "idempotency.key_invalid");
     }
 
     [Fact]
     public async Task issues_the_same_key_again()
     {
         var centre = await gateway.Centre();
-        var body = new { label = "l", organisation = centre, role = "reader" };
+        var body = new
+        {
+            label = "l",
+            organisation = centre,
+            role = "reader",
+        };
         var first = await gateway.Operator.Post("/v1/keys", body, ("Idempotency-Key", centre));
         var again = await gateway.Operator.Post("/v1/keys", body, ("Idempotency-Key", centre));
         Assert.Equal(first.Body, again.Body);
@@ -105,10 +137,18 @@ public class RepeatingARequest(RunningGateway gateway)
     public async Task shows_no_secret_of_a_key_that_was_revoked()
     {
         var centre = await gateway.Centre();
-        var body = new { label = "l", organisation = centre, role = "reader" };
+        var body = new
+        {
+            label = "l",
+            organisation = centre,
+            role = "reader",
+        };
         var issued = await gateway.Operator.Post("/v1/keys", body, ("Idempotency-Key", centre));
         Assert.Equal(204, (await gateway.Operator.Delete($"/v1/keys/{issued.Text("id")}")).Status);
-        var again = (await gateway.Operator.Post("/v1/keys", body, ("Idempotency-Key", centre))).IsProblem(410, "key.gone");
+        var again = (await gateway.Operator.Post("/v1/keys", body, ("Idempotency-Key", centre))).IsProblem(
+            410,
+            "key.gone"
+        );
         Assert.DoesNotContain("rbs_", System.Text.Encoding.UTF8.GetString(again.Body), StringComparison.Ordinal);
     }
 }

@@ -12,7 +12,13 @@ namespace NetworkBackend.Tests.Gateway;
 /// <summary>A gateway with little room for bodies, and little patience.</summary>
 public class HastyGateway : RunningGateway
 {
-    internal override GatewayOptions Options => new() { BodyMegabytes = 4, BodySeconds = 3, Connections = 300 };
+    internal override GatewayOptions Options =>
+        new()
+        {
+            BodyMegabytes = 4,
+            BodySeconds = 3,
+            Connections = 300,
+        };
 }
 
 [Trait("Size", "rest")]
@@ -35,7 +41,9 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
     /// <summary>Kestrel's own limit ends a body that pauses for five seconds, whatever time it has.</summary>
     [Fact]
     public void has_the_time_that_is_configured_and_no_other_limit() =>
-        Assert.Null(gateway.Services.GetRequiredService<IOptions<KestrelServerOptions>>().Value.Limits.MinRequestBodyDataRate);
+        Assert.Null(
+            gateway.Services.GetRequiredService<IOptions<KestrelServerOptions>>().Value.Limits.MinRequestBodyDataRate
+        );
 
     /// <summary>Ten times as much as one key gets: most are told at once that it is too much, the others in time, and all of them end.</summary>
     [Fact]
@@ -51,8 +59,24 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
         }
 
         Assert.Contains(statuses, it => !it.IsCompleted);
-        Assert.Equal(201, (await leader.Post("/v1/keys", new { label = "Reading", organisation = centre, role = "reader" })).Status);
-        Assert.Equal(["HTTP/1.1 408", "HTTP/1.1 503"], (await Task.WhenAll(statuses)).Distinct().Order(StringComparer.Ordinal));
+        Assert.Equal(
+            201,
+            (
+                await leader.Post(
+                    "/v1/keys",
+                    new
+                    {
+                        label = "Reading",
+                        organisation = centre,
+                        role = "reader",
+                    }
+                )
+            ).Status
+        );
+        Assert.Equal(
+            ["HTTP/1.1 408", "HTTP/1.1 503"],
+            (await Task.WhenAll(statuses)).Distinct().Order(StringComparer.Ordinal)
+        );
         await Task.WhenAll(slow.Select(All));
         Assert.Equal(0, gateway.Services.GetRequiredService<BodyMemoryLimiter>().Spenders);
         slow.ToList().ForEach(it => it.Dispose());
@@ -60,7 +84,9 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
 
     [Fact]
     public async Task is_not_what_a_large_body_is_that_comes_at_once() =>
-        (await gateway.Operator.Send("POST", "/v1/updates", Client.Raw(new string(' ', (1024 * 1024) - 2) + "{}"))).IsProblem(400, "body.invalid");
+        (
+            await gateway.Operator.Send("POST", "/v1/updates", Client.Raw(new string(' ', (1024 * 1024) - 2) + "{}"))
+        ).IsProblem(400, "body.invalid");
 
     [Fact]
     public async Task is_closed_without_an_answer_where_too_many_do()
@@ -75,8 +101,13 @@ public class SendingABodySlowly(HastyGateway gateway) : IClassFixture<HastyGatew
     {
         TcpClient client = new();
         await client.ConnectAsync(gateway.Public.Http.BaseAddress!.Host, gateway.Public.Http.BaseAddress.Port);
-        await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(
-            $"POST /v1/updates HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {gateway.Operator.Key}\r\nContent-Type: application/json\r\nContent-Length: {Announced}\r\n\r\n{new string(' ', sent)}"));
+        await client
+            .GetStream()
+            .WriteAsync(
+                Encoding.ASCII.GetBytes(
+                    $"POST /v1/updates HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {gateway.Operator.Key}\r\nContent-Type: application/json\r\nContent-Length: {Announced}\r\n\r\n{new string(' ', sent)}"
+                )
+            );
         return client;
     }
 

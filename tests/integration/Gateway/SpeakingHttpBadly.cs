@@ -10,7 +10,8 @@ public class SpeakingHttpBadly(RunningGateway gateway)
     public async Task is_413_before_the_body_is_read()
     {
         var answer = await Say(
-            $"POST /v1/updates HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {gateway.Operator.Key}\r\nContent-Type: application/json\r\nContent-Length: 1048577\r\n\r\n");
+            $"POST /v1/updates HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {gateway.Operator.Key}\r\nContent-Type: application/json\r\nContent-Length: 1048577\r\n\r\n"
+        );
         Assert.StartsWith("HTTP/1.1 413", answer, StringComparison.Ordinal);
         Assert.Contains("/problems/body.too_large", answer, StringComparison.Ordinal);
     }
@@ -20,7 +21,8 @@ public class SpeakingHttpBadly(RunningGateway gateway)
     public async Task is_a_problem_where_chunks_are_none(string size)
     {
         var answer = await Say(
-            $"POST /v1/updates HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {gateway.Operator.Key}\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n{size}\r\n");
+            $"POST /v1/updates HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {gateway.Operator.Key}\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n{size}\r\n"
+        );
         Assert.StartsWith("HTTP/1.1 400", answer, StringComparison.Ordinal);
         Assert.Contains("/problems/request.malformed", answer, StringComparison.Ordinal);
     }
@@ -49,12 +51,19 @@ public class SpeakingHttpBadly(RunningGateway gateway)
 
     [Fact]
     public async Task is_answered_with_its_own_address_where_no_host_is_named() =>
-        Assert.Contains(gateway.Public.Http.BaseAddress!.Authority, await Say("GET /feeds/joint.json HTTP/1.0\r\n\r\n"), StringComparison.Ordinal);
+        Assert.Contains(
+            gateway.Public.Http.BaseAddress!.Authority,
+            await Say("GET /feeds/joint.json HTTP/1.0\r\n\r\n"),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public async Task is_a_bare_431_for_fields_that_are_too_large() =>
-        Assert.StartsWith("HTTP/1.1 431 ", await Say($"GET /v1/centres HTTP/1.1\r\nHost: a\r\nX: {new string('a', 33 * 1024)}\r\n\r\n"),
-            StringComparison.Ordinal);
+        Assert.StartsWith(
+            "HTTP/1.1 431 ",
+            await Say($"GET /v1/centres HTTP/1.1\r\nHost: a\r\nX: {new string('a', 33 * 1024)}\r\n\r\n"),
+            StringComparison.Ordinal
+        );
 
     private async Task<string> Say(string request)
     {
@@ -65,8 +74,10 @@ public class SpeakingHttpBadly(RunningGateway gateway)
         await stream.WriteAsync(Encoding.ASCII.GetBytes(request));
         var answer = new StringBuilder();
         var buffer = new byte[4096];
-        while (!answer.ToString().Contains("traceId", StringComparison.Ordinal)
-            && await stream.ReadAsync(buffer).AsTask().WaitAsync(TimeSpan.FromSeconds(60)) is > 0 and var read)
+        while (
+            !answer.ToString().Contains("traceId", StringComparison.Ordinal)
+            && await stream.ReadAsync(buffer).AsTask().WaitAsync(TimeSpan.FromSeconds(60)) is > 0 and var read
+        )
         {
             answer.Append(Encoding.ASCII.GetString(buffer, 0, read));
         }

@@ -22,122 +22,202 @@ public class WalkingAllRoutes(RunningGateway gateway)
     public void finds_an_operation_for_each_under_v1()
     {
         Assert.NotEmpty(Routes);
-        Assert.All(Routes.Where(it => it.Path.StartsWith("/v1/", StringComparison.Ordinal)), route => Assert.NotNull(route.Operation));
+        Assert.All(Routes.Where(it => it.Path.StartsWith("/v1/", StringComparison.Ordinal)), route =>
+            Assert.NotNull(route.Operation)
+        );
     }
 
     [Fact]
     public void finds_a_permission_for_each_that_changes_anything() =>
-        Assert.All(Routes.Where(it => it.Method is not ("GET" or "HEAD") && it.Operation?.IsProtocol != true),
-            route => Assert.Contains(route.Operation!.Permission, Permission.Names));
+        Assert.All(Routes.Where(it => it.Method is not ("GET" or "HEAD") && it.Operation?.IsProtocol != true), route =>
+            Assert.Contains(route.Operation!.Permission, Permission.Names)
+        );
 
     [Fact]
     public async Task is_asked_for_a_credential_wherever_something_changes() =>
-        await ForAll(it => it.Operation is { Permission: not null, NeedsNoKey: false }, async (method, path, _) =>
-        {
-            var reply = await gateway.Public.Send(method, path, null);
-            Assert.StartsWith("Bearer", reply.Header("WWW-Authenticate"), StringComparison.Ordinal);
-            Assert.Equal(401, reply.Status);
-        });
+        await ForAll(
+            it => it.Operation is { Permission: not null, NeedsNoKey: false },
+            async (method, path, _) =>
+            {
+                var reply = await gateway.Public.Send(method, path, null);
+                Assert.StartsWith("Bearer", reply.Header("WWW-Authenticate"), StringComparison.Ordinal);
+                Assert.Equal(401, reply.Status);
+            }
+        );
 
     [Fact]
     public void finds_one_that_changes_something_without_a_credential() =>
-        Assert.Equal(["answerEvaluation"], Routes.Select(it => it.Operation).OfType<Operation>().Where(it => it.NeedsNoKey).Select(it => it.Name));
+        Assert.Equal(
+            ["answerEvaluation"],
+            Routes.Select(it => it.Operation).OfType<Operation>().Where(it => it.NeedsNoKey).Select(it => it.Name)
+        );
 
     [Fact]
     public void finds_those_that_another_standard_describes() =>
-        Assert.Equal(["answerHub", "askHub", "hearHub", "streamAllFeed", "streamChanges", "streamFeedOf", "streamFeedOfMembers", "streamJointFeed"],
-            Routes.Select(it => it.Operation).OfType<Operation>().Where(it => it.IsProtocol).Select(it => it.Name).Distinct().Order());
+        Assert.Equal(
+            [
+                "answerHub",
+                "askHub",
+                "hearHub",
+                "streamAllFeed",
+                "streamChanges",
+                "streamFeedOf",
+                "streamFeedOfMembers",
+                "streamJointFeed",
+            ],
+            Routes
+                .Select(it => it.Operation)
+                .OfType<Operation>()
+                .Where(it => it.IsProtocol)
+                .Select(it => it.Name)
+                .Distinct()
+                .Order()
+        );
 
     [Fact]
     public async Task is_refused_everywhere_with_a_wrong_key() =>
-        await ForAll(it => it.Operation is not null, async (method, path, _) =>
-        {
-            var reply = await gateway.Public.With("rbs_aaaaaaaaaaaa_bbbbbbbbbbbb").Send(method, path, null);
-            Assert.Contains("invalid_token", reply.Header("WWW-Authenticate"), StringComparison.Ordinal);
-            Assert.Equal(401, reply.Status);
-        });
+        await ForAll(
+            it => it.Operation is not null,
+            async (method, path, _) =>
+            {
+                var reply = await gateway.Public.With("rbs_aaaaaaaaaaaa_bbbbbbbbbbbb").Send(method, path, null);
+                Assert.Contains("invalid_token", reply.Header("WWW-Authenticate"), StringComparison.Ordinal);
+                Assert.Equal(401, reply.Status);
+            }
+        );
 
     [Fact]
     public async Task is_refused_with_text_for_a_body() =>
-        await ForAll(it => it.Operation?.Permission is not null && it.Method is not ("GET" or "HEAD"), async (method, path, _) =>
-            (await gateway.Operator.Send(method, path, Client.Raw("{}", "text/plain"))).IsProblem(415, "body.media_type"));
+        await ForAll(
+            it => it.Operation?.Permission is not null && it.Method is not ("GET" or "HEAD"),
+            async (method, path, _) =>
+                (await gateway.Operator.Send(method, path, Client.Raw("{}", "text/plain"))).IsProblem(
+                    415,
+                    "body.media_type"
+                )
+        );
 
     [Fact]
     public async Task is_refused_with_a_member_that_is_not_known() =>
         await ForAll(
-            it => it.Operation?.Permission is not null && it.Operation.Name is not ("uploadPicture" or "uploadFile") && it.Method is not ("GET" or "HEAD"),
+            it =>
+                it.Operation?.Permission is not null
+                && it.Operation.Name is not ("uploadPicture" or "uploadFile")
+                && it.Method is not ("GET" or "HEAD"),
             async (method, path, _) =>
-        {
-            var reply = (await gateway.Operator.Send(method, path, Client.Raw("{\"createdAt\":1}"))).IsProblem(400, "body.invalid");
-            Assert.True(reply.Json.GetProperty("errors").TryGetProperty("$.createdAt", out var _));
-        });
+            {
+                var reply = (await gateway.Operator.Send(method, path, Client.Raw("{\"createdAt\":1}"))).IsProblem(
+                    400,
+                    "body.invalid"
+                );
+                Assert.True(reply.Json.GetProperty("errors").TryGetProperty("$.createdAt", out var _));
+            }
+        );
 
     [Fact]
     public async Task is_refused_with_a_method_that_is_not_there() =>
-        await ForAll(_ => true, async (_, path, _) =>
-        {
-            var reply = (await gateway.Operator.Send("TRACE", path, null)).IsProblem(405, "method.not_allowed");
-            Assert.NotEmpty(reply.Header("Allow")!);
-        });
+        await ForAll(
+            _ => true,
+            async (_, path, _) =>
+            {
+                var reply = (await gateway.Operator.Send("TRACE", path, null)).IsProblem(405, "method.not_allowed");
+                Assert.NotEmpty(reply.Header("Allow")!);
+            }
+        );
 
     [Fact]
     public async Task answers_head_as_it_answers_get() =>
-        await ForAll(it => it.Method == "GET" && it.Operation is not null, async (_, path, _) =>
-        {
-            var get = await gateway.Operator.Get(path);
-            var head = await gateway.Operator.Send("HEAD", path, null);
-            for (var again = 0; again < 5 && head.Tag != get.Tag; again++)
+        await ForAll(
+            it => it.Method == "GET" && it.Operation is not null,
+            async (_, path, _) =>
             {
-                // What earlier tests began on this gateway can change a resource between the two requests.
-                (get, head) = (await gateway.Operator.Get(path), await gateway.Operator.Send("HEAD", path, null));
-            }
+                var get = await gateway.Operator.Get(path);
+                var head = await gateway.Operator.Send("HEAD", path, null);
+                for (var again = 0; again < 5 && head.Tag != get.Tag; again++)
+                {
+                    // What earlier tests began on this gateway can change a resource between the two requests.
+                    (get, head) = (await gateway.Operator.Get(path), await gateway.Operator.Send("HEAD", path, null));
+                }
 
-            Assert.Equal((get.Status, get.Header("Content-Type")), (head.Status, head.Header("Content-Type")));
-            Assert.Empty(head.Body);
+                Assert.Equal((get.Status, get.Header("Content-Type")), (head.Status, head.Header("Content-Type")));
+                Assert.Empty(head.Body);
 
-            // The status has measurements, such as the free disk space, which differ for each request.
-            if (path != "/v1/status")
-            {
-                Assert.Equal(get.Tag, head.Tag);
+                // The status has measurements, such as the free disk space, which differ for each request.
+                if (path != "/v1/status")
+                {
+                    Assert.Equal(get.Tag, head.Tag);
+                }
             }
-        });
+        );
 
     [Fact]
     public async Task answers_a_link_that_was_shared_as_it_answers_without() =>
-        await ForAll(it => it.Method == "GET" && it.Operation?.IsProtocol != true, async (_, path, _) =>
-        {
-            var alone = await gateway.Public.Get(path);
-            var shared = await gateway.Public.Get($"{path}?utm_source=nyhetsbrev&fbclid=IwAR0abc&mc_cid=1");
-            Assert.Equal((alone.Status, alone.Header("Content-Type")), (shared.Status, shared.Header("Content-Type")));
-        });
+        await ForAll(
+            it => it.Method == "GET" && it.Operation?.IsProtocol != true,
+            async (_, path, _) =>
+            {
+                var alone = await gateway.Public.Get(path);
+                var shared = await gateway.Public.Get($"{path}?utm_source=nyhetsbrev&fbclid=IwAR0abc&mc_cid=1");
+                Assert.Equal(
+                    (alone.Status, alone.Header("Content-Type")),
+                    (shared.Status, shared.Header("Content-Type"))
+                );
+            }
+        );
 
     [Fact]
     public void takes_no_parameter_that_is_added_to_shared_links() =>
-        Assert.All(gateway.Endpoints.SelectMany(it => it.Metadata.OfType<QueryParameter>()), it => Assert.False(TrackingParameters.Is(it.Name), it.Name));
+        Assert.All(gateway.Endpoints.SelectMany(it => it.Metadata.OfType<QueryParameter>()), it =>
+            Assert.False(TrackingParameters.Is(it.Name), it.Name)
+        );
 
     [Fact]
     public async Task says_the_same_of_itself_everywhere() =>
-        await ForAll(_ => true, async (method, path, _) =>
-        {
-            var reply = await gateway.Public.Send(method, path, null);
-            Assert.Equal(32, reply.Header("X-Trace-Id")!.Length);
-            Assert.Empty(Browsers.Faults(method, reply));
-        });
+        await ForAll(
+            _ => true,
+            async (method, path, _) =>
+            {
+                var reply = await gateway.Public.Send(method, path, null);
+                Assert.Equal(32, reply.Header("X-Trace-Id")!.Length);
+                Assert.Empty(Browsers.Faults(method, reply));
+            }
+        );
 
     [Fact]
     public async Task lets_pages_of_any_site_read_and_of_none_write() =>
-        await ForAll(_ => true, async (method, path, _) =>
-        {
-            var reply = await gateway.Public.Send(
-                "OPTIONS", path, null, ("Origin", "https://a.example"), ("Access-Control-Request-Method", method),
-                ("Access-Control-Request-Headers", "authorization"));
-            var isRead = method is "GET" or "HEAD";
-            Assert.Equal((204, isRead ? "*" : null, isRead ? "GET, HEAD" : null),
-                (reply.Status, reply.Header("Access-Control-Allow-Origin"), reply.Header("Access-Control-Allow-Methods")));
-            Assert.Equal(isRead, reply.Header("Access-Control-Allow-Headers")?.Contains("Authorization", StringComparison.Ordinal) == true);
-        });
+        await ForAll(
+            _ => true,
+            async (method, path, _) =>
+            {
+                var reply = await gateway.Public.Send(
+                    "OPTIONS",
+                    path,
+                    null,
+                    ("Origin", "https://a.example"),
+                    ("Access-Control-Request-Method", method),
+                    ("Access-Control-Request-Headers", "authorization")
+                );
+                var isRead = method is "GET" or "HEAD";
+                Assert.Equal(
+                    (204, isRead ? "*" : null, isRead ? "GET, HEAD" : null),
+                    (
+                        reply.Status,
+                        reply.Header("Access-Control-Allow-Origin"),
+                        reply.Header("Access-Control-Allow-Methods")
+                    )
+                );
+                Assert.Equal(
+                    isRead,
+                    reply.Header("Access-Control-Allow-Headers")?.Contains("Authorization", StringComparison.Ordinal)
+                        == true
+                );
+            }
+        );
 
-    private async Task ForAll(Func<(string Method, string Path, Operation? Operation), bool> which, Func<string, string, Operation?, Task> check)
+    private async Task ForAll(
+        Func<(string Method, string Path, Operation? Operation), bool> which,
+        Func<string, string, Operation?, Task> check
+    )
     {
         var routes = Routes.Where(which).ToArray();
         Assert.NotEmpty(routes);
@@ -154,46 +234,51 @@ public class WalkingAllRoutes(RunningGateway gateway)
         }
     }
 
-    private static string Filled(string pattern) => pattern
-        .Replace("/updates/{id}", "/updates/upd-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("/pictures/{id}", "/pictures/pic-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("/files/{id}", "/files/fil-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("/filer/{id}/{name}", "/filer/fil-aaaaaaaaaaaa/rapport.pdf", StringComparison.Ordinal)
-        .Replace("{width}", "480", StringComparison.Ordinal)
-        .Replace("/keys/{id}", "/keys/key-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("/persons/{id}", "/persons/per-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{issuer}", "staff", StringComparison.Ordinal)
-        .Replace("{person}", "per-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("/consultations/{id}", "/consultations/con-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("/activities/{id}", "/activities/act-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("/offerings/{id}", "/offerings/off-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{date}", "2027-03-04", StringComparison.Ordinal)
-        .Replace("/calendars/activities/{id}", "/calendars/activities/act-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("/calendars/appointments/{id}", "/calendars/appointments/act-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{registration}", "reg-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{question}", "1", StringComparison.Ordinal)
-        .Replace("{table}", "1", StringComparison.Ordinal)
-        .Replace("{number}", "1", StringComparison.Ordinal)
-        .Replace("{version}", "1", StringComparison.Ordinal)
-        .Replace("{id}", "nobody", StringComparison.Ordinal)
-        .Replace("{centre}", "nobody", StringComparison.Ordinal)
-        .Replace("{finding}", "fnd-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{sha256}", new string('a', 64), StringComparison.Ordinal)
-        .Replace("/sources/{source}", "/sources/src-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{webhook}", "whk-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{delivery}", "chg-1-1", StringComparison.Ordinal)
-        .Replace("{into}", "upd-bbbbbbbbbbbb", StringComparison.Ordinal)
-        .Replace("{update}", "upd-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{member}", "nobody", StringComparison.Ordinal)
-        .Replace("{owner}/{externalId}", "nobody/17", StringComparison.Ordinal)
-        .Replace("{owner}", "nobody", StringComparison.Ordinal)
-        .Replace("{activity}", "act-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{offering}", "off-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{consultation}", "con-aaaaaaaaaaaa", StringComparison.Ordinal)
-        .Replace("{archive}", "1-0", StringComparison.Ordinal)
-        .Replace("{type}", "update", StringComparison.Ordinal)
-        .Replace("{format}", "rss", StringComparison.Ordinal)
-        .Replace("{feed}", "joint", StringComparison.Ordinal)
-        .Replace("{kind}/{key}", "topics/hope", StringComparison.Ordinal)
-        .Replace("{code}", "cursor.invalid", StringComparison.Ordinal);
+    private static string Filled(string pattern) =>
+        pattern
+            .Replace("/updates/{id}", "/updates/upd-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("/pictures/{id}", "/pictures/pic-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("/files/{id}", "/files/fil-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("/filer/{id}/{name}", "/filer/fil-aaaaaaaaaaaa/rapport.pdf", StringComparison.Ordinal)
+            .Replace("{width}", "480", StringComparison.Ordinal)
+            .Replace("/keys/{id}", "/keys/key-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("/persons/{id}", "/persons/per-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("{issuer}", "staff", StringComparison.Ordinal)
+            .Replace("{person}", "per-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("/consultations/{id}", "/consultations/con-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("/activities/{id}", "/activities/act-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("/offerings/{id}", "/offerings/off-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("{date}", "2027-03-04", StringComparison.Ordinal)
+            .Replace("/calendars/activities/{id}", "/calendars/activities/act-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace(
+                "/calendars/appointments/{id}",
+                "/calendars/appointments/act-aaaaaaaaaaaa",
+                StringComparison.Ordinal
+            )
+            .Replace("{registration}", "reg-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("{question}", "1", StringComparison.Ordinal)
+            .Replace("{table}", "1", StringComparison.Ordinal)
+            .Replace("{number}", "1", StringComparison.Ordinal)
+            .Replace("{version}", "1", StringComparison.Ordinal)
+            .Replace("{id}", "nobody", StringComparison.Ordinal)
+            .Replace("{centre}", "nobody", StringComparison.Ordinal)
+            .Replace("{finding}", "fnd-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("{sha256}", new string('a', 64), StringComparison.Ordinal)
+            .Replace("/sources/{source}", "/sources/src-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("{webhook}", "whk-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("{delivery}", "chg-1-1", StringComparison.Ordinal)
+            .Replace("{into}", "upd-bbbbbbbbbbbb", StringComparison.Ordinal)
+            .Replace("{update}", "upd-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("{member}", "nobody", StringComparison.Ordinal)
+            .Replace("{owner}/{externalId}", "nobody/17", StringComparison.Ordinal)
+            .Replace("{owner}", "nobody", StringComparison.Ordinal)
+            .Replace("{activity}", "act-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("{offering}", "off-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("{consultation}", "con-aaaaaaaaaaaa", StringComparison.Ordinal)
+            .Replace("{archive}", "1-0", StringComparison.Ordinal)
+            .Replace("{type}", "update", StringComparison.Ordinal)
+            .Replace("{format}", "rss", StringComparison.Ordinal)
+            .Replace("{feed}", "joint", StringComparison.Ordinal)
+            .Replace("{kind}/{key}", "topics/hope", StringComparison.Ordinal)
+            .Replace("{code}", "cursor.invalid", StringComparison.Ordinal);
 }

@@ -11,7 +11,9 @@ public class WritingConditionally(RunningGateway gateway)
         var path = $"/v1/centres/{gateway.Name("once")}";
         var made = await gateway.Operator.Put(path, new { kind = "local", name = "A" }, ("If-None-Match", "*"));
         Assert.Equal((201, path, "\"1\""), (made.Status, made.Header("Location"), made.Tag));
-        var again = (await gateway.Operator.Put(path, new { kind = "local", name = "B" }, ("If-None-Match", "*"))).IsProblem(412, "precondition.exists");
+        var again = (
+            await gateway.Operator.Put(path, new { kind = "local", name = "B" }, ("If-None-Match", "*"))
+        ).IsProblem(412, "precondition.exists");
         Assert.Equal(made.Tag, again.Tag);
     }
 
@@ -23,8 +25,13 @@ public class WritingConditionally(RunningGateway gateway)
         var changed = await gateway.Operator.Put(path, new { kind = "local", name = "Ny" }, ("If-Match", seen.Tag!));
         Assert.Equal(200, changed.Status);
         Assert.NotEqual(seen.Tag, changed.Tag);
-        Assert.Equal("Ny", (await gateway.Public.Get(path, ("If-Position", changed.Header("X-Position")!))).Text("name"));
-        var stale = (await gateway.Operator.Put(path, new { kind = "local", name = "Nyere" }, ("If-Match", seen.Tag!))).IsProblem(412, "precondition.failed");
+        Assert.Equal(
+            "Ny",
+            (await gateway.Public.Get(path, ("If-Position", changed.Header("X-Position")!))).Text("name")
+        );
+        var stale = (
+            await gateway.Operator.Put(path, new { kind = "local", name = "Nyere" }, ("If-Match", seen.Tag!))
+        ).IsProblem(412, "precondition.failed");
         Assert.Equal(changed.Tag, stale.Tag);
     }
 
@@ -41,7 +48,12 @@ public class WritingConditionally(RunningGateway gateway)
             _ => $"/v1/members/{await gateway.Member()}",
         };
         var seen = await gateway.Public.Get(path);
-        var same = await gateway.Operator.Send("PUT", path, Client.Raw(System.Text.Encoding.UTF8.GetString(seen.Body)), ("If-Match", seen.Tag!));
+        var same = await gateway.Operator.Send(
+            "PUT",
+            path,
+            Client.Raw(System.Text.Encoding.UTF8.GetString(seen.Body)),
+            ("If-Match", seen.Tag!)
+        );
         Assert.Equal((200, seen.Tag), (same.Status, same.Tag));
     }
 
@@ -49,8 +61,13 @@ public class WritingConditionally(RunningGateway gateway)
     public async Task changes_whatever_is_there()
     {
         var path = $"/v1/centres/{await gateway.Centre()}";
-        Assert.Equal(200, (await gateway.Operator.Put(path, new { kind = "local", name = "Ny" }, ("If-Match", "*"))).Status);
-        (await gateway.Operator.Put("/v1/centres/not-there", new { kind = "local", name = "Ny" }, ("If-Match", "*"))).IsProblem(412, "precondition.failed");
+        Assert.Equal(
+            200,
+            (await gateway.Operator.Put(path, new { kind = "local", name = "Ny" }, ("If-Match", "*"))).Status
+        );
+        (
+            await gateway.Operator.Put("/v1/centres/not-there", new { kind = "local", name = "Ny" }, ("If-Match", "*"))
+        ).IsProblem(412, "precondition.failed");
     }
 
     [Theory]
@@ -60,7 +77,10 @@ public class WritingConditionally(RunningGateway gateway)
     [InlineData("/v1/persons", "POST", """{"name":"n"}""")]
     public async Task says_that_what_it_should_be_based_on_does_not_exist(string path, string method, string body)
     {
-        var reply = (await gateway.Operator.Send(method, path, Client.Raw(body), ("If-Match", "\"1\""))).IsProblem(412, "precondition.failed");
+        var reply = (await gateway.Operator.Send(method, path, Client.Raw(body), ("If-Match", "\"1\""))).IsProblem(
+            412,
+            "precondition.failed"
+        );
         Assert.StartsWith("The resource does not exist", reply.Text("detail"), StringComparison.Ordinal);
         Assert.Null(reply.Tag);
     }
@@ -76,8 +96,12 @@ public class WritingConditionally(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var draft = await RunningGateway.Draft(gateway.Operator, centre);
-        var there = path.Replace("{centre}", centre, StringComparison.Ordinal).Replace("{update}", draft.Text("id"), StringComparison.Ordinal);
-        (await gateway.Operator.Send(method, there, body == "" ? null : Client.Raw(body))).IsProblem(428, "precondition.required");
+        var there = path.Replace("{centre}", centre, StringComparison.Ordinal)
+            .Replace("{update}", draft.Text("id"), StringComparison.Ordinal);
+        (await gateway.Operator.Send(method, there, body == "" ? null : Client.Raw(body))).IsProblem(
+            428,
+            "precondition.required"
+        );
     }
 
     [Theory]
@@ -85,8 +109,13 @@ public class WritingConditionally(RunningGateway gateway)
     [InlineData("\"abc\"")]
     [InlineData("\"99\"")]
     public async Task is_refused_with_a_tag_that_is_not_the_current_one(string tag) =>
-        (await gateway.Operator.Put($"/v1/centres/{await gateway.Centre()}", new { kind = "local", name = "n" }, ("If-Match", tag)))
-            .IsProblem(412, "precondition.failed");
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{await gateway.Centre()}",
+                new { kind = "local", name = "n" },
+                ("If-Match", tag)
+            )
+        ).IsProblem(412, "precondition.failed");
 
     [Fact]
     public async Task accepts_a_tag_that_a_proxy_has_weakened_once()
@@ -100,8 +129,18 @@ public class WritingConditionally(RunningGateway gateway)
 
     [Fact]
     public async Task refuses_an_id_in_the_body_that_is_not_the_one_in_the_address() =>
-        (await gateway.Operator.Put($"/v1/centres/{gateway.Name("c")}", new { id = "other", kind = "local", name = "n" }, ("If-None-Match", "*")))
-            .IsProblem(400, "body.invalid");
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{gateway.Name("c")}",
+                new
+                {
+                    id = "other",
+                    kind = "local",
+                    name = "n",
+                },
+                ("If-None-Match", "*")
+            )
+        ).IsProblem(400, "body.invalid");
 
     [Fact]
     public async Task patches_what_is_named_and_leaves_the_rest()
@@ -109,13 +148,20 @@ public class WritingConditionally(RunningGateway gateway)
         var centre = await gateway.Centre();
         var draft = await RunningGateway.Draft(gateway.Operator, centre, topics: ["hope"]);
         var path = $"/v1/updates/{draft.Text("id")}";
-        var patched = await gateway.Operator.Send("PATCH", path, Client.Raw("""{"tags":["a"]}""", "application/merge-patch+json"), ("If-Match", draft.Tag!));
+        var patched = await gateway.Operator.Send(
+            "PATCH",
+            path,
+            Client.Raw("""{"tags":["a"]}""", "application/merge-patch+json"),
+            ("If-Match", draft.Tag!)
+        );
         Assert.Equal(200, patched.Status);
         Assert.Equal(["hope"], patched.Json.GetProperty("topics").EnumerateArray().Select(it => it.GetString()));
         Assert.Equal(["a"], patched.Json.GetProperty("tags").EnumerateArray().Select(it => it.GetString()));
         var same = await gateway.Operator.Patch(path, new { tags = new[] { "a" } }, ("If-Match", patched.Tag!));
         Assert.Equal((200, patched.Tag), (same.Status, same.Tag));
-        (await gateway.Operator.Send("PATCH", path, Client.Raw("""{"tags":null}"""), ("If-Match", patched.Tag!))).IsProblem(422, "patch.null");
+        (
+            await gateway.Operator.Send("PATCH", path, Client.Raw("""{"tags":null}"""), ("If-Match", patched.Tag!))
+        ).IsProblem(422, "patch.null");
     }
 
     [Fact]
@@ -126,17 +172,40 @@ public class WritingConditionally(RunningGateway gateway)
         var read = await RunningGateway.Published(one, owner);
         var path = $"/v1/updates/{read.Text("id")}";
         await other.Patch(path, new { tags = new[] { "a" }, inviteCentres = new[] { asked } }, ("If-Match", read.Tag!));
-        var current = await (await gateway.KeyFor(asked, "editor")).Post($"{path}/consents/{asked}", new { answer = "accept" });
+        var current = await (await gateway.KeyFor(asked, "editor")).Post(
+            $"{path}/consents/{asked}",
+            new { answer = "accept" }
+        );
 
-        var refused = (await one.Patch(path, new { topics = new[] { "hope" } }, ("If-Match", read.Tag!))).IsProblem(412, "precondition.failed");
+        var refused = (await one.Patch(path, new { topics = new[] { "hope" } }, ("If-Match", read.Tag!))).IsProblem(
+            412,
+            "precondition.failed"
+        );
 
         Assert.Equal(current.Tag, refused.Tag);
         Assert.Equal(
-            [("update.revised", owner, "tags"), ("update.centres_invited", owner, $"centres.{asked}"), ("update.consent_given", asked, $"centres.{asked}")],
-            refused.Json.GetProperty("since").EnumerateArray().Select(it =>
-                (it.GetProperty("type").GetString(), it.GetProperty("organisation").GetString(),
-                    string.Join(' ', it.GetProperty("changed").EnumerateArray().Select(name => name.GetString())))));
-        (await (await gateway.KeyFor(await gateway.Centre(), "editor")).Patch(path, new { topics = new[] { "hope" } }, ("If-Match", read.Tag!)))
-            .IsProblem(403, "update.not_owner");
+            [
+                ("update.revised", owner, "tags"),
+                ("update.centres_invited", owner, $"centres.{asked}"),
+                ("update.consent_given", asked, $"centres.{asked}"),
+            ],
+            refused
+                .Json.GetProperty("since")
+                .EnumerateArray()
+                .Select(it =>
+                    (
+                        it.GetProperty("type").GetString(),
+                        it.GetProperty("organisation").GetString(),
+                        string.Join(' ', it.GetProperty("changed").EnumerateArray().Select(name => name.GetString()))
+                    )
+                )
+        );
+        (
+            await (await gateway.KeyFor(await gateway.Centre(), "editor")).Patch(
+                path,
+                new { topics = new[] { "hope" } },
+                ("If-Match", read.Tag!)
+            )
+        ).IsProblem(403, "update.not_owner");
     }
 }

@@ -15,16 +15,19 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
     public async Task goes_on_where_it_was_stopped_and_makes_nothing_twice()
     {
         using CancellationTokenSource stop = new();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Load(
-            small,
-            it =>
-            {
-                if (it is { What: "updates", Done: 7 })
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            Load(
+                small,
+                it =>
                 {
-                    stop.Cancel();
-                }
-            },
-            stop.Token));
+                    if (it is { What: "updates", Done: 7 })
+                    {
+                        stop.Cancel();
+                    }
+                },
+                stop.Token
+            )
+        );
         Assert.True((await All("updates")).Count < small.Updates, "it was stopped in the middle");
 
         await Load(small);
@@ -48,7 +51,9 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
     {
         Size nation = new(65, 0, 36_500);
         Plan plan = new(nation);
-        var owners = Enumerable.Range(0, nation.Updates).Select(it => JsonSerializer.SerializeToElement(plan.Update(it).Body).GetProperty("owner").GetString()!)
+        var owners = Enumerable
+            .Range(0, nation.Updates)
+            .Select(it => JsonSerializer.SerializeToElement(plan.Update(it).Body).GetProperty("owner").GetString()!)
             .ToHashSet();
 
         Assert.Null(nation.Problem);
@@ -73,8 +78,10 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
         Plan plan = new(size);
         Assert.Equal(size.Centres, (await All("centres")).Count);
         Assert.Equal(size.Members, (await All("members")).Count);
-        Assert.Equal(plan.Networks().Select(it => it.Id).Order(StringComparer.Ordinal),
-            (await All("networks")).Select(it => it.GetProperty("id").GetString()).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            plan.Networks().Select(it => it.Id).Order(StringComparer.Ordinal),
+            (await All("networks")).Select(it => it.GetProperty("id").GetString()).Order(StringComparer.Ordinal)
+        );
         var active = 0;
         foreach (var (id, _) in plan.Networks())
         {
@@ -86,14 +93,22 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
 
         var updates = (await All("updates")).ToDictionary(NumberOf);
         Assert.Equal(Enumerable.Range(0, size.Updates), updates.Keys.Order());
-        Assert.All(updates, it => Assert.Equal(
-            Expected(plan.Update(it.Key)), (it.Value.GetProperty("state").GetString(), it.Value.GetProperty("revision").GetInt32())));
+        Assert.All(updates, it =>
+            Assert.Equal(
+                Expected(plan.Update(it.Key)),
+                (it.Value.GetProperty("state").GetString(), it.Value.GetProperty("revision").GetInt32())
+            )
+        );
     }
 
-    private static (string?, int) Expected(Draft it) => (
-        it.IsWithdrawn ? "withdrawn" : it.IsPublished ? "published"
-            : JsonSerializer.SerializeToElement(it.Body).GetProperty("inviteCentres").GetArrayLength() > 0 ? "inviting" : "draft",
-        it is { IsPublished: true, Revision: not null } ? 2 : 1);
+    private static (string?, int) Expected(Draft it) =>
+        (
+            it.IsWithdrawn ? "withdrawn"
+            : it.IsPublished ? "published"
+            : JsonSerializer.SerializeToElement(it.Body).GetProperty("inviteCentres").GetArrayLength() > 0 ? "inviting"
+            : "draft",
+            it is { IsPublished: true, Revision: not null } ? 2 : 1
+        );
 
     private static int NumberOf(JsonElement update)
     {
@@ -104,7 +119,11 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
     private async Task<List<JsonElement>> All(string path)
     {
         List<JsonElement> all = [];
-        for (var next = $"/v1/{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}limit=100"; next is not null;)
+        for (
+            var next = $"/v1/{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}limit=100";
+            next is not null;
+
+        )
         {
             var page = (await gateway.Operator.Get(next)).Json;
             all.AddRange(page.GetProperty("items").EnumerateArray());
@@ -114,5 +133,9 @@ public class MakingANetwork(RunningGateway gateway) : IClassFixture<RunningGatew
         return all;
     }
 
-    private async Task<long> Newest() => (await gateway.Operator.Get("/v1/audit?limit=1")).Json.GetProperty("items")[0].GetProperty("position").GetInt64();
+    private async Task<long> Newest() =>
+        (await gateway.Operator.Get("/v1/audit?limit=1"))
+            .Json.GetProperty("items")[0]
+            .GetProperty("position")
+            .GetInt64();
 }

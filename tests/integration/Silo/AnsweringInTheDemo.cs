@@ -44,10 +44,15 @@ public sealed class AnsweringInTheDemo
         Assert.Equal(submission.Hash.Value, Convert.ToHexStringLower(SHA256.HashData(file.Content.AsSpan())));
         Assert.Equal(id, (await silo.Grains.ConsultationQueries.OfFile(submission.Hash, none)).Value);
 
-        Assert.Equal(UpdateState.Published, (await silo.Grains.Update(submission.Update).Get(Caller.Public, none)).Value!.State);
+        Assert.Equal(
+            UpdateState.Published,
+            (await silo.Grains.Update(submission.Update).Get(Caller.Public, none)).Value!.State
+        );
         foreach (var feed in five.Select(it => FeedId.OfCentre(new(it))).Append(FeedId.Joint))
         {
-            Assert.Single(await silo.Grains.FeedQueries.Page(feed, long.MaxValue, 100, none), it => it.Update == submission.Update);
+            Assert.Single(await silo.Grains.FeedQueries.Page(feed, long.MaxValue, 100, none), it =>
+                it.Update == submission.Update
+            );
         }
 
         return submission.Hash;

@@ -14,11 +14,13 @@ internal sealed class AskedOfReadModel : IReadModel
     public void StandBefore(IServiceCollection services)
     {
         var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
-        services.Replace(ServiceDescriptor.Singleton<IReadModel>(it =>
-        {
-            _behind = (IReadModel)ActivatorUtilities.CreateInstance(it, usual);
-            return this;
-        }));
+        services.Replace(
+            ServiceDescriptor.Singleton<IReadModel>(it =>
+            {
+                _behind = (IReadModel)ActivatorUtilities.CreateInstance(it, usual);
+                return this;
+            })
+        );
     }
 
     public async Task<IReadOnlyList<Statement>> Of(Func<Task> ask)
@@ -29,8 +31,11 @@ internal sealed class AskedOfReadModel : IReadModel
         return notes is [_, ..] ? notes : throw new InvalidOperationException("nothing was asked");
     }
 
-    public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
-        Query(Statement.Of(sql), view, cancellation);
+    public Task<ImmutableArray<T>> Query<T>(
+        FormattableString sql,
+        Func<IRow, T> view,
+        CancellationToken cancellation
+    ) => Query(Statement.Of(sql), view, cancellation);
 
     public Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation)
     {

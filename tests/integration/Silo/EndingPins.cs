@@ -66,8 +66,12 @@ public sealed class EndingPins
         Assert.True((await silo.Grains.Update(update).Withdraw(By("w"), "Feil", none)).Succeeded);
 
         Assert.Empty((await silo.Grains.Feed(feed).Window(none)).Pinned);
-        Assert.Equal("feed.no_entry",
-            (await silo.Grains.Feed(feed).Pin(By("again"), update, new(TestClock.Now.AddDays(1), null), none)).Refusal?.Code);
+        Assert.Equal(
+            "feed.no_entry",
+            (await silo.Grains.Feed(feed).Pin(By("again"), update, new(TestClock.Now.AddDays(1), null), none))
+                .Refusal
+                ?.Code
+        );
     }
 
     /// <summary>A repeat gives the first answer again, whatever happened since.</summary>
@@ -94,7 +98,9 @@ public sealed class EndingPins
     private static async Task<UpdateId> Publish(SiloHost silo, string id)
     {
         var update = silo.Grains.Update(new(id));
-        Assert.True((await update.Draft(By(id), new(kbt, new([new("nb", "Nytt", "Tekst.")], [], [], []), []), none)).Succeeded);
+        Assert.True(
+            (await update.Draft(By(id), new(kbt, new([new("nb", "Nytt", "Tekst.")], [], [], []), []), none)).Succeeded
+        );
         Assert.True((await update.Publish(By($"{id}-out"), none)).Succeeded);
         return new(id);
     }

@@ -29,22 +29,43 @@ public sealed class ErasingBytes
         foreach (var i in Shuffled())
         {
             Assert.True(
-                (await silo.Grains.Person(Id(i)).Register(new(Caller.System, $"register-{i}", $"{Details(i)}"), Details(i), CancellationToken.None)).Succeeded);
+                (
+                    await silo
+                        .Grains.Person(Id(i))
+                        .Register(
+                            new(Caller.System, $"register-{i}", $"{Details(i)}"),
+                            Details(i),
+                            CancellationToken.None
+                        )
+                ).Succeeded
+            );
         }
 
         Assert.Equal(People, Traces(database, "person").Count);
         var erased = Shuffled().Take(People / 2).ToArray();
         foreach (var i in erased)
         {
-            Assert.True((await silo.Grains.Person(Id(i)).Erase(new(Caller.System, $"erase-{i}", ""), CancellationToken.None)).Succeeded);
+            Assert.True(
+                (
+                    await silo.Grains.Person(Id(i)).Erase(new(Caller.System, $"erase-{i}", ""), CancellationToken.None)
+                ).Succeeded
+            );
         }
 
         var left = Enumerable.Range(0, People).Except(erased).Select(i => $"person{i:d4}x").Order().ToList();
         await Gone(() => Traces(database, "person").SequenceEqual(left));
         Assert.Equal(left, Traces(database, "person"));
-        Assert.Equal(left.Count, (
-            await silo.Get<IDatabase>().Read(
-                new("SELECT name FROM person WHERE name IS NOT NULL", []), row => row.Text("name"), CancellationToken.None)).Length);
+        Assert.Equal(
+            left.Count,
+            (
+                await silo.Get<IDatabase>()
+                    .Read(
+                        new("SELECT name FROM person WHERE name IS NOT NULL", []),
+                        row => row.Text("name"),
+                        CancellationToken.None
+                    )
+            ).Length
+        );
     }
 
     [Fact]
@@ -63,7 +84,13 @@ public sealed class ErasingBytes
 
             await silo.Grains.Person(Id(1)).Erase(new(Caller.System, "erase", ""), CancellationToken.None);
             Assert.True(InFiles(database, Name), "the reader still sees it, or this test shows nothing");
-            Assert.True((await silo.Grains.Person(Id(2)).Register(new(Caller.System, "meanwhile", ""), new("Per", null), CancellationToken.None)).Succeeded);
+            Assert.True(
+                (
+                    await silo
+                        .Grains.Person(Id(2))
+                        .Register(new(Caller.System, "meanwhile", ""), new("Per", null), CancellationToken.None)
+                ).Succeeded
+            );
         }
 
         await Gone(() => !InFiles(database, Name));
@@ -78,10 +105,20 @@ public sealed class ErasingBytes
         var update = silo.Grains.Update(new("upd-redacted1"));
         Caller editor = new(null, kbt, Role.Editor, [], null);
         var body = string.Join('\n', Enumerable.Repeat($"Det var {Name}.", 2000)); // longer than a page
-        Assert.True((await update.Draft(new(editor, "draft", ""), new(kbt, new([new("nb", Name, body)], [], [], []), []), CancellationToken.None)).Succeeded);
+        Assert.True(
+            (
+                await update.Draft(
+                    new(editor, "draft", ""),
+                    new(kbt, new([new("nb", Name, body)], [], [], []), []),
+                    CancellationToken.None
+                )
+            ).Succeeded
+        );
         Assert.True(InFiles(database, Name));
 
-        Assert.True((await update.Redact(new(editor, "redact", ""), new(1, [], "navn"), CancellationToken.None)).Succeeded);
+        Assert.True(
+            (await update.Redact(new(editor, "redact", ""), new(1, [], "navn"), CancellationToken.None)).Succeeded
+        );
 
         await Gone(() => !InFiles(database, Name));
         Assert.False(InFiles(database, Name));
@@ -92,14 +129,13 @@ public sealed class ErasingBytes
     public async Task happens_at_the_next_start_at_the_latest()
     {
         await using var database = await DemoDatabase.Fresh(DatabaseKind.Sqlite);
-        await using (var silo = await SiloHost.Start(database))
-        {
-        }
+        await using (var silo = await SiloHost.Start(database)) { }
 
         await using (var storage = await OpenStorage.Open(database))
         {
             await storage.Run(
-                $"INSERT INTO person (id, name) VALUES ('per-aaaaaaaaaaaa', '{Name}'); UPDATE person SET name = NULL WHERE id = 'per-aaaaaaaaaaaa'");
+                $"INSERT INTO person (id, name) VALUES ('per-aaaaaaaaaaaa', '{Name}'); UPDATE person SET name = NULL WHERE id = 'per-aaaaaaaaaaaa'"
+            );
             await storage.Run($"INSERT INTO person (id, name) VALUES ('per-bbbbbbbbbbbb', '{Name}')");
             await storage.Run("UPDATE person SET name = NULL");
             Assert.True(InFiles(database, Name), "the log still has it, or this test shows nothing");
@@ -137,7 +173,8 @@ public sealed class ErasingBytes
     private static PersonId Id(int i) => new($"per-{i * 7919 % 99991:d8}");
 
     /// <summary>Long enough for few on a page.</summary>
-    private static PersonDetails Details(int i) => new($"person{i:d4}x {new string('n', i % 180)}", $"person{i:d4}x@senteret.example");
+    private static PersonDetails Details(int i) =>
+        new($"person{i:d4}x {new string('n', i % 180)}", $"person{i:d4}x@senteret.example");
 
     private static int[] Shuffled()
     {
@@ -150,14 +187,20 @@ public sealed class ErasingBytes
     private static List<string> Traces(FreshDatabase database, string word) =>
         [.. Regex.Matches(Contents(database), $"{word}[0-9]{{4}}x").Select(it => it.Value).Distinct().Order()];
 
-    private static bool InFiles(FreshDatabase database, string word) => Contents(database).Contains(word, StringComparison.Ordinal);
+    private static bool InFiles(FreshDatabase database, string word) =>
+        Contents(database).Contains(word, StringComparison.Ordinal);
 
     private static string Contents(FreshDatabase database)
     {
         StringBuilder all = new();
         foreach (var file in Directory.GetFiles(database.Folder, "*", SearchOption.AllDirectories))
         {
-            using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            using var stream = new FileStream(
+                file,
+                FileMode.Open,
+                FileAccess.Read,
+                FileShare.ReadWrite | FileShare.Delete
+            );
             using var reader = new StreamReader(stream, Encoding.Latin1);
             all.Append(reader.ReadToEnd()).Append('\n');
         }

@@ -20,7 +20,10 @@ public sealed class ErasingDeletedDrafts
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var (deleted, restored) = (silo.Grains.Update(new("upd-erased0001")), silo.Grains.Update(new("upd-erased0002")));
+        var (deleted, restored) = (
+            silo.Grains.Update(new("upd-erased0001")),
+            silo.Grains.Update(new("upd-erased0002"))
+        );
         await Delete(silo, "upd-erased0001", "Forglemmegei");
         await Delete(silo, "upd-erased0002", "Hestehov");
         Assert.Equal(Noon.AddDays(30), (await deleted.GetDeleted(editor, none)).Value!.ErasedAt);
@@ -40,13 +43,26 @@ public sealed class ErasingDeletedDrafts
         Assert.Empty(await Due(silo));
     }
 
-    private static async Task<IEnumerable<(DateTimeOffset At, string Stream)>> Due(SiloHost silo) => await silo.Get<IDatabase>().Read(
-        new("SELECT at, stream FROM due WHERE stream LIKE 'update/u:upd-erased%'", []), row => (row.Time("at"), row.Text("stream")), none);
+    private static async Task<IEnumerable<(DateTimeOffset At, string Stream)>> Due(SiloHost silo) =>
+        await silo.Get<IDatabase>()
+            .Read(
+                new("SELECT at, stream FROM due WHERE stream LIKE 'update/u:upd-erased%'", []),
+                row => (row.Time("at"), row.Text("stream")),
+                none
+            );
 
     private static async Task Delete(SiloHost silo, string id, string title)
     {
         var update = silo.Grains.Update(new(id));
-        Assert.True((await update.Draft(new(editor, id, id), new(kbt, new([new("nb", title, "Tekst.")], [], [], []), []), none)).Succeeded);
+        Assert.True(
+            (
+                await update.Draft(
+                    new(editor, id, id),
+                    new(kbt, new([new("nb", title, "Tekst.")], [], [], []), []),
+                    none
+                )
+            ).Succeeded
+        );
         Assert.Equal(UpdateState.Deleted, (await update.Delete(new(editor, $"delete-{id}", ""), none)).Value?.State);
     }
 }

@@ -15,7 +15,9 @@ public sealed class ErasingPeople
     private static readonly PersonId person = new("per-aaaaaaaaaaaa");
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly PersonDetails details = new("Karianne Nordmann", "karianne@senteret.example");
-    private static readonly string digest = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{details.Name} {details.Email}")));
+    private static readonly string digest = Convert.ToHexStringLower(
+        SHA256.HashData(Encoding.UTF8.GetBytes($"{details.Name} {details.Email}"))
+    );
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task leaves_no_trace_in_any_table_and_the_chain_whole(DatabaseKind kind)
@@ -23,8 +25,12 @@ public sealed class ErasingPeople
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
         var grain = silo.Grains.Person(person);
-        Assert.True((await grain.Register(new(Caller.System, "register", digest), details, CancellationToken.None)).Succeeded);
-        Assert.True((await grain.Grant(new(Caller.System, "grant", ""), kbt, Role.Editor, CancellationToken.None)).Succeeded);
+        Assert.True(
+            (await grain.Register(new(Caller.System, "register", digest), details, CancellationToken.None)).Succeeded
+        );
+        Assert.True(
+            (await grain.Grant(new(Caller.System, "grant", ""), kbt, Role.Editor, CancellationToken.None)).Succeeded
+        );
         Assert.Equal(["command", "person"], await Traces(silo));
 
         Assert.Null((await grain.Erase(new(Caller.System, "erase", "e"), CancellationToken.None)).Value!.Details);

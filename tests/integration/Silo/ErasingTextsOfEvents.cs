@@ -22,9 +22,30 @@ public sealed class ErasingTextsOfEvents
     private static readonly OrganisationId kbt = new("kbt");
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly ActivityProfile named = new(
-        ActivityKind.Course, $"{Name} forteller", "nb", $"Om {Name}", "kurs", null, "Trondheim", null, FundingStatus.NotNeeded, [], []);
+        ActivityKind.Course,
+        $"{Name} forteller",
+        "nb",
+        $"Om {Name}",
+        "kurs",
+        null,
+        "Trondheim",
+        null,
+        FundingStatus.NotNeeded,
+        [],
+        []
+    );
 
-    private static readonly CentreProfile centre = new(CentreKind.Regional, "KBT", null, "Trondheim", "Midt-Norge", null, [], ["egenmakt"], null);
+    private static readonly CentreProfile centre = new(
+        CentreKind.Regional,
+        "KBT",
+        null,
+        "Trondheim",
+        "Midt-Norge",
+        null,
+        [],
+        ["egenmakt"],
+        null
+    );
 
     [Theory, OnDatabases]
     public async Task of_an_activity_leaves_only_the_current_ones(DatabaseKind kind)
@@ -33,15 +54,51 @@ public sealed class ErasingTextsOfEvents
         await using var silo = await SiloHost.Start(database);
         var activity = silo.Grains.Activity(id);
         var (starts, ends) = (TestClock.Now.AddDays(10), TestClock.Now.AddDays(11));
-        ProgrammeSession session = new(new(starts, null), new(ends, null), $"Spør {Name}", null, null, [new($"{Name} selv", null)]);
-        Done(await activity.Propose(
-            Asks("propose"), new(kbt, named, ActivityFormat.Physical, new(new(starts, null), new(ends, null), null), [session], [], new(new(9, []), null, null),
-                SeatRules.Usual), none));
+        ProgrammeSession session = new(
+            new(starts, null),
+            new(ends, null),
+            $"Spør {Name}",
+            null,
+            null,
+            [new($"{Name} selv", null)]
+        );
+        Done(
+            await activity.Propose(
+                Asks("propose"),
+                new(
+                    kbt,
+                    named,
+                    ActivityFormat.Physical,
+                    new(new(starts, null), new(ends, null), null),
+                    [session],
+                    [],
+                    new(new(9, []), null, null),
+                    SeatRules.Usual
+                ),
+                none
+            )
+        );
         Done(await activity.Confirm(Asks("confirm"), null, none));
         Assert.DoesNotContain(Name, await Payloads(silo, $"activity/a:{id}"), StringComparison.Ordinal);
-        var corrected = Done(await activity.Change(Asks("correct"), null, new(
-            Profile: named with { Title = "En forteller", Summary = null }, Time: null, Programme: [session with { Title = "Spør", Speakers = [] }], Organisers: null,
-            Pools: null, Rules: null), none));
+        var corrected = Done(
+            await activity.Change(
+                Asks("correct"),
+                null,
+                new(
+                    Profile: named with
+                    {
+                        Title = "En forteller",
+                        Summary = null,
+                    },
+                    Time: null,
+                    Programme: [session with { Title = "Spør", Speakers = [] }],
+                    Organisers: null,
+                    Pools: null,
+                    Rules: null
+                ),
+                none
+            )
+        );
         Assert.Contains("content", await EveryTable.With(silo.Get<IDatabase>(), Name));
 
         var redacted = Done(await activity.Redact(Asks("redact"), "Et navn", none));
@@ -51,12 +108,30 @@ public sealed class ErasingTextsOfEvents
         await OnlyInUpdates(silo);
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
         Assert.True(Done(await activity.Redact(Asks("again"), "Et navn", none)).Revision == redacted.Revision);
-        var audit = Done(await silo.Grains.AuditQueries.List(Caller.System, new($"activity/{id}", null, null, null, null, null), long.MaxValue, 100, none));
-        Assert.Contains("\"reason\":\"Et navn\"", audit.Entries.Single(it => it.Type == "activity.redacted").Data, StringComparison.Ordinal);
+        var audit = Done(
+            await silo.Grains.AuditQueries.List(
+                Caller.System,
+                new($"activity/{id}", null, null, null, null, null),
+                long.MaxValue,
+                100,
+                none
+            )
+        );
+        Assert.Contains(
+            "\"reason\":\"Et navn\"",
+            audit.Entries.Single(it => it.Type == "activity.redacted").Data,
+            StringComparison.Ordinal
+        );
 
         await silo.Get<ReadModelRebuild>().Run(none);
         await OnlyInUpdates(silo);
-        var listed = await silo.Grains.ActivityQueries.List(new(null, kbt, Role.Editor, [], null), new(kbt, null, null, null, null, null), null, 100, none);
+        var listed = await silo.Grains.ActivityQueries.List(
+            new(null, kbt, Role.Editor, [], null),
+            new(kbt, null, null, null, null, null),
+            null,
+            100,
+            none
+        );
         Assert.Equal("En forteller", listed.Single(it => it.Id == id).Profile.Title);
     }
 
@@ -75,8 +150,18 @@ public sealed class ErasingTextsOfEvents
             Done(await there.Put(Asks("correct"), centre, none));
             Assert.Equal(["content", "grain_state"], await EveryTable.With(silo.Get<IDatabase>(), Name));
 
-            Assert.Equal("centre.not_leader", (await there.Redact(new(Caller.Public, "other", ""), "Nei", none)).Refusal?.Code);
-            Assert.Equal(centre, Done(await there.Redact(Asks("redact"), "Et navn", none)).Profile with { Departments = [], Values = centre.Values });
+            Assert.Equal(
+                "centre.not_leader",
+                (await there.Redact(new(Caller.Public, "other", ""), "Nei", none)).Refusal?.Code
+            );
+            Assert.Equal(
+                centre,
+                Done(await there.Redact(Asks("redact"), "Et navn", none)).Profile with
+                {
+                    Departments = [],
+                    Values = centre.Values,
+                }
+            );
 
             Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
             Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
@@ -85,7 +170,9 @@ public sealed class ErasingTextsOfEvents
                 Done(await there.Put(Asks($"later-{i}"), centre with { Summary = $"Nr. {i}" }, none));
             }
 
-            await Waiting.Until(async () => (await EveryTable.With(silo.Get<IDatabase>(), "Nr. ")).Contains("grain_state"));
+            await Waiting.Until(async () =>
+                (await EveryTable.With(silo.Get<IDatabase>(), "Nr. ")).Contains("grain_state")
+            );
         }
 
         await using var next = await SiloHost.Start(database);
@@ -101,7 +188,16 @@ public sealed class ErasingTextsOfEvents
         var there = silo.Grains.Centre(kbt);
         for (var i = 0; i < 205; i++)
         {
-            Done(await there.Put(Asks($"put-{i}"), centre with { Summary = $"{i} {string.Join('\n', Enumerable.Repeat(Name, 300))}" }, none));
+            Done(
+                await there.Put(
+                    Asks($"put-{i}"),
+                    centre with
+                    {
+                        Summary = $"{i} {string.Join('\n', Enumerable.Repeat(Name, 300))}",
+                    },
+                    none
+                )
+            );
         }
 
         Done(await there.Put(Asks("correct"), centre, none));
@@ -131,7 +227,9 @@ public sealed class ErasingTextsOfEvents
         Assert.Equal("KBT", (await Exported(now)).Single().Profile.Name);
 
         async Task<IEnumerable<CentreView>> Exported(long position) =>
-            (await silo.Grains.ExportQueries.Read<CentreView>(new(position, "", null), none)).Items.Where(it => it.Id == kbt);
+            (await silo.Grains.ExportQueries.Read<CentreView>(new(position, "", null), none)).Items.Where(it =>
+                it.Id == kbt
+            );
     }
 
     [Theory, OnDatabases]
@@ -148,36 +246,59 @@ public sealed class ErasingTextsOfEvents
         Assert.Equal(("centre/o:kbt", true), await Broken("texts are missing."));
 
         async Task<(string?, bool?)> Broken(string end) =>
-            (await verifier.Verify(none)).Break is { } it ? (it.Stream, it.What.EndsWith(end, StringComparison.Ordinal)) : (null, null);
+            (await verifier.Verify(none)).Break is { } it
+                ? (it.Stream, it.What.EndsWith(end, StringComparison.Ordinal))
+                : (null, null);
 
-        Task Run(string sql) => silo.Get<IDatabase>().Write(async session =>
-        {
-            await session.Script(sql);
-            await session.Commit();
-            return true;
-        });
+        Task Run(string sql) =>
+            silo.Get<IDatabase>()
+                .Write(async session =>
+                {
+                    await session.Script(sql);
+                    await session.Commit();
+                    return true;
+                });
     }
 
     /// <summary>The announcement is an update, whose earlier revisions are erased there.</summary>
     private static async Task OnlyInUpdates(SiloHost silo)
     {
-        var left = await silo.Get<IReadModel>().Query(
-            $"SELECT stream, title, body FROM content", row => (Stream: row.Text("stream"), Text: row.Text("title") + row.Text("body")), none);
-        Assert.All(left.Where(it => it.Text.Contains(Name, StringComparison.Ordinal)), it => Assert.StartsWith("update/", it.Stream, StringComparison.Ordinal));
+        var left = await silo.Get<IReadModel>()
+            .Query(
+                $"SELECT stream, title, body FROM content",
+                row => (Stream: row.Text("stream"), Text: row.Text("title") + row.Text("body")),
+                none
+            );
+        Assert.All(left.Where(it => it.Text.Contains(Name, StringComparison.Ordinal)), it =>
+            Assert.StartsWith("update/", it.Stream, StringComparison.Ordinal)
+        );
         Assert.Empty((await EveryTable.With(silo.Get<IDatabase>(), Name)).Except(["content"]));
     }
 
     private static async Task<string> Payloads(SiloHost silo, string stream) =>
-        string.Join('\n', await silo.Get<IReadModel>().Query($"SELECT payload FROM journal WHERE stream = {stream}", row => row.Text("payload"), none));
+        string.Join(
+            '\n',
+            await silo.Get<IReadModel>()
+                .Query($"SELECT payload FROM journal WHERE stream = {stream}", row => row.Text("payload"), none)
+        );
 
-    private static bool InFiles(FreshDatabase database) => Directory.GetFiles(database.Folder, "*", SearchOption.AllDirectories).Any(file =>
-    {
-        using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        using var reader = new StreamReader(stream, Encoding.Latin1);
-        return reader.ReadToEnd().Contains(Name, StringComparison.Ordinal);
-    });
+    private static bool InFiles(FreshDatabase database) =>
+        Directory
+            .GetFiles(database.Folder, "*", SearchOption.AllDirectories)
+            .Any(file =>
+            {
+                using var stream = new FileStream(
+                    file,
+                    FileMode.Open,
+                    FileAccess.Read,
+                    FileShare.ReadWrite | FileShare.Delete
+                );
+                using var reader = new StreamReader(stream, Encoding.Latin1);
+                return reader.ReadToEnd().Contains(Name, StringComparison.Ordinal);
+            });
 
     private static Command Asks(string what) => new(new(null, kbt, Role.Editor, [], null), what, what);
 
-    private static T Done<T>(Outcome<T> outcome) => outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);
+    private static T Done<T>(Outcome<T> outcome) =>
+        outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);
 }

@@ -28,19 +28,45 @@ public sealed class FindingUpdates
         await new RandomStory(silo.Grains, Seed).Go(steps);
         var all = await List(silo, Caller.System, anything);
         var middle = all[all.Length / 2] is var one ? one.Published ?? one.Created : default;
-        Assert.Equal(all.Select(it => it.Id),
-            all.OrderByDescending(it => it.Published ?? it.Created).ThenByDescending(it => it.Id.Value, StringComparer.Ordinal).Select(it => it.Id));
+        Assert.Equal(
+            all.Select(it => it.Id),
+            all.OrderByDescending(it => it.Published ?? it.Created)
+                .ThenByDescending(it => it.Id.Value, StringComparer.Ordinal)
+                .Select(it => it.Id)
+        );
 
-        var members = (await silo.Grains.NetworkQueries.Members(knutepunkt, new(null, null), null, 100, CancellationToken.None))
-            .Where(it => it.State == MembershipState.Active).Select(it => it.Member).ToHashSet();
+        var members = (
+            await silo.Grains.NetworkQueries.Members(knutepunkt, new(null, null), null, 100, CancellationToken.None)
+        )
+            .Where(it => it.State == MembershipState.Active)
+            .Select(it => it.Member)
+            .ToHashSet();
         var (member, stranger) = (members.First(it => it != sagatun), new OrganisationId("nobody-at-all"));
         Assert.Contains(sagatun, members);
 
         Caller[] callers =
         [
-            Caller.Public, Caller.System, Reader(sagatun), Reader(member), Reader(stranger), Reader(sagatun) with { Role = Role.None },
-            Reader(sagatun) with { Scopes = ["sources.read"] }, Reader(sagatun) with { Scopes = ["consents.write"] },
-            Caller.System with { Scopes = ["consents.write"] },
+            Caller.Public,
+            Caller.System,
+            Reader(sagatun),
+            Reader(member),
+            Reader(stranger),
+            Reader(sagatun) with
+            {
+                Role = Role.None,
+            },
+            Reader(sagatun) with
+            {
+                Scopes = ["sources.read"],
+            },
+            Reader(sagatun) with
+            {
+                Scopes = ["consents.write"],
+            },
+            Caller.System with
+            {
+                Scopes = ["consents.write"],
+            },
         ];
         Random random = new(Seed);
         var found = 0;
@@ -64,27 +90,54 @@ public sealed class FindingUpdates
         from centre in (OrganisationId?[])[null, new("kbt")]
         from network in (NetworkId?[])[null, knutepunkt]
         from topic in (string?[])[null, "hope", "nope"]
-        from state in (UpdateState?[])[null, UpdateState.Draft, UpdateState.Inviting, UpdateState.Published, UpdateState.Withdrawn]
+        from state in (UpdateState?[])
+            [null, UpdateState.Draft, UpdateState.Inviting, UpdateState.Published, UpdateState.Withdrawn]
         from range in ((DateTimeOffset? From, DateTimeOffset? To)[])[(null, null), (middle, null), (null, middle)]
-        select anything with { Owner = owner, Centre = centre, Network = network, Topic = topic, State = state, From = range.From, To = range.To };
+        select anything with
+        {
+            Owner = owner,
+            Centre = centre,
+            Network = network,
+            Topic = topic,
+            State = state,
+            From = range.From,
+            To = range.To,
+        };
 
     private static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
 
     private static bool Sees(Caller by, UpdateView it, HashSet<OrganisationId> members) =>
         (it.State == UpdateState.Published && it.Content.Audience == Audience.Public)
-        || (by.Scopes is ["consents.write"]
-            && it.Centres.Any(centre => centre.Consent != ConsentState.Owner && (by.IsOperator || centre.Id == by.Organisation)))
+        || (
+            by.Scopes is ["consents.write"]
+            && it.Centres.Any(centre =>
+                centre.Consent != ConsentState.Owner && (by.IsOperator || centre.Id == by.Organisation)
+            )
+        )
         || (by.Scopes.IsEmpty && SeesMore(by, it, members));
 
     private static bool SeesMore(Caller by, UpdateView it, HashSet<OrganisationId> members) =>
         by.IsOperator
-        || (by is { Role: >= Role.Reader, Organisation: { } organisation }
-            && (it.Centres.Any(centre => centre.Id == organisation)
-                || (it.State == UpdateState.Published && members.Contains(organisation) && it.Content.Networks.Contains(knutepunkt))));
+        || (
+            by is { Role: >= Role.Reader, Organisation: { } organisation }
+            && (
+                it.Centres.Any(centre => centre.Id == organisation)
+                || (
+                    it.State == UpdateState.Published
+                    && members.Contains(organisation)
+                    && it.Content.Networks.Contains(knutepunkt)
+                )
+            )
+        );
 
     private static bool Fits(UpdateFilter filter, UpdateView it) =>
         (filter.Owner is null || it.Owner == filter.Owner)
-        && (filter.Centre is null || it.Centres.Any(centre => centre.Id == filter.Centre && centre.Consent is ConsentState.Owner or ConsentState.Accepted))
+        && (
+            filter.Centre is null
+            || it.Centres.Any(centre =>
+                centre.Id == filter.Centre && centre.Consent is ConsentState.Owner or ConsentState.Accepted
+            )
+        )
         && (filter.Network is not { } network || it.Content.Networks.Contains(network))
         && (filter.Topic is null || it.Content.Topics.Contains(filter.Topic))
         && (filter.State is null || it.State == filter.State)

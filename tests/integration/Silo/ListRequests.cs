@@ -47,13 +47,23 @@ internal static class ListRequests
     public static readonly (Type By, string What, Func<IGrainFactory, Task> Ask)[] Asked =
     [
         (typeof(IDoorQueries), "summaries", it => it.DoorQueries.Summaries(Owner, Noon, none)),
-        (typeof(IChangeQueries), "the last of some types", it => it.ChangeQueries.LastOf(["centre.changed", "update.published"], none)),
+        (typeof(IChangeQueries), "the last of some types", it =>
+            it.ChangeQueries.LastOf(["centre.changed", "update.published"], none)
+        ),
         (typeof(ICentreQueries), "all", it => it.CentreQueries.List(null, null, false, "o0500", Limit, none)),
-        (typeof(ICentreQueries), "of a kind", it => it.CentreQueries.List(CentreKind.Local, null, false, null, Limit, none)),
-        (typeof(ICentreQueries), "of no region", it => it.CentreQueries.List(null, "nowhere", false, null, Limit, none)),
-        (typeof(ICentreQueries), "of both", it => it.CentreQueries.List(CentreKind.Local, "nowhere", false, null, Limit, none)),
+        (typeof(ICentreQueries), "of a kind", it =>
+            it.CentreQueries.List(CentreKind.Local, null, false, null, Limit, none)
+        ),
+        (typeof(ICentreQueries), "of no region", it =>
+            it.CentreQueries.List(null, "nowhere", false, null, Limit, none)
+        ),
+        (typeof(ICentreQueries), "of both", it =>
+            it.CentreQueries.List(CentreKind.Local, "nowhere", false, null, Limit, none)
+        ),
         (typeof(ICentreQueries), "notices", it => it.CentreQueries.Notices(reader, Owner, null, Limit, none)),
-        (typeof(ICentreQueries), "notices, far on", it => it.CentreQueries.Notices(reader, Owner, new(1500, "response.begun"), Limit, none)),
+        (typeof(ICentreQueries), "notices, far on", it =>
+            it.CentreQueries.Notices(reader, Owner, new(1500, "response.begun"), Limit, none)
+        ),
         (typeof(ICentreQueries), "missing", it => it.CentreQueries.Missing([Owner], none)),
         Audit("page one", Caller.System, Everything),
         Audit("a page far back", Caller.System, Everything, 500),
@@ -69,14 +79,25 @@ internal static class ListRequests
         Audit("of another's stream, as a leader", leader, Everything with { Stream = "update/upd-00000002" }),
         (typeof(IChangeQueries), "all", it => it.ChangeQueries.After(1000, [], Limit, none)),
         (typeof(IChangeQueries), "of a type", it => it.ChangeQueries.After(0, ["type-1"], Limit, none)),
-        (typeof(IChangeQueries), "of types", it => it.ChangeQueries.After(1000, ["type-1", "nope", "type-2"], Limit, none)),
+        (typeof(IChangeQueries), "of types", it =>
+            it.ChangeQueries.After(1000, ["type-1", "nope", "type-2"], Limit, none)
+        ),
         (typeof(IChangeQueries), "of no type", it => it.ChangeQueries.After(0, ["nope"], Limit, none)),
-        (typeof(IChangeQueries), "the last of each thing", it => it.ChangeQueries.Read(new(1000, [], null, true, Limit), none)),
-        (typeof(IChangeQueries), "the last of each thing, of types", it => it.ChangeQueries.Read(new(0, ["type-1", "type-2"], null, true, Limit), none)),
-        (typeof(IChangeQueries), "for members", it => it.ChangeQueries.Read(new(1000, [], new("net-1"), false, Limit), none)),
-        (typeof(IChangeQueries), "for members, the last of each thing, of a type",
-            it => it.ChangeQueries.Read(new(0, ["type-1"], new("net-1"), true, Limit), none)),
-        (typeof(IExportQueries), "beyond the last", it => it.ExportQueries.Read<CentreView>(new(1500, "o9999", null), none)),
+        (typeof(IChangeQueries), "the last of each thing", it =>
+            it.ChangeQueries.Read(new(1000, [], null, true, Limit), none)
+        ),
+        (typeof(IChangeQueries), "the last of each thing, of types", it =>
+            it.ChangeQueries.Read(new(0, ["type-1", "type-2"], null, true, Limit), none)
+        ),
+        (typeof(IChangeQueries), "for members", it =>
+            it.ChangeQueries.Read(new(1000, [], new("net-1"), false, Limit), none)
+        ),
+        (typeof(IChangeQueries), "for members, the last of each thing, of a type", it =>
+            it.ChangeQueries.Read(new(0, ["type-1"], new("net-1"), true, Limit), none)
+        ),
+        (typeof(IExportQueries), "beyond the last", it =>
+            it.ExportQueries.Read<CentreView>(new(1500, "o9999", null), none)
+        ),
         Activities("page one", Caller.Public, all),
         Activities("a page far back", Caller.Public, all, new(Noon.AddMinutes(200), new("act-00000200"))),
         Activities("of a centre", Caller.Public, all with { Centre = Owner }),
@@ -84,99 +105,194 @@ internal static class ListRequests
         Activities("of a series", Caller.Public, all with { Series = "yearly" }),
         Activities("of a kind", Caller.Public, all with { Kind = ActivityKind.Course }),
         Activities("that are open", Caller.Public, all with { State = ActivityState.Open }),
-        Activities("of no such network, of a kind", Caller.Public, all with { Network = new("nope"), Kind = ActivityKind.Seminar }),
-        Activities("of a network until a time, far back", Caller.Public, all with { Network = new("net-1"), To = Noon.AddMinutes(1900) },
-            new(Noon.AddMinutes(200), new("act-00000200"))),
+        Activities(
+            "of no such network, of a kind",
+            Caller.Public,
+            all with
+            {
+                Network = new("nope"),
+                Kind = ActivityKind.Seminar,
+            }
+        ),
+        Activities(
+            "of a network until a time, far back",
+            Caller.Public,
+            all with
+            {
+                Network = new("net-1"),
+                To = Noon.AddMinutes(1900),
+            },
+            new(Noon.AddMinutes(200), new("act-00000200"))
+        ),
         Activities("of one's own centre", reader, all with { Centre = Owner }),
-        Activities("of a kind at one's own centre, far back", reader, all with { Centre = Owner, Kind = ActivityKind.Seminar },
-            new(Noon.AddMinutes(200), new("act-00000200"))),
+        Activities(
+            "of a kind at one's own centre, far back",
+            reader,
+            all with
+            {
+                Centre = Owner,
+                Kind = ActivityKind.Seminar,
+            },
+            new(Noon.AddMinutes(200), new("act-00000200"))
+        ),
         Activities("page one, as the operator", Caller.System, all),
         Activities("of a centre, as the operator", Caller.System, all with { Centre = Owner }),
         Results("page one", compared),
         Results("a page far back", compared, new(Noon.AddMinutes(200), new("act-00000200"))),
         Results("of another question", compared with { Question = "useful" }),
         Results("of a centre", compared with { Selection = ofCentre }),
-        Results("of a time", compared with { Selection = new() { From = Noon.AddMinutes(100), To = Noon.AddMinutes(300) } }),
+        Results(
+            "of a time",
+            compared with
+            {
+                Selection = new() { From = Noon.AddMinutes(100), To = Noon.AddMinutes(300) },
+            }
+        ),
         Attendance("of a centre", new(ofCentre)),
         Attendance("of a centre in a year", new(ofCentre, 2001)),
         Attendance("of a year", new(Selection.All, 2001)),
-        Attendance("of a kind at a centre until a time",
-            new(ofCentre with { Kinds = ["course"], From = Noon.AddYears(-9), To = Noon.AddYears(1) })),
+        Attendance(
+            "of a kind at a centre until a time",
+            new(ofCentre with { Kinds = ["course"], From = Noon.AddYears(-9), To = Noon.AddYears(1) })
+        ),
         Attendance("of a kind in a year", new(new() { Kinds = ["course"] }, 2001)),
         Consultations("a page far back", null, null, new(Noon.AddMinutes(200), new("con-00000200"))),
         Consultations("that are open", ConsultationState.Open, null),
-        Consultations("that are open, far back", ConsultationState.Open, null, new(Noon.AddMinutes(1500), new("con-00001500"))),
+        Consultations(
+            "that are open, far back",
+            ConsultationState.Open,
+            null,
+            new(Noon.AddMinutes(1500), new("con-00001500"))
+        ),
         Consultations("of a centre", null, Owner),
         Consultations("of a centre, far back", null, Owner, new(Noon.AddMinutes(200), new("con-00000200"))),
         Consultations("of a centre that are open", ConsultationState.Open, Owner),
         Consultations("of one's own centre", null, Owner, null, reader),
-        Consultations("of one's own centre, far back", null, Owner, new(Noon.AddMinutes(200), new("con-00000200")), reader),
+        Consultations(
+            "of one's own centre, far back",
+            null,
+            Owner,
+            new(Noon.AddMinutes(200), new("con-00000200")),
+            reader
+        ),
         Consultations("of one's own centre that are open", ConsultationState.Open, Owner, null, reader),
-        (typeof(IConsultationQueries), "of a file", it => it.ConsultationQueries.OfFile(new(new string('a', 64)), none)),
+        (typeof(IConsultationQueries), "of a file", it =>
+            it.ConsultationQueries.OfFile(new(new string('a', 64)), none)
+        ),
         (typeof(IFeedQueries), "all", it => it.FeedQueries.List(Caller.Public, "f0500", Limit, none)),
         (typeof(IFeedQueries), "all, as a reader", it => it.FeedQueries.List(reader, "f0500", Limit, none)),
         (typeof(IFeedQueries), "page one", it => it.FeedQueries.Page(FeedId.All, long.MaxValue, Limit, none)),
-        (typeof(IFeedQueries), "the newest of several", it => it.FeedQueries.Newest([FeedId.All, FeedId.Joint], Limit, none)),
-        (typeof(IFeedQueries), "the newest stories",
-            it => it.FeedQueries.NewestWithoutActivities([FeedId.All, FeedId.Joint], Limit, none)),
-        (typeof(IFeedQueries), "a page of stories",
-            it => it.FeedQueries.Read(new(FeedId.All, Selection.All, null, Limit) { WithoutActivities = true }, none)),
+        (typeof(IFeedQueries), "the newest of several", it =>
+            it.FeedQueries.Newest([FeedId.All, FeedId.Joint], Limit, none)
+        ),
+        (typeof(IFeedQueries), "the newest stories", it =>
+            it.FeedQueries.NewestWithoutActivities([FeedId.All, FeedId.Joint], Limit, none)
+        ),
+        (typeof(IFeedQueries), "a page of stories", it =>
+            it.FeedQueries.Read(new(FeedId.All, Selection.All, null, Limit) { WithoutActivities = true }, none)
+        ),
         (typeof(IFeedQueries), "a page far back", it => it.FeedQueries.Page(FeedId.All, 500, Limit, none)),
         (typeof(ISyndicationQueries), "a document", it => it.SyndicationQueries.Document(FeedId.All, Limit, none)),
         (typeof(ISyndicationQueries), "an archive", it => it.SyndicationQueries.Archive(FeedId.All, 1, none)),
-        (typeof(ISyndicationQueries), "a page far back", it => it.SyndicationQueries.Page(FeedId.All, 500, Limit, none)),
-        (typeof(ISyndicationQueries), "of a selection",
-            it => it.SyndicationQueries.Select(FeedId.All, ofCentre with { Topics = ["hope"] }, null, Limit, none)),
+        (typeof(ISyndicationQueries), "a page far back", it =>
+            it.SyndicationQueries.Page(FeedId.All, 500, Limit, none)
+        ),
+        (typeof(ISyndicationQueries), "of a selection", it =>
+            it.SyndicationQueries.Select(FeedId.All, ofCentre with { Topics = ["hope"] }, null, Limit, none)
+        ),
         (typeof(ISyndicationQueries), "an entry", it => it.SyndicationQueries.Entry(new("upd-00000001"), none)),
-        (typeof(ISyndicationQueries), "names", it => it.SyndicationQueries.Named(FeedId.OfCentre(new("o0500")), Limit, none)),
-        (typeof(ISyndicationQueries), "names, after the centres", it => it.SyndicationQueries.Named(FeedId.OfNetwork(new("n0500")), Limit, none)),
-        (typeof(IExternalUpdateQueries), "of an owner", it => it.ExternalUpdateQueries.List(leader, Owner, null, Limit, none)),
+        (typeof(ISyndicationQueries), "names", it =>
+            it.SyndicationQueries.Named(FeedId.OfCentre(new("o0500")), Limit, none)
+        ),
+        (typeof(ISyndicationQueries), "names, after the centres", it =>
+            it.SyndicationQueries.Named(FeedId.OfNetwork(new("n0500")), Limit, none)
+        ),
+        (typeof(IExternalUpdateQueries), "of an owner", it =>
+            it.ExternalUpdateQueries.List(leader, Owner, null, Limit, none)
+        ),
         (typeof(IKeyQueries), "all", it => it.KeyQueries.List(Caller.System, "k0500", Limit, none)),
-        (typeof(IKeyQueries), "an organisation's", it => it.KeyQueries.List(reader with { Role = Role.Leader }, null, Limit, none)),
+        (typeof(IKeyQueries), "an organisation's", it =>
+            it.KeyQueries.List(reader with { Role = Role.Leader }, null, Limit, none)
+        ),
         (typeof(IMemberQueries), "all", it => it.MemberQueries.List(null, "o0500", Limit, none)),
         (typeof(IMemberQueries), "of no kind", it => it.MemberQueries.List("nope", null, Limit, none)),
         (typeof(IMemberQueries), "missing", it => it.MemberQueries.Missing([Owner, new("nobody")], none)),
         (typeof(INetworkQueries), "all", it => it.NetworkQueries.List("n0500", Limit, none)),
-        (typeof(INetworkQueries), "members", it => it.NetworkQueries.Members(new("net-1"), new(null, null), "o0500", Limit, none)),
+        (typeof(INetworkQueries), "members", it =>
+            it.NetworkQueries.Members(new("net-1"), new(null, null), "o0500", Limit, none)
+        ),
         (typeof(INetworkQueries), "a member", it => it.NetworkQueries.Membership(new("net-1"), new("nobody"), none)),
-        (typeof(INetworkQueries), "members who are invited",
-            it => it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, null), null, Limit, none)),
-        (typeof(INetworkQueries), "members who are active, far on",
-            it => it.NetworkQueries.Members(new("net-1"), new(MembershipState.Active, null), "o1500", Limit, none)),
-        (typeof(INetworkQueries), "members of no such role", it => it.NetworkQueries.Members(new("net-1"), new(null, "supporter"), null, Limit, none)),
-        (typeof(INetworkQueries), "members of both",
-            it => it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, "coordinator"), null, Limit, none)),
-        (typeof(INetworkQueries), "who took part", it => it.NetworkQueries.Participants(new("net-1"), null, Limit, none)),
-        (typeof(INetworkQueries), "who took part, far on", it => it.NetworkQueries.Participants(new("net-0"), "o1500", Limit, none)),
+        (typeof(INetworkQueries), "members who are invited", it =>
+            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, null), null, Limit, none)
+        ),
+        (typeof(INetworkQueries), "members who are active, far on", it =>
+            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Active, null), "o1500", Limit, none)
+        ),
+        (typeof(INetworkQueries), "members of no such role", it =>
+            it.NetworkQueries.Members(new("net-1"), new(null, "supporter"), null, Limit, none)
+        ),
+        (typeof(INetworkQueries), "members of both", it =>
+            it.NetworkQueries.Members(new("net-1"), new(MembershipState.Invited, "coordinator"), null, Limit, none)
+        ),
+        (typeof(INetworkQueries), "who took part", it =>
+            it.NetworkQueries.Participants(new("net-1"), null, Limit, none)
+        ),
+        (typeof(INetworkQueries), "who took part, far on", it =>
+            it.NetworkQueries.Participants(new("net-0"), "o1500", Limit, none)
+        ),
         (typeof(INetworkQueries), "figures", it => it.NetworkQueries.Figures(new("net-1"), none)),
-        (typeof(INetworkQueries), "what they are to an organisation in many",
-            it => it.NetworkQueries.Standings([new("n0001"), new("n0002")], new("everywhere"), none)),
+        (typeof(INetworkQueries), "what they are to an organisation in many", it =>
+            it.NetworkQueries.Standings([new("n0001"), new("n0002")], new("everywhere"), none)
+        ),
         (typeof(ICentreQueries), "closed ones", it => it.CentreQueries.Closed([Owner], none)),
         (typeof(INetworkQueries), "missing", it => it.NetworkQueries.Missing([new("net-1")], none)),
-        (typeof(INetworkQueries), "who is a member", it => it.NetworkQueries.IsMember([new("net-1"), new("nope")], Owner, none)),
+        (typeof(INetworkQueries), "who is a member", it =>
+            it.NetworkQueries.IsMember([new("net-1"), new("nope")], Owner, none)
+        ),
         (typeof(INetworkQueries), "who coordinates", it => it.NetworkQueries.Coordinates(new("net-1"), Owner, none)),
-        (typeof(IPictureQueries), "some", it => it.PictureQueries.Find([new("pic-00000001"), new("pic-00000002")], none)),
-        (typeof(IPictureQueries), "who may see some", it => it.PictureQueries.Audiences([new("pic-00000001"), new("pic-00000002")], none)),
+        (typeof(IPictureQueries), "some", it =>
+            it.PictureQueries.Find([new("pic-00000001"), new("pic-00000002")], none)
+        ),
+        (typeof(IPictureQueries), "who may see some", it =>
+            it.PictureQueries.Audiences([new("pic-00000001"), new("pic-00000002")], none)
+        ),
         (typeof(IPictureQueries), "a file", it => it.PictureQueries.File(new("pic-00000001"), 480, none)),
-        (typeof(IFileQueries), "a centre's", it => it.FileQueries.OfOwner(Owner, [new("fil-00000001"), new("fil-00000002")], none)),
-        (typeof(IFileQueries), "one to send", it => it.FileQueries.Serve(Caller.Public, new("fil-00000001"), null, none)),
+        (typeof(IFileQueries), "a centre's", it =>
+            it.FileQueries.OfOwner(Owner, [new("fil-00000001"), new("fil-00000002")], none)
+        ),
+        (typeof(IFileQueries), "one to send", it =>
+            it.FileQueries.Serve(Caller.Public, new("fil-00000001"), null, none)
+        ),
         (typeof(IFileQueries), "earlier versions", it => it.FileQueries.Older([new("fil-00000001")], none)),
         (typeof(IFileQueries), "texts", it => it.FileQueries.Texts([new("fil-00000001")], none)),
         (typeof(IFileQueries), "properties", it => it.FileQueries.Properties([new("fil-00000001")], none)),
         (typeof(IFileQueries), "a part", it => it.FileQueries.Part(new("fil-00000001"), 0, none)),
-        (typeof(IOfferingQueries), "of a centre", it => it.OfferingQueries.List(Caller.Public, Owner, null, Limit, none)),
-        (typeof(IOfferingQueries), "of a centre, for a member", it => it.OfferingQueries.List(reader, Owner, null, Limit, none)),
+        (typeof(IOfferingQueries), "of a centre", it =>
+            it.OfferingQueries.List(Caller.Public, Owner, null, Limit, none)
+        ),
+        (typeof(IOfferingQueries), "of a centre, for a member", it =>
+            it.OfferingQueries.List(reader, Owner, null, Limit, none)
+        ),
         (typeof(IPageQueries), "all", it => it.PageQueries.List("o0500", Limit, none)),
         (typeof(ISourceQueries), "of a centre", it => it.SourceQueries.List(reader, Owner, null, Limit, none)),
-        (typeof(ISourceQueries), "of a centre, far on", it => it.SourceQueries.List(reader, Owner, "src-00001500", Limit, none)),
+        (typeof(ISourceQueries), "of a centre, far on", it =>
+            it.SourceQueries.List(reader, Owner, "src-00001500", Limit, none)
+        ),
         (typeof(IIntakeQueries), "proposals", it => it.IntakeQueries.Proposals(reader, Owner, 0, Limit, none)),
-        (typeof(IIntakeQueries), "proposals, far on", it => it.IntakeQueries.Proposals(reader, Owner, 1500, Limit, none)),
-        (typeof(ISearchQueries), "as a member of networks",
-            it => it.SearchQueries.Find(reader, new() { Words = "senter" }, null, Limit, none)),
+        (typeof(IIntakeQueries), "proposals, far on", it =>
+            it.IntakeQueries.Proposals(reader, Owner, 1500, Limit, none)
+        ),
+        (typeof(ISearchQueries), "as a member of networks", it =>
+            it.SearchQueries.Find(reader, new() { Words = "senter" }, null, Limit, none)
+        ),
         (typeof(IPersonQueries), "staff", it => it.PersonQueries.Staff(reader, Owner, "per-00000100", Limit, none)),
-        (typeof(IWebhookQueries), "all, far on", it => it.WebhookQueries.List(Caller.System, null, "w1500", Limit, none)),
+        (typeof(IWebhookQueries), "all, far on", it =>
+            it.WebhookQueries.List(Caller.System, null, "w1500", Limit, none)
+        ),
         (typeof(IWebhookQueries), "an organisation's", it => it.WebhookQueries.List(leader, Owner, null, Limit, none)),
-        (typeof(IVersionQueries), "the last author", it => it.VersionQueries.LastAuthor(leader, "centre", "o0500", none)),
+        (typeof(IVersionQueries), "the last author", it =>
+            it.VersionQueries.LastAuthor(leader, "centre", "o0500", none)
+        ),
         (typeof(IWaitingQueries), "all", it => it.WaitingQueries.List(reader, Owner, null, Limit, none)),
         StaffUpdates("page one", null),
         StaffUpdates("far back", null, new(Noon.AddMinutes(200), new("upd-00000200"))),
@@ -185,17 +301,64 @@ internal static class ListRequests
         Updates("a page far back", Caller.Public, Anything, new(Noon.AddMinutes(200), new("upd-00000200"))),
         Updates("with no such tag", Caller.Public, Anything with { Tag = "nope" }),
         Updates("with a tag", Caller.Public, Anything with { Tag = "tag-1" }),
-        Updates("with a tag, far back", Caller.Public, Anything with { Tag = "tag-1" }, new(Noon.AddMinutes(200), new("upd-00000200"))),
-        Updates("with a topic in a network", Caller.Public, Anything with { Topic = "topic-1", Network = new("net-1") }),
-        Updates("with any of two tags", Caller.Public, Anything with { Selection = new() { Tags = ["tag-1", "tag-2"] } }),
+        Updates(
+            "with a tag, far back",
+            Caller.Public,
+            Anything with
+            {
+                Tag = "tag-1",
+            },
+            new(Noon.AddMinutes(200), new("upd-00000200"))
+        ),
+        Updates(
+            "with a topic in a network",
+            Caller.Public,
+            Anything with
+            {
+                Topic = "topic-1",
+                Network = new("net-1"),
+            }
+        ),
+        Updates(
+            "with any of two tags",
+            Caller.Public,
+            Anything with
+            {
+                Selection = new() { Tags = ["tag-1", "tag-2"] },
+            }
+        ),
         Updates("of a centre", Caller.Public, Anything with { Centre = Owner }),
         Updates("that a centre was asked to stand behind", reader, Anything with { AskedCentre = Owner }),
         Updates("of an owner", Caller.Public, Anything with { Owner = Owner }),
-        Updates("until a time", Caller.Public, Anything with { From = Noon.AddMinutes(100), To = Noon.AddMinutes(300) }),
-        Updates("until a time, far back", Caller.Public, Anything with { To = Noon.AddMinutes(1900) }, new(Noon.AddMinutes(200), new("upd-00000200"))),
+        Updates(
+            "until a time",
+            Caller.Public,
+            Anything with
+            {
+                From = Noon.AddMinutes(100),
+                To = Noon.AddMinutes(300),
+            }
+        ),
+        Updates(
+            "until a time, far back",
+            Caller.Public,
+            Anything with
+            {
+                To = Noon.AddMinutes(1900),
+            },
+            new(Noon.AddMinutes(200), new("upd-00000200"))
+        ),
         Updates("that are drafts, as the operator", Caller.System, Anything with { State = UpdateState.Draft }),
         Updates("that are drafts, as a reader", reader, Anything with { State = UpdateState.Draft }),
-        Updates("that are drafts with no such tag, as a reader", reader, Anything with { State = UpdateState.Draft, Tag = "nope" }),
+        Updates(
+            "that are drafts with no such tag, as a reader",
+            reader,
+            Anything with
+            {
+                State = UpdateState.Draft,
+                Tag = "nope",
+            }
+        ),
         Updates("that are published, as a reader", reader, Anything with { State = UpdateState.Published }),
         Updates("of an owner, as a reader", reader, Anything with { Owner = new("org-2") }),
         Updates("far back, as a reader", reader, Anything, new(Noon.AddMinutes(200), new("upd-00000200"))),
@@ -209,25 +372,55 @@ internal static class ListRequests
         Consultations("page one, of all", null, null),
     ];
 
-    private static (Type By, string What, Func<IGrainFactory, Task> Ask) Updates(string what, Caller by, UpdateFilter filter, UpdateCursor? before = null) =>
-        (typeof(IUpdateQueries), what, it => it.UpdateQueries.List(by, filter, before, Limit, none));
+    private static (Type By, string What, Func<IGrainFactory, Task> Ask) Updates(
+        string what,
+        Caller by,
+        UpdateFilter filter,
+        UpdateCursor? before = null
+    ) => (typeof(IUpdateQueries), what, it => it.UpdateQueries.List(by, filter, before, Limit, none));
 
-    private static (Type By, string What, Func<IGrainFactory, Task> Ask) StaffUpdates(string what, UpdateStatus? status, UpdateCursor? before = null) =>
-        (typeof(IStaffUpdateQueries), what, it => it.StaffUpdateQueries.List(reader, new(Owner, status, null, null), before, Limit, none));
+    private static (Type By, string What, Func<IGrainFactory, Task> Ask) StaffUpdates(
+        string what,
+        UpdateStatus? status,
+        UpdateCursor? before = null
+    ) =>
+        (typeof(IStaffUpdateQueries), what, it =>
+            it.StaffUpdateQueries.List(reader, new(Owner, status, null, null), before, Limit, none)
+        );
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Consultations(
-        string what, ConsultationState? state, OrganisationId? centre, ConsultationCursor? before = null, Caller? asker = null) =>
-        (typeof(IConsultationQueries), what, it => it.ConsultationQueries.List(asker ?? Caller.Public, state, centre, before, Limit, none));
+        string what,
+        ConsultationState? state,
+        OrganisationId? centre,
+        ConsultationCursor? before = null,
+        Caller? asker = null
+    ) =>
+        (typeof(IConsultationQueries), what, it =>
+            it.ConsultationQueries.List(asker ?? Caller.Public, state, centre, before, Limit, none)
+        );
 
     private static (Type By, string What, Func<IGrainFactory, Task> Ask) Activities(
-        string what, Caller asker, ActivityFilter filter, ActivityCursor? before = null) =>
-        (typeof(IActivityQueries), what, it => it.ActivityQueries.List(asker, filter, before, Limit, none));
+        string what,
+        Caller asker,
+        ActivityFilter filter,
+        ActivityCursor? before = null
+    ) => (typeof(IActivityQueries), what, it => it.ActivityQueries.List(asker, filter, before, Limit, none));
 
-    private static (Type By, string What, Func<IGrainFactory, Task> Ask) Results(string what, ComparisonFilter filter, ActivityCursor? before = null) =>
-        (typeof(IEvaluationQueries), what, it => it.EvaluationQueries.Compare(filter, before, Limit, none));
-    private static (Type By, string What, Func<IGrainFactory, Task> Ask) Attendance(string what, AttendanceFilter filter) =>
-        (typeof(IActivityQueries), $"attendance {what}", it => it.ActivityQueries.Attendance(filter, none));
+    private static (Type By, string What, Func<IGrainFactory, Task> Ask) Results(
+        string what,
+        ComparisonFilter filter,
+        ActivityCursor? before = null
+    ) => (typeof(IEvaluationQueries), what, it => it.EvaluationQueries.Compare(filter, before, Limit, none));
 
-    private static (Type By, string What, Func<IGrainFactory, Task> Ask) Audit(string what, Caller by, AuditFilter filter, long before = long.MaxValue) =>
-        (typeof(IAuditQueries), what, it => it.AuditQueries.List(by, filter, before, Limit, none));
+    private static (Type By, string What, Func<IGrainFactory, Task> Ask) Attendance(
+        string what,
+        AttendanceFilter filter
+    ) => (typeof(IActivityQueries), $"attendance {what}", it => it.ActivityQueries.Attendance(filter, none));
+
+    private static (Type By, string What, Func<IGrainFactory, Task> Ask) Audit(
+        string what,
+        Caller by,
+        AuditFilter filter,
+        long before = long.MaxValue
+    ) => (typeof(IAuditQueries), what, it => it.AuditQueries.List(by, filter, before, Limit, none));
 }

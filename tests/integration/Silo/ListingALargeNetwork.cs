@@ -23,7 +23,17 @@ public sealed class ListingALargeNetwork
     private static readonly string[] topics = ["hope", "meaning", "identity"];
     private static readonly string[] mondays = ["mon"];
     private static readonly string[] selections =
-        ["", "?centre=c1", "?owner=c1", "?tag=t1", "?tag=none", "?topic=hope&region=r1", "?q=kaffe", "?state=draft", "?to=2020-01-01"];
+    [
+        "",
+        "?centre=c1",
+        "?owner=c1",
+        "?tag=t1",
+        "?tag=none",
+        "?topic=hope&region=r1",
+        "?q=kaffe",
+        "?state=draft",
+        "?to=2020-01-01",
+    ];
 
     // csharpier-ignore
     private static readonly string[] files =
@@ -46,13 +56,19 @@ public sealed class ListingALargeNetwork
             List<string> wrong = [];
             foreach (var (path, query) in queries)
             {
-                wrong.AddRange((await TooMuch(storage, query)).Take(1).Select(it => $"{path}: {it}: {query.Sql.ReplaceLineEndings(" ")}"));
+                wrong.AddRange(
+                    (await TooMuch(storage, query))
+                        .Take(1)
+                        .Select(it => $"{path}: {it}: {query.Sql.ReplaceLineEndings(" ")}")
+                );
             }
 
             Trials.Note($"{queries.Count} queries of lists among {updates} updates, {kind}");
             Assert.True(wrong.Count == 0, string.Join('\n', wrong));
             Assert.Contains(queries, it => it.Query.Sql.Contains("feed_entry", StringComparison.Ordinal));
-            Assert.NotEmpty(await TooMuch(storage, new("SELECT id FROM update_row WHERE state = 'published' AND revision = 9", [])));
+            Assert.NotEmpty(
+                await TooMuch(storage, new("SELECT id FROM update_row WHERE state = 'published' AND revision = 9", []))
+            );
         }
         finally
         {
@@ -88,12 +104,17 @@ public sealed class ListingALargeNetwork
     }
 
     /// <summary>Every read that needs no id but a centre's. Exports and verifications read everything on purpose.</summary>
-    private static IEnumerable<string> Lists(RunningGateway gateway) => files.Concat(
-        from request in gateway.Requests
-        where request.Request.StartsWith("GET ", StringComparison.Ordinal) && !request.Operation.IsProtocol
-        let path = request.Request[4..].Replace("/centres/{id}", "/centres/c1", StringComparison.Ordinal)
-        where !path.Contains('{') && !path.Contains("export", StringComparison.Ordinal) && !path.Contains("verif", StringComparison.Ordinal)
-        select path);
+    private static IEnumerable<string> Lists(RunningGateway gateway) =>
+        files.Concat(
+            from request in gateway.Requests
+            where request.Request.StartsWith("GET ", StringComparison.Ordinal) && !request.Operation.IsProtocol
+            let path = request.Request[4..].Replace("/centres/{id}", "/centres/c1", StringComparison.Ordinal)
+            where
+                !path.Contains('{')
+                && !path.Contains("export", StringComparison.Ordinal)
+                && !path.Contains("verif", StringComparison.Ordinal)
+            select path
+        );
 
     private static async Task<IEnumerable<string>> TooMuch(IDatabase database, Statement query)
     {
@@ -103,7 +124,10 @@ public sealed class ListingALargeNetwork
         }
 
         // SQLite counts steps, not rows. Passing over a row takes at least four.
-        using PreparedConnection connection = new($"{database.ConnectionString};Pooling=False", "SELECT 1 FROM journal_head");
+        using PreparedConnection connection = new(
+            $"{database.ConnectionString};Pooling=False",
+            "SELECT 1 FROM journal_head"
+        );
         var steps = 0;
         SQLitePCL.raw.sqlite3_progress_handler(connection.Connection.Handle, 100, CountSteps, null);
         connection.Query(query, _ => 0, ImmutableArray.CreateBuilder<int>());
@@ -120,33 +144,94 @@ public sealed class ListingALargeNetwork
     {
         // Checking every response against the API's description would take most of the time.
         Client by = new(described.Http, described.Key);
-        await Each(Centres, (number, owner) =>
-            by.Put($"/v1/centres/{owner}", new { kind = "local", name = owner, region = $"r{number % 4}" }, ("If-None-Match", "*")));
-        await Each(updates, (number, owner) => by.Post("/v1/updates", new
-        {
-            owner, publish = true, texts = Texts(number), tags = new[] { $"t{number % 7}" }, topics = new[] { topics[number % 3] },
-        }));
-        await Each(OthersOfEachKind, (number, owner) => by.Post("/v1/offerings", new
-        {
-            owner, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true, texts = Texts(number),
-            times = new[] { new { days = mondays, starts = "12:00", ends = "14:00" } },
-        }));
+        await Each(Centres, (number, owner) => by.Put(
+                $"/v1/centres/{owner}",
+                new
+                {
+                    kind = "local",
+                    name = owner,
+                    region = $"r{number % 4}",
+                },
+                ("If-None-Match", "*")
+            ));
+        await Each(updates, (number, owner) => by.Post(
+                "/v1/updates",
+                new
+                {
+                    owner,
+                    publish = true,
+                    texts = Texts(number),
+                    tags = new[] { $"t{number % 7}" },
+                    topics = new[] { topics[number % 3] },
+                }
+            ));
         await Each(OthersOfEachKind, (number, owner) => by.Post(
-            "/v1/consultations", new { owner, title = $"NOU {number}", issuer = "Departementet", deadline = "2099-03-01T12:00" }));
+                "/v1/offerings",
+                new
+                {
+                    owner,
+                    kind = "drop-in",
+                    access = "walk-in",
+                    town = "Hamar",
+                    publish = true,
+                    texts = Texts(number),
+                    times = new[]
+                    {
+                        new
+                        {
+                            days = mondays,
+                            starts = "12:00",
+                            ends = "14:00",
+                        },
+                    },
+                }
+            ));
+        await Each(OthersOfEachKind, (number, owner) => by.Post(
+                "/v1/consultations",
+                new
+                {
+                    owner,
+                    title = $"NOU {number}",
+                    issuer = "Departementet",
+                    deadline = "2099-03-01T12:00",
+                }
+            ));
         await Each(OthersOfEachKind, async (number, owner) =>
         {
-            var planned = await by.Post("/v1/activities", new
-            {
-                owner, kind = "course", title = $"Kurs {number}", format = "physical", place = "Hamar",
-                starts = "2099-03-01T12:00", ends = "2099-03-01T14:00", pools = new { physical = new { capacity = 10 } },
-            });
-            return await by.Post($"/v1/activities/{planned.IsStatus(201).Text("id")}/confirm", new { }, ("If-Match", "*"));
+            var planned = await by.Post(
+                "/v1/activities",
+                new
+                {
+                    owner,
+                    kind = "course",
+                    title = $"Kurs {number}",
+                    format = "physical",
+                    place = "Hamar",
+                    starts = "2099-03-01T12:00",
+                    ends = "2099-03-01T14:00",
+                    pools = new { physical = new { capacity = 10 } },
+                }
+            );
+            return await by.Post(
+                $"/v1/activities/{planned.IsStatus(201).Text("id")}/confirm",
+                new { },
+                ("If-Match", "*")
+            );
         });
     }
 
-    private static Task Each(int count, Func<int, string, Task<Reply>> write) => Parallel.ForAsync(
-        0, count, new ParallelOptions { MaxDegreeOfParallelism = 32 },
-        async (number, _) => Assert.InRange((await write(number, $"c{number % Centres}")).Status, 200, 201));
+    private static Task Each(int count, Func<int, string, Task<Reply>> write) =>
+        Parallel.ForAsync(0, count, new ParallelOptions { MaxDegreeOfParallelism = 32 }, async (number, _) =>
+            Assert.InRange((await write(number, $"c{number % Centres}")).Status, 200, 201)
+        );
 
-    private static object[] Texts(int number) => [new { language = "nb", title = $"Sak {number}", body = "Vi har kaffe." }];
+    private static object[] Texts(int number) =>
+        [
+            new
+            {
+                language = "nb",
+                title = $"Sak {number}",
+                body = "Vi har kaffe.",
+            },
+        ];
 }

@@ -21,13 +21,18 @@ internal sealed class NotingGateway(FreshDatabase database) : RunningGateway
 
     protected override SiloSettings Settings(SiloSettings usual) => usual with { Database = database.Options.Database };
 
-    protected override void Add(IServiceCollection services) => services.Replace(
-        ServiceDescriptor.Singleton<IReadModel>(it => new Noting(new(it.GetRequiredService<IDatabase>()), Queries)));
+    protected override void Add(IServiceCollection services) =>
+        services.Replace(
+            ServiceDescriptor.Singleton<IReadModel>(it => new Noting(new(it.GetRequiredService<IDatabase>()), Queries))
+        );
 
     private sealed class Noting(ReadModel behind, ConcurrentQueue<Statement> queries) : IReadModel
     {
-        public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
-            Query(Statement.Of(sql), view, cancellation);
+        public Task<ImmutableArray<T>> Query<T>(
+            FormattableString sql,
+            Func<IRow, T> view,
+            CancellationToken cancellation
+        ) => Query(Statement.Of(sql), view, cancellation);
 
         public Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation)
         {

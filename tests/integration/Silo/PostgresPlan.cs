@@ -24,19 +24,31 @@ internal static class PostgresPlan
         return Beyond(enough, plan[0]);
     }
 
-    private static Statement Explained(Statement query) => query with { Sql = "EXPLAIN (ANALYZE, FORMAT JSON) " + query.Sql };
+    private static Statement Explained(Statement query) =>
+        query with
+        {
+            Sql = "EXPLAIN (ANALYZE, FORMAT JSON) " + query.Sql,
+        };
 
     private static string[] Beyond(int enough, string plan)
     {
         using var json = JsonDocument.Parse(plan);
-        return [.. Steps(json.RootElement[0].GetProperty("Plan")).Where(it => RowsOf(it) > enough).Select(
-            it => $"{it.GetProperty("Node Type")} read {RowsOf(it)} rows")];
+        return
+        [
+            .. Steps(json.RootElement[0].GetProperty("Plan"))
+                .Where(it => RowsOf(it) > enough)
+                .Select(it => $"{it.GetProperty("Node Type")} read {RowsOf(it)} rows"),
+        ];
     }
 
     private static IEnumerable<JsonElement> Steps(JsonElement step) =>
-        step.TryGetProperty("Plans", out var below) ? below.EnumerateArray().SelectMany(Steps).Prepend(step).Select(it => it.Clone()) : [step.Clone()];
+        step.TryGetProperty("Plans", out var below)
+            ? below.EnumerateArray().SelectMany(Steps).Prepend(step).Select(it => it.Clone())
+            : [step.Clone()];
 
-    private static double RowsOf(JsonElement step) => step.GetProperty("Actual Loops").GetDouble() * step.EnumerateObject()
-        .Where(it => it.Name == "Actual Rows" || it.Name.StartsWith("Rows Removed", StringComparison.Ordinal))
-        .Sum(it => it.Value.GetDouble());
+    private static double RowsOf(JsonElement step) =>
+        step.GetProperty("Actual Loops").GetDouble()
+        * step.EnumerateObject()
+            .Where(it => it.Name == "Actual Rows" || it.Name.StartsWith("Rows Removed", StringComparison.Ordinal))
+            .Sum(it => it.Value.GetDouble());
 }

@@ -31,7 +31,10 @@ public sealed class PublishingOnTime
 
         Assert.Equal("upd-ontime0001", after!.Entries[0].Update.Value);
         Assert.Equal(due, after.Entries[0].Published);
-        Assert.Equal(UpdateState.Draft, (await silo.Grains.Update(new("upd-ontime0002")).Get(editor, none)).Value!.State);
+        Assert.Equal(
+            UpdateState.Draft,
+            (await silo.Grains.Update(new("upd-ontime0002")).Get(editor, none)).Value!.State
+        );
     }
 
     [Theory, OnDatabases]
@@ -50,13 +53,20 @@ public sealed class PublishingOnTime
 
         var it = (await second.Grains.Update(new("upd-ontime0003")).Get(Caller.Public, none)).Value!;
         Assert.Equal((UpdateState.Published, null), (it.State, it.PublishAt));
-        Assert.Single((await second.Grains.Feed(FeedId.OfCentre(kbt)).Window(none)).Entries, entry => entry.Update.Value == "upd-ontime0003");
+        Assert.Single((await second.Grains.Feed(FeedId.OfCentre(kbt)).Window(none)).Entries, entry =>
+            entry.Update.Value == "upd-ontime0003"
+        );
     }
 
     private static async Task Write(SiloHost silo, string id, DateTimeOffset at)
     {
-        var outcome = await silo.Grains.Update(new(id)).Draft(
-            new(editor, id, id), new(kbt, new([new("nb", "Senere", "Tekst.")], [], [], []), [], PublishAt: new(at, null)), none);
+        var outcome = await silo
+            .Grains.Update(new(id))
+            .Draft(
+                new(editor, id, id),
+                new(kbt, new([new("nb", "Senere", "Tekst.")], [], [], []), [], PublishAt: new(at, null)),
+                none
+            );
         Assert.Equal(UpdateState.Draft, outcome.Value?.State);
     }
 }

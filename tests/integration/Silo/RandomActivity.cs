@@ -22,12 +22,37 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
     {
         var starts = TestClock.Now.AddDays(100);
         ActivityProfile profile = new(
-            ActivityKind.Course, "Kurs", "nb", "Om å lytte", "kurs", new("knutepunkt"), "Trondheim", null, FundingStatus.Secured, ["hope"],
-            [new(new("napha"), PartnerRole.Speaker)]);
+            ActivityKind.Course,
+            "Kurs",
+            "nb",
+            "Om å lytte",
+            "kurs",
+            new("knutepunkt"),
+            "Trondheim",
+            null,
+            FundingStatus.Secured,
+            ["hope"],
+            [new(new("napha"), PartnerRole.Speaker)]
+        );
         NewActivity activity = new(
-            centres[0], profile, ActivityFormat.Hybrid, new(new(starts, null), new(starts.AddHours(3), null), null),
-            [new(new(starts, null), new(starts.AddHours(1), null), "Åpning", null, "Salen", [new("Leder", centres[0])])],
-            [.. centres[1..]], new(new(6, [new(centres[1], 2)]), new(4, []), new(starts.AddDays(-10), null)), SeatRules.Usual);
+            centres[0],
+            profile,
+            ActivityFormat.Hybrid,
+            new(new(starts, null), new(starts.AddHours(3), null), null),
+            [
+                new(
+                    new(starts, null),
+                    new(starts.AddHours(1), null),
+                    "Åpning",
+                    null,
+                    "Salen",
+                    [new("Leder", centres[0])]
+                ),
+            ],
+            [.. centres[1..]],
+            new(new(6, [new(centres[1], 2)]), new(4, []), new(starts.AddDays(-10), null)),
+            SeatRules.Usual
+        );
         Assert.True((await There.Propose(By(centres[0]), activity, none)).Succeeded);
         Assert.True((await There.Accept(By(centres[1]), centres[1], none)).Succeeded);
         Assert.True((await There.Leave(By(centres[2]), centres[2], none)).Succeeded);
@@ -39,10 +64,28 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
         }
 
         var part = PartId.OfQuestion(1);
-        Assert.True((await grains.Proceedings(Id).Write(By(centres[0]), part, 0, new("Hva er mulig?", ""), none)).Succeeded);
-        Assert.True((await grains.Proceedings(Id).Write(By(centres[1]), part, 1, new("Hva er mulig?", "Mye."), none)).Succeeded);
-        await Evaluate(activity with { Time = new(null, null, "2025"), Programme = [], Pools = new(new(6, []), new(4, []), null) });
-        await Hold(activity with { Time = new(null, null, "2025"), Programme = [], Pools = new(new(6, []), new(4, []), null) });
+        Assert.True(
+            (await grains.Proceedings(Id).Write(By(centres[0]), part, 0, new("Hva er mulig?", ""), none)).Succeeded
+        );
+        Assert.True(
+            (await grains.Proceedings(Id).Write(By(centres[1]), part, 1, new("Hva er mulig?", "Mye."), none)).Succeeded
+        );
+        await Evaluate(
+            activity with
+            {
+                Time = new(null, null, "2025"),
+                Programme = [],
+                Pools = new(new(6, []), new(4, []), null),
+            }
+        );
+        await Hold(
+            activity with
+            {
+                Time = new(null, null, "2025"),
+                Programme = [],
+                Pools = new(new(6, []), new(4, []), null),
+            }
+        );
     }
 
     /// <summary>Of something that has been.</summary>
@@ -51,11 +94,24 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
         ActivityId other = new($"{Id}ff");
         Assert.True((await grains.Activity(other).Propose(By(centres[0]), activity, none)).Succeeded);
         var there = grains.Evaluation(other);
-        EvaluationPlan plan = new([new("overall", null, null, []), new("best", null, null, [])], new(TestClock.Now.AddDays(1), null), 3);
+        EvaluationPlan plan = new(
+            [new("overall", null, null, []), new("best", null, null, [])],
+            new(TestClock.Now.AddDays(1), null),
+            3
+        );
         Assert.True((await there.Plan(By(centres[0]), 0, plan, none)).Succeeded);
         foreach (var code in (await there.MakeCodes(By(centres[0]), 5, none)).Value)
         {
-            Assert.True((await there.Answer(By(centres[0]), code, [new("overall", _random.Next(1, 6), null), new("best", null, "Pausene")], none)).Succeeded);
+            Assert.True(
+                (
+                    await there.Answer(
+                        By(centres[0]),
+                        code,
+                        [new("overall", _random.Next(1, 6), null), new("best", null, "Pausene")],
+                        none
+                    )
+                ).Succeeded
+            );
         }
 
         Assert.True((await there.Close(By(centres[0]), none)).Succeeded);
@@ -71,17 +127,35 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
         Assert.True((await there.Hold(By(centres[0]), null, none)).Succeeded);
     }
 
-    private Task Step() => _random.Next(12) switch
-    {
-        < 6 => There.Register(Of(_random.Next(40)), new(Mode(), _random.Next(1, 3), null, null, null), none),
-        6 or 7 => Own((command, id) => There.Cancel(command, id, none)),
-        8 => Own((command, id) => There.AcceptOffer(command, id, none)),
-        9 => Own((command, id) => There.Choose(command, id, Mode(), none)),
-        10 => There.Change(By(centres[0]), null, new(null, null, null, null, null, SeatRules.Usual with { MostPasses = _random.Next(4) }), none),
-        _ => There.Reshape(By(centres[1]), null,
-            new(_random.Next(2) == 0 ? ActivityShape.Hybrid : ActivityShape.Digital, null, new(_random.Next(4, 9), []), null, null, Unanswered.Keep,
-            "Nytt lokale"), false, none),
-    };
+    private Task Step() =>
+        _random.Next(12) switch
+        {
+            < 6 => There.Register(Of(_random.Next(40)), new(Mode(), _random.Next(1, 3), null, null, null), none),
+            6 or 7 => Own((command, id) => There.Cancel(command, id, none)),
+            8 => Own((command, id) => There.AcceptOffer(command, id, none)),
+            9 => Own((command, id) => There.Choose(command, id, Mode(), none)),
+            10 => There.Change(
+                By(centres[0]),
+                null,
+                new(null, null, null, null, null, SeatRules.Usual with { MostPasses = _random.Next(4) }),
+                none
+            ),
+            _ => There.Reshape(
+                By(centres[1]),
+                null,
+                new(
+                    _random.Next(2) == 0 ? ActivityShape.Hybrid : ActivityShape.Digital,
+                    null,
+                    new(_random.Next(4, 9), []),
+                    null,
+                    null,
+                    Unanswered.Keep,
+                    "Nytt lokale"
+                ),
+                false,
+                none
+            ),
+        };
 
     private async Task Own(Func<Command, RegistrationId, Task> act)
     {
@@ -95,7 +169,9 @@ internal sealed class RandomActivity(IGrainFactory grains, int seed)
 
     private AttendanceMode Mode() => _random.Next(3) == 0 ? AttendanceMode.Digital : AttendanceMode.Physical;
 
-    private Command By(OrganisationId centre) => new(new(null, centre, Role.Leader, [], null), $"activity-{seed}-{_commands++}", "");
+    private Command By(OrganisationId centre) =>
+        new(new(null, centre, Role.Leader, [], null), $"activity-{seed}-{_commands++}", "");
 
-    private Command Of(int person) => new(new(new($"per-{person:d8}"), centres[0], Role.Reader, [], null), $"activity-{seed}-{_commands++}", "");
+    private Command Of(int person) =>
+        new(new(new($"per-{person:d8}"), centres[0], Role.Reader, [], null), $"activity-{seed}-{_commands++}", "");
 }

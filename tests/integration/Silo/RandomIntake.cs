@@ -28,10 +28,22 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
         SourceId[] sources = [.. Enumerable.Range(0, 3).Select(it => new SourceId($"src-{seed:x8}{it}"))];
         foreach (var (source, i) in sources.Select((it, i) => (it, i)))
         {
-            Assert.True((await grains.Source(source).Register(By(), new(centre, $"https://example.org/{i}.xml", $"Kilde {i}", "nb", i == 2), none)).Succeeded);
+            Assert.True(
+                (
+                    await grains
+                        .Source(source)
+                        .Register(By(), new(centre, $"https://example.org/{i}.xml", $"Kilde {i}", "nb", i == 2), none)
+                ).Succeeded
+            );
         }
 
-        Assert.True((await grains.Source(sources[0]).Change(By(), new("https://example.org/ny.xml", null, null, null, true), none)).Succeeded);
+        Assert.True(
+            (
+                await grains
+                    .Source(sources[0])
+                    .Change(By(), new("https://example.org/ny.xml", null, null, null, true), none)
+            ).Succeeded
+        );
         Assert.True((await grains.Source(sources[2]).Remove(By(), none)).Succeeded);
         await Say($"{stories[0]} Vel møtt.");
         for (var i = 0; i < steps; i++)
@@ -39,7 +51,11 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
             await Step(sources);
         }
 
-        await Take(sources[1], "verdensdagen", "Stand på torget i Trondheim på verdensdagen: selvhjelp, vafler og kaffe.");
+        await Take(
+            sources[1],
+            "verdensdagen",
+            "Stand på torget i Trondheim på verdensdagen: selvhjelp, vafler og kaffe."
+        );
         Assert.NotEmpty((await grains.IntakeQueries.Proposals(By().By, centre, 0, 10, none)).Value);
     }
 
@@ -55,21 +71,38 @@ internal sealed class RandomIntake(IGrainFactory grains, int seed)
                 await There.LookForTwins(none);
                 break;
             default:
-                await Take(sources[_random.Next(2)], $"{number}",
-                    $"{stories[number % stories.Length]} Melding {number}, {(_random.Next(3) == 0 ? "endret" : "som før")}.");
+                await Take(
+                    sources[_random.Next(2)],
+                    $"{number}",
+                    $"{stories[number % stories.Length]} Melding {number}, {(_random.Next(3) == 0 ? "endret" : "som før")}."
+                );
                 break;
         }
     }
 
     private async Task Take(SourceId source, string key, string text) =>
         await There.Take(
-            new(source, [$"guid:{source.Value}:{key}", $"text:{text.GetHashCode(StringComparison.Ordinal)}"], new("nb", "Nytt", text),
-                $"https://example.org/{key}", null, _random.Next(4) == 0), none);
+            new(
+                source,
+                [$"guid:{source.Value}:{key}", $"text:{text.GetHashCode(StringComparison.Ordinal)}"],
+                new("nb", "Nytt", text),
+                $"https://example.org/{key}",
+                null,
+                _random.Next(4) == 0
+            ),
+            none
+        );
 
     private async Task Say(string text)
     {
         UpdateId id = new($"upd-{seed:x8}e{_commands:d4}");
-        Assert.True((await grains.Update(id).Draft(By(), new(centre, new([new("nb", "Fra oss", text)], [], [], []), []), none)).Succeeded);
+        Assert.True(
+            (
+                await grains
+                    .Update(id)
+                    .Draft(By(), new(centre, new([new("nb", "Fra oss", text)], [], [], []), []), none)
+            ).Succeeded
+        );
         Assert.True((await grains.Update(id).Publish(By(), none)).Succeeded);
     }
 

@@ -32,26 +32,45 @@ public sealed class RedactingTexts
         Done(await update.Revise(Asks("edit"), Says(named, nynorsk), CancellationToken.None));
         Done(await update.Publish(Asks("publish"), CancellationToken.None));
         Done(await update.Revise(Asks("revise"), Says(unnamed, nynorsk), CancellationToken.None));
-        Assert.Equal("update.text_still_stands", (await update.Redact(Asks("all"), new(1, [], "navn"), CancellationToken.None)).Refusal?.Code);
+        Assert.Equal(
+            "update.text_still_stands",
+            (await update.Redact(Asks("all"), new(1, [], "navn"), CancellationToken.None)).Refusal?.Code
+        );
         Assert.Equal(["content"], await EveryTable.With(silo.Get<IDatabase>(), Name));
 
         var redacted = Done(await update.Redact(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None));
 
-        Assert.Equal((1, "nb", "Et navn"),
-            (redacted.Redactions.Single().Revision, redacted.Redactions.Single().Languages.Single(), redacted.Redactions.Single().Reason));
+        Assert.Equal(
+            (1, "nb", "Et navn"),
+            (
+                redacted.Redactions.Single().Revision,
+                redacted.Redactions.Single().Languages.Single(),
+                redacted.Redactions.Single().Reason
+            )
+        );
         Assert.Equal(new[] { unnamed, nynorsk }, redacted.Content.Texts.ToArray());
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
         var first = (await update.Revision(editor, 1, CancellationToken.None)).Value!;
         Assert.Equal((nynorsk, "nb"), (first.Content.Texts.Single(), first.Redacted.Single()));
-        Assert.Equal([1, 2], (await update.Revisions(editor, 0, 9, CancellationToken.None)).Value!.Select(it => it.Number));
+        Assert.Equal(
+            [1, 2],
+            (await update.Revisions(editor, 0, 9, CancellationToken.None)).Value!.Select(it => it.Number)
+        );
         Assert.Equal(unnamed.Title, (await Shown(silo, FeedId.All)).Single().Texts[0].Title);
         Assert.Null((await silo.Get<JournalVerifier>().Verify(CancellationToken.None)).Break);
-        Assert.Contains(await silo.Grains.ChangeQueries.After(0, ["update.redacted"], 9, CancellationToken.None),
-            it => it.Id == id.Value && it.Revision == 1 && it.Deleted);
+        Assert.Contains(await silo.Grains.ChangeQueries.After(0, ["update.redacted"], 9, CancellationToken.None), it =>
+            it.Id == id.Value && it.Revision == 1 && it.Deleted
+        );
 
-        Assert.Equal("update.text_redacted", (await update.Revise(Asks("again"), Says(named), CancellationToken.None)).Refusal?.Code);
+        Assert.Equal(
+            "update.text_redacted",
+            (await update.Revise(Asks("again"), Says(named), CancellationToken.None)).Refusal?.Code
+        );
         Assert.True((await update.Redact(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None)).Replayed);
-        Assert.Equal(redacted.Version, Done(await update.Redact(Asks("redact-2"), new(1, ["nb"], "Et navn"), CancellationToken.None)).Version);
+        Assert.Equal(
+            redacted.Version,
+            Done(await update.Redact(Asks("redact-2"), new(1, ["nb"], "Et navn"), CancellationToken.None)).Version
+        );
     }
 
     [Theory, OnDatabases]
@@ -61,19 +80,34 @@ public sealed class RedactingTexts
         await using var silo = await SiloHost.Start(database);
         var update = silo.Grains.Update(id);
         await Written(update, named);
-        var read = Done(await update.Revise(Asks("edit"), Says(named with { Body = "Kortere" }), CancellationToken.None));
+        var read = Done(
+            await update.Revise(Asks("edit"), Says(named with { Body = "Kortere" }), CancellationToken.None)
+        );
         Done(await update.Publish(Asks("publish"), CancellationToken.None));
         Done(await update.Revise(Asks("revise"), Says(named with { Body = "Lengre" }), CancellationToken.None));
 
-        Assert.Equal(RefusalKind.Stale, (await update.Erase(Asks("erase") with { Expected = read.Version }, "Feil", CancellationToken.None)).Refusal?.Kind);
+        Assert.Equal(
+            RefusalKind.Stale,
+            (await update.Erase(Asks("erase") with { Expected = read.Version }, "Feil", CancellationToken.None))
+                .Refusal
+                ?.Kind
+        );
         Assert.Single(await Shown(silo, FeedId.All));
         Done(await update.Withdraw(Asks("withdraw"), "Avlyst", CancellationToken.None));
-        Assert.Equal(RefusalKind.Stale, (await update.Erase(Asks("erase") with { Expected = read.Version }, "Feil", CancellationToken.None)).Refusal?.Kind);
+        Assert.Equal(
+            RefusalKind.Stale,
+            (await update.Erase(Asks("erase") with { Expected = read.Version }, "Feil", CancellationToken.None))
+                .Refusal
+                ?.Kind
+        );
         Assert.NotEmpty(await EveryTable.With(silo.Get<IDatabase>(), Name));
 
         for (var attempt = 0; attempt < 2; attempt++)
         {
-            Assert.Equal(UpdateState.Withdrawn, Done(await update.Erase(Asks("erase-2"), "Feil", CancellationToken.None)).State);
+            Assert.Equal(
+                UpdateState.Withdrawn,
+                Done(await update.Erase(Asks("erase-2"), "Feil", CancellationToken.None)).State
+            );
             Assert.Empty(await Shown(silo, FeedId.All));
             Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
         }
@@ -90,7 +124,9 @@ public sealed class RedactingTexts
         await silo.Grains.Feed(FeedId.All).Follow("a gateway that does not answer", 0, CancellationToken.None);
 
         var redacting = update.Redact(Asks("redact"), new(1, ["nb"], "Et navn"), CancellationToken.None);
-        await Waiting.Until(async () => !(await silo.Grains.ChangeQueries.After(0, ["update.redacted"], 9, CancellationToken.None)).IsEmpty);
+        await Waiting.Until(async () =>
+            !(await silo.Grains.ChangeQueries.After(0, ["update.redacted"], 9, CancellationToken.None)).IsEmpty
+        );
 
         Assert.Equal(nynorsk, (await update.Get(Caller.Public, CancellationToken.None)).Value!.Content.Texts.Single());
         Assert.False(redacting.IsCompleted);
@@ -110,15 +146,31 @@ public sealed class RedactingTexts
         Done(await update.Redact(Asks("nb"), new(1, ["nb"], "Et navn"), CancellationToken.None));
         Assert.Equal(["nn"], (await Shown(silo, FeedId.OfCentre(kbt))).Single().Texts.Select(it => it.Language));
         Assert.Equal(
-            ["nn"], (await silo.Grains.UpdateQueries.List(Caller.Public, new(null, null, null, null, null, null, null, null), null, 9, CancellationToken.None))
-            .Single(it => it.Update.Id == id).Texts.Select(it => it.Language));
+            ["nn"],
+            (
+                await silo.Grains.UpdateQueries.List(
+                    Caller.Public,
+                    new(null, null, null, null, null, null, null, null),
+                    null,
+                    9,
+                    CancellationToken.None
+                )
+            )
+                .Single(it => it.Update.Id == id)
+                .Texts.Select(it => it.Language)
+        );
 
         Done(await update.Redact(Asks("rest"), new(1, [], "Alt"), CancellationToken.None));
         Assert.Empty(await Shown(silo, FeedId.All));
         Assert.Empty(await Shown(silo, FeedId.OfCentre(kbt)));
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name, "fortalde"));
         Assert.Empty((await update.Get(Caller.Public, CancellationToken.None)).Value!.Content.Texts);
-        Assert.Equal("update.no_text", (await update.Revise(Asks("tag"), new(null, null, ["nytt"], null, null), CancellationToken.None)).Refusal?.Code);
+        Assert.Equal(
+            "update.no_text",
+            (await update.Revise(Asks("tag"), new(null, null, ["nytt"], null, null), CancellationToken.None))
+                .Refusal
+                ?.Code
+        );
 
         Done(await update.Revise(Asks("revise"), Says(unnamed), CancellationToken.None));
         Assert.Equal(2, (await Shown(silo, FeedId.All)).Single().Revision);
@@ -133,12 +185,15 @@ public sealed class RedactingTexts
         var verifier = silo.Get<JournalVerifier>();
         Assert.Null((await verifier.Verify(CancellationToken.None)).Break);
 
-        await silo.Get<IDatabase>().Write(async session =>
-        {
-            await session.Execute($"UPDATE content SET redacted = {true}, title = '', body = '' WHERE stream = {$"update/u:{id}"} AND title = {nynorsk.Title}");
-            await session.Commit();
-            return true;
-        });
+        await silo.Get<IDatabase>()
+            .Write(async session =>
+            {
+                await session.Execute(
+                    $"UPDATE content SET redacted = {true}, title = '', body = '' WHERE stream = {$"update/u:{id}"} AND title = {nynorsk.Title}"
+                );
+                await session.Commit();
+                return true;
+            });
 
         Assert.Equal($"update/u:{id}", (await verifier.Verify(CancellationToken.None)).Break?.Stream);
     }
@@ -149,20 +204,28 @@ public sealed class RedactingTexts
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await SiloHost.Start(database);
         await Written(silo.Grains.Update(id), named, nynorsk);
-        await silo.Get<IDatabase>().Write(async session =>
-        {
-            await session.Execute($"DELETE FROM content WHERE stream = {$"update/u:{id}"} AND title = {nynorsk.Title}");
-            await session.Commit();
-            return true;
-        });
+        await silo.Get<IDatabase>()
+            .Write(async session =>
+            {
+                await session.Execute(
+                    $"DELETE FROM content WHERE stream = {$"update/u:{id}"} AND title = {nynorsk.Title}"
+                );
+                await session.Commit();
+                return true;
+            });
 
         var broken = (await silo.Get<JournalVerifier>().Verify(CancellationToken.None)).Break;
-        Assert.Equal(($"update/u:{id}", true), (broken?.Stream, broken?.What.EndsWith("is missing.", StringComparison.Ordinal)));
+        Assert.Equal(
+            ($"update/u:{id}", true),
+            (broken?.Stream, broken?.What.EndsWith("is missing.", StringComparison.Ordinal))
+        );
     }
 
-    private static Task<ImmutableArray<FeedEntry>> Shown(SiloHost silo, FeedId feed) => Of(silo.Grains.Feed(feed).Window(CancellationToken.None));
+    private static Task<ImmutableArray<FeedEntry>> Shown(SiloHost silo, FeedId feed) =>
+        Of(silo.Grains.Feed(feed).Window(CancellationToken.None));
 
-    private static async Task<ImmutableArray<FeedEntry>> Of(Task<FeedWindow> window) => [.. (await window).Entries.Where(it => it.Update == id)];
+    private static async Task<ImmutableArray<FeedEntry>> Of(Task<FeedWindow> window) =>
+        [.. (await window).Entries.Where(it => it.Update == id)];
 
     private static async Task Written(IUpdateGrain update, params UpdateText[] texts) =>
         Done(await update.Draft(Asks("draft"), new(kbt, new([.. texts], [], [], []), []), CancellationToken.None));

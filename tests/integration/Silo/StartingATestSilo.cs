@@ -18,8 +18,12 @@ public partial class StartingATestSilo
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var silo = await SiloHost.Start(database);
 
-        var limit = await silo.Get<IDatabase>().Read(
-            new("SELECT current_setting('idle_in_transaction_session_timeout') AS time", []), row => row.Text("time"), default);
+        var limit = await silo.Get<IDatabase>()
+            .Read(
+                new("SELECT current_setting('idle_in_transaction_session_timeout') AS time", []),
+                row => row.Text("time"),
+                default
+            );
 
         Assert.Equal("1min", Assert.Single(limit));
     }
@@ -30,7 +34,10 @@ public partial class StartingATestSilo
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         var services = silo.Get<IServiceProvider>();
-        var areas = typeof(TimeProviderNames).GetFields().Select(it => (string)it.GetValue(null)!).Append(ReminderTimeProviderNames.Reminders);
+        var areas = typeof(TimeProviderNames)
+            .GetFields()
+            .Select(it => (string)it.GetValue(null)!)
+            .Append(ReminderTimeProviderNames.Reminders);
 
         var shifted = areas.Where(area => services.GetRequiredKeyedService<TimeProvider>(area) != TestClock.Real);
 
@@ -43,7 +50,9 @@ public partial class StartingATestSilo
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
 
-        await Assert.ThrowsAsync<SiloRefusedException>(() => SiloHost.Start(database, Path.Combine(database.Folder, "no-such-demo.json")));
+        await Assert.ThrowsAsync<SiloRefusedException>(() =>
+            SiloHost.Start(database, Path.Combine(database.Folder, "no-such-demo.json"))
+        );
 
         // The first one would still have the database's lock.
         await using var next = await SiloHost.Start(database);
@@ -57,7 +66,10 @@ public partial class StartingATestSilo
 
         Warn(silo.Get<ILogger<SiloHost>>(), new IOException("no room"));
 
-        Assert.Contains("Warning: NetworkBackend.Tests.Silo.SiloHost: It went wrong (IOException: no room)", ServerWarnings.Current.Lines);
+        Assert.Contains(
+            "Warning: NetworkBackend.Tests.Silo.SiloHost: It went wrong (IOException: no room)",
+            ServerWarnings.Current.Lines
+        );
     }
 
     [LoggerMessage(LogLevel.Warning, "It went wrong")]

@@ -35,7 +35,13 @@ public sealed class WhatIsDerived
             for (var i = 0; i <= EventsBetweenSnapshots; i++)
             {
                 CentreProfile profile = new(CentreKind.Regional, $"KBT {i}", null, null, null, null, [], [], null);
-                Assert.True((await silo.Grains.Centre(new("kbt")).Put(new(Caller.System, $"renamed-{i}", ""), profile, CancellationToken.None)).Succeeded);
+                Assert.True(
+                    (
+                        await silo
+                            .Grains.Centre(new("kbt"))
+                            .Put(new(Caller.System, $"renamed-{i}", ""), profile, CancellationToken.None)
+                    ).Succeeded
+                );
             }
 
             before = await Answers(silo, story);
@@ -43,8 +49,15 @@ public sealed class WhatIsDerived
 
         await using (var storage = await OpenStorage.Open(database))
         {
-            var snapshots = await storage.Rows.Query($"SELECT COUNT(*) AS n FROM grain_state", row => row.Long("n"), CancellationToken.None);
-            Assert.True(snapshots[0] > 0, "a centre that was renamed so often has a snapshot, or this test shows nothing");
+            var snapshots = await storage.Rows.Query(
+                $"SELECT COUNT(*) AS n FROM grain_state",
+                row => row.Long("n"),
+                CancellationToken.None
+            );
+            Assert.True(
+                snapshots[0] > 0,
+                "a centre that was renamed so often has a snapshot, or this test shows nothing"
+            );
             await storage.Database.Write(async session =>
             {
                 await session.Script("DELETE FROM grain_state");
@@ -68,11 +81,24 @@ public sealed class WhatIsDerived
         await new RandomResponse(silo.Grains, Seed).Go(steps);
         await new RandomActivity(silo.Grains, Seed).Go(steps);
         await new RandomIntake(silo.Grains, Seed).Go(steps / 4);
-        Assert.True((await silo.Grains.Webhook(new("whk-aaaaaaaaaaaa")).Register(
-            new(Caller.System, "webhook", ""), new(new("kbt"), "http://127.0.0.1:9999/", [], "https://example.org/v1/changes"),
-            CancellationToken.None)).Succeeded);
         Assert.True(
-            (await silo.Grains.Page(new("om")).Write(new(Caller.System, "page", ""), [new("nb", "Om oss", "Tekst.")], CancellationToken.None)).Succeeded);
+            (
+                await silo
+                    .Grains.Webhook(new("whk-aaaaaaaaaaaa"))
+                    .Register(
+                        new(Caller.System, "webhook", ""),
+                        new(new("kbt"), "http://127.0.0.1:9999/", [], "https://example.org/v1/changes"),
+                        CancellationToken.None
+                    )
+            ).Succeeded
+        );
+        Assert.True(
+            (
+                await silo
+                    .Grains.Page(new("om"))
+                    .Write(new(Caller.System, "page", ""), [new("nb", "Om oss", "Tekst.")], CancellationToken.None)
+            ).Succeeded
+        );
         await MirrorAndRenameARegion(silo.Grains);
         await RemoveAnOfferingFromANetwork(silo.Grains);
         Assert.True(await silo.Grains.Installation.Reached(Caller.System, 0, CancellationToken.None));
@@ -100,12 +126,22 @@ public sealed class WhatIsDerived
         var answers = new List<string>();
         foreach (var id in story.Updates)
         {
-            answers.Add(JsonSerializer.Serialize(await silo.Grains.Update(id).Get(Caller.System, CancellationToken.None)));
+            answers.Add(
+                JsonSerializer.Serialize(await silo.Grains.Update(id).Get(Caller.System, CancellationToken.None))
+            );
         }
 
-        foreach (var feed in (FeedId[])[
-            FeedId.Joint, FeedId.All, FeedId.OfCentre(new("kbt")), FeedId.OfNetwork(new("knutepunkt")), FeedId.OfMembers(new("knutepunkt")),
-            FeedId.OfTopic("hope")])
+        foreach (
+            var feed in (FeedId[])
+                [
+                    FeedId.Joint,
+                    FeedId.All,
+                    FeedId.OfCentre(new("kbt")),
+                    FeedId.OfNetwork(new("knutepunkt")),
+                    FeedId.OfMembers(new("knutepunkt")),
+                    FeedId.OfTopic("hope"),
+                ]
+        )
         {
             answers.Add(JsonSerializer.Serialize(await silo.Grains.Feed(feed).Window(CancellationToken.None)));
         }
@@ -116,30 +152,60 @@ public sealed class WhatIsDerived
     private static async Task MirrorAndRenameARegion(IGrainFactory grains)
     {
         PictureId picture = new("pic-mirrored");
-        var stored = await grains.Picture(picture).Store(new(Caller.System, "picture", ""), new("kbt"), new("Et bål"), [new(1, 1, [0])], default);
+        var stored = await grains
+            .Picture(picture)
+            .Store(new(Caller.System, "picture", ""), new("kbt"), new("Et bål"), [new(1, 1, [0])], default);
         Assert.True(stored.Succeeded);
 
         UpdateContent content = new([new("nb", "Speilet", "Tekst.")], [], [], []);
-        UpdateDraft draft = new(new("kbt"), content.WithPictures([new(picture, "Fra turen")]), Invite: [], Publish: true);
+        UpdateDraft draft = new(
+            new("kbt"),
+            content.WithPictures([new(picture, "Fra turen")]),
+            Invite: [],
+            Publish: true
+        );
         ExternalPost post = new("17", draft, UpdateChangeKind.Correction, ErasesEarlier: false);
-        Assert.True((await grains.Update(new("upd-mirrored")).Mirror(new(Caller.System, "mirror", ""), post, default)).Succeeded);
+        Assert.True(
+            (await grains.Update(new("upd-mirrored")).Mirror(new(Caller.System, "mirror", ""), post, default)).Succeeded
+        );
 
         var profile = (await grains.CentreQueries.Shown(draft.Owner, default))!.Profile;
         foreach (var region in new[] { "Sør-Trøndelag", "Trøndelag" })
         {
-            Assert.True((await grains.Centre(draft.Owner).Put(new(Caller.System, region, ""), profile with { Region = region }, default)).Succeeded);
+            Assert.True(
+                (
+                    await grains
+                        .Centre(draft.Owner)
+                        .Put(new(Caller.System, region, ""), profile with { Region = region }, default)
+                ).Succeeded
+            );
         }
     }
 
     private static async Task RemoveAnOfferingFromANetwork(IGrainFactory grains)
     {
         NetworkId network = new("knutepunkt");
-        var facts = (await grains.OfferingQueries.List(Caller.Public, centre: null, after: null, limit: 1, default))[0].Facts;
+        var facts = (await grains.OfferingQueries.List(Caller.Public, centre: null, after: null, limit: 1, default))[
+            0
+        ].Facts;
         var offering = grains.Offering(new("off-removed00000"));
-        var created = await offering.Create(new(Caller.System, "offering", ""), new("kbt"), facts with { ShownIn = [network] }, true, default);
+        var created = await offering.Create(
+            new(Caller.System, "offering", ""),
+            new("kbt"),
+            facts with
+            {
+                ShownIn = [network],
+            },
+            true,
+            default
+        );
         Assert.Null(created.Refusal);
 
-        var removed = await offering.RemoveNetwork(new(Caller.System, "removal", ""), new(network, "Feil region."), default);
+        var removed = await offering.RemoveNetwork(
+            new(Caller.System, "removal", ""),
+            new(network, "Feil region."),
+            default
+        );
         Assert.Null(removed.Refusal);
     }
 
@@ -155,7 +221,11 @@ public sealed class WhatIsDerived
                 continue; // nothing that happens here leads to any
             }
 
-            var lines = await database.Read(new Statement($"SELECT * FROM {table}", []), row => string.Join('|', row.Values()), CancellationToken.None);
+            var lines = await database.Read(
+                new Statement($"SELECT * FROM {table}", []),
+                row => string.Join('|', row.Values()),
+                CancellationToken.None
+            );
             rows[table] = string.Join('\n', lines.Order(StringComparer.Ordinal));
         }
 

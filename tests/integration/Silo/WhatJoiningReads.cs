@@ -25,7 +25,11 @@ public sealed class WhatJoiningReads
     {
         await using var database = await Databases.Fresh(kind);
         Counted counted = new();
-        await using var silo = await SiloHost.StartQuietly(database, services => counted.StandBefore(services), SiloHost.DemoFile);
+        await using var silo = await SiloHost.StartQuietly(
+            database,
+            services => counted.StandBefore(services),
+            SiloHost.DemoFile
+        );
         foreach (var id in new[] { "few", "many" })
         {
             NetworkProfile profile = new(NetworkKind.Regional, id, [], null, null);
@@ -48,15 +52,38 @@ public sealed class WhatJoiningReads
         Caller Leader(string of) => new(null, new OrganisationId(of), Role.Leader, [], null);
         Command By(Caller by, string what) => new(by, $"{network}/{what}", "");
         var sync = By(Caller.System, "sync");
-        Assert.True((await grains.MembershipSync(network, sync).Sync(sync, [new(new("sagatun"), "coordinator", null)], none)).Succeeded);
-        Assert.True((await grains.Membership(network, new("usn")).Invite(By(Leader("sagatun"), "invite"), "member", none)).Succeeded);
-        Assert.True((await grains.Membership(network, new("usn")).Accept(By(Leader("usn"), "accept"), null, none)).Succeeded);
-        Assert.True((await grains.Membership(network, new("a-larm")).Apply(By(Leader("a-larm"), "apply"), "member", none)).Succeeded);
-        Assert.True((await grains.Membership(network, new("a-larm")).Accept(By(Leader("sagatun"), "agree"), null, none)).Succeeded);
+        Assert.True(
+            (
+                await grains.MembershipSync(network, sync).Sync(sync, [new(new("sagatun"), "coordinator", null)], none)
+            ).Succeeded
+        );
+        Assert.True(
+            (
+                await grains.Membership(network, new("usn")).Invite(By(Leader("sagatun"), "invite"), "member", none)
+            ).Succeeded
+        );
+        Assert.True(
+            (await grains.Membership(network, new("usn")).Accept(By(Leader("usn"), "accept"), null, none)).Succeeded
+        );
+        Assert.True(
+            (
+                await grains.Membership(network, new("a-larm")).Apply(By(Leader("a-larm"), "apply"), "member", none)
+            ).Succeeded
+        );
+        Assert.True(
+            (
+                await grains.Membership(network, new("a-larm")).Accept(By(Leader("sagatun"), "agree"), null, none)
+            ).Succeeded
+        );
         Assert.True((await grains.NetworkQueries.Standings([network], new("usn"), none))[0].IsMember);
         if (network.Value is "few" or "many")
         {
-            Assert.Equal(5, (await grains.NetworkQueries.Members(network, new(MembershipState.Active, null), "m00002", 5, none)).Length);
+            Assert.Equal(
+                5,
+                (
+                    await grains.NetworkQueries.Members(network, new(MembershipState.Active, null), "m00002", 5, none)
+                ).Length
+            );
             Assert.Equal(5, (await grains.NetworkQueries.Participants(network, "m00002", 5, none)).Length);
             Assert.Equal(3, (await grains.NetworkQueries.Figures(network, none)).Roles.Values.Sum());
         }
@@ -64,17 +91,27 @@ public sealed class WhatJoiningReads
 
     private static async Task Fill(IDatabase database)
     {
-        const string Membership = """{"state":"active","role":"member","since":"2020-01-01","periods":[{"since":"2020-01-01"}],"tookPartAs":"member"}""";
+        const string Membership =
+            """{"state":"active","role":"member","since":"2020-01-01","periods":[{"since":"2020-01-01"}],"tookPartAs":"member"}""";
         foreach (var some in Enumerable.Range(1, Many).Chunk(500))
         {
             await database.Write(async session =>
             {
-                await session.Execute([.. some.SelectMany(i => (Statement[])
-                [
-                    Statement.Of($"INSERT INTO member_row (id, version, kind, profile) VALUES ({$"m{i:d5}"}, 1, 'ngo', {"""{"kind":"ngo","name":"N"}"""})"),
-                    .. (i <= 10 ? new[] { "few", "many" } : ["many"]).Select(network => Statement.Of(
-                        $"INSERT INTO membership_row (network, member, version, role, state, took_part, membership) VALUES ({network}, {$"m{i:d5}"}, 1, 'member', 'active', {true}, {Membership})")),
-                ])]);
+                await session.Execute([
+                    .. some.SelectMany(i =>
+                        (Statement[])
+                            [
+                                Statement.Of(
+                                    $"INSERT INTO member_row (id, version, kind, profile) VALUES ({$"m{i:d5}"}, 1, 'ngo', {"""{"kind":"ngo","name":"N"}"""})"
+                                ),
+                                .. (i <= 10 ? new[] { "few", "many" } : ["many"]).Select(network =>
+                                    Statement.Of(
+                                        $"INSERT INTO membership_row (network, member, version, role, state, took_part, membership) VALUES ({network}, {$"m{i:d5}"}, 1, 'member', 'active', {true}, {Membership})"
+                                    )
+                                ),
+                            ]
+                    ),
+                ]);
                 await session.Commit();
                 return true;
             });
@@ -91,11 +128,13 @@ public sealed class WhatJoiningReads
         public void StandBefore(IServiceCollection services)
         {
             var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
-            services.Replace(ServiceDescriptor.Singleton<IReadModel>(it =>
-            {
-                _behind = (IReadModel)ActivatorUtilities.CreateInstance(it, usual);
-                return this;
-            }));
+            services.Replace(
+                ServiceDescriptor.Singleton<IReadModel>(it =>
+                {
+                    _behind = (IReadModel)ActivatorUtilities.CreateInstance(it, usual);
+                    return this;
+                })
+            );
         }
 
         public async Task<IReadOnlyList<(string Sql, int Rows)>> Of(Func<Task> ask)
@@ -105,10 +144,17 @@ public sealed class WhatJoiningReads
             return [.. _notes.Order()];
         }
 
-        public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
-            Query(Statement.Of(sql), view, cancellation);
+        public Task<ImmutableArray<T>> Query<T>(
+            FormattableString sql,
+            Func<IRow, T> view,
+            CancellationToken cancellation
+        ) => Query(Statement.Of(sql), view, cancellation);
 
-        public async Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation)
+        public async Task<ImmutableArray<T>> Query<T>(
+            Statement statement,
+            Func<IRow, T> view,
+            CancellationToken cancellation
+        )
         {
             var rows = await _behind!.Query(statement, view, cancellation);
             lock (_lock)

@@ -36,7 +36,11 @@ public sealed class WhatListsRead
 
         Assert.Single(await notes.Of(() => silo.Grains.DoorQueries.Now(Noon, none)));
         Assert.Single(await notes.Of(() => silo.Grains.DoorQueries.Near("Elverum", Noon, none)));
-        Assert.Single(await notes.Of(() => silo.Grains.AgendaQueries.Read(new(new(2026, 3, 1), new(2026, 3, 7)), null, Limit, none)));
+        Assert.Single(
+            await notes.Of(() =>
+                silo.Grains.AgendaQueries.Read(new(new(2026, 3, 1), new(2026, 3, 7)), null, Limit, none)
+            )
+        );
     }
 
     [Theory, OnDatabases]
@@ -55,12 +59,22 @@ public sealed class WhatListsRead
         {
             foreach (var query in await notes.Of(() => ask(silo.Grains)))
             {
-                var found = kind == DatabaseKind.Sqlite
-                    ? await SqlitePlan.TooMuch(silo.Get<IDatabase>(), query, Whole.Any(it => it.What == what))
-                    : await PostgresPlan.TooMuch(silo.Get<IDatabase>(), query, by == typeof(IAuditQueries) ? AuditListQuery.Window : PostgresPlan.Enough);
+                var found =
+                    kind == DatabaseKind.Sqlite
+                        ? await SqlitePlan.TooMuch(silo.Get<IDatabase>(), query, Whole.Any(it => it.What == what))
+                        : await PostgresPlan.TooMuch(
+                            silo.Get<IDatabase>(),
+                            query,
+                            by == typeof(IAuditQueries) ? AuditListQuery.Window : PostgresPlan.Enough
+                        );
                 // An organisation has tens of tasks, which have no order in common: all are read, and sorted.
-                wrong.AddRange(found.Where(it => by != typeof(IWaitingQueries) || !it.Contains("TEMP B-TREE", StringComparison.Ordinal))
-                    .Select(it => $"{by.Name}, {what}: {it}"));
+                wrong.AddRange(
+                    found
+                        .Where(it =>
+                            by != typeof(IWaitingQueries) || !it.Contains("TEMP B-TREE", StringComparison.Ordinal)
+                        )
+                        .Select(it => $"{by.Name}, {what}: {it}")
+                );
             }
         }
 
@@ -74,18 +88,44 @@ public sealed class WhatListsRead
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
         await ListRows.Fill(storage.Database);
-        foreach (var filter in (AuditFilter[])
-            [
-                Everything with { Organisation = Owner, Type = "nothing.ever" }, Everything with { Person = new("per-00000001"), Type = "nothing.ever" },
-                Everything with { Stream = "feed/f:all", Type = "nothing.ever" }, Everything with { Type = "update.published", To = Noon.AddYears(-1) },
-                Everything with { Stream = "feed/f:all", Organisation = Owner },
-            ])
+        foreach (
+            var filter in (AuditFilter[])
+                [
+                    Everything with
+                    {
+                        Organisation = Owner,
+                        Type = "nothing.ever",
+                    },
+                    Everything with
+                    {
+                        Person = new("per-00000001"),
+                        Type = "nothing.ever",
+                    },
+                    Everything with
+                    {
+                        Stream = "feed/f:all",
+                        Type = "nothing.ever",
+                    },
+                    Everything with
+                    {
+                        Type = "update.published",
+                        To = Noon.AddYears(-1),
+                    },
+                    Everything with
+                    {
+                        Stream = "feed/f:all",
+                        Organisation = Owner,
+                    },
+                ]
+        )
         {
             AuditListQuery query = new(filter, 0, long.MaxValue, long.MaxValue, Limit);
             foreach (var statement in (Statement[])[query.Rows, query.Seen])
             {
-                var found = kind == DatabaseKind.Sqlite ? await SqlitePlan.TooMuch(storage.Database, statement, false)
-                    : await PostgresPlan.TooMuch(storage.Database, statement, AuditListQuery.Window);
+                var found =
+                    kind == DatabaseKind.Sqlite
+                        ? await SqlitePlan.TooMuch(storage.Database, statement, false)
+                        : await PostgresPlan.TooMuch(storage.Database, statement, AuditListQuery.Window);
                 Assert.Empty(found.Select(it => $"{filter}: {it}"));
             }
         }
@@ -100,14 +140,22 @@ public sealed class WhatListsRead
         await ListRows.Fill(storage.Database);
         AskedOfReadModel notes = new();
         FeedEntries entries = new(notes);
-        var queries = await notes.Of(() => Task.WhenAll(
-            entries.ChangedSince(FeedId.All, 1000, Limit, none), entries.Version(FeedId.All, none), entries.Known(FeedId.All, new("upd-00000001"), none),
-            entries.NewestPlaces(FeedId.All, Limit, none)));
+        var queries = await notes.Of(() =>
+            Task.WhenAll(
+                entries.ChangedSince(FeedId.All, 1000, Limit, none),
+                entries.Version(FeedId.All, none),
+                entries.Known(FeedId.All, new("upd-00000001"), none),
+                entries.NewestPlaces(FeedId.All, Limit, none)
+            )
+        );
 
         foreach (var query in queries)
         {
-            Assert.Empty(kind == DatabaseKind.Sqlite ? await SqlitePlan.TooMuch(storage.Database, query, false)
-                : await PostgresPlan.TooMuch(storage.Database, query));
+            Assert.Empty(
+                kind == DatabaseKind.Sqlite
+                    ? await SqlitePlan.TooMuch(storage.Database, query, false)
+                    : await PostgresPlan.TooMuch(storage.Database, query)
+            );
         }
     }
 
@@ -122,9 +170,12 @@ public sealed class WhatListsRead
         AskedOfReadModel notes = new();
         var query = Assert.Single(await notes.Of(() => new FeedEntries(notes).NewestOfCentres(none)));
 
-        var found = kind == DatabaseKind.Sqlite
-            ? (await SqlitePlan.TooMuch(storage.Database, query, false)).Where(it => it is not ("SCAN o" or "SCAN c"))
-            : await PostgresPlan.TooMuch(storage.Database, query, 8 * Centres); // the top one and the last, each in two languages and with its place
+        var found =
+            kind == DatabaseKind.Sqlite
+                ? (await SqlitePlan.TooMuch(storage.Database, query, false)).Where(it =>
+                    it is not ("SCAN o" or "SCAN c")
+                )
+                : await PostgresPlan.TooMuch(storage.Database, query, 8 * Centres); // the top one and the last, each in two languages and with its place
 
         Assert.Empty(found);
         var shown = await new FeedEntries(storage.Rows).NewestOfCentres(none);
@@ -142,16 +193,20 @@ public sealed class WhatListsRead
         AskedOfReadModel notes = new();
         FeedEntries entries = new(notes);
         FeedId feed = new("centres/c0000");
-        var ofFeed = await notes.Of(() => Task.WhenAll(
-            entries.Below(feed, long.MaxValue, Limit, none),
-            entries.Of(feed, [.. Enumerable.Range(1, Limit).Select(it => new UpdateId($"upd-{it:d8}"))], true, none)));
+        var ofFeed = await notes.Of(() =>
+            Task.WhenAll(
+                entries.Below(feed, long.MaxValue, Limit, none),
+                entries.Of(feed, [.. Enumerable.Range(1, Limit).Select(it => new UpdateId($"upd-{it:d8}"))], true, none)
+            )
+        );
         UpdateListQuery list = new(Caller.Public, Anything with { Centre = new("c0000") }, before: null, Limit);
 
         await Assert.AllAsync([.. ofFeed, list.Statement], async query =>
         {
-            var found = kind == DatabaseKind.Sqlite
-                ? await SqlitePlan.TooMuch(storage.Database, query, false)
-                : await PostgresPlan.TooMuchForReaders(storage.Database, query, PostgresPlan.Enough);
+            var found =
+                kind == DatabaseKind.Sqlite
+                    ? await SqlitePlan.TooMuch(storage.Database, query, false)
+                    : await PostgresPlan.TooMuchForReaders(storage.Database, query, PostgresPlan.Enough);
             Assert.Empty(found);
         });
         if (kind == DatabaseKind.Postgres)
@@ -166,10 +221,12 @@ public sealed class WhatListsRead
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await OpenStorage.Open(database);
-        await storage.Database.Run("""
+        await storage.Database.Run(
+            """
             INSERT INTO search_document (number, kind, id, texts, labels, terms)
             SELECT i, 'update', 'upd-' || i, '[]', '{}', 'kaffe' FROM generate_series(1, 2000) i
-            """);
+            """
+        );
         string[] ids = [.. Enumerable.Range(1, 100).Select(it => $"upd-{it}")];
 
         var query = new SearchIndex(storage.Database).AmongQuery(new Clause.Term("kaffe"), ThingKind.Update, ids);
@@ -184,21 +241,35 @@ public sealed class WhatListsRead
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
         await ListRows.Fill(storage.Database);
-        var (reader, sorter) = (Statement.Of($"SELECT seq FROM change WHERE revision = {-1L} ORDER BY seq LIMIT {1L}"),
-            Statement.Of($"SELECT seq FROM change ORDER BY at DESC LIMIT {1L}"));
+        var (reader, sorter) = (
+            Statement.Of($"SELECT seq FROM change WHERE revision = {-1L} ORDER BY seq LIMIT {1L}"),
+            Statement.Of($"SELECT seq FROM change ORDER BY at DESC LIMIT {1L}")
+        );
 
-        Assert.NotEmpty(kind == DatabaseKind.Sqlite ? await SqlitePlan.TooMuch(storage.Database, reader, false)
-            : await PostgresPlan.TooMuch(storage.Database, reader));
-        Assert.NotEmpty(kind == DatabaseKind.Sqlite ? await SqlitePlan.TooMuch(storage.Database, sorter, false)
-            : await PostgresPlan.TooMuch(storage.Database, sorter));
+        Assert.NotEmpty(
+            kind == DatabaseKind.Sqlite
+                ? await SqlitePlan.TooMuch(storage.Database, reader, false)
+                : await PostgresPlan.TooMuch(storage.Database, reader)
+        );
+        Assert.NotEmpty(
+            kind == DatabaseKind.Sqlite
+                ? await SqlitePlan.TooMuch(storage.Database, sorter, false)
+                : await PostgresPlan.TooMuch(storage.Database, sorter)
+        );
     }
 
     [Fact]
-    public void is_looked_at_for_every_list_there_is() => Assert.Empty(
-        from type in typeof(IChangeQueries).Assembly.GetTypes()
-        where type.Name.EndsWith("Queries", StringComparison.Ordinal) && type.IsInterface && Asked.All(it => it.By != type)
-            && type != typeof(IAgendaQueries) && type != typeof(IHelpWordQueries) // from memory, and one list
-            && type != typeof(ITagQueries) // from memory
-            && type != typeof(IStatusQueries) // no list
-        select type.Name);
+    public void is_looked_at_for_every_list_there_is() =>
+        Assert.Empty(
+            from type in typeof(IChangeQueries).Assembly.GetTypes()
+            where
+                type.Name.EndsWith("Queries", StringComparison.Ordinal)
+                && type.IsInterface
+                && Asked.All(it => it.By != type)
+                && type != typeof(IAgendaQueries)
+                && type != typeof(IHelpWordQueries) // from memory, and one list
+                && type != typeof(ITagQueries) // from memory
+                && type != typeof(IStatusQueries) // no list
+            select type.Name
+        );
 }

@@ -18,18 +18,32 @@ public class AddressingPagesAsBefore(RunningGateway gateway)
 
         Assert.Equal(200, reply.Status);
         var page = new HtmlParser().ParseDocument(Encoding.UTF8.GetString(reply.Body));
-        Assert.EndsWith($"/nyheter/apen-dag-{update}", page.QuerySelector("link[rel=canonical]")!.GetAttribute("href")!, StringComparison.Ordinal);
+        Assert.EndsWith(
+            $"/nyheter/apen-dag-{update}",
+            page.QuerySelector("link[rel=canonical]")!.GetAttribute("href")!,
+            StringComparison.Ordinal
+        );
         Assert.NotNull(page.QuerySelector(".help-bar a[href='tel:116123']"));
     }
 
     [Fact]
     public async Task tells_search_engines_one_address_for_each_language()
     {
-        var draft = (await gateway.Operator.Post("/v1/updates", new
-        {
-            owner = await gateway.Centre(),
-            texts = new[] { ("nn", "Ope hus"), ("nb", "Åpent hus") }.Select(it => new { language = it.Item1, title = it.Item2, body = "Kom innom." }),
-        })).IsStatus(201);
+        var draft = (
+            await gateway.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner = await gateway.Centre(),
+                    texts = new[] { ("nn", "Ope hus"), ("nb", "Åpent hus") }.Select(it => new
+                    {
+                        language = it.Item1,
+                        title = it.Item2,
+                        body = "Kom innom.",
+                    }),
+                }
+            )
+        ).IsStatus(201);
         var id = draft.Text("id");
         (await gateway.Operator.Post($"/v1/updates/{id}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
         var (bokmal, nynorsk) = ($"/nyheter/apent-hus-{id}", $"/nn/nyheter/ope-hus-{id}");
@@ -55,7 +69,10 @@ public class AddressingPagesAsBefore(RunningGateway gateway)
     }
 
     private async Task<IHtmlDocument> Page(string address) =>
-        new HtmlParser().ParseDocument(Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).IsStatus(200).Body));
+        new HtmlParser().ParseDocument(
+            Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).IsStatus(200).Body)
+        );
 
-    private static string PathIn(IHtmlDocument page, string link) => new Uri(page.QuerySelector(link)!.GetAttribute("href")!).AbsolutePath;
+    private static string PathIn(IHtmlDocument page, string link) =>
+        new Uri(page.QuerySelector(link)!.GetAttribute("href")!).AbsolutePath;
 }

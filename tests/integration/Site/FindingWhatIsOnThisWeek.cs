@@ -26,11 +26,14 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
 
         foreach (var address in new[] { "/tilbud", "/tilbud?sted=Hamar", $"/sentre/{centre}" })
         {
-            var rows = (await DaysOnAllPages(address)).Where(
-                it => it.QuerySelector("h3")!.TextContent.StartsWith("I morgen", StringComparison.Ordinal)).SelectMany(it => it.QuerySelectorAll("li"));
+            var rows = (await DaysOnAllPages(address))
+                .Where(it => it.QuerySelector("h3")!.TextContent.StartsWith("I morgen", StringComparison.Ordinal))
+                .SelectMany(it => it.QuerySelectorAll("li"));
             Assert.Equal(
                 [(coffee, "Bare kom"), (soup, "Meld deg på, 4 plasser igjen")],
-                rows.Where(it => Title(it) == coffee || Title(it) == soup).Select(it => (Title(it), it.QuerySelector("b")!.TextContent)));
+                rows.Where(it => Title(it) == coffee || Title(it) == soup)
+                    .Select(it => (Title(it), it.QuerySelector("b")!.TextContent))
+            );
         }
     }
 
@@ -40,14 +43,27 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
         var title = gateway.Name("Tur");
         var walk = await Offering(await Centre("Hamar"), title);
         var day = Tomorrow.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-        (await gateway.Operator.Put($"/v1/offerings/{walk.Text("id")}/dates/{day}", new { reason = "Isen er ikke trygg." }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/offerings/{walk.Text("id")}/dates/{day}",
+                new { reason = "Isen er ikke trygg." },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
 
-        var rows = (await Page("/tilbud?sted=Hamar")).QuerySelectorAll(".days li").Where(it => Title(it) == title).ToArray();
+        var rows = (await Page("/tilbud?sted=Hamar"))
+            .QuerySelectorAll(".days li")
+            .Where(it => Title(it) == title)
+            .ToArray();
 
         var off = Assert.Single(rows, it => it.ClassList.Contains("off"));
         Assert.Contains("Isen er ikke trygg.", off.TextContent, StringComparison.Ordinal);
         Assert.Equal("Avlyst", off.QuerySelector("b")!.TextContent);
-        Assert.DoesNotContain("Isen", (await Page($"/tilbud?uke={Week(14)}&sted=Hamar")).QuerySelector("main")!.TextContent, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "Isen",
+            (await Page($"/tilbud?uke={Week(14)}&sted=Hamar")).QuerySelector("main")!.TextContent,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -91,7 +107,9 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     [Fact]
     public async Task a_place_that_exists_twice_asks_which()
     {
-        var links = (await Page("/tilbud?sted=V%C3%A5ler")).QuerySelectorAll("main .choices a[href*='sted=']").Select(it => it.GetAttribute("href")!);
+        var links = (await Page("/tilbud?sted=V%C3%A5ler"))
+            .QuerySelectorAll("main .choices a[href*='sted=']")
+            .Select(it => it.GetAttribute("href")!);
         Assert.Contains(links, it => it.StartsWith("/tilbud?sted=V%C3%A5ler%2C%20", StringComparison.Ordinal));
     }
 
@@ -128,7 +146,18 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     private async Task<string> Centre(string town)
     {
         var id = gateway.Name("senter");
-        (await gateway.Operator.Put($"/v1/centres/{id}", new { kind = "local", name = id, place = town }, ("If-None-Match", "*"))).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{id}",
+                new
+                {
+                    kind = "local",
+                    name = id,
+                    place = town,
+                },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
         return id;
     }
 
@@ -136,20 +165,64 @@ public class FindingWhatIsOnThisWeek(RunningGateway gateway)
     private async Task Activity(string owner, string title)
     {
         var starts = NorwegianDates.Midnight(Tomorrow.AddHours(20));
-        var planned = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner, kind = "gathering", title, format = "physical", starts, ends = starts.AddHours(1), pools = new { physical = new { capacity = 4 } },
-        });
-        (await gateway.Operator.Post($"/v1/activities/{planned.Text("id")}/confirm", new { }, ("If-Match", planned.Tag!))).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{planned.Text("id")}/open", new { }, ("If-Match", "*"))).IsStatus(200);
+        var planned = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner,
+                kind = "gathering",
+                title,
+                format = "physical",
+                starts,
+                ends = starts.AddHours(1),
+                pools = new { physical = new { capacity = 4 } },
+            }
+        );
+        (
+            await gateway.Operator.Post(
+                $"/v1/activities/{planned.Text("id")}/confirm",
+                new { },
+                ("If-Match", planned.Tag!)
+            )
+        ).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/activities/{planned.Text("id")}/open", new { }, ("If-Match", "*"))).IsStatus(
+            200
+        );
     }
 
-    private async Task<Reply> Offering(string owner, string title, string? town = "Hamar") => (await gateway.Operator.Post("/v1/offerings", new
-    {
-        owner, kind = "drop-in", access = "walk-in", town, publish = true, holidays = "open",
-        texts = new[] { new { language = "nb", title, body = "Kom innom." } },
-        times = new[] { new { days = everyDay, starts = "10:00", ends = "12:00" } },
-    })).IsStatus(201);
+    private async Task<Reply> Offering(string owner, string title, string? town = "Hamar") =>
+        (
+            await gateway.Operator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner,
+                    kind = "drop-in",
+                    access = "walk-in",
+                    town,
+                    publish = true,
+                    holidays = "open",
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title,
+                            body = "Kom innom.",
+                        },
+                    },
+                    times = new[]
+                    {
+                        new
+                        {
+                            days = everyDay,
+                            starts = "10:00",
+                            ends = "12:00",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201);
 
     /// <summary>Reads a page at an address of its own: the gateway remembers others for up to a second after a change.</summary>
     private async Task<IHtmlDocument> Page(string address)

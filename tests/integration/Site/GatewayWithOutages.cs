@@ -34,7 +34,15 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     public int Probes => Volatile.Read(ref probes);
 
     internal override GatewayOptions Options =>
-        base.Options with { Outages = new() { BeforeProbe = TimeSpan.FromMilliseconds(10), ForProbe = forProbe, Pause = TimeSpan.FromMilliseconds(10) } };
+        base.Options with
+        {
+            Outages = new()
+            {
+                BeforeProbe = TimeSpan.FromMilliseconds(10),
+                ForProbe = forProbe,
+                Pause = TimeSpan.FromMilliseconds(10),
+            },
+        };
 
     public static async Task Run(DatabaseKind kind, Func<GatewayWithOutages, Task> story)
     {
@@ -85,7 +93,12 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
     protected override void Add(IServiceCollection services)
     {
         var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
-        services.Replace(ServiceDescriptor.Singleton<IReadModel>(it => new Failing((IReadModel)ActivatorUtilities.CreateInstance(it, usual), this)));
+        services.Replace(
+            ServiceDescriptor.Singleton<IReadModel>(it => new Failing(
+                (IReadModel)ActivatorUtilities.CreateInstance(it, usual),
+                this
+            ))
+        );
         services.Replace(ServiceDescriptor.Singleton<TimeProvider>(clock));
     }
 
@@ -104,10 +117,17 @@ internal sealed class GatewayWithOutages(FreshDatabase database) : RunningGatewa
 
     private sealed class Failing(IReadModel behind, GatewayWithOutages gateway) : IReadModel
     {
-        public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
-            Query(Statement.Of(sql), view, cancellation);
+        public Task<ImmutableArray<T>> Query<T>(
+            FormattableString sql,
+            Func<IRow, T> view,
+            CancellationToken cancellation
+        ) => Query(Statement.Of(sql), view, cancellation);
 
-        public async Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation)
+        public async Task<ImmutableArray<T>> Query<T>(
+            Statement statement,
+            Func<IRow, T> view,
+            CancellationToken cancellation
+        )
         {
             await gateway.Before(statement.Sql).WaitAsync(cancellation);
             return await behind.Query(statement, view, cancellation);

@@ -24,7 +24,12 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         var words = gateway.Name("ord");
         for (var post = 0; post < Posts; post++)
         {
-            site.Add($"Sak {post} &amp; {words}", $"Første avsnitt {post}.\n\nAndre avsnitt\nmed linjeskift.", $"{words}-{post}", category: centre);
+            site.Add(
+                $"Sak {post} &amp; {words}",
+                $"Første avsnitt {post}.\n\nAndre avsnitt\nmed linjeskift.",
+                $"{words}-{post}",
+                category: centre
+            );
         }
 
         var first = await Import();
@@ -42,11 +47,18 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     {
         var centre = await gateway.Centre();
         Directory.CreateDirectory(Path.Combine(folder, "uploads", "2023", "05"));
-        await File.WriteAllBytesAsync(Path.Combine(folder, "uploads", "2023", "05", "bal.jpg"), Drawings.Jpeg(600, 400));
+        await File.WriteAllBytesAsync(
+            Path.Combine(folder, "uploads", "2023", "05", "bal.jpg"),
+            Drawings.Jpeg(600, 400)
+        );
         var post = site.Add(
-            "Vi «feirer» &#8211; kom!", "<!-- wp:paragraph -->\n<p>Møt opp <strong>lørdag 18. mai</strong>.</p>\n<!-- /wp:paragraph -->\n[gallery ids=\"1,2\"]",
+            "Vi «feirer» &#8211; kom!",
+            "<!-- wp:paragraph -->\n<p>Møt opp <strong>lørdag 18. mai</strong>.</p>\n<!-- /wp:paragraph -->\n[gallery ids=\"1,2\"]",
             gateway.Name("feiring"),
-            category: centre, tag: "Fest", leadPicture: 2);
+            category: centre,
+            tag: "Fest",
+            leadPicture: 2
+        );
         Assert.Equal(2, site.AddPicture("2023/05/bal.jpg", "Et bål"));
 
         Assert.Equal((1, 1), await Import() is var report ? (report.Posts, report.Pictures) : default);
@@ -54,7 +66,10 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         var update = (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single();
         var whole = await gateway.Public.Get($"/v1/updates/{update.GetProperty("id").GetString()}");
         Assert.Equal("Vi «feirer» – kom!", whole.Json.GetProperty("texts")[0].GetProperty("title").GetString());
-        Assert.Equal("<p>Møt opp <strong>lørdag 18. mai</strong>.</p>", whole.Json.GetProperty("texts")[0].GetProperty("html").GetString()!.Trim());
+        Assert.Equal(
+            "<p>Møt opp <strong>lørdag 18. mai</strong>.</p>",
+            whole.Json.GetProperty("texts")[0].GetProperty("html").GetString()!.Trim()
+        );
         Assert.Equal("2023-05-02T10:01:00Z", whole.Text("published")[..19] + "Z");
         Assert.Equal("Fest", whole.Json.GetProperty("tags")[0].GetString());
         Assert.Equal("Et bål", (await gateway.Public.Get($"/v1/pictures/{whole.Text("picture")}")).Text("alt"));
@@ -84,9 +99,15 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         {
             Assert.Equal(2, report.WrongPictures);
             Assert.EndsWith(
-                $"no longer shows it; erase it with DELETE {picture}", report.Left[0], StringComparison.Ordinal);
+                $"no longer shows it; erase it with DELETE {picture}",
+                report.Left[0],
+                StringComparison.Ordinal
+            );
             Assert.EndsWith(
-                $"still shows it; erase it with DELETE {picture}", report.Left[1], StringComparison.Ordinal);
+                $"still shows it; erase it with DELETE {picture}",
+                report.Left[1],
+                StringComparison.Ordinal
+            );
         }
 
         Assert.False((await gateway.Public.Get(paths[1])).Json.TryGetProperty("picture", out _));
@@ -102,18 +123,37 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     {
         var centre = await gateway.Centre();
         var (slug, page) = (gateway.Name("gammel-sak"), gateway.Name("om-huset"));
-        site.Add("Gammel sak", "Tekst.", slug, category: centre, more: WordPressFile.Field("_wp_old_slug", $"{slug}-utkast"));
+        site.Add(
+            "Gammel sak",
+            "Tekst.",
+            slug,
+            category: centre,
+            more: WordPressFile.Field("_wp_old_slug", $"{slug}-utkast")
+        );
         site.Add("Om huset", "Huset er gult.", page, type: "page");
         await Import();
 
         var there = (await gateway.Public.Get($"/2023/05/{slug}", browser)).Header("Location")!;
         Assert.Equal(there, (await gateway.Public.Get($"/2023/05/{slug}-utkast/", browser)).Header("Location"));
         Assert.Equal(200, (await gateway.Public.Get(there, browser)).Status);
-        Assert.Equal((301, there), await gateway.Public.Get($"/2023/05/{slug}/", browser) is var reply ? (reply.Status, reply.Header("Location")) : default);
-        Assert.Equal((301, $"/sider/{page}"),
-            await gateway.Public.Get($"/2023/05/{page}", browser) is var other ? (other.Status, other.Header("Location")) : default);
-        Assert.Equal((301, $"/nyheter?senter={centre}"),
-            await gateway.Public.Get($"/category/{centre}", browser) is var category ? (category.Status, category.Header("Location")) : default);
+        Assert.Equal(
+            (301, there),
+            await gateway.Public.Get($"/2023/05/{slug}/", browser) is var reply
+                ? (reply.Status, reply.Header("Location"))
+                : default
+        );
+        Assert.Equal(
+            (301, $"/sider/{page}"),
+            await gateway.Public.Get($"/2023/05/{page}", browser) is var other
+                ? (other.Status, other.Header("Location"))
+                : default
+        );
+        Assert.Equal(
+            (301, $"/nyheter?senter={centre}"),
+            await gateway.Public.Get($"/category/{centre}", browser) is var category
+                ? (category.Status, category.Header("Location"))
+                : default
+        );
         Assert.Equal(404, (await gateway.Public.Get("/2023/05/aldri-vaert-her", browser)).Status);
     }
 
@@ -125,7 +165,13 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
         site.Add("Hemmelig", "Tekst.", "hemmelig", category: centre, password: "abc");
         site.Add("Uten senter", "Tekst.", "uten");
         site.Add("Til styret", "Åpent. [private role=\"editor\"]Ikke åpent.[/private]", "styret", category: centre);
-        site.Add("Til medlemmer", "Ikke åpent.", "medlemmer", category: centre, more: WordPressFile.Field("_members_access_role", "editor"));
+        site.Add(
+            "Til medlemmer",
+            "Ikke åpent.",
+            "medlemmer",
+            category: centre,
+            more: WordPressFile.Field("_members_access_role", "editor")
+        );
 
         var report = await Import();
 
@@ -138,7 +184,8 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
             post 4 'Til styret': not everybody may have seen what is in [private]
             post 5 'Til medlemmer': not everybody may have seen it (_members_access_role)
             """,
-            string.Join('\n', report.Left));
+            string.Join('\n', report.Left)
+        );
     }
 
     [Fact]
@@ -146,11 +193,17 @@ public sealed class ImportingFromWordPress(RunningGateway gateway) : IDisposable
     {
         var file = Path.Combine(folder, "brev.txt");
         await File.WriteAllTextAsync(file, "Hei");
-        var refused = await Assert.ThrowsAsync<SiloRefusedException>(
-            () => NetworkSilo.ImportWordPress(gateway.Services, new(file, null, null), (_, _) => { }, CancellationToken.None));
+        var refused = await Assert.ThrowsAsync<SiloRefusedException>(() =>
+            NetworkSilo.ImportWordPress(gateway.Services, new(file, null, null), (_, _) => { }, CancellationToken.None)
+        );
         Assert.Contains("Tools, Export", refused.Message, StringComparison.Ordinal);
     }
 
-    private Task<WordPressReport> Import() => NetworkSilo.ImportWordPress(
-        gateway.Services, new(site.Save(folder), Path.Combine(folder, "uploads"), null), (_, _) => { }, CancellationToken.None);
+    private Task<WordPressReport> Import() =>
+        NetworkSilo.ImportWordPress(
+            gateway.Services,
+            new(site.Save(folder), Path.Combine(folder, "uploads"), null),
+            (_, _) => { },
+            CancellationToken.None
+        );
 }

@@ -15,7 +15,10 @@ public class LookingForHelp(RunningGateway gateway)
     {
         var page = await Page("/sok?q=xyzzyplugh");
         Assert.Contains("Ingen treff", page.QuerySelector("[role=status]")!.TextContent, StringComparison.Ordinal);
-        Assert.Equal(["tel:113", "tel:116117", "tel:116123"], page.QuerySelectorAll("main .sheet a").Select(it => it.GetAttribute("href")));
+        Assert.Equal(
+            ["tel:113", "tel:116117", "tel:116123"],
+            page.QuerySelectorAll("main .sheet a").Select(it => it.GetAttribute("href"))
+        );
     }
 
     [Fact]
@@ -34,24 +37,44 @@ public class LookingForHelp(RunningGateway gateway)
 
     [Fact]
     public async Task somebody_in_a_crisis_who_also_names_a_place_gets_help() =>
-        Assert.Equal("/sok?q=selvmord%20i%20Hamar", (await gateway.Public.Get("/sentre?sted=selvmord+i+Hamar")).Header("Location"));
+        Assert.Equal(
+            "/sok?q=selvmord%20i%20Hamar",
+            (await gateway.Public.Get("/sentre?sted=selvmord+i+Hamar")).Header("Location")
+        );
 
     [Theory]
     [InlineData("/sentre?sted=Longyearbyen")]
     [InlineData("/sok?q=Longyearbyen")]
     public async Task far_from_every_centre_telephone_and_video_come_before_the_doors(string address)
     {
-        await gateway.Operator.Put($"/v1/centres/{gateway.Name("hamar")}", new { kind = "local", name = "Huset", place = "Hamar" }, ("If-None-Match", "*"));
+        await gateway.Operator.Put(
+            $"/v1/centres/{gateway.Name("hamar")}",
+            new
+            {
+                kind = "local",
+                name = "Huset",
+                place = "Hamar",
+            },
+            ("If-None-Match", "*")
+        );
 
         var far = (await Page(address)).QuerySelector("main .far:has(~ .doors)")!;
         Assert.Contains("Det er langt til nærmeste senter", far.TextContent, StringComparison.Ordinal);
-        Assert.Equal(["/tilbud?sted=Longyearbyen", "tel:116123"], far.QuerySelectorAll("a").Select(it => it.GetAttribute("href")));
-        Assert.Null((await Page(address.Replace("Longyearbyen", "Hamar", StringComparison.Ordinal))).QuerySelector("main .far"));
+        Assert.Equal(
+            ["/tilbud?sted=Longyearbyen", "tel:116123"],
+            far.QuerySelectorAll("a").Select(it => it.GetAttribute("href"))
+        );
+        Assert.Null(
+            (await Page(address.Replace("Longyearbyen", "Hamar", StringComparison.Ordinal))).QuerySelector("main .far")
+        );
     }
 
     [Fact]
-    public async Task a_county_leads_to_one_of_its_towns_and_says_so() => Assert.Equal(
-        "«Innlandet» er stort. Her er det som er nærmest Hamar.", (await Page("/sentre?sted=Innlandet")).QuerySelector("main [role=status]")!.TextContent);
+    public async Task a_county_leads_to_one_of_its_towns_and_says_so() =>
+        Assert.Equal(
+            "«Innlandet» er stort. Her er det som er nærmest Hamar.",
+            (await Page("/sentre?sted=Innlandet")).QuerySelector("main [role=status]")!.TextContent
+        );
 
     [Fact]
     public async Task a_centre_asks_nobody_to_ring_without_a_number()
@@ -76,8 +99,16 @@ public class LookingForHelp(RunningGateway gateway)
     public async Task following_the_news_takes_one_address()
     {
         var page = await Page("/feeds.html");
-        Assert.StartsWith("webcal://", page.QuerySelector("a[href$='all.ics']")!.GetAttribute("href"), StringComparison.Ordinal);
-        Assert.EndsWith("/feeds/all.rss", page.QuerySelector("main input")!.GetAttribute("value"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "webcal://",
+            page.QuerySelector("a[href$='all.ics']")!.GetAttribute("href"),
+            StringComparison.Ordinal
+        );
+        Assert.EndsWith(
+            "/feeds/all.rss",
+            page.QuerySelector("main input")!.GetAttribute("value"),
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain(page.QuerySelectorAll("main a[href*='/feeds/']"), it => it.Closest("details") is null);
     }
 
@@ -86,11 +117,29 @@ public class LookingForHelp(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var starts = NorwegianDates.Midnight(NorwegianDates.Local(TestClock.Now).Date.AddDays(1).AddHours(12));
-        var planned = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "gathering", title = "Kaffe", format = "physical", starts, ends = starts.AddHours(1), pools = new { physical = new { } },
-        });
-        Assert.Equal(200, (await gateway.Operator.Post($"/v1/activities/{planned.Text("id")}/confirm", new { }, ("If-Match", planned.Tag!))).Status);
+        var planned = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner = centre,
+                kind = "gathering",
+                title = "Kaffe",
+                format = "physical",
+                starts,
+                ends = starts.AddHours(1),
+                pools = new { physical = new { } },
+            }
+        );
+        Assert.Equal(
+            200,
+            (
+                await gateway.Operator.Post(
+                    $"/v1/activities/{planned.Text("id")}/confirm",
+                    new { },
+                    ("If-Match", planned.Tag!)
+                )
+            ).Status
+        );
 
         var day = (await Page($"/sentre/{centre}")).QuerySelector(".days h3")!.TextContent.Trim();
         Assert.Matches(@"^I morgen, \w+dag \d+\. \w+$", day);

@@ -28,8 +28,12 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             Assert.Equal($"/sider/{centre}-kontakt", there);
             Assert.Contains(text, await Page(there!), StringComparison.Ordinal);
             Assert.Equal($"/sider/{centre}-kurs-kontakt", await LocationOf("/kurs/kontakt", host));
-            Assert.Equal((302, $"/sentre/{centre}"),
-                await gateway.Public.Get("/", ("Accept", "text/html"), ("Host", host)) is var front ? (front.Status, front.Header("Location")) : default);
+            Assert.Equal(
+                (302, $"/sentre/{centre}"),
+                await gateway.Public.Get("/", ("Accept", "text/html"), ("Host", host)) is var front
+                    ? (front.Status, front.Header("Location"))
+                    : default
+            );
         }
 
         Assert.Equal("/kontakt", await LocationOf("/kontakt/", "nettverk.example"));
@@ -48,10 +52,28 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Contains(address, await Page("/sok?q=kvedarøkt"), StringComparison.Ordinal);
         await Waiting.Until(async () => (await Page("/sitemap-sider.xml")).Contains(address, StringComparison.Ordinal));
 
-        var written = new { texts = new[] { new { language = "nb", title = "Kontakt", body = "Ny tekst." } } };
+        var written = new
+        {
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title = "Kontakt",
+                    body = "Ny tekst.",
+                },
+            },
+        };
         var outsider = await gateway.KeyFor(await gateway.Centre(), "editor");
-        (await outsider.Put($"/v1/pages/{centre}-kontakt", written, ("If-Match", "*"))).IsProblem(403, "page.not_editor");
-        var changed = await (await gateway.KeyFor(centre, "editor")).Put($"/v1/pages/{centre}-kontakt", written, ("If-Match", "*"));
+        (await outsider.Put($"/v1/pages/{centre}-kontakt", written, ("If-Match", "*"))).IsProblem(
+            403,
+            "page.not_editor"
+        );
+        var changed = await (await gateway.KeyFor(centre, "editor")).Put(
+            $"/v1/pages/{centre}-kontakt",
+            written,
+            ("If-Match", "*")
+        );
         Assert.Equal((200, centre), (changed.Status, changed.Text("centre")));
     }
 
@@ -64,7 +86,9 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         var page = site.Add("Huset", "Huset er gult.", slug, type: "page", path: $"/{slug}/");
         site.Add("Huset", "Et annet hus.", slug, type: "page", path: $"/hytta/{slug}/");
         Command command = new(Caller.System, $"wordpress:page:{Digest.Of($"{host} {page} ", 24)}", "");
-        Assert.True((await Grains.Page(new(slug)).Write(command, [new("nb", "Huset", "Huset er gult.")], default)).Succeeded);
+        Assert.True(
+            (await Grains.Page(new(slug)).Write(command, [new("nb", "Huset", "Huset er gult.")], default)).Succeeded
+        );
 
         Assert.Equal((1, 1), await Import(site, centre) is var report ? (report.Pages, report.Known) : default);
 
@@ -78,15 +102,46 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         Assert.Equal(2, (await Import(Site("Åpent hus."), centre)).Posts);
-        var updates = (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Select(it => it.GetProperty("id").GetString()!).ToArray();
-        var ours = (await gateway.Public.Get($"/v1/updates/{updates[0]}")).Json.GetProperty("texts")[0].GetProperty("title").GetString()!;
-        var change = new { texts = new[] { new { language = "nb", title = ours, body = "Skrevet her." } } };
-        Assert.Equal(200, (await gateway.Operator.Patch($"/v1/updates/{updates[0]}", change, ("If-Match", "*"))).Status);
+        var updates = (await gateway.Public.Get($"/v1/updates?centre={centre}"))
+            .Items.Select(it => it.GetProperty("id").GetString()!)
+            .ToArray();
+        var ours = (await gateway.Public.Get($"/v1/updates/{updates[0]}"))
+            .Json.GetProperty("texts")[0]
+            .GetProperty("title")
+            .GetString()!;
+        var change = new
+        {
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title = ours,
+                    body = "Skrevet her.",
+                },
+            },
+        };
+        Assert.Equal(
+            200,
+            (await gateway.Operator.Patch($"/v1/updates/{updates[0]}", change, ("If-Match", "*"))).Status
+        );
 
-        Assert.Equal((0, 2), await Import(Site("Åpent hus hver dag."), centre) is var report ? (report.Posts, report.Known) : default);
+        Assert.Equal(
+            (0, 2),
+            await Import(Site("Åpent hus hver dag."), centre) is var report ? (report.Posts, report.Known) : default
+        );
 
-        Assert.Equal(["Skrevet her.", "Åpent hus hver dag."], await Task.WhenAll(updates.Select(
-            async id => (await gateway.Public.Get($"/v1/updates/{id}")).Json.GetProperty("texts")[0].GetProperty("body").GetString()!)));
+        Assert.Equal(
+            ["Skrevet her.", "Åpent hus hver dag."],
+            await Task.WhenAll(
+                updates.Select(async id =>
+                    (await gateway.Public.Get($"/v1/updates/{id}"))
+                        .Json.GetProperty("texts")[0]
+                        .GetProperty("body")
+                        .GetString()!
+                )
+            )
+        );
 
         WordPressFile Site(string text)
         {
@@ -126,11 +181,19 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(2, report.StillPublic);
         Assert.Collection(
             report.Left,
-            it => Assert.StartsWith(
-                "post 1 'Kari fortalte': it was not public (private), but an earlier import published it at /nyheter/upd-", it, StringComparison.Ordinal),
-            it => Assert.StartsWith(
-                "post 2 'Ola fortalte': it is not in the export, perhaps because it was deleted, but an earlier import published it at /nyheter/upd-", it,
-                StringComparison.Ordinal));
+            it =>
+                Assert.StartsWith(
+                    "post 1 'Kari fortalte': it was not public (private), but an earlier import published it at /nyheter/upd-",
+                    it,
+                    StringComparison.Ordinal
+                ),
+            it =>
+                Assert.StartsWith(
+                    "post 2 'Ola fortalte': it is not in the export, perhaps because it was deleted, but an earlier import published it at /nyheter/upd-",
+                    it,
+                    StringComparison.Ordinal
+                )
+        );
 
         WordPressFile Site(string kari, string? ola)
         {
@@ -146,10 +209,16 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         WordPressFile site = new(host);
-        site.Add("Kurs", "Meld deg på: [contact-form-7 id=\"5\"]", "kurs", excerpt: "Et kurs for deg.", more: """
+        site.Add(
+            "Kurs",
+            "Meld deg på: [contact-form-7 id=\"5\"]",
+            "kurs",
+            excerpt: "Et kurs for deg.",
+            more: """
             <wp:comment><wp:comment_approved>1</wp:comment_approved><wp:comment_type>comment</wp:comment_type></wp:comment>
             <wp:postmeta><wp:meta_key>ingress</wp:meta_key><wp:meta_value>Her kan du møte andre folk.</wp:meta_value></wp:postmeta>
-            """);
+            """
+        );
 
         var report = await Import(site, centre);
 
@@ -159,10 +228,16 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             post 1 'Kurs': its custom fields are not taken: ingress
             post 1 'Kurs': what WordPress and plugins showed in it is not taken: contact-form-7
             """,
-            string.Join('\n', report.Left));
-        var id = (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single().GetProperty("id").GetString();
+            string.Join('\n', report.Left)
+        );
+        var id = (await gateway.Public.Get($"/v1/updates?centre={centre}"))
+            .Items.Single()
+            .GetProperty("id")
+            .GetString();
         Assert.Equal(
-            "Et kurs for deg.\n\nMeld deg på:", (await gateway.Public.Get($"/v1/updates/{id}")).Json.GetProperty("texts")[0].GetProperty("body").GetString());
+            "Et kurs for deg.\n\nMeld deg på:",
+            (await gateway.Public.Get($"/v1/updates/{id}")).Json.GetProperty("texts")[0].GetProperty("body").GetString()
+        );
     }
 
     [Fact]
@@ -174,7 +249,11 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         await File.WriteAllBytesAsync(Path.Combine(uploads, "to.jpg"), Drawings.Jpeg(60, 40));
         WordPressFile site = new(host);
         var there = $"https://{host}/wp-content/uploads/2023/05";
-        site.Add("Tur", $"<img src=\"{there}/en-300x200.jpg\"> <img src=\"{there}/to.jpg\"> <a href=\"{there}/skjema.pdf\">Skjema</a>", "tur");
+        site.Add(
+            "Tur",
+            $"<img src=\"{there}/en-300x200.jpg\"> <img src=\"{there}/to.jpg\"> <a href=\"{there}/skjema.pdf\">Skjema</a>",
+            "tur"
+        );
         site.AddPicture("2023/05/en.jpg", "");
         site.AddPicture("2023/05/to.jpg", "");
         site.AddPicture("2023/05/glemt.docx", "");
@@ -188,8 +267,12 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             file {there}/glemt.docx: no imported text uses it
             picture {there}/to.jpg: the file is missing in the uploads folder, is no picture, or is too small; used by post 1 'Tur'
             """,
-            string.Join('\n', report.Left));
-        Assert.Matches("^/pictures/pic-[a-z0-9]+-300.jpg$", await LocationOf("/wp-content/uploads/2023/05/en-300x200.jpg", host));
+            string.Join('\n', report.Left)
+        );
+        Assert.Matches(
+            "^/pictures/pic-[a-z0-9]+-300.jpg$",
+            await LocationOf("/wp-content/uploads/2023/05/en-300x200.jpg", host)
+        );
         Assert.Null(await LocationOf("/wp-content/uploads/2023/05/skjema.pdf", host));
     }
 
@@ -202,20 +285,28 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         WordPressFile site = new(host);
         var featured = site.AddPicture("2023/05/a.jpg", "", "Et notat som ingen så");
         var inGallery = site.AddPicture("2023/05/d.jpg", "", "Fra biblioteket");
-        site.Add("Tur", $"""
+        site.Add(
+            "Tur",
+            $"""
             Vi gikk. [caption id="x"]<img src="{there}/b.jpg"> Bål &amp; <b>kaffe</b>[/caption]
             <figure><img src="{there}/c.jpg"><figcaption>Toppen</figcaption></figure>
             <figure><img src="{there}/borte.jpg"><figcaption>Uten fil</figcaption></figure> [gallery ids="{inGallery}"]
-            """, "tur", leadPicture: featured);
+            """,
+            "tur",
+            leadPicture: featured
+        );
         await ImportWith("a");
-        var path = $"/v1/updates/{(await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single().GetProperty("id")}";
+        var path =
+            $"/v1/updates/{(await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Single().GetProperty("id")}";
         if (staff == "edited")
         {
             (await gateway.Operator.Patch(path, new { byline = "Styret" }, ("If-Match", "*"))).IsStatus(200);
         }
         else if (staff == "erased")
         {
-            (await gateway.Operator.Delete($"/v1/pictures/{(await gateway.Public.Get(path)).Text("picture")}")).IsStatus(204);
+            (
+                await gateway.Operator.Delete($"/v1/pictures/{(await gateway.Public.Get(path)).Text("picture")}")
+            ).IsStatus(204);
         }
 
         await ImportWith("bcd");
@@ -225,13 +316,16 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         Assert.Equal(captions[..expected], ShowingAGallery.Captions(update));
         Assert.Equal(
             expected == 1 ? "Vi gikk. Bål & kaffe Toppen Uten fil" : "Vi gikk. Uten fil",
-            WrittenText.Summary(update.Json.GetProperty("texts")[0].GetProperty("body").GetString()!));
+            WrittenText.Summary(update.Json.GetProperty("texts")[0].GetProperty("body").GetString()!)
+        );
         await Import(site, centre);
         Assert.Equal(update.Tag, (await gateway.Public.Get(path)).Tag);
 
         async Task ImportWith(string files)
         {
-            await Task.WhenAll(files.Select(it => File.WriteAllBytesAsync(Path.Combine(uploads, $"{it}.jpg"), Drawings.Jpeg(60, 40))));
+            await Task.WhenAll(
+                files.Select(it => File.WriteAllBytesAsync(Path.Combine(uploads, $"{it}.jpg"), Drawings.Jpeg(60, 40)))
+            );
             await Import(site, centre);
         }
     }
@@ -246,9 +340,20 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         WordPressFile site = new(host);
         var there = $"https://{host}/wp-content/uploads/2023/05";
         site.Add("Årsrapport", $"Les <a href=\"{there}/rapport.pdf\">rapporten</a>.", "arsrapport");
-        site.Add("Om oss", $"Se <a href=\"{there}/vedtekter.pdf\">vedtektene</a>.", "om-oss", type: "page", path: "/om-oss/");
+        site.Add(
+            "Om oss",
+            $"Se <a href=\"{there}/vedtekter.pdf\">vedtektene</a>.",
+            "om-oss",
+            type: "page",
+            path: "/om-oss/"
+        );
 
-        Assert.Equal((1, 1, 2, 0), await Import(site, centre) is var report ? (report.Posts, report.Pages, report.Documents, report.Left.Length) : default);
+        Assert.Equal(
+            (1, 1, 2, 0),
+            await Import(site, centre) is var report
+                ? (report.Posts, report.Pages, report.Documents, report.Left.Length)
+                : default
+        );
 
         foreach (var name in new[] { "rapport", "vedtekter" })
         {
@@ -256,10 +361,19 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
             Assert.Equal((200, $"%PDF-1.4 {name}"), (reply.Status, Encoding.UTF8.GetString(reply.Body)));
         }
 
-        var news = (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Select(it => it.GetProperty("id").GetString()).ToArray();
+        var news = (await gateway.Public.Get($"/v1/updates?centre={centre}"))
+            .Items.Select(it => it.GetProperty("id").GetString())
+            .ToArray();
         Assert.Equal(2, news.Length);
-        Assert.Equal((0, 2, 0), await Import(site, centre) is var again ? (again.Posts, again.Known, again.Documents) : default);
-        Assert.Contains("rapport.pdf", await Page((await LocationOf("/2023/05/arsrapport/", host))!), StringComparison.Ordinal);
+        Assert.Equal(
+            (0, 2, 0),
+            await Import(site, centre) is var again ? (again.Posts, again.Known, again.Documents) : default
+        );
+        Assert.Contains(
+            "rapport.pdf",
+            await Page((await LocationOf("/2023/05/arsrapport/", host))!),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -267,11 +381,29 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
     {
         var (centre, host) = (await gateway.Centre(), $"{gateway.Name("gammel")}.example");
         WordPressFile site = new(host);
-        site.Add("Sommerfest", "Velkommen.", "sommerfest", category: "fest", tag: "Grill", path: "/nyheter/sommerfest/");
+        site.Add(
+            "Sommerfest",
+            "Velkommen.",
+            "sommerfest",
+            category: "fest",
+            tag: "Grill",
+            path: "/nyheter/sommerfest/"
+        );
         await Import(site, centre);
 
         Assert.StartsWith("/nyheter/upd-", await LocationOf("/nyheter/sommerfest", host), StringComparison.Ordinal);
-        foreach (var address in new[] { "/category/fest/", "/tag/x/page/2/", "/2023/05/", "/2023/", "/author/kari/", "/?m=202305", "/?tag=x" })
+        foreach (
+            var address in new[]
+            {
+                "/category/fest/",
+                "/tag/x/page/2/",
+                "/2023/05/",
+                "/2023/",
+                "/author/kari/",
+                "/?m=202305",
+                "/?tag=x",
+            }
+        )
         {
             var there = await LocationOf(address, host);
             Assert.StartsWith($"/nyheter?senter={centre}", there, StringComparison.Ordinal);
@@ -294,11 +426,19 @@ public sealed class MovingACentresWebsite(RunningGateway gateway) : IDisposable
         return (centre, host, text);
     }
 
-    private Task<WordPressReport> Import(WordPressFile site, string centre) => NetworkSilo.ImportWordPress(
-        gateway.Services, new(site.Save(folder), Path.Combine(folder, "uploads"), centre), (_, _) => { }, CancellationToken.None);
+    private Task<WordPressReport> Import(WordPressFile site, string centre) =>
+        NetworkSilo.ImportWordPress(
+            gateway.Services,
+            new(site.Save(folder), Path.Combine(folder, "uploads"), centre),
+            (_, _) => { },
+            CancellationToken.None
+        );
 
     private async Task<string?> LocationOf(string address, string host) =>
-        await gateway.Public.Get(address, ("Accept", "text/html"), ("Host", host)) is { Status: 301 } reply ? reply.Header("Location") : null;
+        await gateway.Public.Get(address, ("Accept", "text/html"), ("Host", host)) is { Status: 301 } reply
+            ? reply.Header("Location")
+            : null;
 
-    private async Task<string> Page(string address) => Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).Body);
+    private async Task<string> Page(string address) =>
+        Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).Body);
 }

@@ -21,12 +21,18 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
 
         var text = page.QuerySelector("main")!.TextContent;
         Assert.Equal("Malegruppe", page.QuerySelector("h1")!.TextContent);
-        Assert.All(["Bare kom", "Hver mandag kl. 18–20", "Noen møter deg ved døra.", "Uten trapper", "Pårørende", "Gratis"],
-            it => Assert.Contains(it, text, StringComparison.Ordinal));
+        Assert.All(
+            ["Bare kom", "Hver mandag kl. 18–20", "Noen møter deg ved døra.", "Uten trapper", "Pårørende", "Gratis"],
+            it => Assert.Contains(it, text, StringComparison.Ordinal)
+        );
         Assert.Contains("Du får adressen når du tar kontakt.", text, StringComparison.Ordinal);
         Assert.Equal("tel:+4790000000", page.QuerySelector(".night a[href^='tel:']")!.GetAttribute("href"));
         Assert.Equal("sms:+4790000000", page.QuerySelector(".night a[href^='sms:']")!.GetAttribute("href"));
-        Assert.Contains($"/tilbud/{centre}-{id}", Encoding.UTF8.GetString((await gateway.Public.Get("/sitemap-sider.xml")).Body), StringComparison.Ordinal);
+        Assert.Contains(
+            $"/tilbud/{centre}-{id}",
+            Encoding.UTF8.GetString((await gateway.Public.Get("/sitemap-sider.xml")).Body),
+            StringComparison.Ordinal
+        );
     }
 
     /// <summary>Others may use the same computer.</summary>
@@ -39,7 +45,11 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
 
         Assert.Equal($"/tilbud/{centre}-{id}", found);
         Assert.StartsWith($"{centre}, hver mandag kl. 18–20", page.Title, StringComparison.Ordinal);
-        Assert.EndsWith(found, page.QuerySelector("link[rel=canonical]")!.GetAttribute("href"), StringComparison.Ordinal);
+        Assert.EndsWith(
+            found,
+            page.QuerySelector("link[rel=canonical]")!.GetAttribute("href"),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -50,7 +60,11 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
 
         Assert.Equal("Ring først", page.QuerySelector(".night .unlit")!.TextContent);
         Assert.Null(page.QuerySelector("script"));
-        Assert.DoesNotContain(id, (await Page($"/sentre/{centre}")).DocumentElement.OuterHtml, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            id,
+            (await Page($"/sentre/{centre}")).DocumentElement.OuterHtml,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -125,18 +139,57 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
         Assert.StartsWith("Tilbud", found.QuerySelector("p")!.TextContent, StringComparison.Ordinal);
     }
 
-    private async Task<(string Centre, string Id)> Offering(string title, DateTime? isChecked = null, bool publish = true)
+    private async Task<(string Centre, string Id)> Offering(
+        string title,
+        DateTime? isChecked = null,
+        bool publish = true
+    )
     {
         var owner = gateway.Name("senter");
-        var centre = new { kind = "local", name = owner, place = "Moss", contact = new { telephone = Mobile } };
-        (await gateway.Operator.Put($"/v1/centres/{owner}", centre, ("If-None-Match", "*"))).IsStatus(201);
-        var made = (await gateway.Operator.Post("/v1/offerings", new
+        var centre = new
         {
-            owner, kind = "open-group", access = "walk-in", town = "Moss", publish, holidays = "open", facilities = new[] { "step-free" },
-            forWhom = new[] { "relatives" }, firstTime = "Noen møter deg ved døra.", texts = new[] { new { language = "nb", title, body = "" } },
-            times = new[] { new { days = new[] { "mon" }, starts = "18:00", ends = "20:00" } },
-            @checked = isChecked?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-        })).IsStatus(201);
+            kind = "local",
+            name = owner,
+            place = "Moss",
+            contact = new { telephone = Mobile },
+        };
+        (await gateway.Operator.Put($"/v1/centres/{owner}", centre, ("If-None-Match", "*"))).IsStatus(201);
+        var made = (
+            await gateway.Operator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner,
+                    kind = "open-group",
+                    access = "walk-in",
+                    town = "Moss",
+                    publish,
+                    holidays = "open",
+                    facilities = new[] { "step-free" },
+                    forWhom = new[] { "relatives" },
+                    firstTime = "Noen møter deg ved døra.",
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title,
+                            body = "",
+                        },
+                    },
+                    times = new[]
+                    {
+                        new
+                        {
+                            days = new[] { "mon" },
+                            starts = "18:00",
+                            ends = "20:00",
+                        },
+                    },
+                    @checked = isChecked?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
+                }
+            )
+        ).IsStatus(201);
         return (owner, made.Text("id"));
     }
 
@@ -147,5 +200,7 @@ public class ReadingAboutAnOffering(RunningGateway gateway)
         Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body).Replace("\r\n ", "");
 
     private async Task<IHtmlDocument> Page(string address) =>
-        new HtmlParser().ParseDocument(Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).IsStatus(200).Body));
+        new HtmlParser().ParseDocument(
+            Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).IsStatus(200).Body)
+        );
 }

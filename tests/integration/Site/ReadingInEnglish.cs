@@ -13,13 +13,24 @@ namespace NetworkBackend.Tests.Site;
 
 /// <summary>Somebody who reads no Norwegian, in the demo network.</summary>
 [Trait("Size", "rest")]
-public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway) : IClassFixture<ReadingInEnglish.DemoGateway>, IDisposable
+public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway)
+    : IClassFixture<ReadingInEnglish.DemoGateway>,
+        IDisposable
 {
     private readonly Visitor reader = new(gateway.Public.Http.BaseAddress!);
 
     [Fact]
     public Task finds_no_norwegian_interface_on_the_site() =>
-        Crawl(atLeast: 40, "/en", "/en/sok?q=drugs", "/en/sok?q=recovery", "/en/sok?q=xyzzy", "/en/sentre?sted=hamr", "/en/tilbud?sted=Vadso", "/en/missing");
+        Crawl(
+            atLeast: 40,
+            "/en",
+            "/en/sok?q=drugs",
+            "/en/sok?q=recovery",
+            "/en/sok?q=xyzzy",
+            "/en/sentre?sted=hamr",
+            "/en/tilbud?sted=Vadso",
+            "/en/missing"
+        );
 
     [Fact]
     public async Task finds_no_norwegian_interface_at_the_desk()
@@ -31,7 +42,9 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway) : ICl
     [Fact]
     public async Task finds_no_norwegian_interface_as_the_operator()
     {
-        await reader.Open($"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None)}");
+        await reader.Open(
+            $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None)}"
+        );
         await reader.Follow("English");
         await reader.Press("Sign in");
         await Crawl(atLeast: 4, "/drift");
@@ -42,7 +55,12 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway) : ICl
     {
         await SignInToDemo();
         await reader.Follow("Write a joint update.");
-        await reader.Press("Publish", ("tittel-en", "Tea together"), ("tekst-en", "Welcome."), ("spor", "eksempel-midt"));
+        await reader.Press(
+            "Publish",
+            ("tittel-en", "Tea together"),
+            ("tekst-en", "Welcome."),
+            ("spor", "eksempel-midt")
+        );
         await reader.Follow("Midt");
         await reader.Follow("Tea together");
         await reader.Press("Yes, we stand behind it");
@@ -57,7 +75,9 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway) : ICl
             return reader.Text.Contains("Tea together", StringComparison.Ordinal);
         });
         await reader.Follow("Tea together");
-        var others = reader.Page.QuerySelectorAll("link[hreflang]").Select(it => (it.GetAttribute("hreflang"), it.GetAttribute("href")));
+        var others = reader
+            .Page.QuerySelectorAll("link[hreflang]")
+            .Select(it => (it.GetAttribute("hreflang"), it.GetAttribute("href")));
         var (site, path) = (reader.Origin, reader.Address["/en".Length..]);
         Assert.Equal([("nb", site + path), ("nn", $"{site}/nn{path}"), ("en", $"{site}/en{path}")], others);
     }
@@ -65,7 +85,22 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway) : ICl
     [Fact]
     public async Task gets_help_first_although_the_centres_list_has_no_english()
     {
-        object[] entries = [new { words = (string[])["kaffe"], leadsTo = new[] { new { kind = "page", target = "/tilbud", title = "Kom innom" } } }];
+        object[] entries =
+        [
+            new
+            {
+                words = (string[])["kaffe"],
+                leadsTo = new[]
+                {
+                    new
+                    {
+                        kind = "page",
+                        target = "/tilbud",
+                        title = "Kom innom",
+                    },
+                },
+            },
+        ];
         (await gateway.Operator.Put("/v1/help-words", new { entries }, ("If-Match", "*"))).IsStatus(200);
 
         Assert.Equal(("113", "tel:113", "en"), await FirstHelp("/en/sentre?sted=suicide"));
@@ -91,14 +126,22 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway) : ICl
 
     private async Task Crawl(int atLeast, params string[] first)
     {
-        var site = await gateway.Services.GetRequiredService<SiteDirectory>().WithNames(new(SiteWords.English, "", "/", default), CancellationToken.None);
-        string[] names = [.. site.Names.Values.Concat(site.Networks.Select(it => it.Profile.Name)).OrderByDescending(it => it.Length)];
+        var site = await gateway
+            .Services.GetRequiredService<SiteDirectory>()
+            .WithNames(new(SiteWords.English, "", "/", default), CancellationToken.None);
+        string[] names =
+        [
+            .. site.Names.Values.Concat(site.Networks.Select(it => it.Profile.Name)).OrderByDescending(it => it.Length),
+        ];
         Dictionary<string, string> faults = [];
         var pages = 0;
         await foreach (var address in EnglishCrawl.Pages(reader, Trials.Size(1, 12, 40), first))
         {
             pages++;
-            if (reader.Page.QuerySelector("html[lang=en] header a.language[lang=nb]") is null || reader.Status != (address == "/en/missing" ? 404 : 200))
+            if (
+                reader.Page.QuerySelector("html[lang=en] header a.language[lang=nb]") is null
+                || reader.Status != (address == "/en/missing" ? 404 : 200)
+            )
             {
                 faults[address] = $"no English page ({reader.Status})";
             }
@@ -109,7 +152,10 @@ public sealed class ReadingInEnglish(ReadingInEnglish.DemoGateway gateway) : ICl
             }
         }
 
-        Assert.True(faults.Count == 0 && pages >= atLeast, $"{pages} pages\n{string.Join('\n', faults.Select(it => $"{it.Value}: {it.Key}"))}");
+        Assert.True(
+            faults.Count == 0 && pages >= atLeast,
+            $"{pages} pages\n{string.Join('\n', faults.Select(it => $"{it.Value}: {it.Key}"))}"
+        );
     }
 
     public sealed class DemoGateway : RunningGateway

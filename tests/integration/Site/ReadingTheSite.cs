@@ -11,7 +11,10 @@ namespace NetworkBackend.Tests.Site;
 [Trait("Size", "rest")]
 public class ReadingTheSite(RunningGateway gateway)
 {
-    private static readonly (string, string) browser = ("Accept", "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8");
+    private static readonly (string, string) browser = (
+        "Accept",
+        "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"
+    );
 
     [Fact]
     public async Task shows_an_update_from_the_moment_it_is_published()
@@ -25,7 +28,10 @@ public class ReadingTheSite(RunningGateway gateway)
 
         Assert.Contains(title, Text(await Page("/nyheter")), StringComparison.Ordinal);
         Assert.Contains(title, Text(await Page($"/sentre/{centre}")), StringComparison.Ordinal);
-        Assert.Equal(title, (await Page($"/nyheter/hva-som-helst-{published.Text("id")}")).QuerySelector("h1")!.TextContent);
+        Assert.Equal(
+            title,
+            (await Page($"/nyheter/hva-som-helst-{published.Text("id")}")).QuerySelector("h1")!.TextContent
+        );
     }
 
     [Fact]
@@ -38,7 +44,15 @@ public class ReadingTheSite(RunningGateway gateway)
         await Page($"/nyheter/{published.Text("id")}");
 
         Assert.Equal(
-            200, (await editor.Post($"/v1/updates/{published.Text("id")}/withdraw", new { reason = "Feil dag." }, ("If-Match", published.Tag!))).Status);
+            200,
+            (
+                await editor.Post(
+                    $"/v1/updates/{published.Text("id")}/withdraw",
+                    new { reason = "Feil dag." },
+                    ("If-Match", published.Tag!)
+                )
+            ).Status
+        );
 
         Assert.Equal(410, (await gateway.Public.Get($"/nyheter/{published.Text("id")}", browser)).Status);
         Assert.DoesNotContain(title, Text(await Page("/nyheter")), StringComparison.Ordinal);
@@ -50,27 +64,63 @@ public class ReadingTheSite(RunningGateway gateway)
         var (centre, network) = (await gateway.Centre(), await gateway.Network());
         var leader = await gateway.KeyFor(centre, "leader");
         Assert.Equal(
-            200, (await gateway.Operator.Put(
-                $"/v1/networks/{network}/members:sync", new { members = new[] { new { member = centre, role = "coordinator" } } })).Status);
+            200,
+            (
+                await gateway.Operator.Put(
+                    $"/v1/networks/{network}/members:sync",
+                    new { members = new[] { new { member = centre, role = "coordinator" } } }
+                )
+            ).Status
+        );
         var secret = gateway.Name("Hemmelig");
         var draft = await RunningGateway.Draft(leader, centre, secret);
-        var forMembers = await leader.Post("/v1/updates", new
-        {
-            owner = centre,
-            texts = new[] { new { language = "nb", title = secret, body = "Bare for medlemmer." } },
-            networks = new[] { network },
-            audience = "members",
-        });
+        var forMembers = await leader.Post(
+            "/v1/updates",
+            new
+            {
+                owner = centre,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = secret,
+                        body = "Bare for medlemmer.",
+                    },
+                },
+                networks = new[] { network },
+                audience = "members",
+            }
+        );
         Assert.Equal(201, forMembers.Status);
-        Assert.Equal(200, (await leader.Post($"/v1/updates/{forMembers.Text("id")}/publish", null, ("If-Match", forMembers.Tag!))).Status);
+        Assert.Equal(
+            200,
+            (
+                await leader.Post($"/v1/updates/{forMembers.Text("id")}/publish", null, ("If-Match", forMembers.Tag!))
+            ).Status
+        );
 
-        foreach (var page in new[] { "/", "/nyheter", $"/sentre/{centre}", $"/nettverk/{network}", $"/sok?q={secret}", "/sitemap-nyheter-1.xml" })
+        foreach (
+            var page in new[]
+            {
+                "/",
+                "/nyheter",
+                $"/sentre/{centre}",
+                $"/nettverk/{network}",
+                $"/sok?q={secret}",
+                "/sitemap-nyheter-1.xml",
+            }
+        )
         {
             var reply = await gateway.Public.Get(page, browser);
             Assert.Equal(200, reply.Status);
-            Assert.DoesNotContain(secret,
-                page.StartsWith("/sok", StringComparison.Ordinal) ? Text(Parse(reply)).Replace(
-                $"«{secret}»", "", StringComparison.Ordinal) : Encoding.UTF8.GetString(reply.Body), StringComparison.Ordinal);
+            Assert.DoesNotContain(
+                secret,
+                page.StartsWith("/sok", StringComparison.Ordinal)
+                    ? Text(Parse(reply)).Replace($"«{secret}»", "", StringComparison.Ordinal)
+                    : Encoding.UTF8.GetString(reply.Body),
+                StringComparison.Ordinal
+            );
         }
 
         Assert.Equal(404, (await gateway.Public.Get($"/nyheter/{draft.Text("id")}", browser)).Status);
@@ -82,13 +132,27 @@ public class ReadingTheSite(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         Assert.Null((await Page($"/sentre/{await gateway.Centre()}")).QuerySelector("meta[name=robots]"));
-        (await gateway.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = $"Eksempelsenteret {centre}" }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{centre}",
+                new { kind = "local", name = $"Eksempelsenteret {centre}" },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
 
         var page = await Page($"/sentre/{centre}");
 
         Assert.Contains("Eksempelsentrene finnes ikke", Text(page), StringComparison.Ordinal);
-        Assert.StartsWith("noindex", page.QuerySelector("meta[name=robots]")!.GetAttribute("content"), StringComparison.Ordinal);
-        Assert.Contains("Eksempelsentrene finnes ikke", Text(await Page("/sentre?sted=Hamar")), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "noindex",
+            page.QuerySelector("meta[name=robots]")!.GetAttribute("content"),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "Eksempelsentrene finnes ikke",
+            Text(await Page("/sentre?sted=Hamar")),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -97,8 +161,21 @@ public class ReadingTheSite(RunningGateway gateway)
         const string Title = "<script>alert('1')</script> & \"to\" <b>tre</b>";
         var centre = gateway.Name("centre");
         Assert.Equal(
-            201, (await gateway.Operator.Put(
-                $"/v1/centres/{centre}", new { kind = "local", name = Title, summary = Title, place = Title }, ("If-None-Match", "*"))).Status);
+            201,
+            (
+                await gateway.Operator.Put(
+                    $"/v1/centres/{centre}",
+                    new
+                    {
+                        kind = "local",
+                        name = Title,
+                        summary = Title,
+                        place = Title,
+                    },
+                    ("If-None-Match", "*")
+                )
+            ).Status
+        );
         var editor = await gateway.KeyFor(centre, "editor");
         var published = await RunningGateway.Published(editor, centre, Title);
 
@@ -116,23 +193,46 @@ public class ReadingTheSite(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
-        var draft = await editor.Post("/v1/updates", new
-        {
-            owner = centre,
-            texts = new[]
+        var draft = await editor.Post(
+            "/v1/updates",
+            new
             {
-                new { language = "nb", title = "Vi flytter", body = "Ny adresse." }, new { language = "en", title = "We are moving", body = "New address." },
-                new { language = "nb-x-lettlest", title = "Vi flytter (lettlest)", body = "Vi flytter." },
-            },
-        });
+                owner = centre,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Vi flytter",
+                        body = "Ny adresse.",
+                    },
+                    new
+                    {
+                        language = "en",
+                        title = "We are moving",
+                        body = "New address.",
+                    },
+                    new
+                    {
+                        language = "nb-x-lettlest",
+                        title = "Vi flytter (lettlest)",
+                        body = "Vi flytter.",
+                    },
+                },
+            }
+        );
         var published = await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
         var page = await Page($"/nyheter/{published.Text("id")}");
 
         Assert.Equal("Vi flytter", page.QuerySelector("h1")!.TextContent);
-        var others = page.QuerySelectorAll<IHtmlAnchorElement>(".languages a").ToDictionary(it => it.TextContent, it => it.GetAttribute("href")!);
+        var others = page.QuerySelectorAll<IHtmlAnchorElement>(".languages a")
+            .ToDictionary(it => it.TextContent, it => it.GetAttribute("href")!);
         Assert.Equal(["English", "Lettlest"], others.Keys.Order(StringComparer.Ordinal));
         var english = await Page(others["English"]);
-        Assert.Equal(("We are moving", "en"), (english.QuerySelector("h1")!.TextContent, english.QuerySelector("article")!.GetAttribute("lang")));
+        Assert.Equal(
+            ("We are moving", "en"),
+            (english.QuerySelector("h1")!.TextContent, english.QuerySelector("article")!.GetAttribute("lang"))
+        );
     }
 
     [Fact]
@@ -181,8 +281,11 @@ public class ReadingTheSite(RunningGateway gateway)
 
             var page = Parse(reply);
             faults.AddRange(Faults(page).Select(it => $"{address}: {it}"));
-            foreach (var link in page.QuerySelectorAll("a[href]:not([rel~=nofollow]), link[href]").Select(it => it.GetAttribute("href")!.Split('#')[0]).Where(
-                it => it.StartsWith('/') && seen.Add(it)))
+            foreach (
+                var link in page.QuerySelectorAll("a[href]:not([rel~=nofollow]), link[href]")
+                    .Select(it => it.GetAttribute("href")!.Split('#')[0])
+                    .Where(it => it.StartsWith('/') && seen.Add(it))
+            )
             {
                 next.Enqueue(link);
             }
@@ -204,13 +307,23 @@ public class ReadingTheSite(RunningGateway gateway)
             yield return $"{twice.Key} is the id of several elements";
         }
 
-        if (page.QuerySelectorAll("a, button").FirstOrDefault(
-            it => string.IsNullOrWhiteSpace(it.TextContent) && !it.HasAttribute("aria-label") && it.QuerySelector("img[alt]") is null) is { } mute)
+        if (
+            page.QuerySelectorAll("a, button")
+                .FirstOrDefault(it =>
+                    string.IsNullOrWhiteSpace(it.TextContent)
+                    && !it.HasAttribute("aria-label")
+                    && it.QuerySelector("img[alt]") is null
+                ) is
+            { } mute
+        )
         {
             yield return $"{mute.OuterHtml} has no name";
         }
 
-        if (page.QuerySelector("script[src], script:not([type='application/ld+json']), [style], [onclick]") is { } active)
+        if (
+            page.QuerySelector("script[src], script:not([type='application/ld+json']), [style], [onclick]") is
+            { } active
+        )
         {
             yield return $"{active.OuterHtml} would not run, as the page's policy says";
         }
@@ -223,7 +336,8 @@ public class ReadingTheSite(RunningGateway gateway)
         return Parse(reply);
     }
 
-    private static IHtmlDocument Parse(Reply reply) => new HtmlParser().ParseDocument(Encoding.UTF8.GetString(reply.Body));
+    private static IHtmlDocument Parse(Reply reply) =>
+        new HtmlParser().ParseDocument(Encoding.UTF8.GetString(reply.Body));
 
     private static string Text(IHtmlDocument page) => page.QuerySelector("main")!.TextContent;
 }

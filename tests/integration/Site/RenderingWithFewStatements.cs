@@ -51,7 +51,12 @@ public sealed class CountingGateway : RunningGateway
         Clock.Set(services);
         services.AddSingleton<IIncomingGrainCallFilter>(new CallRecorder(this));
         var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
-        services.Replace(ServiceDescriptor.Singleton<IReadModel>(it => new Counting((IReadModel)ActivatorUtilities.CreateInstance(it, usual), statements)));
+        services.Replace(
+            ServiceDescriptor.Singleton<IReadModel>(it => new Counting(
+                (IReadModel)ActivatorUtilities.CreateInstance(it, usual),
+                statements
+            ))
+        );
     }
 
     private sealed class CallRecorder(CountingGateway gateway) : IIncomingGrainCallFilter
@@ -69,8 +74,11 @@ public sealed class CountingGateway : RunningGateway
 
     private sealed class Counting(IReadModel behind, ConcurrentQueue<string> statements) : IReadModel
     {
-        public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
-            Query(Statement.Of(sql), view, cancellation);
+        public Task<ImmutableArray<T>> Query<T>(
+            FormattableString sql,
+            Func<IRow, T> view,
+            CancellationToken cancellation
+        ) => Query(Statement.Of(sql), view, cancellation);
 
         public Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation)
         {
@@ -102,7 +110,9 @@ public class RenderingWithFewStatements(CountingGateway gateway) : IClassFixture
     [InlineData("/tilbud")]
     [InlineData("/om")]
     public async Task reads_no_list_of_centres_while_none_changes(string path) =>
-        Assert.DoesNotContain(await gateway.StatementsOf(path), it => it.Contains("centre_row", StringComparison.Ordinal));
+        Assert.DoesNotContain(await gateway.StatementsOf(path), it =>
+            it.Contains("centre_row", StringComparison.Ordinal)
+        );
 
     [Theory]
     [InlineData("/")]

@@ -19,158 +19,230 @@ public class ShowingDoorsDuringAnOutage
     private const string Open = "Åpent nå, til 15.30";
     private static readonly (string, string) browser = ("Accept", "text/html");
     private static readonly string[] weekdays = ["mon", "tue", "wed", "thu", "fri"];
-    private static readonly string[] pages = ["/", "/?sted=Elverum", "/sentre", "/sentre/", "/sentre?sted=elverum", "/sentre/hamar"];
+    private static readonly string[] pages =
+    [
+        "/",
+        "/?sted=Elverum",
+        "/sentre",
+        "/sentre/",
+        "/sentre?sted=elverum",
+        "/sentre/hamar",
+    ];
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
-    public Task says_where_to_go_also_on_pages_that_nobody_had_asked_for(DatabaseKind kind) => During(kind, Fault.Refuses, async gateway =>
-    {
-        await gateway.Refresh();
-        foreach (var path in pages)
+    public Task says_where_to_go_also_on_pages_that_nobody_had_asked_for(DatabaseKind kind) =>
+        During(kind, Fault.Refuses, async gateway =>
         {
-            var page = await Copied(gateway, path);
-            Has(page, Notice, "tirsdag 3. november kl. 9<", Open, "tel:+4762509755");
-            Lacks(page, News, "Et hus for alle", "Nedlagt");
-            Has(await Copied(gateway, $"/nn{(path is ['/'] or ['/', '?', ..] ? path[1..] : path)}"), "Nettstaden har ein feil", "Ope no, til 15.30");
-        }
+            await gateway.Refresh();
+            foreach (var path in pages)
+            {
+                var page = await Copied(gateway, path);
+                Has(page, Notice, "tirsdag 3. november kl. 9<", Open, "tel:+4762509755");
+                Lacks(page, News, "Et hus for alle", "Nedlagt");
+                Has(
+                    await Copied(gateway, $"/nn{(path is ['/'] or ['/', '?', ..] ? path[1..] : path)}"),
+                    "Nettstaden har ein feil",
+                    "Ope no, til 15.30"
+                );
+            }
 
-        Has(await Copied(gateway, "/sentre/hamar"), "Storgata 1", "8–15.30", "10. november: Stengt, Kurs");
-        Has(await Copied(gateway, "/sentre/nedlagt"), "Gå til Sagatun", "tel:+4762509755");
-        Assert.Matches(@"Hamar, 2\d km", await Copied(gateway, "/sentre?sted=2406"));
-        Has(await Copied(gateway, "/sentre?sted=vil%20ikke%20leve"), "<section class=\"message\"><h2>Trenger du hjelp nå?");
-        Lacks(await Copied(gateway, "/sentre?sted=Hamar"), "<section class=\"message\">");
-    });
+            Has(await Copied(gateway, "/sentre/hamar"), "Storgata 1", "8–15.30", "10. november: Stengt, Kurs");
+            Has(await Copied(gateway, "/sentre/nedlagt"), "Gå til Sagatun", "tel:+4762509755");
+            Assert.Matches(@"Hamar, 2\d km", await Copied(gateway, "/sentre?sted=2406"));
+            Has(
+                await Copied(gateway, "/sentre?sted=vil%20ikke%20leve"),
+                "<section class=\"message\"><h2>Trenger du hjelp nå?"
+            );
+            Lacks(await Copied(gateway, "/sentre?sted=Hamar"), "<section class=\"message\">");
+        });
 
     [Theory, OnDatabases]
-    public Task closes_doors_on_time_asks_to_ring_after_a_day_and_ends_with_the_outage(DatabaseKind kind) => During(kind, Fault.Refuses, async gateway =>
-    {
-        gateway.Step(TimeSpan.FromHours(7));
-        Has(await Copied(gateway, "/"), "Stengt nå. Åpner i morgen kl.\u00a08", "kafeer kan være i gang");
-        gateway.Step(TimeSpan.FromHours(16.5));
-        Has(await Copied(gateway, "/sentre/hamar"), Open, Notice);
-
-        gateway.Step(TimeSpan.FromHours(0.5));
-        await gateway.Refresh();
-        foreach (var path in pages)
+    public Task closes_doors_on_time_asks_to_ring_after_a_day_and_ends_with_the_outage(DatabaseKind kind) =>
+        During(kind, Fault.Refuses, async gateway =>
         {
-            var page = await Copied(gateway, path);
-            Has(page, "Ring først.", "tirsdag 3. november kl. 9<", "Ring før du kommer", "tel:+4762509755");
-            Lacks(page, "Åpent nå");
-        }
+            gateway.Step(TimeSpan.FromHours(7));
+            Has(await Copied(gateway, "/"), "Stengt nå. Åpner i morgen kl.\u00a08", "kafeer kan være i gang");
+            gateway.Step(TimeSpan.FromHours(16.5));
+            Has(await Copied(gateway, "/sentre/hamar"), Open, Notice);
 
-        gateway.Set(Fault.None);
-        await gateway.Refresh();
-        Has(await Real(gateway, "/"), News, Open);
-    });
+            gateway.Step(TimeSpan.FromHours(0.5));
+            await gateway.Refresh();
+            foreach (var path in pages)
+            {
+                var page = await Copied(gateway, path);
+                Has(page, "Ring først.", "tirsdag 3. november kl. 9<", "Ring før du kommer", "tel:+4762509755");
+                Lacks(page, "Åpent nå");
+            }
 
-    [Fact]
-    public Task gives_no_old_data_to_programs_search_engines_or_other_pages() => During(DatabaseKind.Sqlite, Fault.Refuses, async gateway =>
-    {
-        await gateway.Refresh();
-        (await gateway.Public.Get("/v1/doors")).IsProblem(503, "storage.unavailable");
-        (await gateway.Public.Get("/", ("User-Agent", "Mozilla/5.0 (compatible; Googlebot/2.1)"))).IsStatus(503);
-        (await gateway.Public.Get("/", ("If-Position", "1"))).IsStatus(503);
-        (await gateway.Public.Get("/sentre/unknown")).IsStatus(503);
-        (await gateway.Public.Post("/sentre", null)).IsStatus(405);
-        Has(Encoding.UTF8.GetString((await gateway.Public.Get("/nyheter", browser)).IsStatus(503).Body), "tel:116123", "href=\"/sentre\"");
-
-        (await gateway.Public.Get("/health/ready")).IsStatus(503);
-        Assert.Equal("degraded", (await gateway.Public.Get("/health/ready?allow=degraded")).IsStatus(200).Text("status"));
-        gateway.Set(Fault.None);
-        await gateway.Refresh();
-        Assert.Equal("ready", (await gateway.Public.Get("/health/ready?allow=degraded")).IsStatus(200).Text("status"));
-    });
-
-    [Fact]
-    public Task answers_while_the_database_hangs_and_lets_one_probe_wait() => During(DatabaseKind.Sqlite, Fault.Hangs, async gateway =>
-    {
-        var before = gateway.Probes;
-        var first = Copied(gateway, "/");
-        await Waiting.Until(() =>
-        {
-            gateway.LetProbeRunOut();
-            return first.IsCompleted && gateway.Probes > before;
+            gateway.Set(Fault.None);
+            await gateway.Refresh();
+            Has(await Real(gateway, "/"), News, Open);
         });
-        Has(await first, Open);
-
-        await Task.WhenAll(pages.Select(it => Copied(gateway, it)));
-        await gateway.Refresh();
-        Assert.Equal(before + 1, gateway.Probes);
-    });
 
     [Fact]
-    public Task waits_for_a_slow_page_but_not_for_long_once_it_is_warm() => During(DatabaseKind.Sqlite, Fault.HangsButForProbes, async gateway =>
-    {
-        var cold = Real(gateway, "/");
-        await Probed(gateway);
-        gateway.Step(TimeSpan.FromSeconds(3));
-        await Probed(gateway);
-        gateway.Set(Fault.None);
-        Has(await cold, News);
-
-        gateway.Set(Fault.HangsButForProbes);
-        var warm = Copied(gateway, "/nn");
-        await Probed(gateway);
-        Assert.False(warm.IsCompleted);
-        await Waiting.Until(() =>
+    public Task gives_no_old_data_to_programs_search_engines_or_other_pages() =>
+        During(DatabaseKind.Sqlite, Fault.Refuses, async gateway =>
         {
-            gateway.Step(TimeSpan.FromSeconds(2));
-            return warm.IsCompleted;
+            await gateway.Refresh();
+            (await gateway.Public.Get("/v1/doors")).IsProblem(503, "storage.unavailable");
+            (await gateway.Public.Get("/", ("User-Agent", "Mozilla/5.0 (compatible; Googlebot/2.1)"))).IsStatus(503);
+            (await gateway.Public.Get("/", ("If-Position", "1"))).IsStatus(503);
+            (await gateway.Public.Get("/sentre/unknown")).IsStatus(503);
+            (await gateway.Public.Post("/sentre", null)).IsStatus(405);
+            Has(
+                Encoding.UTF8.GetString((await gateway.Public.Get("/nyheter", browser)).IsStatus(503).Body),
+                "tel:116123",
+                "href=\"/sentre\""
+            );
+
+            (await gateway.Public.Get("/health/ready")).IsStatus(503);
+            Assert.Equal(
+                "degraded",
+                (await gateway.Public.Get("/health/ready?allow=degraded")).IsStatus(200).Text("status")
+            );
+            gateway.Set(Fault.None);
+            await gateway.Refresh();
+            Assert.Equal(
+                "ready",
+                (await gateway.Public.Get("/health/ready?allow=degraded")).IsStatus(200).Text("status")
+            );
         });
-        await warm;
-        Assert.False(gateway.Services.GetRequiredService<OutageProbe>().IsOutage);
-    });
+
+    [Fact]
+    public Task answers_while_the_database_hangs_and_lets_one_probe_wait() =>
+        During(DatabaseKind.Sqlite, Fault.Hangs, async gateway =>
+        {
+            var before = gateway.Probes;
+            var first = Copied(gateway, "/");
+            await Waiting.Until(() =>
+            {
+                gateway.LetProbeRunOut();
+                return first.IsCompleted && gateway.Probes > before;
+            });
+            Has(await first, Open);
+
+            await Task.WhenAll(pages.Select(it => Copied(gateway, it)));
+            await gateway.Refresh();
+            Assert.Equal(before + 1, gateway.Probes);
+        });
+
+    [Fact]
+    public Task waits_for_a_slow_page_but_not_for_long_once_it_is_warm() =>
+        During(DatabaseKind.Sqlite, Fault.HangsButForProbes, async gateway =>
+        {
+            var cold = Real(gateway, "/");
+            await Probed(gateway);
+            gateway.Step(TimeSpan.FromSeconds(3));
+            await Probed(gateway);
+            gateway.Set(Fault.None);
+            Has(await cold, News);
+
+            gateway.Set(Fault.HangsButForProbes);
+            var warm = Copied(gateway, "/nn");
+            await Probed(gateway);
+            Assert.False(warm.IsCompleted);
+            await Waiting.Until(() =>
+            {
+                gateway.Step(TimeSpan.FromSeconds(2));
+                return warm.IsCompleted;
+            });
+            await warm;
+            Assert.False(gateway.Services.GetRequiredService<OutageProbe>().IsOutage);
+        });
 
     [Fact]
     public Task also_covers_overload() => During(DatabaseKind.Sqlite, Fault.None, async gateway =>
-    {
-        await using FullQueue queue = new(gateway, OutputSize.Page);
-        Has(await Copied(gateway, "/sentre"), Open);
-    });
+        {
+            await using FullQueue queue = new(gateway, OutputSize.Page);
+            Has(await Copied(gateway, "/sentre"), Open);
+        });
 
     [Fact]
-    public Task needs_data_and_then_follows_changes_in_the_background() => GatewayWithOutages.Run(DatabaseKind.Sqlite, async gateway =>
-    {
-        await Fill(gateway);
-        gateway.Set(Fault.Refuses);
-        await gateway.Refresh();
-        (await gateway.Public.Get("/sentre", browser)).IsStatus(503);
-        (await gateway.Public.Get("/health/ready?allow=degraded")).IsStatus(503);
+    public Task needs_data_and_then_follows_changes_in_the_background() =>
+        GatewayWithOutages.Run(DatabaseKind.Sqlite, async gateway =>
+        {
+            await Fill(gateway);
+            gateway.Set(Fault.Refuses);
+            await gateway.Refresh();
+            (await gateway.Public.Get("/sentre", browser)).IsStatus(503);
+            (await gateway.Public.Get("/health/ready?allow=degraded")).IsStatus(503);
 
-        var keeper = gateway.Services.GetRequiredService<DoorCopyKeeper>();
-        using var service = ActivatorUtilities.CreateInstance<DoorCopyService>(gateway.Services);
-        await service.StartAsync(CancellationToken.None);
-        gateway.Set(Fault.None);
-        await Waiting.Until(() => keeper.Copy is not null);
-        var forecast = keeper.Copy!.Forecast;
-        gateway.Step(TimeSpan.FromMinutes(30));
-        await Waiting.Until(() => keeper.Copy.Confirmed > TestClock.OrdinaryDay.AddMinutes(30));
-        Assert.Same(forecast, keeper.Copy.Forecast);
+            var keeper = gateway.Services.GetRequiredService<DoorCopyKeeper>();
+            using var service = ActivatorUtilities.CreateInstance<DoorCopyService>(gateway.Services);
+            await service.StartAsync(CancellationToken.None);
+            gateway.Set(Fault.None);
+            await Waiting.Until(() => keeper.Copy is not null);
+            var forecast = keeper.Copy!.Forecast;
+            gateway.Step(TimeSpan.FromMinutes(30));
+            await Waiting.Until(() => keeper.Copy.Confirmed > TestClock.OrdinaryDay.AddMinutes(30));
+            Assert.Same(forecast, keeper.Copy.Forecast);
 
-        (await gateway.Operator.Post("/v1/centres/hamar/close", new { }, ("If-Match", "*"))).IsStatus(200);
-        await Waiting.Until(() => keeper.Copy.Centre(new("hamar"))?.Closing is not null);
-        await service.StopAsync(CancellationToken.None);
-        gateway.Set(Fault.Refuses);
-        Lacks(await Copied(gateway, "/sentre"), "Sagatun");
-    });
+            (await gateway.Operator.Post("/v1/centres/hamar/close", new { }, ("If-Match", "*"))).IsStatus(200);
+            await Waiting.Until(() => keeper.Copy.Centre(new("hamar"))?.Closing is not null);
+            await service.StopAsync(CancellationToken.None);
+            gateway.Set(Fault.Refuses);
+            Lacks(await Copied(gateway, "/sentre"), "Sagatun");
+        });
 
-    private static Task During(DatabaseKind kind, Fault fault, Func<GatewayWithOutages, Task> story) => GatewayWithOutages.Run(kind, async gateway =>
-    {
-        await Fill(gateway);
-        await gateway.Refresh();
-        gateway.Set(fault);
-        await story(gateway);
-    });
+    private static Task During(DatabaseKind kind, Fault fault, Func<GatewayWithOutages, Task> story) =>
+        GatewayWithOutages.Run(kind, async gateway =>
+        {
+            await Fill(gateway);
+            await gateway.Refresh();
+            gateway.Set(fault);
+            await story(gateway);
+        });
 
     private static async Task Fill(RunningGateway gateway)
     {
         var (isNew, contact) = (("If-None-Match", "*"), new { telephone = "62 50 97 55", address = "Storgata 1" });
-        var times = new[] { new { days = weekdays, starts = "08:00", ends = "15:30" } };
+        var times = new[]
+        {
+            new
+            {
+                days = weekdays,
+                starts = "08:00",
+                ends = "15:30",
+            },
+        };
         var exceptions = new[] { new { date = "2026-11-10", reason = "Kurs" } };
-        var profile = new { kind = "local", name = "Sagatun", summary = "Et hus for alle", place = "Hamar", contact };
+        var profile = new
+        {
+            kind = "local",
+            name = "Sagatun",
+            summary = "Et hus for alle",
+            place = "Hamar",
+            contact,
+        };
         (await gateway.Operator.Put("/v1/centres/hamar", profile, isNew)).IsStatus(201);
-        (await gateway.Operator.Put("/v1/centres/hamar/hours", new { times, exceptions, visits = "walk-in", @checked = "2026-11-02" }, isNew)).IsStatus(201);
-        (await gateway.Operator.Put("/v1/centres/nedlagt", new { kind = "local", name = "Nedlagt", place = "Elverum" }, isNew)).IsStatus(201);
-        (await gateway.Operator.Post("/v1/centres/nedlagt/close", new { successor = "hamar" }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                "/v1/centres/hamar/hours",
+                new
+                {
+                    times,
+                    exceptions,
+                    visits = "walk-in",
+                    @checked = "2026-11-02",
+                },
+                isNew
+            )
+        ).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                "/v1/centres/nedlagt",
+                new
+                {
+                    kind = "local",
+                    name = "Nedlagt",
+                    place = "Elverum",
+                },
+                isNew
+            )
+        ).IsStatus(201);
+        (
+            await gateway.Operator.Post("/v1/centres/nedlagt/close", new { successor = "hamar" }, ("If-Match", "*"))
+        ).IsStatus(200);
         await RunningGateway.Published(await gateway.KeyFor("hamar", "editor"), "hamar", News);
     }
 
@@ -195,7 +267,9 @@ public class ShowingDoorsDuringAnOutage
         return WebUtility.HtmlDecode(Encoding.UTF8.GetString(reply.Body));
     }
 
-    private static void Has(string page, params string[] texts) => Assert.All(texts, it => Assert.Contains(it, page, StringComparison.Ordinal));
+    private static void Has(string page, params string[] texts) =>
+        Assert.All(texts, it => Assert.Contains(it, page, StringComparison.Ordinal));
 
-    private static void Lacks(string page, params string[] texts) => Assert.All(texts, it => Assert.DoesNotContain(it, page, StringComparison.Ordinal));
+    private static void Lacks(string page, params string[] texts) =>
+        Assert.All(texts, it => Assert.DoesNotContain(it, page, StringComparison.Ordinal));
 }

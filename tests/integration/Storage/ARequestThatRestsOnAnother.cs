@@ -10,7 +10,12 @@ public class ARequestThatRestsOnAnother
 
     private static AppendRequest First => Request("update/u:1", 0, "a") with { Command = new("first", "") };
 
-    private static AppendRequest Second => Request("update/u:1", 1, "b") with { Command = new("second", ""), Follows = new("first", at) };
+    private static AppendRequest Second =>
+        Request("update/u:1", 1, "b") with
+        {
+            Command = new("second", ""),
+            Follows = new("first", at),
+        };
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public async Task is_recorded_after_it(DatabaseKind kind)
@@ -84,7 +89,9 @@ public class ARequestThatRestsOnAnother
         await storage.Append(First);
         await storage.Append(Second);
 
-        Assert.IsType<AppendResult.Stale>(await storage.Append(Request("update/u:1", 1) with { Command = new("late", "") }));
+        Assert.IsType<AppendResult.Stale>(
+            await storage.Append(Request("update/u:1", 1) with { Command = new("late", "") })
+        );
         Assert.Null(await storage.Events.FindCommand("late", CancellationToken.None));
     }
 }

@@ -11,8 +11,16 @@ namespace NetworkBackend.Tests.Storage;
 public class AScriptThatOthersCannotRunBeside
 {
     private static readonly Script plain = new(901, "plain", "CREATE TABLE plain (id {text} PRIMARY KEY);");
-    private static readonly Script rebuilding = new(902, "rebuilding", "-- rebuild\nCREATE TABLE rebuilding (id {text} PRIMARY KEY);");
-    private static readonly Script higher = new(903, "higher", $"-- form {Migrations.Form + 1}\nCREATE TABLE higher (id {{text}} PRIMARY KEY);");
+    private static readonly Script rebuilding = new(
+        902,
+        "rebuilding",
+        "-- rebuild\nCREATE TABLE rebuilding (id {text} PRIMARY KEY);"
+    );
+    private static readonly Script higher = new(
+        903,
+        "higher",
+        $"-- form {Migrations.Form + 1}\nCREATE TABLE higher (id {{text}} PRIMARY KEY);"
+    );
 
     [PostgresFact]
     public async Task is_refused_while_one_of_them_runs_and_comes_when_none_does()
@@ -27,7 +35,10 @@ public class AScriptThatOthersCannotRunBeside
                 var refused = await Assert.ThrowsAsync<StartRefusedException>(() => newer.Apply(script));
 
                 Assert.Contains(
-                    $"{script.Number}-{script.Name} cannot be applied while older servers run: stop every server on this PostgreSQL database first. Other servers: 1, on 127.0.0.1.", refused.Message, StringComparison.Ordinal);
+                    $"{script.Number}-{script.Name} cannot be applied while older servers run: stop every server on this PostgreSQL database first. Other servers: 1, on 127.0.0.1.",
+                    refused.Message,
+                    StringComparison.Ordinal
+                );
                 Assert.IsType<AppendResult.Appended>(await running.Append(Request("update/u:1", 0, "a")));
             }
 
@@ -88,7 +99,10 @@ public class AScriptThatOthersCannotRunBeside
         public Task<(int Version, bool Fresh)> Apply(Script script, int patience = 0)
         {
             ImmutableArray<Script> scripts = [.. Script.Embedded(database.Dialect), script];
-            return new Migrations(database, scripts, TestClock.Provider) { Patience = TimeSpan.FromSeconds(patience) }.Apply();
+            return new Migrations(database, scripts, TestClock.Provider)
+            {
+                Patience = TimeSpan.FromSeconds(patience),
+            }.Apply();
         }
 
         public async ValueTask DisposeAsync()

@@ -31,15 +31,21 @@ internal sealed class AdoNet : IAsyncDisposable
 
     public IReadOnlyCollection<string> Keys => texts.Keys;
 
-    public Task<List<Dictionary<string, object?>>> Query(string key, params (string Name, object? Value)[] values) => Run(texts[key], values);
+    public Task<List<Dictionary<string, object?>>> Query(string key, params (string Name, object? Value)[] values) =>
+        Run(texts[key], values);
 
     /// <summary>The answer of a query that says yes or no: one row with one column.</summary>
     public async Task<bool> Ask(string key, params (string Name, object? Value)[] values) =>
-        Convert.ToBoolean(Assert.Single(Assert.Single(await Query(key, values)).Values), System.Globalization.CultureInfo.InvariantCulture);
+        Convert.ToBoolean(
+            Assert.Single(Assert.Single(await Query(key, values)).Values),
+            System.Globalization.CultureInfo.InvariantCulture
+        );
 
     public async Task<List<Dictionary<string, object?>>> Run(string text, params (string Name, object? Value)[] values)
     {
-        await using DbConnection open = postgres is null ? new SqliteConnection(connection) : postgres.CreateConnection();
+        await using DbConnection open = postgres is null
+            ? new SqliteConnection(connection)
+            : postgres.CreateConnection();
         await open.OpenAsync();
         await using var command = open.CreateCommand();
         command.CommandText = text;
@@ -57,11 +63,17 @@ internal sealed class AdoNet : IAsyncDisposable
         {
             while (await reader.ReadAsync())
             {
-                rows.Add(Enumerable.Range(0, reader.FieldCount).ToDictionary(
-                    reader.GetName, place => reader.IsDBNull(place) ? null : reader.GetValue(place), StringComparer.OrdinalIgnoreCase));
+                rows.Add(
+                    Enumerable
+                        .Range(0, reader.FieldCount)
+                        .ToDictionary(
+                            reader.GetName,
+                            place => reader.IsDBNull(place) ? null : reader.GetValue(place),
+                            StringComparer.OrdinalIgnoreCase
+                        )
+                );
             }
-        }
-        while (await reader.NextResultAsync());
+        } while (await reader.NextResultAsync());
         return rows;
     }
 
@@ -74,12 +86,13 @@ internal sealed class AdoNet : IAsyncDisposable
     }
 
     /// <summary>A value that is missing still has a type: it is given in the value's place.</summary>
-    private static System.Data.DbType TypeOf(object? value) => (value as Type ?? value?.GetType()) switch
-    {
-        { } type when type == typeof(int) => System.Data.DbType.Int32,
-        { } type when type == typeof(long) => System.Data.DbType.Int64,
-        { } type when type == typeof(DateTime) => System.Data.DbType.DateTime,
-        { } type when type == typeof(byte[]) => System.Data.DbType.Binary,
-        _ => System.Data.DbType.String,
-    };
+    private static System.Data.DbType TypeOf(object? value) =>
+        (value as Type ?? value?.GetType()) switch
+        {
+            { } type when type == typeof(int) => System.Data.DbType.Int32,
+            { } type when type == typeof(long) => System.Data.DbType.Int64,
+            { } type when type == typeof(DateTime) => System.Data.DbType.DateTime,
+            { } type when type == typeof(byte[]) => System.Data.DbType.Binary,
+            _ => System.Data.DbType.String,
+        };
 }

@@ -22,8 +22,11 @@ public class AnOlderCopyInItsPlace
 
         await Assert.ThrowsAsync<StorageException>(() => one.Append(Request("update/u:2", 0, "c")));
 
-        Assert.Contains("the event log ends at position 1, but had events up to 2. If an older copy was restored, start once with --restored", one.Get<DatabaseClaim>().WhyLost,
-            StringComparison.Ordinal);
+        Assert.Contains(
+            "the event log ends at position 1, but had events up to 2. If an older copy was restored, start once with --restored",
+            one.Get<DatabaseClaim>().WhyLost,
+            StringComparison.Ordinal
+        );
         Assert.Empty(await one.Read("update/u:2"));
     }
 
@@ -41,7 +44,11 @@ public class AnOlderCopyInItsPlace
 
         await Assert.ThrowsAsync<StorageException>(() => one.Append(Request("update/u:1", 2, "e")));
 
-        Assert.Contains("the event at position 2 is not the one that was written", one.Get<DatabaseClaim>().WhyLost, StringComparison.Ordinal);
+        Assert.Contains(
+            "the event at position 2 is not the one that was written",
+            one.Get<DatabaseClaim>().WhyLost,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory, MemberData(nameof(Kinds))]
@@ -95,8 +102,11 @@ public class AnOlderCopyInItsPlace
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Open(database));
         await (await Open(database.Options with { Restored = true })).DisposeAsync();
 
-        Assert.Contains("anchors.newest': the event log ends at position 1, but had events up to 2. If", refused.Message,
-            StringComparison.Ordinal);
+        Assert.Contains(
+            "anchors.newest': the event log ends at position 1, but had events up to 2. If",
+            refused.Message,
+            StringComparison.Ordinal
+        );
         await using var next = await Open(database);
         Assert.IsType<AppendResult.Appended>(await next.Append(Request("update/u:2", 0, "c")));
     }

@@ -49,7 +49,10 @@ public class Anchoring
         await storage.Append(Request("update/u:1", 0, "a", "b"));
         await storage.Get<Anchors>().Write(CancellationToken.None);
         var file = Path.Combine(database.Folder, "anchors.log");
-        await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace("2 ", "1 ", StringComparison.Ordinal));
+        await File.WriteAllTextAsync(
+            file,
+            (await File.ReadAllTextAsync(file)).Replace("2 ", "1 ", StringComparison.Ordinal)
+        );
 
         Assert.Contains("do not match their anchor", (await storage.Verify()).Break?.What, StringComparison.Ordinal);
     }
@@ -61,7 +64,10 @@ public class Anchoring
         await using var storage = await Open(database);
         var file = Path.Combine(database.Folder, "anchors.log");
         await File.WriteAllTextAsync(
-            file, string.Concat(Enumerable.Repeat("no anchor of ours\n", 1_000_000)) + $"1 {new string('a', 64)} 2026-03-01T12:00:00.0000000+00:00\n2 half");
+            file,
+            string.Concat(Enumerable.Repeat("no anchor of ours\n", 1_000_000))
+                + $"1 {new string('a', 64)} 2026-03-01T12:00:00.0000000+00:00\n2 half"
+        );
         await storage.Append(Request("update/u:1", 0, "a", "b"));
         var before = GC.GetAllocatedBytesForCurrentThread();
 
@@ -79,7 +85,10 @@ public class Anchoring
         await storage.Get<Anchors>().Write(CancellationToken.None);
         await File.AppendAllTextAsync(Path.Combine(database.Folder, "anchors.log"), "nonsense\n");
 
-        Assert.Equal(new JournalBreak(3, null, null, "A line of anchors.log is unreadable."), (await storage.Verify()).Break);
+        Assert.Equal(
+            new JournalBreak(3, null, null, "A line of anchors.log is unreadable."),
+            (await storage.Verify()).Break
+        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -99,7 +108,10 @@ public class Anchoring
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        var service = storage.Get<IEnumerable<Microsoft.Extensions.Hosting.IHostedService>>().OfType<AnchorService>().Single();
+        var service = storage
+            .Get<IEnumerable<Microsoft.Extensions.Hosting.IHostedService>>()
+            .OfType<AnchorService>()
+            .Single();
         await service.StartAsync(CancellationToken.None);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
 
@@ -114,7 +126,10 @@ public class Anchoring
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        var service = storage.Get<IEnumerable<Microsoft.Extensions.Hosting.IHostedService>>().OfType<AnchorService>().Single();
+        var service = storage
+            .Get<IEnumerable<Microsoft.Extensions.Hosting.IHostedService>>()
+            .OfType<AnchorService>()
+            .Single();
         await service.StartAsync(CancellationToken.None);
         await storage.Append(Request("update/u:1", 0, "a", "b"));
 

@@ -12,14 +12,22 @@ public class ConnectingAsAnOrdinaryRole
         var name = new NpgsqlConnectionStringBuilder(database.Options.Database).Database;
         await Databases.Administer(await Databases.Server(), $"ALTER DATABASE {name} CONNECTION LIMIT 12");
         await using var storage = await OpenStorage.Open(database.Options with { Alone = true });
-        Assert.Equal([0], await storage.Numbers(
-            "SELECT count(*) AS number FROM pg_roles WHERE rolname = current_user AND (rolsuper OR rolcreatedb OR rolcreaterole)"));
+        Assert.Equal(
+            [0],
+            await storage.Numbers(
+                "SELECT count(*) AS number FROM pg_roles WHERE rolname = current_user AND (rolsuper OR rolcreatedb OR rolcreaterole)"
+            )
+        );
 
-        await Task.WhenAll(Enumerable.Range(0, 24).Select(async number =>
-        {
-            await storage.Numbers("SELECT 1::bigint AS number FROM pg_sleep(0.02)");
-            await storage.Append(OpenStorage.Request($"update/u:{number}", 0, "a"));
-        }));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 24)
+                .Select(async number =>
+                {
+                    await storage.Numbers("SELECT 1::bigint AS number FROM pg_sleep(0.02)");
+                    await storage.Append(OpenStorage.Request($"update/u:{number}", 0, "a"));
+                })
+        );
 
         Assert.Equal([24], await storage.Numbers("SELECT count(*) AS number FROM journal"));
         Assert.Equal(3, new NpgsqlConnectionStringBuilder(storage.Database.Pool!.ConnectionString).MaxPoolSize);
@@ -30,10 +38,19 @@ public class ConnectingAsAnOrdinaryRole
     {
         await using var database = await Databases.Empty(DatabaseKind.Postgres);
         var options = database.Options;
-        foreach (var made in new[] { PostgresPool.ForReads(options), PostgresPool.ForWrites(options), PostgresPool.ForLocks(options) })
+        foreach (
+            var made in new[]
+            {
+                PostgresPool.ForReads(options),
+                PostgresPool.ForWrites(options),
+                PostgresPool.ForLocks(options),
+            }
+        )
         {
             await using var pool = made;
-            await using var command = pool.Source.CreateCommand("SELECT setting || ' ' || source FROM pg_settings WHERE name = 'lock_timeout'");
+            await using var command = pool.Source.CreateCommand(
+                "SELECT setting || ' ' || source FROM pg_settings WHERE name = 'lock_timeout'"
+            );
 
             Assert.Equal("90000 session", await command.ExecuteScalarAsync());
             Assert.Null(new NpgsqlConnectionStringBuilder(pool.ConnectionString).Options);

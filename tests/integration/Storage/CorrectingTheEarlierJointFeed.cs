@@ -25,22 +25,39 @@ public class CorrectingTheEarlierJointFeed
         Assert.Equal(2, await joint.Correct(none));
         Assert.Equal(0, await joint.Correct(none));
 
-        var left = await storage.Rows.Query($"SELECT update_id FROM feed_entry WHERE feed = 'joint' AND NOT gone", row => row.Text("update_id"), none);
+        var left = await storage.Rows.Query(
+            $"SELECT update_id FROM feed_entry WHERE feed = 'joint' AND NOT gone",
+            row => row.Text("update_id"),
+            none
+        );
         Assert.Equal("upd-bbbbbbbbbbbb", Assert.Single(left));
-        Assert.Equal(["feed.entry_joined", "feed.entry_joined", "feed.entry_joined", "feed.entry_left", "feed.entry_left"],
-            (await storage.Read("feed/f:joint")).Select(it => it.Type));
+        Assert.Equal(
+            ["feed.entry_joined", "feed.entry_joined", "feed.entry_joined", "feed.entry_left", "feed.entry_left"],
+            (await storage.Read("feed/f:joint")).Select(it => it.Type)
+        );
         Assert.Equal([1L], await storage.Numbers("SELECT count AS number FROM feed_row WHERE id = 'joint'"));
         Assert.Null((await storage.Verify()).Break);
     }
 
     private static async Task Left(OpenStorage storage, string update, ConsentState consent)
     {
-        var joined = FeedChanges.Shared(FeedId.Joint, new EntryJoined(new UpdateId(update), 2, 1, TestClock.Now), Caller.System, default);
-        Assert.IsType<AppendResult.Appended>(await storage.Append(Request("feed/f:joint", AppendRequest.AnyVersion) with { Shared = [joined] }));
-        await storage.Run($"""
+        var joined = FeedChanges.Shared(
+            FeedId.Joint,
+            new EntryJoined(new UpdateId(update), 2, 1, TestClock.Now),
+            Caller.System,
+            default
+        );
+        Assert.IsType<AppendResult.Appended>(
+            await storage.Append(Request("feed/f:joint", AppendRequest.AnyVersion) with { Shared = [joined] })
+        );
+        await storage.Run(
+            $"""
             INSERT INTO update_row (id, version, state, owner, revision, created, dated, others, topics, tags, networks, audience, redactions)
             VALUES ('{update}', 2, 'published', 'kbt', 1, '2026-03-01T12:00:00Z', '2026-03-01T12:00:00Z',
-              '{JournalJson.Write(new[] { new CentreConsent(new("varres"), consent) })}', '[]', '[]', '[]', 'public', '[]')
-            """);
+              '{JournalJson.Write(
+                new[] { new CentreConsent(new("varres"), consent) }
+            )}', '[]', '[]', '[]', 'public', '[]')
+            """
+        );
     }
 }

@@ -24,10 +24,13 @@ internal sealed class CountingRelay : IAsyncDisposable
     }
 
     /// <summary>The connection string that leads through it.</summary>
-    public string Connection => new NpgsqlConnectionStringBuilder(_server.ConnectionString)
-    {
-        Host = "127.0.0.1", Port = ((IPEndPoint)_listener.LocalEndpoint).Port, SslMode = SslMode.Disable,
-    }.ToString();
+    public string Connection =>
+        new NpgsqlConnectionStringBuilder(_server.ConnectionString)
+        {
+            Host = "127.0.0.1",
+            Port = ((IPEndPoint)_listener.LocalEndpoint).Port,
+            SslMode = SslMode.Disable,
+        }.ToString();
 
     /// <summary>The round trips since the last call.</summary>
     public int TakeCount() => Interlocked.Exchange(ref _roundTrips, 0);
@@ -58,7 +61,10 @@ internal sealed class CountingRelay : IAsyncDisposable
         client.NoDelay = true;
         await server.ConnectAsync(_server.Host!, _server.Port, over);
         TaskCompletionSource marked = new();
-        await Task.WhenAny(Send(client.GetStream(), server.GetStream(), marked, over), Receive(server.GetStream(), client.GetStream(), marked.Task, over));
+        await Task.WhenAny(
+            Send(client.GetStream(), server.GetStream(), marked, over),
+            Receive(server.GetStream(), client.GetStream(), marked.Task, over)
+        );
     }
 
     private static async Task Receive(Stream from, Stream to, Task marked, CancellationToken over)
@@ -77,7 +83,11 @@ internal sealed class CountingRelay : IAsyncDisposable
         {
             // The first messages of a connection have no type, and begin with their length.
             await from.ReadExactlyAsync(head, over);
-            var message = new byte[head[0] == 0 ? BinaryPrimitives.ReadInt32BigEndian(head) : 1 + BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(1))];
+            var message = new byte[
+                head[0] == 0
+                    ? BinaryPrimitives.ReadInt32BigEndian(head)
+                    : 1 + BinaryPrimitives.ReadInt32BigEndian(head.AsSpan(1))
+            ];
             head.CopyTo(message, 0);
             await from.ReadExactlyAsync(message.AsMemory(head.Length), over);
             Interlocked.Add(ref _roundTrips, head[0] == 'S' ? 1 : 0);

@@ -26,10 +26,22 @@ public class DeliveringWhatAnEarlierProgramLeft
 
         var entries = await storage.Rows.Query(
             $"SELECT feed, revision, source, gone FROM feed_entry ORDER BY feed",
-            row => (row.Text("feed"), row.Long("revision"), row.Long("source"), row.Bool("gone")), none);
-        Assert.Equal([("all", 2L, 3L, false), ("centres/kbt", 2L, 3L, false), ("topics/hope", 1L, 3L, true), ("topics/meaning", 2L, 3L, false)],
-            entries.AsEnumerable());
-        Assert.Equal(["feed.entry_joined", "feed.entry_changed"], (await storage.Read("feed/f:all")).Select(it => it.Type));
+            row => (row.Text("feed"), row.Long("revision"), row.Long("source"), row.Bool("gone")),
+            none
+        );
+        Assert.Equal(
+            [
+                ("all", 2L, 3L, false),
+                ("centres/kbt", 2L, 3L, false),
+                ("topics/hope", 1L, 3L, true),
+                ("topics/meaning", 2L, 3L, false),
+            ],
+            entries.AsEnumerable()
+        );
+        Assert.Equal(
+            ["feed.entry_joined", "feed.entry_changed"],
+            (await storage.Read("feed/f:all")).Select(it => it.Type)
+        );
         Assert.Null((await storage.Verify()).Break);
     }
 
@@ -49,5 +61,7 @@ public class DeliveringWhatAnEarlierProgramLeft
     }
 
     private static Task Left(OpenStorage storage, long version, string message) =>
-        storage.Run($"INSERT INTO untold (stream, version, message, at) VALUES ('update/u:{update}', {version}, '{message}', '2026-03-01T12:00:00Z')");
+        storage.Run(
+            $"INSERT INTO untold (stream, version, message, at) VALUES ('update/u:{update}', {version}, '{message}', '2026-03-01T12:00:00Z')"
+        );
 }

@@ -15,7 +15,10 @@ public class EventsThatManyWrite
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         var results = await Task.WhenAll(
-            Enumerable.Range(0, 300).Select(i => storage.Append(With(Request($"update/u:{i}", 0, "a"), $"of {i}", $"again of {i}"))));
+            Enumerable
+                .Range(0, 300)
+                .Select(i => storage.Append(With(Request($"update/u:{i}", 0, "a"), $"of {i}", $"again of {i}")))
+        );
 
         Assert.All(results, it => Assert.IsType<AppendResult.Appended>(it));
         var events = await storage.Events.Read(Feed, 0, 1000, CancellationToken.None);
@@ -45,10 +48,16 @@ public class EventsThatManyWrite
         var request = With(Request(Feed, AppendRequest.AnyVersion) with { Command = new("pin-1", "") }, "pinned");
 
         Assert.IsType<AppendResult.Appended>(await storage.Append(request));
-        Assert.Equal(new RecordedCommand("pin-1", Feed, "", 1, 1), Assert.IsType<AppendResult.Repeated>(await storage.Append(request)).First);
+        Assert.Equal(
+            new RecordedCommand("pin-1", Feed, "", 1, 1),
+            Assert.IsType<AppendResult.Repeated>(await storage.Append(request)).First
+        );
         Assert.Single(await storage.Read(Feed));
     }
 
     private static AppendRequest With(AppendRequest request, params string[] types) =>
-        request with { Shared = [.. types.Select(type => new SharedEvent(Feed, type, "{}", Caller.System, _ => []))] };
+        request with
+        {
+            Shared = [.. types.Select(type => new SharedEvent(Feed, type, "{}", Caller.System, _ => []))],
+        };
 }

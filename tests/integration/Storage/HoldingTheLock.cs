@@ -41,11 +41,19 @@ public class HoldingTheLock
         await one.Append(Published(0));
         relay.TakeCount();
 
-        var results = await Task.WhenAll(await BehindALock(database, one, [.. Enumerable.Range(1, LargestBatch + 10).Select(it => Published(it))]));
+        var results = await Task.WhenAll(
+            await BehindALock(database, one, [.. Enumerable.Range(1, LargestBatch + 10).Select(it => Published(it))])
+        );
 
         Assert.Equal(3, relay.TakeCount());
-        Assert.Equal(Enumerable.Range(1, LargestBatch + 10).Select(it => new AppendResult.Appended((2 * it) + 3)), results);
-        Assert.Equal([2, 2, 20, 2 * LargestBatch], await one.Numbers("SELECT count(*) AS number FROM journal GROUP BY xmin::text ORDER BY 1"));
+        Assert.Equal(
+            Enumerable.Range(1, LargestBatch + 10).Select(it => new AppendResult.Appended((2 * it) + 3)),
+            results
+        );
+        Assert.Equal(
+            [2, 2, 20, 2 * LargestBatch],
+            await one.Numbers("SELECT count(*) AS number FROM journal GROUP BY xmin::text ORDER BY 1")
+        );
         Assert.Null((await one.Verify()).Break);
     }
 
@@ -78,8 +86,13 @@ public class HoldingTheLock
         relay.CutAt("the last one"u8.ToArray(), afterCommit: isCommitted);
 
         // Without a command and an expected version, only the basis keeps it from being written twice.
-        var last = Request(Feed, AppendRequest.AnyVersion) with { Shared = [new(Feed, "the last one", "{}", Caller.System, _ => [])] };
-        var result = (await BehindALock(database, one, [.. Enumerable.Range(1, LargestBatch).Select(it => Published(it)), last]))[^1];
+        var last = Request(Feed, AppendRequest.AnyVersion) with
+        {
+            Shared = [new(Feed, "the last one", "{}", Caller.System, _ => [])],
+        };
+        var result = (
+            await BehindALock(database, one, [.. Enumerable.Range(1, LargestBatch).Select(it => Published(it)), last])
+        )[^1];
 
         Assert.Equal(isCommitted, await Record.ExceptionAsync(() => result) is StorageException);
         Assert.Single(await one.Read(Feed), it => it.Type == "the last one");
@@ -94,32 +107,55 @@ public class HoldingTheLock
         await using var two = await Open(database);
 
         // Many callers keep the first process busy, so that it assumes to be alone.
-        await Task.WhenAll(Enumerable.Range(0, 10).Select(caller => Task.Run(async () =>
-        {
-            for (var version = 0; version < 30; version++)
-            {
-                Assert.IsType<AppendResult.Appended>(await (caller == 0 ? two : one).Append(Published(caller, version)));
-            }
-        })));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 10)
+                .Select(caller =>
+                    Task.Run(async () =>
+                    {
+                        for (var version = 0; version < 30; version++)
+                        {
+                            Assert.IsType<AppendResult.Appended>(
+                                await (caller == 0 ? two : one).Append(Published(caller, version))
+                            );
+                        }
+                    })
+                )
+        );
 
-        Assert.Equal(Enumerable.Range(1, 600).Select(it => (long)it), await one.Numbers("SELECT position AS number FROM journal ORDER BY position"));
+        Assert.Equal(
+            Enumerable.Range(1, 600).Select(it => (long)it),
+            await one.Numbers("SELECT position AS number FROM journal ORDER BY position")
+        );
         Assert.Equal(Enumerable.Range(1, 300).Select(it => (long)it), (await one.Read(Feed)).Select(it => it.Version));
         Assert.Null((await two.Verify()).Break);
     }
 
     /// <summary>Appends the first request while somebody else has the lock, and the others while it waits.</summary>
-    private static async Task<Task<AppendResult>[]> BehindALock(FreshDatabase database, OpenStorage storage, AppendRequest[] requests)
+    private static async Task<Task<AppendResult>[]> BehindALock(
+        FreshDatabase database,
+        OpenStorage storage,
+        AppendRequest[] requests
+    )
     {
-        await using NpgsqlConnection holder = new(new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString());
+        await using NpgsqlConnection holder = new(
+            new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString()
+        );
         await holder.OpenAsync();
         await using NpgsqlCommand hold = new("BEGIN; SELECT * FROM journal_head FOR UPDATE", holder);
         await hold.ExecuteNonQueryAsync();
         var first = storage.Append(requests[0]);
-        await using NpgsqlCommand waiting = new("SELECT count(*) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))", holder);
+        await using NpgsqlCommand waiting = new(
+            "SELECT count(*) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))",
+            holder
+        );
         await Waiting.Until(async () => (long)(await waiting.ExecuteScalarAsync())! > 0);
         return [first, .. requests.Skip(1).Select(storage.Append)];
     }
 
     private static AppendRequest Published(int update, long expected = 0) =>
-        Request($"update/u:{update}", expected, "published") with { Shared = [new(Feed, "joined", "{}", Caller.System, _ => [])] };
+        Request($"update/u:{update}", expected, "published") with
+        {
+            Shared = [new(Feed, "joined", "{}", Caller.System, _ => [])],
+        };
 }

@@ -20,7 +20,8 @@ public sealed class KeepingBackups : IAsyncLifetime
     private IEnumerable<string> Days =>
         There.Where(it => it.StartsWith("2026-03", StringComparison.Ordinal)).Select(it => it[8..10]);
 
-    private IEnumerable<string> There => Directory.GetFileSystemEntries(folder).Select(it => Path.GetFileName(it)!).Order(StringComparer.Ordinal);
+    private IEnumerable<string> There =>
+        Directory.GetFileSystemEntries(folder).Select(it => Path.GetFileName(it)!).Order(StringComparer.Ordinal);
 
     public async Task InitializeAsync()
     {

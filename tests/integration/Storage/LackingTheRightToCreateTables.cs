@@ -10,9 +10,14 @@ public class LackingTheRightToCreateTables
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var administrator = await Databases.AsSuperuser(database.Options.Database!);
-        await Databases.Administer(administrator, "DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT USAGE ON SCHEMA public TO PUBLIC");
+        await Databases.Administer(
+            administrator,
+            "DROP SCHEMA public CASCADE; CREATE SCHEMA public; GRANT USAGE ON SCHEMA public TO PUBLIC"
+        );
 
-        var refused = await Assert.ThrowsAsync<StartRefusedException>(() => PostgresInspection.Run(database.Options, default));
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            PostgresInspection.Run(database.Options, default)
+        );
 
         await Databases.Administer(administrator, refused.Message.Split("run ")[1].Split(" in that")[0]);
         await PostgresInspection.Run(database.Options, default);

@@ -18,11 +18,21 @@ public class LosingTheDiskWithTheKey
         }
 
         var backup = Path.Combine(Databases.Folder(), "backup");
-        await NetworkCopies.Backup(Settings(lost) with { JournalKey = lost.Options.JournalKey }, backup, withSecrets: false, _ => { });
+        await NetworkCopies.Backup(
+            Settings(lost) with
+            {
+                JournalKey = lost.Options.JournalKey,
+            },
+            backup,
+            withSecrets: false,
+            _ => { }
+        );
         await using var found = await Databases.Empty(kind);
         var settings = Settings(found);
 
-        var refused = await Assert.ThrowsAsync<StartRefusedException>(() => NetworkCopies.Restore(settings, backup, isKeyLost: false, _ => { }));
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            NetworkCopies.Restore(settings, backup, isKeyLost: false, _ => { })
+        );
         Assert.Contains("add --replace-journal-key", refused.Message, StringComparison.Ordinal);
         Assert.Empty(Directory.GetFileSystemEntries(found.Folder));
         await NetworkCopies.Restore(settings, backup, isKeyLost: true, _ => { });
@@ -39,11 +49,13 @@ public class LosingTheDiskWithTheKey
     {
         StorageOptions empty = new() { DataFolder = Databases.Folder() };
 
-        foreach (var command in new Func<Task>[]
-        {
-            () => JournalKeyReset.Run(empty, _ => { }, (_, _) => { }, CancellationToken.None),
-            () => JournalVerification.Run(empty, _ => { }, CancellationToken.None),
-        })
+        foreach (
+            var command in new Func<Task>[]
+            {
+                () => JournalKeyReset.Run(empty, _ => { }, (_, _) => { }, CancellationToken.None),
+                () => JournalVerification.Run(empty, _ => { }, CancellationToken.None),
+            }
+        )
         {
             var refused = await Assert.ThrowsAsync<StartRefusedException>(command);
             Assert.Contains("There is no network.db", refused.Message, StringComparison.Ordinal);
@@ -73,9 +85,12 @@ public class LosingTheDiskWithTheKey
 
         await using var after = await OpenStorage.Open(settings.Storage);
         Assert.Single(await after.Read("update/u:1"));
-        var refused = await Assert.ThrowsAsync<StartRefusedException>(() => NetworkCopies.Restore(settings, backup, isKeyLost: false, _ => { }));
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            NetworkCopies.Restore(settings, backup, isKeyLost: false, _ => { })
+        );
         Assert.Contains("contains 'network.db", refused.Message, StringComparison.Ordinal);
     }
 
-    private static SiloSettings Settings(FreshDatabase of) => new() { DataFolder = of.Folder, Database = of.Options.Database };
+    private static SiloSettings Settings(FreshDatabase of) =>
+        new() { DataFolder = of.Folder, Database = of.Options.Database };
 }

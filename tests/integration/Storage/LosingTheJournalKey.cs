@@ -12,7 +12,13 @@ public class LosingTheJournalKey
     public async Task is_made_good_by_a_process_that_still_runs(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
-        var (options, file) = (database.Options with { JournalKey = null }, Path.Combine(database.Folder, "journal.key"));
+        var (options, file) = (
+            database.Options with
+            {
+                JournalKey = null,
+            },
+            Path.Combine(database.Folder, "journal.key")
+        );
         await using var storage = await Open(options);
         var (key, secret) = (storage.Get<JournalKey>(), await File.ReadAllTextAsync(file));
         Assert.Equal(KeptSecret.There, key.Keep());
@@ -30,7 +36,13 @@ public class LosingTheJournalKey
     public async Task ends_with_another_key_when_it_is_lost_for_good(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
-        var (options, file) = (database.Options with { JournalKey = null }, Path.Combine(database.Folder, "journal.key"));
+        var (options, file) = (
+            database.Options with
+            {
+                JournalKey = null,
+            },
+            Path.Combine(database.Folder, "journal.key")
+        );
         await using (var before = await Open(options))
         {
             await before.Append(Request("update/u:1", 0, "a", "b"));
@@ -51,7 +63,9 @@ public class LosingTheJournalKey
         await using var after = await Open(options);
         Assert.Null((await after.Verify()).Break);
         Assert.Equal(["a", "b", "d"], (await after.Read("update/u:1")).Select(it => it.Type));
-        Assert.IsType<NetworkBackend.Shared.Journals.AppendResult.Appended>(await after.Append(Request("update/u:1", 3, "e")));
+        Assert.IsType<NetworkBackend.Shared.Journals.AppendResult.Appended>(
+            await after.Append(Request("update/u:1", 3, "e"))
+        );
         Assert.Null((await after.Verify()).Break);
         Assert.False(File.Exists(Path.Combine(database.Folder, "restored.due")));
     }
@@ -69,5 +83,6 @@ public class LosingTheJournalKey
         Assert.Contains("Another server uses", refused.Message, StringComparison.Ordinal);
     }
 
-    private static Task<bool> Replace(StorageOptions options) => JournalKeyReset.Run(options, _ => { }, (_, _) => { }, CancellationToken.None);
+    private static Task<bool> Replace(StorageOptions options) =>
+        JournalKeyReset.Run(options, _ => { }, (_, _) => { }, CancellationToken.None);
 }

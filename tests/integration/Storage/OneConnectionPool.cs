@@ -17,18 +17,21 @@ public class OneConnectionPool
     public async Task is_what_orleans_providers_share(bool isPostgres)
     {
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
-        builder.AddNetworkSilo(new SiloSettings
-        {
-            DataFolder = Path.GetTempPath(),
-            Database = isPostgres ? "Host=localhost;Database=network" : null,
-            Cluster = isPostgres ? new(System.Net.IPAddress.Loopback, 1, 2) : null,
-        });
+        builder.AddNetworkSilo(
+            new SiloSettings
+            {
+                DataFolder = Path.GetTempPath(),
+                Database = isPostgres ? "Host=localhost;Database=network" : null,
+                Cluster = isPostgres ? new(System.Net.IPAddress.Loopback, 1, 2) : null,
+            }
+        );
         await using var services = builder.Services.BuildServiceProvider();
         var pool = services.GetRequiredService<IDatabase>().Pool;
         var (storage, reminders, members) = (
             services.GetRequiredService<IOptionsMonitor<AdoNetGrainStorageOptions>>().Get("Default"),
             services.GetRequiredService<IOptions<AdoNetReminderTableOptions>>().Value,
-            services.GetRequiredService<IOptions<AdoNetClusteringSiloOptions>>().Value);
+            services.GetRequiredService<IOptions<AdoNetClusteringSiloOptions>>().Value
+        );
 
         Assert.NotNull(pool);
         Assert.Equal((pool, null), (storage.DataSource, storage.ConnectionString));

@@ -19,7 +19,9 @@ public class OneProcessOrSharingOnes
         var impatient = database.Options with { ClaimPatience = TimeSpan.FromMilliseconds(300) };
         await using (await Open(impatient with { Alone = first }))
         {
-            var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Open(impatient with { Alone = second }));
+            var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+                Open(impatient with { Alone = second })
+            );
             Assert.Contains(sentence, refused.Message, StringComparison.Ordinal);
         }
 
@@ -53,7 +55,9 @@ public class OneProcessOrSharingOnes
         await one.Locked();
         Assert.False(one.Get<DatabaseClaim>().Lost.IsCancellationRequested);
         Assert.IsType<AppendResult.Appended>(await one.Append(Request("update/u:1", 0, "a")));
-        await Assert.ThrowsAsync<StartRefusedException>(() => Open(database.Options with { Alone = true, ClaimPatience = TimeSpan.Zero }));
+        await Assert.ThrowsAsync<StartRefusedException>(() =>
+            Open(database.Options with { Alone = true, ClaimPatience = TimeSpan.Zero })
+        );
     }
 
     [PostgresFact]

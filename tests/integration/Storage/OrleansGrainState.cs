@@ -52,8 +52,12 @@ public class OrleansGrainState
         await using var orleans = await AdoNet.Open(storage.Database);
         Key[] keys =
         [
-            new(orleans, "order.state", 0, 0, "u:1"), new(orleans, "invoice.state", 0, 0, "u:1"), new(orleans, "order.state", 0, 0, "U:1"),
-            new(orleans, "order.state", 0, 1, "u:1"), new(orleans, "order.state", 1, 0, "u:1"), new(orleans, "order.state", 0, 1, null),
+            new(orleans, "order.state", 0, 0, "u:1"),
+            new(orleans, "invoice.state", 0, 0, "u:1"),
+            new(orleans, "order.state", 0, 0, "U:1"),
+            new(orleans, "order.state", 0, 1, "u:1"),
+            new(orleans, "order.state", 1, 0, "u:1"),
+            new(orleans, "order.state", 0, 1, null),
             new(orleans, "order.state", 0, 0, "u:1", "another service"),
         ];
         for (var i = 0; i < keys.Length; i++)
@@ -129,7 +133,9 @@ public class OrleansGrainState
         for (var i = 0; i < 20; i++)
         {
             var key = new Key(orleans, "order.state", 0, 0, $"u:{i}");
-            var versions = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Task.Run(() => key.Write(null, hello))));
+            var versions = await Task.WhenAll(
+                Enumerable.Range(0, 8).Select(_ => Task.Run(() => key.Write(null, hello)))
+            );
 
             Assert.Single(versions, version => version == 1);
             Assert.Equal(7, versions.Count(version => version is null));
@@ -147,7 +153,9 @@ public class OrleansGrainState
         await key.Write(null, hello);
         for (var version = 1; version < 20; version++)
         {
-            var versions = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Task.Run(() => key.Write(version, hello))));
+            var versions = await Task.WhenAll(
+                Enumerable.Range(0, 8).Select(_ => Task.Run(() => key.Write(version, hello)))
+            );
             Assert.Single(versions, after => after == version + 1);
             Assert.Equal(7, versions.Count(after => after is null));
         }
@@ -163,8 +171,9 @@ public class OrleansGrainState
         await storage.Run("CREATE TABLE once (id {int} PRIMARY KEY)");
         for (var i = 0; i < 10; i++)
         {
-            await Assert.ThrowsAnyAsync<System.Data.Common.DbException>(
-                () => orleans.Run("INSERT INTO once (id) VALUES (1); INSERT INTO once (id) VALUES (1)"));
+            await Assert.ThrowsAnyAsync<System.Data.Common.DbException>(() =>
+                orleans.Run("INSERT INTO once (id) VALUES (1); INSERT INTO once (id) VALUES (1)")
+            );
             Assert.Equal(i + 1, await key.Write(i == 0 ? null : i, hello));
         }
 
@@ -174,20 +183,36 @@ public class OrleansGrainState
     [Theory, InlineData("sqlite"), InlineData("postgres")]
     public void is_asked_for_without_opening_a_transaction(string dialect) =>
         Assert.All(
-            NetworkBackend.Silo.Storage.Schema.Script.Embedded(dialect).Where(script => script.Name.StartsWith("orleans-queries", StringComparison.Ordinal)),
-            script => Assert.DoesNotMatch(@"(?m)'\s*BEGIN|^\s*BEGIN(;| TRANSACTION)|COMMIT", script.Text));
+            NetworkBackend
+                .Silo.Storage.Schema.Script.Embedded(dialect)
+                .Where(script => script.Name.StartsWith("orleans-queries", StringComparison.Ordinal)),
+            script => Assert.DoesNotMatch(@"(?m)'\s*BEGIN|^\s*BEGIN(;| TRANSACTION)|COMMIT", script.Text)
+        );
 
-    private sealed class Key(AdoNet orleans, string name = "order.state", long n0 = 0, long n1 = 0, string? extension = "u:1", string service = "network")
+    private sealed class Key(
+        AdoNet orleans,
+        string name = "order.state",
+        long n0 = 0,
+        long n1 = 0,
+        string? extension = "u:1",
+        string service = "network"
+    )
     {
         private readonly (string, object?)[] identity =
         [
-            ("GrainIdHash", 17), ("GrainIdN0", n0), ("GrainIdN1", n1), ("GrainTypeHash", 4), ("GrainTypeString", name),
-            ("GrainIdExtensionString", extension ?? (object)typeof(string)), ("ServiceId", service),
+            ("GrainIdHash", 17),
+            ("GrainIdN0", n0),
+            ("GrainIdN1", n1),
+            ("GrainTypeHash", 4),
+            ("GrainTypeString", name),
+            ("GrainIdExtensionString", extension ?? (object)typeof(string)),
+            ("ServiceId", service),
         ];
 
         public Task<List<Dictionary<string, object?>>> Read() => orleans.Query("ReadFromStorageKey", identity);
 
-        public Task<int?> Write(int? version, byte[] payload) => Change("WriteToStorageKey", version, ("PayloadBinary", payload));
+        public Task<int?> Write(int? version, byte[] payload) =>
+            Change("WriteToStorageKey", version, ("PayloadBinary", payload));
 
         public Task<int?> Clear(int? version) => Change("ClearStorageKey", version);
 
@@ -195,7 +220,10 @@ public class OrleansGrainState
 
         private async Task<int?> Change(string key, int? version, params (string, object?)[] more)
         {
-            var rows = await orleans.Query(key, [.. identity, ("GrainStateVersion", version ?? (object)typeof(int)), .. more]);
+            var rows = await orleans.Query(
+                key,
+                [.. identity, ("GrainStateVersion", version ?? (object)typeof(int)), .. more]
+            );
             var after = rows.SingleOrDefault()?["NewGrainStateVersion"];
             return after is null ? null : Convert.ToInt32(after, CultureInfo.InvariantCulture);
         }

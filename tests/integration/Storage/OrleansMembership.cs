@@ -18,13 +18,25 @@ public class OrleansMembership
         await using var orleans = await AdoNet.Open(storage.Database);
         string[] clustering =
         [
-            "InsertMembershipVersionKey", "MembershipReadAllKey", "MembershipReadRowKey", "InsertMembershipKey", "UpdateMembershipKey",
-            "UpdateIAmAlivetimeKey", "GatewaysQueryKey", "DeleteMembershipTableEntriesKey", "CleanupDefunctSiloEntriesKey",
+            "InsertMembershipVersionKey",
+            "MembershipReadAllKey",
+            "MembershipReadRowKey",
+            "InsertMembershipKey",
+            "UpdateMembershipKey",
+            "UpdateIAmAlivetimeKey",
+            "GatewaysQueryKey",
+            "DeleteMembershipTableEntriesKey",
+            "CleanupDefunctSiloEntriesKey",
         ];
         string[] reminders =
         [
-            "ReadReminderRowsKey", "ReadReminderRowKey", "ReadRangeRows1Key", "ReadRangeRows2Key", "UpsertReminderRowKey",
-            "DeleteReminderRowKey", "DeleteReminderRowsKey",
+            "ReadReminderRowsKey",
+            "ReadReminderRowKey",
+            "ReadRangeRows1Key",
+            "ReadRangeRows2Key",
+            "UpsertReminderRowKey",
+            "DeleteReminderRowKey",
+            "DeleteReminderRowsKey",
         ];
         string[] persistence = ["ReadFromStorageKey", "WriteToStorageKey", "ClearStorageKey", "DeleteStorageKey"];
 
@@ -75,11 +87,15 @@ public class OrleansMembership
         var table = new Table(orleans);
         await table.Begin();
         await table.Insert(7, 0);
-        const string Suspects = "10.0.0.1:11111@5,2026-03-01 12:00:00.123 GMT|10.0.0.2:11111@6,2026-03-01 12:00:01.000 GMT";
+        const string Suspects =
+            "10.0.0.1:11111@5,2026-03-01 12:00:00.123 GMT|10.0.0.2:11111@6,2026-03-01 12:00:01.000 GMT";
         Assert.True(await table.Update(7, 1, Dead, Suspects));
 
         var row = Assert.Single(await table.Read(7));
-        Assert.Equal(("10.0.0.7", "silo-7", "host-7", Suspects), (row["Address"], row["SiloName"], row["HostName"], row["SuspectTimes"]));
+        Assert.Equal(
+            ("10.0.0.7", "silo-7", "host-7", Suspects),
+            (row["Address"], row["SiloName"], row["HostName"], row["SuspectTimes"])
+        );
         Assert.Equal([11111, 7, Dead, 30000, 2], Numbers(row, "Port", "Generation", "Status", "ProxyPort", "Version"));
         Assert.Equal(noon.AddTicks(1230), Time(row["StartTime"]));
         Assert.Equal(noon.AddSeconds(7), Time(row["IAmAliveTime"]));
@@ -144,12 +160,16 @@ public class OrleansMembership
         await table.Begin();
         await table.Insert(1, 0);
 
-        await Task.WhenAll(Enumerable.Range(0, 19).Select(_ => Task.Run(async () =>
-        {
-            while (!await table.Update(1, await table.Version(), Active))
-            {
-            }
-        })));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 19)
+                .Select(_ =>
+                    Task.Run(async () =>
+                    {
+                        while (!await table.Update(1, await table.Version(), Active)) { }
+                    })
+                )
+        );
 
         Assert.Equal(20, await table.Version());
     }
@@ -166,7 +186,9 @@ public class OrleansMembership
         await table.Insert(2, 1, Active, proxyPort: 0);
         await table.Insert(3, 2, Dead);
 
-        var gateway = Assert.Single(await orleans.Query("GatewaysQueryKey", ("DeploymentId", "network"), ("Status", Active)));
+        var gateway = Assert.Single(
+            await orleans.Query("GatewaysQueryKey", ("DeploymentId", "network"), ("Status", Active))
+        );
 
         Assert.Equal("10.0.0.1", gateway["Address"]);
         Assert.Equal([30000, 1], Numbers(gateway, "ProxyPort", "Generation"));
@@ -184,7 +206,11 @@ public class OrleansMembership
         await table.Insert(2, 1, Active);
         await table.Insert(30, 2, Dead);
 
-        await orleans.Query("CleanupDefunctSiloEntriesKey", ("DeploymentId", "network"), ("IAmAliveTime", noon.AddSeconds(30)));
+        await orleans.Query(
+            "CleanupDefunctSiloEntriesKey",
+            ("DeploymentId", "network"),
+            ("IAmAliveTime", noon.AddSeconds(30))
+        );
 
         Assert.Equal(["10.0.0.2", "10.0.0.30"], (await table.ReadAll()).Select(row => row["Address"]).Order());
         Assert.Equal(3, await table.Version());
@@ -196,7 +222,8 @@ public class OrleansMembership
         [.. columns.Select(column => Convert.ToInt32(row[column], CultureInfo.InvariantCulture))];
 
     /// <summary>SQLite keeps times as text, which its driver reads back when asked for a time.</summary>
-    private static DateTime Time(object? value) => value as DateTime? ?? DateTime.Parse((string)value!, CultureInfo.InvariantCulture);
+    private static DateTime Time(object? value) =>
+        value as DateTime? ?? DateTime.Parse((string)value!, CultureInfo.InvariantCulture);
 
     private sealed class Table(AdoNet orleans)
     {
@@ -205,20 +232,39 @@ public class OrleansMembership
 
         public Task<bool> Begin() => orleans.Ask("InsertMembershipVersionKey", ("DeploymentId", "network"));
 
-        public Task<List<Dictionary<string, object?>>> ReadAll() => orleans.Query("MembershipReadAllKey", ("DeploymentId", "network"));
+        public Task<List<Dictionary<string, object?>>> ReadAll() =>
+            orleans.Query("MembershipReadAllKey", ("DeploymentId", "network"));
 
-        public Task<List<Dictionary<string, object?>>> Read(int silo) => orleans.Query("MembershipReadRowKey", Address(silo));
+        public Task<List<Dictionary<string, object?>>> Read(int silo) =>
+            orleans.Query("MembershipReadRowKey", Address(silo));
 
         public async Task<int> Version() => Numbers((await ReadAll())[0], "Version")[0];
 
-        public Task<bool> Insert(int silo, int version, int status = 1, int proxyPort = 30000) => orleans.Ask(
-            "InsertMembershipKey",
-            [.. Address(silo), ("IAmAliveTime", noon.AddSeconds(silo)), ("SiloName", $"silo-{silo}"), ("HostName", $"host-{silo}"),
-                ("StartTime", noon.AddTicks(1230)), ("Status", status), ("ProxyPort", proxyPort), ("Version", version)]);
+        public Task<bool> Insert(int silo, int version, int status = 1, int proxyPort = 30000) =>
+            orleans.Ask(
+                "InsertMembershipKey",
+                [
+                    .. Address(silo),
+                    ("IAmAliveTime", noon.AddSeconds(silo)),
+                    ("SiloName", $"silo-{silo}"),
+                    ("HostName", $"host-{silo}"),
+                    ("StartTime", noon.AddTicks(1230)),
+                    ("Status", status),
+                    ("ProxyPort", proxyPort),
+                    ("Version", version),
+                ]
+            );
 
-        public Task<bool> Update(int silo, int version, int status, string? suspects = null) => orleans.Ask(
-            "UpdateMembershipKey",
-            [.. Address(silo), ("IAmAliveTime", noon.AddSeconds(silo)), ("Status", status), ("SuspectTimes", suspects ?? (object)typeof(string)),
-                ("Version", version)]);
+        public Task<bool> Update(int silo, int version, int status, string? suspects = null) =>
+            orleans.Ask(
+                "UpdateMembershipKey",
+                [
+                    .. Address(silo),
+                    ("IAmAliveTime", noon.AddSeconds(silo)),
+                    ("Status", status),
+                    ("SuspectTimes", suspects ?? (object)typeof(string)),
+                    ("Version", version),
+                ]
+            );
     }
 }

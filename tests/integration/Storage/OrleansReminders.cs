@@ -17,7 +17,14 @@ public class OrleansReminders
         var first = await Upsert(orleans, "user/u:1", "wake", 5, 60_000);
         var second = await Upsert(orleans, "user/u:1", "wake", 5, 3_000_000_000L);
 
-        var row = Assert.Single(await orleans.Query("ReadReminderRowKey", ("ServiceId", "network"), ("GrainId", "user/u:1"), ("ReminderName", "wake")));
+        var row = Assert.Single(
+            await orleans.Query(
+                "ReadReminderRowKey",
+                ("ServiceId", "network"),
+                ("GrainId", "user/u:1"),
+                ("ReminderName", "wake")
+            )
+        );
         Assert.Equal(("user/u:1", "wake"), (row["GrainId"], row["ReminderName"]));
         Assert.Equal(3_000_000_000L, Convert.ToInt64(row["Period"], CultureInfo.InvariantCulture));
         Assert.Equal(second, Convert.ToInt32(row["Version"], CultureInfo.InvariantCulture));
@@ -53,7 +60,10 @@ public class OrleansReminders
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
         int[] edges = [int.MinValue, -1, 0, 1, int.MaxValue];
-        var hashes = edges.Concat(Enumerable.Range(0, 200).Select(_ => random.Next(int.MinValue, int.MaxValue))).Distinct().ToArray();
+        var hashes = edges
+            .Concat(Enumerable.Range(0, 200).Select(_ => random.Next(int.MinValue, int.MaxValue)))
+            .Distinct()
+            .ToArray();
         foreach (var hash in hashes)
         {
             await Upsert(orleans, $"user/u:{hash}", "wake", hash, 60_000);
@@ -61,15 +71,27 @@ public class OrleansReminders
 
         for (var trial = 0; trial < 200; trial++)
         {
-            var begin = random.Next(3) == 0 ? hashes[random.Next(hashes.Length)] : random.Next(int.MinValue, int.MaxValue);
-            var end = trial % 10 == 0 ? begin : random.Next(3) == 0 ? hashes[random.Next(hashes.Length)] : random.Next(int.MinValue, int.MaxValue);
-            var expected = hashes.Where(hash => begin < end ? hash > begin && hash <= end : hash > begin || hash <= end);
+            var begin =
+                random.Next(3) == 0 ? hashes[random.Next(hashes.Length)] : random.Next(int.MinValue, int.MaxValue);
+            var end =
+                trial % 10 == 0 ? begin
+                : random.Next(3) == 0 ? hashes[random.Next(hashes.Length)]
+                : random.Next(int.MinValue, int.MaxValue);
+            var expected = hashes.Where(hash =>
+                begin < end ? hash > begin && hash <= end : hash > begin || hash <= end
+            );
 
             var rows = await orleans.Query(
-                begin < end ? "ReadRangeRows1Key" : "ReadRangeRows2Key", ("ServiceId", "network"), ("BeginHash", begin), ("EndHash", end));
+                begin < end ? "ReadRangeRows1Key" : "ReadRangeRows2Key",
+                ("ServiceId", "network"),
+                ("BeginHash", begin),
+                ("EndHash", end)
+            );
 
-            Assert.Equal(expected.Select(hash => $"user/u:{hash}").Order(StringComparer.Ordinal),
-                rows.Select(row => (string)row["GrainId"]!).Order(StringComparer.Ordinal));
+            Assert.Equal(
+                expected.Select(hash => $"user/u:{hash}").Order(StringComparer.Ordinal),
+                rows.Select(row => (string)row["GrainId"]!).Order(StringComparer.Ordinal)
+            );
         }
     }
 
@@ -80,7 +102,9 @@ public class OrleansReminders
         await using var storage = await Open(database);
         await using var orleans = await AdoNet.Open(storage.Database);
 
-        var versions = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => Task.Run(() => Upsert(orleans, "user/u:1", "wake", 1, 60_000))));
+        var versions = await Task.WhenAll(
+            Enumerable.Range(0, 20).Select(_ => Task.Run(() => Upsert(orleans, "user/u:1", "wake", 1, 60_000)))
+        );
 
         Assert.Equal(20, versions.Distinct().Count());
         Assert.Single(await orleans.Query("ReadReminderRowsKey", ("ServiceId", "network"), ("GrainId", "user/u:1")));
@@ -89,11 +113,23 @@ public class OrleansReminders
     private static async Task<int> Upsert(AdoNet orleans, string grain, string name, int hash, long period)
     {
         var rows = await orleans.Query(
-            "UpsertReminderRowKey", ("ServiceId", "network"), ("GrainHash", hash), ("GrainId", grain), ("ReminderName", name), ("StartTime", noon),
-            ("Period", period <= int.MaxValue ? (int)period : period));
+            "UpsertReminderRowKey",
+            ("ServiceId", "network"),
+            ("GrainHash", hash),
+            ("GrainId", grain),
+            ("ReminderName", name),
+            ("StartTime", noon),
+            ("Period", period <= int.MaxValue ? (int)period : period)
+        );
         return Convert.ToInt32(Assert.Single(rows)["Version"], CultureInfo.InvariantCulture);
     }
 
     private static Task<bool> Delete(AdoNet orleans, string grain, string name, int version) =>
-        orleans.Ask("DeleteReminderRowKey", ("ServiceId", "network"), ("GrainId", grain), ("ReminderName", name), ("Version", version));
+        orleans.Ask(
+            "DeleteReminderRowKey",
+            ("ServiceId", "network"),
+            ("GrainId", grain),
+            ("ReminderName", name),
+            ("Version", version)
+        );
 }

@@ -20,7 +20,9 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         var processes = await OpenSeveral(database, Writers);
 
-        var writing = Task.WhenAll(processes.Select((process, writer) => Write(process, writer, new Random(seed + writer))));
+        var writing = Task.WhenAll(
+            processes.Select((process, writer) => Write(process, writer, new Random(seed + writer)))
+        );
         var seen = await Follow(processes[0], Writers * EventsEach, writing);
         await writing;
 
@@ -34,13 +36,19 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         var processes = await OpenSeveral(database, 8);
 
-        var writing = Task.WhenAll(Enumerable.Range(0, Writers).Select(async writer =>
-        {
-            for (var version = 0; version < EventsEach; version++)
-            {
-                Assert.IsType<AppendResult.Appended>(await processes[writer % 8].Append(Request($"update/u:{writer}", version, "a")));
-            }
-        }));
+        var writing = Task.WhenAll(
+            Enumerable
+                .Range(0, Writers)
+                .Select(async writer =>
+                {
+                    for (var version = 0; version < EventsEach; version++)
+                    {
+                        Assert.IsType<AppendResult.Appended>(
+                            await processes[writer % 8].Append(Request($"update/u:{writer}", version, "a"))
+                        );
+                    }
+                })
+        );
         var seen = await Follow(processes[0], Writers * EventsEach, writing);
         await writing;
 
@@ -58,18 +66,26 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
         var seed = Environment.TickCount;
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);
-        await storage.Run("CREATE TABLE numbered (position bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, writer int NOT NULL)");
-        await using var source = NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(database.Options.Database) { MaxPoolSize = Writers });
+        await storage.Run(
+            "CREATE TABLE numbered (position bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, writer int NOT NULL)"
+        );
+        await using var source = NpgsqlDataSource.Create(
+            new NpgsqlConnectionStringBuilder(database.Options.Database) { MaxPoolSize = Writers }
+        );
         await Task.WhenAll(Enumerable.Range(0, Writers).Select(_ => Insert(source, -1, 50)));
 
-        var writing = Task.WhenAll(Enumerable.Range(0, Writers).Select(async writer =>
-        {
-            var random = new Random(seed + writer);
-            for (var i = 0; i < EventsEach; i++)
-            {
-                await Insert(source, writer, random.Next(4));
-            }
-        }));
+        var writing = Task.WhenAll(
+            Enumerable
+                .Range(0, Writers)
+                .Select(async writer =>
+                {
+                    var random = new Random(seed + writer);
+                    for (var i = 0; i < EventsEach; i++)
+                    {
+                        await Insert(source, writer, random.Next(4));
+                    }
+                })
+        );
         var seen = await Follow(storage, Writers * EventsEach, writing, "numbered WHERE writer >= 0 AND");
         await writing;
 
@@ -82,7 +98,9 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
     {
         for (var version = 0; version < EventsEach; version++)
         {
-            var open = Statement.Of($"SELECT pg_sleep({random.Next(4).ToString(CultureInfo.InvariantCulture)}::float / 1000)");
+            var open = Statement.Of(
+                $"SELECT pg_sleep({random.Next(4).ToString(CultureInfo.InvariantCulture)}::float / 1000)"
+            );
             var request = Request($"update/u:{writer}", version) with { Events = [new("a", "{}", [open])] };
             Assert.IsType<AppendResult.Appended>(await process.Append(request));
         }
@@ -93,21 +111,34 @@ public class PositionsUnderConcurrency(ITestOutputHelper output)
         await using var connection = await source.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
         await using var command = new NpgsqlCommand(
-            "INSERT INTO numbered (writer) VALUES ($1)", connection, transaction) { Parameters = { new() { Value = writer } } };
+            "INSERT INTO numbered (writer) VALUES ($1)",
+            connection,
+            transaction
+        )
+        {
+            Parameters = { new() { Value = writer } },
+        };
         await command.ExecuteNonQueryAsync();
         await Task.Delay(milliseconds);
         await transaction.CommitAsync();
     }
 
     /// <summary>Reads by number alone, as any follower of the journal does, until all are there or the writers are done.</summary>
-    private static async Task<List<long>> Follow(OpenStorage storage, int count, Task writing, string table = "journal WHERE")
+    private static async Task<List<long>> Follow(
+        OpenStorage storage,
+        int count,
+        Task writing,
+        string table = "journal WHERE"
+    )
     {
         var seen = new List<long>();
         while (true)
         {
             var done = writing.IsCompleted;
             var last = seen.Count == 0 ? 0 : seen[^1];
-            var more = await storage.Numbers($"SELECT position AS number FROM {table} position > {last} ORDER BY position");
+            var more = await storage.Numbers(
+                $"SELECT position AS number FROM {table} position > {last} ORDER BY position"
+            );
             seen.AddRange(more);
             if (done || seen.Count >= count)
             {

@@ -22,12 +22,17 @@ public class RandomHistories(ITestOutputHelper output)
         await using var two = await Open(database);
         await one.Run($"CREATE TABLE seats (taken {{int}} NOT NULL); INSERT INTO seats VALUES (0)");
 
-        var answers = await Task.WhenAll(Enumerable.Range(0, Callers).Select(caller => Act(caller % 2 == 0 ? one : two, new Random(seed + caller))));
+        var answers = await Task.WhenAll(
+            Enumerable.Range(0, Callers).Select(caller => Act(caller % 2 == 0 ? one : two, new Random(seed + caller)))
+        );
 
         await Compare(one, [.. answers.SelectMany(answer => answer)]);
     }
 
-    private static async Task<List<(AppendRequest Request, AppendResult Result)>> Act(OpenStorage process, Random random)
+    private static async Task<List<(AppendRequest Request, AppendResult Result)>> Act(
+        OpenStorage process,
+        Random random
+    )
     {
         var answers = new List<(AppendRequest, AppendResult)>();
         for (var step = 0; step < Steps; step++)
@@ -35,7 +40,9 @@ public class RandomHistories(ITestOutputHelper output)
             var stream = streams[random.Next(streams.Length)];
             var version = (await process.Read(stream)).Length;
             var seat = Statement.Of($"UPDATE seats SET taken = taken + 1 WHERE taken < {Capacity}", "full");
-            var events = Enumerable.Range(0, random.Next(4)).Select(i => new NewEvent($"e{i}", "{}", random.Next(3) == 0 ? [seat] : []));
+            var events = Enumerable
+                .Range(0, random.Next(4))
+                .Select(i => new NewEvent($"e{i}", "{}", random.Next(3) == 0 ? [seat] : []));
             var request = Request(stream, Math.Max(0, version + random.Next(-1, 2))) with
             {
                 Events = [.. events],
@@ -54,7 +61,10 @@ public class RandomHistories(ITestOutputHelper output)
         Assert.InRange(seats, 0, Capacity);
         Assert.Equal([seats], await storage.Numbers("SELECT taken AS number FROM seats"));
         Assert.True(answers.All(answer => answer.Result is not AppendResult.Broken) || seats > Capacity - 4);
-        Assert.Equal([appended.Sum(answer => answer.Request.Events.Length)], await storage.Numbers("SELECT position AS number FROM journal_head"));
+        Assert.Equal(
+            [appended.Sum(answer => answer.Request.Events.Length)],
+            await storage.Numbers("SELECT position AS number FROM journal_head")
+        );
         foreach (var stream in streams)
         {
             var expected = appended
@@ -63,7 +73,10 @@ public class RandomHistories(ITestOutputHelper output)
                 .SelectMany(answer => answer.Request.Events.Select(it => it.Type));
             var found = await storage.Read(stream);
             Assert.Equal(expected, found.Select(it => it.Type));
-            Assert.Equal(Enumerable.Range(1, found.Length).Select(version => (long)version), found.Select(it => it.Version));
+            Assert.Equal(
+                Enumerable.Range(1, found.Length).Select(version => (long)version),
+                found.Select(it => it.Version)
+            );
         }
 
         CompareCommands(answers);
@@ -72,15 +85,24 @@ public class RandomHistories(ITestOutputHelper output)
 
     private static void CompareCommands(List<(AppendRequest Request, AppendResult Result)> answers)
     {
-        foreach (var command in answers.Where(answer => answer.Request.Command is not null).GroupBy(answer => answer.Request.Command!.Id))
+        foreach (
+            var command in answers
+                .Where(answer => answer.Request.Command is not null)
+                .GroupBy(answer => answer.Request.Command!.Id)
+        )
         {
             var carriedOut = command.Where(answer => answer.Result is AppendResult.Appended).ToList();
             Assert.InRange(carriedOut.Count, 0, 1);
             Assert.All(command.Select(answer => answer.Result).OfType<AppendResult.Repeated>(), repeated =>
             {
                 var (request, result) = Assert.Single(carriedOut);
-                Assert.Equal((request.Stream, ((AppendResult.Appended)result).Position), (repeated.First.Stream, repeated.First.Position));
-                Assert.True(request.Events.IsEmpty || repeated.First.Version == request.Expected + request.Events.Length);
+                Assert.Equal(
+                    (request.Stream, ((AppendResult.Appended)result).Position),
+                    (repeated.First.Stream, repeated.First.Position)
+                );
+                Assert.True(
+                    request.Events.IsEmpty || repeated.First.Version == request.Expected + request.Events.Length
+                );
             });
         }
     }

@@ -13,8 +13,13 @@ public class ReadingInVain
         await using var storage = await Open(database);
         for (var i = 0; i < 3; i++)
         {
-            await Assert.ThrowsAsync<SqliteException>(
-                async () => await storage.Database.Read(new("SELECT nothing FROM nowhere", []), row => row.Long("nothing"), CancellationToken.None));
+            await Assert.ThrowsAsync<SqliteException>(async () =>
+                await storage.Database.Read(
+                    new("SELECT nothing FROM nowhere", []),
+                    row => row.Long("nothing"),
+                    CancellationToken.None
+                )
+            );
         }
 
         // As Orleans does for a snapshot or a reminder.

@@ -13,7 +13,8 @@ public class Rebuilding
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         await storage.Run(
-            "CREATE TABLE letter (id {text} PRIMARY KEY, latest {text} NOT NULL, changes {int} NOT NULL, position {big} NOT NULL, at {time} NOT NULL); CREATE TABLE tally (type {text} PRIMARY KEY, number {int} NOT NULL)");
+            "CREATE TABLE letter (id {text} PRIMARY KEY, latest {text} NOT NULL, changes {int} NOT NULL, position {big} NOT NULL, at {time} NOT NULL); CREATE TABLE tally (type {text} PRIMARY KEY, number {int} NOT NULL)"
+        );
         for (var round = 0; round < 4; round++)
         {
             for (var i = 0; i < 200; i++)
@@ -27,7 +28,8 @@ public class Rebuilding
         await storage.Append(Request("other/o:1", 0, "ignored"));
         var before = await Everything(storage);
         await storage.Run(
-            "UPDATE letter SET latest = 'wrong'; DELETE FROM tally; INSERT INTO letter SELECT 'l:extra', latest, changes, position, at FROM letter WHERE id = 'letter/l:1'");
+            "UPDATE letter SET latest = 'wrong'; DELETE FROM tally; INSERT INTO letter SELECT 'l:extra', latest, changes, position, at FROM letter WHERE id = 'letter/l:1'"
+        );
 
         var replayed = await new ReadModelRebuild(storage.Database, [new Letters()]).Run(CancellationToken.None);
 
@@ -43,18 +45,27 @@ public class Rebuilding
         await using var storage = await Open(database);
         await storage.Append(Request("letter/l:1", 0, "a"));
 
-        await Assert.ThrowsAnyAsync<Exception>(() => new ReadModelRebuild(storage.Database, [new Letters()]).Run(CancellationToken.None));
+        await Assert.ThrowsAnyAsync<Exception>(() =>
+            new ReadModelRebuild(storage.Database, [new Letters()]).Run(CancellationToken.None)
+        );
 
         Assert.IsType<AppendResult.Appended>(await storage.Append(Request("letter/l:1", 1, "b")));
     }
 
     private static async Task<List<string>> Everything(OpenStorage storage) =>
-    [
-        .. await storage.Rows.Query(
-            $"SELECT id, latest, changes, position, at FROM letter ORDER BY id",
-            row => $"{row.Text("id")} {row.Text("latest")} {row.Long("changes")} {row.Long("position")} {row.Time("at"):O}", CancellationToken.None),
-        .. await storage.Rows.Query($"SELECT type, number FROM tally ORDER BY type", row => $"{row.Text("type")} {row.Long("number")}", CancellationToken.None),
-    ];
+        [
+            .. await storage.Rows.Query(
+                $"SELECT id, latest, changes, position, at FROM letter ORDER BY id",
+                row =>
+                    $"{row.Text("id")} {row.Text("latest")} {row.Long("changes")} {row.Long("position")} {row.Time("at"):O}",
+                CancellationToken.None
+            ),
+            .. await storage.Rows.Query(
+                $"SELECT type, number FROM tally ORDER BY type",
+                row => $"{row.Text("type")} {row.Long("number")}",
+                CancellationToken.None
+            ),
+        ];
 
     private sealed class Letters : IReplay
     {
@@ -65,17 +76,21 @@ public class Rebuilding
         public IStreamReplay Start(string stream) => new OfStream(stream);
 
         public static IEnumerable<Statement> Rows(string id, long changes, string type, DateTimeOffset at) =>
-        [
-            Statement.Of(
-                $"INSERT INTO letter (id, latest, changes, position, at) VALUES ({id}, {type}, {changes}, {EventPosition.OfThisEvent}, {at}) ON CONFLICT (id) DO UPDATE SET latest = excluded.latest, changes = excluded.changes, position = excluded.position, at = excluded.at"),
-            Statement.Of($"INSERT INTO tally (type, number) VALUES ({type}, 1) ON CONFLICT (type) DO UPDATE SET number = tally.number + 1"),
-        ];
+            [
+                Statement.Of(
+                    $"INSERT INTO letter (id, latest, changes, position, at) VALUES ({id}, {type}, {changes}, {EventPosition.OfThisEvent}, {at}) ON CONFLICT (id) DO UPDATE SET latest = excluded.latest, changes = excluded.changes, position = excluded.position, at = excluded.at"
+                ),
+                Statement.Of(
+                    $"INSERT INTO tally (type, number) VALUES ({type}, 1) ON CONFLICT (type) DO UPDATE SET number = tally.number + 1"
+                ),
+            ];
 
         private sealed class OfStream(string stream) : IStreamReplay
         {
             private long changes;
 
-            public ImmutableArray<Statement> Next(RecordedEvent recorded) => [.. Letters.Rows(stream, ++changes, recorded.Type, recorded.At)];
+            public ImmutableArray<Statement> Next(RecordedEvent recorded) =>
+                [.. Letters.Rows(stream, ++changes, recorded.Type, recorded.At)];
         }
     }
 }

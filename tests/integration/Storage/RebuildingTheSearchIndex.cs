@@ -63,11 +63,14 @@ public class RebuildingTheSearchIndex
     private static Task<IEnumerable<long>> Find(OpenStorage storage, string word) =>
         storage.Numbers($"SELECT rowid AS number FROM search_index WHERE search_index MATCH '{word}'");
 
-    private static Task Insert(OpenStorage storage, int documents) => storage.Run($"""
-        WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < {documents})
-        INSERT INTO search_document (number, kind, id, texts, labels, terms)
-        SELECT -n, 'update', n, '', '', '{Secret} ord' || n FROM numbers
-        """);
+    private static Task Insert(OpenStorage storage, int documents) =>
+        storage.Run(
+            $"""
+            WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < {documents})
+            INSERT INTO search_document (number, kind, id, texts, labels, terms)
+            SELECT -n, 'update', n, '', '', '{Secret} ord' || n FROM numbers
+            """
+        );
 
     private static async Task<bool> IsInTheFile(OpenStorage storage, FreshDatabase database)
     {
@@ -85,11 +88,13 @@ public class RebuildingTheSearchIndex
         public IStreamReplay Start(string stream) => this;
 
         public ImmutableArray<Statement> Next(RecordedEvent recorded) =>
-        [
-            Statement.Of($"""
-                INSERT INTO search_document (number, kind, id, texts, labels, terms)
-                VALUES ({recorded.Position}, 'word', {recorded.Position}, '', '', {recorded.Type})
-                """),
-        ];
+            [
+                Statement.Of(
+                    $"""
+                    INSERT INTO search_document (number, kind, id, texts, labels, terms)
+                    VALUES ({recorded.Position}, 'word', {recorded.Position}, '', '', {recorded.Type})
+                    """
+                ),
+            ];
     }
 }

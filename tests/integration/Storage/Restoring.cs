@@ -16,7 +16,11 @@ public class Restoring
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Open(database));
 
-        Assert.Contains("the event log ends at position 3, but there is an anchor at 6. If an older copy was restored, start once with --restored", refused.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "the event log ends at position 3, but there is an anchor at 6. If an older copy was restored, start once with --restored",
+            refused.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory, MemberData(nameof(Kinds))]
@@ -35,7 +39,11 @@ public class Restoring
         await File.WriteAllTextAsync(anchors, kept);
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Open(database));
 
-        Assert.Contains("the events up to position 6 do not match their anchor", refused.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "the events up to position 6 do not match their anchor",
+            refused.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory, MemberData(nameof(Kinds))]
@@ -48,7 +56,11 @@ public class Restoring
         {
             begun = await Epoch(storage);
             Assert.True(begun > 1_700_000_000, "an epoch is the second in which it began");
-            Assert.EndsWith($" restored {begun}", (await File.ReadAllLinesAsync(Path.Combine(database.Folder, "anchors.log")))[^1], StringComparison.Ordinal);
+            Assert.EndsWith(
+                $" restored {begun}",
+                (await File.ReadAllLinesAsync(Path.Combine(database.Folder, "anchors.log")))[^1],
+                StringComparison.Ordinal
+            );
             await storage.Append(Request("update/u:2", 0, "d", "e"));
             await storage.Get<Anchors>().Write(CancellationToken.None);
             Assert.Equal(5, storage.Get<Anchors>().Last());
@@ -58,7 +70,11 @@ public class Restoring
         await using var again = await Open(database);
         Assert.Equal(begun, await Epoch(again));
         await again.Run("UPDATE journal SET hash = (SELECT hash FROM journal WHERE position = 1) WHERE position = 4");
-        Assert.Contains("was changed after it was written", (await again.Verify()).Break?.What, StringComparison.Ordinal);
+        Assert.Contains(
+            "was changed after it was written",
+            (await again.Verify()).Break?.What,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory, MemberData(nameof(Kinds))]
@@ -108,6 +124,14 @@ public class Restoring
     }
 
     private static async Task<long> Epoch(OpenStorage storage) =>
-        long.Parse((await storage.Rows.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value"), CancellationToken.None))[0],
-            null);
+        long.Parse(
+            (
+                await storage.Rows.Query(
+                    $"SELECT value FROM installation WHERE name = {"epoch"}",
+                    row => row.Text("value"),
+                    CancellationToken.None
+                )
+            )[0],
+            null
+        );
 }

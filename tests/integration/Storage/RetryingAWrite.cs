@@ -28,7 +28,8 @@ public class RetryingAWrite
     }
 
     [PostgresFact]
-    public async Task happens_after_a_pause_between_two_statements() => await PausesOnce(session => session.Script("SELECT 1"));
+    public async Task happens_after_a_pause_between_two_statements() =>
+        await PausesOnce(session => session.Script("SELECT 1"));
 
     [PostgresFact]
     public async Task happens_after_a_pause_right_before_the_commit() => await PausesOnce(_ => ValueTask.CompletedTask);
@@ -39,11 +40,13 @@ public class RetryingAWrite
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);
 
-        var error = await Assert.ThrowsAsync<StorageException>(() => storage.Database.WriteWithRetry(async session =>
-        {
-            attempts++;
-            return await session.Execute($"SELECT pg_terminate_backend(pg_backend_pid())");
-        }));
+        var error = await Assert.ThrowsAsync<StorageException>(() =>
+            storage.Database.WriteWithRetry(async session =>
+            {
+                attempts++;
+                return await session.Execute($"SELECT pg_terminate_backend(pg_backend_pid())");
+            })
+        );
 
         Assert.Equal((2, "storage.unavailable"), (attempts, error.Code));
         Assert.Contains($"SQLSTATE {PostgresErrorCodes.AdminShutdown}", error.Message, StringComparison.Ordinal);
@@ -59,14 +62,17 @@ public class RetryingAWrite
             CREATE FUNCTION leave() RETURNS trigger LANGUAGE plpgsql
               AS $$ BEGIN PERFORM pg_terminate_backend(pg_backend_pid()); PERFORM pg_sleep(60); RETURN NULL; END $$;
             CREATE CONSTRAINT TRIGGER leaving AFTER INSERT ON installation INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION leave()
-            """);
+            """
+        );
 
-        await Assert.ThrowsAsync<StorageException>(() => storage.Database.WriteWithRetry(async session =>
-        {
-            await Insert(session);
-            await session.Commit();
-            return true;
-        }));
+        await Assert.ThrowsAsync<StorageException>(() =>
+            storage.Database.WriteWithRetry(async session =>
+            {
+                await Insert(session);
+                await session.Commit();
+                return true;
+            })
+        );
 
         Assert.Equal(1, attempts);
     }
@@ -77,12 +83,14 @@ public class RetryingAWrite
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);
 
-        await Assert.ThrowsAsync<StorageException>(() => storage.Database.WriteWithRetry(async session =>
-        {
-            await Insert(session);
-            await session.Script("SET LOCAL statement_timeout = 10");
-            return await session.Execute($"SELECT pg_sleep(60)");
-        }));
+        await Assert.ThrowsAsync<StorageException>(() =>
+            storage.Database.WriteWithRetry(async session =>
+            {
+                await Insert(session);
+                await session.Script("SET LOCAL statement_timeout = 10");
+                return await session.Execute($"SELECT pg_sleep(60)");
+            })
+        );
 
         Assert.Equal(1, attempts);
     }
@@ -112,8 +120,12 @@ public class RetryingAWrite
     private static async Task PauseUntilEnded(ISession session, OpenStorage storage)
     {
         var backend = await session.Query(
-            $"SELECT pg_backend_pid()::bigint AS pid, set_config('idle_in_transaction_session_timeout', '10', true)", row => row.Long("pid"));
-        await Waiting.Until(async () => !(await storage.Numbers("SELECT pid::bigint AS number FROM pg_stat_activity")).Contains(backend[0]));
+            $"SELECT pg_backend_pid()::bigint AS pid, set_config('idle_in_transaction_session_timeout', '10', true)",
+            row => row.Long("pid")
+        );
+        await Waiting.Until(async () =>
+            !(await storage.Numbers("SELECT pid::bigint AS number FROM pg_stat_activity")).Contains(backend[0])
+        );
     }
 
     private async Task Insert(ISession session)

@@ -15,21 +15,33 @@ public class SeveralHosts
     [InlineData("Host=[2001:db8::1]:6000,b", "2001:db8::1:6000 b:5432")]
     [InlineData("Host=/var/run/postgresql", "/var/run/postgresql:5432")]
     public void are_told_to_postgres_own_programs_one_by_one(string connection, string places) =>
-        Assert.Equal(places, string.Join(' ', PostgresPlace.All(new NpgsqlConnectionStringBuilder(connection)).Select(it => $"{it.Host}:{it.Port}")));
+        Assert.Equal(
+            places,
+            string.Join(
+                ' ',
+                PostgresPlace.All(new NpgsqlConnectionStringBuilder(connection)).Select(it => $"{it.Host}:{it.Port}")
+            )
+        );
 
     [Theory]
     [InlineData("Host=a", null)]
     [InlineData("Host=a,b", "primary")]
     [InlineData("Host=a,b;Target Session Attributes=any", "any")]
     public void are_asked_for_the_one_that_takes_writes(string connection, string? wanted) =>
-        Assert.Equal(wanted, PostgresDialect.Connection(new() { Database = connection, DataFolder = "/tmp" }).TargetSessionAttributes);
+        Assert.Equal(
+            wanted,
+            PostgresDialect.Connection(new() { Database = connection, DataFolder = "/tmp" }).TargetSessionAttributes
+        );
 
     /// <summary>Which it is on the machine itself, and which has no keepalives.</summary>
     [Theory]
     [InlineData("Host=/var/run/postgresql", false)]
     [InlineData("Host=db", true)]
     public void may_be_a_socket_in_the_file_system(string connection, bool keeps) =>
-        Assert.Equal(keeps, PostgresDialect.WriterConnection(new() { Database = connection, DataFolder = "/tmp" }).TcpKeepAlive);
+        Assert.Equal(
+            keeps,
+            PostgresDialect.WriterConnection(new() { Database = connection, DataFolder = "/tmp" }).TcpKeepAlive
+        );
 
     [Theory]
     [InlineData("a,b", "b", 5432, "b:5432,a:5432")]
@@ -64,7 +76,8 @@ public class SeveralHosts
             }
         };
         listener.SetMeasurementEventCallback<int>(
-            (_, count, tags, _) => counts.Add($"{tags[0].Value}: {count} {tags[1].Value}"));
+            (_, count, tags, _) => counts.Add($"{tags[0].Value}: {count} {tags[1].Value}")
+        );
 
         listener.Start();
         listener.RecordObservableInstruments();
@@ -84,6 +97,10 @@ public class SeveralHosts
         var reached = PostgresPlace.All(new(storage.Database.Pool!.ConnectionString));
         Assert.Equal(PostgresPlace.All(there)[1], Assert.Single(reached));
         var programs = await PostgresPrograms.Find(there.ConnectionString, 15);
-        Assert.Contains("CREATE TABLE public.schema_script", await programs.Run("pg_dump", ["--schema-only"]), StringComparison.Ordinal);
+        Assert.Contains(
+            "CREATE TABLE public.schema_script",
+            await programs.Run("pg_dump", ["--schema-only"]),
+            StringComparison.Ordinal
+        );
     }
 }

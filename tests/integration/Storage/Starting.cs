@@ -16,7 +16,10 @@ public class Starting
         var name = new NpgsqlConnectionStringBuilder(database.Options.Database).Database;
         foreach (var setting in (string[])["off", "local", "remote_write"])
         {
-            await Databases.Administer(await Databases.Server(), $"ALTER DATABASE {name} SET synchronous_commit = {setting}");
+            await Databases.Administer(
+                await Databases.Server(),
+                $"ALTER DATABASE {name} SET synchronous_commit = {setting}"
+            );
 
             var refused = await Assert.ThrowsAsync<StartRefusedException>(() => OpenStorage.Open(database));
 
@@ -28,12 +31,20 @@ public class Starting
     public async Task is_refused_when_the_database_cannot_hold_every_text()
     {
         var name = $"test_latin_{Environment.ProcessId}";
-        await Databases.Administer(await Databases.Server(), $"CREATE DATABASE {name} TEMPLATE template0 ENCODING 'LATIN1' LOCALE 'C'");
+        await Databases.Administer(
+            await Databases.Server(),
+            $"CREATE DATABASE {name} TEMPLATE template0 ENCODING 'LATIN1' LOCALE 'C'"
+        );
         var folder = Databases.Folder();
-        var connection = new NpgsqlConnectionStringBuilder(await Databases.Server()) { Database = name, Pooling = false }.ToString();
+        var connection = new NpgsqlConnectionStringBuilder(await Databases.Server())
+        {
+            Database = name,
+            Pooling = false,
+        }.ToString();
 
-        var refused = await Assert.ThrowsAsync<StartRefusedException>(
-            () => OpenStorage.Open(new StorageOptions { Database = connection, DataFolder = folder }));
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            OpenStorage.Open(new StorageOptions { Database = connection, DataFolder = folder })
+        );
 
         Assert.Contains("has the encoding LATIN1", refused.Message, StringComparison.Ordinal);
         await Databases.Administer(await Databases.Server(), $"DROP DATABASE {name} WITH (FORCE)");
@@ -49,8 +60,9 @@ public class Starting
         {
             var server = await PostgresServer.Start(Databases.Folder(), $"-c {setting}=off");
             var folder = Databases.Folder();
-            var refused = await Assert.ThrowsAsync<StartRefusedException>(
-                () => OpenStorage.Open(new StorageOptions { Database = server, DataFolder = folder }));
+            var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+                OpenStorage.Open(new StorageOptions { Database = server, DataFolder = folder })
+            );
             Assert.Contains($"{setting} is off", refused.Message, StringComparison.Ordinal);
             Directory.Delete(folder, recursive: true);
         }
@@ -83,8 +95,15 @@ public class Starting
         command.CommandText = "CREATE TABLE x (y); BEGIN EXCLUSIVE";
         await command.ExecuteNonQueryAsync();
 
-        await Assert.ThrowsAsync<StartRefusedException>(
-            () => OpenStorage.Open(database.Options with { LockPatience = TimeSpan.FromMilliseconds(100), StatementPatience = TimeSpan.FromSeconds(1) }));
+        await Assert.ThrowsAsync<StartRefusedException>(() =>
+            OpenStorage.Open(
+                database.Options with
+                {
+                    LockPatience = TimeSpan.FromMilliseconds(100),
+                    StatementPatience = TimeSpan.FromSeconds(1),
+                }
+            )
+        );
     }
 
     [Fact]
@@ -92,7 +111,14 @@ public class Starting
     {
         var folder = Databases.Folder();
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
-            OpenStorage.Open(new StorageOptions { Database = $"Host=127.0.0.1;Port={Ports.Take()};Username=nobody", DataFolder = folder }));
+            OpenStorage.Open(
+                new StorageOptions
+                {
+                    Database = $"Host=127.0.0.1;Port={Ports.Take()};Username=nobody",
+                    DataFolder = folder,
+                }
+            )
+        );
 
         Assert.StartsWith("The PostgreSQL database cannot be reached", refused.Message, StringComparison.Ordinal);
         Directory.Delete(folder, recursive: true);
@@ -101,7 +127,9 @@ public class Starting
     [Fact]
     public async Task is_refused_without_a_folder_to_write_in()
     {
-        var refused = await Assert.ThrowsAsync<StartRefusedException>(() => OpenStorage.Open(new StorageOptions { DataFolder = "/proc/network" }));
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            OpenStorage.Open(new StorageOptions { DataFolder = "/proc/network" })
+        );
 
         Assert.StartsWith("The data folder '/proc/network' is not writable", refused.Message, StringComparison.Ordinal);
     }
@@ -110,7 +138,10 @@ public class Starting
     public async Task is_refused_on_a_file_that_is_no_database()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await File.WriteAllTextAsync(Path.Combine(database.Folder, "network.db"), string.Concat(Enumerable.Repeat("this is not a database. ", 500)));
+        await File.WriteAllTextAsync(
+            Path.Combine(database.Folder, "network.db"),
+            string.Concat(Enumerable.Repeat("this is not a database. ", 500))
+        );
 
         await Assert.ThrowsAsync<StartRefusedException>(() => OpenStorage.Open(database));
     }
@@ -131,8 +162,9 @@ public class Starting
         await using var storage = await OpenStorage.Open(database);
         await storage.Append(OpenStorage.Request("update/u:1", 0, "a"));
 
-        Assert.All(
-            Directory.GetFiles(database.Folder, "network.db*"), it => Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(it)));
+        Assert.All(Directory.GetFiles(database.Folder, "network.db*"), it =>
+            Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(it))
+        );
         Assert.Equal(3, Directory.GetFiles(database.Folder, "network.db*").Length);
     }
 
@@ -141,21 +173,25 @@ public class Starting
     {
         await using var database = await Databases.Fresh(kind);
         var options = database.Options with { JournalKey = null };
-        await using (await OpenStorage.Open(options))
-        {
-        }
+        await using (await OpenStorage.Open(options)) { }
 
         var file = Path.Combine(database.Folder, "journal.key");
         var key = await File.ReadAllTextAsync(file);
         Assert.Matches("^[0-9a-f]{64}$", key);
-        Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(file) == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
+        Assert.True(
+            OperatingSystem.IsWindows()
+                || File.GetUnixFileMode(file) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
+        );
         if (!OperatingSystem.IsWindows())
         {
             File.SetUnixFileMode(file, (UnixFileMode)0b110_100_100); // as a copy from elsewhere can have
         }
 
         await using var again = await OpenStorage.Open(options);
-        Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(file) == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
+        Assert.True(
+            OperatingSystem.IsWindows()
+                || File.GetUnixFileMode(file) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
+        );
         await using var given = await OpenStorage.Open(options with { JournalKey = key });
     }
 
@@ -163,13 +199,17 @@ public class Starting
     public async Task is_refused_with_another_key(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
-        await using (await OpenStorage.Open(database))
-        {
-        }
+        await using (await OpenStorage.Open(database)) { }
 
-        var other = await Assert.ThrowsAsync<StartRefusedException>(() => OpenStorage.Open(database.Options with { JournalKey = new string('a', 64) }));
-        var none = await Assert.ThrowsAsync<StartRefusedException>(() => OpenStorage.Open(database.Options with { JournalKey = null }));
-        var bad = await Assert.ThrowsAsync<StartRefusedException>(() => OpenStorage.Open(database.Options with { JournalKey = "secret" }));
+        var other = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            OpenStorage.Open(database.Options with { JournalKey = new string('a', 64) })
+        );
+        var none = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            OpenStorage.Open(database.Options with { JournalKey = null })
+        );
+        var bad = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            OpenStorage.Open(database.Options with { JournalKey = "secret" })
+        );
 
         Assert.Contains("not the one", other.Message, StringComparison.Ordinal);
         Assert.Contains("missing", none.Message, StringComparison.Ordinal);
@@ -180,7 +220,9 @@ public class Starting
     [Fact]
     public void keeps_what_a_connection_string_says()
     {
-        var given = PostgresDialect.Connection(new() { Database = "Host=h;Maximum Pool Size=7;Timeout=9;Options=-c search_path=a", DataFolder = "x" });
+        var given = PostgresDialect.Connection(
+            new() { Database = "Host=h;Maximum Pool Size=7;Timeout=9;Options=-c search_path=a", DataFolder = "x" }
+        );
         var plain = PostgresDialect.Connection(new() { Database = "Host=h", DataFolder = "x" });
 
         Assert.Equal((7, 9), (given.MaxPoolSize, given.Timeout));

@@ -22,8 +22,14 @@ public class TheJournal
 
         var events = await storage.Read("update/u:1");
         Assert.Equal(new AppendResult.Appended(2), result);
-        Assert.Equal(new RecordedEvent(1, 1, "update.drafted", """{"a":1}""", "per-1", "org-1", "editor", at), events[0]);
-        Assert.Equal(new RecordedEvent(2, 2, "update.published", """{"a":1}""", "per-1", "org-1", "editor", at), events[1]);
+        Assert.Equal(
+            new RecordedEvent(1, 1, "update.drafted", """{"a":1}""", "per-1", "org-1", "editor", at),
+            events[0]
+        );
+        Assert.Equal(
+            new RecordedEvent(2, 2, "update.published", """{"a":1}""", "per-1", "org-1", "editor", at),
+            events[1]
+        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -84,8 +90,13 @@ public class TheJournal
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        var appends = await Task.WhenAll(Enumerable.Range(0, 16).Select(it =>
-            storage.Append(Request($"update/u:{it}", 0, "a") with { Command = new("cmd-1", $"print-{it}") })));
+        var appends = await Task.WhenAll(
+            Enumerable
+                .Range(0, 16)
+                .Select(it =>
+                    storage.Append(Request($"update/u:{it}", 0, "a") with { Command = new("cmd-1", $"print-{it}") })
+                )
+        );
 
         var appended = Assert.Single(appends.Index(), it => it.Item is AppendResult.Appended);
         RecordedCommand first = new("cmd-1", $"update/u:{appended.Index}", $"print-{appended.Index}", 1, 1);
@@ -100,7 +111,11 @@ public class TheJournal
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         var once = Statement.Of($"INSERT INTO installation (name, value) VALUES ({"once"}, {"1"})");
-        var request = Request("update/u:1", 0, "a") with { Command = new("c", "print"), Events = [new("a", """{"a":1}""", [once])] };
+        var request = Request("update/u:1", 0, "a") with
+        {
+            Command = new("c", "print"),
+            Events = [new("a", """{"a":1}""", [once])],
+        };
         Assert.IsType<AppendResult.Appended>(await storage.Append(request));
 
         Assert.Equal(1, Assert.IsType<AppendResult.Repeated>(await storage.Append(request)).First.Version);
@@ -130,9 +145,15 @@ public class TheJournal
         var result = await storage.Append(Request("update/u:1", 2) with { Command = new("cmd-2", "print-2") });
 
         Assert.Equal(new AppendResult.Appended(3), result);
-        Assert.Equal(new RecordedCommand("cmd-2", "update/u:1", "print-2", 2, 3), await storage.Events.FindCommand("cmd-2", CancellationToken.None));
+        Assert.Equal(
+            new RecordedCommand("cmd-2", "update/u:1", "print-2", 2, 3),
+            await storage.Events.FindCommand("cmd-2", CancellationToken.None)
+        );
         await storage.Append(Request("update/u:2", 0) with { Command = new("cmd-3", "print-3") });
-        Assert.Equal(new RecordedCommand("cmd-3", "update/u:2", "print-3", 0, 0), await storage.Events.FindCommand("cmd-3", CancellationToken.None));
+        Assert.Equal(
+            new RecordedCommand("cmd-3", "update/u:2", "print-3", 0, 0),
+            await storage.Events.FindCommand("cmd-3", CancellationToken.None)
+        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -143,14 +164,17 @@ public class TheJournal
         await storage.Append(Request("update/u:0", 0, "x", "y", "z"));
         var at = new DateTimeOffset(2026, 5, 17, 10, 11, 12, TimeSpan.Zero);
         var row = Statement.Of(
-            $"INSERT INTO change (seq, type, resource, id, revision, at, deleted) VALUES ({EventPosition.OfThisEvent}, {"update.published"}, {"update"}, {"u:1"}, {7}, {at}, {true})");
+            $"INSERT INTO change (seq, type, resource, id, revision, at, deleted) VALUES ({EventPosition.OfThisEvent}, {"update.published"}, {"update"}, {"u:1"}, {7}, {at}, {true})"
+        );
         var request = Request("update/u:1", 0, "a") with { Events = [new("a", "{}", []), new("b", "{}", [row])] };
 
         await storage.Append(request);
 
         var rows = await storage.Rows.Query(
             $"SELECT seq, id, revision, at, deleted FROM change WHERE deleted = {true}",
-            it => (it.Long("seq"), it.Text("id"), it.Long("revision"), it.Time("at"), it.Bool("deleted")), CancellationToken.None);
+            it => (it.Long("seq"), it.Text("id"), it.Long("revision"), it.Time("at"), it.Bool("deleted")),
+            CancellationToken.None
+        );
         Assert.Equal([(5, "u:1", 7, at, true)], rows.ToArray());
     }
 
@@ -160,11 +184,25 @@ public class TheJournal
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         await storage.Run(
-            "CREATE TABLE seats (activity {text} PRIMARY KEY, taken {int} NOT NULL, capacity {int} NOT NULL); INSERT INTO seats VALUES ('a:1', 0, 2)");
-        var take = Statement.Of($"UPDATE seats SET taken = taken + 1 WHERE activity = {"a:1"} AND taken < capacity", "activity.full");
+            "CREATE TABLE seats (activity {text} PRIMARY KEY, taken {int} NOT NULL, capacity {int} NOT NULL); INSERT INTO seats VALUES ('a:1', 0, 2)"
+        );
+        var take = Statement.Of(
+            $"UPDATE seats SET taken = taken + 1 WHERE activity = {"a:1"} AND taken < capacity",
+            "activity.full"
+        );
 
-        var results = await Task.WhenAll(Enumerable.Range(0, 10).Select(i =>
-            storage.Append(Request($"registration/r:{i}", 0) with { Events = [new("registered", "{}", [take])] })));
+        var results = await Task.WhenAll(
+            Enumerable
+                .Range(0, 10)
+                .Select(i =>
+                    storage.Append(
+                        Request($"registration/r:{i}", 0) with
+                        {
+                            Events = [new("registered", "{}", [take])],
+                        }
+                    )
+                )
+        );
 
         Assert.Equal(2, results.OfType<AppendResult.Appended>().Count());
         Assert.Equal(8, results.Count(result => result == new AppendResult.Broken("activity.full")));
@@ -177,13 +215,22 @@ public class TheJournal
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        StoredText one = new("aa", "One", "First", "First text"), two = new("bb", "Two", "Second", "Second text");
+        StoredText one = new("aa", "One", "First", "First text"),
+            two = new("bb", "Two", "Second", "Second text");
         await storage.Append(Request("update/u:1", 0, "a") with { Texts = [one, two, one with { Body = "another" }] });
 
         var before = await storage.Events.ReadTexts("update/u:1", ["aa", "bb", "cc"], CancellationToken.None);
         await storage.Append(
-            Request("update/u:1", 1, "redacted") with { Personal = [
-                Statement.Of($"UPDATE content SET title = {""}, summary = {""}, body = {""}, redacted = {true} WHERE hash = {"aa"}")] });
+            Request("update/u:1", 1, "redacted") with
+            {
+                Personal =
+                [
+                    Statement.Of(
+                        $"UPDATE content SET title = {""}, summary = {""}, body = {""}, redacted = {true} WHERE hash = {"aa"}"
+                    ),
+                ],
+            }
+        );
         var after = await storage.Events.ReadTexts("update/u:1", ["aa", "bb", "cc"], CancellationToken.None);
 
         Assert.Equal([one, two], before.Values.OrderBy(text => text.Hash));
@@ -201,12 +248,24 @@ public class TheJournal
         await storage.Append(Request("update/u:2", 0, "a") with { Message = "1" });
         await storage.Append(Request("update/u:3", 0, "a") with { Message = "1" });
 
-        Assert.Equal([new OutboxMessage(1, "1"), new OutboxMessage(3, "3")], (await storage.Events.ReadOutbox("update/u:1", CancellationToken.None)).ToArray());
-        Assert.Equal(["update/u:1", "update/u:2"], (await storage.Events.StreamsWithOutbox(null, 2, CancellationToken.None)).ToArray());
-        Assert.Equal(["update/u:2", "update/u:3"], (await storage.Events.StreamsWithOutbox("update/u:1", 10, CancellationToken.None)).ToArray());
+        Assert.Equal(
+            [new OutboxMessage(1, "1"), new OutboxMessage(3, "3")],
+            (await storage.Events.ReadOutbox("update/u:1", CancellationToken.None)).ToArray()
+        );
+        Assert.Equal(
+            ["update/u:1", "update/u:2"],
+            (await storage.Events.StreamsWithOutbox(null, 2, CancellationToken.None)).ToArray()
+        );
+        Assert.Equal(
+            ["update/u:2", "update/u:3"],
+            (await storage.Events.StreamsWithOutbox("update/u:1", 10, CancellationToken.None)).ToArray()
+        );
         await storage.Events.MarkDelivered("update/u:1", 1, CancellationToken.None);
         await storage.Events.MarkDelivered("update/u:1", 1, CancellationToken.None);
-        Assert.Equal([new OutboxMessage(3, "3")], (await storage.Events.ReadOutbox("update/u:1", CancellationToken.None)).ToArray());
+        Assert.Equal(
+            [new OutboxMessage(3, "3")],
+            (await storage.Events.ReadOutbox("update/u:1", CancellationToken.None)).ToArray()
+        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -216,14 +275,27 @@ public class TheJournal
         await using var storage = await Open(database);
         var wrong = new Statement("INSERT INTO no_such_table VALUES (1)", []);
 
-        var results = Enumerable.Range(0, 20).Select(i => storage.Append(i == 7
-            ? Request($"update/u:{i}", 0) with { Events = [new("a", "{}", [wrong])] }
-            : Request($"update/u:{i}", 0, "a"))).ToArray();
+        var results = Enumerable
+            .Range(0, 20)
+            .Select(i =>
+                storage.Append(
+                    i == 7
+                        ? Request($"update/u:{i}", 0) with
+                        {
+                            Events = [new("a", "{}", [wrong])],
+                        }
+                        : Request($"update/u:{i}", 0, "a")
+                )
+            )
+            .ToArray();
 
         await Assert.ThrowsAnyAsync<Exception>(() => Task.WhenAll(results));
         Assert.Equal([7], Enumerable.Range(0, 20).Where(i => results[i].IsFaulted));
         Assert.IsNotType<StorageException>(results[7].Exception!.InnerException);
-        Assert.Equal(Enumerable.Range(1, 19).Select(i => (long)i), await storage.Numbers("SELECT position AS number FROM journal ORDER BY position"));
+        Assert.Equal(
+            Enumerable.Range(1, 19).Select(i => (long)i),
+            await storage.Numbers("SELECT position AS number FROM journal ORDER BY position")
+        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -232,9 +304,14 @@ public class TheJournal
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
 
-        var results = await Task.WhenAll(Enumerable.Range(0, 700).Select(i => storage.Append(Request("update/u:1", i, $"e{i}"))));
+        var results = await Task.WhenAll(
+            Enumerable.Range(0, 700).Select(i => storage.Append(Request("update/u:1", i, $"e{i}")))
+        );
 
         Assert.All(results, result => Assert.IsType<AppendResult.Appended>(result));
-        Assert.Equal(Enumerable.Range(0, 700).Select(i => $"e{i}"), (await storage.Read("update/u:1")).Select(it => it.Type));
+        Assert.Equal(
+            Enumerable.Range(0, 700).Select(i => $"e{i}"),
+            (await storage.Read("update/u:1")).Select(it => it.Type)
+        );
     }
 }

@@ -9,7 +9,11 @@ public class TheSchema
 {
     private static readonly ImmutableArray<Script> two =
     [
-        new(1, "first", "CREATE TABLE one (id {text} PRIMARY KEY, n {big}, ok {bool}, at {time}, raw {bytes}, i {int});"),
+        new(
+            1,
+            "first",
+            "CREATE TABLE one (id {text} PRIMARY KEY, n {big}, ok {bool}, at {time}, raw {bytes}, i {int});"
+        ),
         new(2, "second", "CREATE TABLE two (id {text} PRIMARY KEY); INSERT INTO two VALUES ('a; b');"),
     ];
 
@@ -46,7 +50,9 @@ public class TheSchema
         await using var database = Reach(fresh);
         await Apply(database, two);
 
-        var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Apply(database, [two[0], two[1] with { Text = "CREATE TABLE two (id {text});" }]));
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            Apply(database, [two[0], two[1] with { Text = "CREATE TABLE two (id {text});" }])
+        );
 
         Assert.Equal("The schema migration 0002-second was changed after it was applied.", refused.Message);
     }
@@ -72,8 +78,11 @@ public class TheSchema
 
         var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Apply(database, [two[0]]));
 
-        Assert.Contains($"0002-second of a newer version, and needs compatibility level {Migrations.Form + 1}", refused.Message,
-            StringComparison.Ordinal);
+        Assert.Contains(
+            $"0002-second of a newer version, and needs compatibility level {Migrations.Form + 1}",
+            refused.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -102,7 +111,15 @@ public class TheSchema
 
         Assert.Equal((0, 1), (before, await Due(database)));
         Assert.Equal(
-            [0, 1], (await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => new ReadModelRebuild(database, []).RunIfDue(CancellationToken.None)))).Order());
+            [0, 1],
+            (
+                await Task.WhenAll(
+                    Enumerable
+                        .Range(0, 2)
+                        .Select(_ => new ReadModelRebuild(database, []).RunIfDue(CancellationToken.None))
+                )
+            ).Order()
+        );
         Assert.Equal(0, await new ReadModelRebuild(database, []).RunIfDue(CancellationToken.None));
     }
 
@@ -113,8 +130,12 @@ public class TheSchema
         await using var database = Reach(fresh);
 
         await Apply(
-            database, [.. Script.Embedded(database.Dialect).Where(it => it.Number == 1),
-                new(3, "third", "-- rebuild\nCREATE TABLE third (id {text} PRIMARY KEY);")]);
+            database,
+            [
+                .. Script.Embedded(database.Dialect).Where(it => it.Number == 1),
+                new(3, "third", "-- rebuild\nCREATE TABLE third (id {text} PRIMARY KEY);"),
+            ]
+        );
 
         Assert.Equal(0, await Due(database));
     }
@@ -135,7 +156,9 @@ public class TheSchema
         await using var fresh = await Databases.Empty(kind);
         await using var database = Reach(fresh);
 
-        await Assert.ThrowsAnyAsync<Exception>(() => Apply(database, two.Add(new(3, "wrong", "INSERT INTO nowhere VALUES (1);"))));
+        await Assert.ThrowsAnyAsync<Exception>(() =>
+            Apply(database, two.Add(new(3, "wrong", "INSERT INTO nowhere VALUES (1);")))
+        );
 
         Assert.Equal((2, true), await Apply(database, two));
     }
@@ -159,13 +182,24 @@ public class TheSchema
         var scripts = Script.Embedded(dialect);
 
         Assert.Equal(scripts.Length, scripts.Select(script => script.Number).Distinct().Count());
-        Assert.All(scripts, script => Assert.DoesNotMatch(
-            @"\{\w+\}", dialect == "sqlite" ? SqliteDialect.Translate(script.Text) : PostgresDialect.Translate(script.Text)));
+        Assert.All(scripts, script =>
+            Assert.DoesNotMatch(
+                @"\{\w+\}",
+                dialect == "sqlite" ? SqliteDialect.Translate(script.Text) : PostgresDialect.Translate(script.Text)
+            )
+        );
     }
 
-    private static async Task<int> Due(IDatabase database) => (await database.Read(
-        NetworkBackend.Shared.Journals.Statement.Of($"SELECT value FROM installation WHERE name = {"rebuild-due"}"), row => row.Text("value"),
-        CancellationToken.None)).Length;
+    private static async Task<int> Due(IDatabase database) =>
+        (
+            await database.Read(
+                NetworkBackend.Shared.Journals.Statement.Of(
+                    $"SELECT value FROM installation WHERE name = {"rebuild-due"}"
+                ),
+                row => row.Text("value"),
+                CancellationToken.None
+            )
+        ).Length;
 
     private static IDatabase Reach(FreshDatabase fresh) => OpenStorage.Reach(fresh.Options);
 

@@ -19,13 +19,23 @@ public class TheWriteAheadLog
 
         await Waiting.Until(() => new FileInfo(Path.Combine(fresh.Folder, DataFiles.Sqlite)).Length > 10_000_000);
 
-        Assert.Equal(80, (await database.Read(new("SELECT COUNT(*) AS n FROM page", []), row => row.Long("n"), CancellationToken.None)).Single());
+        Assert.Equal(
+            80,
+            (
+                await database.Read(
+                    new("SELECT COUNT(*) AS n FROM page", []),
+                    row => row.Long("n"),
+                    CancellationToken.None
+                )
+            ).Single()
+        );
 
-        Task Write(Statement statement) => database.Write(async session =>
-        {
-            await session.Execute([statement]);
-            await session.Commit();
-            return true;
-        });
+        Task Write(Statement statement) =>
+            database.Write(async session =>
+            {
+                await session.Execute([statement]);
+                await session.Commit();
+                return true;
+            });
     }
 }

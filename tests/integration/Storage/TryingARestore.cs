@@ -50,7 +50,10 @@ public sealed class TryingARestore : IAsyncLifetime
         Assert.Equal(before, await Contents());
         Assert.NotNull(await BackupNote.Tried.Read(storage.Database, default));
 
-        await File.AppendAllTextAsync(Directory.GetFiles(Path.Combine(backups, "2020-01-02T00-00-00Z"), "*.d*")[0], "x");
+        await File.AppendAllTextAsync(
+            Directory.GetFiles(Path.Combine(backups, "2020-01-02T00-00-00Z"), "*.d*")[0],
+            "x"
+        );
         await Refuses("changed or damaged", Try);
         Assert.Equal(before, await Contents());
     }
@@ -67,8 +70,9 @@ public sealed class TryingARestore : IAsyncLifetime
             Assert.True(Directory.Exists(folder));
         }
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => NetworkCopies.TryRestore(settings, backups, scratchDatabase: null, said.Add, new(canceled: true)));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            NetworkCopies.TryRestore(settings, backups, scratchDatabase: null, said.Add, new(canceled: true))
+        );
         Assert.False(Directory.Exists(folder));
     }
 
@@ -92,11 +96,14 @@ public sealed class TryingARestore : IAsyncLifetime
     public async Task holds_beside_what_a_provider_has_added()
     {
         await Begin(DatabaseKind.Postgres);
-        await Databases.Administer(await Databases.AsSuperuser(settings.Database!), """
+        await Databases.Administer(
+            await Databases.AsSuperuser(settings.Database!),
+            """
             CREATE EXTENSION pg_stat_statements; CREATE VIEW slow AS SELECT query FROM pg_stat_statements;
             CREATE EXTENSION pg_trgm; CREATE INDEX ON person USING gin (name gin_trgm_ops);
             CREATE SCHEMA provider; CREATE TABLE provider.heartbeat (id serial); CREATE TABLE "Their Report" (one integer)
-            """);
+            """
+        );
         await Databases.Administer(scratch.Options.Database!, "CREATE FUNCTION mine() RETURNS integer RETURN 1");
         var before = await Contents();
 
@@ -107,15 +114,25 @@ public sealed class TryingARestore : IAsyncLifetime
         Assert.Equal(before, await Contents());
     }
 
-    private static string? NameOf(FreshDatabase named) => new NpgsqlConnectionStringBuilder(named.Options.Database).Database;
+    private static string? NameOf(FreshDatabase named) =>
+        new NpgsqlConnectionStringBuilder(named.Options.Database).Database;
 
     private static async Task Refuses(string sentence, Func<Task> trial) =>
-        Assert.Contains(sentence, (await Assert.ThrowsAnyAsync<SiloRefusedException>(trial)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            sentence,
+            (await Assert.ThrowsAnyAsync<SiloRefusedException>(trial)).Message,
+            StringComparison.Ordinal
+        );
 
     private async Task Begin(DatabaseKind kind)
     {
         (database, scratch) = (await Databases.Fresh(kind), await Databases.Empty(kind));
-        settings = new() { DataFolder = database.Folder, Database = database.Options.Database, JournalKey = database.Options.JournalKey };
+        settings = new()
+        {
+            DataFolder = database.Folder,
+            Database = database.Options.Database,
+            JournalKey = database.Options.JournalKey,
+        };
         storage = await OpenStorage.Open(database);
         await new KeySecrets(settings, storage.Database).Prepare();
         await storage.Append(OpenStorage.Request("update/u:1", 0, "a"));
@@ -132,7 +149,10 @@ public sealed class TryingARestore : IAsyncLifetime
     private async Task<(int Folders, long Objects)> Contents()
     {
         await using var there = OpenStorage.Reach(scratch.Options);
-        var objects = scratch.Kind == DatabaseKind.Postgres ? (await there.Read(new(Objects, []), row => row.Long("number"), default))[0] : 0;
+        var objects =
+            scratch.Kind == DatabaseKind.Postgres
+                ? (await there.Read(new(Objects, []), row => row.Long("number"), default))[0]
+                : 0;
         return (Directory.GetDirectories(database.Folder).Length, objects);
     }
 }

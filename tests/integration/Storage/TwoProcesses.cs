@@ -15,7 +15,12 @@ public class TwoProcesses
         for (var i = 0; i < 30; i++)
         {
             var request = Request($"update/u:{i}", 0, "a") with { Command = new($"cmd-{i}", "print") };
-            var results = await Task.WhenAll(one.Append(request), two.Append(request), one.Append(request), two.Append(request));
+            var results = await Task.WhenAll(
+                one.Append(request),
+                two.Append(request),
+                one.Append(request),
+                two.Append(request)
+            );
 
             Assert.Single(results.OfType<AppendResult.Appended>());
             Assert.Equal(3, results.Count(result => result is AppendResult.Repeated { First: { Version: 1 } }));
@@ -32,7 +37,10 @@ public class TwoProcesses
 
         for (var version = 0; version < 30; version++)
         {
-            var results = await Task.WhenAll(one.Append(Request("update/u:1", version, "one")), two.Append(Request("update/u:1", version, "two")));
+            var results = await Task.WhenAll(
+                one.Append(Request("update/u:1", version, "one")),
+                two.Append(Request("update/u:1", version, "two"))
+            );
 
             Assert.Single(results.OfType<AppendResult.Appended>());
             Assert.Single(results.OfType<AppendResult.Stale>());

@@ -14,7 +14,11 @@ public class TellingWhatCameOfAnAppend
     {
         AppendResult?[] results =
         [
-            new AppendResult.Appended(1), new AppendResult.Repeated(new("c", Stream, "", 1, 1)), new AppendResult.Stale(), new AppendResult.Broken("one"), null,
+            new AppendResult.Appended(1),
+            new AppendResult.Repeated(new("c", Stream, "", 1, 1)),
+            new AppendResult.Stale(),
+            new AppendResult.Broken("one"),
+            null,
         ];
 
         Assert.Equal(["appended", "repeated", "stale", "broken", "failed"], Told(results));
@@ -33,7 +37,9 @@ public class TellingWhatCameOfAnAppend
                 self.EnableMeasurementEvents(it);
             }
         };
-        listener.SetMeasurementEventCallback<double>((_, _, tags, _) => told.Enqueue((string)tags.ToArray().Single(it => it.Key == "result").Value!));
+        listener.SetMeasurementEventCallback<double>(
+            (_, _, tags, _) => told.Enqueue((string)tags.ToArray().Single(it => it.Key == "result").Value!)
+        );
         listener.Start();
         foreach (var result in results)
         {

@@ -20,7 +20,13 @@ public class TellingWhatWaits
         await using var storage = await Open(database);
         for (var i = 0; i < 7; i++)
         {
-            await storage.Append(Request($"update/u:{i}", 0, "a") with { Message = "{}", At = TestClock.Now.AddSeconds(-Hour) });
+            await storage.Append(
+                Request($"update/u:{i}", 0, "a") with
+                {
+                    Message = "{}",
+                    At = TestClock.Now.AddSeconds(-Hour),
+                }
+            );
         }
 
         var told = await Told(storage);
@@ -35,7 +41,13 @@ public class TellingWhatWaits
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
-        await storage.Append(Request("update/u:1", 0, "a") with { Message = "{}", At = TestClock.Now.AddSeconds(-Hour) });
+        await storage.Append(
+            Request("update/u:1", 0, "a") with
+            {
+                Message = "{}",
+                At = TestClock.Now.AddSeconds(-Hour),
+            }
+        );
         await storage.Get<Anchors>().Write(CancellationToken.None);
         await storage.Run("DELETE FROM untold");
 
@@ -61,7 +73,13 @@ public class TellingWhatWaits
         listener.SetMeasurementEventCallback<double>((it, value, _, _) => told[it.Name] = value);
         listener.Start();
         using BacklogMetrics service = new(
-            storage.Get<StorageStart>(), storage.Database, storage.Get<Anchors>(), signals, storage.Get<MaintenanceMetrics>(), TestClock.Provider);
+            storage.Get<StorageStart>(),
+            storage.Database,
+            storage.Get<Anchors>(),
+            signals,
+            storage.Get<MaintenanceMetrics>(),
+            TestClock.Provider
+        );
         await service.StartAsync(CancellationToken.None);
         using CancellationTokenSource patience = new(TimeSpan.FromSeconds(30));
         while (told.Count < 3)

@@ -7,7 +7,7 @@ internal static class Areas
 {
     /// <summary>From the bottom up.</summary>
     public static IReadOnlyList<string> All { get; } =
-        ["Shared", "Media", "Organisations", "News", "Consultations", "Activities", "Delivery", "Administration"];
+    ["Shared", "Media", "Organisations", "News", "Consultations", "Activities", "Delivery", "Administration"];
 
     /// <summary>The folders that a project has for a concept.</summary>
     public static IEnumerable<string> FoldersOf(string project, string concept) =>

@@ -6,8 +6,11 @@ namespace NetworkBackend.Tests.Architecture;
 /// <summary>What stands in the bodies of methods.</summary>
 internal static class Code
 {
-    private static readonly Dictionary<short, OpCode> codes =
-        typeof(OpCodes).GetFields().Select(it => it.GetValue(null)).OfType<OpCode>().ToDictionary(it => it.Value);
+    private static readonly Dictionary<short, OpCode> codes = typeof(OpCodes)
+        .GetFields()
+        .Select(it => it.GetValue(null))
+        .OfType<OpCode>()
+        .ToDictionary(it => it.Value);
 
     /// <summary>The members and types that a body refers to, and its texts, in order.</summary>
     public static IEnumerable<object> Of(MethodBase method)
@@ -17,17 +20,24 @@ internal static class Code
             yield break;
         }
 
-        for (var at = 0; at < code.Length;)
+        for (var at = 0; at < code.Length; )
         {
             var value = code[at] == 0xFE ? (short)(0xFE00 | code[at + 1]) : code[at];
             var operation = codes[value];
             at += operation.Size;
-            if (operation.OperandType is OperandType.InlineMethod or OperandType.InlineType or OperandType.InlineField or OperandType.InlineTok)
+            if (
+                operation.OperandType
+                is OperandType.InlineMethod
+                    or OperandType.InlineType
+                    or OperandType.InlineField
+                    or OperandType.InlineTok
+            )
             {
                 yield return method.Module.ResolveMember(
                     BitConverter.ToInt32(code, at),
                     method.DeclaringType!.IsGenericType ? method.DeclaringType.GetGenericArguments() : null,
-                    method.IsGenericMethod ? method.GetGenericArguments() : null)!;
+                    method.IsGenericMethod ? method.GetGenericArguments() : null
+                )!;
             }
             else if (operation.OperandType == OperandType.InlineString)
             {

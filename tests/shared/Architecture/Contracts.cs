@@ -10,13 +10,31 @@ internal static partial class Contracts
 {
     private static readonly HashSet<Type> plain =
     [
-        typeof(string), typeof(bool), typeof(byte), typeof(int), typeof(long), typeof(double), typeof(decimal), typeof(char), typeof(Guid),
-        typeof(DateTimeOffset), typeof(DateTime), typeof(DateOnly), typeof(TimeOnly), typeof(TimeSpan),
+        typeof(string),
+        typeof(bool),
+        typeof(byte),
+        typeof(int),
+        typeof(long),
+        typeof(double),
+        typeof(decimal),
+        typeof(char),
+        typeof(Guid),
+        typeof(DateTimeOffset),
+        typeof(DateTime),
+        typeof(DateOnly),
+        typeof(TimeOnly),
+        typeof(TimeSpan),
     ];
 
     private static readonly HashSet<Type> collections =
-        [typeof(ImmutableArray<>), typeof(ImmutableDictionary<,>), typeof(ImmutableSortedDictionary<,>), typeof(ImmutableHashSet<>),
-            typeof(ImmutableSortedSet<>), typeof(Nullable<>)];
+    [
+        typeof(ImmutableArray<>),
+        typeof(ImmutableDictionary<,>),
+        typeof(ImmutableSortedDictionary<,>),
+        typeof(ImmutableHashSet<>),
+        typeof(ImmutableSortedSet<>),
+        typeof(Nullable<>),
+    ];
 
     /// <summary>The grain interfaces of an assembly.</summary>
     public static IEnumerable<Type> Interfaces(Assembly assembly) =>
@@ -27,7 +45,10 @@ internal static partial class Contracts
     {
         HashSet<Type> found = [];
         Queue<Type> waiting = new(
-            interfaces.SelectMany(it => it.GetMethods()).SelectMany(it => it.GetParameters().Select(p => p.ParameterType).Append(it.ReturnType)));
+            interfaces
+                .SelectMany(it => it.GetMethods())
+                .SelectMany(it => it.GetParameters().Select(p => p.ParameterType).Append(it.ReturnType))
+        );
         while (waiting.TryDequeue(out var type))
         {
             foreach (var part in type.IsConstructedGenericType ? type.GetGenericArguments() : [])
@@ -36,9 +57,12 @@ internal static partial class Contracts
             }
 
             var definition = type.IsGenericType ? type.GetGenericTypeDefinition() : type;
-            if (definition.Assembly.GetName().Name!.StartsWith("NetworkBackend", StringComparison.Ordinal)
+            if (
+                definition.Assembly.GetName().Name!.StartsWith("NetworkBackend", StringComparison.Ordinal)
                 && definition.Namespace?.StartsWith("Orleans", StringComparison.Ordinal) == false
-                    && definition is { IsEnum: false, IsInterface: false, IsGenericParameter: false } && found.Add(definition))
+                && definition is { IsEnum: false, IsInterface: false, IsGenericParameter: false }
+                && found.Add(definition)
+            )
             {
                 foreach (var property in Properties(definition))
                 {
@@ -52,44 +76,69 @@ internal static partial class Contracts
 
     /// <summary>What is wrong with a record that crosses.</summary>
     public static IEnumerable<string> ProblemsOfRecord(Type type) =>
-    [
-        .. If(!(type.IsSealed && (type.IsClass || type.IsDefined(typeof(IsReadOnlyAttribute)))), "is neither a sealed class nor a readonly struct"),
-        .. If(!type.IsDefined(typeof(GenerateSerializerAttribute)), "has no [GenerateSerializer]"),
-        .. If(!type.IsDefined(typeof(ImmutableAttribute)), "has no [Immutable]"),
-        .. If(!Kebab().IsMatch(AliasOf(type) ?? ""), "has no [Alias] in kebab case"),
-        .. Properties(type).Where(it => it.SetMethod is { } set && !set.ReturnParameter.GetRequiredCustomModifiers().Contains(typeof(IsExternalInit)))
-            .Select(it => $"{it.Name} can be set"),
-        .. Properties(type).Where(it => !IsImmutable(it.PropertyType)).Select(it => $"{it.Name} is a {it.PropertyType.Name}, which can change"),
-        .. type.GetFields(BindingFlags.Public | BindingFlags.Instance).Select(it => $"{it.Name} is a public field"),
-    ];
+        [
+            .. If(
+                !(type.IsSealed && (type.IsClass || type.IsDefined(typeof(IsReadOnlyAttribute)))),
+                "is neither a sealed class nor a readonly struct"
+            ),
+            .. If(!type.IsDefined(typeof(GenerateSerializerAttribute)), "has no [GenerateSerializer]"),
+            .. If(!type.IsDefined(typeof(ImmutableAttribute)), "has no [Immutable]"),
+            .. If(!Kebab().IsMatch(AliasOf(type) ?? ""), "has no [Alias] in kebab case"),
+            .. Properties(type)
+                .Where(it =>
+                    it.SetMethod is { } set
+                    && !set.ReturnParameter.GetRequiredCustomModifiers().Contains(typeof(IsExternalInit))
+                )
+                .Select(it => $"{it.Name} can be set"),
+            .. Properties(type)
+                .Where(it => !IsImmutable(it.PropertyType))
+                .Select(it => $"{it.Name} is a {it.PropertyType.Name}, which can change"),
+            .. type.GetFields(BindingFlags.Public | BindingFlags.Instance).Select(it => $"{it.Name} is a public field"),
+        ];
 
     /// <summary>True for a record whose <c>ToString</c> is the compiler's, which says every value.</summary>
     public static bool PrintsAll(Type type) =>
-        type.GetMethod(nameof(ToString), BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly, []) is { } method
-            && method.IsDefined(typeof(CompilerGeneratedAttribute));
+        type.GetMethod(nameof(ToString), BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly, [])
+            is { } method
+        && method.IsDefined(typeof(CompilerGeneratedAttribute));
 
     /// <summary>What is wrong with a grain interface.</summary>
     public static IEnumerable<string> ProblemsOfInterface(Type type) =>
-    [
-        .. If(!Kebab().IsMatch(AliasOf(type) ?? ""), "has no [Alias] in kebab case"),
-        .. Twice(type.GetMethods().Select(it => it.GetCustomAttribute<AliasAttribute>()?.Alias ?? it.Name)).Select(it => $"has the method alias {it} twice"),
-        .. type.GetMethods().Where(it => !it.IsDefined(typeof(AliasAttribute))).Select(it => $"{it.Name} has no [Alias]"),
-        .. type.GetMethods().Where(it => it.Name.EndsWith("Async", StringComparison.Ordinal)).Select(it => $"{it.Name} says Async"),
-        .. type.GetMethods().Where(it => it.GetParameters() is not [.., { ParameterType: var last }] || last != typeof(CancellationToken)).Select(
-            it => $"{it.Name} does not end in a cancellation token"),
-        .. type.GetProperties().Select(it => $"{it.Name} is a property"),
-    ];
+        [
+            .. If(!Kebab().IsMatch(AliasOf(type) ?? ""), "has no [Alias] in kebab case"),
+            .. Twice(type.GetMethods().Select(it => it.GetCustomAttribute<AliasAttribute>()?.Alias ?? it.Name))
+                .Select(it => $"has the method alias {it} twice"),
+            .. type.GetMethods()
+                .Where(it => !it.IsDefined(typeof(AliasAttribute)))
+                .Select(it => $"{it.Name} has no [Alias]"),
+            .. type.GetMethods()
+                .Where(it => it.Name.EndsWith("Async", StringComparison.Ordinal))
+                .Select(it => $"{it.Name} says Async"),
+            .. type.GetMethods()
+                .Where(it =>
+                    it.GetParameters() is not [.., { ParameterType: var last }] || last != typeof(CancellationToken)
+                )
+                .Select(it => $"{it.Name} does not end in a cancellation token"),
+            .. type.GetProperties().Select(it => $"{it.Name} is a property"),
+        ];
 
     public static string? AliasOf(Type type) => type.GetCustomAttribute<AliasAttribute>(inherit: false)?.Alias;
 
     public static IEnumerable<string> Twice(IEnumerable<string> names) =>
         names.GroupBy(it => it, StringComparer.Ordinal).Where(it => it.Count() > 1).Select(it => it.Key);
 
-    private static PropertyInfo[] Properties(Type type) => type.GetProperties(BindingFlags.Public | BindingFlags.Instance);
+    private static PropertyInfo[] Properties(Type type) =>
+        type.GetProperties(BindingFlags.Public | BindingFlags.Instance);
 
     private static bool IsImmutable(Type type) =>
-        plain.Contains(type) || type.IsEnum || type.IsGenericParameter
-        || (type.IsGenericType && collections.Contains(type.GetGenericTypeDefinition()) && type.GetGenericArguments().All(IsImmutable))
+        plain.Contains(type)
+        || type.IsEnum
+        || type.IsGenericParameter
+        || (
+            type.IsGenericType
+            && collections.Contains(type.GetGenericTypeDefinition())
+            && type.GetGenericArguments().All(IsImmutable)
+        )
         || type.IsDefined(typeof(ImmutableAttribute));
 
     private static IEnumerable<string> If(bool wrong, string what) => wrong ? [what] : [];

@@ -39,7 +39,10 @@ internal sealed class Balanced : DelegatingHandler
     /// <summary>How many were sent a second time.</summary>
     public int Repeated { get; private set; }
 
-    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    protected override async Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request,
+        CancellationToken cancellationToken
+    )
     {
         var address = request.RequestUri!;
         var answer = await Send(request, address, cancellationToken);
@@ -51,7 +54,11 @@ internal sealed class Balanced : DelegatingHandler
         }
 
         // 409 with Retry-After: the first one still runs, and its answer is there later.
-        for (var asked = 0; answer is { StatusCode: HttpStatusCode.Conflict, Headers.RetryAfter.Delta: { } wait } && asked < MostAsked; asked++)
+        for (
+            var asked = 0;
+            answer is { StatusCode: HttpStatusCode.Conflict, Headers.RetryAfter.Delta: { } wait } && asked < MostAsked;
+            asked++
+        )
         {
             await Task.Delay(wait, cancellationToken); // as long as the server asks for
             answer = await Send(request, address, cancellationToken);
@@ -59,7 +66,9 @@ internal sealed class Balanced : DelegatingHandler
 
         if (answer.StatusCode >= HttpStatusCode.InternalServerError)
         {
-            Failed.Enqueue($"{request.Method} {address.PathAndQuery}: {await answer.Content.ReadAsStringAsync(cancellationToken)}");
+            Failed.Enqueue(
+                $"{request.Method} {address.PathAndQuery}: {await answer.Content.ReadAsStringAsync(cancellationToken)}"
+            );
         }
 
         return answer;
@@ -74,7 +83,11 @@ internal sealed class Balanced : DelegatingHandler
         base.Dispose(disposing);
     }
 
-    private async Task<HttpResponseMessage> Send(HttpRequestMessage request, Uri address, CancellationToken cancellation)
+    private async Task<HttpResponseMessage> Send(
+        HttpRequestMessage request,
+        Uri address,
+        CancellationToken cancellation
+    )
     {
         while (true)
         {
@@ -85,7 +98,8 @@ internal sealed class Balanced : DelegatingHandler
             {
                 return await base.SendAsync(request, cancellation);
             }
-            catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConnectionError && ready.Length > 1)
+            catch (HttpRequestException e)
+                when (e.HttpRequestError == HttpRequestError.ConnectionError && ready.Length > 1)
             {
                 Redispatched++; // nothing was sent
                 ImmutableInterlocked.Update(ref _ready, it => it.Length > 1 ? it.Remove(port) : it);
@@ -104,7 +118,13 @@ internal sealed class Balanced : DelegatingHandler
         {
             if (await IsReady(port) is { } isReady)
             {
-                ImmutableInterlocked.Update(ref _ready, it => isReady ? it.Contains(port) ? it : it.Add(port) : it.Length > 1 ? it.Remove(port) : it);
+                ImmutableInterlocked.Update(ref _ready, it => isReady
+                        ? it.Contains(port)
+                            ? it
+                            : it.Add(port)
+                        : it.Length > 1
+                            ? it.Remove(port)
+                            : it);
             }
 
             await Task.Delay(PollInterval, _over.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -8,7 +8,10 @@ namespace NetworkBackend.Tests.Cluster;
 /// <summary>Silos and gateways as processes of their own, on one PostgreSQL database. Only with Orleans: the embedded engine is one process.</summary>
 internal sealed class Cluster : IServed, IAsyncDisposable
 {
-    private static readonly Dictionary<string, string> secrets = new() { ["NETWORK_KEYS_SECRET"] = new string('b', 64) };
+    private static readonly Dictionary<string, string> secrets = new()
+    {
+        ["NETWORK_KEYS_SECRET"] = new string('b', 64),
+    };
     private static readonly TimeSpan patience = TimeSpan.FromSeconds(120);
     private readonly ClusterDatabase _database;
     private readonly ImmutableArray<Place> _places;
@@ -66,11 +69,18 @@ internal sealed class Cluster : IServed, IAsyncDisposable
         var ports = Ports.Take(silos * 2);
         return new(
             database ?? await ClusterDatabase.OfItsOwn(),
-            [.. Enumerable.Range(0, silos).Select(it => new Place("127.0.0.1", ports[it * 2], ports[(it * 2) + 1], []))], gateways);
+            [
+                .. Enumerable
+                    .Range(0, silos)
+                    .Select(it => new Place("127.0.0.1", ports[it * 2], ports[(it * 2) + 1], [])),
+            ],
+            gateways
+        );
     }
 
     /// <summary>The same with silos at places of the test's choice.</summary>
-    public static Cluster At(ImmutableArray<Place> places, int gateways, ClusterDatabase database) => new(database, places, gateways);
+    public static Cluster At(ImmutableArray<Place> places, int gateways, ClusterDatabase database) =>
+        new(database, places, gateways);
 
     /// <summary>Starts all of them, the first silo before the others, and waits until the gateways answer.</summary>
     public async Task StartAll()
@@ -95,29 +105,59 @@ internal sealed class Cluster : IServed, IAsyncDisposable
         var server = Server.BeginOf(
             Program,
             [
-                "--data", FolderOf(silo), "--journal-key", new string('a', 64), "--database", _database.Connection,
-                .. HasDemo ? Array.Empty<string>() : ["--empty"], "--role", "silo", "--port", "0", "--advertise", place.Address,
-                "--silo-port", $"{place.SiloPort}", "--gateway-port", $"{place.GatewayPort}", .. Everywhere,
+                "--data",
+                FolderOf(silo),
+                "--journal-key",
+                new string('a', 64),
+                "--database",
+                _database.Connection,
+                .. HasDemo ? Array.Empty<string>() : ["--empty"],
+                "--role",
+                "silo",
+                "--port",
+                "0",
+                "--advertise",
+                place.Address,
+                "--silo-port",
+                $"{place.SiloPort}",
+                "--gateway-port",
+                $"{place.GatewayPort}",
+                .. Everywhere,
                 .. switches,
             ],
             new Dictionary<string, string>(secrets.Concat(Environment).Concat(Clock)),
-            place.By);
+            place.By
+        );
         _silos[silo] = server;
         await server.Started(patience);
         _operatorKey ??= File.Exists(server.KeyFile) ? server.OperatorKey : null;
     }
 
     /// <summary>Starts one of the gateways and waits for nothing.</summary>
-    public Server BeginGateway(int gateway, params Place[] silos) => _gateways[gateway] = Server.BeginOf(
-        Program,
-        [
-            "--role", "api", "--port", $"{GatewayPorts[gateway]}", "--reads-per-minute", "0", "--writes-per-minute", "0", "--drain-delay-seconds", "2",
-            "--silos", string.Join(',', (silos is [] ? [.. _places] : silos).Select(it => $"{it.Address}:{it.GatewayPort}")), .. Everywhere,
-        ],
-        Clock);
+    public Server BeginGateway(int gateway, params Place[] silos) =>
+        _gateways[gateway] = Server.BeginOf(
+            Program,
+            [
+                "--role",
+                "api",
+                "--port",
+                $"{GatewayPorts[gateway]}",
+                "--reads-per-minute",
+                "0",
+                "--writes-per-minute",
+                "0",
+                "--drain-delay-seconds",
+                "2",
+                "--silos",
+                string.Join(',', (silos is [] ? [.. _places] : silos).Select(it => $"{it.Address}:{it.GatewayPort}")),
+                .. Everywhere,
+            ],
+            Clock
+        );
 
     /// <summary>Starts one of the gateways to some of the silos, or to all, and waits until it answers.</summary>
-    public async Task StartGateway(int gateway, params Place[] silos) => await BeginGateway(gateway, silos).Started(patience);
+    public async Task StartGateway(int gateway, params Place[] silos) =>
+        await BeginGateway(gateway, silos).Started(patience);
 
     public Server Gateway(int gateway) => _gateways[gateway]!;
 
@@ -151,11 +191,14 @@ internal sealed class Cluster : IServed, IAsyncDisposable
     }
 
     /// <summary>SIGKILL to all of these at once.</summary>
-    public Task Kill(params int[] silos) => Task.WhenAll(silos.Select(async it =>
-    {
-        await Silo(it).Kill();
-        await Silo(it).DisposeAsync();
-    }));
+    public Task Kill(params int[] silos) =>
+        Task.WhenAll(
+            silos.Select(async it =>
+            {
+                await Silo(it).Kill();
+                await Silo(it).DisposeAsync();
+            })
+        );
 
     /// <summary>How many silos were ever taken for dead by others, or said so themselves.</summary>
     public async Task<long> NumberOfDead()
@@ -182,8 +225,11 @@ internal sealed class Cluster : IServed, IAsyncDisposable
     /// <summary>A client that sends by a handler; a balanced one is for many clients.</summary>
     public HttpClient Of(HttpMessageHandler handler, string? key)
     {
-        HttpClient client = new(handler, disposeHandler: handler is not Balanced) { BaseAddress = new($"http://127.0.0.1:{GatewayPorts[0]}"),
-            Timeout = patience };
+        HttpClient client = new(handler, disposeHandler: handler is not Balanced)
+        {
+            BaseAddress = new($"http://127.0.0.1:{GatewayPorts[0]}"),
+            Timeout = patience,
+        };
         client.DefaultRequestHeaders.Authorization = key is null ? null : new AuthenticationHeaderValue("Bearer", key);
         return client;
     }

@@ -22,7 +22,10 @@ internal sealed partial class Patient(ImmutableArray<int> gateways, Outages outa
     /// <summary>How long it waits for one answer.</summary>
     public TimeSpan ForOneAttempt { get; init; } = TimeSpan.FromSeconds(10);
 
-    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    protected override async Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request,
+        CancellationToken cancellationToken
+    )
     {
         var address = request.RequestUri!;
         var began = Stopwatch.GetTimestamp();
@@ -64,7 +67,10 @@ internal sealed partial class Patient(ImmutableArray<int> gateways, Outages outa
         {
             var response = await base.SendAsync(request, either.Token);
             await response.Content.LoadIntoBufferAsync(either.Token);
-            if (response.StatusCode < HttpStatusCode.InternalServerError && response.StatusCode != HttpStatusCode.Conflict)
+            if (
+                response.StatusCode < HttpStatusCode.InternalServerError
+                && response.StatusCode != HttpStatusCode.Conflict
+            )
             {
                 return response;
             }
@@ -73,7 +79,8 @@ internal sealed partial class Patient(ImmutableArray<int> gateways, Outages outa
             if (response.StatusCode >= HttpStatusCode.InternalServerError && !IsOutage(response))
             {
                 throw new InvalidOperationException(
-                    $"{request.Method} {request.RequestUri} was answered {(int)response.StatusCode}, which no fault of another excuses: {said}");
+                    $"{request.Method} {request.RequestUri} was answered {(int)response.StatusCode}, which no fault of another excuses: {said}"
+                );
             }
 
             var code = Code().Match(said).Groups["code"].Value;

@@ -15,7 +15,11 @@ internal sealed record DeploymentFile(string Path)
 
     /// <summary>Those below a folder of deploy/, by their ending. Without what deploy/secrets.sh made.</summary>
     public static IEnumerable<DeploymentFile> All(string folder, string ending) =>
-        from file in Directory.EnumerateFiles(System.IO.Path.Combine(Root, folder), $"*{ending}", SearchOption.AllDirectories)
+        from file in Directory.EnumerateFiles(
+            System.IO.Path.Combine(Root, folder),
+            $"*{ending}",
+            SearchOption.AllDirectories
+        )
         let path = System.IO.Path.GetRelativePath(Root, file)
         where !path.StartsWith("secrets", StringComparison.Ordinal)
         select new DeploymentFile(path);
@@ -59,5 +63,6 @@ internal static class Elements
         select it.GetProperty(name);
 
     /// <summary>The text of a member, or nothing.</summary>
-    public static string? Get(this JsonElement element, string name) => element.TryGetProperty(name, out var value) ? value.ToString() : null;
+    public static string? Get(this JsonElement element, string name) =>
+        element.TryGetProperty(name, out var value) ? value.ToString() : null;
 }

@@ -14,25 +14,36 @@ internal sealed record Process(string Name, IReadOnlyDictionary<string, string> 
 
     /// <summary>How long it may take to stop.</summary>
     public int Stop =>
-        Number("NETWORK_DRAIN_DELAY_SECONDS", new StartOptions().DrainDelaySeconds) + Number("NETWORK_DRAIN_SECONDS", new StartOptions().DrainSeconds);
+        Number("NETWORK_DRAIN_DELAY_SECONDS", new StartOptions().DrainDelaySeconds)
+        + Number("NETWORK_DRAIN_SECONDS", new StartOptions().DrainSeconds);
 
     public static IReadOnlyList<Process> All() => [.. Composed(), .. Orchestrated(), Supervised()];
 
     public static IEnumerable<JsonElement> Pods() =>
-        DeploymentFile.All("kubernetes", ".yaml").SelectMany(it => it.Documents()).Where(it => it.Get("kind") is "Deployment" or "StatefulSet").Select(
-            it => it.GetProperty("spec").GetProperty("template").GetProperty("spec"));
+        DeploymentFile
+            .All("kubernetes", ".yaml")
+            .SelectMany(it => it.Documents())
+            .Where(it => it.Get("kind") is "Deployment" or "StatefulSet")
+            .Select(it => it.GetProperty("spec").GetProperty("template").GetProperty("spec"));
 
     /// <summary>What a pod runs first, and then for as long as it lives.</summary>
     public static IEnumerable<JsonElement> Containers(JsonElement pod) =>
-        [.. pod.TryGetProperty("initContainers", out var first) ? first.EnumerateArray() : [], .. pod.GetProperty("containers").EnumerateArray()];
+        [
+            .. pod.TryGetProperty("initContainers", out var first) ? first.EnumerateArray() : [],
+            .. pod.GetProperty("containers").EnumerateArray(),
+        ];
 
     private static IEnumerable<Process> Composed() =>
         from service in new DeploymentFile("compose.yaml").Document().GetProperty("services").EnumerateObject()
         where service.Value.Get("image")!.StartsWith(Image, StringComparison.Ordinal)
         select new Process(
             $"compose, {service.Name}",
-            service.Value.GetProperty("environment").EnumerateObject().ToDictionary(it => it.Name, it => it.Value.ToString()),
-            Seconds(service.Value.Get("stop_grace_period")!));
+            service
+                .Value.GetProperty("environment")
+                .EnumerateObject()
+                .ToDictionary(it => it.Name, it => it.Value.ToString()),
+            Seconds(service.Value.Get("stop_grace_period")!)
+        );
 
     private static IEnumerable<Process> Orchestrated() =>
         from pod in Pods()
@@ -40,20 +51,32 @@ internal sealed record Process(string Name, IReadOnlyDictionary<string, string> 
         where container.Get("image")!.StartsWith(Image, StringComparison.Ordinal)
         select new Process(
             $"Kubernetes, {container.Get("name")}",
-            container.GetProperty("env").EnumerateArray().ToDictionary(it => it.Get("name")!, it => it.Get("value") ?? ""),
-            Seconds(pod.Get("terminationGracePeriodSeconds")!));
+            container
+                .GetProperty("env")
+                .EnumerateArray()
+                .ToDictionary(it => it.Get("name")!, it => it.Get("value") ?? ""),
+            Seconds(pod.Get("terminationGracePeriodSeconds")!)
+        );
 
     private static Process Supervised()
     {
-        var settings = new DeploymentFile("systemd/network-backend.service").Text.Split('\n').Select(it => it.Split('=', 2)).Where(it => it.Length == 2)
+        var settings = new DeploymentFile("systemd/network-backend.service")
+            .Text.Split('\n')
+            .Select(it => it.Split('=', 2))
+            .Where(it => it.Length == 2)
             .ToList();
         return new(
             "systemd",
-            settings.Where(it => it[0] == "Environment").Select(it => it[1].Split('=', 2)).ToDictionary(it => it[0], it => it[1]),
-            Seconds(settings.Single(it => it[0] == "TimeoutStopSec")[1]));
+            settings
+                .Where(it => it[0] == "Environment")
+                .Select(it => it[1].Split('=', 2))
+                .ToDictionary(it => it[0], it => it[1]),
+            Seconds(settings.Single(it => it[0] == "TimeoutStopSec")[1])
+        );
     }
 
     private static int Seconds(string text) => int.Parse(text.TrimEnd('s'), CultureInfo.InvariantCulture);
 
-    private int Number(string name, int standard) => Environment.TryGetValue(name, out var text) ? Seconds(text) : standard;
+    private int Number(string name, int standard) =>
+        Environment.TryGetValue(name, out var text) ? Seconds(text) : standard;
 }

@@ -21,7 +21,13 @@ internal sealed class Inbox(RunningGateway gateway, string address)
     public string[] LinksIn(MailMessage mail)
     {
         var site = gateway.Post.Site;
-        return [.. mail.Text.Split('\n').Where(it => it.StartsWith(site, StringComparison.Ordinal)).Select(it => it[site.Length..])];
+        return
+        [
+            .. mail
+                .Text.Split('\n')
+                .Where(it => it.StartsWith(site, StringComparison.Ordinal))
+                .Select(it => it[site.Length..]),
+        ];
     }
 
     public async Task<MailMessage> Next()
@@ -46,7 +52,11 @@ internal sealed class Inbox(RunningGateway gateway, string address)
         await Waiting.Until(async () =>
         {
             await Grains.Mailer.LookNow(default);
-            var queued = await readModel.Query($"SELECT type FROM mail WHERE type = 'sign_in.links'", row => row.Text("type"), default);
+            var queued = await readModel.Query(
+                $"SELECT type FROM mail WHERE type = 'sign_in.links'",
+                row => row.Text("type"),
+                default
+            );
             return queued.IsEmpty;
         });
         return Unread.Any() ? LinksIn(await Next()) : [];

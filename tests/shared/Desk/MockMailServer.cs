@@ -50,7 +50,11 @@ internal sealed class MockMailServer : IDisposable
         await using (var stream = client.GetStream())
         {
             using StreamReader reader = new(stream, Encoding.UTF8);
-            await using StreamWriter writer = new(stream, new UTF8Encoding(false)) { AutoFlush = true, NewLine = "\r\n" };
+            await using StreamWriter writer = new(stream, new UTF8Encoding(false))
+            {
+                AutoFlush = true,
+                NewLine = "\r\n",
+            };
             await writer.WriteLineAsync("220 here");
             var isData = false;
             while (await reader.ReadLineAsync() is { } line)
@@ -62,16 +66,20 @@ internal sealed class MockMailServer : IDisposable
                 }
 
                 isData = false;
-                var answer = Answer(line) ?? line.Split(' ')[0] switch
-                {
-                    "EHLO" => string.Join("\r\n", [.. Extensions.Select(it => $"250-{it}"), "250 ok"]),
-                    "DATA" => "354 go on",
-                    "QUIT" => "221 bye",
-                    _ => "250 ok",
-                };
+                var answer = Answer(line)
+                    ?? line.Split(' ')[0] switch
+                    {
+                        "EHLO" => string.Join("\r\n", [.. Extensions.Select(it => $"250-{it}"), "250 ok"]),
+                        "DATA" => "354 go on",
+                        "QUIT" => "221 bye",
+                        _ => "250 ok",
+                    };
                 isData = answer.StartsWith("354", StringComparison.Ordinal);
                 await writer.WriteLineAsync(answer);
-                if (answer.StartsWith("221", StringComparison.Ordinal) || answer.StartsWith("421", StringComparison.Ordinal))
+                if (
+                    answer.StartsWith("221", StringComparison.Ordinal)
+                    || answer.StartsWith("421", StringComparison.Ordinal)
+                )
                 {
                     return;
                 }

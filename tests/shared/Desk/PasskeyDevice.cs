@@ -24,14 +24,16 @@ internal sealed class PasskeyDevice : IDisposable
     /// <summary>Sends the form of a page that a passkey completes, as the desk's script does.</summary>
     /// <param name="person">Who has the page open.</param>
     /// <param name="changed">Fields with other values than on the page, or more.</param>
-    public Task Complete(Visitor person, params (string Name, string Value)[] changed) => Complete(person, late: false, changed);
+    public Task Complete(Visitor person, params (string Name, string Value)[] changed) =>
+        Complete(person, late: false, changed);
 
     /// <param name="person">Who has the page open.</param>
     /// <param name="late">True to answer after the site has forgotten what it asked.</param>
     /// <param name="changed">Fields with other values than on the page, or more.</param>
     public async Task Complete(Visitor person, bool late, params (string Name, string Value)[] changed)
     {
-        var form = person.Page.QuerySelector<IHtmlFormElement>("form[data-passkey]") ?? throw new InvalidOperationException($"no passkey in {person.Text}");
+        var form = person.Page.QuerySelector<IHtmlFormElement>("form[data-passkey]")
+            ?? throw new InvalidOperationException($"no passkey in {person.Text}");
         var action = form.GetAttribute("action")!;
         var fields = form.Elements.SelectMany(Visitor.Filled).ToDictionary(it => it.Name, it => (string)it.Value!);
         foreach (var (name, value) in changed)
@@ -51,17 +53,50 @@ internal sealed class PasskeyDevice : IDisposable
 
     private string Make(string origin)
     {
-        Assert.InRange(Base64Url.DecodeFromChars(Options.GetProperty("user").GetProperty("id").GetString()).Length, 1, 64);
-        Assert.True(Listed("excludeCredentials").Intersect(Ids).Any() is false, "InvalidStateError: the device has a passkey of this user");
+        Assert.InRange(
+            Base64Url.DecodeFromChars(Options.GetProperty("user").GetProperty("id").GetString()).Length,
+            1,
+            64
+        );
+        Assert.True(
+            Listed("excludeCredentials").Intersect(Ids).Any() is false,
+            "InvalidStateError: the device has a passkey of this user"
+        );
         var (id, key) = (RandomNumberGenerator.GetBytes(32), ECDsa.Create(ECCurve.NamedCurves.nistP256));
         passkeys.Add((id, key));
         var point = key.ExportParameters(false).Q;
 
         // The public key in COSE (RFC 9053, 7.1), and the attestation object around it, both in CBOR.
         byte[] cose = [0xA5, 1, 2, 3, 0x26, 0x20, 1, 0x21, 0x58, 32, .. point.X!, 0x22, 0x58, 32, .. point.Y!];
-        byte[] data = [.. About(Options.GetProperty("rp").GetProperty("id").GetString()!, HasNewKey), .. new byte[16], 0, 32, .. id, .. cose];
-        byte[] attestation = [0xA3, 0x63, .. "fmt"u8, 0x64, .. "none"u8, 0x67, .. "attStmt"u8, 0xA0, 0x68, .. "authData"u8, 0x58, (byte)data.Length, .. data];
-        return Answer(id, new() { ["clientDataJSON"] = Client("webauthn.create", origin), ["attestationObject"] = attestation });
+        byte[] data =
+        [
+            .. About(Options.GetProperty("rp").GetProperty("id").GetString()!, HasNewKey),
+            .. new byte[16],
+            0,
+            32,
+            .. id,
+            .. cose,
+        ];
+        byte[] attestation =
+        [
+            0xA3,
+            0x63,
+            .. "fmt"u8,
+            0x64,
+            .. "none"u8,
+            0x67,
+            .. "attStmt"u8,
+            0xA0,
+            0x68,
+            .. "authData"u8,
+            0x58,
+            (byte)data.Length,
+            .. data,
+        ];
+        return Answer(
+            id,
+            new() { ["clientDataJSON"] = Client("webauthn.create", origin), ["attestationObject"] = attestation }
+        );
     }
 
     private string SignIn(string origin)
@@ -69,26 +104,51 @@ internal sealed class PasskeyDevice : IDisposable
         var allowed = Listed("allowCredentials").ToArray();
         var (id, key) = passkeys.First(it => allowed.Length == 0 || allowed.Contains(Base64Url.EncodeToString(it.Id)));
         var (client, data) = (Client("webauthn.get", origin), About(Options.GetProperty("rpId").GetString()!, 0));
-        var signature = key.SignData([.. data, .. SHA256.HashData(client)], HashAlgorithmName.SHA256, DSASignatureFormat.Rfc3279DerSequence);
-        return Answer(id, new() { ["clientDataJSON"] = client, ["authenticatorData"] = data, ["signature"] = signature });
+        var signature = key.SignData(
+            [.. data, .. SHA256.HashData(client)],
+            HashAlgorithmName.SHA256,
+            DSASignatureFormat.Rfc3279DerSequence
+        );
+        return Answer(
+            id,
+            new()
+            {
+                ["clientDataJSON"] = client,
+                ["authenticatorData"] = data,
+                ["signature"] = signature,
+            }
+        );
     }
 
     private IEnumerable<string> Listed(string name) =>
-        Options.TryGetProperty(name, out var list) ? list.EnumerateArray().Select(it => it.GetProperty("id").GetString()!) : [];
+        Options.TryGetProperty(name, out var list)
+            ? list.EnumerateArray().Select(it => it.GetProperty("id").GetString()!)
+            : [];
 
     private byte[] Client(string type, string origin) =>
-        JsonSerializer.SerializeToUtf8Bytes(new { type, challenge = Options.GetProperty("challenge").GetString(), origin, crossOrigin = false });
+        JsonSerializer.SerializeToUtf8Bytes(
+            new
+            {
+                type,
+                challenge = Options.GetProperty("challenge").GetString(),
+                origin,
+                crossOrigin = false,
+            }
+        );
 
     /// <summary>The authenticator data without a new key. Synced passkeys always count to 0.</summary>
     private static byte[] About(string site, byte more) =>
         [.. SHA256.HashData(Encoding.UTF8.GetBytes(site)), (byte)(PresentVerifiedAndSynced | more), 0, 0, 0, 0];
 
-    private static string Answer(byte[] id, Dictionary<string, byte[]> response) => JsonSerializer.Serialize(new
-    {
-        id = Base64Url.EncodeToString(id),
-        rawId = Base64Url.EncodeToString(id),
-        type = "public-key",
-        clientExtensionResults = new { },
-        response = response.ToDictionary(it => it.Key, it => Base64Url.EncodeToString(it.Value)),
-    });
+    private static string Answer(byte[] id, Dictionary<string, byte[]> response) =>
+        JsonSerializer.Serialize(
+            new
+            {
+                id = Base64Url.EncodeToString(id),
+                rawId = Base64Url.EncodeToString(id),
+                type = "public-key",
+                clientExtensionResults = new { },
+                response = response.ToDictionary(it => it.Key, it => Base64Url.EncodeToString(it.Value)),
+            }
+        );
 }

@@ -37,7 +37,8 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     /// <summary>When the browser forgets its cookies, by its own clock; <see cref="DateTime.MinValue"/> for when it is closed.</summary>
     public IEnumerable<DateTime> CookiesExpire => cookies.GetAllCookies().Select(it => it.Expires);
 
-    private HttpClient Http => http ??= new(new TryingAgain(new SocketsHttpHandler { CookieContainer = cookies }), disposeHandler: true);
+    private HttpClient Http =>
+        http ??= new(new TryingAgain(new SocketsHttpHandler { CookieContainer = cookies }), disposeHandler: true);
 
     /// <summary>A person who has a role somewhere and opened the link that they were given.</summary>
     public static async Task<Visitor> For(RunningGateway gateway, string organisation, string role = "editor")
@@ -45,7 +46,8 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
         Visitor visitor = new(gateway.Public.Http.BaseAddress!);
         await visitor.Open($"/logg-inn?kode={await Link(gateway, organisation, role)}");
         await visitor.Press("Logg inn");
-        return visitor.Address.StartsWith($"/desk/{organisation}", StringComparison.Ordinal) ? visitor
+        return visitor.Address.StartsWith($"/desk/{organisation}", StringComparison.Ordinal)
+            ? visitor
             : throw new InvalidOperationException($"{visitor.Status} {visitor.Text}");
     }
 
@@ -53,9 +55,23 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     public static async Task<string> Link(RunningGateway gateway, string organisation, string role)
     {
         var person = (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Kari") })).Text("id");
-        Assert.Equal(200, (await gateway.Operator.Put($"/v1/centres/{organisation}/staff/{person}", new { role })).Status);
-        return (await gateway.Operator.Post("/v1/keys", new { label = "link", organisation, role, person, purpose = "sign-in-link" })).IsStatus(201)
-            .Text("key");
+        Assert.Equal(
+            200,
+            (await gateway.Operator.Put($"/v1/centres/{organisation}/staff/{person}", new { role })).Status
+        );
+        return (
+            await gateway.Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "link",
+                    organisation,
+                    role,
+                    person,
+                    purpose = "sign-in-link",
+                }
+            )
+        ).IsStatus(201).Text("key");
     }
 
     /// <summary>The cookies, as a request for this path has them.</summary>
@@ -64,30 +80,46 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     public Task Open(string path) => Send(new(HttpMethod.Get, path));
 
     public Task Follow(string link) =>
-        Open(Page.QuerySelectorAll("a").FirstOrDefault(it => it.TextContent.Trim() == link)?.GetAttribute("href")
-            ?? throw new InvalidOperationException($"no link '{link}' in {Text}"));
+        Open(
+            Page.QuerySelectorAll("a").FirstOrDefault(it => it.TextContent.Trim() == link)?.GetAttribute("href")
+                ?? throw new InvalidOperationException($"no link '{link}' in {Text}")
+        );
 
     /// <summary>
     /// Presses a button in a form whose fields are as the page has them, but for those given. A null leaves one out; a list ticks several boxes.
     /// </summary>
-    public Task Press(string button, params (string Name, object? Value)[] typed) => Press(
-        Page.QuerySelectorAll<IHtmlButtonElement>("button").FirstOrDefault(it => it.TextContent.Trim() == button)
-            ?? throw new InvalidOperationException($"no button '{button}' in {Text}"), typed);
+    public Task Press(string button, params (string Name, object? Value)[] typed) =>
+        Press(
+            Page.QuerySelectorAll<IHtmlButtonElement>("button").FirstOrDefault(it => it.TextContent.Trim() == button)
+                ?? throw new InvalidOperationException($"no button '{button}' in {Text}"),
+            typed
+        );
 
     /// <summary>Presses Enter in the first of these fields, which is the same as the first button of its form.</summary>
     public Task PressEnter(params (string Name, object? Value)[] typed) =>
-        Press(Page.QuerySelector<IHtmlInputElement>($"[name='{typed[0].Name}']")!.Form!.QuerySelector<IHtmlButtonElement>("button")!, typed);
+        Press(
+            Page.QuerySelector<IHtmlInputElement>($"[name='{typed[0].Name}']")!
+                .Form!.QuerySelector<IHtmlButtonElement>("button")!,
+            typed
+        );
 
     public async Task Press(IHtmlButtonElement pressed, (string Name, object? Value)[] typed)
     {
         var form = pressed.Form!;
-        List<(string Name, object? Value)> fields = [
-            .. form.Elements.SelectMany(Filled), .. pressed.Name is { Length: > 0 } name ? new (string, object?)[] { (name, pressed.Value) } : []];
+        List<(string Name, object? Value)> fields =
+        [
+            .. form.Elements.SelectMany(Filled),
+            .. pressed.Name is { Length: > 0 } name ? new (string, object?)[] { (name, pressed.Value) } : [],
+        ];
         foreach (var (field, value) in typed)
         {
             Assert.True(form.QuerySelector($"[name='{field}']") is not null, $"no field {field}");
             fields.RemoveAll(it => it.Name == field);
-            fields.AddRange(value is object[] several ? several.Select(it => (field, (object?)it)) : value is null ? [] : [(field, value)]);
+            fields.AddRange(
+                value is object[] several ? several.Select(it => (field, (object?)it))
+                : value is null ? []
+                : [(field, value)]
+            );
         }
 
         var action = pressed.GetAttribute("formaction") ?? form.GetAttribute("action");
@@ -104,13 +136,21 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
             // Each goes to the next gateway, as behind a load balancer.
             var gateway = addresses[sent++ % addresses.Length];
             request.RequestUri = new(gateway, request.RequestUri!);
-            if (request.Method == HttpMethod.Post && !request.Headers.Contains("Origin") && !request.Headers.Contains("Sec-Fetch-Site"))
+            if (
+                request.Method == HttpMethod.Post
+                && !request.Headers.Contains("Origin")
+                && !request.Headers.Contains("Sec-Fetch-Site")
+            )
             {
                 request.Headers.Add("Origin", gateway.GetLeftPart(UriPartial.Authority));
             }
 
             using var response = await Http.SendAsync(request);
-            (Status, Address, Headers) = ((int)response.StatusCode, response.RequestMessage!.RequestUri!.PathAndQuery, response.Headers);
+            (Status, Address, Headers) = (
+                (int)response.StatusCode,
+                response.RequestMessage!.RequestUri!.PathAndQuery,
+                response.Headers
+            );
             Page = new HtmlParser().ParseDocument(await response.Content.ReadAsStringAsync());
             return (Status, Address);
         }
@@ -119,16 +159,22 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     public void Dispose() => http?.Dispose();
 
     /// <summary>Goes on with the session of another browser.</summary>
-    public void Take(string others) => cookies.SetCookies(addresses[0], others.Replace("; ", ",", StringComparison.Ordinal));
+    public void Take(string others) =>
+        cookies.SetCookies(addresses[0], others.Replace("; ", ",", StringComparison.Ordinal));
 
     /// <summary>What a field of a form sends.</summary>
-    public static IEnumerable<(string Name, object? Value)> Filled(IHtmlElement element) => element switch
-    {
-        IHtmlInputElement { Type: "checkbox" or "radio", IsChecked: false } or IHtmlInputElement { Type: "file" } => [],
-        IHtmlInputElement { Name: { } name } input => [(name, input.Type is "checkbox" && !input.HasAttribute("value") ? "on" : input.Value)],
-        IHtmlTextAreaElement { Name: { } name } text => [(name, text.Value)],
-        _ => [],
-    };
+    public static IEnumerable<(string Name, object? Value)> Filled(IHtmlElement element) =>
+        element switch
+        {
+            IHtmlInputElement { Type: "checkbox" or "radio", IsChecked: false } or IHtmlInputElement { Type: "file" } =>
+                [],
+            IHtmlInputElement { Name: { } name } input =>
+            [
+                (name, input.Type is "checkbox" && !input.HasAttribute("value") ? "on" : input.Value),
+            ],
+            IHtmlTextAreaElement { Name: { } name } text => [(name, text.Value)],
+            _ => [],
+        };
 
     private static HttpContent Body(string? encoding, List<(string Name, object? Value)> fields)
     {
@@ -157,12 +203,18 @@ internal sealed class Visitor(params Uri[] addresses) : IDisposable
     /// <summary>Waits as long as a busy server asks for, and sends the same again, as people do.</summary>
     private sealed class TryingAgain(HttpMessageHandler inner) : DelegatingHandler(inner)
     {
-        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
         {
             while (true)
             {
                 var response = await base.SendAsync(request, cancellationToken);
-                if (response is not { StatusCode: HttpStatusCode.ServiceUnavailable, Headers.RetryAfter.Delta: { } wait })
+                if (
+                    response
+                    is not { StatusCode: HttpStatusCode.ServiceUnavailable, Headers.RetryAfter.Delta: { } wait }
+                )
                 {
                     return response;
                 }

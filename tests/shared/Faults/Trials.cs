@@ -17,16 +17,23 @@ internal static class Trials
     /// <c>NETWORK_TEST_SEED</c> repeats it.
     /// </summary>
     public static int Seed { get; } =
-        int.TryParse(Environment.GetEnvironmentVariable("NETWORK_TEST_SEED"), CultureInfo.InvariantCulture, out var given) ? given : AreLong
-            ? Environment.TickCount & 0xFFFFFF : 1;
+        int.TryParse(
+            Environment.GetEnvironmentVariable("NETWORK_TEST_SEED"),
+            CultureInfo.InvariantCulture,
+            out var given
+        )
+            ? given
+        : AreLong ? Environment.TickCount & 0xFFFFFF
+        : 1;
 
     /// <summary>How much a test does: in the run for every change, with <c>--long</c>, and with <c>--soak</c>.</summary>
-    public static T Size<T>(T usual, T atLong, T atSoak) => (AreLong, isSoak) switch
-    {
-        (_, true) => atSoak,
-        (true, _) => atLong,
-        _ => usual,
-    };
+    public static T Size<T>(T usual, T atLong, T atSoak) =>
+        (AreLong, isSoak) switch
+        {
+            (_, true) => atSoak,
+            (true, _) => atLong,
+            _ => usual,
+        };
 
     /// <summary>
     /// What those who write and read all the time wait after each of their rounds, as people do: what is stopped and started meanwhile, and the tests beside

@@ -17,12 +17,14 @@ internal sealed class WarningsInFailures(IMessageBus bus, ServerWarnings warning
             ProgressFile.CountTest();
         }
 
-        return bus.QueueMessage(message switch
-        {
-            ITestFailed failed when Skipping.ReasonOf(failed) is { } reason => new TestSkipped(failed.Test, reason),
-            ITestFailed failed when warnings.Lines.Count > 0 => WithWarnings(failed),
-            _ => message,
-        });
+        return bus.QueueMessage(
+            message switch
+            {
+                ITestFailed failed when Skipping.ReasonOf(failed) is { } reason => new TestSkipped(failed.Test, reason),
+                ITestFailed failed when warnings.Lines.Count > 0 => WithWarnings(failed),
+                _ => message,
+            }
+        );
     }
 
     public void Dispose()
@@ -32,9 +34,19 @@ internal sealed class WarningsInFailures(IMessageBus bus, ServerWarnings warning
 
     private TestFailed WithWarnings(ITestFailed failed)
     {
-        string[] messages = [string.Join('\n', [failed.Messages[0], Heading, .. warnings.Lines]), .. failed.Messages[1..]];
+        string[] messages =
+        [
+            string.Join('\n', [failed.Messages[0], Heading, .. warnings.Lines]),
+            .. failed.Messages[1..],
+        ];
         return new(
-            failed.Test, failed.ExecutionTime, failed.Output,
-            failed.ExceptionTypes, messages, failed.StackTraces, failed.ExceptionParentIndices);
+            failed.Test,
+            failed.ExecutionTime,
+            failed.Output,
+            failed.ExceptionTypes,
+            messages,
+            failed.StackTraces,
+            failed.ExceptionParentIndices
+        );
     }
 }

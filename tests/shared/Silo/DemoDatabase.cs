@@ -8,7 +8,10 @@ namespace NetworkBackend.Tests.Silo;
 /// <summary>Databases with the demo network. It is loaded once for each kind and instant, and copied for each test.</summary>
 internal static class DemoDatabase
 {
-    private static readonly ConcurrentDictionary<(DatabaseKind, DateTimeOffset?), Lazy<Task<FreshDatabase>>> templates = [];
+    private static readonly ConcurrentDictionary<
+        (DatabaseKind, DateTimeOffset?),
+        Lazy<Task<FreshDatabase>>
+    > templates = [];
 
     /// <param name="kind">The kind of database.</param>
     /// <param name="loadedAt">When the demo was loaded, for a test that sets its own clock; null for the time of the test run.</param>
@@ -20,7 +23,11 @@ internal static class DemoDatabase
         var template = await Databases.Fresh(kind);
         Databases.DisposeAtExit(template);
         var clock = loadedAt is { } instant ? new SteppingClock(instant) : TestClock.Provider;
-        await using (await SiloHost.Start(template, SiloHost.DemoFile, services => services.Replace(ServiceDescriptor.Singleton(clock))))
+        await using (
+            await SiloHost.Start(template, SiloHost.DemoFile, services =>
+                services.Replace(ServiceDescriptor.Singleton(clock))
+            )
+        )
         {
             await template.HasToldAll();
         }

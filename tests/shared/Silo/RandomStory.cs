@@ -9,7 +9,14 @@ namespace NetworkBackend.Tests.Silo;
 /// <summary>What staff of the demo network's centres might do, at random but from a seed.</summary>
 internal sealed class RandomStory(IGrainFactory grains, int seed)
 {
-    private static readonly OrganisationId[] Centres = [new("sagatun"), new("varres"), new("rom-agder"), new("bikuben"), new("kbt")];
+    private static readonly OrganisationId[] Centres =
+    [
+        new("sagatun"),
+        new("varres"),
+        new("rom-agder"),
+        new("bikuben"),
+        new("kbt"),
+    ];
 
     private readonly Random _random = new(seed);
     private int _commands;
@@ -31,7 +38,11 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
             UpdateId id = new($"upd-{seed:x8}{step:x8}");
             var owner = Any(Centres);
             var invited = Centres.Where(it => it != owner && _random.Next(2) == 0);
-            Must(await grains.Update(id).Draft(By(owner), new(owner, Content(step), [.. invited]), CancellationToken.None));
+            Must(
+                await grains
+                    .Update(id)
+                    .Draft(By(owner), new(owner, Content(step), [.. invited]), CancellationToken.None)
+            );
             Updates.Add(id);
             return;
         }
@@ -46,13 +57,29 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
         var view = (await update.Get(Caller.System, CancellationToken.None)).Value!;
         _ = _random.Next(10) switch
         {
-            8 => await update.Schedule(By(view.Owner), new(TestClock.Now.AddDays(1 + _random.Next(3)), null), CancellationToken.None),
+            8 => await update.Schedule(
+                By(view.Owner),
+                new(TestClock.Now.AddDays(1 + _random.Next(3)), null),
+                CancellationToken.None
+            ),
             9 when _random.Next(2) == 0 => await update.Unschedule(By(view.Owner), CancellationToken.None),
-            9 => await update.Redact(By(view.Owner), new(1 + _random.Next(view.Revision), [], "Et navn"), CancellationToken.None),
+            9 => await update.Redact(
+                By(view.Owner),
+                new(1 + _random.Next(view.Revision), [], "Et navn"),
+                CancellationToken.None
+            ),
             0 or 1 => await update.Publish(By(view.Owner), CancellationToken.None),
-            2 or 3 =>
-                await update.Revise(By(view.Owner),
-                new(Content(step).Texts, null, null, null, [.. Centres.Where(it => it != view.Owner).Take(_random.Next(3))]), CancellationToken.None),
+            2 or 3 => await update.Revise(
+                By(view.Owner),
+                new(
+                    Content(step).Texts,
+                    null,
+                    null,
+                    null,
+                    [.. Centres.Where(it => it != view.Owner).Take(_random.Next(3))]
+                ),
+                CancellationToken.None
+            ),
             4 when _random.Next(3) == 0 => await update.Withdraw(By(view.Owner), "Feil", CancellationToken.None),
             _ => await Answer(update, Any(Centres)),
         };
@@ -62,11 +89,18 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
     private async Task Pin(UpdateId update)
     {
         var centre = Any(Centres);
-        var (feed, by) = _random.Next(2) == 0 ? (FeedId.OfCentre(centre), By(centre)) : (FeedId.All, new Command(Caller.System, $"{seed}-{_commands++}", ""));
-        _ = _random.Next(4) == 0
-            ? (await grains.Feed(feed).Unpin(by, update, CancellationToken.None)).Refusal
-            : (await grains.Feed(feed).Pin(
-                by, update, new(TestClock.Now.AddDays(1 + _random.Next(3)), null), CancellationToken.None)).Refusal;
+        var (feed, by) =
+            _random.Next(2) == 0
+                ? (FeedId.OfCentre(centre), By(centre))
+                : (FeedId.All, new Command(Caller.System, $"{seed}-{_commands++}", ""));
+        _ =
+            _random.Next(4) == 0
+                ? (await grains.Feed(feed).Unpin(by, update, CancellationToken.None)).Refusal
+                : (
+                    await grains
+                        .Feed(feed)
+                        .Pin(by, update, new(TestClock.Now.AddDays(1 + _random.Next(3)), null), CancellationToken.None)
+                ).Refusal;
     }
 
     private Task<Outcome<UpdateView>> Answer(IUpdateGrain update, OrganisationId centre) =>
@@ -76,11 +110,16 @@ internal sealed class RandomStory(IGrainFactory grains, int seed)
     {
         var isInNetwork = _random.Next(2) == 0;
         return new(
-            [new("nb", $"Nytt {step}", $"Tekst **{_random.Next(100)}**")], _random.Next(2) == 0 ? ["hope"] : ["belonging", "meaning"], ["benk"],
-            isInNetwork ? [new("knutepunkt")] : [], isInNetwork && _random.Next(3) == 0 ? Audience.Members : Audience.Public);
+            [new("nb", $"Nytt {step}", $"Tekst **{_random.Next(100)}**")],
+            _random.Next(2) == 0 ? ["hope"] : ["belonging", "meaning"],
+            ["benk"],
+            isInNetwork ? [new("knutepunkt")] : [],
+            isInNetwork && _random.Next(3) == 0 ? Audience.Members : Audience.Public
+        );
     }
 
-    private Command By(OrganisationId centre) => new(new(null, centre, Role.Editor, [], null), $"{seed}-{_commands++}", "");
+    private Command By(OrganisationId centre) =>
+        new(new(null, centre, Role.Editor, [], null), $"{seed}-{_commands++}", "");
 
     private T Any<T>(IReadOnlyList<T> of) => of[_random.Next(of.Count)];
 

@@ -22,10 +22,15 @@ internal sealed class SiloHost : IAsyncDisposable
 
     public IGrainFactory Grains => _host.Services.GetRequiredService<IGrainFactory>();
 
-    public T Get<T>() where T : notnull => _host.Services.GetRequiredService<T>();
+    public T Get<T>()
+        where T : notnull => _host.Services.GetRequiredService<T>();
 
     /// <summary>Starts on a database, empty or not, perhaps with other services than usual.</summary>
-    public static async Task<SiloHost> Start(FreshDatabase database, string? demo = null, Action<IServiceCollection>? with = null)
+    public static async Task<SiloHost> Start(
+        FreshDatabase database,
+        string? demo = null,
+        Action<IServiceCollection>? with = null
+    )
     {
         var host = Build(database, demo, with);
         await host.StartOrDispose(() => NetworkSilo.Begin(host.Services, CancellationToken.None));
@@ -33,11 +38,18 @@ internal sealed class SiloHost : IAsyncDisposable
     }
 
     /// <summary>The same with nobody who looks from time to time for what is to be done: it reads what it is asked for, and nothing else.</summary>
-    public static async Task<SiloHost> StartQuietly(FreshDatabase database, Action<IServiceCollection> with, string? demo = null)
+    public static async Task<SiloHost> StartQuietly(
+        FreshDatabase database,
+        Action<IServiceCollection> with,
+        string? demo = null
+    )
     {
         var host = Build(database, demo, with);
-        await host.StartOrDispose(
-            () => demo is null ? Task.CompletedTask : host.Services.GetRequiredService<DemoNetwork>().Load(demo, CancellationToken.None));
+        await host.StartOrDispose(() =>
+            demo is null
+                ? Task.CompletedTask
+                : host.Services.GetRequiredService<DemoNetwork>().Load(demo, CancellationToken.None)
+        );
         return new(host);
     }
 
@@ -46,10 +58,15 @@ internal sealed class SiloHost : IAsyncDisposable
     private static IHost Build(FreshDatabase database, string? demo, Action<IServiceCollection>? with)
     {
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
-        builder.AddTestSilo(new SiloSettings
-        {
-            DataFolder = database.Folder, Database = database.Options.Database, JournalKey = database.Options.JournalKey, DemoFile = demo,
-        });
+        builder.AddTestSilo(
+            new SiloSettings
+            {
+                DataFolder = database.Folder,
+                Database = database.Options.Database,
+                JournalKey = database.Options.JournalKey,
+                DemoFile = demo,
+            }
+        );
         with?.Invoke(builder.Services);
         return builder.Build();
     }

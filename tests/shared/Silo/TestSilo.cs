@@ -21,7 +21,9 @@ internal static class TestSilo
         builder.Logging.ClearProviders().SetMinimumLevel(LogLevel.Warning).AddProvider(ServerWarnings.Current);
 
         // These warn at every start: of the garbage collector, and of a check that has not run yet.
-        builder.Logging.AddFilter("Orleans.Runtime.Watchdog", LogLevel.Error).AddFilter("Orleans.Runtime.Silo", LogLevel.Error);
+        builder
+            .Logging.AddFilter("Orleans.Runtime.Watchdog", LogLevel.Error)
+            .AddFilter("Orleans.Runtime.Silo", LogLevel.Error);
         builder.Services.AddSingleton(TestClock.Provider);
         builder.AddNetworkSilo(settings);
         builder.Services.Replace(ServiceDescriptor.Singleton(Databases.WithLongLimits(settings.Storage)));

@@ -24,7 +24,11 @@ internal static partial class EnglishCrawl
             yield return address;
 
             var links = visitor.Page.QuerySelectorAll("a[href^='/']:not([rel=alternate], [download])");
-            foreach (var link in links.Select(it => it.GetAttribute("href")!.Split('#')[0]).Where(it => !Document().IsMatch(it) && seen.Add(it)))
+            foreach (
+                var link in links
+                    .Select(it => it.GetAttribute("href")!.Split('#')[0])
+                    .Where(it => !Document().IsMatch(it) && seen.Add(it))
+            )
             {
                 var kind = Variable().Replace(link, "");
                 opened[kind] = opened.GetValueOrDefault(kind) + 1;
@@ -42,14 +46,23 @@ internal static partial class EnglishCrawl
     public static IEnumerable<string> NorwegianIn(IDocument page, IEnumerable<string> names) =>
         from element in page.QuerySelectorAll("body, body *:not(script, style, textarea)")
         where element.Closest("[lang]")?.GetAttribute("lang") == "en"
-        let labels = element.Attributes.Where(it => it.Name is "aria-label" or "placeholder" or "data-editor" or "data-states")
+        let labels = element.Attributes.Where(it =>
+            it.Name is "aria-label" or "placeholder" or "data-editor" or "data-states"
+        )
         from text in element.ChildNodes.OfType<IText>().Select(it => it.Data).Concat(labels.Select(it => it.Value))
-        where Norwegian().IsMatch(names.Aggregate(Quotation().Replace(text, ""), (rest, name) => rest.Replace(name, "", StringComparison.Ordinal)))
+        where
+            Norwegian()
+                .IsMatch(
+                    names.Aggregate(Quotation().Replace(text, ""), (rest, name) =>
+                        rest.Replace(name, "", StringComparison.Ordinal)
+                    )
+                )
         select text.Trim();
 
     [GeneratedRegex(
         @"[«»]|\b\p{Ll}*[æøå]|\b\d\d?\.\d\d?–|\b(?i:og|til|fra|av|med|som|det|er|ikke|har|kan|deg|du|vi|dere|eller|kl|alle|ingen|nei|ja|nye?|hver|uke"
-        + @"|lagre|navn|sted|stengt|åpen|åpent|kurs|tilbud|svar|(man|tirs|ons|tors|fre)?dag|januar|februar|mars|mai|juni|juli|oktober|desember)\b")]
+            + @"|lagre|navn|sted|stengt|åpen|åpent|kurs|tilbud|svar|(man|tirs|ons|tors|fre)?dag|januar|februar|mars|mai|juni|juli|oktober|desember)\b"
+    )]
     private static partial Regex Norwegian();
 
     [GeneratedRegex(@"‘[^’]*’|https?://\S+|\S+\.pdf")]
@@ -58,6 +71,8 @@ internal static partial class EnglishCrawl
     [GeneratedRegex(@"^/(v1|docs|dashboard|problems)|/(filer|brev)|\.(?!html)[a-z]+(\?|$)")]
     private static partial Regex Document();
 
-    [GeneratedRegex(@"[^/]*\b[a-z]{3}-[0-9a-z]{12,}|=[^&]*|\d+|(?<=/(desk|sentre|nettverk|centres|networks|topics)/)[^/]+")]
+    [GeneratedRegex(
+        @"[^/]*\b[a-z]{3}-[0-9a-z]{12,}|=[^&]*|\d+|(?<=/(desk|sentre|nettverk|centres|networks|topics)/)[^/]+"
+    )]
     private static partial Regex Variable();
 }

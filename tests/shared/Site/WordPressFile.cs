@@ -13,11 +13,25 @@ internal sealed class WordPressFile(string host, string parent = "")
     private int last;
 
     /// <summary>Adds something and gives its number.</summary>
-    public int Add(string title, string content, string slug, string type = "post", string status = "publish", string? category = null, string? tag = null,
-        int? leadPicture = null, string? password = null, string? path = null, string excerpt = "", string more = "")
+    public int Add(
+        string title,
+        string content,
+        string slug,
+        string type = "post",
+        string status = "publish",
+        string? category = null,
+        string? tag = null,
+        int? leadPicture = null,
+        string? password = null,
+        string? path = null,
+        string excerpt = "",
+        string more = ""
+    )
     {
         var id = ++last;
-        items.Append(CultureInfo.InvariantCulture, $"""
+        items.Append(
+            CultureInfo.InvariantCulture,
+            $"""
             <item>
               <title><![CDATA[{title}]]></title>
               <link>https://{host}{parent}{path ?? $"/2023/05/{slug}/"}</link>
@@ -30,13 +44,22 @@ internal sealed class WordPressFile(string host, string parent = "")
               <wp:status><![CDATA[{status}]]></wp:status>
               <wp:post_type><![CDATA[{type}]]></wp:post_type>
               <wp:post_password><![CDATA[{password}]]></wp:post_password>
-              {(category is null ? "" : $"""<category domain="category" nicename="{category}"><![CDATA[{category}]]></category>""")}
+              {(
+                category is null
+                    ? ""
+                    : $"""<category domain="category" nicename="{category}"><![CDATA[{category}]]></category>"""
+            )}
               {(tag is null ? "" : $"""<category domain="post_tag" nicename="x"><![CDATA[{tag}]]></category>""")}
               {more}
-              {(leadPicture is null ? "" : $"<wp:postmeta><wp:meta_key><![CDATA[_thumbnail_id]]></wp:meta_key><wp:meta_value><![CDATA[{leadPicture}]]></wp:meta_value></wp:postmeta>")}
+              {(
+                leadPicture is null
+                    ? ""
+                    : $"<wp:postmeta><wp:meta_key><![CDATA[_thumbnail_id]]></wp:meta_key><wp:meta_value><![CDATA[{leadPicture}]]></wp:meta_value></wp:postmeta>"
+            )}
             </item>
 
-            """);
+            """
+        );
         return id;
     }
 
@@ -48,30 +71,38 @@ internal sealed class WordPressFile(string host, string parent = "")
     public int AddPicture(string path, string alt, string caption = "")
     {
         var id = ++last;
-        items.Append(CultureInfo.InvariantCulture, $"""
+        items.Append(
+            CultureInfo.InvariantCulture,
+            $"""
             <item>
               <title>bilde</title><link>https://{host}/?attachment_id={id}</link>
               <wp:post_id>{id}</wp:post_id><wp:status>inherit</wp:status><wp:post_type>attachment</wp:post_type>
               <excerpt:encoded><![CDATA[{caption}]]></excerpt:encoded>
-              <wp:attachment_url><![CDATA[https://{host}/wp-content/uploads/{SecurityElement.Escape(path)}]]></wp:attachment_url>
+              <wp:attachment_url><![CDATA[https://{host}/wp-content/uploads/{SecurityElement.Escape(
+                path
+            )}]]></wp:attachment_url>
               <wp:postmeta><wp:meta_key>_wp_attachment_image_alt</wp:meta_key><wp:meta_value><![CDATA[{alt}]]></wp:meta_value></wp:postmeta>
             </item>
 
-            """);
+            """
+        );
         return id;
     }
 
     public string Save(string folder)
     {
         var file = Path.Combine(folder, "export.xml");
-        File.WriteAllText(file, $"""
+        File.WriteAllText(
+            file,
+            $"""
             <?xml version="1.0" encoding="UTF-8" ?>
             <!-- This is a WordPress eXtended RSS file -->
             <rss version="2.0" xmlns:excerpt="http://wordpress.org/export/1.2/excerpt/" xmlns:content="http://purl.org/rss/1.0/modules/content/"
               xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:wp="http://wordpress.org/export/1.2/">
             <channel><title>Gammel side</title><link>https://{host}{parent}</link><wp:wxr_version>1.2</wp:wxr_version>
             {items}</channel></rss>
-            """);
+            """
+        );
         return file;
     }
 }

@@ -10,7 +10,9 @@ internal static class Repository
     /// <summary>The source files of the tests in a folder such as "Activities", whichever project they are in.</summary>
     public static IEnumerable<string> TestFiles(string folder) =>
         from project in new[] { "shared", "unit", "integration", "system" }
-        from path in Areas.FoldersOf($"tests/{project}", folder).DefaultIfEmpty(Path.Combine(Root, "tests", project, folder))
+        from path in Areas
+            .FoldersOf($"tests/{project}", folder)
+            .DefaultIfEmpty(Path.Combine(Root, "tests", project, folder))
         where Directory.Exists(path)
         from file in Directory.EnumerateFiles(path, "*.cs", SearchOption.AllDirectories)
         select file;

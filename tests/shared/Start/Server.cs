@@ -20,8 +20,7 @@ internal sealed class Server : IServed, IAsyncDisposable
 
     // Its input closes when this process is gone; a line on it says that there is nothing left to end. A number that another process or a thread has got by
     // then, which began at another time, is left alone.
-    private const string Guard =
-        """
+    private const string Guard = """
         began() { stat=$(cat "/proc/$1/stat" 2>/dev/null) || return; set -- ${stat##*) }; echo "${20}"; }
         at=$(began "$1")
         read -r _ || { [ -n "$at" ] && [ "$(began "$1")" = "$at" ] && kill -KILL "$1"; }
@@ -49,16 +48,24 @@ internal sealed class Server : IServed, IAsyncDisposable
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
 
-        _guard = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", Guard, "guard", $"{_process.Id}"]) { RedirectStandardInput = true })!;
+        _guard = Process.Start(
+            new ProcessStartInfo("/bin/sh", ["-c", Guard, "guard", $"{_process.Id}"]) { RedirectStandardInput = true }
+        )!;
     }
 
     /// <summary>The program that was built with these tests.</summary>
-    public static string Program { get; } = Path.Combine(
-        Repository.Root, "api", "bin", Path.GetRelativePath($"{AppContext.BaseDirectory}../..", AppContext.BaseDirectory),
-        "NetworkBackend.Api.dll");
+    public static string Program { get; } =
+        Path.Combine(
+            Repository.Root,
+            "api",
+            "bin",
+            Path.GetRelativePath($"{AppContext.BaseDirectory}../..", AppContext.BaseDirectory),
+            "NetworkBackend.Api.dll"
+        );
 
     /// <summary>The environment of a server that must agree with other programs on the time. All others go by <see cref="TestClock"/>.</summary>
-    public static IReadOnlyDictionary<string, string> OnRealClock { get; } = new Dictionary<string, string> { [ClockShift] = "" };
+    public static IReadOnlyDictionary<string, string> OnRealClock { get; } =
+        new Dictionary<string, string> { [ClockShift] = "" };
 
     /// <summary>Where it answers.</summary>
     public Uri Address => new(Line("Answers on"));
@@ -74,8 +81,13 @@ internal sealed class Server : IServed, IAsyncDisposable
     /// which it alone uses to try calls again.
     /// </summary>
     public string Complaints =>
-        string.Join('\n', _errors.Where(
-        it => !it.Contains(" warn: Orleans.", StringComparison.Ordinal) && !it.Contains(": Polly[", StringComparison.Ordinal)));
+        string.Join(
+            '\n',
+            _errors.Where(it =>
+                !it.Contains(" warn: Orleans.", StringComparison.Ordinal)
+                && !it.Contains(": Polly[", StringComparison.Ordinal)
+            )
+        );
 
     /// <summary>The file with the operator's first key.</summary>
     public string KeyFile => Line("Operator's key");
@@ -98,14 +110,26 @@ internal sealed class Server : IServed, IAsyncDisposable
         new Dictionary<string, string> { ["NETWORK_CLOCK_STARTS"] = $"{instant:O}" };
 
     /// <summary>Starts it on a database and waits until it answers.</summary>
-    public static Task<Server> On(FreshDatabase database, params string[] switches) => On(database, new Dictionary<string, string>(), switches);
+    public static Task<Server> On(FreshDatabase database, params string[] switches) =>
+        On(database, new Dictionary<string, string>(), switches);
 
     /// <summary>The same with names in its environment.</summary>
-    public static async Task<Server> On(FreshDatabase database, IReadOnlyDictionary<string, string> environment, params string[] switches)
+    public static async Task<Server> On(
+        FreshDatabase database,
+        IReadOnlyDictionary<string, string> environment,
+        params string[] switches
+    )
     {
         var demo = switches.Contains("--demo-network");
-        var server = Begin([.. Places(database), "--port", "0", .. demo ? switches.Where(it => it != "--demo-network") : ["--empty", .. switches]],
-            environment);
+        var server = Begin(
+            [
+                .. Places(database),
+                "--port",
+                "0",
+                .. demo ? switches.Where(it => it != "--demo-network") : ["--empty", .. switches],
+            ],
+            environment
+        );
         try
         {
             await server.Started();
@@ -119,14 +143,23 @@ internal sealed class Server : IServed, IAsyncDisposable
     }
 
     /// <summary>Starts it with just these switches and waits for nothing.</summary>
-    public static Server Begin(IEnumerable<string> switches, IReadOnlyDictionary<string, string>? environment = null) => Begin([], switches, environment);
+    public static Server Begin(IEnumerable<string> switches, IReadOnlyDictionary<string, string>? environment = null) =>
+        Begin([], switches, environment);
 
     /// <summary>The same by a command that runs another one.</summary>
-    public static Server Begin(IEnumerable<string> by, IEnumerable<string> switches, IReadOnlyDictionary<string, string>? environment) =>
-        BeginOf(Program, switches, environment, by);
+    public static Server Begin(
+        IEnumerable<string> by,
+        IEnumerable<string> switches,
+        IReadOnlyDictionary<string, string>? environment
+    ) => BeginOf(Program, switches, environment, by);
 
     /// <summary>The same with a program of another build.</summary>
-    public static Server BeginOf(string program, IEnumerable<string> switches, IReadOnlyDictionary<string, string>? environment, IEnumerable<string>? by = null)
+    public static Server BeginOf(
+        string program,
+        IEnumerable<string> switches,
+        IReadOnlyDictionary<string, string>? environment,
+        IEnumerable<string>? by = null
+    )
     {
         // Whoever runs the tests in the background has them ignore SIGINT, and what they start inherits that.
         string[] command = [.. by ?? [], "env", "--default-signal=INT", "dotnet", program, .. switches];
@@ -140,18 +173,42 @@ internal sealed class Server : IServed, IAsyncDisposable
     public static Server ByScript(params string[] switches) => Script("run.sh", switches);
 
     /// <summary>One of the scripts in deploy, with the program that was built with these tests.</summary>
-    public static Server Script(string name, IEnumerable<string> switches, IReadOnlyDictionary<string, string>? environment = null) =>
-        ScriptThatBuilds(name, switches, new Dictionary<string, string>(environment ?? new Dictionary<string, string>()) { ["BUILT_PROGRAM"] = Program });
+    public static Server Script(
+        string name,
+        IEnumerable<string> switches,
+        IReadOnlyDictionary<string, string>? environment = null
+    ) =>
+        ScriptThatBuilds(
+            name,
+            switches,
+            new Dictionary<string, string>(environment ?? new Dictionary<string, string>())
+            {
+                ["BUILT_PROGRAM"] = Program,
+            }
+        );
 
     /// <summary>One of the scripts in deploy as people run it: it builds the program where that is not built.</summary>
     /// <remarks>Bash cannot trap a signal that it inherits as ignored, as when the tests run under <c>nohup</c>.</remarks>
-    public static Server ScriptThatBuilds(string name, IEnumerable<string> switches, IReadOnlyDictionary<string, string>? environment = null) =>
-        Begin("env", ["--default-signal=INT,HUP", "bash", Path.Combine(Repository.Root, "deploy", name), .. switches], environment);
+    public static Server ScriptThatBuilds(
+        string name,
+        IEnumerable<string> switches,
+        IReadOnlyDictionary<string, string>? environment = null
+    ) =>
+        Begin(
+            "env",
+            ["--default-signal=INT,HUP", "bash", Path.Combine(Repository.Root, "deploy", name), .. switches],
+            environment
+        );
 
     /// <summary>The switches that lead to a database.</summary>
     public static string[] Places(FreshDatabase database) =>
-        ["--data", database.Folder, "--journal-key", database.Options.JournalKey!,
-            .. database.Options.Database is { } connection ? ["--database", connection] : Array.Empty<string>()];
+        [
+            "--data",
+            database.Folder,
+            "--journal-key",
+            database.Options.JournalKey!,
+            .. database.Options.Database is { } connection ? ["--database", connection] : Array.Empty<string>(),
+        ];
 
     /// <summary>A client with a key, or as the public.</summary>
     public HttpClient With(string? key)
@@ -165,7 +222,8 @@ internal sealed class Server : IServed, IAsyncDisposable
     public void HasNotComplained() => Assert.True(Complaints.Length == 0, Complaints);
 
     /// <summary>What it said under a heading when it started.</summary>
-    public string Line(string heading) => _output.Single(it => it.StartsWith(heading, StringComparison.Ordinal))[heading.Length..].Trim();
+    public string Line(string heading) =>
+        _output.Single(it => it.StartsWith(heading, StringComparison.Ordinal))[heading.Length..].Trim();
 
     /// <summary>Ends when it answers requests.</summary>
     public Task Started() => Started(patience);
@@ -255,10 +313,24 @@ internal sealed class Server : IServed, IAsyncDisposable
         _process.Dispose();
     }
 
-    private static Server Begin(string program, IEnumerable<string> arguments, IReadOnlyDictionary<string, string>? environment)
+    private static Server Begin(
+        string program,
+        IEnumerable<string> arguments,
+        IReadOnlyDictionary<string, string>? environment
+    )
     {
-        ProcessStartInfo start = new(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
-        foreach (var name in start.Environment.Keys.Where(it => foreign.Any(prefix => it.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))).ToList())
+        ProcessStartInfo start = new(program, arguments)
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        foreach (
+            var name in start
+                .Environment.Keys.Where(it =>
+                    foreign.Any(prefix => it.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))
+                )
+                .ToList()
+        )
         {
             start.Environment.Remove(name);
         }
@@ -304,7 +376,10 @@ internal sealed class Server : IServed, IAsyncDisposable
         _output.Enqueue(line);
 
         // The last line of what the start says.
-        if (line.StartsWith("Demo network", StringComparison.Ordinal) || line.StartsWith("Gateway to", StringComparison.Ordinal))
+        if (
+            line.StartsWith("Demo network", StringComparison.Ordinal)
+            || line.StartsWith("Gateway to", StringComparison.Ordinal)
+        )
         {
             _started.TrySetResult();
         }

@@ -11,10 +11,16 @@ internal static class Story
     /// <param name="by">The operator.</param>
     /// <param name="id">The centre.</param>
     /// <param name="taken">Set when the server has begun to read the body.</param>
-    public static async Task<HttpResponseMessage> PutCentre(HttpClient by, string id, TaskCompletionSource? taken = null)
+    public static async Task<HttpResponseMessage> PutCentre(
+        HttpClient by,
+        string id,
+        TaskCompletionSource? taken = null
+    )
     {
-        using HttpRequestMessage request =
-            new(HttpMethod.Put, $"/v1/centres/{id}") { Content = new Waited(JsonContent.Create(new { kind = "regional", name = id }), taken) };
+        using HttpRequestMessage request = new(HttpMethod.Put, $"/v1/centres/{id}")
+        {
+            Content = new Waited(JsonContent.Create(new { kind = "regional", name = id }), taken),
+        };
         request.Headers.TryAddWithoutValidation("If-None-Match", "*");
         request.Headers.ExpectContinue = taken is not null;
         return await by.SendAsync(request);

@@ -28,7 +28,8 @@ public static class Databases
     private static readonly Lazy<Task<string>> sqliteTemplate = new(MakeSqliteTemplate);
 
     /// <summary>In memory, copying files takes a third of the time of writing them to the log. On a disk, its two checkpoints take longer.</summary>
-    private static readonly string copyStrategy = new DriveInfo(Path.GetTempPath()).DriveType == DriveType.Ram ? "file_copy" : "wal_log";
+    private static readonly string copyStrategy =
+        new DriveInfo(Path.GetTempPath()).DriveType == DriveType.Ram ? "file_copy" : "wal_log";
 
     private static int made;
 
@@ -80,7 +81,9 @@ public static class Databases
     /// <summary>A new database with the data and the data folder of another one, on which nothing may be running.</summary>
     internal static async Task<FreshDatabase> CopyOf(FreshDatabase original)
     {
-        var copy = await Make(original.Kind, () => Task.FromResult(new NpgsqlConnectionStringBuilder(original.Options.Database).Database!));
+        var copy = await Make(original.Kind, () =>
+            Task.FromResult(new NpgsqlConnectionStringBuilder(original.Options.Database).Database!)
+        );
         foreach (var file in Directory.GetFiles(original.Folder))
         {
             File.Copy(file, Path.Combine(copy.Folder, Path.GetFileName(file)));
@@ -99,12 +102,13 @@ public static class Databases
     }
 
     /// <summary>The same options with time limits that a busy machine does not reach.</summary>
-    internal static StorageOptions WithLongLimits(StorageOptions options) => options with
-    {
-        TransactionPatience = TimeSpan.FromSeconds(60),
-        LockPatience = TimeSpan.FromSeconds(90),
-        StatementPatience = TimeSpan.FromSeconds(120),
-    };
+    internal static StorageOptions WithLongLimits(StorageOptions options) =>
+        options with
+        {
+            TransactionPatience = TimeSpan.FromSeconds(60),
+            LockPatience = TimeSpan.FromSeconds(90),
+            StatementPatience = TimeSpan.FromSeconds(120),
+        };
 
     /// <summary>An empty one on another server, with its files in a tablespace.</summary>
     internal static async Task<FreshDatabase> In(string tablespace, string server)
@@ -120,7 +124,10 @@ public static class Databases
     /// <summary>A folder that is removed with the test run's other folders.</summary>
     internal static string Folder()
     {
-        var folder = Path.Combine(Path.GetTempPath(), $"network-test-{Environment.ProcessId}-{Interlocked.Increment(ref made)}");
+        var folder = Path.Combine(
+            Path.GetTempPath(),
+            $"network-test-{Environment.ProcessId}-{Interlocked.Increment(ref made)}"
+        );
         return Directory.CreateDirectory(folder).FullName;
     }
 
@@ -138,7 +145,9 @@ public static class Databases
 
     internal static async Task Administer(string connection, string sql)
     {
-        await using var source = NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(connection) { Pooling = false });
+        await using var source = NpgsqlDataSource.Create(
+            new NpgsqlConnectionStringBuilder(connection) { Pooling = false }
+        );
         await using var command = source.CreateCommand(sql);
         await command.ExecuteNonQueryAsync();
     }
@@ -152,7 +161,10 @@ public static class Databases
         }
 
         var name = $"test_{Environment.ProcessId}_{Interlocked.Increment(ref made)}";
-        await Administer(await server.Value, $"CREATE DATABASE {name} OWNER {RoleOf(await owner.Value)} TEMPLATE {await model()} STRATEGY {copyStrategy}");
+        await Administer(
+            await server.Value,
+            $"CREATE DATABASE {name} OWNER {RoleOf(await owner.Value)} TEMPLATE {await model()} STRATEGY {copyStrategy}"
+        );
         return new(kind, folder, ConnectionTo(name, await owner.Value), await server.Value);
     }
 
@@ -161,7 +173,11 @@ public static class Databases
 
     private static async Task<string> MakeRole(string rights)
     {
-        NpgsqlConnectionStringBuilder role = new(await server.Value) { Username = $"test_{Guid.NewGuid():N}", Password = $"{Guid.NewGuid():N}" };
+        NpgsqlConnectionStringBuilder role = new(await server.Value)
+        {
+            Username = $"test_{Guid.NewGuid():N}",
+            Password = $"{Guid.NewGuid():N}",
+        };
         role.Database ??= "postgres";
         await Administer(await server.Value, $"CREATE ROLE {role.Username} LOGIN {rights} PASSWORD '{role.Password}'");
         if (Given is not null)
@@ -187,7 +203,9 @@ public static class Databases
     }
 
     private static DatabaseKind? KindIn(string variable) =>
-        Environment.GetEnvironmentVariable(variable) is [_, ..] name ? Enum.Parse<DatabaseKind>(name, ignoreCase: true) : null;
+        Environment.GetEnvironmentVariable(variable) is [_, ..] name
+            ? Enum.Parse<DatabaseKind>(name, ignoreCase: true)
+            : null;
 
     private static async Task<string> FindServer() => Given ?? await PostgresServer.Start(Folder());
 
@@ -201,17 +219,26 @@ public static class Databases
         }
 
         var made = Path.Combine(folder, DataFiles.Sqlite);
-        return File.Exists($"{made}-wal") ? throw new InvalidOperationException("The template still has a write-ahead log.") : made;
+        return File.Exists($"{made}-wal")
+            ? throw new InvalidOperationException("The template still has a write-ahead log.")
+            : made;
     }
 
     /// <summary>A database with the schema, which PostgreSQL copies much faster than it would run the scripts.</summary>
     private static async Task<string> MakeTemplate()
     {
         var name = $"test_template_{Environment.ProcessId}";
-        await Administer(await server.Value, $"CREATE DATABASE {name} OWNER {RoleOf(await owner.Value)} TEMPLATE template0");
+        await Administer(
+            await server.Value,
+            $"CREATE DATABASE {name} OWNER {RoleOf(await owner.Value)} TEMPLATE template0"
+        );
         var options = new StorageOptions
         {
-            Database = new NpgsqlConnectionStringBuilder(await owner.Value) { Database = name, Pooling = false }.ToString(),
+            Database = new NpgsqlConnectionStringBuilder(await owner.Value)
+            {
+                Database = name,
+                Pooling = false,
+            }.ToString(),
             DataFolder = Path.GetTempPath(),
         };
         await using var database = OpenStorage.Reach(options);
@@ -226,19 +253,23 @@ public static class Databases
 }
 
 /// <summary>A database of one test. It goes when the test is done.</summary>
-internal sealed class FreshDatabase(DatabaseKind kind, string folder, string? connection, string? server) : IAsyncDisposable
+internal sealed class FreshDatabase(DatabaseKind kind, string folder, string? connection, string? server)
+    : IAsyncDisposable
 {
     public DatabaseKind Kind => kind;
 
     public string Folder => folder;
 
     /// <summary>Options that lead to it. The key is the same for all, so that two processes can share it.</summary>
-    public StorageOptions Options { get; } = Databases.WithLongLimits(new()
-    {
-        Database = connection,
-        DataFolder = folder,
-        JournalKey = "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff",
-    });
+    public StorageOptions Options { get; } =
+        Databases.WithLongLimits(
+            new()
+            {
+                Database = connection,
+                DataFolder = folder,
+                JournalKey = "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff",
+            }
+        );
 
     /// <summary>
     /// Ends when nothing waits to be told. What a process that is killed before leaves untold, the next one tells as it starts: one that is to die of a request
@@ -248,7 +279,15 @@ internal sealed class FreshDatabase(DatabaseKind kind, string folder, string? co
     {
         using CancellationTokenSource patience = new(TimeSpan.FromMinutes(3)); // the courier comes each minute to what could not be told
         await using var database = OpenStorage.Reach(Options);
-        while ((await database.Read(Statement.Of($"SELECT count(*) AS number FROM untold"), row => row.Long("number"), patience.Token))[0] > 0)
+        while (
+            (
+                await database.Read(
+                    Statement.Of($"SELECT count(*) AS number FROM untold"),
+                    row => row.Long("number"),
+                    patience.Token
+                )
+            )[0] > 0
+        )
         {
             await Task.Delay(50, patience.Token);
         }
@@ -258,7 +297,10 @@ internal sealed class FreshDatabase(DatabaseKind kind, string folder, string? co
     {
         if (server is not null)
         {
-            await Databases.Administer(server, $"DROP DATABASE {new NpgsqlConnectionStringBuilder(connection).Database} WITH (FORCE)");
+            await Databases.Administer(
+                server,
+                $"DROP DATABASE {new NpgsqlConnectionStringBuilder(connection).Database} WITH (FORCE)"
+            );
         }
 
         Directory.Delete(folder, recursive: true);

@@ -32,8 +32,11 @@ internal sealed class OpenStorage : IAsyncDisposable
 
     public static async Task<OpenStorage> Open(StorageOptions options)
     {
-        var services = new ServiceCollection().AddLogging(logging => logging.AddProvider(ServerWarnings.Current))
-            .AddSingleton(TestClock.Provider).AddNetworkStorage(options).BuildServiceProvider();
+        var services = new ServiceCollection()
+            .AddLogging(logging => logging.AddProvider(ServerWarnings.Current))
+            .AddSingleton(TestClock.Provider)
+            .AddNetworkStorage(options)
+            .BuildServiceProvider();
         try
         {
             await services.GetRequiredService<StorageStart>().Prepare(CancellationToken.None);
@@ -62,9 +65,10 @@ internal sealed class OpenStorage : IAsyncDisposable
     }
 
     /// <summary>A database alone, neither prepared nor looked at.</summary>
-    public static IDatabase Reach(StorageOptions options) => options.Database is null
-        ? new SqliteDatabase(options, NullLogger<SqliteDatabase>.Instance)
-        : new PostgresDatabase(options, NullLogger<PostgresDatabase>.Instance);
+    public static IDatabase Reach(StorageOptions options) =>
+        options.Database is null
+            ? new SqliteDatabase(options, NullLogger<SqliteDatabase>.Instance)
+            : new PostgresDatabase(options, NullLogger<PostgresDatabase>.Instance);
 
     public Task<AppendResult> Append(AppendRequest request) => Events.Append(request, CancellationToken.None);
 
@@ -74,18 +78,30 @@ internal sealed class OpenStorage : IAsyncDisposable
     public Task<Verification> Verify() => Get<JournalVerifier>().Verify(CancellationToken.None);
 
     /// <summary>The column <c>number</c> of a query.</summary>
-    public async Task<IEnumerable<long>> Numbers(string sql) => await Rows.Query(new Statement(sql, []), row => row.Long("number"), CancellationToken.None);
+    public async Task<IEnumerable<long>> Numbers(string sql) =>
+        await Rows.Query(new Statement(sql, []), row => row.Long("number"), CancellationToken.None);
 
     /// <summary>Runs SQL behind the storage's back.</summary>
-    public Task Run(string sql) => Database.Write<int>(async session =>
-    {
-        await session.Script(Database.Translate(sql));
-        await session.Commit();
-        return 0;
-    });
+    public Task Run(string sql) =>
+        Database.Write<int>(async session =>
+        {
+            await session.Script(Database.Translate(sql));
+            await session.Commit();
+            return 0;
+        });
 
     public ValueTask DisposeAsync() => services.DisposeAsync();
 
     public static AppendRequest Request(string stream, long expected, params string[] types) =>
-        new(stream, expected, [.. types.Select(type => new NewEvent(type, """{"a":1}""", []))], [], [], null, null, Caller.System, noon);
+        new(
+            stream,
+            expected,
+            [.. types.Select(type => new NewEvent(type, """{"a":1}""", []))],
+            [],
+            [],
+            null,
+            null,
+            Caller.System,
+            noon
+        );
 }

@@ -13,8 +13,7 @@ internal static class PostgresServer
     public const string Missing = "PostgreSQL 15 or later was not found (apt-get install postgresql)";
 
     // A shell holds the server and waits on its input, which closes when this process is gone.
-    private const string Keeper =
-        """
+    private const string Keeper = """
         trap : HUP INT TERM
         as() { if [ "$(id -u)" = 0 ]; then setpriv --reuid "$owner" --regid "$group" --clear-groups "$@"; else "$@"; fi; }
         owner=$(id -u postgres 2>/dev/null || id -u nobody); group=$(id -g postgres 2>/dev/null || id -g nobody)
@@ -51,8 +50,14 @@ internal static class PostgresServer
         start.Environment["port"] = port.ToString(CultureInfo.InvariantCulture);
         var keeper = Process.Start(start)!;
         AppDomain.CurrentDomain.ProcessExit += (_, _) => keeper.StandardInput.Dispose();
-        var connection = new NpgsqlConnectionStringBuilder { Host = "127.0.0.1", Port = port, Username = "postgres", Database = "postgres",
-            Timeout = 60 }.ToString();
+        var connection = new NpgsqlConnectionStringBuilder
+        {
+            Host = "127.0.0.1",
+            Port = port,
+            Username = "postgres",
+            Database = "postgres",
+            Timeout = 60,
+        }.ToString();
         await Answers(connection, keeper, folder);
         return connection;
     }

@@ -30,16 +30,24 @@ public sealed class ChoosingPostgresPrograms : IDisposable
     [Fact]
     public async Task refuses_newer_ones_and_says_which_to_install()
     {
-        var refused = await Assert.ThrowsAsync<StartRefusedException>(() => PostgresPrograms.Find(Connection, 15, [Install("one", 17), Install("other", 14)]));
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            PostgresPrograms.Find(Connection, 15, [Install("one", 17), Install("other", 14)])
+        );
 
-        Assert.Contains("The server is PostgreSQL 15, but pg_dump and pg_restore have version 14 and 17", refused.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "The server is PostgreSQL 15, but pg_dump and pg_restore have version 14 and 17",
+            refused.Message,
+            StringComparison.Ordinal
+        );
         Assert.Contains("postgresql-client-15", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task says_when_there_are_none()
     {
-        var refused = await Assert.ThrowsAsync<StartRefusedException>(() => PostgresPrograms.Find(Connection, 15, [folder]));
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+            PostgresPrograms.Find(Connection, 15, [folder])
+        );
 
         Assert.Contains("pg_dump and pg_restore are missing", refused.Message, StringComparison.Ordinal);
     }
@@ -61,7 +69,10 @@ public sealed class ChoosingPostgresPrograms : IDisposable
         foreach (var (program, version) in new[] { ("pg_dump", dump), ("pg_restore", restore ?? dump) })
         {
             var file = Path.Combine(there, program);
-            File.WriteAllText(file, $"#!/bin/sh\necho '{program} (PostgreSQL) {version}.2 in {name}' trusts ${{PGSSLROOTCERT:-nobody}}\n");
+            File.WriteAllText(
+                file,
+                $"#!/bin/sh\necho '{program} (PostgreSQL) {version}.2 in {name}' trusts ${{PGSSLROOTCERT:-nobody}}\n"
+            );
             File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserExecute);
         }
 

@@ -18,30 +18,76 @@ public class GivingACentreItsData
         for (var number = 1; number <= 101; number++)
         {
             await server.Operator.PostAsJsonAsync(
-                "/v1/updates", new { owner = "kbt", texts = new[] { new { language = "nb", title = $"Utkast {number}", body = $"{new string('.', 1000)} Slutten på {number}" } } });
+                "/v1/updates",
+                new
+                {
+                    owner = "kbt",
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = $"Utkast {number}",
+                            body = $"{new string('.', 1000)} Slutten på {number}",
+                        },
+                    },
+                }
+            );
         }
 
-        var file = await (await server.Operator.PostAsync("/v1/files?owner=kbt&name=rapport.pdf", new ByteArrayContent("%PDF-1.4"u8.ToArray()) { Headers = { ContentType = new("application/pdf") } })).Content.ReadAsStringAsync();
+        var file = await (
+            await server.Operator.PostAsync(
+                "/v1/files?owner=kbt&name=rapport.pdf",
+                new ByteArrayContent("%PDF-1.4"u8.ToArray()) { Headers = { ContentType = new("application/pdf") } }
+            )
+        ).Content.ReadAsStringAsync();
         Assert.Contains("\"id\"", file, StringComparison.Ordinal);
-        await server.Operator.PostAsJsonAsync("/v1/updates", new
-        {
-            owner = "kbt", files = new[] { JsonDocument.Parse(file).RootElement.GetProperty("id").GetString() },
-            texts = new[] { new { language = "nb", title = "Rapport", body = "" } },
-        });
+        await server.Operator.PostAsJsonAsync(
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                files = new[] { JsonDocument.Parse(file).RootElement.GetProperty("id").GetString() },
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Rapport",
+                        body = "",
+                    },
+                },
+            }
+        );
 
         var folder = Path.Combine(Databases.Folder(), "kbt");
         string[] given = ["--url", $"{server.Address}", "--key-file", server.KeyFile];
-        var (code, said) = await Installation.Ended(Server.Script("export-centre.sh", ["--centre", "kbt", "--to", folder, .. given]));
+        var (code, said) = await Installation.Ended(
+            Server.Script("export-centre.sh", ["--centre", "kbt", "--to", folder, .. given])
+        );
 
         Assert.True(code == 0, said);
         var news = string.Concat(Directory.GetFiles(folder, "news*.json").Select(File.ReadAllText));
-        Assert.All(Enumerable.Range(1, 101), number => Assert.Contains($"\"Utkast {number}\"", news, StringComparison.Ordinal));
+        Assert.All(Enumerable.Range(1, 101), number =>
+            Assert.Contains($"\"Utkast {number}\"", news, StringComparison.Ordinal)
+        );
         var whole = string.Concat(Directory.GetFiles(Path.Combine(folder, "news")).Select(File.ReadAllText));
-        Assert.All(Enumerable.Range(1, 101), number => Assert.Contains($"Slutten på {number}\"", whole, StringComparison.Ordinal));
-        Assert.Equal("%PDF-1.4", await File.ReadAllTextAsync(Directory.GetFiles(Path.Combine(folder, "files"), "*-rapport.pdf").Single()));
-        Assert.Contains("centre.created", string.Concat(Directory.GetFiles(folder, "history*.json").Select(File.ReadAllText)), StringComparison.Ordinal);
+        Assert.All(Enumerable.Range(1, 101), number =>
+            Assert.Contains($"Slutten på {number}\"", whole, StringComparison.Ordinal)
+        );
+        Assert.Equal(
+            "%PDF-1.4",
+            await File.ReadAllTextAsync(Directory.GetFiles(Path.Combine(folder, "files"), "*-rapport.pdf").Single())
+        );
+        Assert.Contains(
+            "centre.created",
+            string.Concat(Directory.GetFiles(folder, "history*.json").Select(File.ReadAllText)),
+            StringComparison.Ordinal
+        );
 
-        var (unknown, why) = await Installation.Ended(Server.Script("export-centre.sh", ["--centre", "nobody", "--to", $"{folder}-2", .. given]));
+        var (unknown, why) = await Installation.Ended(
+            Server.Script("export-centre.sh", ["--centre", "nobody", "--to", $"{folder}-2", .. given])
+        );
         Assert.NotEqual(0, unknown);
         Assert.Contains("centre.not_found", why, StringComparison.Ordinal);
         Assert.False(Directory.Exists($"{folder}-2"));

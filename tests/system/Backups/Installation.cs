@@ -9,7 +9,11 @@ namespace NetworkBackend.Tests.Backups;
 internal sealed class Installation(DatabaseKind kind, string folder, string? connection) : IAsyncDisposable
 {
     private static readonly TimeSpan building = TimeSpan.FromMinutes(5);
-    private static readonly Dictionary<string, string> withoutLimits = new() { ["NETWORK_READS_PER_MINUTE"] = "0", ["NETWORK_WRITES_PER_MINUTE"] = "0" };
+    private static readonly Dictionary<string, string> withoutLimits = new()
+    {
+        ["NETWORK_READS_PER_MINUTE"] = "0",
+        ["NETWORK_WRITES_PER_MINUTE"] = "0",
+    };
 
     public DatabaseKind Kind => kind;
 
@@ -17,7 +21,8 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
 
     public string? Connection => connection;
 
-    public string[] Places => ["--data", folder, .. connection is null ? Array.Empty<string>() : ["--database", connection]];
+    public string[] Places =>
+        ["--data", folder, .. connection is null ? Array.Empty<string>() : ["--database", connection]];
 
     public string DatabaseName => new NpgsqlConnectionStringBuilder(connection).Database!;
 
@@ -28,7 +33,12 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
         Directory.Delete(folder);
         var name = $"installation_{Path.GetFileName(folder).Replace('-', '_')}";
         return new(
-            kind, folder, kind == DatabaseKind.Sqlite ? null : new NpgsqlConnectionStringBuilder(await Databases.Creator()) { Database = name }.ToString());
+            kind,
+            folder,
+            kind == DatabaseKind.Sqlite
+                ? null
+                : new NpgsqlConnectionStringBuilder(await Databases.Creator()) { Database = name }.ToString()
+        );
     }
 
     /// <summary>An empty one that can be started.</summary>
@@ -38,7 +48,10 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
         Directory.CreateDirectory(made.Folder);
         if (kind == DatabaseKind.Postgres)
         {
-            await Databases.Administer(await Databases.Creator(), $"CREATE DATABASE {made.DatabaseName} TEMPLATE template0");
+            await Databases.Administer(
+                await Databases.Creator(),
+                $"CREATE DATABASE {made.DatabaseName} TEMPLATE template0"
+            );
         }
 
         return made;
@@ -50,7 +63,8 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
     public Task<Server> Start(string program) => Start(program, withoutLimits);
 
     /// <summary>Starts it with its clock at another time.</summary>
-    public Task<Server> StartAt(DateTimeOffset now) => Start(Server.Program, new(withoutLimits.Concat(Server.StartingAt(now))));
+    public Task<Server> StartAt(DateTimeOffset now) =>
+        Start(Server.Program, new(withoutLimits.Concat(Server.StartingAt(now))));
 
     private async Task<Server> Start(string program, Dictionary<string, string> environment)
     {
@@ -67,11 +81,22 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
 
     /// <summary>The same at the visit of this number.</summary>
     public Task<(int Code, string Said)> Dies(string point, int visit, params string[] switches) =>
-        Ended(Server.Begin([.. Places, .. switches], new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{point}:kill:{visit}" }));
+        Ended(
+            Server.Begin(
+                [.. Places, .. switches],
+                new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{point}:kill:{visit}" }
+            )
+        );
 
     /// <summary>The same by a script, told of the database in its environment.</summary>
     public Task<(int Code, string Said)> Script(string name, params string[] switches) =>
-        Ended(Server.Script(name, switches, connection is null ? null : new Dictionary<string, string> { ["NETWORK_DATABASE"] = connection }));
+        Ended(
+            Server.Script(
+                name,
+                switches,
+                connection is null ? null : new Dictionary<string, string> { ["NETWORK_DATABASE"] = connection }
+            )
+        );
 
     /// <summary>Puts the secrets of another one into the data folder.</summary>
     public void TakeSecrets(Installation other)
@@ -84,7 +109,7 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
     /// <summary>Where to ask for the changes that are to come.</summary>
     public static async Task<string> Cursor(Server server)
     {
-        for (var next = "/v1/changes?limit=100"; ;)
+        for (var next = "/v1/changes?limit=100"; ; )
         {
             using var page = JsonDocument.Parse(await server.Client.GetStringAsync(next));
             next = page.RootElement.GetProperty("next").GetString()!;
@@ -100,7 +125,10 @@ internal sealed class Installation(DatabaseKind kind, string folder, string? con
     {
         if (kind == DatabaseKind.Postgres)
         {
-            await Databases.Administer(await Databases.Server(), $"DROP DATABASE IF EXISTS {DatabaseName} WITH (FORCE)");
+            await Databases.Administer(
+                await Databases.Server(),
+                $"DROP DATABASE IF EXISTS {DatabaseName} WITH (FORCE)"
+            );
         }
     }
 

@@ -20,7 +20,12 @@ public class RefusingABackup
         await Refuses(home, "already exists, and a backup overwrites nothing", "--backup-to", backup);
         Assert.Equal(manifest, await File.ReadAllTextAsync(Path.Combine(backup, "manifest.json")));
         Assert.Equal([backup], Directory.GetFileSystemEntries(Path.GetDirectoryName(backup)!));
-        await Refuses(home, kind == DatabaseKind.Sqlite ? "contains 'network.db" : "This database has tables", "--restore-from", backup);
+        await Refuses(
+            home,
+            kind == DatabaseKind.Sqlite ? "contains 'network.db" : "This database has tables",
+            "--restore-from",
+            backup
+        );
         await using var same = await home.Start();
         Assert.Equal(HttpStatusCode.OK, (await same.Client.GetAsync("/v1/centres/kbt")).StatusCode);
     }
@@ -37,7 +42,12 @@ public class RefusingABackup
             byte[] damaged = bytes.Length == 0 ? [1] : [.. bytes];
             damaged[damaged.Length / 2] ^= 1;
             await File.WriteAllBytesAsync(file, damaged);
-            await Refuses(other, $"The file {Path.GetFileName(file)} in the backup '{backup}' was changed or damaged", "--restore-from", backup);
+            await Refuses(
+                other,
+                $"The file {Path.GetFileName(file)} in the backup '{backup}' was changed or damaged",
+                "--restore-from",
+                backup
+            );
             await File.WriteAllBytesAsync(file, bytes);
         }
 
@@ -90,14 +100,27 @@ public class RefusingABackup
         await using var home = await Installation.Empty(kind);
         var backup = await Backup(home);
         await using var other = await Installation.Nowhere(kind);
-        await Refuses(other, "The backup does not contain the secrets: put journal.key and keys.secret into", "--restore-from", backup);
+        await Refuses(
+            other,
+            "The backup does not contain the secrets: put journal.key and keys.secret into",
+            "--restore-from",
+            backup
+        );
         Assert.All(Directory.GetFiles(other.Folder), it => Assert.Equal("network.lock", Path.GetFileName(it)));
 
         if (Databases.HasPostgres)
         {
-            await using var strange = await Installation.Nowhere(kind == DatabaseKind.Sqlite ? DatabaseKind.Postgres : DatabaseKind.Sqlite);
-            await Refuses(strange, kind == DatabaseKind.Sqlite ? "This is a backup of an SQLite file" : "This is a backup of a PostgreSQL database",
-                "--restore-from", backup);
+            await using var strange = await Installation.Nowhere(
+                kind == DatabaseKind.Sqlite ? DatabaseKind.Postgres : DatabaseKind.Sqlite
+            );
+            await Refuses(
+                strange,
+                kind == DatabaseKind.Sqlite
+                    ? "This is a backup of an SQLite file"
+                    : "This is a backup of a PostgreSQL database",
+                "--restore-from",
+                backup
+            );
         }
     }
 

@@ -15,7 +15,8 @@ public class RestoringABackup
         await using var other = await Installation.Nowhere(kind);
         var backup = Path.Combine(Databases.Folder(), "backup");
         string[] before;
-        string key, seen;
+        string key,
+            seen;
         await using (var first = await home.Start())
         {
             key = first.OperatorKey;
@@ -37,10 +38,16 @@ public class RestoringABackup
             Assert.Equal(0, await server.Stop());
         }
 
-        Assert.Equal(Files(kind), Directory.GetFiles(backup).Select(it => Path.GetFileName(it)!).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            Files(kind),
+            Directory.GetFiles(backup).Select(it => Path.GetFileName(it)!).Order(StringComparer.Ordinal)
+        );
         other.TakeSecrets(home);
         File.Copy(Path.Combine(home.Folder, "anchors.log"), Path.Combine(other.Folder, "anchors.log"));
-        Assert.True(new FileInfo(Path.Combine(backup, "anchors.log")).Length < new FileInfo(Path.Combine(other.Folder, "anchors.log")).Length);
+        Assert.True(
+            new FileInfo(Path.Combine(backup, "anchors.log")).Length
+                < new FileInfo(Path.Combine(other.Folder, "anchors.log")).Length
+        );
         var (restored, told) = await other.Script("restore.sh", "--from", backup, "--data", other.Folder);
         Assert.True(restored == 0, told);
         Assert.Contains("The event log is intact: ", told, StringComparison.Ordinal);
@@ -76,19 +83,26 @@ public class RestoringABackup
 
         var backup = Path.Combine(Databases.Folder(), "backup");
         Assert.Equal(0, (await home.Ask("--backup-to", backup, "--with-secrets")).Code);
-        Assert.All(Directory.GetFiles(backup),
-            it => Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(it) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)));
+        Assert.All(Directory.GetFiles(backup), it =>
+            Assert.True(
+                OperatingSystem.IsWindows()
+                    || File.GetUnixFileMode(it) == (UnixFileMode.UserRead | UnixFileMode.UserWrite)
+            )
+        );
         var (code, said) = await other.Ask("--restore-from", backup);
 
         Assert.True(code == 0, said);
         await using var restored = await other.Start();
         Assert.Equal(HttpStatusCode.OK, (await restored.Client.GetAsync("/v1/centres/kbt")).StatusCode);
-        Assert.Equal(await File.ReadAllTextAsync(Path.Combine(home.Folder, "keys.secret")),
-            (await File.ReadAllTextAsync(Path.Combine(other.Folder, "keys.secret"))).Trim());
+        Assert.Equal(
+            await File.ReadAllTextAsync(Path.Combine(home.Folder, "keys.secret")),
+            (await File.ReadAllTextAsync(Path.Combine(other.Folder, "keys.secret"))).Trim()
+        );
     }
 
     private static string[] Files(DatabaseKind kind) =>
-        kind == DatabaseKind.Sqlite ? ["anchors.log", "erased.log", "manifest.json", "network.db"]
+        kind == DatabaseKind.Sqlite
+            ? ["anchors.log", "erased.log", "manifest.json", "network.db"]
             : ["anchors.log", "database.dump", "erased.log", "files.copy", "manifest.json"];
 
     private static string Next(string page)

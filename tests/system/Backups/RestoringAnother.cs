@@ -33,8 +33,12 @@ public class RestoringAnother
         Assert.Equal(0, (await right.Ask("--verify")).Code);
         await using var server = await right.Start();
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/v1/centres/bikuben")).StatusCode);
-        Assert.Equal(2, (await File.ReadAllLinesAsync(Path.Combine(right.Folder, "anchors.log"))).Count(
-            it => it.Contains(" restored ", StringComparison.Ordinal)));
+        Assert.Equal(
+            2,
+            (await File.ReadAllLinesAsync(Path.Combine(right.Folder, "anchors.log"))).Count(it =>
+                it.Contains(" restored ", StringComparison.Ordinal)
+            )
+        );
     }
 
     /// <summary>The patience for statements is for those who serve.</summary>
@@ -47,10 +51,19 @@ public class RestoringAnother
         await Backup(home, backup);
         await using var there = await Installation.Nowhere(DatabaseKind.Postgres);
         Directory.CreateDirectory(there.Folder);
-        StorageOptions options = new() { Database = there.Connection, DataFolder = there.Folder, StatementPatience = TimeSpan.FromMilliseconds(1) };
+        StorageOptions options = new()
+        {
+            Database = there.Connection,
+            DataFolder = there.Folder,
+            StatementPatience = TimeSpan.FromMilliseconds(1),
+        };
 
-        await new Restoration(options, new PostgresCopy(options), new(there.Folder, null, null))
-            .Run(backup, isKeyLost: false, _ => { }, CancellationToken.None);
+        await new Restoration(options, new PostgresCopy(options), new(there.Folder, null, null)).Run(
+            backup,
+            isKeyLost: false,
+            _ => { },
+            CancellationToken.None
+        );
 
         await using var server = await there.Start();
     }
@@ -67,7 +80,11 @@ public class RestoringAnother
 
         Assert.Equal((0, 0), (right, wrong));
         Assert.DoesNotContain("There is no anchors.log", said, StringComparison.Ordinal);
-        Assert.Contains($"There is no anchors.log in '{mistaken.Folder}', so the backup has no anchors", warned, StringComparison.Ordinal);
+        Assert.Contains(
+            $"There is no anchors.log in '{mistaken.Folder}', so the backup has no anchors",
+            warned,
+            StringComparison.Ordinal
+        );
     }
 
     private static async Task Write(Installation there, params string[] centres)

@@ -18,14 +18,20 @@ public class RestoringWithAnOrdinaryRole
         }
 
         await Databases.Administer(
-            await Databases.AsSuperuser(from.Connection!), "CREATE EXTENSION pg_stat_statements; CREATE PUBLICATION reports FOR TABLE centre_row");
+            await Databases.AsSuperuser(from.Connection!),
+            "CREATE EXTENSION pg_stat_statements; CREATE PUBLICATION reports FOR TABLE centre_row"
+        );
         var backup = Path.Combine(Databases.Folder(), "backup");
         Assert.Equal(0, (await from.Ask("--backup-to", backup, "--with-secrets")).Code);
 
         var (code, said) = await to.Ask("--restore-from", backup);
 
         Assert.True(code == 0, said);
-        Assert.Contains("left them out: EXTENSION pg_stat_statements, PUBLICATION reports.", said, StringComparison.Ordinal);
+        Assert.Contains(
+            "left them out: EXTENSION pg_stat_statements, PUBLICATION reports.",
+            said,
+            StringComparison.Ordinal
+        );
         await using var restored = await to.Start();
         (await restored.Client.GetAsync("/v1/centres/kbt")).EnsureSuccessStatusCode();
     }

@@ -12,7 +12,8 @@ public class StartingElsewhere
     public async Task is_refused_until_the_word_of_the_restore_is_there_or_given()
     {
         await using var home = await Installation.Empty(DatabaseKind.Postgres);
-        string cursor, since;
+        string cursor,
+            since;
         await using (var server = await home.Start())
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);

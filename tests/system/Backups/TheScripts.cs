@@ -47,8 +47,11 @@ public class TheScripts
         var (_, warned) = await Installation.Ended(Server.Script(script, [.. given, theirs], nowhere));
         var (_, said) = await Installation.Ended(Server.Script(script, [.. given, ours], nowhere));
 
-        Assert.Contains($"'{theirs}' belongs to {(theirs == "/usr" ? "root" : "nobody")}, but this runs as {Environment.UserName}", warned,
-            StringComparison.Ordinal);
+        Assert.Contains(
+            $"'{theirs}' belongs to {(theirs == "/usr" ? "root" : "nobody")}, but this runs as {Environment.UserName}",
+            warned,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("belongs to", said, StringComparison.Ordinal);
     }
 

@@ -34,18 +34,38 @@ public class CheckingTheDesksScript
         try
         {
             var project = Path.Combine(folder, "tsconfig.json");
-            await File.WriteAllTextAsync(project, JsonSerializer.Serialize(new
-            {
-                compilerOptions = new
-                {
-                    noEmit = true, allowJs = true, checkJs = true, strict = true, target = "es2022", module = "es2022", types = Array.Empty<string>(),
-                    lib = new[] { "es2024", "dom", "dom.iterable" },
-                },
-                files = Directory.GetFiles(Path.Combine(Repository.Root, "web", "Files", "desk"), "*.js")
-                    .Append(Path.Combine(Repository.Root, "web", "Files", "embed.js")),
-            }));
-            var compiler = Path.Combine(Generators.Installed(Generators.TypeScript), "node_modules", "typescript", "bin", "tsc");
-            using var process = Process.Start(new ProcessStartInfo("node", [compiler, "-p", project]) { RedirectStandardOutput = true })!;
+            await File.WriteAllTextAsync(
+                project,
+                JsonSerializer.Serialize(
+                    new
+                    {
+                        compilerOptions = new
+                        {
+                            noEmit = true,
+                            allowJs = true,
+                            checkJs = true,
+                            strict = true,
+                            target = "es2022",
+                            module = "es2022",
+                            types = Array.Empty<string>(),
+                            lib = new[] { "es2024", "dom", "dom.iterable" },
+                        },
+                        files = Directory
+                            .GetFiles(Path.Combine(Repository.Root, "web", "Files", "desk"), "*.js")
+                            .Append(Path.Combine(Repository.Root, "web", "Files", "embed.js")),
+                    }
+                )
+            );
+            var compiler = Path.Combine(
+                Generators.Installed(Generators.TypeScript),
+                "node_modules",
+                "typescript",
+                "bin",
+                "tsc"
+            );
+            using var process = Process.Start(
+                new ProcessStartInfo("node", [compiler, "-p", project]) { RedirectStandardOutput = true }
+            )!;
             var said = await process.StandardOutput.ReadToEndAsync();
             await process.WaitForExitAsync();
             Assert.Equal((0, ""), (process.ExitCode, said));

@@ -31,18 +31,27 @@ internal sealed class Integrator : IAsyncDisposable
             File.Copy(file, Path.Combine(it.Folder, Path.GetFileName(file)));
         }
 
-        await File.WriteAllBytesAsync(Path.Combine(it.Folder, "api.json"), await it._server.Client.GetByteArrayAsync("/openapi/v1.json"));
+        await File.WriteAllBytesAsync(
+            Path.Combine(it.Folder, "api.json"),
+            await it._server.Client.GetByteArrayAsync("/openapi/v1.json")
+        );
         return it;
     }
 
     /// <summary>Runs what was made with the address of the network and the operator's key, and gives the lines that it prints.</summary>
     public async Task<string[]> Try(string program, string made, params string[] more) =>
-        (await Run(program, [made, _server.Address.ToString().TrimEnd('/'), _server.OperatorKey, .. more])).TrimEnd('\n').Split('\n');
+        (await Run(program, [made, _server.Address.ToString().TrimEnd('/'), _server.OperatorKey, .. more]))
+            .TrimEnd('\n')
+            .Split('\n');
 
     /// <summary>Runs the command of docs/api/clients.md that begins with this.</summary>
     public Task<string> Follow(string command) =>
-        Run("bash", "-c", File.ReadLines(Path.Combine(Repository.Root, "docs", "api", "clients.md"))
-            .Single(it => it.StartsWith($"{command} ", StringComparison.Ordinal)));
+        Run(
+            "bash",
+            "-c",
+            File.ReadLines(Path.Combine(Repository.Root, "docs", "api", "clients.md"))
+                .Single(it => it.StartsWith($"{command} ", StringComparison.Ordinal))
+        );
 
     /// <summary>Runs a program in the folder and gives what it prints.</summary>
     public Task<string> Run(string program, params string[] arguments) => OtherProgram.Run(Folder, program, arguments);
@@ -61,6 +70,7 @@ internal sealed class Integrator : IAsyncDisposable
         var same = tour.Zip(printed).TakeWhile(it => it.First.Prints == it.Second).Count();
         Assert.True(
             same == tour.Length && same == printed.Length,
-            $"tests/system/Tour/tour.md goes another way than the one in {Generators.Sources(language)}, which has to go along: {tour.ElementAtOrDefault(same)}, and not {printed.ElementAtOrDefault(same) ?? "the end"}.");
+            $"tests/system/Tour/tour.md goes another way than the one in {Generators.Sources(language)}, which has to go along: {tour.ElementAtOrDefault(same)}, and not {printed.ElementAtOrDefault(same) ?? "the end"}."
+        );
     }
 }

@@ -16,9 +16,15 @@ internal static class OtherProgram
         using CancellationTokenSource timeout = new(Patience);
         try
         {
-            var (output, errors) = (process.StandardOutput.ReadToEndAsync(timeout.Token), process.StandardError.ReadToEndAsync(timeout.Token));
+            var (output, errors) = (
+                process.StandardOutput.ReadToEndAsync(timeout.Token),
+                process.StandardError.ReadToEndAsync(timeout.Token)
+            );
             await process.WaitForExitAsync(timeout.Token);
-            Assert.True(process.ExitCode == 0, $"{program} {string.Join(' ', arguments.Take(2))} ended with {process.ExitCode}: {await output} {await errors}");
+            Assert.True(
+                process.ExitCode == 0,
+                $"{program} {string.Join(' ', arguments.Take(2))} ended with {process.ExitCode}: {await output} {await errors}"
+            );
             return await output;
         }
         finally
@@ -29,14 +35,28 @@ internal static class OtherProgram
 
     public static Process Start(string folder, string program, params string[] arguments)
     {
-        ProcessStartInfo start = new(program, arguments) { WorkingDirectory = folder, RedirectStandardOutput = true, RedirectStandardError = true };
-        foreach (var name in start.Environment.Keys.Where(it => foreign.Any(prefix => it.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))).ToList())
+        ProcessStartInfo start = new(program, arguments)
+        {
+            WorkingDirectory = folder,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        foreach (
+            var name in start
+                .Environment.Keys.Where(it =>
+                    foreign.Any(prefix => it.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))
+                )
+                .ToList()
+        )
         {
             start.Environment.Remove(name);
         }
 
         // Kiota would ask for its newest release, and tell that it was used.
-        (start.Environment["KIOTA_OFFLINE_ENABLED"], start.Environment["KIOTA_CLI_TELEMETRY_OPTOUT"]) = ("true", "true");
+        (start.Environment["KIOTA_OFFLINE_ENABLED"], start.Environment["KIOTA_CLI_TELEMETRY_OPTOUT"]) = (
+            "true",
+            "true"
+        );
         return Process.Start(start)!;
     }
 }

@@ -10,7 +10,17 @@ public class WritingInCSharp
 
         File.Move(Path.Combine(by.Folder, "project.xml"), Path.Combine(by.Folder, "tour.csproj"));
         await by.Follow("dotnet kiota");
-        await by.Run("dotnet", "build", "--output", "made", "--nologo", "-v", "quiet", "-nodeReuse:false", "-p:UseSharedCompilation=false");
+        await by.Run(
+            "dotnet",
+            "build",
+            "--output",
+            "made",
+            "--nologo",
+            "-v",
+            "quiet",
+            "-nodeReuse:false",
+            "-p:UseSharedCompilation=false"
+        );
 
         Integrator.AssertTour(Generators.CSharp, await by.Try("dotnet", "made/tour.dll"));
     }

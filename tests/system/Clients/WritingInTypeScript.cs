@@ -5,24 +5,28 @@ using NetworkBackend.Tests.Start;
 namespace NetworkBackend.Tests.Clients;
 
 [Trait("Size", "long")]
-public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled) : IClassFixture<WritingInTypeScript.Compiled>
+public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled)
+    : IClassFixture<WritingInTypeScript.Compiled>
 {
     [ClientFact(Generators.TypeScript)]
-    public async Task takes_the_readmes_tour() => Integrator.AssertTour(Generators.TypeScript, await compiled.By.Try("node", "tour.js"));
+    public async Task takes_the_readmes_tour() =>
+        Integrator.AssertTour(Generators.TypeScript, await compiled.By.Try("node", "tour.js"));
 
     /// <summary>By npm's standardwebhooks, which knows nothing of how a delivery was signed.</summary>
     [ClientFact(Generators.TypeScript)]
-    public async Task is_told_of_changes_that_the_standards_library_believes() => Assert.Equal(
-        [
-            "as it came: no.recoveryknutepunkt.update.published.v1",
-            "changed: No matching signature found",
-            "with another id: No matching signature found",
-            "another secret: true",
-            "by the old secret: no.recoveryknutepunkt.update.published.v1",
-            "by the new secret: no.recoveryknutepunkt.update.published.v1",
-            "what came before, by the new secret: No matching signature found",
-        ],
-        await compiled.By.Try("node", "webhook.js"));
+    public async Task is_told_of_changes_that_the_standards_library_believes() =>
+        Assert.Equal(
+            [
+                "as it came: no.recoveryknutepunkt.update.published.v1",
+                "changed: No matching signature found",
+                "with another id: No matching signature found",
+                "another secret: true",
+                "by the old secret: no.recoveryknutepunkt.update.published.v1",
+                "by the new secret: no.recoveryknutepunkt.update.published.v1",
+                "what came before, by the new secret: No matching signature found",
+            ],
+            await compiled.By.Try("node", "webhook.js")
+        );
 
     /// <summary>With a client by @hey-api/openapi-ts, which sends a file as it is only if the first type of the body says that it is one.</summary>
     [ClientFact(Generators.TypeScript)]
@@ -43,12 +47,16 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled) :
 
         var id = Assert.Single(await program.Try("node", script, "ask"));
         await SayYesTo("Vi støtter forslaget.");
-        Assert.Equal(["asked again: sagatun, bikuben", "can submit: false"], await program.Try("node", script, "correct", id));
+        Assert.Equal(
+            ["asked again: sagatun, bikuben", "can submit: false"],
+            await program.Try("node", script, "correct", id)
+        );
         await SayYesTo("Vi støtter forslagene.");
 
         Assert.Equal(
             ["kbt: sign", "sagatun: sign-except Fristen er for kort.", "bikuben: sign"],
-            await program.Try("node", script, "submit", id));
+            await program.Try("node", script, "submit", id)
+        );
 
         async Task SayYesTo(string text)
         {
@@ -65,7 +73,17 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled) :
         Client operators = new(http, server.OperatorKey);
         var person = (await operators.Post("/v1/persons", new { name = "Kari Nordmann" })).Text("id");
         (await operators.Put($"/v1/centres/{organisation}/staff/{person}", new { role })).IsStatus(200);
-        var link = await operators.Post("/v1/keys", new { label = "Kari", organisation, role, person, purpose = "sign-in-link" });
+        var link = await operators.Post(
+            "/v1/keys",
+            new
+            {
+                label = "Kari",
+                organisation,
+                role,
+                person,
+                purpose = "sign-in-link",
+            }
+        );
 
         Visitor leader = new(server.Address);
         await leader.Open($"/logg-inn?kode={link.Text("key")}");
@@ -85,7 +103,9 @@ public sealed class WritingInTypeScript(WritingInTypeScript.Compiled compiled) :
             {
                 By = await Integrator.With(Generators.TypeScript);
                 Directory.CreateSymbolicLink(
-                    Path.Combine(By.Folder, "node_modules"), Path.Combine(Generators.Installed(Generators.TypeScript), "node_modules"));
+                    Path.Combine(By.Folder, "node_modules"),
+                    Path.Combine(Generators.Installed(Generators.TypeScript), "node_modules")
+                );
                 await By.Follow("npx openapi-typescript");
                 await By.Run("node", "node_modules/typescript/bin/tsc");
             }

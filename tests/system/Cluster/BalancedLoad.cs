@@ -33,7 +33,8 @@ internal sealed class BalancedLoad : IAsyncDisposable
         $"{_reader.Pages} pages, {_rounds.Ledger.Postings.Count} updates, {_balanced.Repeated} requests sent twice, {_balanced.Redispatched} to another gateway than the first, none failed";
 
     /// <summary>Begins.</summary>
-    public static async Task<BalancedLoad> On(Cluster cluster, string name) => new(cluster, await Rounds.Prepare(cluster, name));
+    public static async Task<BalancedLoad> On(Cluster cluster, string name) =>
+        new(cluster, await Rounds.Prepare(cluster, name));
 
     /// <summary>Waits until all gateways take part, and so many more requests of those who write were answered.</summary>
     public async Task Answers(int more)
@@ -47,14 +48,24 @@ internal sealed class BalancedLoad : IAsyncDisposable
         // Who writes or reads ends when a request has failed.
         await Task.WhenAny(_rounds.Ledger.Answers(more), _writing, _reading);
         string[] failed = [.. _balanced.Failed, .. _rounds.Ledger.Broken];
-        Assert.True(failed.Length == 0, string.Join('\n', [.. failed, .. _cluster.GatewayPorts.Select((_, it) => _cluster.Gateway(it).Errors)]));
+        Assert.True(
+            failed.Length == 0,
+            string.Join('\n', [.. failed, .. _cluster.GatewayPorts.Select((_, it) => _cluster.Gateway(it).Errors)])
+        );
     }
 
     /// <summary>Lets it end, and gives what failed and what is wrong.</summary>
     public async Task<IReadOnlyList<string>> End()
     {
         await Stop();
-        return [.. _balanced.Failed, .. _rounds.Ledger.Broken, .. _reader.Wrong, .. await _follower.Wrong(), .. await _rounds.CheckSurvivor(_cluster)];
+        return
+        [
+            .. _balanced.Failed,
+            .. _rounds.Ledger.Broken,
+            .. _reader.Wrong,
+            .. await _follower.Wrong(),
+            .. await _rounds.CheckSurvivor(_cluster),
+        ];
     }
 
     public async ValueTask DisposeAsync()

@@ -20,7 +20,11 @@ public class BreakingConnections
         NpgsqlConnectionStringBuilder server = new(database.Connection);
         await using FaultyWire wire = new(server.Host!, server.Port);
         (server.Host, server.Port) = ("127.0.0.1", wire.Port);
-        await using var cluster = await Cluster.Begin(silos: 2, gateways: 1, new(server.ToString(), database.Folder, database));
+        await using var cluster = await Cluster.Begin(
+            silos: 2,
+            gateways: 1,
+            new(server.ToString(), database.Folder, database)
+        );
         await cluster.StartAll();
         await using var load = await MixedLoad.On(cluster);
         await load.Answers(30);
@@ -37,7 +41,9 @@ public class BreakingConnections
         await load.Answers(30);
         Assert.Empty(await load.End());
         Assert.Equal(0, await cluster.NumberOfDead());
-        Trials.Note($"cluster: the database hung, and was cut off {cuts} times: {load.Rounds.Summary(Trials.Seed, cuts + 1)}; {cluster.Outages}");
+        Trials.Note(
+            $"cluster: the database hung, and was cut off {cuts} times: {load.Rounds.Summary(Trials.Seed, cuts + 1)}; {cluster.Outages}"
+        );
     }
 
     [PostgresFact]
@@ -62,7 +68,9 @@ public class BreakingConnections
         await load.Answers(100);
 
         Assert.Empty(await load.End());
-        Trials.Note($"cluster: a gateway's connections to a silo were cut: {load.Rounds.Summary(Trials.Seed, cuts + 1)}; {cluster.Outages}");
+        Trials.Note(
+            $"cluster: a gateway's connections to a silo were cut: {load.Rounds.Summary(Trials.Seed, cuts + 1)}; {cluster.Outages}"
+        );
     }
 
     [PostgresFact]
@@ -82,7 +90,9 @@ public class BreakingConnections
 
         Assert.Empty(await load.End());
         Assert.Equal(0, await cluster.NumberOfDead());
-        Trials.Note($"cluster: a gateway lost its way to a living silo: {load.Rounds.Summary(Trials.Seed, 1)}; {cluster.Outages}");
+        Trials.Note(
+            $"cluster: a gateway lost its way to a living silo: {load.Rounds.Summary(Trials.Seed, 1)}; {cluster.Outages}"
+        );
     }
 
     /// <summary>Ends when several requests in a row have waited in vain, which takes longer than the silos' probes and transactions may.</summary>

@@ -29,7 +29,7 @@ internal sealed class CentreWriters : IAsyncDisposable
     public async Task More(int number)
     {
         using CancellationTokenSource late = new(patience);
-        for (var until = Number + number; Number < until;)
+        for (var until = Number + number; Number < until; )
         {
             await await Task.WhenAny(Task.Delay(50, late.Token), _writing); // nothing says when there are more
         }
@@ -40,7 +40,10 @@ internal sealed class CentreWriters : IAsyncDisposable
     /// </summary>
     public async Task AnswerAgain()
     {
-        using var client = _cluster.Of(new Patient(_cluster.GatewayPorts, _cluster.Outages) { ForOneAttempt = forOneAttempt }, null);
+        using var client = _cluster.Of(
+            new Patient(_cluster.GatewayPorts, _cluster.Outages) { ForOneAttempt = forOneAttempt },
+            null
+        );
         await Task.WhenAll(Acknowledged().TakeLast(Awake).Select(it => Read(client, it)));
     }
 
@@ -73,7 +76,10 @@ internal sealed class CentreWriters : IAsyncDisposable
         for (var i = 0; !_enough.IsCancellationRequested; i++)
         {
             var id = $"centre-{writer}-{i}";
-            using HttpRequestMessage request = new(HttpMethod.Put, $"/v1/centres/{id}") { Content = JsonContent.Create(new { kind = "local", name = id }) };
+            using HttpRequestMessage request = new(HttpMethod.Put, $"/v1/centres/{id}")
+            {
+                Content = JsonContent.Create(new { kind = "local", name = id }),
+            };
             request.Headers.TryAddWithoutValidation("If-None-Match", "*");
             request.Headers.TryAddWithoutValidation("Idempotency-Key", $"put-{id}");
             using var response = await _cluster.Operator.SendAsync(request, CancellationToken.None);

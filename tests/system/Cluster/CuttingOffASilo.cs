@@ -30,7 +30,11 @@ public class CuttingOffASilo
         await postgres.Start();
         await using var ofOthers = await Collector.Start(namespaces.Here);
         await using var ofIt = await Collector.Start(namespaces.Here);
-        await using var cluster = Cluster.At([.. Enumerable.Range(0, 3).Select(namespaces.Place)], 2, new(postgres.BySocket, Databases.Folder(), null));
+        await using var cluster = Cluster.At(
+            [.. Enumerable.Range(0, 3).Select(namespaces.Place)],
+            2,
+            new(postgres.BySocket, Databases.Folder(), null)
+        );
         cluster.Environment = Watched(ofOthers);
         await cluster.Start(0);
         await cluster.Start(1);
@@ -38,8 +42,11 @@ public class CuttingOffASilo
         await cluster.Start(CutOff);
         await cluster.StartGateway(0, namespaces.Place(0), namespaces.Place(1));
         await cluster.StartGateway(1, namespaces.Place(CutOff));
-        await Waiting.Until(async () => (
-            await Story.PutCentre(cluster.Operator, "kbt")).StatusCode is HttpStatusCode.Created or HttpStatusCode.PreconditionFailed);
+        await Waiting.Until(async () =>
+            (await Story.PutCentre(cluster.Operator, "kbt")).StatusCode
+                is HttpStatusCode.Created
+                    or HttpStatusCode.PreconditionFailed
+        );
         var key = await Key(cluster);
         using var inside = cluster.Of(new Patient([cluster.GatewayPorts[0]], cluster.Outages), key);
         using var outside = cluster.Of(new Patient([cluster.GatewayPorts[1]], cluster.Outages), key);
@@ -53,7 +60,8 @@ public class CuttingOffASilo
         Assert.True(contest.Lost > 0, "nobody was ever second, so nothing was tried");
         Trials.Note(
             $"cluster: a silo cut off {rounds} times: {contest.Won} revisions acknowledged, each to one, {contest.Lost} refused with 412; told to come again: {cluster.Outages.Refusals}; "
-            + $"of the silo that was cut off {ofIt.Measured(Appends, "appended")} appends were recorded and {ofIt.Measured(Appends, "stale")} refused by the database's keys, of the others {ofOthers.Measured(Appends, "appended")} and {ofOthers.Measured(Appends, "stale")}; {cluster.Outages}");
+                + $"of the silo that was cut off {ofIt.Measured(Appends, "appended")} appends were recorded and {ofIt.Measured(Appends, "stale")} refused by the database's keys, of the others {ofOthers.Measured(Appends, "appended")} and {ofOthers.Measured(Appends, "stale")}; {cluster.Outages}"
+        );
     }
 
     /// <summary>
@@ -78,16 +86,19 @@ public class CuttingOffASilo
     }
 
     /// <summary>Has a silo tell often what it does: its end comes without a word.</summary>
-    private static Dictionary<string, string> Watched(Collector collector) => new()
-    {
-        ["OTEL_EXPORTER_OTLP_ENDPOINT"] = collector.Address, ["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf", ["OTEL_METRIC_EXPORT_INTERVAL"] = "200",
-        ["OTEL_TRACES_SAMPLER"] = "always_off",
-    };
+    private static Dictionary<string, string> Watched(Collector collector) =>
+        new()
+        {
+            ["OTEL_EXPORTER_OTLP_ENDPOINT"] = collector.Address,
+            ["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf",
+            ["OTEL_METRIC_EXPORT_INTERVAL"] = "200",
+            ["OTEL_TRACES_SAMPLER"] = "always_off",
+        };
 
     /// <summary>Until there are more than there were; or until those who write have failed.</summary>
     private static async Task More(Contest contest, Task writing)
     {
-        for (var until = contest.Won + 100; contest.Won < until;)
+        for (var until = contest.Won + 100; contest.Won < until; )
         {
             await await Task.WhenAny(Task.Delay(20), writing);
         }
@@ -95,7 +106,15 @@ public class CuttingOffASilo
 
     private static async Task<string> Key(Cluster cluster)
     {
-        var issued = await cluster.Operator.PostAsJsonAsync("/v1/keys", new { label = "writer", organisation = "kbt", role = "editor" });
+        var issued = await cluster.Operator.PostAsJsonAsync(
+            "/v1/keys",
+            new
+            {
+                label = "writer",
+                organisation = "kbt",
+                role = "editor",
+            }
+        );
         return (await issued.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString()!;
     }
 }

@@ -21,9 +21,7 @@ internal sealed class Follower(HttpClient client)
             }
         }
 
-        while (await Step() > 0)
-        {
-        }
+        while (await Step() > 0) { }
     }
 
     /// <summary>What does not fit: out of order, or not what somebody sees who begins only now.</summary>
@@ -33,7 +31,9 @@ internal sealed class Follower(HttpClient client)
         await late.Follow(new CancellationToken(canceled: true));
         return
         [
-            .. Seen.Zip(Seen.Skip(1)).Where(it => it.First.Seq >= it.Second.Seq).Select(it => $"{it.Second} came after {it.First}"),
+            .. Seen.Zip(Seen.Skip(1))
+                .Where(it => it.First.Seq >= it.Second.Seq)
+                .Select(it => $"{it.Second} came after {it.First}"),
             .. late.Seen.Except(Seen).Select(it => $"{it} was skipped"),
             .. Seen.Except(late.Seen).Select(it => $"{it} was seen, and is not there"),
         ];
@@ -45,9 +45,15 @@ internal sealed class Follower(HttpClient client)
         _next = page.RootElement.GetProperty("next").GetString()!;
         List<Change> changes =
         [
-            .. page.RootElement.GetProperty("items").EnumerateArray().Select(it => new Change(
-                it.GetProperty("seq").GetInt64(), it.GetProperty("type").GetString()!, it.GetProperty("id").GetString()!,
-                it.GetProperty("revision").GetInt32())),
+            .. page
+                .RootElement.GetProperty("items")
+                .EnumerateArray()
+                .Select(it => new Change(
+                    it.GetProperty("seq").GetInt64(),
+                    it.GetProperty("type").GetString()!,
+                    it.GetProperty("id").GetString()!,
+                    it.GetProperty("revision").GetInt32()
+                )),
         ];
         Seen.AddRange(changes);
         return changes.Count;

@@ -26,6 +26,8 @@ public class KillingSilos
         }
 
         Assert.Empty(await load.End());
-        Trials.Note($"cluster: kill -9 of {kills} silos of three, under load: {load.Rounds.Summary(Trials.Seed, kills)}; {cluster.Outages}");
+        Trials.Note(
+            $"cluster: kill -9 of {kills} silos of three, under load: {load.Rounds.Summary(Trials.Seed, kills)}; {cluster.Outages}"
+        );
     }
 }

@@ -25,6 +25,8 @@ public class LosingAGateway
         }
 
         Assert.Empty(await load.End());
-        Trials.Note($"cluster: three silos, kill -9 of {kills} gateways of two, under load: {load.Rounds.Summary(Trials.Seed, kills)}; {cluster.Outages}");
+        Trials.Note(
+            $"cluster: three silos, kill -9 of {kills} gateways of two, under load: {load.Rounds.Summary(Trials.Seed, kills)}; {cluster.Outages}"
+        );
     }
 }

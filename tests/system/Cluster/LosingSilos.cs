@@ -30,9 +30,12 @@ public class LosingSilos
 
         await centres.More(20);
         await centres.End();
-        Trials.Note(string.Create(
-            CultureInfo.InvariantCulture,
-            $"cluster: one of three silos killed, {rounds} times: everything answered at most {one.Max().TotalSeconds:f1} s after the kill; all three killed at once and one returned: at most {all.Max(it => it.FromKill).TotalSeconds:f1} s after the kill and {all.Max(it => it.FromReturn).TotalSeconds:f1} s after its return; {centres.Number} writes, 0 lost; {cluster.Outages}"));
+        Trials.Note(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"cluster: one of three silos killed, {rounds} times: everything answered at most {one.Max().TotalSeconds:f1} s after the kill; all three killed at once and one returned: at most {all.Max(it => it.FromKill).TotalSeconds:f1} s after the kill and {all.Max(it => it.FromReturn).TotalSeconds:f1} s after its return; {centres.Number} writes, 0 lost; {cluster.Outages}"
+            )
+        );
     }
 
     [PostgresFact]
@@ -43,8 +46,10 @@ public class LosingSilos
         using var client = cluster.Of(new SocketsHttpHandler { UseProxy = false }, null);
         await Listening(client);
         var none = await client.GetAsync("/v1/centres");
-        Assert.Equal((HttpStatusCode.ServiceUnavailable, true, true),
-            (none.StatusCode, none.Headers.RetryAfter is not null, none.Headers.Contains("X-Trace-Id")));
+        Assert.Equal(
+            (HttpStatusCode.ServiceUnavailable, true, true),
+            (none.StatusCode, none.Headers.RetryAfter is not null, none.Headers.Contains("X-Trace-Id"))
+        );
         Assert.Equal(HttpStatusCode.ServiceUnavailable, (await client.GetAsync("/health/ready")).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/health/live")).StatusCode);
 
@@ -55,17 +60,18 @@ public class LosingSilos
     }
 
     /// <summary>A gateway answers before it says that it has started.</summary>
-    private static Task<TimeSpan> Listening(HttpClient client) => Until(async () =>
-    {
-        try
+    private static Task<TimeSpan> Listening(HttpClient client) =>
+        Until(async () =>
         {
-            return (await client.GetAsync("/")).StatusCode != 0;
-        }
-        catch (HttpRequestException)
-        {
-            return false;
-        }
-    });
+            try
+            {
+                return (await client.GetAsync("/")).StatusCode != 0;
+            }
+            catch (HttpRequestException)
+            {
+                return false;
+            }
+        });
 
     /// <summary>Kills one; gives how long it took from then on until what was on it answered from another. Then it comes back.</summary>
     private static async Task<TimeSpan> LoseOne(Cluster cluster, int silo, CentreWriters centres)
@@ -79,7 +85,11 @@ public class LosingSilos
     }
 
     /// <summary>Kills all and starts one; gives how long it took from either on until everything answered. Then the others come back.</summary>
-    private static async Task<(TimeSpan FromKill, TimeSpan FromReturn)> LoseAll(Cluster cluster, int first, CentreWriters centres)
+    private static async Task<(TimeSpan FromKill, TimeSpan FromReturn)> LoseAll(
+        Cluster cluster,
+        int first,
+        CentreWriters centres
+    )
     {
         var killed = TestClock.Provider.GetTimestamp();
         await cluster.Kill(0, 1, 2);

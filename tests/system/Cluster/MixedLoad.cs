@@ -38,7 +38,12 @@ internal sealed class MixedLoad : IAsyncDisposable
     public async Task<IReadOnlyList<string>> End()
     {
         await Stop();
-        List<string> wrong = [.. _readers.SelectMany(it => it.Wrong), .. await _follower.Wrong(), .. await Rounds.CheckSurvivor(_cluster)];
+        List<string> wrong =
+        [
+            .. _readers.SelectMany(it => it.Wrong),
+            .. await _follower.Wrong(),
+            .. await Rounds.CheckSurvivor(_cluster),
+        ];
         if (_readers.Any(it => it.Pages == 0) || _follower.Seen.Count == 0 || Rounds.Ledger.Postings.Count == 0)
         {
             wrong.Add("some of those who should have had something to do had nothing");

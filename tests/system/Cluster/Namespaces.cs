@@ -19,14 +19,22 @@ internal sealed class Namespaces : IDisposable
     public static Namespaces? Make(int number, out string reason)
     {
         Namespaces made = new(number);
-        reason = Run($"ip link add {made._name} type bridge && ip addr add {made.Address(0)}/24 dev {made._name} && ip link set {made._name} up");
+        reason = Run(
+            $"ip link add {made._name} type bridge && ip addr add {made.Address(0)}/24 dev {made._name} && ip link set {made._name} up"
+        );
         for (var i = 0; i < number && reason is ""; i++)
         {
-            reason = Run($"""
-                ip netns add {made.Name(i)} && ip link add {made.Name(i)}h type veth peer name {made.Name(i)}n && ip link set {made.Name(i)}n netns {made.Name(i)} &&
-                ip link set {made.Name(i)}h master {made._name} up && ip -n {made.Name(i)} addr add {made.Address(i + 1)}/24 dev {made.Name(i)}n &&
+            reason = Run(
+                $"""
+                ip netns add {made.Name(i)} && ip link add {made.Name(i)}h type veth peer name {made.Name(
+                    i
+                )}n && ip link set {made.Name(i)}n netns {made.Name(i)} &&
+                ip link set {made.Name(i)}h master {made._name} up && ip -n {made.Name(i)} addr add {made.Address(
+                    i + 1
+                )}/24 dev {made.Name(i)}n &&
                 ip -n {made.Name(i)} link set {made.Name(i)}n up && ip -n {made.Name(i)} link set lo up
-                """);
+                """
+            );
         }
 
         if (reason is "")
@@ -70,9 +78,13 @@ internal sealed class Namespaces : IDisposable
 
     private static string Run(string command)
     {
-        using var shell = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", command.ReplaceLineEndings(" ")]) { RedirectStandardError = true })!;
+        using var shell = Process.Start(
+            new ProcessStartInfo("/bin/sh", ["-c", command.ReplaceLineEndings(" ")]) { RedirectStandardError = true }
+        )!;
         var errors = shell.StandardError.ReadToEnd();
         shell.WaitForExit();
-        return shell.ExitCode == 0 ? "" : errors.Trim() is { Length: > 0 } said ? said : $"{command} ended with {shell.ExitCode}";
+        return shell.ExitCode == 0 ? ""
+            : errors.Trim() is { Length: > 0 } said ? said
+            : $"{command} ended with {shell.ExitCode}";
     }
 }

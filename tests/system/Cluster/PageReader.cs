@@ -19,11 +19,13 @@ internal sealed class PageReader(HttpClient client)
         while (!enough.IsCancellationRequested)
         {
             HashSet<string> seen = [];
-            for (var next = "/v1/feeds/all?limit=10"; next is not null && !enough.IsCancellationRequested;)
+            for (var next = "/v1/feeds/all?limit=10"; next is not null && !enough.IsCancellationRequested; )
             {
                 using var page = JsonDocument.Parse(await client.GetStringAsync(next, CancellationToken.None));
                 Pages++;
-                _wrong.AddRange(Entries(page).Where(it => !seen.Add(it)).Select(it => $"{it} came twice while turning pages"));
+                _wrong.AddRange(
+                    Entries(page).Where(it => !seen.Add(it)).Select(it => $"{it} came twice while turning pages")
+                );
                 next = page.RootElement.GetProperty("next").GetString();
                 await Trials.Breath();
             }

@@ -22,22 +22,32 @@ public class ReadingWhatWasJustPublished
         await using var cluster = await Cluster.Begin(silos: 3, gateways: 2);
         await cluster.StartAll();
         // 503 as long as a busy silo does not respond in time
-        await Waiting.Until(async () => (
-            await Story.PutCentre(cluster.Operator, "kbt")).StatusCode is HttpStatusCode.Created or HttpStatusCode.PreconditionFailed);
-        HttpClient[] gateways = [
-            .. cluster.GatewayPorts.Select(
-                port => new HttpClient(new Patient([port], cluster.Outages)) { BaseAddress = new($"http://127.0.0.1:{port}"),
-                    Timeout = Timeout.InfiniteTimeSpan })];
+        await Waiting.Until(async () =>
+            (await Story.PutCentre(cluster.Operator, "kbt")).StatusCode
+                is HttpStatusCode.Created
+                    or HttpStatusCode.PreconditionFailed
+        );
+        HttpClient[] gateways =
+        [
+            .. cluster.GatewayPorts.Select(port => new HttpClient(new Patient([port], cluster.Outages))
+            {
+                BaseAddress = new($"http://127.0.0.1:{port}"),
+                Timeout = Timeout.InfiniteTimeSpan,
+            }),
+        ];
         using CancellationTokenSource enough = new();
         var reading = Task.WhenAll(gateways.Select(gateway => Read(gateway, enough.Token)));
 
-        var old = await Task.WhenAll(Enumerable.Range(0, Writers).Select(writer => Write(cluster, gateways, writer, each)));
+        var old = await Task.WhenAll(
+            Enumerable.Range(0, Writers).Select(writer => Write(cluster, gateways, writer, each))
+        );
         await enough.CancelAsync();
         var reads = (await reading).Sum();
 
         Assert.Empty(old.SelectMany(it => it));
         Trials.Note(
-            $"cluster: three silos and two gateways, {Writers * each} updates published and withdrawn, each looked for at once on both gateways while they served {reads} pages");
+            $"cluster: three silos and two gateways, {Writers * each} updates published and withdrawn, each looked for at once on both gateways while they served {reads} pages"
+        );
         Array.ForEach(gateways, it => it.Dispose());
     }
 
@@ -48,23 +58,66 @@ public class ReadingWhatWasJustPublished
         for (var i = 0; i < count; i++)
         {
             var written = await Post(
-                cluster, gateways[i % 2], "/v1/updates", null,
-                new { owner = "kbt", texts = new[] { new { language = "nb", title = $"Nytt {writer}-{i}", body = "Les mer." } } });
+                cluster,
+                gateways[i % 2],
+                "/v1/updates",
+                null,
+                new
+                {
+                    owner = "kbt",
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = $"Nytt {writer}-{i}",
+                            body = "Les mer.",
+                        },
+                    },
+                }
+            );
             var id = written.Body.GetProperty("id").GetString()!;
             var published = await Post(cluster, gateways[i % 2], $"/v1/updates/{id}/publish", written.Tag, null);
-            old.AddRange((await Task.WhenAll(gateways.Select(it => IsShown(it, id)))).Select(
-                (isShown, gateway) => isShown ? null : $"{id} was published, and gateway {gateway} did not show it").OfType<string>());
-            await Post(cluster, gateways[(i + 1) % 2], $"/v1/updates/{id}/withdraw", published.Tag, new { reason = "Feil" });
-            old.AddRange((await Task.WhenAll(gateways.Select(it => IsShown(it, id)))).Select(
-                (isShown, gateway) => isShown ? $"{id} was withdrawn, and gateway {gateway} still showed it" : null).OfType<string>());
+            old.AddRange(
+                (await Task.WhenAll(gateways.Select(it => IsShown(it, id))))
+                    .Select(
+                        (isShown, gateway) =>
+                            isShown ? null : $"{id} was published, and gateway {gateway} did not show it"
+                    )
+                    .OfType<string>()
+            );
+            await Post(
+                cluster,
+                gateways[(i + 1) % 2],
+                $"/v1/updates/{id}/withdraw",
+                published.Tag,
+                new { reason = "Feil" }
+            );
+            old.AddRange(
+                (await Task.WhenAll(gateways.Select(it => IsShown(it, id))))
+                    .Select(
+                        (isShown, gateway) =>
+                            isShown ? $"{id} was withdrawn, and gateway {gateway} still showed it" : null
+                    )
+                    .OfType<string>()
+            );
         }
 
         return old;
     }
 
-    private static async Task<(JsonElement Body, string? Tag)> Post(Cluster cluster, HttpClient gateway, string path, string? ifMatch, object? body)
+    private static async Task<(JsonElement Body, string? Tag)> Post(
+        Cluster cluster,
+        HttpClient gateway,
+        string path,
+        string? ifMatch,
+        object? body
+    )
     {
-        using HttpRequestMessage request = new(HttpMethod.Post, path) { Content = body is null ? null : JsonContent.Create(body) };
+        using HttpRequestMessage request = new(HttpMethod.Post, path)
+        {
+            Content = body is null ? null : JsonContent.Create(body),
+        };
         request.Headers.Authorization = new("Bearer", cluster.OperatorKey);
         request.Headers.TryAddWithoutValidation("Idempotency-Key", Guid.NewGuid().ToString("N"));
         request.Headers.TryAddWithoutValidation("If-Match", ifMatch is null ? [] : [ifMatch]);

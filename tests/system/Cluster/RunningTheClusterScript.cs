@@ -57,7 +57,11 @@ public sealed class RunningTheClusterScript : IDisposable
         await using var second = await Running();
         Assert.Equal((key, "not loaded: the database is not new"), (second.OperatorKey, second.Line("Demo network")));
         await Shows(second, "active", "active", "active");
-        Assert.NotEmpty((await http.GetFromJsonAsync<JsonElement>($"{AddressOf(second, "gateway-2")}/v1/centres")).GetProperty("items").EnumerateArray());
+        Assert.NotEmpty(
+            (await http.GetFromJsonAsync<JsonElement>($"{AddressOf(second, "gateway-2")}/v1/centres"))
+                .GetProperty("items")
+                .EnumerateArray()
+        );
 
         Signal("STOP", ProcessOf(second, "silo-3"));
         await Shows(second, "active", "active", "dead");
@@ -97,7 +101,11 @@ public sealed class RunningTheClusterScript : IDisposable
         await visitor.Press("Logg inn");
         await visitor.Open("/drift");
         Assert.Contains("2 av 3 siloer svarer", visitor.Text, StringComparison.Ordinal);
-        Assert.Contains(AddressOf(script, "silo-2"), visitor.Page.QuerySelector(".silos .away")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            AddressOf(script, "silo-2"),
+            visitor.Page.QuerySelector(".silos .away")!.TextContent,
+            StringComparison.Ordinal
+        );
 
         // The gateway has no silo of its own.
         await visitor.Follow("Åpne Orleans-dashbordet");
@@ -112,13 +120,20 @@ public sealed class RunningTheClusterScript : IDisposable
     /// <summary>Every process of the cluster holds this lock.</summary>
     private bool AllHaveEnded(int seconds)
     {
-        using var probe = Process.Start("flock", ["-w", $"{seconds}", Path.Combine(folder, "cluster", "processes.lock"), "true"]);
+        using var probe = Process.Start(
+            "flock",
+            ["-w", $"{seconds}", Path.Combine(folder, "cluster", "processes.lock"), "true"]
+        );
         probe.WaitForExit();
         return probe.ExitCode == 0;
     }
 
     private Server Begin(params string[] switches) =>
-        Server.Script("cluster.sh", ["--port", port, "--data", folder, .. switches], new Dictionary<string, string> { ["NETWORK_OFFLINE"] = "true" });
+        Server.Script(
+            "cluster.sh",
+            ["--port", port, "--data", folder, .. switches],
+            new Dictionary<string, string> { ["NETWORK_OFFLINE"] = "true" }
+        );
 
     private async Task<Server> Running(params string[] switches)
     {
@@ -145,8 +160,14 @@ public sealed class RunningTheClusterScript : IDisposable
         var connection = await File.ReadAllTextAsync(Path.Combine(folder, "cluster", "database"));
         foreach (var user in (string[])["network", "postgres"])
         {
-            await using NpgsqlConnection guess = new(new NpgsqlConnectionStringBuilder(connection.Trim()) { Username = user, Password = "guess" }.ToString());
-            Assert.StartsWith("28", (await Assert.ThrowsAsync<PostgresException>(guess.OpenAsync)).SqlState, StringComparison.Ordinal);
+            await using NpgsqlConnection guess = new(
+                new NpgsqlConnectionStringBuilder(connection.Trim()) { Username = user, Password = "guess" }.ToString()
+            );
+            Assert.StartsWith(
+                "28",
+                (await Assert.ThrowsAsync<PostgresException>(guess.OpenAsync)).SqlState,
+                StringComparison.Ordinal
+            );
         }
     }
 
@@ -166,7 +187,12 @@ public sealed class RunningTheClusterScript : IDisposable
                 var text = await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
                 Assert.DoesNotContain("Password", text, StringComparison.OrdinalIgnoreCase);
                 var silos = JsonElement.Parse(text).GetProperty("silos").EnumerateArray().ToList();
-                Assert.All(silos, it => Assert.True(it.GetProperty("version").GetString() is not null && it.GetProperty("started").GetString() is not null));
+                Assert.All(silos, it =>
+                    Assert.True(
+                        it.GetProperty("version").GetString() is not null
+                            && it.GetProperty("started").GetString() is not null
+                    )
+                );
                 return silos.Select(it => it.GetProperty("state").GetString()).SequenceEqual(states);
             });
         }

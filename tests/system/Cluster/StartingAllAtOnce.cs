@@ -22,7 +22,9 @@ public class StartingAllAtOnce
 
         // One of them has loaded the demo network, and issued the key.
         Assert.Single(silos, it => File.Exists(cluster.Silo(it).KeyFile));
-        Assert.All(silos, it => Assert.DoesNotContain("--new-operator-key", cluster.Silo(it).Output, StringComparison.Ordinal));
+        Assert.All(silos, it =>
+            Assert.DoesNotContain("--new-operator-key", cluster.Silo(it).Output, StringComparison.Ordinal)
+        );
         var centres = await Centres(cluster);
         Assert.NotEmpty(centres);
         for (var i = 0; i < rounds; i++)
@@ -47,5 +49,10 @@ public class StartingAllAtOnce
     }
 
     private static async Task<string[]> Centres(Cluster cluster) =>
-        [.. (await cluster.Operator.GetFromJsonAsync<JsonElement>("/v1/centres")).GetProperty("items").EnumerateArray().Select(it => it.ToString())];
+        [
+            .. (await cluster.Operator.GetFromJsonAsync<JsonElement>("/v1/centres"))
+                .GetProperty("items")
+                .EnumerateArray()
+                .Select(it => it.ToString()),
+        ];
 }

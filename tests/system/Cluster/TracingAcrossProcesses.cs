@@ -1,7 +1,7 @@
 using System.Net;
 using NetworkBackend.Tests.Start;
-using NetworkBackend.Tests.Telemetry;
 using NetworkBackend.Tests.Storage;
+using NetworkBackend.Tests.Telemetry;
 
 namespace NetworkBackend.Tests.Cluster;
 

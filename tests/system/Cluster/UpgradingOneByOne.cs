@@ -22,9 +22,8 @@ public class UpgradingOneByOne
     private const int Between = 20;
 
     private static readonly string? previous = Environment.GetEnvironmentVariable("NETWORK_TEST_PREVIOUS");
-    private static readonly string whyNot =
-        Environment.GetEnvironmentVariable("NETWORK_TEST_NO_PREVIOUS")
-            ?? "it takes the previous release's program, which deploy/test.sh --long builds, or its folder in NETWORK_TEST_PREVIOUS";
+    private static readonly string whyNot = Environment.GetEnvironmentVariable("NETWORK_TEST_NO_PREVIOUS")
+        ?? "it takes the previous release's program, which deploy/test.sh --long builds, or its folder in NETWORK_TEST_PREVIOUS";
 
     [Fact]
     public async Task fails_no_request_and_loses_nothing_there_and_back()
@@ -50,7 +49,8 @@ public class UpgradingOneByOne
 
         Assert.Empty(await load.End());
         Trials.Note(
-            $"cluster: three silos and two gateways upgraded from {Version(previous)} to {Version(AppContext.BaseDirectory)}, and one of each taken back: {load.Summary}");
+            $"cluster: three silos and two gateways upgraded from {Version(previous)} to {Version(AppContext.BaseDirectory)}, and one of each taken back: {load.Summary}"
+        );
     }
 
     private static async Task Upgrade(Cluster cluster, BalancedLoad load)
@@ -81,9 +81,13 @@ public class UpgradingOneByOne
     {
         using PEReader program = new(File.OpenRead(Path.Combine(folder, "NetworkBackend.Silo.dll")));
         var metadata = program.GetMetadataReader();
-        return FullStop.After(metadata.ManifestResources.Select(it => metadata.GetString(metadata.GetManifestResource(it).Name))
-            .Where(it => it.EndsWith(".sql", StringComparison.Ordinal) && char.IsAsciiDigit(it[0]))
-            .Select(it => int.Parse(it.Split('-')[0], CultureInfo.InvariantCulture)).ToHashSet());
+        return FullStop.After(
+            metadata
+                .ManifestResources.Select(it => metadata.GetString(metadata.GetManifestResource(it).Name))
+                .Where(it => it.EndsWith(".sql", StringComparison.Ordinal) && char.IsAsciiDigit(it[0]))
+                .Select(it => int.Parse(it.Split('-')[0], CultureInfo.InvariantCulture))
+                .ToHashSet()
+        );
     }
 
     private static string Version(string folder) =>
@@ -92,7 +96,10 @@ public class UpgradingOneByOne
     private static string PreviousProgram(string folder)
     {
         var program = Path.Combine(Path.GetFullPath(folder), "NetworkBackend.Api.dll");
-        Assert.True(File.Exists(program), $"NETWORK_TEST_PREVIOUS must be the folder of the previous release's NetworkBackend.Api.dll, not '{folder}'.");
+        Assert.True(
+            File.Exists(program),
+            $"NETWORK_TEST_PREVIOUS must be the folder of the previous release's NetworkBackend.Api.dll, not '{folder}'."
+        );
         return program;
     }
 }

@@ -19,7 +19,11 @@ public class WithoutPostgres
     {
         using PostgresOfItsOwn postgres = new();
         await postgres.Start();
-        await using var cluster = await Cluster.Begin(silos: 3, gateways: 2, new(postgres.Connection, Databases.Folder(), null));
+        await using var cluster = await Cluster.Begin(
+            silos: 3,
+            gateways: 2,
+            new(postgres.Connection, Databases.Folder(), null)
+        );
         await cluster.StartAll();
         await using var load = await MixedLoad.On(cluster);
         await load.Answers(100);
@@ -39,16 +43,24 @@ public class WithoutPostgres
         await load.Answers(100);
 
         Assert.All(seen.Pages, it => Assert.Equal(HttpStatusCode.OK, it));
-        Assert.All(seen.Writes, it => Assert.Equal((HttpStatusCode.ServiceUnavailable, "application/problem+json", true), it));
-        Assert.True(seen.Pages.Count > 10 && seen.Writes.Count > 2, $"{seen.Pages.Count} pages, {seen.Writes.Count} writes");
+        Assert.All(seen.Writes, it =>
+            Assert.Equal((HttpStatusCode.ServiceUnavailable, "application/problem+json", true), it)
+        );
+        Assert.True(
+            seen.Pages.Count > 10 && seen.Writes.Count > 2,
+            $"{seen.Pages.Count} pages, {seen.Writes.Count} writes"
+        );
         Assert.Empty(await load.End());
         Trials.Note(
-            $"cluster: PostgreSQL stopped for {outage.TotalSeconds} s: {seen.Pages.Count} hot pages read meanwhile and {seen.Writes.Count} writes refused, {load.Rounds.Summary(Trials.Seed, 1)}; {cluster.Outages}");
+            $"cluster: PostgreSQL stopped for {outage.TotalSeconds} s: {seen.Pages.Count} hot pages read meanwhile and {seen.Writes.Count} writes refused, {load.Rounds.Summary(Trials.Seed, 1)}; {cluster.Outages}"
+        );
     }
 
     /// <summary>What is answered while the database is gone.</summary>
     private static async Task<(
-        List<HttpStatusCode> Pages, List<(HttpStatusCode Status, string? Type, bool SaysWhen)> Writes)> Watch(HttpClient reader, HttpClient writer)
+        List<HttpStatusCode> Pages,
+        List<(HttpStatusCode Status, string? Type, bool SaysWhen)> Writes
+    )> Watch(HttpClient reader, HttpClient writer)
     {
         using CancellationTokenSource over = new(outage);
         List<HttpStatusCode> pages = [];
@@ -61,8 +73,28 @@ public class WithoutPostgres
         async Task Write()
         {
             using var answer = await writer.PostAsJsonAsync(
-                "/v1/updates", new { owner = "kbt", texts = new[] { new { language = "nb", title = "Nå", body = "Nå." } } });
-            writes.Add((answer.StatusCode, answer.Content.Headers.ContentType?.MediaType, answer.Headers.RetryAfter is not null));
+                "/v1/updates",
+                new
+                {
+                    owner = "kbt",
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Nå",
+                            body = "Nå.",
+                        },
+                    },
+                }
+            );
+            writes.Add(
+                (
+                    answer.StatusCode,
+                    answer.Content.Headers.ContentType?.MediaType,
+                    answer.Headers.RetryAfter is not null
+                )
+            );
         }
 
         async Task Repeat(Func<Task> act)
@@ -87,8 +119,7 @@ public class WithoutPostgres
 
             // Nothing signals that no commit will follow. A poll finds the last one, and a lease later every gateway knows of it.
             await Task.Delay(IPublicVersionGrain.PollInterval + IPublicVersionGrain.Lease);
-        }
-        while (!Equals(before, await position.ExecuteScalarAsync()));
+        } while (!Equals(before, await position.ExecuteScalarAsync()));
     }
 
     private static async Task<HttpResponseMessage> Page(HttpClient client)

@@ -10,7 +10,8 @@ internal sealed partial class ArchivedManual(string archive)
     public IEnumerable<string> MissingFiles =>
         from page in Pages
         from Match file in DeployedFile().Matches(File.ReadAllText(page))
-        where !Path.Exists(Path.Combine(archive, file.Value)) && !Path.Exists(Path.Combine(archive, "deploy", file.Value))
+        where
+            !Path.Exists(Path.Combine(archive, file.Value)) && !Path.Exists(Path.Combine(archive, "deploy", file.Value))
         select $"{page}: {file.Value}";
 
     public IEnumerable<string> CommandsForAClone =>
@@ -32,7 +33,10 @@ internal sealed partial class ArchivedManual(string archive)
         select $"{page}: {heading}";
 
     private string[] Pages =>
-        [Path.Combine(archive, "SECURITY.md"), .. Directory.GetFiles(Path.Combine(archive, "docs"), "*.md", SearchOption.AllDirectories)];
+        [
+            Path.Combine(archive, "SECURITY.md"),
+            .. Directory.GetFiles(Path.Combine(archive, "docs"), "*.md", SearchOption.AllDirectories),
+        ];
 
     // The operator creates deploy/secrets/, and deploy/demo/ is described as source code.
     [GeneratedRegex(@"\bdeploy/(?!secrets/|demo/)[\w./-]*\w|[\w-]+\.sh\b")]

@@ -21,16 +21,20 @@ public sealed class BackingUpTheComposeCluster : IDisposable
         File.Copy($"{DeploymentFile.Root}/compose-backup.sh", $"{folder}/deploy/compose-backup.sh");
         WriteProgram("df", "echo; echo disk 3500 0 $((3500 - $(du -sk backups | cut -f 1)))");
         WriteProgram("dump", $"head -c {DumpBytes} /dev/urandom");
-        WriteProgram("docker", """
+        WriteProgram(
+            "docker",
+            """
             case "$*" in
               *pg_dump*) dump ;;
               *psql*) echo "${*: -1}" >>reports.sql ;;
               *) : >backups/part ;;
             esac
-            """);
+            """
+        );
     }
 
-    private string[] Files => [.. new DirectoryInfo($"{folder}/backups").GetFiles().Select(it => it.Name).Order(StringComparer.Ordinal)];
+    private string[] Files =>
+        [.. new DirectoryInfo($"{folder}/backups").GetFiles().Select(it => it.Name).Order(StringComparer.Ordinal)];
 
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
@@ -91,7 +95,11 @@ public sealed class BackingUpTheComposeCluster : IDisposable
 
         Assert.Contains("No backup was made", await BackUp(exitCode: 1), StringComparison.Ordinal);
         Assert.Equal("2001.dump", Assert.Single(Files));
-        Assert.DoesNotContain("'backup'", await File.ReadAllTextAsync($"{folder}/reports.sql"), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "'backup'",
+            await File.ReadAllTextAsync($"{folder}/reports.sql"),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -106,7 +114,12 @@ public sealed class BackingUpTheComposeCluster : IDisposable
     /// <summary>Returns the warnings.</summary>
     private async Task<string> BackUp(int exitCode = 0)
     {
-        await using var script = Server.Installed("env", $"PATH={folder}:/usr/bin:/bin", "bash", $"{folder}/deploy/compose-backup.sh");
+        await using var script = Server.Installed(
+            "env",
+            $"PATH={folder}:/usr/bin:/bin",
+            "bash",
+            $"{folder}/deploy/compose-backup.sh"
+        );
         Assert.Equal(exitCode, await script.Ended());
         return script.Errors;
     }
@@ -122,6 +135,9 @@ public sealed class BackingUpTheComposeCluster : IDisposable
     private void WriteProgram(string name, string commands)
     {
         File.WriteAllText($"{folder}/{name}", $"#!/bin/bash\n{commands}\n");
-        File.SetUnixFileMode($"{folder}/{name}", UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        File.SetUnixFileMode(
+            $"{folder}/{name}",
+            UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+        );
     }
 }

@@ -13,7 +13,12 @@ public sealed class CountingTestResults
     [InlineData(1, TwoFailed, "5 passed, 2 failed", 1)]
     [InlineData(1, $"{NoneFailed}\nTest Run Aborted.", "7 passed, 1 failed", 1)]
     [InlineData(137, "", "0 passed, 1 failed", 1)]
-    public async Task a_stage_and_the_total_count_failures_and_crashes(int stageExitCode, string log, string counts, int exitCode)
+    public async Task a_stage_and_the_total_count_failures_and_crashes(
+        int stageExitCode,
+        string log,
+        string counts,
+        int exitCode
+    )
     {
         var folder = Directory.CreateDirectory(Databases.Folder()).FullName;
         await File.WriteAllTextAsync(Path.Combine(folder, "label"), "faults\n");
@@ -74,7 +79,8 @@ public sealed class CountingTestResults
         var notes = await File.ReadAllTextAsync(Path.Combine(folder, "artifacts", "trials.txt"));
         Assert.Equal(
             ["== skipped: 2 tests, because there is no disk", "14 passed, 0 failed"],
-            output.TrimEnd().Split('\n')[^2..]);
+            output.TrimEnd().Split('\n')[^2..]
+        );
         Assert.DoesNotContain("Slow.test", output, StringComparison.Ordinal);
         Assert.Contains("65 s Slow.test", notes, StringComparison.Ordinal);
     }

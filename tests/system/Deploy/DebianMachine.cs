@@ -10,13 +10,13 @@ namespace NetworkBackend.Tests.Deploy;
 public sealed class DebianMachine : IAsyncLifetime
 {
     private const string Release = "bookworm";
-    private const string Packages = "systemd,systemd-sysv,dbus,libicu72,ca-certificates,openssl,curl,postgresql,nginx-light";
+    private const string Packages =
+        "systemd,systemd-sysv,dbus,libicu72,ca-certificates,openssl,curl,postgresql,nginx-light";
     private static readonly TimeSpan patience = TimeSpan.FromMinutes(2);
     private static readonly string root = Path.Combine(Repository.Root, "artifacts", $"debian-{Release}");
 
     // Its input closes when this process is gone, and then the container stops.
-    private const string Guard =
-        """
+    private const string Guard = """
         systemd-nspawn "$@" </dev/null >/dev/null &
         exec 2>/dev/null
         echo $!
@@ -30,7 +30,9 @@ public sealed class DebianMachine : IAsyncLifetime
 
     /// <summary>True if this machine can run one.</summary>
     public static bool IsPossible =>
-        OperatingSystem.IsLinux() && Environment.UserName == "root" && new[] { "/usr/sbin/debootstrap", "/usr/bin/systemd-nspawn" }.All(File.Exists);
+        OperatingSystem.IsLinux()
+        && Environment.UserName == "root"
+        && new[] { "/usr/sbin/debootstrap", "/usr/bin/systemd-nspawn" }.All(File.Exists);
 
     public async Task InitializeAsync()
     {
@@ -43,33 +45,68 @@ public sealed class DebianMachine : IAsyncLifetime
         {
             Directory.CreateDirectory(Path.GetDirectoryName(root)!);
             var part = $"{root}.part-{Environment.ProcessId}";
-            await Succeed("debootstrap", ["--variant=minbase", $"--include={Packages}", Release, part], TimeSpan.FromMinutes(30));
+            await Succeed(
+                "debootstrap",
+                ["--variant=minbase", $"--include={Packages}", Release, part],
+                TimeSpan.FromMinutes(30)
+            );
             Directory.Move(part, root);
         }
 
-        var dotnet = Path.GetFullPath(Path.Combine(System.Runtime.InteropServices.RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."));
-        guard = System.Diagnostics.Process.Start(new ProcessStartInfo("/bin/sh", [
-            "-c", Guard, "guard", "--quiet", "--boot", "--register=no", "--keep-unit", "--private-network", "--volatile=overlay", "--console=pipe",
-            $"--directory={root}",
-            $"--machine=network-{Environment.ProcessId}", $"--bind-ro={dotnet}:/usr/share/dotnet",
-            $"--bind-ro={Path.GetDirectoryName(Server.Program)}:/opt/program", $"--bind-ro={DeploymentFile.Root}:/opt/deploy"])
-        { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true })!;
+        var dotnet = Path.GetFullPath(
+            Path.Combine(System.Runtime.InteropServices.RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..")
+        );
+        guard = System.Diagnostics.Process.Start(
+            new ProcessStartInfo(
+                "/bin/sh",
+                [
+                    "-c",
+                    Guard,
+                    "guard",
+                    "--quiet",
+                    "--boot",
+                    "--register=no",
+                    "--keep-unit",
+                    "--private-network",
+                    "--volatile=overlay",
+                    "--console=pipe",
+                    $"--directory={root}",
+                    $"--machine=network-{Environment.ProcessId}",
+                    $"--bind-ro={dotnet}:/usr/share/dotnet",
+                    $"--bind-ro={Path.GetDirectoryName(Server.Program)}:/opt/program",
+                    $"--bind-ro={DeploymentFile.Root}:/opt/deploy",
+                ]
+            )
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
         var container = (await guard.StandardOutput.ReadLineAsync())!;
         var errors = guard.StandardError.ReadToEndAsync();
 
         // By its name: the first child of systemd-nspawn only prepares the container, and ends.
-        await Waiting.Until(async () => errors.IsCompleted
-            || (first = (await Ended("pgrep", ["--parent", container, "--exact", "systemd"], "", patience)).Said.Trim()).Length > 0);
+        await Waiting.Until(async () =>
+            errors.IsCompleted
+            || (
+                first = (await Ended("pgrep", ["--parent", container, "--exact", "systemd"], "", patience)).Said.Trim()
+            ).Length > 0
+        );
         if (errors.IsCompleted)
         {
             Assert.Fail($"systemd-nspawn ended: {await errors}");
         }
 
-        await Waiting.Until(async () => (await Run("systemctl is-system-running")).Said.Trim() is "running" or "degraded");
-        await Do("""
+        await Waiting.Until(async () =>
+            (await Run("systemctl is-system-running")).Said.Trim() is "running" or "degraded"
+        );
+        await Do(
+            """
             ln -s /usr/share/dotnet/dotnet /usr/bin/dotnet
             mkdir /opt/network-backend && ln -s /opt/program/* /opt/deploy/systemd/* /opt/deploy/proxy/* /opt/network-backend/
-            """);
+            """
+        );
     }
 
     public async Task DisposeAsync()
@@ -103,10 +140,21 @@ public sealed class DebianMachine : IAsyncLifetime
         Assert.True(code == 0, said);
     }
 
-    private static async Task<(int Code, string Said)> Ended(string program, string[] arguments, string typed, TimeSpan patience)
+    private static async Task<(int Code, string Said)> Ended(
+        string program,
+        string[] arguments,
+        string typed,
+        TimeSpan patience
+    )
     {
         using var process = System.Diagnostics.Process.Start(
-            new ProcessStartInfo(program, arguments) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true })!;
+            new ProcessStartInfo(program, arguments)
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
+        )!;
         var (said, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.StandardInput.WriteAsync(typed);
         process.StandardInput.Close();
@@ -120,5 +168,7 @@ public sealed class DebianMachine : IAsyncLifetime
 public sealed class DebianFactAttribute : FactAttribute
 {
     public DebianFactAttribute() =>
-        Skip = DebianMachine.IsPossible ? null : "this needs root, debootstrap and systemd-nspawn (apt-get install debootstrap systemd-container)";
+        Skip = DebianMachine.IsPossible
+            ? null
+            : "this needs root, debootstrap and systemd-nspawn (apt-get install debootstrap systemd-container)";
 }

@@ -12,10 +12,15 @@ internal sealed partial record Expression(string Where, string Text)
         from it in Selected().Matches(Grouped().Replace(Text, " "))
         let name = it.Groups["name"].Value
         where !words.Contains(name)
-        select (name, (IReadOnlyList<string>)[.. Label().Matches(it.Groups["labels"].Value).Select(label => label.Groups["label"].Value)]);
+        select (
+            name,
+            (IReadOnlyList<string>)
+                [.. Label().Matches(it.Groups["labels"].Value).Select(label => label.Groups["label"].Value)]
+        );
 
     /// <summary>The labels that it groups by.</summary>
-    public IEnumerable<string> Groups => Grouped().Matches(Text).SelectMany(it => it.Groups["labels"].Value.Split(',', StringSplitOptions.TrimEntries));
+    public IEnumerable<string> Groups =>
+        Grouped().Matches(Text).SelectMany(it => it.Groups["labels"].Value.Split(',', StringSplitOptions.TrimEntries));
 
     /// <summary>What stands between its <c>or</c>.</summary>
     public IEnumerable<Expression> Alternatives => Text.Split(" or ").Select(it => this with { Text = it });
@@ -25,7 +30,10 @@ internal sealed partial record Expression(string Where, string Text)
 
     /// <summary>Those in dashboards.</summary>
     public static IEnumerable<Expression> Panels() =>
-        from panel in new DeploymentFile("observability/dashboard.json").Document().GetProperty("panels").EnumerateArray()
+        from panel in new DeploymentFile("observability/dashboard.json")
+            .Document()
+            .GetProperty("panels")
+            .EnumerateArray()
         where panel.Get("type") != "row"
         from target in panel.GetProperty("targets").EnumerateArray()
         select new Expression(panel.Get("title")!, target.Get("expr")!);

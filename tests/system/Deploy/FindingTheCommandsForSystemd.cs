@@ -6,8 +6,16 @@ public class FindingTheCommandsForSystemd
     [Fact]
     public void finds_the_installation_from_the_settings_to_the_start()
     {
-        Assert.StartsWith("install -d -m 700 /etc/network-backend\n", SystemdManual.Installation, StringComparison.Ordinal);
-        Assert.EndsWith("\nsystemctl enable --now network-backend network-backend-backup.timer", SystemdManual.Installation, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "install -d -m 700 /etc/network-backend\n",
+            SystemdManual.Installation,
+            StringComparison.Ordinal
+        );
+        Assert.EndsWith(
+            "\nsystemctl enable --now network-backend network-backend-backup.timer",
+            SystemdManual.Installation,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

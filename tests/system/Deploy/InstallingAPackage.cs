@@ -40,10 +40,16 @@ public sealed class InstallingAPackage : IAsyncLifetime
         Assert.All(
             new[]
             {
-                "network-backend.service", "network-backend-backup.timer", "sqlite.conf", "nginx.conf", "unavailable.html", "export-centre.sh",
+                "network-backend.service",
+                "network-backend-backup.timer",
+                "sqlite.conf",
+                "nginx.conf",
+                "unavailable.html",
+                "export-centre.sh",
                 "docs/operate/cluster.md",
             },
-            it => Assert.True(File.Exists(Path.Combine(unpacked, it)), it));
+            it => Assert.True(File.Exists(Path.Combine(unpacked, it)), it)
+        );
         await Run(Path.Combine(unpacked, "network-backend"), "--version");
         await Publish(Path.Combine(unpacked, "network-backend"));
 
@@ -54,29 +60,65 @@ public sealed class InstallingAPackage : IAsyncLifetime
         // From the folder alone: a registry may have a package of this name.
         var sources = Path.Combine(folder, "nuget.config");
         await File.WriteAllTextAsync(
-            sources, $"<configuration><packageSources><clear /><add key=\"here\" value=\"{Packages}\" /></packageSources></configuration>");
-        await Run("dotnet", "tool", "install", "network-backend", "--tool-path", Path.Combine(folder, "tools"), "--configfile", sources);
+            sources,
+            $"<configuration><packageSources><clear /><add key=\"here\" value=\"{Packages}\" /></packageSources></configuration>"
+        );
+        await Run(
+            "dotnet",
+            "tool",
+            "install",
+            "network-backend",
+            "--tool-path",
+            Path.Combine(folder, "tools"),
+            "--configfile",
+            sources
+        );
         await Publish(Path.Combine(folder, "tools", "network-backend"));
     }
 
     private async Task Publish(string program)
     {
-        await using var server = Server.Installed(program, "--data", Path.Combine(folder, $"data-{Guid.NewGuid():N}"), "--port", "0");
+        await using var server = Server.Installed(
+            program,
+            "--data",
+            Path.Combine(folder, $"data-{Guid.NewGuid():N}"),
+            "--port",
+            "0"
+        );
         await server.Started();
         Assert.Equal("loaded", server.Line("Demo network"));
         var draft = await server.Operator.PostAsJsonAsync(
-            "/v1/updates", new { owner = "kbt", texts = new[] { new { language = "nb", title = "Installert", body = "Uten depotet." } } });
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Installert",
+                        body = "Uten depotet.",
+                    },
+                },
+            }
+        );
         using HttpRequestMessage publish = new(HttpMethod.Post, $"{draft.Headers.Location}/publish");
         publish.Headers.TryAddWithoutValidation("If-Match", draft.Headers.ETag!.ToString());
         Assert.Equal(HttpStatusCode.OK, (await server.Operator.SendAsync(publish)).StatusCode);
-        Assert.Contains("Installert", await server.Client.GetStringAsync(draft.Headers.Location), StringComparison.Ordinal);
+        Assert.Contains(
+            "Installert",
+            await server.Client.GetStringAsync(draft.Headers.Location),
+            StringComparison.Ordinal
+        );
         Assert.Equal(0, await server.Stop());
     }
 
     private static async Task Run(string command, params string[] arguments)
     {
         using var process = System.Diagnostics.Process.Start(
-            new ProcessStartInfo(command, arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+            new ProcessStartInfo(command, arguments) { RedirectStandardOutput = true, RedirectStandardError = true }
+        )!;
         var (said, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.WaitForExitAsync();
         Assert.True(process.ExitCode == 0, await said + await errors);

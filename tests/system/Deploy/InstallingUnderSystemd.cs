@@ -4,7 +4,8 @@ namespace NetworkBackend.Tests.Deploy;
 [Trait("Size", "long")]
 public sealed class InstallingUnderSystemd : IAsyncLifetime
 {
-    private const string Ready = "for i in $(seq 300); do curl -sf http://127.0.0.1:8080/health/ready && exit; sleep 0.2; done; journalctl -u network-backend; exit 1";
+    private const string Ready =
+        "for i in $(seq 300); do curl -sf http://127.0.0.1:8080/health/ready && exit; sleep 0.2; done; journalctl -u network-backend; exit 1";
 
     // Each test installs on a machine of its own.
     private readonly DebianMachine machine = new();
@@ -34,14 +35,24 @@ public sealed class InstallingUnderSystemd : IAsyncLifetime
         var steps = SystemdManual.InstallationOnPostgres.Replace("…", "hemmelig", StringComparison.Ordinal);
         await machine.Do(steps, "hemmelig\nhemmelig\n");
         await machine.Do(Ready);
-        Assert.StartsWith("rbs_", await machine.Do("cat /var/lib/network-backend/operator.key"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "rbs_",
+            await machine.Do("cat /var/lib/network-backend/operator.key"),
+            StringComparison.Ordinal
+        );
 
         await machine.Do("kill -KILL $(systemctl show -P MainPID network-backend)");
         await machine.Do("while [ $(systemctl show -P NRestarts network-backend) = 0 ]; do sleep 0.1; done");
         await machine.Do(Ready);
 
-        await machine.Do("systemctl start network-backend-backup && test -f /var/lib/network-backend-backups/*/database.dump");
-        Assert.Contains("network-backend-backup.timer", await machine.Do("systemctl list-timers --no-pager"), StringComparison.Ordinal);
+        await machine.Do(
+            "systemctl start network-backend-backup && test -f /var/lib/network-backend-backups/*/database.dump"
+        );
+        Assert.Contains(
+            "network-backend-backup.timer",
+            await machine.Do("systemctl list-timers --no-pager"),
+            StringComparison.Ordinal
+        );
         await machine.Do(SystemdManual.RestoreOnPostgres);
         await machine.Do(Ready);
         await machine.Do("sh /opt/network-backend/as-service.sh --verify");
@@ -51,12 +62,14 @@ public sealed class InstallingUnderSystemd : IAsyncLifetime
 
     private async Task BehindNginx()
     {
-        await machine.Do("""
+        await machine.Do(
+            """
             mkdir -p /etc/letsencrypt/live/nettverk.example.org && cd /etc/letsencrypt/live/nettverk.example.org
             openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=nettverk.example.org -keyout privkey.pem -out fullchain.pem
             cp /opt/network-backend/nginx.conf /etc/nginx/conf.d/network-backend.conf
             nginx -t && systemctl restart nginx # A reload returns before the new port is open.
-            """);
+            """
+        );
         const string Visit = """
             ask() { curl -sk -o /dev/null -w '%{http_code} ' --resolve nettverk.example.org:443:127.0.0.1 --resolve nettverk.example.org:80:127.0.0.1 "$@"; }
             ask https://nettverk.example.org/
@@ -69,11 +82,14 @@ public sealed class InstallingUnderSystemd : IAsyncLifetime
         Assert.StartsWith("200 404 200 301 ", await machine.Do(Visit), StringComparison.Ordinal);
         // The refusal can cut the upload short, so curl's exit code says nothing.
         var (_, refused) = await machine.Run(
-            "head -c 3000000 /dev/zero | curl -sk --resolve nettverk.example.org:443:127.0.0.1 --data-binary @- -H 'Content-Type: application/json' https://nettverk.example.org/v1/updates");
+            "head -c 3000000 /dev/zero | curl -sk --resolve nettverk.example.org:443:127.0.0.1 --data-binary @- -H 'Content-Type: application/json' https://nettverk.example.org/v1/updates"
+        );
         Assert.Contains("auth.required", refused, StringComparison.Ordinal);
         await machine.Do("systemctl stop network-backend");
         Assert.StartsWith("502 502 502 301 ", await machine.Do(Visit), StringComparison.Ordinal);
-        var down = await machine.Do("curl -sk --resolve nettverk.example.org:443:127.0.0.1 https://nettverk.example.org/sentre");
+        var down = await machine.Do(
+            "curl -sk --resolve nettverk.example.org:443:127.0.0.1 https://nettverk.example.org/sentre"
+        );
         Assert.Contains("tel:116123", down, StringComparison.Ordinal);
 
         var log = await machine.Do("cat /var/log/nginx/*");

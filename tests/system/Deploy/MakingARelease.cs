@@ -14,7 +14,12 @@ public sealed class MakingARelease
 
     private async Task<string> Run(string program, params string[] arguments)
     {
-        ProcessStartInfo start = new(program, arguments) { WorkingDirectory = folder, RedirectStandardOutput = true, RedirectStandardError = true };
+        ProcessStartInfo start = new(program, arguments)
+        {
+            WorkingDirectory = folder,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         start.Environment["PATH"] = $"{folder}/bin:{Environment.GetEnvironmentVariable("PATH")}";
         foreach (var who in new[] { "AUTHOR", "COMMITTER" })
         {
@@ -31,16 +36,21 @@ public sealed class MakingARelease
 
     private async Task Prepare(string notes)
     {
-        foreach (var (file, text) in new[]
-        {
-            (".gitignore", "/bin\n"), ("Directory.Build.props", "<Version>0.2.0</Version>\n"), ("deploy/compose.yaml", "image: network-backend:0.2.0\n"),
-            ("deploy/kubernetes/silos.yaml", "image: network-backend:0.2.0\n"),
-            ("clients/typescript/package.json", """{ "version": "0.2.0" }"""),
-            ("docs/operate/install.md", "network-backend:0.1.0 network-backend-0.1.0.tar.gz\n"),
-            ("docs/releases.md", notes), ("tests/Releases/0.1.0/data", "then"),
-            ("bin/dotnet", "#!/bin/sh\nmkdir -p tests/Releases/0.2.0 && echo now >tests/Releases/0.2.0/data\n"),
-            ("deploy/release.sh", await File.ReadAllTextAsync(Path.Combine(DeploymentFile.Root, "release.sh"))),
-        })
+        foreach (
+            var (file, text) in new[]
+            {
+                (".gitignore", "/bin\n"),
+                ("Directory.Build.props", "<Version>0.2.0</Version>\n"),
+                ("deploy/compose.yaml", "image: network-backend:0.2.0\n"),
+                ("deploy/kubernetes/silos.yaml", "image: network-backend:0.2.0\n"),
+                ("clients/typescript/package.json", """{ "version": "0.2.0" }"""),
+                ("docs/operate/install.md", "network-backend:0.1.0 network-backend-0.1.0.tar.gz\n"),
+                ("docs/releases.md", notes),
+                ("tests/Releases/0.1.0/data", "then"),
+                ("bin/dotnet", "#!/bin/sh\nmkdir -p tests/Releases/0.2.0 && echo now >tests/Releases/0.2.0/data\n"),
+                ("deploy/release.sh", await File.ReadAllTextAsync(Path.Combine(DeploymentFile.Root, "release.sh"))),
+            }
+        )
         {
             Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(folder, file))!);
             await File.WriteAllTextAsync(Path.Combine(folder, file), text);
@@ -55,8 +65,10 @@ public sealed class MakingARelease
     [Fact]
     public async Task tags_it_with_its_notes_and_begins_the_next()
     {
-        await Prepare("# Releases\n\n## 0.2.0\n\nThis version is not released yet.\n\n"
-            + "- Courses.\n\n### Upgrade\n\n- Stop first.\n\n## 0.1.0\n\n- Updates.\n");
+        await Prepare(
+            "# Releases\n\n## 0.2.0\n\nThis version is not released yet.\n\n"
+                + "- Courses.\n\n### Upgrade\n\n- Stop first.\n\n## 0.1.0\n\n- Updates.\n"
+        );
 
         Assert.StartsWith("0", await Run("bash", "deploy/release.sh", "0.3.0"), StringComparison.Ordinal);
 
@@ -66,15 +78,29 @@ public sealed class MakingARelease
         Assert.DoesNotContain("- Updates.", notes, StringComparison.Ordinal);
         Assert.Equal(await Run("git", "rev-parse", "v0.2.0^{commit}"), await Run("cat", "tests/Releases/0.2.0/commit"));
         Assert.Equal("0 now", await Run("git", "show", "v0.2.0:tests/Releases/0.2.0/data"));
-        Assert.All(["deploy/compose.yaml", "deploy/kubernetes/silos.yaml", "Directory.Build.props", "clients/typescript/package.json"],
-            it => Assert.Contains("0.3.0", File.ReadAllText(Path.Combine(folder, it)), StringComparison.Ordinal));
+        Assert.All(
+            [
+                "deploy/compose.yaml",
+                "deploy/kubernetes/silos.yaml",
+                "Directory.Build.props",
+                "clients/typescript/package.json",
+            ],
+            it => Assert.Contains("0.3.0", File.ReadAllText(Path.Combine(folder, it)), StringComparison.Ordinal)
+        );
         foreach (var commit in new[] { "v0.2.0", "HEAD" })
         {
-            Assert.Equal("0 network-backend:0.2.0 network-backend-0.2.0.tar.gz", await Run("git", "show", $"{commit}:docs/operate/install.md"));
+            Assert.Equal(
+                "0 network-backend:0.2.0 network-backend-0.2.0.tar.gz",
+                await Run("git", "show", $"{commit}:docs/operate/install.md")
+            );
         }
 
         await Run("git", "tag", "-d", "v0.2.0");
-        Assert.StartsWith("0 v0.2.0 is set", await Run("bash", "deploy/release.sh", "--tags"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "0 v0.2.0 is set",
+            await Run("bash", "deploy/release.sh", "--tags"),
+            StringComparison.Ordinal
+        );
         Assert.Equal("0", await Run("bash", "deploy/release.sh", "--tags"));
     }
 
@@ -94,7 +120,10 @@ public sealed class MakingARelease
     public async Task tags_the_earlier_ones_too()
     {
         await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n\n## 0.1.0\n\n- Updates.\n");
-        await File.WriteAllTextAsync(Path.Combine(folder, "tests/Releases/0.1.0/commit"), (await Run("git", "rev-parse", "HEAD"))[2..]);
+        await File.WriteAllTextAsync(
+            Path.Combine(folder, "tests/Releases/0.1.0/commit"),
+            (await Run("git", "rev-parse", "HEAD"))[2..]
+        );
 
         await Run("bash", "deploy/release.sh", "0.3.0");
 
@@ -104,9 +133,13 @@ public sealed class MakingARelease
     [Fact]
     public async Task lets_the_manual_check_it_out_in_a_clone_without_tags()
     {
-        var steps = string.Join('\n', File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "install.md"))
-            .SkipWhile(it => it != "## Choose a version")
-            .SkipWhile(it => !it.StartsWith("    ", StringComparison.Ordinal)).TakeWhile(it => it.Length > 0));
+        var steps = string.Join(
+            '\n',
+            File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "install.md"))
+                .SkipWhile(it => it != "## Choose a version")
+                .SkipWhile(it => !it.StartsWith("    ", StringComparison.Ordinal))
+                .TakeWhile(it => it.Length > 0)
+        );
         await Prepare("# Releases\n\n## 0.2.0\n\n- Courses.\n");
         await Run("bash", "deploy/release.sh", "0.3.0");
         await Run("git", "clone", "-q", "--no-tags", ".", "clone");
@@ -125,7 +158,9 @@ public sealed class MakingARelease
     public async Task packs_a_manual_whose_commands_and_links_work_in_the_archive()
     {
         await Prepare("# Releases\n");
-        await File.WriteAllTextAsync(Path.Combine(folder, "bin/dotnet"), """
+        await File.WriteAllTextAsync(
+            Path.Combine(folder, "bin/dotnet"),
+            """
             #!/bin/bash
             case $1 in
               --list-sdks) [ -e network-backend-0.2.0.tar.gz ] || echo 10.0.100 ;;
@@ -134,15 +169,22 @@ public sealed class MakingARelease
               pack) mkdir "$6" && touch "$6/network-backend.0.2.0.nupkg" ;;
               *) echo "$@" ;;
             esac
-            """);
+            """
+        );
         var printed = await Run("bash", Path.Combine(DeploymentFile.Root, "package.sh"), "--to", ".");
         Assert.StartsWith("0", printed, StringComparison.Ordinal);
         Assert.Equal("0", await Run("tar", "-xzf", "network-backend-0.2.0.tar.gz"));
 
         Assert.EndsWith(
             "/network-backend-0.2.0/NetworkBackend.Api.dll --verify",
-            await Run("bash", "network-backend-0.2.0/deploy/run.sh", "--verify"), StringComparison.Ordinal);
-        Assert.StartsWith("0", await Run("bash", "network-backend-0.2.0/deploy/cluster.sh", "--help"), StringComparison.Ordinal);
+            await Run("bash", "network-backend-0.2.0/deploy/run.sh", "--verify"),
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "0",
+            await Run("bash", "network-backend-0.2.0/deploy/cluster.sh", "--help"),
+            StringComparison.Ordinal
+        );
 
         Assert.True(File.Exists(Path.Combine(folder, "network-backend-0.2.0/licences/NOTICES.txt")));
         ArchivedManual manual = new(Path.Combine(folder, "network-backend-0.2.0"));
@@ -155,7 +197,8 @@ public sealed class MakingARelease
         Assert.DoesNotMatch("linux-x64|ReadyToRun", await Run("cat", Options));
         Assert.Matches(
             "-r linux-x64 .*PublishReadyToRun=true",
-            await Run("tar", "-xzOf", "network-backend-0.2.0-linux-x64.tar.gz", Options));
+            await Run("tar", "-xzOf", "network-backend-0.2.0-linux-x64.tar.gz", Options)
+        );
     }
 
     [Fact]
@@ -175,8 +218,16 @@ public sealed class MakingARelease
     {
         await Prepare("# Releases\n");
 
-        Assert.Contains("Write the notes first", await Run("bash", "deploy/release.sh", "0.3.0"), StringComparison.Ordinal);
-        Assert.Contains("does not come after", await Run("bash", "deploy/release.sh", "0.1.9"), StringComparison.Ordinal);
+        Assert.Contains(
+            "Write the notes first",
+            await Run("bash", "deploy/release.sh", "0.3.0"),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "does not come after",
+            await Run("bash", "deploy/release.sh", "0.1.9"),
+            StringComparison.Ordinal
+        );
 
         Assert.Equal("0 Begin", await Run("git", "log", "--format=%s"));
     }

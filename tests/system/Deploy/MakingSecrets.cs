@@ -22,22 +22,33 @@ public class MakingSecrets
 
         Assert.Equal(["database", "database-password", "grafana-password", "journal.key", "keys.secret"], first.Keys);
         Assert.All(first.Where(it => it.Key != "database"), it => Assert.Matches("^[0-9a-f]{64}$", it.Value));
-        Assert.Equal($"Host=database;Database=network;Username=network;Password={first["database-password"]};GSS Encryption Mode=Disable\n", first["database"]);
+        Assert.Equal(
+            $"Host=database;Database=network;Username=network;Password={first["database-password"]};GSS Encryption Mode=Disable\n",
+            first["database"]
+        );
         Assert.Equal(first.Where(it => it.Key != "keys.secret"), second.Where(it => it.Key != "keys.secret"));
         Assert.NotEqual(first["keys.secret"], second["keys.secret"]);
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute, File.GetUnixFileMode(folder));
+        Assert.Equal(
+            UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute,
+            File.GetUnixFileMode(folder)
+        );
 
         File.Delete(Path.Combine(folder, "database"));
         await Run(script, "--host", "db.example.org", "--ssl-mode", "VerifyFull");
         Assert.EndsWith(";SSL Mode=VerifyFull\n", Read(folder)["database"], StringComparison.Ordinal);
     }
 
-    private static SortedDictionary<string,
-    string> Read(string folder) => new(Directory.EnumerateFiles(folder).ToDictionary(it => Path.GetFileName(it), File.ReadAllText), StringComparer.Ordinal);
+    private static SortedDictionary<string, string> Read(string folder) =>
+        new(
+            Directory.EnumerateFiles(folder).ToDictionary(it => Path.GetFileName(it), File.ReadAllText),
+            StringComparer.Ordinal
+        );
 
     private static async Task Run(params string[] command)
     {
-        using var run = System.Diagnostics.Process.Start(new ProcessStartInfo("bash", command) { RedirectStandardOutput = true })!;
+        using var run = System.Diagnostics.Process.Start(
+            new ProcessStartInfo("bash", command) { RedirectStandardOutput = true }
+        )!;
         await run.StandardOutput.ReadToEndAsync();
         await run.WaitForExitAsync();
         Assert.Equal(0, run.ExitCode);

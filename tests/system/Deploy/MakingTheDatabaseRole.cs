@@ -19,10 +19,19 @@ public class MakingTheDatabaseRole
         var superuser = new NpgsqlConnectionStringBuilder(await PostgresServer.Start(folder));
         var secret = Path.Combine(Databases.Folder(), "database-password");
         await File.WriteAllTextAsync(secret, "it's a \"secret\"\n");
-        ProcessStartInfo start = new("/bin/sh", [Path.Combine(Repository.Root, "deploy", "postgres", "create-role.sh")]);
+        ProcessStartInfo start = new(
+            "/bin/sh",
+            [Path.Combine(Repository.Root, "deploy", "postgres", "create-role.sh")]
+        );
         foreach (
-            var (name, value) in new[] { ("PGHOST", superuser.Host!), ("PGPORT", $"{superuser.Port}"), ("DATABASE_PASSWORD_FILE", secret),
-                ("PATH", $"{PostgresServer.Binaries}:/usr/bin:/bin") })
+            var (name, value) in new[]
+            {
+                ("PGHOST", superuser.Host!),
+                ("PGPORT", $"{superuser.Port}"),
+                ("DATABASE_PASSWORD_FILE", secret),
+                ("PATH", $"{PostgresServer.Binaries}:/usr/bin:/bin"),
+            }
+        )
         {
             start.Environment[name] = value;
         }
@@ -31,20 +40,46 @@ public class MakingTheDatabaseRole
         await made.WaitForExitAsync();
         Assert.Equal(0, made.ExitCode);
 
-        Assert.Equal("network", await One(superuser, "SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = 'network'"));
-        Assert.Equal("f f f f f",
+        Assert.Equal(
+            "network",
+            await One(superuser, "SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = 'network'")
+        );
+        Assert.Equal(
+            "f f f f f",
             await One(
-            superuser, "SELECT concat_ws(' ', rolsuper, rolcreatedb, rolcreaterole, rolreplication, rolbypassrls) FROM pg_roles WHERE rolname = 'network'"));
-        Assert.Equal("t", await One(superuser, "SELECT (rolpassword IS NULL)::text::char(1) FROM pg_authid WHERE rolname = 'postgres'"));
-        Assert.StartsWith("SCRAM-SHA-256", await One(superuser, "SELECT rolpassword FROM pg_authid WHERE rolname = 'network'"), StringComparison.Ordinal);
-        NpgsqlConnectionStringBuilder program =
-            new(superuser.ConnectionString) { Username = "network", Password = "it's a \"secret\"", Database = "network", Pooling = false };
-        await using var storage = await OpenStorage.Open(new StorageOptions { Database = program.ConnectionString, DataFolder = Databases.Folder() });
+                superuser,
+                "SELECT concat_ws(' ', rolsuper, rolcreatedb, rolcreaterole, rolreplication, rolbypassrls) FROM pg_roles WHERE rolname = 'network'"
+            )
+        );
+        Assert.Equal(
+            "t",
+            await One(
+                superuser,
+                "SELECT (rolpassword IS NULL)::text::char(1) FROM pg_authid WHERE rolname = 'postgres'"
+            )
+        );
+        Assert.StartsWith(
+            "SCRAM-SHA-256",
+            await One(superuser, "SELECT rolpassword FROM pg_authid WHERE rolname = 'network'"),
+            StringComparison.Ordinal
+        );
+        NpgsqlConnectionStringBuilder program = new(superuser.ConnectionString)
+        {
+            Username = "network",
+            Password = "it's a \"secret\"",
+            Database = "network",
+            Pooling = false,
+        };
+        await using var storage = await OpenStorage.Open(
+            new StorageOptions { Database = program.ConnectionString, DataFolder = Databases.Folder() }
+        );
     }
 
     private static async Task<string?> One(NpgsqlConnectionStringBuilder server, string query)
     {
-        await using NpgsqlConnection connection = new(new NpgsqlConnectionStringBuilder(server.ConnectionString) { Pooling = false }.ConnectionString);
+        await using NpgsqlConnection connection = new(
+            new NpgsqlConnectionStringBuilder(server.ConnectionString) { Pooling = false }.ConnectionString
+        );
         await connection.OpenAsync();
         await using NpgsqlCommand command = new(query, connection);
         return (await command.ExecuteScalarAsync())?.ToString();

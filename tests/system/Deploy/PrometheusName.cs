@@ -9,14 +9,21 @@ namespace NetworkBackend.Tests.Deploy;
 /// </summary>
 internal static partial class PrometheusName
 {
-    private static readonly ImmutableDictionary<string, string> units = new Dictionary<string,
-    string> { ["s"] = "seconds", ["ms"] = "milliseconds", ["By"] = "bytes", ["MB"] = "megabytes" }.ToImmutableDictionary();
+    private static readonly ImmutableDictionary<string, string> units = new Dictionary<string, string>
+    {
+        ["s"] = "seconds",
+        ["ms"] = "milliseconds",
+        ["By"] = "bytes",
+        ["MB"] = "megabytes",
+    }.ToImmutableDictionary();
 
     /// <summary>The names of its series: a histogram has three.</summary>
     public static IEnumerable<string> Of(Instrument instrument)
     {
         var name = string.Join('_', Parts(instrument));
-        return instrument.Kind == InstrumentKind.Histogram ? [$"{name}_bucket", $"{name}_sum", $"{name}_count"] : [name];
+        return instrument.Kind == InstrumentKind.Histogram
+            ? [$"{name}_bucket", $"{name}_sum", $"{name}_count"]
+            : [name];
     }
 
     /// <summary>The name of a label.</summary>

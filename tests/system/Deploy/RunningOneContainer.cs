@@ -9,7 +9,11 @@ namespace NetworkBackend.Tests.Deploy;
 public class RunningOneContainer
 {
     [Theory]
-    [InlineData("Settings", "NETWORK_EMPTY=true"), InlineData("Start", "--env-file"), InlineData("Sign in", "journal.key")]
+    [
+        InlineData("Settings", "NETWORK_EMPTY=true"),
+        InlineData("Start", "--env-file"),
+        InlineData("Sign in", "journal.key")
+    ]
     [InlineData("Back up", "--try-restore"), InlineData("Restore", "docker start"), InlineData("Upgrade", "docker rm")]
     public void each_step_is_found_in_the_manual(string heading, string command) =>
         Assert.Contains(command, Step(heading), StringComparison.Ordinal);
@@ -56,21 +60,37 @@ public class RunningOneContainer
             docker stop network-backend
             """;
 
-        await using var run = Server.Installed("unshare", "--mount-proc", "--net", "--pid", "--kill-child", "bash", "-ec", script);
+        await using var run = Server.Installed(
+            "unshare",
+            "--mount-proc",
+            "--net",
+            "--pid",
+            "--kill-child",
+            "bash",
+            "-ec",
+            script
+        );
 
         Assert.True(await run.Ended(TimeSpan.FromMinutes(5)) == 0, run.Output + run.Errors);
         Assert.Equal(
             ["before 201", "after 201", "after 200", "before 200", "after 404", "before 200", "moved 201"],
-            await File.ReadAllLinesAsync($"{folder}/responses"));
-        Assert.All(run.Complaints.Split('\n'), warning => Assert.Matches("After the restore|The restore has lost", warning));
+            await File.ReadAllLinesAsync($"{folder}/responses")
+        );
+        Assert.All(run.Complaints.Split('\n'), warning =>
+            Assert.Matches("After the restore|The restore has lost", warning)
+        );
     }
 
-    private static string Step(string heading) => SystemdManual.FirstBlock("containers.md", $"### {heading}")
-        .Replace("/etc/network-backend", "settings", StringComparison.Ordinal);
+    private static string Step(string heading) =>
+        SystemdManual
+            .FirstBlock("containers.md", $"### {heading}")
+            .Replace("/etc/network-backend", "settings", StringComparison.Ordinal);
 
     /// <summary>Those of the project, and those of Microsoft's base image.</summary>
-    private static IEnumerable<string> ImageVariables() => XDocument.Load($"{Repository.Root}/api/api.csproj")
-        .Descendants("ContainerEnvironmentVariable")
-        .Select(it => $"{it.Attribute("Include")!.Value}={it.Attribute("Value")!.Value}")
-        .Concat(["ASPNETCORE_HTTP_PORTS=8080", "DOTNET_RUNNING_IN_CONTAINER=true"]);
+    private static IEnumerable<string> ImageVariables() =>
+        XDocument
+            .Load($"{Repository.Root}/api/api.csproj")
+            .Descendants("ContainerEnvironmentVariable")
+            .Select(it => $"{it.Attribute("Include")!.Value}={it.Attribute("Value")!.Value}")
+            .Concat(["ASPNETCORE_HTTP_PORTS=8080", "DOTNET_RUNNING_IN_CONTAINER=true"]);
 }

@@ -45,19 +45,27 @@ public partial class RunningTheBenchmarks
 
     /// <summary>In two halves at once, because it would otherwise be the last test to end.</summary>
     [BenchmarkFact]
-    public Task prints_the_table_of_every_mode() => Task.WhenAll(lastRows.Keys.Chunk((lastRows.Count + 1) / 2).Select(PrintsTheTable));
+    public Task prints_the_table_of_every_mode() =>
+        Task.WhenAll(lastRows.Keys.Chunk((lastRows.Count + 1) / 2).Select(PrintsTheTable));
 
     private static async Task PrintsTheTable(string[] modes)
     {
-        var built = Server.Program.Replace("/api/bin/", "/tests/bench/bin/", StringComparison.Ordinal)
+        var built = Server
+            .Program.Replace("/api/bin/", "/tests/bench/bin/", StringComparison.Ordinal)
             .Replace("NetworkBackend.Api.dll", "NetworkBackend.Bench.dll", StringComparison.Ordinal);
-        Dictionary<string, string> environment = new() { ["BUILT_BENCH"] = built, ["BENCH_PORTS"] = string.Join(' ', Ports.Take(3)) };
+        Dictionary<string, string> environment = new()
+        {
+            ["BUILT_BENCH"] = built,
+            ["BENCH_PORTS"] = string.Join(' ', Ports.Take(3)),
+        };
         await using var run = Server.Script("bench.sh", ["--tiny", .. modes], environment);
 
         var code = await run.Ended(patience);
         Assert.True(code == 0, $"It failed after {run.Output.Split('\n')[^1]}: {run.Errors}");
         Assert.All(modes, mode => Assert.Contains($"\n| {lastRows[mode]}", run.Output, StringComparison.Ordinal));
-        var rows = run.Output.Split('\n').Where(it => it.StartsWith("| ", StringComparison.Ordinal) && !Heading().IsMatch(it));
+        var rows = run
+            .Output.Split('\n')
+            .Where(it => it.StartsWith("| ", StringComparison.Ordinal) && !Heading().IsMatch(it));
         Assert.All(rows, row => Assert.Matches("^ -?[0-9]", row.Split('|')[2]));
     }
 
@@ -69,8 +77,10 @@ public partial class RunningTheBenchmarks
 
     private sealed class BenchmarkFactAttribute : FactAttribute
     {
-        public BenchmarkFactAttribute() => Skip = PostgresServer.Binaries is not null && File.Exists("/usr/bin/wrk")
-            ? null
-            : "the benchmarks need wrk and PostgreSQL's programs (apt-get install wrk postgresql)";
+        public BenchmarkFactAttribute() =>
+            Skip =
+                PostgresServer.Binaries is not null && File.Exists("/usr/bin/wrk")
+                    ? null
+                    : "the benchmarks need wrk and PostgreSQL's programs (apt-get install wrk postgresql)";
     }
 }

@@ -21,8 +21,15 @@ public class RunningWhatIsToBeBuilt
         taken.Start();
         var port = ((IPEndPoint)taken.LocalEndpoint).Port;
         ProcessStartInfo start = new(
-            "/bin/bash", [Path.Combine(DeploymentFile.Root, "run.sh"),
-                .. arguments.Select(it => string.Format(CultureInfo.InvariantCulture, it, port))]) { RedirectStandardError = true };
+            "/bin/bash",
+            [
+                Path.Combine(DeploymentFile.Root, "run.sh"),
+                .. arguments.Select(it => string.Format(CultureInfo.InvariantCulture, it, port)),
+            ]
+        )
+        {
+            RedirectStandardError = true,
+        };
         var path = Databases.Folder();
         File.CreateSymbolicLink(Path.Combine(path, "dirname"), "/usr/bin/dirname");
         start.Environment["PATH"] = path;
@@ -31,6 +38,12 @@ public class RunningWhatIsToBeBuilt
         var said = await run.StandardError.ReadToEndAsync();
         await run.WaitForExitAsync();
 
-        Assert.Equal((1, $"Port {port} on 127.0.0.1 is in use by another process: stop it, or choose another port with --port.\n"), (run.ExitCode, said));
+        Assert.Equal(
+            (
+                1,
+                $"Port {port} on 127.0.0.1 is in use by another process: stop it, or choose another port with --port.\n"
+            ),
+            (run.ExitCode, said)
+        );
     }
 }

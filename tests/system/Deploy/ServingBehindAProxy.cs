@@ -33,20 +33,36 @@ public sealed class ServingBehindAProxy : IDisposable
         var plain = $"127.0.0.1:{Ports.Take()}";
         var site = Adapt(
             "nginx.conf",
-            ("listen 80", $"listen {plain}"), ("listen 443", $"listen 127.0.0.1:{port}"), ("listen [::]", "# "),
-            ("/etc/letsencrypt/live/nettverk.example.org", folder), ("/var/log/nginx", folder), ("/var/www/html", folder),
-            ("127.0.0.1:8080", $"127.0.0.1:{Ports.Take()}; server {server.Address.Authority}"));
-        var temporary = string.Concat("client_body proxy fastcgi uwsgi scgi".Split(' ').Select(it => $"{it}_temp_path {folder}/{it};"));
-        await File.WriteAllTextAsync($"{folder}/main.conf", $$"""
+            ("listen 80", $"listen {plain}"),
+            ("listen 443", $"listen 127.0.0.1:{port}"),
+            ("listen [::]", "# "),
+            ("/etc/letsencrypt/live/nettverk.example.org", folder),
+            ("/var/log/nginx", folder),
+            ("/var/www/html", folder),
+            ("127.0.0.1:8080", $"127.0.0.1:{Ports.Take()}; server {server.Address.Authority}")
+        );
+        var temporary = string.Concat(
+            "client_body proxy fastcgi uwsgi scgi".Split(' ').Select(it => $"{it}_temp_path {folder}/{it};")
+        );
+        await File.WriteAllTextAsync(
+            $"{folder}/main.conf",
+            $$"""
             daemon off; master_process off; pid {{folder}}/pid; events {}
             http { access_log off; {{temporary}} include {{site}}; }
-            """);
-        await File.WriteAllTextAsync($"{Directory.CreateDirectory($"{folder}/.well-known/acme-challenge").FullName}/token", "proof");
+            """
+        );
+        await File.WriteAllTextAsync(
+            $"{Directory.CreateDirectory($"{folder}/.well-known/acme-challenge").FullName}/token",
+            "proof"
+        );
         await using var proxy = await LoopbackService.Start(port, Nginx, "-e", "stderr", "-c", $"{folder}/main.conf");
         using var client = ClientTrusting(certificate);
 
         Assert.Equal("proof", await client.GetStringAsync($"http://{plain}/.well-known/acme-challenge/token"));
-        Assert.Equal(HttpStatusCode.MovedPermanently, (await client.GetAsync($"http://{plain}/sok?q=hemmelig")).StatusCode);
+        Assert.Equal(
+            HttpStatusCode.MovedPermanently,
+            (await client.GetAsync($"http://{plain}/sok?q=hemmelig")).StatusCode
+        );
         await Visit(client, server);
 
         await proxy.Stop();
@@ -65,14 +81,29 @@ public sealed class ServingBehindAProxy : IDisposable
             ("\n{\n", "\n{\n\tadmin off\n\tauto_https off\n\tocsp_stapling off\n"),
             ("\nnettverk.example.org {", $"\nhttps://127.0.0.1:{port} {{\n\tbind 127.0.0.1\n\ttls {certificate} {key}"),
             ("# health_", hasTwoGateways ? "health_" : "# health_"),
-            ("127.0.0.1:8080", hasTwoGateways ? $"127.0.0.1:{Ports.Take()} {server.Address.Authority}" : server.Address.Authority));
+            (
+                "127.0.0.1:8080",
+                hasTwoGateways ? $"127.0.0.1:{Ports.Take()} {server.Address.Authority}" : server.Address.Authority
+            )
+        );
         await using var proxy = await LoopbackService.Start(
-            port, "env", $"XDG_DATA_HOME={folder}", $"XDG_CONFIG_HOME={folder}", Caddy, "run", "--config", file);
+            port,
+            "env",
+            $"XDG_DATA_HOME={folder}",
+            $"XDG_CONFIG_HOME={folder}",
+            Caddy,
+            "run",
+            "--config",
+            file
+        );
         using var client = ClientTrusting(certificate);
 
         // Until its first health check, Caddy chooses a gateway at random.
         await Waiting.Until(async () =>
-            (await Task.WhenAll(Enumerable.Range(0, 30).Select(_ => client.GetAsync("/health/live")))).All(it => it.IsSuccessStatusCode));
+            (await Task.WhenAll(Enumerable.Range(0, 30).Select(_ => client.GetAsync("/health/live")))).All(it =>
+                it.IsSuccessStatusCode
+            )
+        );
 
         await Visit(client, server);
 
@@ -83,7 +114,10 @@ public sealed class ServingBehindAProxy : IDisposable
     private static async Task Visit(HttpClient client, Server server)
     {
         using var page = (await client.GetAsync("/sok?q=hemmelig")).EnsureSuccessStatusCode();
-        Assert.True(page.Headers.Contains("Strict-Transport-Security"), "The server does not know that the visitor has TLS.");
+        Assert.True(
+            page.Headers.Contains("Strict-Transport-Security"),
+            "The server does not know that the visitor has TLS."
+        );
 
         client.DefaultRequestHeaders.Authorization = new("Bearer", server.OperatorKey);
         (await Story.PutCentre(client, "kbt")).EnsureSuccessStatusCode();
@@ -103,17 +137,25 @@ public sealed class ServingBehindAProxy : IDisposable
     {
         byte[] file = [.. Papers.Pdf("Rapport"), .. new byte[2_000_000]];
         using ByteArrayContent upload = new(file) { Headers = { ContentType = new("application/pdf") } };
-        using var stored = (await client.PostAsync("/v1/files?owner=kbt&name=rapport.pdf", upload)).EnsureSuccessStatusCode();
+        using var stored = (
+            await client.PostAsync("/v1/files?owner=kbt&name=rapport.pdf", upload)
+        ).EnsureSuccessStatusCode();
         var path = $"/filer/{stored.Headers.Location!.OriginalString.Split('/')[^1]}/rapport.pdf";
         using var whole = (await client.GetAsync(path)).EnsureSuccessStatusCode();
 
-        Assert.Equal(file[100..], await (await Continue("If-Match", whole.Headers.ETag!.Tag)).Content.ReadAsByteArrayAsync());
+        Assert.Equal(
+            file[100..],
+            await (await Continue("If-Match", whole.Headers.ETag!.Tag)).Content.ReadAsByteArrayAsync()
+        );
         Assert.Equal(HttpStatusCode.PreconditionFailed, (await Continue("If-Match", "\"earlier\"")).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await Continue("If-Range", "\"earlier\"")).StatusCode);
 
         async Task<HttpResponseMessage> Continue(string condition, string tag)
         {
-            using HttpRequestMessage request = new(HttpMethod.Get, path) { Headers = { { "Range", "bytes=100-" }, { condition, tag } } };
+            using HttpRequestMessage request = new(HttpMethod.Get, path)
+            {
+                Headers = { { "Range", "bytes=100-" }, { condition, tag } },
+            };
             return await client.SendAsync(request);
         }
     }
@@ -122,7 +164,11 @@ public sealed class ServingBehindAProxy : IDisposable
     private string Adapt(string example, params (string Part, string Replacement)[] changes)
     {
         var text = new DeploymentFile($"proxy/{example}").Text;
-        foreach (var (part, replacement) in changes.Append(("/opt/network-backend", Path.Combine(DeploymentFile.Root, "proxy"))))
+        foreach (
+            var (part, replacement) in changes.Append(
+                ("/opt/network-backend", Path.Combine(DeploymentFile.Root, "proxy"))
+            )
+        )
         {
             Assert.Contains(part, text, StringComparison.Ordinal);
             text = text.Replace(part, replacement, StringComparison.Ordinal);
@@ -136,7 +182,11 @@ public sealed class ServingBehindAProxy : IDisposable
     private HttpClient ClientTrusting(string certificate)
     {
         SocketsHttpHandler handler = new() { AllowAutoRedirect = false, UseProxy = false };
-        handler.SslOptions.CertificateChainPolicy = new() { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+        handler.SslOptions.CertificateChainPolicy = new()
+        {
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+            RevocationMode = X509RevocationMode.NoCheck,
+        };
         handler.SslOptions.CertificateChainPolicy.CustomTrustStore.ImportFromPemFile(certificate);
         return new(handler) { BaseAddress = new($"https://127.0.0.1:{port}") };
     }

@@ -15,7 +15,10 @@ public class UsingAManagedDatabase
     private const string PgBouncer = "/usr/sbin/pgbouncer";
 
     private static readonly string[] manual =
-        [.. File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "postgresql.md")).Select(it => it.Trim().Replace("…", "hemmelig"))];
+    [
+        .. File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "postgresql.md"))
+            .Select(it => it.Trim().Replace("…", "hemmelig")),
+    ];
 
     private readonly string folder = Databases.Folder();
     private readonly int port = Ports.Take();
@@ -35,9 +38,16 @@ public class UsingAManagedDatabase
         {
             await server.Started();
             await Task.WhenAll(Load(server, "before"));
-            await Task.WhenAll([.. Load(server, "during"), Ends(0, "Backup of", "network", "--backup-to", backups, "--keep-backups", "30")]);
+            await Task.WhenAll([
+                .. Load(server, "during"),
+                Ends(0, "Backup of", "network", "--backup-to", backups, "--keep-backups", "30"),
+            ]);
             await TryARestore(backups);
-            Assert.Contains("\"lastTrialRestore\":\"", await server.Operator.GetStringAsync("/v1/status"), StringComparison.Ordinal);
+            Assert.Contains(
+                "\"lastTrialRestore\":\"",
+                await server.Operator.GetStringAsync("/v1/status"),
+                StringComparison.Ordinal
+            );
             server.HasNotComplained();
         }
 
@@ -49,11 +59,14 @@ public class UsingAManagedDatabase
         (await restored.Client.GetAsync("/v1/centres/before-47")).EnsureSuccessStatusCode();
     }
 
-    private static IEnumerable<Task> Load(Server server, string prefix) => Enumerable.Range(0, 48).Select(async number =>
-    {
-        (await server.Client.GetAsync($"/v1/search?q={prefix}{number}")).EnsureSuccessStatusCode();
-        (await Story.PutCentre(server.Operator, $"{prefix}-{number}")).EnsureSuccessStatusCode();
-    });
+    private static IEnumerable<Task> Load(Server server, string prefix) =>
+        Enumerable
+            .Range(0, 48)
+            .Select(async number =>
+            {
+                (await server.Client.GetAsync($"/v1/search?q={prefix}{number}")).EnsureSuccessStatusCode();
+                (await Story.PutCentre(server.Operator, $"{prefix}-{number}")).EnsureSuccessStatusCode();
+            });
 
     /// <summary>Returns its port. The provider's administrator is no superuser either.</summary>
     private static async Task<int> StartPostgres()
@@ -72,7 +85,9 @@ public class UsingAManagedDatabase
     private async Task<Server> StartPooler(int postgresPort, string certificate, string key)
     {
         await File.WriteAllTextAsync($"{folder}/users", "\"network\" \"hemmelig\"\n");
-        await File.WriteAllTextAsync($"{folder}/pgbouncer.ini", $"""
+        await File.WriteAllTextAsync(
+            $"{folder}/pgbouncer.ini",
+            $"""
             [databases]
             shared = host=127.0.0.1 port={postgresPort} dbname=postgres pool_mode=transaction pool_size=1
             * = host=127.0.0.1 port={postgresPort}
@@ -88,7 +103,8 @@ public class UsingAManagedDatabase
             log_connections = 0
             log_disconnections = 0
             {string.Join('\n', manual.Where(it => it.Split(' ') is [_, "=", _]))}
-            """);
+            """
+        );
         string[] user = Environment.IsPrivilegedProcess ? ["--user", "nobody"] : [];
         return await LoopbackService.Start(port, [PgBouncer, .. user, $"{folder}/pgbouncer.ini"]);
     }
@@ -108,18 +124,36 @@ public class UsingAManagedDatabase
     private Server Begin(string database, params string[] switches)
     {
         var documented = manual.Single(it => it.StartsWith("echo 'Host=db.", StringComparison.Ordinal)).Split('\'')[1];
-        NpgsqlConnectionStringBuilder connection = new(documented) { Host = "127.0.0.1", Port = port, Database = database };
+        NpgsqlConnectionStringBuilder connection = new(documented)
+        {
+            Host = "127.0.0.1",
+            Port = port,
+            Database = database,
+        };
         return Server.Begin(
             [
-                "--port", "0", "--data", Path.Combine(folder, database), "--database", connection.ConnectionString,
-                "--journal-key", new('a', 64), "--keys-secret", new('b', 64), .. switches,
+                "--port",
+                "0",
+                "--data",
+                Path.Combine(folder, database),
+                "--database",
+                connection.ConnectionString,
+                "--journal-key",
+                new('a', 64),
+                "--keys-secret",
+                new('b', 64),
+                .. switches,
             ],
-            environment);
+            environment
+        );
     }
 
     private async Task Ends(int expected, string sentence, string database, params string[] switches)
     {
         var (code, said) = await Installation.Ended(Begin(database, switches));
-        Assert.True(code == expected && said.Contains(sentence, StringComparison.Ordinal), $"{switches[0]} ended with {code}: {said}");
+        Assert.True(
+            code == expected && said.Contains(sentence, StringComparison.Ordinal),
+            $"{switches[0]} ended with {code}: {said}"
+        );
     }
 }

@@ -14,19 +14,24 @@ public class WatchingOver
     /// <summary>
     /// What the collector tells itself, and what these processes do not: they speak no TLS, and have no stream that is long enough for a snapshot.
     /// </summary>
-    private static readonly ImmutableDictionary<string, string[]> others =
-        new Dictionary<string, string[]> { ["httpcheck_status"] = ["http_url", "http_status_class"],
-            ["network_certificate_remaining_seconds"] = [], ["orleans_storage_read_latency_milliseconds_bucket"] = [] }.ToImmutableDictionary();
+    private static readonly ImmutableDictionary<string, string[]> others = new Dictionary<string, string[]>
+    {
+        ["httpcheck_status"] = ["http_url", "http_status_class"],
+        ["network_certificate_remaining_seconds"] = [],
+        ["orleans_storage_read_latency_milliseconds_bucket"] = [],
+    }.ToImmutableDictionary();
 
     /// <summary>How the names begin of what needs no panel, and why not. Of our own numbers there is none.</summary>
     private static readonly ImmutableDictionary<string, string> inside = new Dictionary<string, string>
     {
-        ["kestrel.connection."] = "how long connections last depends on who is in front; how many there are has a panel",
+        ["kestrel.connection."] =
+            "how long connections last depends on who is in front; how many there are has a panel",
         ["dotnet."] =
             "what ails a process shows in its processor, memory, pauses, threads and exceptions, which have panels; the rest is for who looks into it",
         ["db.client.connection.npgsql."] = "a connection that takes long to make shows in how long statements take",
         ["db.client.operation.npgsql.prepared_ratio"] = "it follows from the code and not from what happens",
-        ["db.client.operation.failed"] = "it is there only once a statement has failed, which shows in refusals and in requests that failed",
+        ["db.client.operation.failed"] =
+            "it is there only once a statement has failed, which shows in refusals and in requests that failed",
         ["orleans-"] =
             "whether the engine does well shows in the panels on calls, activations, messages, snapshots, reminders and the ring; the rest says how it does it",
     }.ToImmutableDictionary();
@@ -44,14 +49,18 @@ public class WatchingOver
 
         Assert.True(asked.Count > 40);
         Assert.All(asked, it => Assert.True(series.ContainsKey(it.Name), $"{it.Where}: nobody tells {it.Name}."));
-        Assert.All(asked, it => Assert.All(it.Labels, label => Assert.Contains(label, series[it.Name].Concat(everywhere))));
+        Assert.All(asked, it =>
+            Assert.All(it.Labels, label => Assert.Contains(label, series[it.Name].Concat(everywhere)))
+        );
     }
 
     [PostgresFact]
     public async Task tests_alerts_with_series_that_the_program_sends()
     {
         var sent = Named(await told.Value);
-        var inputs = new DeploymentFile("observability/alerts.test.yaml").Document().Every("series")
+        var inputs = new DeploymentFile("observability/alerts.test.yaml")
+            .Document()
+            .Every("series")
             .Select(it => new Expression("a case", it.ToString()))
             .ToList();
 
@@ -63,11 +72,20 @@ public class WatchingOver
     public async Task shows_what_the_program_tells()
     {
         var shown = Expression.Panels().SelectMany(it => it.Series).Select(it => it.Name).ToHashSet();
-        var hidden = (await told.Value).Where(it => !PrometheusName.Of(it).Any(shown.Contains)).Select(it => it.Name).Distinct().ToList();
+        var hidden = (await told.Value)
+            .Where(it => !PrometheusName.Of(it).Any(shown.Contains))
+            .Select(it => it.Name)
+            .Distinct()
+            .ToList();
 
-        var missing = hidden.Where(it => !inside.Keys.Any(start => it.StartsWith(start, StringComparison.Ordinal))).ToList();
+        var missing = hidden
+            .Where(it => !inside.Keys.Any(start => it.StartsWith(start, StringComparison.Ordinal)))
+            .ToList();
 
-        Assert.True(missing.Count == 0, $"No panel shows {string.Join(", ", missing)}: make one in deploy/observability/dashboard.json, or say here why not.");
+        Assert.True(
+            missing.Count == 0,
+            $"No panel shows {string.Join(", ", missing)}: make one in deploy/observability/dashboard.json, or say here why not."
+        );
     }
 
     [PostgresFact]
@@ -75,18 +93,31 @@ public class WatchingOver
     {
         var series = Named(await told.Value);
 
-        Assert.All(Asked(series),
-            it => Assert.All(it.Groups, label => Assert.Contains(label, it.Series.SelectMany(one => series[one.Name]).Concat(everywhere))));
+        Assert.All(Asked(series), it =>
+            Assert.All(it.Groups, label =>
+                Assert.Contains(label, it.Series.SelectMany(one => series[one.Name]).Concat(everywhere))
+            )
+        );
     }
 
     [Fact]
     public void has_something_in_the_runbook_for_each_alert()
     {
-        var alerts = new DeploymentFile("observability/alerts.yaml").Document().Every("alert").Select(it => it.ToString()).ToList();
-        var places = new DeploymentFile("observability/alerts.yaml").Document().Every("runbook").Select(it => it.ToString()).ToList();
-        var headings = File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "runbook.md")).Where(it => it.StartsWith('#'))
+        var alerts = new DeploymentFile("observability/alerts.yaml")
+            .Document()
+            .Every("alert")
+            .Select(it => it.ToString())
+            .ToList();
+        var places = new DeploymentFile("observability/alerts.yaml")
+            .Document()
+            .Every("runbook")
+            .Select(it => it.ToString())
+            .ToList();
+        var headings = File.ReadLines(Path.Combine(Repository.Root, "docs", "operate", "runbook.md"))
+            .Where(it => it.StartsWith('#'))
             .Select(it =>
-                $"docs/operate/runbook.md#{string.Concat(it.TrimStart('#').Trim().ToLowerInvariant().Where(letter => char.IsAsciiLetterOrDigit(letter) || letter is ' ' or '-')).Replace(' ', '-')}");
+                $"docs/operate/runbook.md#{string.Concat(it.TrimStart('#').Trim().ToLowerInvariant().Where(letter => char.IsAsciiLetterOrDigit(letter) || letter is ' ' or '-')).Replace(' ', '-')}"
+            );
 
         Assert.NotEmpty(alerts);
         Assert.Equal(alerts.Count, places.Count);
@@ -102,27 +133,57 @@ public class WatchingOver
         let isOfOrleans = it.Series.Any(one => one.Name.StartsWith("orleans_", StringComparison.Ordinal))
         select isOfOrleans && it.Alternatives.FirstOrDefault(one => IsTold(one, series)) is { } told ? told : it;
 
-    private static bool IsTold(Expression expression, ImmutableDictionary<string, string[]> series) => expression.Series.All(it =>
-        series.TryGetValue(it.Name, out var labels) && it.Labels.Concat(expression.Groups).All(labels.Concat(everywhere).Contains));
+    private static bool IsTold(Expression expression, ImmutableDictionary<string, string[]> series) =>
+        expression.Series.All(it =>
+            series.TryGetValue(it.Name, out var labels)
+            && it.Labels.Concat(expression.Groups).All(labels.Concat(everywhere).Contains)
+        );
 
     /// <summary>The series there are, each with its labels.</summary>
-    private static ImmutableDictionary<string, string[]> Named(IEnumerable<Instrument> told) => others.SetItems(
-        from it in told
-        from name in PrometheusName.Of(it)
-        group it.Attributes by name into same
-        select KeyValuePair.Create(same.Key, same.SelectMany(it => it).Distinct().Select(PrometheusName.OfLabel).ToArray()));
+    private static ImmutableDictionary<string, string[]> Named(IEnumerable<Instrument> told) =>
+        others.SetItems(
+            from it in told
+            from name in PrometheusName.Of(it)
+            group it.Attributes by name into same
+            select KeyValuePair.Create(
+                same.Key,
+                same.SelectMany(it => it).Distinct().Select(PrometheusName.OfLabel).ToArray()
+            )
+        );
 
     /// <summary>What a process with all of it tells, and a gateway beside it, over a request of each sort.</summary>
     private static async Task<IReadOnlyList<Instrument>> Told()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        await Databases.Administer(database.Options.Database!, "INSERT INTO installation (name, value) VALUES ('backup', '2026-03-01T12:00:00.0000000+00:00')");
+        await Databases.Administer(
+            database.Options.Database!,
+            "INSERT INTO installation (name, value) VALUES ('backup', '2026-03-01T12:00:00.0000000+00:00')"
+        );
         await using var collector = await Collector.Start();
         var (silos, gateways) = (Ports.Take(), Ports.Take());
         await using var server = await Server.On(
             database,
-            ["--otlp-endpoint", collector.Address, "--advertise", "127.0.0.1", "--silo-port", $"{silos}", "--gateway-port", $"{gateways}"]);
-        await using var gateway = Server.Begin(["--role", "api", "--port", "0", "--silos", $"127.0.0.1:{gateways}", "--otlp-endpoint", collector.Address]);
+            [
+                "--otlp-endpoint",
+                collector.Address,
+                "--advertise",
+                "127.0.0.1",
+                "--silo-port",
+                $"{silos}",
+                "--gateway-port",
+                $"{gateways}",
+            ]
+        );
+        await using var gateway = Server.Begin([
+            "--role",
+            "api",
+            "--port",
+            "0",
+            "--silos",
+            $"127.0.0.1:{gateways}",
+            "--otlp-endpoint",
+            collector.Address,
+        ]);
         await Publish(server);
         await gateway.Started();
         await Ready(gateway);
@@ -137,13 +198,30 @@ public class WatchingOver
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         Assert.Equal(HttpStatusCode.PreconditionFailed, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         var draft = await server.Operator.PostAsJsonAsync(
-            "/v1/updates", new { owner = "kbt", texts = new[] { new { language = "nb", title = "Nytt", body = "Noe nytt." } } });
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Nytt",
+                        body = "Noe nytt.",
+                    },
+                },
+            }
+        );
         using HttpRequestMessage publish = new(HttpMethod.Post, $"{draft.Headers.Location}/publish");
         publish.Headers.TryAddWithoutValidation("If-Match", draft.Headers.ETag!.ToString());
         Assert.Equal(HttpStatusCode.OK, (await server.Operator.SendAsync(publish)).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/v1/feeds/joint")).StatusCode);
         var webhook = await server.Operator.PostAsJsonAsync("/v1/webhooks", new { url = "http://127.0.0.1:9999/" });
-        Assert.Equal(HttpStatusCode.OK, (await server.Operator.PostAsync($"{webhook.Headers.Location}/test", null)).StatusCode);
+        Assert.Equal(
+            HttpStatusCode.OK,
+            (await server.Operator.PostAsync($"{webhook.Headers.Location}/test", null)).StatusCode
+        );
     }
 
     private static async Task Ready(Server gateway)

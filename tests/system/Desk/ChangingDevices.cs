@@ -17,10 +17,17 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(
-            new() { ExecutablePath = SiteInABrowser.Chromium, Args = ["--no-sandbox"] });
+            new() { ExecutablePath = SiteInABrowser.Chromium, Args = ["--no-sandbox"] }
+        );
         var phone = await NewDevice(browser, width: 390);
         var computer = await NewDevice(browser, width: 1280);
-        (await server.Operator.Put("/v1/centres/fyret", new { kind = "local", name = "Fyret" }, ("If-None-Match", "*"))).IsStatus(201);
+        (
+            await server.Operator.Put(
+                "/v1/centres/fyret",
+                new { kind = "local", name = "Fyret" },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
 
         await SetAddress(phone);
         await ContinueDraft(phone, computer);
@@ -64,7 +71,8 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
         await phone.Follow("Skriv en sak");
         await phone.Page.RunAndWaitForResponseAsync(
             () => phone.Page.GetByRole(AriaRole.Textbox).First.FillAsync("Nytt kurs i vinter"),
-            response => response.Url.Contains("/ulagret", StringComparison.Ordinal));
+            response => response.Url.Contains("/ulagret", StringComparison.Ordinal)
+        );
 
         await computer.Open("/desk");
         await computer.Fill("innloggingsadresse", inbox.Address);
@@ -87,25 +95,44 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
     private async Task<string> CourseWithParticipant()
     {
         var day = $"{Oslo.DayOf(server.Clock.Now).AddDays(5):O}";
-        var course = await server.Operator.Post("/v1/activities", new
-        {
-            owner = "fyret", kind = "course", title = "Skrivekurs", format = "physical", place = "Hamar",
-            starts = $"{day}T14:00", ends = $"{day}T16:00", pools = new { physical = new { capacity = 8 } },
-        });
+        var course = await server.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner = "fyret",
+                kind = "course",
+                title = "Skrivekurs",
+                format = "physical",
+                place = "Hamar",
+                starts = $"{day}T14:00",
+                ends = $"{day}T16:00",
+                pools = new { physical = new { capacity = 8 } },
+            }
+        );
         var path = $"/v1/activities/{course.Text("id")}";
         (await server.Operator.Post($"{path}/confirm", null, ("If-Match", "*"))).IsStatus(200);
         (await server.Operator.Post($"{path}/open", null, ("If-Match", "*"))).IsStatus(200);
-        var participant = new { mode = "physical", name = "Per Prøvesen", phone = "40 40 40 40" };
+        var participant = new
+        {
+            mode = "physical",
+            name = "Per Prøvesen",
+            phone = "40 40 40 40",
+        };
         (await server.Operator.Post($"{path}/registrations", participant)).IsStatus(201);
         return course.Text("id");
     }
 
-    private async Task<Device> NewDevice(IBrowser browser, int width) => new(await browser.NewPageAsync(new()
-    {
-        BaseURL = server.Public.Http.BaseAddress!.AbsoluteUri,
-        Locale = "nb-NO",
-        ViewportSize = new() { Width = width, Height = 844 },
-    }));
+    private async Task<Device> NewDevice(IBrowser browser, int width) =>
+        new(
+            await browser.NewPageAsync(
+                new()
+                {
+                    BaseURL = server.Public.Http.BaseAddress!.AbsoluteUri,
+                    Locale = "nb-NO",
+                    ViewportSize = new() { Width = width, Height = 844 },
+                }
+            )
+        );
 
     /// <summary>Checks each page that it reaches for barriers and for its width.</summary>
     private sealed record Device(IPage Page)
@@ -133,7 +160,10 @@ public sealed class ChangingDevices(AgeingSessions server) : IClassFixture<Agein
             Taps++;
             await navigation;
             Assert.Empty(await Axe.Violations(Page));
-            Assert.Equal(Page.ViewportSize!.Width, await Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+            Assert.Equal(
+                Page.ViewportSize!.Width,
+                await Page.EvaluateAsync<int>("document.documentElement.scrollWidth")
+            );
         }
     }
 }

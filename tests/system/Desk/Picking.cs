@@ -22,7 +22,9 @@ internal static class Picking
               const plain = new DOMParser().parseFromString(await (await fetch(location.href)).text(), 'text/html');
               return plain.querySelector(`.picker option[value="${id}"]`).text;
             }
-            """, id);
+            """,
+            id
+        );
         var picker = page.Locator($".picker:has([name='{field}'])");
         await picker.GetByRole(AriaRole.Searchbox).FillAsync(name);
         await picker.GetByRole(AriaRole.Button, new() { Name = name, Exact = true }).ClickAsync();

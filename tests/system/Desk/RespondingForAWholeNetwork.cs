@@ -16,7 +16,8 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         await CreateNetwork();
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(
-            new() { ExecutablePath = SiteInABrowser.Chromium, Args = ["--no-sandbox"] });
+            new() { ExecutablePath = SiteInABrowser.Chromium, Args = ["--no-sandbox"] }
+        );
         var lead = await SignIn(browser);
         var onDetour = new Phone(lead.Page, lead.Home);
 
@@ -29,7 +30,10 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         await lead.OpenTask();
         await lead.Press("Lag det ferdige svaret");
         await lead.Examine();
-        Assert.Matches("Signert av: senter-1, senter-2, senter-3, senter-4 og senter-5Vi ber om fire ukr", await WordFile(lead));
+        Assert.Matches(
+            "Signert av: senter-1, senter-2, senter-3, senter-4 og senter-5Vi ber om fire ukr",
+            await WordFile(lead)
+        );
         (await server.Public.Get($"{text}/submission")).IsStatus(404);
 
         await CorrectTypo(onDetour, text);
@@ -103,17 +107,27 @@ public sealed class RespondingForAWholeNetwork(EmptyServer server) : IClassFixtu
         var ifNew = ("If-None-Match", "*");
         foreach (var centre in centres)
         {
-            (await server.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre }, ifNew)).IsStatus(201);
+            (await server.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre }, ifNew)).IsStatus(
+                201
+            );
         }
 
         var members = centres.Select(it => new { member = it, role = it == centres[1] ? "coordinator" : "member" });
-        (await server.Operator.Put("/v1/networks/landet", new { kind = "national", name = "Landsnettverket" }, ifNew)).IsStatus(201);
+        (
+            await server.Operator.Put("/v1/networks/landet", new { kind = "national", name = "Landsnettverket" }, ifNew)
+        ).IsStatus(201);
         (await server.Operator.Put("/v1/networks/landet/members:sync", new { members })).IsStatus(200);
     }
 
     private async Task<Phone> SignIn(IBrowser browser)
     {
-        var context = await browser.NewContextAsync(new() { Locale = "nb-NO", ViewportSize = new() { Width = 390, Height = 844 } });
+        var context = await browser.NewContextAsync(
+            new()
+            {
+                Locale = "nb-NO",
+                ViewportSize = new() { Width = 390, Height = 844 },
+            }
+        );
         var page = await context.NewPageAsync();
         var site = server.Public.Http.BaseAddress;
         await page.GotoAsync($"{site}logg-inn?kode={await Visitor.Link(server, centres[0], "leader")}");

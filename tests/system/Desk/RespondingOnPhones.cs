@@ -22,14 +22,17 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
     private static readonly string draft =
         "<p class=MsoNormal>Vi ber om fire uker</p><p class=MsoNormal>Det haster veldig</p>"
         + "<table><tr><th>År<th>Plasser<tr><td>2027<td>120</table>"
-        + string.Concat(Enumerable.Range(1, 6).Select(it => $"<h1>Tema {it}</h1>{Repeat($"<p>{Repeat(Sentence)}</p>")}"));
+        + string.Concat(
+            Enumerable.Range(1, 6).Select(it => $"<h1>Tema {it}</h1>{Repeat($"<p>{Repeat(Sentence)}</p>")}")
+        );
 
     [BrowserFact]
     public async Task the_letter_and_the_page_are_true_for_each_of_five_centres()
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(
-            new() { ExecutablePath = SiteInABrowser.Chromium, Args = ["--no-sandbox"] });
+            new() { ExecutablePath = SiteInABrowser.Chromium, Args = ["--no-sandbox"] }
+        );
         var lead = await Centre(browser, "Fyret");
         var suggesting = await Centre(browser, "Brygga");
         var reserving = await Centre(browser, "Varden");
@@ -94,8 +97,9 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         await lead.Tap(lead.Editor);
         await lead.Page.EvaluateAsync(
             "html => navigator.clipboard.write("
-            + "[new ClipboardItem({ 'text/html': new Blob([html], { type: 'text/html' }) })])",
-            draft);
+                + "[new ClipboardItem({ 'text/html': new Blob([html], { type: 'text/html' }) })])",
+            draft
+        );
         await lead.Page.Keyboard.PressAsync("Control+V");
         await lead.Editor.GetByText("Tema 6").WaitForAsync();
         await lead.Press("Be om svar");
@@ -170,13 +174,15 @@ public sealed class RespondingOnPhones(RespondingOnPhones.EmptyServer server)
         var id = name.ToLowerInvariant();
         var profile = new { kind = "regional", name };
         (await server.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*"))).IsStatus(201);
-        var context = await browser.NewContextAsync(new()
-        {
-            Locale = "nb-NO",
-            ViewportSize = new() { Width = Width, Height = 844 },
-            Permissions = ["clipboard-read", "clipboard-write"],
-            JavaScriptEnabled = hasScripts,
-        });
+        var context = await browser.NewContextAsync(
+            new()
+            {
+                Locale = "nb-NO",
+                ViewportSize = new() { Width = Width, Height = 844 },
+                Permissions = ["clipboard-read", "clipboard-write"],
+                JavaScriptEnabled = hasScripts,
+            }
+        );
         var page = await context.NewPageAsync();
         var site = server.Public.Http.BaseAddress;
         await page.GotoAsync($"{site}logg-inn?kode={await Visitor.Link(server, id, "leader")}");

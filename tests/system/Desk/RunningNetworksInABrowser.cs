@@ -13,12 +13,22 @@ namespace NetworkBackend.Tests.Desk;
 /// What networks and members do, on a phone and from an empty installation. Each organisation acts for itself. Pictures of
 /// the pages are left in <c>artifacts/screenshots</c>.
 /// </summary>
-public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySite site) : IClassFixture<RunningNetworksInABrowser.EmptySite>
+public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySite site)
+    : IClassFixture<RunningNetworksInABrowser.EmptySite>
 {
-    private const string Centre = "Fjordsenteret", OtherCentre = "Dalsenteret", Municipality = "Lia kommune", Governor = "Statsforvalteren i Lia";
-    private const string Association = "Kommuneforbundet", Institute = "Kunnskapshuset", Peers = "Erfaringslaget";
-    private const string National = "Landsnettverket", Regional = "Recovery ved fjorden", Learning = "Læringsnettverket i Lia";
-    private const int Phone = 390, Laptop = 1280, Height = 844;
+    private const string Centre = "Fjordsenteret",
+        OtherCentre = "Dalsenteret",
+        Municipality = "Lia kommune",
+        Governor = "Statsforvalteren i Lia";
+    private const string Association = "Kommuneforbundet",
+        Institute = "Kunnskapshuset",
+        Peers = "Erfaringslaget";
+    private const string National = "Landsnettverket",
+        Regional = "Recovery ved fjorden",
+        Learning = "Læringsnettverket i Lia";
+    private const int Phone = 390,
+        Laptop = 1280,
+        Height = 844;
 
     private readonly List<string> barriers = [];
     private IPage page = null!;
@@ -27,7 +37,12 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     [BrowserFact, Trait("Size", "long")]
     public async Task needs_the_operator_only_for_organisations_and_first_leaders()
     {
-        await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = Phone, Height = Height } });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = Phone, Height = Height },
+            }
+        );
         page = await context.NewPageAsync();
         page.SetDefaultTimeout(60_000);
         await SetUp();
@@ -55,15 +70,20 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
     private async Task SetUp()
     {
         using Visitor admin = new(site.Public.Http.BaseAddress!);
-        await admin.Open($"/logg-inn?kode={await site.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None)}");
+        await admin.Open(
+            $"/logg-inn?kode={await site.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None)}"
+        );
         await admin.Press("Logg inn");
         await admin.Open("/drift/organisasjoner/liste");
-        var list = $"{Municipality}\tKommune\t910 000 004\n- {Governor}; statsforvalter\n\n{Association}\n{Institute}\n{Peers}";
+        var list =
+            $"{Municipality}\tKommune\t910 000 004\n- {Governor}; statsforvalter\n\n{Association}\n{Institute}\n{Peers}";
         await admin.Press("Se over listen", ("liste", list), ("slag", "ngo"));
         await admin.Press("Legg til de nye", ("slag", "ngo"));
 
         (string, string) isNew = ("If-None-Match", "*");
-        (await site.Operator.Put($"/v1/networks/{Id(National)}", new { kind = "national", name = National }, isNew)).IsStatus(201);
+        (
+            await site.Operator.Put($"/v1/networks/{Id(National)}", new { kind = "national", name = National }, isNew)
+        ).IsStatus(201);
         foreach (var name in new[] { Centre, OtherCentre })
         {
             (await site.Operator.Put($"/v1/centres/{Id(name)}", new { kind = "regional", name }, isNew)).IsStatus(201);
@@ -110,7 +130,10 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await Press("Start nettverket");
 
         await Follow("Rett formål, mål og kontakt");
-        await Type("mal", string.Join('\n', Enumerable.Range(1, 9).Select(it => $"Tjenestene spør hva som er viktig, del {it}")));
+        await Type(
+            "mal",
+            string.Join('\n', Enumerable.Range(1, 9).Select(it => $"Tjenestene spør hva som er viktig, del {it}"))
+        );
         await Type("kontakt", "Skriv til post@forbundet.example");
         await Press("Lagre");
         await Answer("Ja, vi blir med", Municipality, Governor);
@@ -123,8 +146,15 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
         await Follow(Learning);
         await Follow("Skriv en sak");
         await Write("Veileder i recovery");
-        await page.Locator("input[type=file][accept*=pdf]").First.SetInputFilesAsync(
-            new FilePayload { Name = "veileder.pdf", MimeType = "application/pdf", Buffer = Papers.Pdf("Veileder") });
+        await page.Locator("input[type=file][accept*=pdf]")
+            .First.SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "veileder.pdf",
+                    MimeType = "application/pdf",
+                    Buffer = Papers.Pdf("Veileder"),
+                }
+            );
         await Examine("update");
         await Choose("slag", "Guide");
         await Press("Publiser");
@@ -216,7 +246,7 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
 
     private Task Tick(string name, params string[] organisations) => Choose(name, [.. organisations.Select(Id)]);
 
-        private async Task Choose(string name, params string[] values)
+    private async Task Choose(string name, params string[] values)
     {
         foreach (var box in values.Select(it => $"[name={name}][value={it}]"))
         {
@@ -257,9 +287,11 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
 
     private Task Unfold(string title) => Tap(page.ClickAsync($"summary:text-is('{title}')"));
 
-    private Task Follow(string link) => Tap(SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).First));
+    private Task Follow(string link) =>
+        Tap(SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = link, Exact = true }).First));
 
-    private Task Press(string button) => Tap(SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).First));
+    private Task Press(string button) =>
+        Tap(SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).First));
 
     private Task Tap(Task action)
     {
@@ -273,7 +305,8 @@ public sealed class RunningNetworksInABrowser(RunningNetworksInABrowser.EmptySit
 
     private static string Id(string name) => SiteLinks.Slug(name);
 
-    private static string Day(int ahead) => TestClock.Now.AddDays(ahead).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+    private static string Day(int ahead) =>
+        TestClock.Now.AddDays(ahead).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     public sealed class EmptySite : SiteInABrowser
     {

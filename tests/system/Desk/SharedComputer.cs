@@ -70,15 +70,20 @@ internal sealed class SharedComputer(SiteInABrowser site, Regex secrets) : IDisp
 
     private async Task SearchPage(string way, IPage page)
     {
-        var values = await page.EvaluateAsync<string>("[...document.querySelectorAll('input, textarea')].map((it) => it.value).join()");
+        var values = await page.EvaluateAsync<string>(
+            "[...document.querySelectorAll('input, textarea')].map((it) => it.value).join()"
+        );
         Search($"{way} at {page.Url}", values + await page.ContentAsync());
     }
 
-    private void Search(string place, string text) => Traces.UnionWith(secrets.Matches(text).Select(it => $"{place}: {it.Value}"));
+    private void Search(string place, string text) =>
+        Traces.UnionWith(secrets.Matches(text).Select(it => $"{place}: {it.Value}"));
 
     private List<string> Query(string file, string sql)
     {
-        using SqliteConnection database = new($"Data Source={Path.Combine(profile.FullName, "Default", file)};Pooling=false");
+        using SqliteConnection database = new(
+            $"Data Source={Path.Combine(profile.FullName, "Default", file)};Pooling=false"
+        );
         database.Open();
         using SqliteCommand command = new(sql, database);
         using var rows = command.ExecuteReader();

@@ -47,13 +47,23 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
     private async Task OpenActivity()
     {
         var starts = TestClock.Now.AddHours(1);
-        var created = await site.Operator.Post("/v1/activities", new
-        {
-            owner = "sagatun", kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
-            pools = new { physical = new { capacity = 9 } },
-        });
+        var created = await site.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner = "sagatun",
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts,
+                ends = starts.AddHours(1),
+                pools = new { physical = new { capacity = 9 } },
+            }
+        );
         activity = created.IsStatus(201).Text("id");
-        (await site.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await site.Operator.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))
+        ).IsStatus(200);
         (await site.Operator.Post($"/v1/activities/{activity}/open", null, ("If-Match", "*"))).IsStatus(200);
     }
 
@@ -64,7 +74,13 @@ public partial class SharingAComputer(SiteInABrowser site) : IClassFixture<SiteI
         await page.GotoAsync($"{site.Address}/pamelding/{activity}/mistet-lenken");
         await Submit(page, "Send meg lenken", ("epost", "solveig@senteret.example"));
         await page.GotoAsync($"{site.Address}/pamelding/{activity}");
-        await Submit(page, "Meld meg på", ("navn", "Solveig Li"), ("kontakt", "solveig@"), ("merknad", "Går på metadon"));
+        await Submit(
+            page,
+            "Meld meg på",
+            ("navn", "Solveig Li"),
+            ("kontakt", "solveig@"),
+            ("merknad", "Går på metadon")
+        );
         await Submit(page, "Meld meg på", ("kontakt", "solveig@senteret.example"));
         await Submit(page, "Lagre det jeg har rettet", ("navn", "Solveig Lie"), ("telefon", "91234567"));
         await Submit(page, "Steng lenken og gå ut");

@@ -10,7 +10,8 @@ namespace NetworkBackend.Tests.Desk;
 
 /// <summary>The pages behind the printed links, with the demo and without it.</summary>
 public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway empty)
-    : IClassFixture<SiteInAnOrdinaryWeek>, IClassFixture<RunningGateway>
+    : IClassFixture<SiteInAnOrdinaryWeek>,
+        IClassFixture<RunningGateway>
 {
     private const int Width = 320;
     private readonly List<string> barriers = [];
@@ -18,14 +19,27 @@ public sealed class StartingInABrowser(SiteInAnOrdinaryWeek site, RunningGateway
     [BrowserFact, Trait("Size", "long")]
     public async Task meets_no_barrier_on_a_small_phone()
     {
-        await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = Width, Height = 844 } });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = Width, Height = 844 },
+            }
+        );
         var page = await context.NewPageAsync();
         var codes = await site.Services.GetRequiredService<DemoLeader>().Link(CancellationToken.None);
         await page.GotoAsync(site.Address + DemoSignInPages.LinkFor(codes!, "nb"));
         await Examine(page);
         await SignIn(page);
         await SignInAsOperator(page, site);
-        foreach (var path in new[] { "/drift/sentre/havang", "/drift/nettverk", "/drift/nettverk/knutepunkt", "/desk/havang/kolleger" })
+        foreach (
+            var path in new[]
+            {
+                "/drift/sentre/havang",
+                "/drift/nettverk",
+                "/drift/nettverk/knutepunkt",
+                "/desk/havang/kolleger",
+            }
+        )
         {
             await page.GotoAsync(site.Address + path);
             await Examine(page);

@@ -59,10 +59,14 @@ public partial class WorkingInABrowser
 
     private async Task PublishAndMove(bool hasScripts)
     {
-        await using var context = await site.Browser.NewContextAsync(new()
-        {
-            ViewportSize = new() { Width = 390, Height = 844 }, Locale = "nb-NO", JavaScriptEnabled = hasScripts,
-        });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = 390, Height = 844 },
+                Locale = "nb-NO",
+                JavaScriptEnabled = hasScripts,
+            }
+        );
         var page = await BeginActivity(context);
 
         // Six taps: two to get here, the start, two answers and the button.

@@ -16,7 +16,12 @@ public partial class WorkingInABrowser
         Author[] all = [lead, second, late, member];
 
         var opEd = await lead.Begin("Ny kronikk", "Ingen blir frisk alene", "Eksempelavisen", ("frist", "2099-03-01"));
-        await member.Paste(opEd, 1, "<p>Vi ber om tre ting:</p><ol type=a start=2><li>bolig<li>arbeid<li>venner</ol><p>Bokstav c haster.</p>", "c. arbeid");
+        await member.Paste(
+            opEd,
+            1,
+            "<p>Vi ber om tre ting:</p><ol type=a start=2><li>bolig<li>arbeid<li>venner</ol><p>Bokstav c haster.</p>",
+            "c. arbeid"
+        );
         await lead.Add(opEd, "varres");
         await late.Open("");
         await late.Sees("Dere er tatt med");
@@ -31,13 +36,23 @@ public partial class WorkingInABrowser
         await lead.Sees("c. arbeid");
         await lead.Sees("4 har skrevet under");
 
-        var oral = await lead.Begin("Ny muntlig høring", "Statsbudsjettet", "Helsekomiteen", ("tid", "2099-03-10T10:30"));
+        var oral = await lead.Begin(
+            "Ny muntlig høring",
+            "Statsbudsjettet",
+            "Helsekomiteen",
+            ("tid", "2099-03-10T10:30")
+        );
         await lead.Add(oral, "varres");
         await lead.Page.GetByText("Hvem har ordet?").ClickAsync();
         await lead.Page.CheckAsync("[name=ordet][value=varres]");
         await Press(lead.Page, "Lagre hvem som har ordet");
         await second.Paste(oral, 1, "<ol type=I><li>Sentrene virker.<li>De mangler penger.</ol>", "II. De mangler");
-        await late.Paste(oral, 2, "<ol><li data-leveltext='%1)'>Tilskudd i tre år.<li data-leveltext='%1)'>Svar før jul.</ol>", "2) Svar");
+        await late.Paste(
+            oral,
+            2,
+            "<ol><li data-leveltext='%1)'>Tilskudd i tre år.<li data-leveltext='%1)'>Svar før jul.</ol>",
+            "2) Svar"
+        );
         await SignTogether(all, oral, "Les notatet til høringen og svar");
         await Press(lead.Page, "Lag det ferdige notatet");
         await lead.Follow("Vis notatet");
@@ -67,12 +82,14 @@ public partial class WorkingInABrowser
     {
         public static async Task<Author> SignIn(SiteInABrowser site, string organisation)
         {
-            var context = await site.Browser.NewContextAsync(new()
-            {
-                Locale = "nb-NO",
-                ViewportSize = new() { Width = 390, Height = 800 },
-                Permissions = ["clipboard-read", "clipboard-write"],
-            });
+            var context = await site.Browser.NewContextAsync(
+                new()
+                {
+                    Locale = "nb-NO",
+                    ViewportSize = new() { Width = 390, Height = 800 },
+                    Permissions = ["clipboard-read", "clipboard-write"],
+                }
+            );
             var page = await context.NewPageAsync();
             await site.SignIn(page, await Visitor.Link(site, organisation, "leader"));
             return new(page, $"{site.Address}/desk/{organisation}");
@@ -80,7 +97,8 @@ public partial class WorkingInABrowser
 
         public async Task Open(string path) => await Page.GotoAsync(Home + path);
 
-        public Task Follow(string link) => SiteInABrowser.Follow(Page.GetByRole(AriaRole.Link, new() { Name = link }).First);
+        public Task Follow(string link) =>
+            SiteInABrowser.Follow(Page.GetByRole(AriaRole.Link, new() { Name = link }).First);
 
         public Task Sees(string text) => Assertions.Expect(Page.Locator("body")).ToContainTextAsync(text);
 

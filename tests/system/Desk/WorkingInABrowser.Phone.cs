@@ -9,17 +9,30 @@ public partial class WorkingInABrowser
 {
     private const string VisibleFields =
         "[...document.querySelectorAll('main :is(input, textarea, select, [contenteditable])')]"
-            + ".filter((it) => it.checkVisibility() && !it.matches('.questions .tick input')).length";
+        + ".filter((it) => it.checkVisibility() && !it.matches('.questions .tick input')).length";
 
     private const string MenuHeight = "Math.round(document.querySelector('header nav').getBoundingClientRect().height)";
 
     [BrowserFact]
     public async Task publishes_a_joint_item_on_a_phone_from_a_short_form()
     {
-        await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = 390, Height = 844 }, Locale = "nb-NO" });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = 390, Height = 844 },
+                Locale = "nb-NO",
+            }
+        );
         var page = await context.NewPageAsync();
         await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
-        foreach (var (form, mostFields) in new[] { ("aktiviteter/ny", 7), ("aktiviteter/ny?ganger=flere", 8), ("saker/ny", 6) })
+        foreach (
+            var (form, mostFields) in new[]
+            {
+                ("aktiviteter/ny", 7),
+                ("aktiviteter/ny?ganger=flere", 8),
+                ("saker/ny", 6),
+            }
+        )
         {
             await page.GotoAsync($"{site.Address}/desk/sagatun/{form}");
             Assert.InRange(await page.EvaluateAsync<int>(VisibleFields), 4, mostFields);
@@ -47,7 +60,9 @@ public partial class WorkingInABrowser
 
         // An interruption loses only the document, and the form names it.
         await page.RunAndWaitForResponseAsync(
-            () => page.Locator("[name^=alt-]").FillAsync("Ild"), it => it.Request.PostData?.Contains("=Ild", StringComparison.Ordinal) == true);
+            () => page.Locator("[name^=alt-]").FillAsync("Ild"),
+            it => it.Request.PostData?.Contains("=Ild", StringComparison.Ordinal) == true
+        );
         await Go(page, page.Url);
         await Assertions.Expect(page.Locator(".unsaved")).ToContainTextAsync("velge det på nytt: plan.pdf");
         await ChoosePlan(page);
@@ -61,15 +76,30 @@ public partial class WorkingInABrowser
 
     private static async Task ChoosePlan(IPage page)
     {
-        FilePayload plan = new() { Name = "plan.pdf", MimeType = "application/pdf", Buffer = Papers.Pdf("Dette er planen for turen til fjells.") };
+        FilePayload plan = new()
+        {
+            Name = "plan.pdf",
+            MimeType = "application/pdf",
+            Buffer = Papers.Pdf("Dette er planen for turen til fjells."),
+        };
         await page.GetByLabel("Legg ved fil").SetInputFilesAsync(plan);
     }
 
     private static async Task ChooseFiles(IPage page)
     {
-        var pixel = Convert.FromBase64String("iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg==");
+        var pixel = Convert.FromBase64String(
+            "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8BQDwAEhQGAhKmMIQAAAABJRU5ErkJggg=="
+        );
         await ChoosePlan(page);
-        await page.GetByLabel("Legg til bilde").SetInputFilesAsync(new FilePayload { Name = "ild.png", MimeType = "image/png", Buffer = pixel });
+        await page.GetByLabel("Legg til bilde")
+            .SetInputFilesAsync(
+                new FilePayload
+                {
+                    Name = "ild.png",
+                    MimeType = "image/png",
+                    Buffer = pixel,
+                }
+            );
         await Assertions.Expect(page.Locator("[name^=alt-]")).ToBeFocusedAsync();
     }
 }

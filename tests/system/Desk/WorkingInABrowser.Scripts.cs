@@ -21,7 +21,9 @@ public partial class WorkingInABrowser
         await page.GetByRole(AriaRole.Searchbox).FillAsync("KOMMUNE baerum");
         Assert.Empty(await Axe.Violations(page));
         await page.RunAndWaitForResponseAsync(
-            () => page.Keyboard.PressAsync("Enter"), it => it.Request.PostData?.Split("spor=").Length == 5);
+            () => page.Keyboard.PressAsync("Enter"),
+            it => it.Request.PostData?.Split("spor=").Length == 5
+        );
         await Go(page, page.Url);
 
         await Assertions.Expect(page.Locator("[name=spor]:checked")).ToHaveCountAsync(4);
@@ -39,7 +41,8 @@ public partial class WorkingInABrowser
         {
             await editor.FillAsync("AC");
             await editor.PressAsync("ArrowLeft");
-            await editor.EvaluateAsync("""
+            await editor.EvaluateAsync(
+                """
                 (editor) => {
                   window.convert = () => new Promise((resolve) => (window.answer = resolve));
                   const clipboardData = new DataTransfer();
@@ -47,7 +50,8 @@ public partial class WorkingInABrowser
                   clipboardData.setData('text/html', '<i>B</i>');
                   editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
                 }
-                """);
+                """
+            );
 
             await page.Keyboard.PressAsync(key);
             await page.EvaluateAsync("answer('<p><em>B</em></p>')");
@@ -63,7 +67,12 @@ public partial class WorkingInABrowser
         await context.AddInitScriptAsync("document.execCommand = URL.createObjectURL = window.Option = undefined");
         var page = await BeginUpdate(context);
         var content = SiteFiles.Find("/site/share.jpg")!.Value.Content;
-        FilePayload photograph = new() { Name = "hus.jpg", MimeType = "image/jpeg", Buffer = content };
+        FilePayload photograph = new()
+        {
+            Name = "hus.jpg",
+            MimeType = "image/jpeg",
+            Buffer = content,
+        };
         await Assertions.Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("virker ikke i denne nettleseren");
 
         await page.FillAsync("[name=tittel-nb]", "Uten skript");

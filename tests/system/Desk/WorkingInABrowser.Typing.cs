@@ -10,7 +10,8 @@ public partial class WorkingInABrowser
     private const string Typed = "Jeg skrev lenge på dette.";
 
     /// <summary>In the browser's storage, a text has to be marked with whose it is.</summary>
-    private const string StoredTexts = "Object.keys(localStorage).filter((it) => it.startsWith('desk:')).map((it) => localStorage.getItem(it))";
+    private const string StoredTexts =
+        "Object.keys(localStorage).filter((it) => it.startsWith('desk:')).map((it) => localStorage.getItem(it))";
 
     /// <summary>The forms of a page in which somebody can write, by their first field.</summary>
     private const string Forms = """
@@ -58,8 +59,17 @@ public partial class WorkingInABrowser
             var session = await page.Context.CookiesAsync();
             await page.Context.ClearCookiesAsync();
             await Submit(page, form);
-            await page.Context.AddCookiesAsync(session.Select(
-                it => new Cookie { Name = it.Name, Value = it.Value, Domain = it.Domain, Path = it.Path, Expires = it.Expires, HttpOnly = it.HttpOnly }));
+            await page.Context.AddCookiesAsync(
+                session.Select(it => new Cookie
+                {
+                    Name = it.Name,
+                    Value = it.Value,
+                    Domain = it.Domain,
+                    Path = it.Path,
+                    Expires = it.Expires,
+                    HttpOnly = it.HttpOnly,
+                })
+            );
             await Go(page, new Uri(new(address), "/desk/sagatun").AbsoluteUri);
             await Go(page, address);
             return page;
@@ -70,8 +80,8 @@ public partial class WorkingInABrowser
     public Task shows_the_text_of_an_item_again_whatever_happens() => LoseText(["/desk/sagatun/svar/ny"], ways.Keys);
 
     [BrowserFact, Trait("Size", "long")]
-    public async Task shows_the_text_of_every_form_again_whatever_happens() => await LoseText(
-        (await Addresses()).Where(it => it.StartsWith("/desk/", StringComparison.Ordinal)), ways.Keys);
+    public async Task shows_the_text_of_every_form_again_whatever_happens() =>
+        await LoseText((await Addresses()).Where(it => it.StartsWith("/desk/", StringComparison.Ordinal)), ways.Keys);
 
     [BrowserFact]
     public async Task shows_a_text_that_arrives_while_its_form_is_on_the_way()
@@ -87,18 +97,24 @@ public partial class WorkingInABrowser
         await page.GotoAsync("about:blank");
         await page.UnrouteAllAsync();
         TaskCompletionSource<IRoute> delivery = new();
-        await page.RouteAsync("**/ulagret?*", it => delivery.TrySetResult(it) ? Task.CompletedTask : it.ContinueAsync());
+        await page.RouteAsync("**/ulagret?*", it =>
+            delivery.TrySetResult(it) ? Task.CompletedTask : it.ContinueAsync()
+        );
         await page.GotoAsync($"{site.Address}/desk/sagatun");
         var held = await delivery.Task.WaitAsync(TimeSpan.FromSeconds(60));
-        await page.RouteAsync(form, async it =>
-        {
-            var withoutTheText = await it.FetchAsync();
-            await page.RunAndWaitForRequestFinishedAsync(() => held.ContinueAsync());
+        await page.RouteAsync(
+            form,
+            async it =>
+            {
+                var withoutTheText = await it.FetchAsync();
+                await page.RunAndWaitForRequestFinishedAsync(() => held.ContinueAsync());
 
-            // The old page must handle the response first, but cannot be asked while it navigates. Too short a wait hides the race; it cannot fail the test.
-            await Task.Delay(500);
-            await it.FulfillAsync(new() { Response = withoutTheText });
-        }, new() { Times = 1 });
+                // The old page must handle the response first, but cannot be asked while it navigates. Too short a wait hides the race; it cannot fail the test.
+                await Task.Delay(500);
+                await it.FulfillAsync(new() { Response = withoutTheText });
+            },
+            new() { Times = 1 }
+        );
 
         await page.EvaluateAsync("(it) => location.assign(it)", form);
 
@@ -115,9 +131,13 @@ public partial class WorkingInABrowser
         await page.EvaluateAsync("() => dispatchEvent(new Event('beforeunload'))");
 
         await page.RunAndWaitForRequestFinishedAsync(
-            () => page.Locator("[name=tittel]").FillAsync(Typed), new() { Predicate = it => it.Url.Contains("/ulagret", StringComparison.Ordinal) });
+            () => page.Locator("[name=tittel]").FillAsync(Typed),
+            new() { Predicate = it => it.Url.Contains("/ulagret", StringComparison.Ordinal) }
+        );
 
-        await Waiting.Until(() => page.EvaluateAsync<bool>("() => !Object.keys(localStorage).some((it) => it.startsWith('desk:'))"));
+        await Waiting.Until(() =>
+            page.EvaluateAsync<bool>("() => !Object.keys(localStorage).some((it) => it.startsWith('desk:'))")
+        );
     }
 
     [BrowserFact]
@@ -134,7 +154,10 @@ public partial class WorkingInABrowser
         await page.Locator("[name=tittel]").FillAsync(Typed);
         await page.GetByText("Ikke nett: tatt vare på her i nettleseren").WaitForAsync();
         var kept = Assert.Single(await page.EvaluateAsync<string[]>(StoredTexts));
-        Assert.Equal(await page.EvaluateAsync<string>("document.body.dataset.writer"), JsonDocument.Parse(kept).RootElement.GetProperty("writer").GetString());
+        Assert.Equal(
+            await page.EvaluateAsync<string>("document.body.dataset.writer"),
+            JsonDocument.Parse(kept).RootElement.GetProperty("writer").GetString()
+        );
         await context.SetOfflineAsync(false);
         await page.GetByText("Tatt vare på", new() { Exact = true }).WaitForAsync(new() { Timeout = 60_000 });
         Assert.Empty(await page.EvaluateAsync<string[]>(StoredTexts));
@@ -143,7 +166,10 @@ public partial class WorkingInABrowser
         await Press(page, "Logg ut");
         await page.GetByText("Du er logget ut").WaitForAsync();
 
-        Assert.Equal(0, await page.EvaluateAsync<int>("Object.keys(localStorage).filter((it) => it !== 'desk-writer').length"));
+        Assert.Equal(
+            0,
+            await page.EvaluateAsync<int>("Object.keys(localStorage).filter((it) => it !== 'desk-writer').length")
+        );
     }
 
     /// <summary>Version 0.3 kept text in the browser only.</summary>
@@ -153,10 +179,12 @@ public partial class WorkingInABrowser
         await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO" });
         var page = await context.NewPageAsync();
         await site.SignIn(page, await Visitor.Link(site, "sagatun", "editor"));
-        await page.EvaluateAsync("""
+        await page.EvaluateAsync(
+            """
             () => localStorage.setItem('desk:horing-ny', JSON.stringify({
               base: '', values: { tittel: 'Fra før', fra: 'Departementet' }, at: '/desk/sagatun/svar/ny', to: '/desk/sagatun/svar/ny' }))
-            """);
+            """
+        );
 
         await page.GotoAsync($"{site.Address}/desk/sagatun/svar/ny");
 
@@ -173,10 +201,14 @@ public partial class WorkingInABrowser
         {
             try
             {
-                await page.GotoAsync(address, new() { WaitUntil = WaitUntilState.DOMContentLoaded, Timeout = attempts > 1 ? 5_000 : 60_000 });
+                await page.GotoAsync(
+                    address,
+                    new() { WaitUntil = WaitUntilState.DOMContentLoaded, Timeout = attempts > 1 ? 5_000 : 60_000 }
+                );
                 return;
             }
-            catch (PlaywrightException e) when (e.Message.Contains("interrupted by another navigation", StringComparison.Ordinal))
+            catch (PlaywrightException e)
+                when (e.Message.Contains("interrupted by another navigation", StringComparison.Ordinal))
             {
                 await page.WaitForLoadStateAsync(LoadState.DOMContentLoaded);
                 return;
@@ -192,13 +224,16 @@ public partial class WorkingInABrowser
     private static async Task Submit(IPage page, string form)
     {
         TaskCompletionSource sent = new();
-        void Note(object? sender, Microsoft.Playwright.IRequest request) => _ = request.Method == "POST" && sent.TrySetResult();
+        void Note(object? sender, Microsoft.Playwright.IRequest request) =>
+            _ = request.Method == "POST" && sent.TrySetResult();
         page.RequestFinished += Note;
         page.RequestFailed += Note;
 
         // Without the browser's own checks, as with a complete form.
         await page.EvaluateAsync(
-            "(name) => { const form = document.querySelector(`form[data-keep='${name}']`); form.noValidate = true; form.requestSubmit(); }", form);
+            "(name) => { const form = document.querySelector(`form[data-keep='${name}']`); form.noValidate = true; form.requestSubmit(); }",
+            form
+        );
         await sent.Task.WaitAsync(TimeSpan.FromSeconds(30));
         page.RequestFinished -= Note;
         page.RequestFailed -= Note;
@@ -215,13 +250,20 @@ public partial class WorkingInABrowser
         {
             await page.GotoAsync($"{site.Address}{address}");
             var opened = page.Url; // a new item gets an address of its own
-            foreach (var form in (await page.EvaluateAsync<JsonElement>(Forms)).EnumerateArray().Select(it => it.Clone()).ToArray())
+            foreach (
+                var form in (await page.EvaluateAsync<JsonElement>(Forms))
+                    .EnumerateArray()
+                    .Select(it => it.Clone())
+                    .ToArray()
+            )
             {
                 var (name, field) = (form.GetProperty("keep").GetString()!, form.GetProperty("field").GetString()!);
                 if (!form.GetProperty("takesPart").GetBoolean())
                 {
                     var action = form.GetProperty("action").GetString()!;
-                    lost.AddRange(action.Split('/')[^1] is "folk" or "innsyn" ? [] : [$"{address}: {action} takes no part"]);
+                    lost.AddRange(
+                        action.Split('/')[^1] is "folk" or "innsyn" ? [] : [$"{address}: {action} takes no part"]
+                    );
                     continue;
                 }
 

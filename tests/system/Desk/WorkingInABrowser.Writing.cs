@@ -11,7 +11,9 @@ public partial class WorkingInABrowser
     [BrowserFact]
     public async Task writes_as_it_looks_and_changes_no_byte_that_was_left_alone()
     {
-        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO", Permissions = ["clipboard-read", "clipboard-write"] });
+        await using var context = await site.Browser.NewContextAsync(
+            new() { Locale = "nb-NO", Permissions = ["clipboard-read", "clipboard-write"] }
+        );
         var page = await OpenItem(context);
         var text = page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" });
         await page.GetByLabel("Tittel").First.FillAsync("Tur til elva");
@@ -21,7 +23,11 @@ public partial class WorkingInABrowser
         await page.Keyboard.TypeAsync("elva");
         await Press(page, "Fet");
         await page.Keyboard.PressAsync("Enter");
-        await Copy(page, "<ol><li>Kaffe</li><li>Tur</li></ol><p>Ta med <img alt=\"🎉\" src=\"https://static.example/emoji.php\"></p>", "Kaffe\nTur\nTa med ");
+        await Copy(
+            page,
+            "<ol><li>Kaffe</li><li>Tur</li></ol><p>Ta med <img alt=\"🎉\" src=\"https://static.example/emoji.php\"></p>",
+            "Kaffe\nTur\nTa med "
+        );
         await page.Keyboard.PressAsync("Control+V");
         await Assertions.Expect(text.Locator("ol > li")).ToHaveCountAsync(2);
         await Press(page, "Lagre uten å publisere");
@@ -54,13 +60,20 @@ public partial class WorkingInABrowser
     [BrowserFact]
     public async Task both_editors_report_review_marks_and_advise_on_a_dropped_file()
     {
-        await using var context = await site.Browser.NewContextAsync(new() { Locale = "nb-NO", Permissions = ["clipboard-read", "clipboard-write"] });
+        await using var context = await site.Browser.NewContextAsync(
+            new() { Locale = "nb-NO", Permissions = ["clipboard-read", "clipboard-write"] }
+        );
         var page = await OpenItem(context);
         var field = page.Locator("textarea[data-editor]");
         var status = page.Locator(".below [role=status]");
         var dataTransfer = await page.EvaluateHandleAsync(
-            "() => { const it = new DataTransfer(); it.items.add(new File(['x'], 'utkast.docx')); return it; }");
-        await Copy(page, "<p>Gi <span class=msoDel><del>15</del></span>20.</p><div class=msocomtxt>Tør vi?</div>", "Gi 1520. Tør vi?");
+            "() => { const it = new DataTransfer(); it.items.add(new File(['x'], 'utkast.docx')); return it; }"
+        );
+        await Copy(
+            page,
+            "<p>Gi <span class=msoDel><del>15</del></span>20.</p><div class=msocomtxt>Tør vi?</div>",
+            "Gi 1520. Tør vi?"
+        );
 
         await PasteAndDrop(page.Locator(".written"));
         await Press(page, "Vis som ren tekst");
@@ -87,7 +100,9 @@ public partial class WorkingInABrowser
     {
         await using var firefox = await Firefox.Start();
         await firefox.Open($"{site.Address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "editor")}");
-        await firefox.Run("[...document.querySelectorAll('button')].find((it) => it.textContent.trim() === 'Logg inn').click()");
+        await firefox.Run(
+            "[...document.querySelectorAll('button')].find((it) => it.textContent.trim() === 'Logg inn').click()"
+        );
         await firefox.Until("location.pathname.startsWith('/desk/')");
         await firefox.Open($"{site.Address}/desk/sagatun/saker/ny");
         await firefox.Run("document.querySelector('[name=tittel-nb]').focus()");
@@ -95,11 +110,15 @@ public partial class WorkingInABrowser
         await firefox.Type("{Shift+Tab}{Right}{Right}{Right}{Enter} og te{Enter}Tur{Enter}{Enter}Takk!");
         await firefox.Run("getSelection().selectAllChildren(document.querySelector('.written b'))");
         await firefox.Type("fjorden");
-        await firefox.Run("[...document.querySelectorAll('button')].find((it) => it.textContent.trim() === 'Lagre uten å publisere').click()");
+        await firefox.Run(
+            "[...document.querySelectorAll('button')].find((it) => it.textContent.trim() === 'Lagre uten å publisere').click()"
+        );
         await firefox.Until("document.body.textContent.includes('Lagret.')");
 
         Assert.Equal(
-            "Bli med til **fjorden** nå\n\n- Kaffe og te\n- Tur\n\nTakk!", await firefox.Run("document.querySelector('textarea[data-editor]').value"));
+            "Bli med til **fjorden** nå\n\n- Kaffe og te\n- Tur\n\nTakk!",
+            await firefox.Run("document.querySelector('textarea[data-editor]').value")
+        );
     }
 
     /// <summary>On-screen keyboards and spelling correction replace what they have written so far, and send no keys.</summary>
@@ -107,7 +126,13 @@ public partial class WorkingInABrowser
     public async Task takes_what_an_on_screen_keyboard_writes_once_and_where_it_belongs()
     {
         await using var context = await site.Browser.NewContextAsync(
-            new() { ViewportSize = new() { Width = 390, Height = 800 }, HasTouch = true, Locale = "nb-NO" });
+            new()
+            {
+                ViewportSize = new() { Width = 390, Height = 800 },
+                HasTouch = true,
+                Locale = "nb-NO",
+            }
+        );
         var page = await OpenItem(context);
         var keyboard = await context.NewCDPSessionAsync(page);
         var text = page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" });
@@ -134,13 +159,23 @@ public partial class WorkingInABrowser
 
         await Press(page, "Vis som ren tekst");
 
-        await Assertions.Expect(page.Locator("textarea[data-editor]")).ToHaveValueAsync("## Bålkveld\n\nTa med **ved** hjem\n\n- Pølserbrød");
+        await Assertions
+            .Expect(page.Locator("textarea[data-editor]"))
+            .ToHaveValueAsync("## Bålkveld\n\nTa med **ved** hjem\n\n- Pølserbrød");
 
         async Task Compose(params string[] steps)
         {
             foreach (var it in steps)
             {
-                await keyboard.SendAsync("Input.imeSetComposition", new() { ["text"] = it, ["selectionStart"] = it.Length, ["selectionEnd"] = it.Length });
+                await keyboard.SendAsync(
+                    "Input.imeSetComposition",
+                    new()
+                    {
+                        ["text"] = it,
+                        ["selectionStart"] = it.Length,
+                        ["selectionEnd"] = it.Length,
+                    }
+                );
             }
         }
 
@@ -156,17 +191,34 @@ public partial class WorkingInABrowser
         await page.GetByText("bilde og mer").ClickAsync();
         var (file, words) = (page.Locator("[name=bilde]"), page.Locator("[name=alt]"));
         var large = await page.EvaluateAsync<string>(
-            "() => { const it = document.createElement('canvas'); [it.width, it.height] = [2000, 1000]; return it.toDataURL('image/png').split(',')[1]; }");
-        await file.SetInputFilesAsync(new FilePayload { Name = "Sommerfest.png", MimeType = "image/png", Buffer = Convert.FromBase64String(large) });
+            "() => { const it = document.createElement('canvas'); [it.width, it.height] = [2000, 1000]; return it.toDataURL('image/png').split(',')[1]; }"
+        );
+        await file.SetInputFilesAsync(
+            new FilePayload
+            {
+                Name = "Sommerfest.png",
+                MimeType = "image/png",
+                Buffer = Convert.FromBase64String(large),
+            }
+        );
 
         await Assertions.Expect(page.Locator("fieldset img.thumb").Last).ToBeVisibleAsync();
-        await page.WaitForFunctionAsync("() => document.querySelector('[name=bilde]').files[0].name === 'Sommerfest.jpg'");
+        await page.WaitForFunctionAsync(
+            "() => document.querySelector('[name=bilde]').files[0].name === 'Sommerfest.jpg'"
+        );
         var stored = await words.InputValueAsync();
         await words.ClearAsync();
         await Press(page, "Lagre");
         Assert.False(await words.EvaluateAsync<bool>("it => it.validity.valid"));
 
-        await file.SetInputFilesAsync(new FilePayload { Name = "IMG_1.HEIC", MimeType = "image/heic", Buffer = Encoding.ASCII.GetBytes("ftypheic") });
+        await file.SetInputFilesAsync(
+            new FilePayload
+            {
+                Name = "IMG_1.HEIC",
+                MimeType = "image/heic",
+                Buffer = Encoding.ASCII.GetBytes("ftypheic"),
+            }
+        );
 
         await page.GetByText("Ta et skjermbilde av det").WaitForAsync();
         await words.FillAsync(stored);
@@ -178,7 +230,13 @@ public partial class WorkingInABrowser
     [BrowserFact]
     public async Task shares_a_report_and_replaces_it_on_a_phone()
     {
-        await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = 390, Height = 800 }, Locale = "nb-NO" });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = 390, Height = 800 },
+                Locale = "nb-NO",
+            }
+        );
         var page = await OpenItem(context);
         await page.GetByLabel("Tittel").FillAsync("Rapporten");
         await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).FillAsync("Les den.");
@@ -197,7 +255,13 @@ public partial class WorkingInABrowser
         Assert.Equal(390, await page.EvaluateAsync<int>("() => document.documentElement.scrollWidth"));
     }
 
-    private static FilePayload Report(string text) => new() { Name = "rapport.pdf", MimeType = "application/pdf", Buffer = Papers.Pdf(text) };
+    private static FilePayload Report(string text) =>
+        new()
+        {
+            Name = "rapport.pdf",
+            MimeType = "application/pdf",
+            Buffer = Papers.Pdf(text),
+        };
 
     private async Task<IPage> OpenItem(IBrowserContext context)
     {
@@ -208,10 +272,13 @@ public partial class WorkingInABrowser
     }
 
     /// <summary>Copies a text, with its format if the other program has one.</summary>
-    private static async Task Copy(IPage page, string? html, string plain) => await page.EvaluateAsync(
-        """
-        ([html, plain]) => navigator.clipboard.write([new ClipboardItem({
-          'text/plain': new Blob([plain], { type: 'text/plain' }), ...(html && { 'text/html': new Blob([html], { type: 'text/html' }) }),
-        })])
-        """, new[] { html, plain });
+    private static async Task Copy(IPage page, string? html, string plain) =>
+        await page.EvaluateAsync(
+            """
+            ([html, plain]) => navigator.clipboard.write([new ClipboardItem({
+              'text/plain': new Blob([plain], { type: 'text/plain' }), ...(html && { 'text/html': new Blob([html], { type: 'text/html' }) }),
+            })])
+            """,
+            new[] { html, plain }
+        );
 }

@@ -16,14 +16,29 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
 
     [BrowserFact]
     public async Task has_no_barrier_where_staff_come_each_day() =>
-        Assert.Equal("", await site.Barriers(
-            ["/desk/sagatun", "/desk/sagatun/saker/ny"], 320, ColorScheme.Light, await Visitor.Link(site, "sagatun", "leader")));
+        Assert.Equal(
+            "",
+            await site.Barriers(
+                ["/desk/sagatun", "/desk/sagatun/saker/ny"],
+                320,
+                ColorScheme.Light,
+                await Visitor.Link(site, "sagatun", "leader")
+            )
+        );
 
     [BrowserFact, Trait("Size", "long")]
     public async Task has_no_barrier_on_any_page_by_day_and_by_night()
     {
         var all = await Addresses();
-        foreach (var (width, scheme) in new[] { (320, ColorScheme.Dark), (320, ColorScheme.Light), (1280, ColorScheme.Dark), (1280, ColorScheme.Light) })
+        foreach (
+            var (width, scheme) in new[]
+            {
+                (320, ColorScheme.Dark),
+                (320, ColorScheme.Light),
+                (1280, ColorScheme.Dark),
+                (1280, ColorScheme.Light),
+            }
+        )
         {
             Assert.Equal("", await site.Barriers(all, width, scheme, await Visitor.Link(site, "sagatun", "leader")));
         }
@@ -32,19 +47,36 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
     [BrowserFact]
     public async Task signs_in_with_a_passkey()
     {
-        await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = 390, Height = 800 }, Locale = "nb-NO" });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = 390, Height = 800 },
+                Locale = "nb-NO",
+            }
+        );
         var page = await context.NewPageAsync();
-        await page.AddInitScriptAsync("PublicKeyCredential.prototype.toJSON = () => { throw new TypeError('Illegal invocation'); }"); // as with 1Password
+        await page.AddInitScriptAsync(
+            "PublicKeyCredential.prototype.toJSON = () => { throw new TypeError('Illegal invocation'); }"
+        ); // as with 1Password
         var device = await context.NewCDPSessionAsync(page);
         await device.SendAsync("WebAuthn.enable");
-        var authenticator = (await device.SendAsync("WebAuthn.addVirtualAuthenticator", new()
-        {
-            ["options"] = new Dictionary<string, object>
-            {
-                ["protocol"] = "ctap2", ["transport"] = "internal", ["hasResidentKey"] = true, ["hasUserVerification"] = true, ["isUserVerified"] = true,
-                ["automaticPresenceSimulation"] = true,
-            },
-        }))!.Value.GetProperty("authenticatorId").GetString()!;
+        var authenticator = (
+            await device.SendAsync(
+                "WebAuthn.addVirtualAuthenticator",
+                new()
+                {
+                    ["options"] = new Dictionary<string, object>
+                    {
+                        ["protocol"] = "ctap2",
+                        ["transport"] = "internal",
+                        ["hasResidentKey"] = true,
+                        ["hasUserVerification"] = true,
+                        ["isUserVerified"] = true,
+                        ["automaticPresenceSimulation"] = true,
+                    },
+                }
+            )
+        )!.Value.GetProperty("authenticatorId").GetString()!;
         var address = site.Address.Replace("127.0.0.1", "localhost", StringComparison.Ordinal); // passkeys belong to names, not to numbers
         await page.GotoAsync($"{address}/logg-inn?kode={await Visitor.Link(site, "sagatun", "leader")}");
         await Press(page, "Logg inn");
@@ -96,7 +128,10 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
         await again.GotoAsync($"{site.Address}/desk/sagatun");
         await SiteInABrowser.Follow(again.GetByRole(AriaRole.Link, new() { Name = "Halvferdig" }));
 
-        Assert.Equal("Jeg skrev lenge på dette.", await again.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).InnerTextAsync());
+        Assert.Equal(
+            "Jeg skrev lenge på dette.",
+            await again.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).InnerTextAsync()
+        );
     }
 
     [BrowserFact]
@@ -120,7 +155,8 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
         Assert.Equal("Kl. 11.", await page.GetByRole(AriaRole.Textbox, new() { Name = "Tekst" }).InnerTextAsync());
     }
 
-    private static Task Press(IPage page, string button) => SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }));
+    private static Task Press(IPage page, string button) =>
+        SiteInABrowser.Follow(page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }));
 
     /// <summary>Every kind of page that a leader has, and those of whoever signs up.</summary>
     private async Task<IReadOnlyList<string>> Addresses()
@@ -130,8 +166,13 @@ public partial class WorkingInABrowser(SiteInABrowser site) : IClassFixture<Site
         await site.SignIn(page, await Visitor.Link(site, "sagatun", "leader"));
         List<string> addresses = [.. pages.Select(it => $"/desk/sagatun{it}"), "/logg-inn", "/logg-inn?kode=x"];
         foreach (
-            var (list, parts) in new[] { ("/saker", new[] { "", "/fjern" }), ("/aktiviteter", ["", "/folk", "/endre", "/referat", "/lapper"]),
-                ("/svar", ["", "/del/1", "/signer"]) })
+            var (list, parts) in new[]
+            {
+                ("/saker", new[] { "", "/fjern" }),
+                ("/aktiviteter", ["", "/folk", "/endre", "/referat", "/lapper"]),
+                ("/svar", ["", "/del/1", "/signer"]),
+            }
+        )
         {
             await page.GotoAsync($"{site.Address}/desk/sagatun{list}");
             var first = await page.Locator($"main ul a[href^='/desk/sagatun{list}/']").First.GetAttributeAsync("href")

@@ -48,7 +48,13 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
         var centre = await gateway.Centre();
         using var lead = await Visitor.For(gateway, centre, "leader");
         await lead.Open($"/desk/{centre}/svar/ny");
-        await lead.Press("Lagre", ("tittel", "Ny lov"), ("fra", "Staten"), ("frist", "2099-03-01"), ("sporsmal", "Hva?"));
+        await lead.Press(
+            "Lagre",
+            ("tittel", "Ny lov"),
+            ("fra", "Staten"),
+            ("frist", "2099-03-01"),
+            ("sporsmal", "Hva?")
+        );
         await using WebKit browser = new();
         await SignIn(browser, centre);
 
@@ -73,11 +79,20 @@ public class WorkingInWebKit(RunningGateway gateway) : IClassFixture<RunningGate
     [WebKitFact]
     public async Task signs_a_guest_up()
     {
-        var created = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = await gateway.Centre(), kind = "gathering", title = "Kaffe", format = "physical", place = "Hamar",
-            starts = "2099-01-19T12:00", ends = "2099-01-19T14:00", pools = new { physical = new { } },
-        });
+        var created = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner = await gateway.Centre(),
+                kind = "gathering",
+                title = "Kaffe",
+                format = "physical",
+                place = "Hamar",
+                starts = "2099-01-19T12:00",
+                ends = "2099-01-19T14:00",
+                pools = new { physical = new { } },
+            }
+        );
         var id = created.IsStatus(201).Text("id");
         (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
         (await gateway.Operator.Post($"/v1/activities/{id}/open", null, ("If-Match", "*"))).IsStatus(200);

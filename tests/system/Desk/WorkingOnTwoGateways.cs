@@ -19,7 +19,12 @@ public class WorkingOnTwoGateways
         using var ola = await SignIn(cluster, "sagatun");
 
         await kari.Follow("Skriv en sak");
-        await kari.Press("Lagre uten å publisere", ("tittel-nb", "Felles tur"), ("tekst-nb", "Bli med."), ("spor", new[] { "sagatun" }));
+        await kari.Press(
+            "Lagre uten å publisere",
+            ("tittel-nb", "Felles tur"),
+            ("tekst-nb", "Bli med."),
+            ("spor", new[] { "sagatun" })
+        );
         await ola.Open("/desk/sagatun");
         await ola.Follow("Les og svar");
         await ola.Press("Ja, vi står bak");
@@ -36,12 +41,28 @@ public class WorkingOnTwoGateways
 
     private static async Task<Visitor> SignIn(Cluster.Cluster cluster, string centre)
     {
-        await Waiting.Until(async () => (
-            await Story.PutCentre(cluster.Operator, centre)).StatusCode is HttpStatusCode.Created or HttpStatusCode.PreconditionFailed);
+        await Waiting.Until(async () =>
+            (await Story.PutCentre(cluster.Operator, centre)).StatusCode
+                is HttpStatusCode.Created
+                    or HttpStatusCode.PreconditionFailed
+        );
         var person = await Post(cluster, "/v1/persons", new { name = centre });
-        using var staff = await cluster.Operator.PutAsJsonAsync($"/v1/centres/{centre}/staff/{person.GetProperty("id").GetString()}", new { role = "leader" });
-        var link = await Post(cluster, "/v1/keys",
-            new { label = "link", organisation = centre, role = "leader", person = person.GetProperty("id").GetString(), purpose = "sign-in-link" });
+        using var staff = await cluster.Operator.PutAsJsonAsync(
+            $"/v1/centres/{centre}/staff/{person.GetProperty("id").GetString()}",
+            new { role = "leader" }
+        );
+        var link = await Post(
+            cluster,
+            "/v1/keys",
+            new
+            {
+                label = "link",
+                organisation = centre,
+                role = "leader",
+                person = person.GetProperty("id").GetString(),
+                purpose = "sign-in-link",
+            }
+        );
         Visitor visitor = new(cluster.GatewayPorts.Select(port => new Uri($"http://127.0.0.1:{port}")).ToArray());
         await visitor.Open($"/logg-inn?kode={link.GetProperty("key").GetString()}");
         await visitor.Press("Logg inn");

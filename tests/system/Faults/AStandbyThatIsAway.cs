@@ -69,7 +69,15 @@ public class AStandbyThatIsAway
     public async Task refuses_what_is_sent_until_it_is_back(DatabaseKind kind)
     {
         using var postgres = await Started(kind);
-        await using var server = Server.Begin(["--data", postgres.Data, "--port", "0", "--empty", "--database", $"{postgres.Connection};Command Timeout=3"]);
+        await using var server = Server.Begin([
+            "--data",
+            postgres.Data,
+            "--port",
+            "0",
+            "--empty",
+            "--database",
+            $"{postgres.Connection};Command Timeout=3",
+        ]);
         await server.Started();
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         await Leave(postgres);
@@ -89,7 +97,10 @@ public class AStandbyThatIsAway
         // What waited for the standby is recorded now: the centre is there.
         using (var repeated = await Story.PutCentre(server.Operator, "sagatun"))
         {
-            Assert.True(repeated.StatusCode == HttpStatusCode.PreconditionFailed, $"{await repeated.Content.ReadAsStringAsync()}\n{server.Complaints}");
+            Assert.True(
+                repeated.StatusCode == HttpStatusCode.PreconditionFailed,
+                $"{await repeated.Content.ReadAsStringAsync()}\n{server.Complaints}"
+            );
         }
 
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/v1/centres/sagatun")).StatusCode);
@@ -106,12 +117,13 @@ public class AStandbyThatIsAway
         return postgres;
     }
 
-    private static StorageOptions Options(PostgresOfItsOwn postgres, int seconds) => new()
-    {
-        Database = new NpgsqlConnectionStringBuilder(postgres.Connection) { CommandTimeout = seconds }.ToString(),
-        DataFolder = postgres.Data,
-        LockPatience = TimeSpan.FromSeconds(1),
-    };
+    private static StorageOptions Options(PostgresOfItsOwn postgres, int seconds) =>
+        new()
+        {
+            Database = new NpgsqlConnectionStringBuilder(postgres.Connection) { CommandTimeout = seconds }.ToString(),
+            DataFolder = postgres.Data,
+            LockPatience = TimeSpan.FromSeconds(1),
+        };
 
     private static Task Leave(PostgresOfItsOwn postgres) => Set(postgres, "SET synchronous_standby_names = 'absent'");
 

@@ -30,14 +30,22 @@ public class FailingOver
             await postgres.StartAgain();
 
             Assert.Equal(1, await server.Ended());
-            Assert.Contains("The database does not match the events known to this server", server.Errors, StringComparison.Ordinal);
+            Assert.Contains(
+                "The database does not match the events known to this server",
+                server.Errors,
+                StringComparison.Ordinal
+            );
             Assert.Contains("start once with --restored", server.Errors, StringComparison.Ordinal);
         }
 
         await using (var unaware = Server.Begin(switches))
         {
             Assert.Equal(1, await unaware.Ended());
-            Assert.Contains("start once with --restored", Assert.Single(unaware.Errors.Split('\n')), StringComparison.Ordinal);
+            Assert.Contains(
+                "start once with --restored",
+                Assert.Single(unaware.Errors.Split('\n')),
+                StringComparison.Ordinal
+            );
         }
 
         await using (var restored = Server.Begin([.. switches, "--restored"]))
@@ -76,7 +84,11 @@ public class FailingOver
         await using var unaware = Server.Begin(switches);
 
         Assert.Equal(1, await unaware.Ended());
-        Assert.Contains("start once with --restored", Assert.Single(unaware.Errors.Split('\n')), StringComparison.Ordinal);
+        Assert.Contains(
+            "start once with --restored",
+            Assert.Single(unaware.Errors.Split('\n')),
+            StringComparison.Ordinal
+        );
         Trials.Note($"a failover to an older copy while the program was stopped, {kind}: noticed");
     }
 
@@ -122,7 +134,11 @@ public class FailingOver
         await using var unaware = Server.Begin(switches);
 
         Assert.Equal(1, await unaware.Ended());
-        Assert.Contains("start once with --restored", Assert.Single(unaware.Errors.Split('\n')), StringComparison.Ordinal);
+        Assert.Contains(
+            "start once with --restored",
+            Assert.Single(unaware.Errors.Split('\n')),
+            StringComparison.Ordinal
+        );
         Trials.Note($"a failover to an older copy while a silo was killed, {kind}: noticed");
     }
 
@@ -132,8 +148,19 @@ public class FailingOver
         var ports = Ports.Take(2);
         return
         [
-            "--data", postgres.Data, "--port", "0", "--empty", "--database", postgres.Connection,
-            "--advertise", "127.0.0.1", "--silo-port", $"{ports[0]}", "--gateway-port", $"{ports[1]}",
+            "--data",
+            postgres.Data,
+            "--port",
+            "0",
+            "--empty",
+            "--database",
+            postgres.Connection,
+            "--advertise",
+            "127.0.0.1",
+            "--silo-port",
+            $"{ports[0]}",
+            "--gateway-port",
+            $"{ports[1]}",
         ];
     }
 

@@ -33,23 +33,57 @@ public class Overloading
         // Each request that waits has a connection of its own here, and what is told of is how requests are refused.
         await using var server = await Server.On(database, [.. Rounds.Switches, "--connections", "0"]);
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
-        var issued = await server.Operator.PostAsJsonAsync("/v1/keys", new { label = "writer", organisation = "kbt", role = "editor" });
-        using var client = server.With((await issued.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString());
+        var issued = await server.Operator.PostAsJsonAsync(
+            "/v1/keys",
+            new
+            {
+                label = "writer",
+                organisation = "kbt",
+                role = "editor",
+            }
+        );
+        using var client = server.With(
+            (await issued.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString()
+        );
         var sustainable = await Sustainable(client);
         var usual = await Come(client, sustainable / 4, calm);
 
         var stormy = await Come(client, sustainable * 10, storm);
         var after = await SecondsUntilUsual(client, sustainable / 4, usual);
 
-        Assert.All(usual.Concat(stormy),
-            it => Assert.True(it.Status is HttpStatusCode.Created or HttpStatusCode.ServiceUnavailable or HttpStatusCode.TooManyRequests, $"{it.Status}"));
+        Assert.All(usual.Concat(stormy), it =>
+            Assert.True(
+                it.Status
+                    is HttpStatusCode.Created
+                        or HttpStatusCode.ServiceUnavailable
+                        or HttpStatusCode.TooManyRequests,
+                $"{it.Status}"
+            )
+        );
         Assert.Contains(stormy, it => it.Status == HttpStatusCode.ServiceUnavailable);
         Assert.NotEqual(Never, after);
-        Trials.Note(string.Create(
-            CultureInfo.InvariantCulture,
-            $"""
-            overload on {kind}: {sustainable} writes a second were sustainable; for {storm.TotalSeconds} s {stormy.Count / storm.TotalSeconds:f0} came each second, {Done(stormy) / storm.TotalSeconds:f0} were done, 99 % of these in {Percentile(stormy, HttpStatusCode.Created, 0.99):f0} ms (usually {Percentile(usual, HttpStatusCode.Created, 0.99):f0}), and of the refusals in {Percentile(stormy, HttpStatusCode.ServiceUnavailable, 0.99):f0} ms; as usual again after {after} s
-            """));
+        Trials.Note(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"""
+                overload on {kind}: {sustainable} writes a second were sustainable; for {storm.TotalSeconds} s {stormy.Count
+                    / storm.TotalSeconds:f0} came each second, {Done(stormy)
+                    / storm.TotalSeconds:f0} were done, 99 % of these in {Percentile(
+                    stormy,
+                    HttpStatusCode.Created,
+                    0.99
+                ):f0} ms (usually {Percentile(
+                    usual,
+                    HttpStatusCode.Created,
+                    0.99
+                ):f0}), and of the refusals in {Percentile(
+                    stormy,
+                    HttpStatusCode.ServiceUnavailable,
+                    0.99
+                ):f0} ms; as usual again after {after} s
+                """
+            )
+        );
     }
 
     private static int Done(IEnumerable<Answer> answers) => answers.Count(it => it.Status == HttpStatusCode.Created);
@@ -65,14 +99,18 @@ public class Overloading
     {
         using CancellationTokenSource enough = new(calm);
         var done = 0;
-        await Task.WhenAll(Enumerable.Range(0, 32).Select(async _ =>
-        {
-            while (!enough.IsCancellationRequested)
-            {
-                Assert.Equal(HttpStatusCode.Created, (await Write(client)).Status);
-                Interlocked.Increment(ref done);
-            }
-        }));
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 32)
+                .Select(async _ =>
+                {
+                    while (!enough.IsCancellationRequested)
+                    {
+                        Assert.Equal(HttpStatusCode.Created, (await Write(client)).Status);
+                        Interlocked.Increment(ref done);
+                    }
+                })
+        );
         return Math.Max(40, (int)(done / calm.TotalSeconds));
     }
 
@@ -82,7 +120,7 @@ public class Overloading
         ConcurrentQueue<Answer> answers = [];
         List<Task> coming = [];
         var began = Stopwatch.GetTimestamp();
-        for (var come = 0; Stopwatch.GetElapsedTime(began) < length;)
+        for (var come = 0; Stopwatch.GetElapsedTime(began) < length; )
         {
             for (var due = (int)(Stopwatch.GetElapsedTime(began).TotalSeconds * aSecond); come < due; come++)
             {
@@ -107,7 +145,10 @@ public class Overloading
         for (var second = 0; ; second++)
         {
             var answers = await Come(client, aSecond, TimeSpan.FromSeconds(1));
-            if ((Done(answers) == answers.Count && Percentile(answers, HttpStatusCode.Created, 0.5) <= limit) || second == Never)
+            if (
+                (Done(answers) == answers.Count && Percentile(answers, HttpStatusCode.Created, 0.5) <= limit)
+                || second == Never
+            )
             {
                 return second;
             }
@@ -118,7 +159,21 @@ public class Overloading
     {
         var began = Stopwatch.GetTimestamp();
         using var answer = await client.PostAsJsonAsync(
-            "/v1/updates", new { owner = "kbt", texts = new[] { new { language = "nb", title = "Nå", body = "Nå." } } });
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Nå",
+                        body = "Nå.",
+                    },
+                },
+            }
+        );
         return new(answer.StatusCode, Stopwatch.GetElapsedTime(began));
     }
 

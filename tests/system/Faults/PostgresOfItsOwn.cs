@@ -33,10 +33,13 @@ internal sealed class PostgresOfItsOwn : IDisposable
     public Task Crash() => End("QUIT");
 
     /// <summary>Signals the postmaster and then its children, some of which may have ended by then.</summary>
-    public Task SignalAll(string signal) => Shell($"""
-        pid=$(head -n 1 "$folder/data/postmaster.pid") && kill -{signal} "$pid" &&
-        for child in $(ps -o pid= --ppid "$pid"); do kill -{signal} "$child" || true; done
-        """);
+    public Task SignalAll(string signal) =>
+        Shell(
+            $"""
+            pid=$(head -n 1 "$folder/data/postmaster.pid") && kill -{signal} "$pid" &&
+            for child in $(ps -o pid= --ppid "$pid"); do kill -{signal} "$child" || true; done
+            """
+        );
 
     /// <summary>SIGKILL to the postmaster.</summary>
     public Task Kill() => End("KILL");
@@ -47,8 +50,7 @@ internal sealed class PostgresOfItsOwn : IDisposable
     /// <summary>Starts it on what the last one left, and waits until it answers.</summary>
     public async Task StartAgain()
     {
-        const string script =
-            """
+        const string script = """
             if [ "$(id -u)" = 0 ]; then owner=$(stat -c %u "$folder/data"); as="setpriv --reuid $owner --regid $(stat -c %g "$folder/data") --clear-groups"; fi
             exec $as "$binaries/postgres" -D "$folder/data" -p "$port" -c listen_addresses=127.0.0.1 -c unix_socket_directories="$folder" -c max_connections=300 \
               >>"$folder/server.log" 2>&1 </dev/null
@@ -81,7 +83,11 @@ internal sealed class PostgresOfItsOwn : IDisposable
         var pid = int.Parse((await File.ReadAllLinesAsync(PidFile))[0], CultureInfo.InvariantCulture);
         await Shell($"kill -{signal} {pid}");
         using CancellationTokenSource patience = new(TimeSpan.FromSeconds(60));
-        while (Process.GetProcessesByName("postgres").Any(it => CommandFolder(it) == _folder && (signal != "KILL" || it.Id != pid)))
+        while (
+            Process
+                .GetProcessesByName("postgres")
+                .Any(it => CommandFolder(it) == _folder && (signal != "KILL" || it.Id != pid))
+        )
         {
             await Task.Delay(20, patience.Token);
         }
@@ -98,7 +104,7 @@ internal sealed class PostgresOfItsOwn : IDisposable
 
     private async Task Answers()
     {
-        for (var began = Stopwatch.GetTimestamp(); ;)
+        for (var began = Stopwatch.GetTimestamp(); ; )
         {
             try
             {

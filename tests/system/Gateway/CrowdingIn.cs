@@ -21,7 +21,11 @@ public class CrowdingIn
     public async Task is_answered_at_once_by_503_for_whom_there_is_no_room()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-commit:wait:1500" }, switches);
+        await using var server = await Server.On(
+            database,
+            new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-commit:wait:1500" },
+            switches
+        );
         var round = 0;
 
         // A commit empties the cache, and on a busy machine the first one can come before the reader.
@@ -33,10 +37,16 @@ public class CrowdingIn
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/v1/feeds/all")).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/v1/feeds/all")).StatusCode);
 
-        var all = Enumerable.Range(0, 6).Select(it => Story.PutCentre(server.Operator, $"centre-{round}-{it}")).ToList();
+        var all = Enumerable
+            .Range(0, 6)
+            .Select(it => Story.PutCentre(server.Operator, $"centre-{round}-{it}"))
+            .ToList();
         var first = await await Task.WhenAny(all);
 
-        Assert.Equal((HttpStatusCode.ServiceUnavailable, true), (first.StatusCode, first.Headers.RetryAfter?.Delta > TimeSpan.Zero));
+        Assert.Equal(
+            (HttpStatusCode.ServiceUnavailable, true),
+            (first.StatusCode, first.Headers.RetryAfter?.Delta > TimeSpan.Zero)
+        );
         Assert.Contains("service.overloaded", await first.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/health/ready")).StatusCode);
         using var feed = await server.Client.GetAsync("/v1/feeds/all");
@@ -58,14 +68,24 @@ public class CrowdingIn
         {
             TcpClient client = new("127.0.0.1", server.Address.Port);
             slow.Add(client);
-            await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(
-                $"POST /v1/keys HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer {server.OperatorKey}\r\nContent-Type: application/json\r\nContent-Length: 100\r\nExpect: 100-continue\r\n\r\n"));
+            await client
+                .GetStream()
+                .WriteAsync(
+                    Encoding.ASCII.GetBytes(
+                        $"POST /v1/keys HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer {server.OperatorKey}\r\nContent-Type: application/json\r\nContent-Length: 100\r\nExpect: 100-continue\r\n\r\n"
+                    )
+                );
             var begun = new byte[4096];
             var read = await client.GetStream().ReadAsync(begun);
             Assert.StartsWith("HTTP/1.1 100", Encoding.ASCII.GetString(begun, 0, read), StringComparison.Ordinal); // it has begun to read the body
         }
 
-        Assert.Equal(HttpStatusCode.Created, (await server.Operator.PostAsJsonAsync("/v1/keys", new { label = "One more", role = "operator" })).StatusCode);
+        Assert.Equal(
+            HttpStatusCode.Created,
+            (
+                await server.Operator.PostAsJsonAsync("/v1/keys", new { label = "One more", role = "operator" })
+            ).StatusCode
+        );
         slow.ForEach(it => it.Dispose());
     }
 
@@ -73,7 +93,8 @@ public class CrowdingIn
     public async Task leaves_half_of_the_room_to_others_than_one_address()
     {
         using RequestLimiter crowd = new(new() { RequestsAtOnce = 4, RequestsWaiting = 4 }, TestClock.Provider);
-        ClientKey one = new(null, 1, 1), other = new(null, 2, 2);
+        ClientKey one = new(null, 1, 1),
+            other = new(null, 2, 2);
         var taken = await Enter(crowd, one, 4, reads: false);
         Assert.DoesNotContain(null, taken);
         Assert.Null(await crowd.Enter(one, reads: false, CancellationToken.None));
@@ -95,7 +116,10 @@ public class CrowdingIn
         ClientKey one = new(null, 1, 1);
         var taken = await Enter(crowd, one, 3, reads: true);
         Assert.Null(await crowd.Enter(one, reads: true, CancellationToken.None));
-        var waiting = Enumerable.Range(2, 3).Select(it => crowd.Enter(new(null, (ulong)it, 0), reads: true, CancellationToken.None).AsTask()).ToArray();
+        var waiting = Enumerable
+            .Range(2, 3)
+            .Select(it => crowd.Enter(new(null, (ulong)it, 0), reads: true, CancellationToken.None).AsTask())
+            .ToArray();
         Assert.Null(await crowd.Enter(new(null, 9, 0), reads: true, CancellationToken.None));
 
         var writing = crowd.Enter(one, reads: false, CancellationToken.None);
@@ -112,43 +136,53 @@ public class CrowdingIn
     public async Task comes_out_even()
     {
         using RequestLimiter crowd = new(new() { RequestsAtOnce = 8, RequestsWaiting = 100 }, TestClock.Provider);
-        int[] inside = [0, 0], most = [0, 0];
-        await Task.WhenAll(Enumerable.Range(0, 64).Select(caller => Task.Run(async () =>
-        {
-            Random random = new(caller);
-            ClientKey who = new(null, (ulong)(caller % 5), 0);
-            for (var i = 0; i < 200; i++)
-            {
-                using CancellationTokenSource gone = new();
-                var reads = random.Next(2);
-                var entering = crowd.Enter(who, reads == 1, gone.Token);
-                if (random.Next(4) == 0)
-                {
-                    await gone.CancelAsync();
-                }
-
-                try
-                {
-                    if (await entering is { } stay)
+        int[] inside = [0, 0],
+            most = [0, 0];
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 64)
+                .Select(caller =>
+                    Task.Run(async () =>
                     {
-                        InterlockedMax(ref most[reads], Interlocked.Increment(ref inside[reads]));
-                        await Task.Yield();
-                        Interlocked.Decrement(ref inside[reads]);
-                        stay.Dispose();
-                    }
-                }
-                catch (OperationCanceledException)
-                {
-                }
-            }
-        })));
+                        Random random = new(caller);
+                        ClientKey who = new(null, (ulong)(caller % 5), 0);
+                        for (var i = 0; i < 200; i++)
+                        {
+                            using CancellationTokenSource gone = new();
+                            var reads = random.Next(2);
+                            var entering = crowd.Enter(who, reads == 1, gone.Token);
+                            if (random.Next(4) == 0)
+                            {
+                                await gone.CancelAsync();
+                            }
+
+                            try
+                            {
+                                if (await entering is { } stay)
+                                {
+                                    InterlockedMax(ref most[reads], Interlocked.Increment(ref inside[reads]));
+                                    await Task.Yield();
+                                    Interlocked.Decrement(ref inside[reads]);
+                                    stay.Dispose();
+                                }
+                            }
+                            catch (OperationCanceledException) { }
+                        }
+                    })
+                )
+        );
 
         Assert.InRange(most[0], 1, 8);
         Assert.InRange(most[1], 1, 6);
         Assert.Equal(0, crowd.Addresses);
     }
 
-    private static async Task<List<RequestLimiter.RequestUsage?>> Enter(RequestLimiter crowd, ClientKey who, int times, bool reads)
+    private static async Task<List<RequestLimiter.RequestUsage?>> Enter(
+        RequestLimiter crowd,
+        ClientKey who,
+        int times,
+        bool reads
+    )
     {
         List<RequestLimiter.RequestUsage?> taken = [];
         for (var i = 0; i < times; i++)
@@ -161,7 +195,7 @@ public class CrowdingIn
 
     private static void InterlockedMax(ref int most, int number)
     {
-        for (var seen = Volatile.Read(ref most); number > seen;)
+        for (var seen = Volatile.Read(ref most); number > seen; )
         {
             seen = Interlocked.CompareExchange(ref most, number, seen) is var now && now == seen ? number : now;
         }

@@ -20,14 +20,39 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
         {
             var read = await Feedparser($"{Site}/feeds/centres/{centre}.{format}?limit=100");
             Assert.True(!read.GetProperty("bozo").GetBoolean(), read.GetProperty("why").GetString());
-            Assert.Equal((format == "atom" ? "atom10" : "rss20", "utf-8", centre),
-                (read.GetProperty("version").GetString(), read.GetProperty("encoding").GetString(), read.GetProperty("title").GetString()));
             Assert.Equal(
-                Enumerable.Reverse(updates).Select(
-                    it => (Id + it.Text("id"), Title(it), centre, it.Json.GetProperty("published").GetDateTimeOffset().ToUnixTimeSeconds())),
-                read.GetProperty("entries").EnumerateArray().Select(it =>
-                    (Text(it, "id"), Text(it, "title"), it.GetProperty("authors")[0].GetString()!, Time(it.GetProperty("published")))));
-            Assert.All(read.GetProperty("entries").EnumerateArray(), it => Assert.Contains("<p>Tekst.</p>", it.GetProperty("content")[0].GetString()));
+                (format == "atom" ? "atom10" : "rss20", "utf-8", centre),
+                (
+                    read.GetProperty("version").GetString(),
+                    read.GetProperty("encoding").GetString(),
+                    read.GetProperty("title").GetString()
+                )
+            );
+            Assert.Equal(
+                Enumerable
+                    .Reverse(updates)
+                    .Select(it =>
+                        (
+                            Id + it.Text("id"),
+                            Title(it),
+                            centre,
+                            it.Json.GetProperty("published").GetDateTimeOffset().ToUnixTimeSeconds()
+                        )
+                    ),
+                read.GetProperty("entries")
+                    .EnumerateArray()
+                    .Select(it =>
+                        (
+                            Text(it, "id"),
+                            Text(it, "title"),
+                            it.GetProperty("authors")[0].GetString()!,
+                            Time(it.GetProperty("published"))
+                        )
+                    )
+            );
+            Assert.All(read.GetProperty("entries").EnumerateArray(), it =>
+                Assert.Contains("<p>Tekst.</p>", it.GetProperty("content")[0].GetString())
+            );
         }
     }
 
@@ -36,11 +61,19 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
     {
         var (centre, updates) = await Posted(3);
         await Change(updates);
-        var atom = (await Feedparser($"{Site}/feeds/centres/{centre}.atom")).GetProperty("entries").EnumerateArray().ToList();
-        Assert.Equal([(updates[2].Text("id"), "Ny tittel"), (updates[0].Text("id"), Title(updates[0]))],
-            atom.Select(it => (Text(it, "id")[Id.Length..], Text(it, "title"))));
+        var atom = (await Feedparser($"{Site}/feeds/centres/{centre}.atom"))
+            .GetProperty("entries")
+            .EnumerateArray()
+            .ToList();
+        Assert.Equal(
+            [(updates[2].Text("id"), "Ny tittel"), (updates[0].Text("id"), Title(updates[0]))],
+            atom.Select(it => (Text(it, "id")[Id.Length..], Text(it, "title")))
+        );
         Assert.True(Time(atom[0].GetProperty("updated")) >= Time(atom[0].GetProperty("published")));
-        var rss = (await Feedparser($"{Site}/feeds/centres/{centre}.rss")).GetProperty("entries").EnumerateArray().ToList();
+        var rss = (await Feedparser($"{Site}/feeds/centres/{centre}.rss"))
+            .GetProperty("entries")
+            .EnumerateArray()
+            .ToList();
         Assert.Equal(["Ny tittel", Title(updates[0])], rss.Select(it => Text(it, "title")));
     }
 
@@ -53,7 +86,8 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
             using NewsboatUser user = new($"{Site}/feeds/centres/{centre}.{format}");
             Assert.Equal(
                 updates.Select(it => (Id + it.Text("id"), Title(it), centre)).Order(),
-                (await user.Reload()).Select(it => (it.Id, it.Title, it.Author)).Order());
+                (await user.Reload()).Select(it => (it.Id, it.Title, it.Author)).Order()
+            );
             Assert.Equal(5, (await user.Reload()).Count);
         }
 
@@ -92,10 +126,35 @@ public class ReadingFeedsInOtherPrograms(RunningGateway gateway)
     private async Task Change(List<Reply> updates)
     {
         Assert.Equal(
-            200, (await gateway.Operator.Post($"/v1/updates/{updates[1].Text("id")}/withdraw", new { reason = "Feil" }, ("If-Match", updates[1].Tag!))).Status);
+            200,
+            (
+                await gateway.Operator.Post(
+                    $"/v1/updates/{updates[1].Text("id")}/withdraw",
+                    new { reason = "Feil" },
+                    ("If-Match", updates[1].Tag!)
+                )
+            ).Status
+        );
         Assert.Equal(
-            200, (await gateway.Operator.Patch(
-                $"/v1/updates/{updates[2].Text("id")}", new { texts = new[] { new { language = "nb", title = "Ny tittel", body = "Ny." } } },
-                ("If-Match", updates[2].Tag!))).Status);
+            200,
+            (
+                await gateway.Operator.Patch(
+                    $"/v1/updates/{updates[2].Text("id")}",
+                    new
+                    {
+                        texts = new[]
+                        {
+                            new
+                            {
+                                language = "nb",
+                                title = "Ny tittel",
+                                body = "Ny.",
+                            },
+                        },
+                    },
+                    ("If-Match", updates[2].Tag!)
+                )
+            ).Status
+        );
     }
 }

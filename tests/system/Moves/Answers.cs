@@ -20,17 +20,26 @@ internal static class Answers
         List<string> bodies = [];
         foreach (var list in lists.Append(cursor))
         {
-            for (string? next = list; next is not null;)
+            for (string? next = list; next is not null; )
             {
                 using var answer = await server.Operator.GetAsync(next);
                 var body = await answer.Content.ReadAsStringAsync();
                 bodies.Add($"{(int)answer.StatusCode} {next} {body}");
                 using var json = JsonDocument.Parse(body);
-                var after = json.RootElement.TryGetProperty("next", out var page) && page.ValueKind == JsonValueKind.String ? page.GetString() : null;
+                var after =
+                    json.RootElement.TryGetProperty("next", out var page) && page.ValueKind == JsonValueKind.String
+                        ? page.GetString()
+                        : null;
 
                 // Changes always say where to go on.
-                next = after == next || (
-                    next.StartsWith("/v1/changes", StringComparison.Ordinal) && json.RootElement.GetProperty("items").GetArrayLength() == 0) ? null : after;
+                next =
+                    after == next
+                    || (
+                        next.StartsWith("/v1/changes", StringComparison.Ordinal)
+                        && json.RootElement.GetProperty("items").GetArrayLength() == 0
+                    )
+                        ? null
+                        : after;
             }
         }
 

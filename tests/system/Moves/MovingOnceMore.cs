@@ -101,9 +101,20 @@ public class MovingOnceMore
         await Databases.Administer(await Databases.Server(), $"CREATE ROLE {stranger} LOGIN PASSWORD 'stranger'");
         try
         {
-            var connection = new NpgsqlConnectionStringBuilder(there.Connection) { Username = stranger, Password = "stranger" }.ToString();
+            var connection = new NpgsqlConnectionStringBuilder(there.Connection)
+            {
+                Username = stranger,
+                Password = "stranger",
+            }.ToString();
 
-            await Refuses(home, $"run GRANT ALL ON SCHEMA public TO {stranger}", "--database", connection, "--move-to", there.Folder + "-moved");
+            await Refuses(
+                home,
+                $"run GRANT ALL ON SCHEMA public TO {stranger}",
+                "--database",
+                connection,
+                "--move-to",
+                there.Folder + "-moved"
+            );
 
             await Starts(home);
         }

@@ -27,7 +27,10 @@ public class MovingToPostgres
             cursor = page.RootElement.GetProperty("next").GetString()!;
             before = await Answers.Of(server, cursor);
             Assert.All(before, it => Assert.StartsWith("200", it, StringComparison.Ordinal));
-            Assert.True(before.Count > 20 && before.Sum(it => it.Length) > 50_000, $"{before.Count} pages, {before.Sum(it => it.Length)} characters");
+            Assert.True(
+                before.Count > 20 && before.Sum(it => it.Length) > 50_000,
+                $"{before.Count} pages, {before.Sum(it => it.Length)} characters"
+            );
             Assert.Equal(0, await server.Stop());
         }
 
@@ -44,7 +47,11 @@ public class MovingToPostgres
 
         Assert.Equal(0, (await there.Ask("--verify")).Code);
         await Refuses(home, "This installation was migrated to PostgreSQL", "--port", "0");
-        await Refuses(home, "This installation was already migrated", [.. there.Places[2..], "--move-to", there.Folder + "-other"]);
+        await Refuses(
+            home,
+            "This installation was already migrated",
+            [.. there.Places[2..], "--move-to", there.Folder + "-other"]
+        );
     }
 
     [PostgresFact]
@@ -58,7 +65,11 @@ public class MovingToPostgres
         await Refuses(another, "This installation was not migrated", [.. there.Places[2..], "--take-back"]);
         await using (var running = await there.Start())
         {
-            await Refuses(home, "A server uses the PostgreSQL database: stop it", [.. there.Places[2..], "--take-back"]);
+            await Refuses(
+                home,
+                "A server uses the PostgreSQL database: stop it",
+                [.. there.Places[2..], "--take-back"]
+            );
             Assert.Equal(0, await running.Stop());
         }
 
@@ -84,7 +95,12 @@ public class MovingToPostgres
             Assert.True(code is 0 or 137 && kills < 20, said);
             if (kills == 0)
             {
-                await Refuses(home, "This installation was migrated to PostgreSQL, or is being migrated", "--port", "0");
+                await Refuses(
+                    home,
+                    "This installation was migrated to PostgreSQL, or is being migrated",
+                    "--port",
+                    "0"
+                );
                 await Refuses(there, "This database contains an incomplete migration", "--port", "0");
             }
         }
@@ -113,13 +129,15 @@ public class MovingToPostgres
     public async Task finds_what_is_another_in_the_target()
     {
         await using var home = await Begun(30);
-        foreach (var (tampering, table) in new[]
-        {
-            ("UPDATE update_row SET owner = 'kbt2' WHERE id = (SELECT max(id) FROM update_row)", "update_row"),
-            ("DELETE FROM change WHERE seq = (SELECT max(seq) FROM change)", "change"),
-            ("INSERT INTO organisation (id, kind) VALUES ('zz', 'centre')", "organisation"),
-            ("UPDATE key_row SET issued = issued + interval '1 microsecond'", "key_row"),
-        })
+        foreach (
+            var (tampering, table) in new[]
+            {
+                ("UPDATE update_row SET owner = 'kbt2' WHERE id = (SELECT max(id) FROM update_row)", "update_row"),
+                ("DELETE FROM change WHERE seq = (SELECT max(seq) FROM change)", "change"),
+                ("INSERT INTO organisation (id, kind) VALUES ('zz', 'centre')", "organisation"),
+                ("UPDATE key_row SET issued = issued + interval '1 microsecond'", "key_row"),
+            }
+        )
         {
             await using var there = await Installation.Nowhere(DatabaseKind.Postgres);
             string[] move = [.. there.Places[2..], "--move-to", there.Folder];

@@ -15,18 +15,30 @@ public class ComingOut
     [Fact]
     public void is_still_to_come_for_the_version_at_hand()
     {
-        Assert.False(Release.Current.IsOut, $"{Release.Current.Version} is out: raise <Version> in Directory.Build.props.");
-        Assert.All(Release.All, it => Assert.True(
-            it == Release.Current || (it.IsOut && Number(it) < Number(Release.Current)),
-            $"tests/Releases/{it.Version} is of no release before {Release.Current.Version}: write the commit that it was made of into its file \"commit\", or delete the folder."));
+        Assert.False(
+            Release.Current.IsOut,
+            $"{Release.Current.Version} is out: raise <Version> in Directory.Build.props."
+        );
+        Assert.All(Release.All, it =>
+            Assert.True(
+                it == Release.Current || (it.IsOut && Number(it) < Number(Release.Current)),
+                $"tests/Releases/{it.Version} is of no release before {Release.Current.Version}: write the commit that it was made of into its file \"commit\", or delete the folder."
+            )
+        );
     }
 
     [Fact]
-    public void leaves_all_its_files() => Assert.Equal(
-        "", string.Join('\n', from release in Release.All
-                              from file in release.Files
-                              where !File.Exists(file)
-                              select $"{file} is missing: {(release.IsOut ? $"take it from {release.Commit}" : Release.HowToWrite)}."));
+    public void leaves_all_its_files() =>
+        Assert.Equal(
+            "",
+            string.Join(
+                '\n',
+                from release in Release.All
+                from file in release.Files
+                where !File.Exists(file)
+                select $"{file} is missing: {(release.IsOut ? $"take it from {release.Commit}" : Release.HowToWrite)}."
+            )
+        );
 
     [Theory, MemberData(nameof(Out))]
     public void refuses_to_write_its_files_again(string version)
@@ -34,8 +46,11 @@ public class ComingOut
         Release release = new(version);
         var missing = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
 
-        Assert.Contains(release.Commit, Assert.Throws<InvalidOperationException>(() => release.Lacks(missing, isAsked: true)).Message,
-            StringComparison.Ordinal);
+        Assert.Contains(
+            release.Commit,
+            Assert.Throws<InvalidOperationException>(() => release.Lacks(missing, isAsked: true)).Message,
+            StringComparison.Ordinal
+        );
         Assert.False(release.Lacks(missing, isAsked: false));
         Assert.False(release.Lacks(release.Data, isAsked: true));
         Assert.True(Release.Current.Lacks(missing, isAsked: true));
@@ -58,7 +73,9 @@ public class ComingOut
     {
         try
         {
-            using var git = Process.Start(new ProcessStartInfo("git", ["-C", Repository.Root, .. arguments]) { RedirectStandardError = true })!;
+            using var git = Process.Start(
+                new ProcessStartInfo("git", ["-C", Repository.Root, .. arguments]) { RedirectStandardError = true }
+            )!;
             await git.StandardError.ReadToEndAsync();
             await git.WaitForExitAsync();
             return git.ExitCode;

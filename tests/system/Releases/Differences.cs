@@ -10,22 +10,32 @@ internal static class Differences
     /// <param name="golden">What there was.</param>
     /// <param name="now">What there is.</param>
     /// <param name="changing">Members that may differ.</param>
-    public static IEnumerable<string> Of(string where, JsonNode? golden, JsonNode? now, params string[] changing) => (golden, now) switch
-    {
-        (JsonObject was, JsonObject it) => was.Where(member => !changing.Contains(member.Key)).SelectMany(member => it.ContainsKey(member.Key)
-            ? Of($"{where}.{member.Key}", member.Value, it[member.Key], changing)
-            : [$"{where}.{member.Key} is gone"]),
-        (JsonArray was, JsonArray it) when was.Count == it.Count => was.Zip(it).SelectMany((pair, i) => Of($"{where}[{i}]", pair.First, pair.Second, changing)),
-        (JsonArray was, JsonArray it) => [$"{where} had {was.Count} elements and has {it.Count}"],
-        _ => JsonNode.DeepEquals(golden, now) || IsSameTime(golden, now) ? [] : [$"{where} was {Text(golden)} and is {Text(now)}"],
-    };
+    public static IEnumerable<string> Of(string where, JsonNode? golden, JsonNode? now, params string[] changing) =>
+        (golden, now) switch
+        {
+            (JsonObject was, JsonObject it) => was.Where(member => !changing.Contains(member.Key))
+                .SelectMany(member =>
+                    it.ContainsKey(member.Key)
+                        ? Of($"{where}.{member.Key}", member.Value, it[member.Key], changing)
+                        : [$"{where}.{member.Key} is gone"]
+                ),
+            (JsonArray was, JsonArray it) when was.Count == it.Count => was.Zip(it)
+                .SelectMany((pair, i) => Of($"{where}[{i}]", pair.First, pair.Second, changing)),
+            (JsonArray was, JsonArray it) => [$"{where} had {was.Count} elements and has {it.Count}"],
+            _ => JsonNode.DeepEquals(golden, now) || IsSameTime(golden, now)
+                ? []
+                : [$"{where} was {Text(golden)} and is {Text(now)}"],
+        };
 
     /// <summary>The same instant and offset, with however many digits after the second.</summary>
     private static bool IsSameTime(JsonNode? golden, JsonNode? now) =>
         Time(golden) is { } was && Time(now) is { } it && was.EqualsExact(it);
 
     private static DateTimeOffset? Time(JsonNode? node) =>
-        node is JsonValue value && value.TryGetValue<string>(out var text) && text is { Length: > 19 } && text[10] == 'T'
+        node is JsonValue value
+        && value.TryGetValue<string>(out var text)
+        && text is { Length: > 19 }
+        && text[10] == 'T'
         && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
             ? time
             : null;

@@ -38,8 +38,10 @@ public class EncryptingEarlierPictures
         await using var other = await Installation.Nowhere(data.Home.Kind);
         Assert.Equal(0, (await other.Ask("--restore-from", backup)).Code);
         File.Copy(
-            Path.Combine(data.Home.Folder, DataFiles.Erased), Path.Combine(other.Folder, DataFiles.Erased),
-            overwrite: true);
+            Path.Combine(data.Home.Folder, DataFiles.Erased),
+            Path.Combine(other.Folder, DataFiles.Erased),
+            overwrite: true
+        );
         await using var restored = await other.StartAt(GoldenAnswers.TimeOf(release, variant).AddMinutes(5));
         await Serves(restored, data.OperatorKey, files.RemoveAll(it => it.Picture == erased.Picture));
         using var staff = restored.With(data.OperatorKey);
@@ -74,7 +76,9 @@ public class EncryptingEarlierPictures
         await using var database = OpenStorage.Reach(new() { DataFolder = home.Folder, Database = home.Connection });
         return await database.Read(
             Statement.Of($"SELECT picture, width, content FROM picture_file ORDER BY picture, width"),
-            row => new PlainFile(row.Text("picture"), row.Long("width"), row.Bytes("content")), default);
+            row => new PlainFile(row.Text("picture"), row.Long("width"), row.Bytes("content")),
+            default
+        );
     }
 
     private sealed record PlainFile(string Picture, long Width, byte[] Content)

@@ -8,10 +8,12 @@ namespace NetworkBackend.Tests.Releases;
 /// <summary>Every field and enum value that an event can have. A sample lacks those that it does not use.</summary>
 internal static class EventForms
 {
-    public static JsonObject Now() => new(
-        from concept in Concepts.All
-        from kind in Concepts.Parts(concept)[1].GetCustomAttributes<JsonDerivedTypeAttribute>()
-        select KeyValuePair.Create((string)kind.TypeDiscriminator!, (JsonNode?)Of(kind.DerivedType)));
+    public static JsonObject Now() =>
+        new(
+            from concept in Concepts.All
+            from kind in Concepts.Parts(concept)[1].GetCustomAttributes<JsonDerivedTypeAttribute>()
+            select KeyValuePair.Create((string)kind.TypeDiscriminator!, (JsonNode?)Of(kind.DerivedType))
+        );
 
     /// <summary>One line for each type of event.</summary>
     public static string Text()

@@ -10,7 +10,11 @@ internal static class FullStop
     public static async Task<Script?> After(Release release)
     {
         await using var data = GoldenData.Of(release);
-        return After(data.Rows("SELECT number FROM schema_script").Select(it => Convert.ToInt32(it[0], CultureInfo.InvariantCulture)).ToHashSet());
+        return After(
+            data.Rows("SELECT number FROM schema_script")
+                .Select(it => Convert.ToInt32(it[0], CultureInfo.InvariantCulture))
+                .ToHashSet()
+        );
     }
 
     /// <summary>The same after the migrations with these numbers.</summary>

@@ -18,7 +18,16 @@ internal static partial class GoldenAnswers
 
     // The days since something happened or until it does, when a key was used, a number for each request, sentences for people (programs have a code beside
     // them, or the type of an event), and where a page for people is. Its earlier address has the same page.
-    private static readonly string[] changing = ["silentDays", "daysLeft", "lastUsed", "traceId", "detail", "sentence", "page"];
+    private static readonly string[] changing =
+    [
+        "silentDays",
+        "daysLeft",
+        "lastUsed",
+        "traceId",
+        "detail",
+        "sentence",
+        "page",
+    ];
 
     // csharpier-ignore
     private static readonly string[] begin =
@@ -29,7 +38,10 @@ internal static partial class GoldenAnswers
         "/v1/activities?limit=100", "/v1/pages", "/v1/offerings?limit=100", "/v1/help-words", "/v1/responses", "/v1/tags",
     ];
 
-    private static readonly JsonSerializerOptions readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions readable = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     /// <summary>Asks, goes on by what the answers name, and gives all of it as a text with an answer for each line.</summary>
     public static async Task<string> Gather(Server server, string key, string audience)
@@ -53,8 +65,11 @@ internal static partial class GoldenAnswers
     /// When a release gave its answers: just after its last event. Later, offers of seats run out and opening hours grow old, and the same data has other ones.
     /// </summary>
     public static DateTimeOffset TimeOf(Release release, string variant = "") =>
-        JsonNode.Parse(File.ReadAllText(release.Answers(Operator, variant)))!["/v1/audit?limit=100"]!["body"]!["items"]![0]!["at"]!
-            .GetValue<DateTimeOffset>().AddSeconds(1);
+        JsonNode.Parse(File.ReadAllText(release.Answers(Operator, variant)))!["/v1/audit?limit=100"]!["body"]![
+            "items"
+        ]![0]!["at"]!
+            .GetValue<DateTimeOffset>()
+            .AddSeconds(1);
 
     /// <summary>What is not answered as it was, a line each.</summary>
     public static async Task<string> Compare(Release release, Server server, string key, string variant = "")
@@ -63,19 +78,34 @@ internal static partial class GoldenAnswers
         foreach (var audience in new[] { Public, Operator })
         {
             using var client = Client(server, key, audience);
-            foreach (var (address, golden) in JsonNode.Parse(await File.ReadAllTextAsync(release.Answers(audience, variant)))!.AsObject())
+            foreach (
+                var (address, golden) in JsonNode
+                    .Parse(await File.ReadAllTextAsync(release.Answers(audience, variant)))!
+                    .AsObject()
+            )
             {
                 if (audience == Public && address.StartsWith("/v1/networks/", StringComparison.Ordinal))
                 {
                     RemovePendingMemberships(golden);
                 }
 
-                if (audience == Public && release.Version == "0.8.0" && address.StartsWith(MirroredRevisions, StringComparison.Ordinal))
+                if (
+                    audience == Public
+                    && release.Version == "0.8.0"
+                    && address.StartsWith(MirroredRevisions, StringComparison.Ordinal)
+                )
                 {
                     HideFirstRevision(golden!);
                 }
 
-                differences.AddRange(Differences.Of($"{audience}: {address}", WithoutErasedTags(golden), await Ask(client, address), changing));
+                differences.AddRange(
+                    Differences.Of(
+                        $"{audience}: {address}",
+                        WithoutErasedTags(golden),
+                        await Ask(client, address),
+                        changing
+                    )
+                );
             }
         }
 
@@ -84,13 +114,19 @@ internal static partial class GoldenAnswers
     }
 
     /// <summary>Releases before 0.4.0 had updates in the joint feed that only one centre published. The first start takes them out.</summary>
-    [GeneratedRegex(@"^\w+: (/v1/feeds/joint|/v1/wall(\?lang=nn)?\.body\.joint|/v1/feeds\?limit=100\.body\.items\[1[45]\]\.(version|entries) )")]
+    [GeneratedRegex(
+        @"^\w+: (/v1/feeds/joint|/v1/wall(\?lang=nn)?\.body\.joint|/v1/feeds\?limit=100\.body\.items\[1[45]\]\.(version|entries) )"
+    )]
     private static partial Regex OfTheJointFeed();
 
     /// <summary>Releases before 0.6.0 showed the tags of a revision whose text was erased.</summary>
     private static JsonNode? WithoutErasedTags(JsonNode? answer)
     {
-        if (answer?["body"] is JsonObject body && body["redacted"] is JsonArray { Count: > 0 } && body["tags"] is JsonArray tags)
+        if (
+            answer?["body"] is JsonObject body
+            && body["redacted"] is JsonArray { Count: > 0 }
+            && body["tags"] is JsonArray tags
+        )
         {
             tags.Clear();
         }
@@ -123,13 +159,18 @@ internal static partial class GoldenAnswers
     private static HttpClient Client(Server server, string key, string audience)
     {
         var client = server.With(null);
-        client.DefaultRequestHeaders.Authorization = audience == Operator ? new AuthenticationHeaderValue("Bearer", key) : null;
+        client.DefaultRequestHeaders.Authorization =
+            audience == Operator ? new AuthenticationHeaderValue("Bearer", key) : null;
         return client;
     }
 
     private static async Task<JsonNode> Ask(HttpClient client, string address)
     {
         using var answer = await client.GetAsync(address);
-        return new JsonObject { ["status"] = (int)answer.StatusCode, ["body"] = JsonNode.Parse(await answer.Content.ReadAsStringAsync()) };
+        return new JsonObject
+        {
+            ["status"] = (int)answer.StatusCode,
+            ["body"] = JsonNode.Parse(await answer.Content.ReadAsStringAsync()),
+        };
     }
 }

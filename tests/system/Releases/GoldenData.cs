@@ -69,7 +69,12 @@ internal sealed class GoldenData : IAsyncDisposable
             File.Delete(Path.Combine(home.Folder, file));
         }
 
-        ZipFile.CreateFromDirectory(home.Folder, release.DataOf("postgres"), CompressionLevel.SmallestSize, includeBaseDirectory: false);
+        ZipFile.CreateFromDirectory(
+            home.Folder,
+            release.DataOf("postgres"),
+            CompressionLevel.SmallestSize,
+            includeBaseDirectory: false
+        );
     }
 
     public void Run(string sql)
@@ -103,9 +108,15 @@ internal sealed class GoldenData : IAsyncDisposable
     private static async Task Postgres(string program, Installation home, params string[] arguments)
     {
         NpgsqlConnectionStringBuilder there = new(home.Connection);
-        using var running = Process.Start(new ProcessStartInfo(
-            Path.Combine(PostgresServer.RequiredBinaries, program),
-            ["-h", there.Host!, "-p", $"{there.Port}", "-U", there.Username!, "-d", there.Database!, .. arguments]) { RedirectStandardOutput = true })!;
+        using var running = Process.Start(
+            new ProcessStartInfo(
+                Path.Combine(PostgresServer.RequiredBinaries, program),
+                ["-h", there.Host!, "-p", $"{there.Port}", "-U", there.Username!, "-d", there.Database!, .. arguments]
+            )
+            {
+                RedirectStandardOutput = true,
+            }
+        )!;
         await running.StandardOutput.ReadToEndAsync();
         await running.WaitForExitAsync();
         Assert.Equal(0, running.ExitCode);
@@ -114,7 +125,12 @@ internal sealed class GoldenData : IAsyncDisposable
     private SqliteConnection Open()
     {
         SqliteConnection connection = new(
-            new SqliteConnectionStringBuilder { DataSource = Path.Combine(Home.Folder, "network.db"), Pooling = false }.ToString());
+            new SqliteConnectionStringBuilder
+            {
+                DataSource = Path.Combine(Home.Folder, "network.db"),
+                Pooling = false,
+            }.ToString()
+        );
         connection.Open();
         return connection;
     }

@@ -22,7 +22,10 @@ public sealed class GoldenFiles : IAsyncLifetime
         {
             await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
             await using var server = await Server.On(database);
-            await File.WriteAllTextAsync(Release.Current.Description, await server.Client.GetStringAsync("/openapi/v1.json"));
+            await File.WriteAllTextAsync(
+                Release.Current.Description,
+                await server.Client.GetStringAsync("/openapi/v1.json")
+            );
         }
 
         if (Release.Current.Lacks(Release.Current.Answers(GoldenAnswers.Operator)))
@@ -42,7 +45,17 @@ public sealed class GoldenFiles : IAsyncLifetime
     private static async Task WriteData()
     {
         var folder = Databases.Folder();
-        await using (var server = Server.Begin(["--data", folder, "--port", "0", "--writes-per-minute", "0", "--sources-allow-loopback"]))
+        await using (
+            var server = Server.Begin([
+                "--data",
+                folder,
+                "--port",
+                "0",
+                "--writes-per-minute",
+                "0",
+                "--sources-allow-loopback",
+            ])
+        )
         {
             await server.Started();
             await new GoldenStory(server.Operator).Tell();
@@ -55,7 +68,16 @@ public sealed class GoldenFiles : IAsyncLifetime
     private static async Task WritePostgresData()
     {
         await using var home = await Installation.Empty(DatabaseKind.Postgres);
-        await using (var server = Server.Begin([.. home.Places, "--port", "0", "--writes-per-minute", "0", "--sources-allow-loopback"]))
+        await using (
+            var server = Server.Begin([
+                .. home.Places,
+                "--port",
+                "0",
+                "--writes-per-minute",
+                "0",
+                "--sources-allow-loopback",
+            ])
+        )
         {
             await server.Started();
             await new GoldenStory(server.Operator).Tell();
@@ -72,7 +94,10 @@ public sealed class GoldenFiles : IAsyncLifetime
         await using var server = await data.Home.Start();
         foreach (var audience in new[] { GoldenAnswers.Public, GoldenAnswers.Operator })
         {
-            await File.WriteAllTextAsync(Release.Current.Answers(audience, variant), await GoldenAnswers.Gather(server, data.OperatorKey, audience));
+            await File.WriteAllTextAsync(
+                Release.Current.Answers(audience, variant),
+                await GoldenAnswers.Gather(server, data.OperatorKey, audience)
+            );
         }
     }
 }

@@ -9,45 +9,110 @@ internal sealed partial class GoldenStory
 {
     private async Task ErasedTexts()
     {
-        await Send(HttpMethod.Put, "/v1/centres/nedlagt", new { kind = "local", name = "Kari Nordmanns hus" }, "If-None-Match");
+        await Send(
+            HttpMethod.Put,
+            "/v1/centres/nedlagt",
+            new { kind = "local", name = "Kari Nordmanns hus" },
+            "If-None-Match"
+        );
         await Send(HttpMethod.Put, "/v1/centres/nedlagt", new { kind = "local", name = "Huset" });
         await Send(HttpMethod.Post, "/v1/centres/nedlagt/redactions", new { reason = "Et navn" });
         await Send(HttpMethod.Post, "/v1/centres/nedlagt/close", new { successor = "havang" });
         await Send(HttpMethod.Post, "/v1/centres/nedlagt/reopen");
         await Send(HttpMethod.Post, "/v1/centres/nedlagt/close", new { successor = "havang" });
 
-        var evening = await Send("/v1/activities", new
-        {
-            owner = "kbt", kind = "gathering", title = "Kveld med Kari Nordmann", format = "physical", starts = "2099-11-01T18:00", ends = "2099-11-01T20:00",
-            pools = new { physical = new { } },
-        });
+        var evening = await Send(
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "gathering",
+                title = "Kveld med Kari Nordmann",
+                format = "physical",
+                starts = "2099-11-01T18:00",
+                ends = "2099-11-01T20:00",
+                pools = new { physical = new { } },
+            }
+        );
         await Send(HttpMethod.Post, $"{evening}/confirm");
         await Send(HttpMethod.Patch, evening, new { title = "Kveld" });
         await Send(HttpMethod.Post, $"{evening}/redactions", new { reason = "Et navn" });
-        await Send(HttpMethod.Post, $"{evening}/shape", new { to = "physical", starts = "2099-11-02T18:00", reason = "Snøstorm" });
+        await Send(
+            HttpMethod.Post,
+            $"{evening}/shape",
+            new
+            {
+                to = "physical",
+                starts = "2099-11-02T18:00",
+                reason = "Snøstorm",
+            }
+        );
         await Send(HttpMethod.Post, $"{evening}/shape", new { to = "physical", reason = "Uvær" });
         await Send(HttpMethod.Post, $"{evening}/door-link");
         await Send(HttpMethod.Delete, $"{evening}/door-link");
 
-        var past = await Send("/v1/activities", new
-        {
-            owner = "kbt", kind = "gathering", title = "Høstmøte", format = "physical", period = "2025-11", pools = new { physical = new { } },
-        });
+        var past = await Send(
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "gathering",
+                title = "Høstmøte",
+                format = "physical",
+                period = "2025-11",
+                pools = new { physical = new { } },
+            }
+        );
         await Send(HttpMethod.Post, $"{past}/confirm");
         await Send(HttpMethod.Post, $"{past}/hold");
-        await Send(HttpMethod.Put, $"{past}/minutes", new { title = "Referat", text = "Kari Nordmann fortalte." }, "If-None-Match");
-        await Send(HttpMethod.Put, $"{past}/minutes", new { title = "Referat", text = "En deltaker fortalte." }, "If-Match", "\"1\"");
+        await Send(
+            HttpMethod.Put,
+            $"{past}/minutes",
+            new { title = "Referat", text = "Kari Nordmann fortalte." },
+            "If-None-Match"
+        );
+        await Send(
+            HttpMethod.Put,
+            $"{past}/minutes",
+            new { title = "Referat", text = "En deltaker fortalte." },
+            "If-Match",
+            "\"1\""
+        );
         await Send(HttpMethod.Post, $"{past}/minutes/redactions", new { version = 1, reason = "Et navn" });
     }
 
     private async Task Offerings()
     {
-        object[] mondays = [new { days = new[] { "mon" }, starts = "10:00", ends = "12:00" }];
-        var cafe = await Send("/v1/offerings", new
-        {
-            owner = "havang", kind = "drop-in", texts = new[] { new { language = "nb", title = "Åpen kafé", body = "Kom innom." } }, access = "walk-in", town = "Lillehammer",
-            times = mondays, publish = true,
-        });
+        object[] mondays =
+        [
+            new
+            {
+                days = new[] { "mon" },
+                starts = "10:00",
+                ends = "12:00",
+            },
+        ];
+        var cafe = await Send(
+            "/v1/offerings",
+            new
+            {
+                owner = "havang",
+                kind = "drop-in",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Åpen kafé",
+                        body = "Kom innom.",
+                    },
+                },
+                access = "walk-in",
+                town = "Lillehammer",
+                times = mondays,
+                publish = true,
+            }
+        );
         await Send(HttpMethod.Post, $"{cafe}/check");
         await Send(HttpMethod.Put, $"{cafe}/dates/2026-01-05", new { came = 7 });
         await Send(HttpMethod.Post, $"{cafe}/pause");
@@ -56,12 +121,50 @@ internal sealed partial class GoldenStory
 
     private async Task Recommendations()
     {
-        var report = await Send("/v1/updates", new { owner = "kbt", texts = Texts("Brukerne sier")[..1], material = new { kind = "report" } });
+        var report = await Send(
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = Texts("Brukerne sier")[..1],
+                material = new { kind = "report" },
+            }
+        );
         await Send(HttpMethod.Post, $"{report}/publish");
         var there = $"{report}/recommendations";
-        await Send(HttpMethod.Put, there, new { items = new[] { new { text = "Kari Nordmann bør bli spurt.", service = "trondheim" } } }, "If-None-Match");
-        await Send(HttpMethod.Put, there, new { items = new[] { new { number = 1, text = "Alle bør bli spurt.", service = "trondheim", eraseEarlier = true } } });
-        await Send(HttpMethod.Put, $"{there}/1/answer", new { answer = "will-do", text = "Fra høsten.", again = "2099-09-01" });
+        await Send(
+            HttpMethod.Put,
+            there,
+            new { items = new[] { new { text = "Kari Nordmann bør bli spurt.", service = "trondheim" } } },
+            "If-None-Match"
+        );
+        await Send(
+            HttpMethod.Put,
+            there,
+            new
+            {
+                items = new[]
+                {
+                    new
+                    {
+                        number = 1,
+                        text = "Alle bør bli spurt.",
+                        service = "trondheim",
+                        eraseEarlier = true,
+                    },
+                },
+            }
+        );
+        await Send(
+            HttpMethod.Put,
+            $"{there}/1/answer",
+            new
+            {
+                answer = "will-do",
+                text = "Fra høsten.",
+                again = "2099-09-01",
+            }
+        );
         await Send(HttpMethod.Post, $"{there}/1/seen", new { text = "Det er gjort." });
     }
 
@@ -69,38 +172,96 @@ internal sealed partial class GoldenStory
     private async Task TakenConsultation()
     {
         var (_, key) = await PersonWithKey("Siri Hansen", "sagatun");
-        var there = await Send("/v1/consultations", new { owner = "kbt", title = "Overtas", issuer = "Departementet", deadline = Later });
+        var there = await Send(
+            "/v1/consultations",
+            new
+            {
+                owner = "kbt",
+                title = "Overtas",
+                issuer = "Departementet",
+                deadline = Later,
+            }
+        );
         await Send(HttpMethod.Post, $"{there}/open");
         await As(key, HttpMethod.Post, $"{there}/centres/sagatun/decline", new { });
         await As(key, HttpMethod.Post, $"{there}/centres/sagatun/reconsider", new { });
-        await As(key, HttpMethod.Post, $"{there}/response", new
-        {
-            lead = "sagatun", centres = new[] { "varres" }, quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
-            sections = new[] { new { title = "Innledning", text = "Kari Nordmann støtter forslaget." }, new { title = "Til slutt", text = "Takk." } },
-        });
-        await Send(HttpMethod.Put, $"{there}/response/sections/1", new { title = "Innledning", text = "Vi støtter forslaget." }, "If-Match", "\"1\"");
-        await Send(HttpMethod.Post, $"{there}/response/redactions", new { part = "section", number = 1, version = 1, reason = "Et navn" });
+        await As(
+            key,
+            HttpMethod.Post,
+            $"{there}/response",
+            new
+            {
+                lead = "sagatun",
+                centres = new[] { "varres" },
+                quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
+                sections = new[]
+                {
+                    new { title = "Innledning", text = "Kari Nordmann støtter forslaget." },
+                    new { title = "Til slutt", text = "Takk." },
+                },
+            }
+        );
+        await Send(
+            HttpMethod.Put,
+            $"{there}/response/sections/1",
+            new { title = "Innledning", text = "Vi støtter forslaget." },
+            "If-Match",
+            "\"1\""
+        );
+        await Send(
+            HttpMethod.Post,
+            $"{there}/response/redactions",
+            new
+            {
+                part = "section",
+                number = 1,
+                version = 1,
+                reason = "Et navn",
+            }
+        );
         await Send(HttpMethod.Post, $"{there}/response/sections/2/move", new { before = 1 });
     }
 
     /// <summary>Somebody asks what a centre has about them, and wants it erased. Their activity has a message for everybody.</summary>
     private async Task RequestedData()
     {
-        var evening = await Send("/v1/activities", new
-        {
-            owner = "kbt", kind = "gathering", title = "Spillkveld", format = "physical", starts = "2099-12-01T18:00", ends = "2099-12-01T20:00",
-            pools = new { physical = new { } },
-        });
+        var evening = await Send(
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "gathering",
+                title = "Spillkveld",
+                format = "physical",
+                starts = "2099-12-01T18:00",
+                ends = "2099-12-01T20:00",
+                pools = new { physical = new { } },
+            }
+        );
         await Send(HttpMethod.Post, $"{evening}/confirm");
         await Send(HttpMethod.Post, $"{evening}/open");
-        await Send($"{evening}/registrations", new { mode = "physical", name = "Turid Hansen", phone = "22 33 44 55" });
+        await Send(
+            $"{evening}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Turid Hansen",
+                phone = "22 33 44 55",
+            }
+        );
         using var leader = await AtTheDesk("Nina Nordmann", "leader");
 
         // Without a mail server, the page has no form for messages.
-        await leader.Send(new(HttpMethod.Post, $"/desk/kbt/aktiviteter/{evening.Split('/')[^1]}/folk")
-        {
-            Content = new FormUrlEncodedContent([new("nr", "0123456789abcdef"), new("knapp", "beskjed"), new("beskjed", "Ta med et spill.")]),
-        });
+        await leader.Send(
+            new(HttpMethod.Post, $"/desk/kbt/aktiviteter/{evening.Split('/')[^1]}/folk")
+            {
+                Content = new FormUrlEncodedContent([
+                    new("nr", "0123456789abcdef"),
+                    new("knapp", "beskjed"),
+                    new("beskjed", "Ta med et spill."),
+                ]),
+            }
+        );
         await leader.Open("/desk/kbt/innsyn");
         await leader.Press("Søk", ("sok", "Turid Hansen"));
         await leader.Press("Vis alt");
@@ -111,9 +272,22 @@ internal sealed partial class GoldenStory
     {
         var person = await Id(HttpMethod.Post, "/v1/persons", new { name });
         await Send(HttpMethod.Put, $"/v1/centres/kbt/staff/{person}", new { role });
-        using var link = await Send(HttpMethod.Post, "/v1/keys", new { label = "Innlogging", organisation = "kbt", role, person, purpose = "sign-in-link" });
+        using var link = await Send(
+            HttpMethod.Post,
+            "/v1/keys",
+            new
+            {
+                label = "Innlogging",
+                organisation = "kbt",
+                role,
+                person,
+                purpose = "sign-in-link",
+            }
+        );
         Visitor staff = new(by.BaseAddress!);
-        await staff.Open($"/logg-inn?kode={(await link.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString()}");
+        await staff.Open(
+            $"/logg-inn?kode={(await link.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString()}"
+        );
         await staff.Press("Logg inn");
         return staff;
     }

@@ -7,14 +7,28 @@ internal sealed partial class GoldenStory
     {
         var location = new { kind = "house", centre = "havang" };
         string[] days = ["2026-01-05", "2099-12-28"];
-        var course = await Id(HttpMethod.Post, "/v1/activities", new
-        {
-            owner = "kbt", kind = "course", title = "Malekurs", format = "physical", location,
-            starts = $"{days[0]}T12:00", ends = $"{days[^1]}T14:00",
-            programme = days.Select(day => new { starts = $"{day}T12:00", ends = $"{day}T14:00", title = "Samling" }),
-            partners = new[] { new { id = "ks", role = "co-organiser" } },
-            pools = new { physical = new { } },
-        });
+        var course = await Id(
+            HttpMethod.Post,
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "course",
+                title = "Malekurs",
+                format = "physical",
+                location,
+                starts = $"{days[0]}T12:00",
+                ends = $"{days[^1]}T14:00",
+                programme = days.Select(day => new
+                {
+                    starts = $"{day}T12:00",
+                    ends = $"{day}T14:00",
+                    title = "Samling",
+                }),
+                partners = new[] { new { id = "ks", role = "co-organiser" } },
+                pools = new { physical = new { } },
+            }
+        );
         await Send(HttpMethod.Post, $"/v1/activities/{course}/confirm");
         await Send(HttpMethod.Post, $"/v1/activities/{course}/organisers/ks/leave");
         await Send(HttpMethod.Post, $"/v1/activities/{course}/hold", new { attended = new { physical = 6 } });
@@ -23,11 +37,19 @@ internal sealed partial class GoldenStory
         await staff.Press("Det går likevel");
         await staff.Press("Ja, de har sagt ja");
 
-        var cafe = await Send("/v1/offerings", new
-        {
-            owner = "kbt", kind = "drop-in", access = "walk-in", town = "Lillehammer", location,
-            texts = Texts("Gjestekafé"), publish = true,
-        });
+        var cafe = await Send(
+            "/v1/offerings",
+            new
+            {
+                owner = "kbt",
+                kind = "drop-in",
+                access = "walk-in",
+                town = "Lillehammer",
+                location,
+                texts = Texts("Gjestekafé"),
+                publish = true,
+            }
+        );
         await Send(HttpMethod.Post, $"{cafe}/hosts/havang", new { agrees = false });
     }
 }

@@ -6,7 +6,12 @@ internal sealed partial class GoldenStory
     private async Task MirroredPost()
     {
         const string address = "/v1/external-updates/kbt/post-17";
-        var post = new { texts = Texts("Speilet"), originalUrl = "https://senteret.example/speilet", originalDate = "2021-05-17" };
+        var post = new
+        {
+            texts = Texts("Speilet"),
+            originalUrl = "https://senteret.example/speilet",
+            originalDate = "2021-05-17",
+        };
         await Send(HttpMethod.Put, address, post);
         await Send(HttpMethod.Delete, address);
         await Send(HttpMethod.Put, address, post);

@@ -5,16 +5,48 @@ internal sealed partial class GoldenStory
 {
     private async Task ChangedPlace()
     {
-        var walk = await Send("/v1/activities", new
-        {
-            owner = "kbt", kind = "gathering", title = "Kveldstur", format = "physical", place = "Bymarka",
-            location = new { kind = "elsewhere" }, access = "sign-up", price = "50 kroner", signUpUntil = "2099-06-01",
-            starts = "2099-06-03T18:00", ends = "2099-06-03T20:00", pools = new { physical = new { } },
-        });
+        var walk = await Send(
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "gathering",
+                title = "Kveldstur",
+                format = "physical",
+                place = "Bymarka",
+                location = new { kind = "elsewhere" },
+                access = "sign-up",
+                price = "50 kroner",
+                signUpUntil = "2099-06-01",
+                starts = "2099-06-03T18:00",
+                ends = "2099-06-03T20:00",
+                pools = new { physical = new { } },
+            }
+        );
         await Send(HttpMethod.Post, $"{walk}/confirm");
         await Send(HttpMethod.Post, $"{walk}/open");
-        await Send($"{walk}/registrations", new { mode = "physical", name = "Odd Nordmann", phone = "22 33 44 66" });
-        await Send(HttpMethod.Patch, walk, new { profile = new { kind = "gathering", title = "Kveldstur", place = "Ladestien" } });
+        await Send(
+            $"{walk}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Odd Nordmann",
+                phone = "22 33 44 66",
+            }
+        );
+        await Send(
+            HttpMethod.Patch,
+            walk,
+            new
+            {
+                profile = new
+                {
+                    kind = "gathering",
+                    title = "Kveldstur",
+                    place = "Ladestien",
+                },
+            }
+        );
 
         using var organiser = await AtTheDesk("Unni Nordmann", "editor");
         await organiser.Open($"/desk/kbt/aktiviteter/{walk.Split('/')[^1]}/folk");

@@ -5,13 +5,31 @@ internal sealed partial class GoldenStory
 {
     private async Task ChangedParties()
     {
-        var there = await Send("/v1/consultations", new
-        {
-            kind = "oral-hearing", owner = "kbt", title = "Budsjettet", issuer = "Stortinget", deadline = Later, heldAt = Later, topics = new[] { "hope" },
-        });
+        var there = await Send(
+            "/v1/consultations",
+            new
+            {
+                kind = "oral-hearing",
+                owner = "kbt",
+                title = "Budsjettet",
+                issuer = "Stortinget",
+                deadline = Later,
+                heldAt = Later,
+                topics = new[] { "hope" },
+            }
+        );
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         await Send(HttpMethod.Post, $"{there}/open");
-        await Send(HttpMethod.Post, $"{there}/response", new { lead = "kbt", centres = new[] { "varres" }, quorum });
+        await Send(
+            HttpMethod.Post,
+            $"{there}/response",
+            new
+            {
+                lead = "kbt",
+                centres = new[] { "varres" },
+                quorum,
+            }
+        );
         await Send(HttpMethod.Put, $"{there}/response/centres/sagatun");
         await Send(HttpMethod.Delete, $"{there}/response/centres/sagatun");
         await Send(HttpMethod.Put, $"{there}/response/centres/sagatun");
@@ -36,30 +54,70 @@ internal sealed partial class GoldenStory
     private async Task ResumedSignOff()
     {
         var deadline = TestClock.Now.AddDays(60);
-        var there =
-            await Send("/v1/consultations", new { owner = "kbt", title = "Bolig", issuer = "Staten", deadline });
+        var there = await Send(
+            "/v1/consultations",
+            new
+            {
+                owner = "kbt",
+                title = "Bolig",
+                issuer = "Staten",
+                deadline,
+            }
+        );
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         await Send(HttpMethod.Post, $"{there}/open");
-        await Send(HttpMethod.Post, $"{there}/response", new { lead = "kbt", centres = new[] { "varres" }, quorum });
+        await Send(
+            HttpMethod.Post,
+            $"{there}/response",
+            new
+            {
+                lead = "kbt",
+                centres = new[] { "varres" },
+                quorum,
+            }
+        );
         await Send(HttpMethod.Patch, there, StoppingBefore(days: 900));
         await Until($"{there}/response", it => it.GetProperty("state").GetString() == "abandoned");
         await Send(HttpMethod.Patch, there, StoppingBefore(days: 0));
 
-        static object StoppingBefore(int days) => new
-        {
-            plan =
-                new { draftFreezeDays = days, commentStopDays = days, signOffStopDays = days, reminderDays = new[] { 1 } },
-        };
+        static object StoppingBefore(int days) =>
+            new
+            {
+                plan = new
+                {
+                    draftFreezeDays = days,
+                    commentStopDays = days,
+                    signOffStopDays = days,
+                    reminderDays = new[] { 1 },
+                },
+            };
     }
 
     private async Task ChangedHeadline()
     {
-        var opEd = new { kind = "op-ed", owner = "kbt", title = "Flere sentre", issuer = "Avisa", deadline = Later };
+        var opEd = new
+        {
+            kind = "op-ed",
+            owner = "kbt",
+            title = "Flere sentre",
+            issuer = "Avisa",
+            deadline = Later,
+        };
         var there = await Send("/v1/consultations", opEd);
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         var sections = new[] { new { title = "Kronikken", text = "Vi trenger flere." } };
         await Send(HttpMethod.Post, $"{there}/open");
-        await Send(HttpMethod.Post, $"{there}/response", new { lead = "kbt", centres = new[] { "varres" }, quorum, sections });
+        await Send(
+            HttpMethod.Post,
+            $"{there}/response",
+            new
+            {
+                lead = "kbt",
+                centres = new[] { "varres" },
+                quorum,
+                sections,
+            }
+        );
         await Send(HttpMethod.Post, $"{there}/response/freeze");
         await Send(HttpMethod.Post, $"{there}/response/signing");
         await Send(HttpMethod.Put, $"{there}/response/verdicts/varres", new { verdict = "abstain" });

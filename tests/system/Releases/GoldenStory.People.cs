@@ -11,46 +11,153 @@ internal sealed partial class GoldenStory
 {
     private async Task PeopleByName()
     {
-        var evening = await Send("/v1/activities", new
-        {
-            owner = "kbt", kind = "gathering", title = "Åpen kveld", summary = "Kom som du er.", format = "physical", place = "Trondheim",
-            starts = "2099-10-01T18:00", ends = "2099-10-01T20:00", organisers = new[] { "sagatun" }, pools = new { physical = new { capacity = 2 } },
-        });
+        var evening = await Send(
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "gathering",
+                title = "Åpen kveld",
+                summary = "Kom som du er.",
+                format = "physical",
+                place = "Trondheim",
+                starts = "2099-10-01T18:00",
+                ends = "2099-10-01T20:00",
+                organisers = new[] { "sagatun" },
+                pools = new { physical = new { capacity = 2 } },
+            }
+        );
         await Send(HttpMethod.Post, $"{evening}/organisers/sagatun/accept");
         await Send(HttpMethod.Post, $"{evening}/confirm");
         await Send(HttpMethod.Post, $"{evening}/open");
-        var first = await Send($"{evening}/registrations",
-            new { mode = "physical", name = "Kari Nordmann", email = "kari@example.org", phone = "22 33 44 55", note = "Bruker rullestol", externalId = "17" });
+        var first = await Send(
+            $"{evening}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Kari Nordmann",
+                email = "kari@example.org",
+                phone = "22 33 44 55",
+                note = "Bruker rullestol",
+                externalId = "17",
+            }
+        );
         await Send(HttpMethod.Patch, first, new { note = "Bruker rullestol, allergi mot nøtter" });
-        var second = await Send($"{evening}/registrations", new { mode = "physical", name = "Ola Nordmann", note = "Hørselshemmet" });
-        await Send($"{evening}/registrations", new { mode = "physical", name = "Per Hansen", phone = "40 40 40 40" });
+        var second = await Send(
+            $"{evening}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Ola Nordmann",
+                note = "Hørselshemmet",
+            }
+        );
+        await Send(
+            $"{evening}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Per Hansen",
+                phone = "40 40 40 40",
+            }
+        );
         await Send(HttpMethod.Post, $"{second}/cancel");
     }
 
     private async Task CorrectedMinutes()
     {
-        var past = await Send("/v1/activities", new
-        {
-            owner = "kbt", kind = "gathering", title = "Gruppearbeid om håp", format = "physical", period = "2025-10", pools = new { physical = new { } },
-        });
+        var past = await Send(
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "gathering",
+                title = "Gruppearbeid om håp",
+                format = "physical",
+                period = "2025-10",
+                pools = new { physical = new { } },
+            }
+        );
         await Send(HttpMethod.Post, $"{past}/confirm");
         await Send(HttpMethod.Post, $"{past}/hold");
-        await Send(HttpMethod.Put, $"{past}/minutes", new { title = "Referat", text = "Kari Nordmann fortalte om seg selv." }, "If-None-Match");
-        await Send(HttpMethod.Put, $"{past}/minutes", new { title = "Referat", text = "En deltaker fortalte om erfaringer." }, "If-Match", "\"1\"");
-        await Send(HttpMethod.Put, $"{past}/groupwork/1", new { question = "Hva gir håp?", summary = "Folk." }, "If-None-Match");
-        await Send(HttpMethod.Put, $"{past}/groupwork/1/tables/1", new { name = "Bord 1", notes = "Per Hansen sa noe om seg selv." }, "If-None-Match");
-        await Send(HttpMethod.Put, $"{past}/groupwork/1/tables/1", new { name = "Bord 1", notes = "Å bli trodd på." }, "If-Match", "\"1\"");
+        await Send(
+            HttpMethod.Put,
+            $"{past}/minutes",
+            new { title = "Referat", text = "Kari Nordmann fortalte om seg selv." },
+            "If-None-Match"
+        );
+        await Send(
+            HttpMethod.Put,
+            $"{past}/minutes",
+            new { title = "Referat", text = "En deltaker fortalte om erfaringer." },
+            "If-Match",
+            "\"1\""
+        );
+        await Send(
+            HttpMethod.Put,
+            $"{past}/groupwork/1",
+            new { question = "Hva gir håp?", summary = "Folk." },
+            "If-None-Match"
+        );
+        await Send(
+            HttpMethod.Put,
+            $"{past}/groupwork/1/tables/1",
+            new { name = "Bord 1", notes = "Per Hansen sa noe om seg selv." },
+            "If-None-Match"
+        );
+        await Send(
+            HttpMethod.Put,
+            $"{past}/groupwork/1/tables/1",
+            new { name = "Bord 1", notes = "Å bli trodd på." },
+            "If-Match",
+            "\"1\""
+        );
         await Send(HttpMethod.Post, $"{past}/report");
     }
 
     private async Task PicturesAndPages()
     {
-        var (shown, draft, removed) = (await Picture("Folk rundt et bord"), await Picture("Kari Nordmann på møtet"), await Picture("Et tomt rom"));
-        var update = await Send("/v1/updates", new { owner = "kbt", texts = Texts("Med bilde")[..1], picture = shown });
+        var (shown, draft, removed) = (
+            await Picture("Folk rundt et bord"),
+            await Picture("Kari Nordmann på møtet"),
+            await Picture("Et tomt rom")
+        );
+        var update = await Send(
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = Texts("Med bilde")[..1],
+                picture = shown,
+            }
+        );
         await Send(HttpMethod.Post, $"{update}/publish");
-        await Send("/v1/updates", new { owner = "kbt", texts = Texts("Utkast med bilde")[..1], picture = draft });
-        var pictures = new[] { removed, shown }.Select(id => new { id, caption = "Fra samlingen", credit = "KBT" });
-        await Send("/v1/updates", new { owner = "kbt", texts = Texts("Med bilder")[..1], pictures, byline = "Styret", publish = true });
+        await Send(
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = Texts("Utkast med bilde")[..1],
+                picture = draft,
+            }
+        );
+        var pictures = new[] { removed, shown }.Select(id => new
+        {
+            id,
+            caption = "Fra samlingen",
+            credit = "KBT",
+        });
+        await Send(
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = Texts("Med bilder")[..1],
+                pictures,
+                byline = "Styret",
+                publish = true,
+            }
+        );
         await Send(HttpMethod.Patch, "/v1/centres/kbt", new { logo = shown });
         await Send(HttpMethod.Patch, $"/v1/pictures/{shown}", new { alt = "Fire personer rundt et bord" });
         await Send(HttpMethod.Delete, $"/v1/pictures/{removed}");
@@ -63,16 +170,37 @@ internal sealed partial class GoldenStory
     private async Task Files()
     {
         var (report, unused) = (await File("rapport.pdf", ""), await File("ubrukt.pdf", ""));
-        var update = await Send("/v1/updates", new { owner = "kbt", texts = Texts("Med rapport")[..1], files = new[] { report }, material = new { kind = "report" } });
+        var update = await Send(
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = Texts("Med rapport")[..1],
+                files = new[] { report },
+                material = new { kind = "report" },
+            }
+        );
         await Send(HttpMethod.Post, $"{update}/publish");
-        await Send(HttpMethod.Patch, update, new { files = new[] { await File("rapport-2.pdf", $"&replaces={report}") } });
+        await Send(
+            HttpMethod.Patch,
+            update,
+            new { files = new[] { await File("rapport-2.pdf", $"&replaces={report}") } }
+        );
         await Send(HttpMethod.Delete, $"/v1/files/{unused}");
     }
 
     private async Task CorrectedPerson()
     {
-        var person = await Id(HttpMethod.Post, "/v1/persons", new { name = "Kari Normann", email = "kari@example.org" });
-        await Send(HttpMethod.Patch, $"/v1/persons/{person}", new { name = "Kari Nordmann", email = "kari.nordmann@example.org" });
+        var person = await Id(
+            HttpMethod.Post,
+            "/v1/persons",
+            new { name = "Kari Normann", email = "kari@example.org" }
+        );
+        await Send(
+            HttpMethod.Patch,
+            $"/v1/persons/{person}",
+            new { name = "Kari Nordmann", email = "kari.nordmann@example.org" }
+        );
     }
 
     private async Task<string> File(string name, string more)
@@ -86,7 +214,11 @@ internal sealed partial class GoldenStory
 
     private async Task<string> Picture(string alt)
     {
-        using ByteArrayContent file = new(await System.IO.File.ReadAllBytesAsync(Path.Combine(Repository.Root, "deploy", "demo", "pictures", "bord-480.jpg")));
+        using ByteArrayContent file = new(
+            await System.IO.File.ReadAllBytesAsync(
+                Path.Combine(Repository.Root, "deploy", "demo", "pictures", "bord-480.jpg")
+            )
+        );
         file.Headers.ContentType = new MediaTypeHeaderValue("image/jpeg");
         using var stored = await by.PostAsync($"/v1/pictures?owner=kbt&alt={Uri.EscapeDataString(alt)}", file);
         Assert.True(stored.IsSuccessStatusCode, await stored.Content.ReadAsStringAsync());

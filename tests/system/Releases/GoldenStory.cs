@@ -13,7 +13,18 @@ internal sealed partial class GoldenStory(HttpClient by)
     private const int Revisions = 105; // a snapshot is kept every hundred events
 
     private static readonly string[] conditional =
-        ["/publish", "/withdraw", "/confirm", "/open", "/hold", "/report", "/shape", "/merge", "/nedlagt/close", "/nedlagt/reopen"];
+    [
+        "/publish",
+        "/withdraw",
+        "/confirm",
+        "/open",
+        "/hold",
+        "/report",
+        "/shape",
+        "/merge",
+        "/nedlagt/close",
+        "/nedlagt/reopen",
+    ];
     private int _sent;
 
     public async Task Tell()
@@ -51,41 +62,115 @@ internal sealed partial class GoldenStory(HttpClient by)
 
     private async Task Profiles()
     {
-        await Send(HttpMethod.Put, "/v1/centres/havang", new
-        {
-            kind = "local", name = "Havang", place = "Lillehammer", region = "Innlandet", site = "https://havang.no", departments = new[] { "Kjøkkenet" },
-            values = new[] { "håp" },
-            board = new { mandate = "Drives av brukerne", seats = 5, termEnds = "2099-12-31" },
-        });
-        await Send(HttpMethod.Put, "/v1/members/trondheim",
-            new { kind = "municipality", name = "Trondheim", municipality = "5001", municipalityFrom = "2018-01-01" });
-        await Send(HttpMethod.Put, "/v1/networks/knutepunkt",
-            new { kind = "national", name = "Knutepunktet", goals = new[] { "Egenmakt" }, from = "2018-01-01" });
+        await Send(
+            HttpMethod.Put,
+            "/v1/centres/havang",
+            new
+            {
+                kind = "local",
+                name = "Havang",
+                place = "Lillehammer",
+                region = "Innlandet",
+                site = "https://havang.no",
+                departments = new[] { "Kjøkkenet" },
+                values = new[] { "håp" },
+                board = new
+                {
+                    mandate = "Drives av brukerne",
+                    seats = 5,
+                    termEnds = "2099-12-31",
+                },
+            }
+        );
+        await Send(
+            HttpMethod.Put,
+            "/v1/members/trondheim",
+            new
+            {
+                kind = "municipality",
+                name = "Trondheim",
+                municipality = "5001",
+                municipalityFrom = "2018-01-01",
+            }
+        );
+        await Send(
+            HttpMethod.Put,
+            "/v1/networks/knutepunkt",
+            new
+            {
+                kind = "national",
+                name = "Knutepunktet",
+                goals = new[] { "Egenmakt" },
+                from = "2018-01-01",
+            }
+        );
     }
 
     private async Task Memberships()
     {
         await Send(HttpMethod.Post, "/v1/networks/knutepunkt/invitations", new { member = "havang", role = "member" });
         await Send(HttpMethod.Post, "/v1/networks/knutepunkt/members/havang/accept");
-        await Send(HttpMethod.Post, "/v1/networks/knutepunkt/applications", new { member = "midtpunktet", role = "observer" });
-        await Send(HttpMethod.Post, "/v1/networks/knutepunkt/invitations", new { member = "stabburshella", role = "member" });
-        await Send(HttpMethod.Put, "/v1/networks/knutepunkt/members:sync",
-            new { members = new[] { new { member = "havang", role = "supporter" }, new { member = "ks", role = "observer" } } });
+        await Send(
+            HttpMethod.Post,
+            "/v1/networks/knutepunkt/applications",
+            new { member = "midtpunktet", role = "observer" }
+        );
+        await Send(
+            HttpMethod.Post,
+            "/v1/networks/knutepunkt/invitations",
+            new { member = "stabburshella", role = "member" }
+        );
+        await Send(
+            HttpMethod.Put,
+            "/v1/networks/knutepunkt/members:sync",
+            new
+            {
+                members = new[]
+                {
+                    new { member = "havang", role = "supporter" },
+                    new { member = "ks", role = "observer" },
+                },
+            }
+        );
         await Send(HttpMethod.Post, "/v1/networks/knutepunkt/members/ks/leave");
     }
 
     private async Task PeopleAndKeys()
     {
-        var stays = await Id(HttpMethod.Post, "/v1/persons", new { name = "Kari Nordmann", email = "kari@example.org" });
+        var stays = await Id(
+            HttpMethod.Post,
+            "/v1/persons",
+            new { name = "Kari Nordmann", email = "kari@example.org" }
+        );
         var goes = await Id(HttpMethod.Post, "/v1/persons", new { name = "Ola Nordmann", email = "ola@example.org" });
         await Send(HttpMethod.Put, $"/v1/centres/kbt/staff/{stays}", new { role = "leader" });
         await Send(HttpMethod.Put, $"/v1/centres/varres/staff/{stays}", new { role = "reader" });
         await Send(HttpMethod.Delete, $"/v1/centres/varres/staff/{stays}");
         await Send(HttpMethod.Put, $"/v1/centres/kbt/staff/{goes}", new { role = "editor" });
         await Send(HttpMethod.Post, $"/v1/persons/{goes}/erase");
-        await Send(HttpMethod.Post, "/v1/keys",
-            new { label = "Redaksjonen", organisation = "kbt", role = "editor", person = stays, scopes = new[] { "updates.write" }, expires = Later });
-        var lost = await Id(HttpMethod.Post, "/v1/keys", new { label = "Mistet", organisation = "kbt", role = "reader" });
+        await Send(
+            HttpMethod.Post,
+            "/v1/keys",
+            new
+            {
+                label = "Redaksjonen",
+                organisation = "kbt",
+                role = "editor",
+                person = stays,
+                scopes = new[] { "updates.write" },
+                expires = Later,
+            }
+        );
+        var lost = await Id(
+            HttpMethod.Post,
+            "/v1/keys",
+            new
+            {
+                label = "Mistet",
+                organisation = "kbt",
+                role = "reader",
+            }
+        );
         await Send(HttpMethod.Delete, $"/v1/keys/{lost}");
     }
 
@@ -97,9 +182,22 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Answer(update, "sagatun", "accept");
         await Answer(update, "sagatun", "withdraw");
         await Answer(update, "varres", "decline");
-        await Send(HttpMethod.Post, $"{update}/redactions", new { revision = 1, reason = "Et navn", languages = new[] { "nn" } });
+        await Send(
+            HttpMethod.Post,
+            $"{update}/redactions",
+            new
+            {
+                revision = 1,
+                reason = "Et navn",
+                languages = new[] { "nn" },
+            }
+        );
         var changed = await Draft("Får nytt innhold", "bikuben");
-        await Send(HttpMethod.Post, $"{changed}/consents/bikuben", new { answer = "accept", comment = "Ja, hvis datoen står." });
+        await Send(
+            HttpMethod.Post,
+            $"{changed}/consents/bikuben",
+            new { answer = "accept", comment = "Ja, hvis datoen står." }
+        );
         await Send(HttpMethod.Patch, changed, new { texts = Texts("Har nytt innhold"), newContent = true });
         await Send(HttpMethod.Post, $"{changed}/consents/kbt/read");
         await Send(HttpMethod.Delete, $"{changed}/consents/bikuben/comment");
@@ -116,7 +214,11 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Send(HttpMethod.Post, $"{update}/publish");
         for (var i = 0; i < Revisions; i++)
         {
-            await Send(HttpMethod.Patch, update, new { texts = Texts(string.Create(CultureInfo.InvariantCulture, $"Skrevet om {i}"))[..1] });
+            await Send(
+                HttpMethod.Patch,
+                update,
+                new { texts = Texts(string.Create(CultureInfo.InvariantCulture, $"Skrevet om {i}"))[..1] }
+            );
         }
     }
 
@@ -137,7 +239,11 @@ internal sealed partial class GoldenStory(HttpClient by)
     private async Task Schedules()
     {
         await Send(HttpMethod.Put, "/v1/networks/avsluttes", Network("Avsluttes", "2099-12-31"), "If-None-Match");
-        await Send(HttpMethod.Put, "/v1/networks/avsluttes/members:sync", new { members = new[] { new { member = "kbt", role = "coordinator" } } });
+        await Send(
+            HttpMethod.Put,
+            "/v1/networks/avsluttes/members:sync",
+            new { members = new[] { new { member = "kbt", role = "coordinator" } } }
+        );
         await Schedule(await Draft("Venter"), Later);
         var free = await Draft("Venter ikke");
         await Schedule(free, Later);
@@ -150,8 +256,18 @@ internal sealed partial class GoldenStory(HttpClient by)
     {
         // An earlier attempt may have closed the network.
         await Send(HttpMethod.Put, "/v1/networks/avsluttes", Network("Avsluttes", "2099-12-31"));
-        var (comes, missed) = (await Draft("Kommer ut"),
-            await Send("/v1/updates", new { owner = "kbt", texts = Texts("Kommer ikke ut"), networks = new[] { "avsluttes" } }));
+        var (comes, missed) = (
+            await Draft("Kommer ut"),
+            await Send(
+                "/v1/updates",
+                new
+                {
+                    owner = "kbt",
+                    texts = Texts("Kommer ikke ut"),
+                    networks = new[] { "avsluttes" },
+                }
+            )
+        );
         await Schedule(comes, In(soon.At));
         await Schedule(missed, In(soon.At));
         await Send(HttpMethod.Put, "/v1/networks/avsluttes", Network("Avsluttet", "2020-12-31"));
@@ -160,15 +276,41 @@ internal sealed partial class GoldenStory(HttpClient by)
         await Until(missed, it => !it.TryGetProperty("publishAt", out var at) || at.ValueKind == JsonValueKind.Null);
     }
 
-    private static object Network(string name, string to) => new { kind = "learning", name, from = "2020-01-01", to };
+    private static object Network(string name, string to) =>
+        new
+        {
+            kind = "learning",
+            name,
+            from = "2020-01-01",
+            to,
+        };
 
     /// <summary>One that is answered and given up, one that reminds, and one whose time runs out.</summary>
     private async Task Consultations()
     {
-        var there = await Found("Besvares", Later, new { draftFreezeDays = 21, commentStopDays = 10, signOffStopDays = 3, reminderDays = new[] { 7, 2 } });
-        await Send(HttpMethod.Patch, there, new { reference = "26/1", questions = new[] { "Støtter dere forslaget?" } });
-        await Send(HttpMethod.Put, $"{there}/response/sections/1", new { title = "Innledning", text = "Vi støtter forslaget, **med forbehold**." }, "If-Match",
-            "\"1\"");
+        var there = await Found(
+            "Besvares",
+            Later,
+            new
+            {
+                draftFreezeDays = 21,
+                commentStopDays = 10,
+                signOffStopDays = 3,
+                reminderDays = new[] { 7, 2 },
+            }
+        );
+        await Send(
+            HttpMethod.Patch,
+            there,
+            new { reference = "26/1", questions = new[] { "Støtter dere forslaget?" } }
+        );
+        await Send(
+            HttpMethod.Put,
+            $"{there}/response/sections/1",
+            new { title = "Innledning", text = "Vi støtter forslaget, **med forbehold**." },
+            "If-Match",
+            "\"1\""
+        );
         await Discussion(there);
         var hash = await Signing(there);
         foreach (var centre in new[] { "kbt", "sagatun" })
@@ -187,20 +329,44 @@ internal sealed partial class GoldenStory(HttpClient by)
 
     private async Task PassedDeadline(Soon soon)
     {
-        var passes = await Found("Går ut", In(soon.At), new { draftFreezeDays = 0, commentStopDays = 0, signOffStopDays = 0 });
+        var passes = await Found(
+            "Går ut",
+            In(soon.At),
+            new
+            {
+                draftFreezeDays = 0,
+                commentStopDays = 0,
+                signOffStopDays = 0,
+            }
+        );
         soon.Prepared();
-        await Until(passes, it => it.GetProperty("state").GetString() == "closed" && it.GetProperty("response").GetString() == "abandoned");
+        await Until(passes, it =>
+            it.GetProperty("state").GetString() == "closed" && it.GetProperty("response").GetString() == "abandoned"
+        );
     }
 
     private async Task Reminders(Soon soon)
     {
         // A day in Oslo, which has 23 or 25 hours twice a year.
         var deadline = Oslo.DaysBefore(soon.At, -1);
-        var reminds = await Found("Minner om", In(deadline), new { draftFreezeDays = 0, commentStopDays = 0, signOffStopDays = 0, reminderDays = new[] { 1 } });
+        var reminds = await Found(
+            "Minner om",
+            In(deadline),
+            new
+            {
+                draftFreezeDays = 0,
+                commentStopDays = 0,
+                signOffStopDays = 0,
+                reminderDays = new[] { 1 },
+            }
+        );
         await Signing(reminds);
         soon.Prepared();
-        await Until($"/v1/audit?stream=consultation/{reminds.Split('/')[^1]}&limit=100",
-            it => it.GetProperty("items").EnumerateArray().Any(one => one.GetProperty("type").GetString() == "consultation.centres_reminded"));
+        await Until($"/v1/audit?stream=consultation/{reminds.Split('/')[^1]}&limit=100", it =>
+            it.GetProperty("items")
+                .EnumerateArray()
+                .Any(one => one.GetProperty("type").GetString() == "consultation.centres_reminded")
+        );
 
         // Its day comes, and whoever reads it later would find something else.
         await Send(HttpMethod.Post, $"{reminds}/response/abandon", new { reason = "Påminnelsen kom" });
@@ -212,37 +378,110 @@ internal sealed partial class GoldenStory(HttpClient by)
     {
         var person = await Id(HttpMethod.Post, "/v1/persons", new { name = "Kari Nordmann" });
         await Send(HttpMethod.Put, $"/v1/centres/kbt/staff/{person}", new { role = "editor" });
-        using var issued = await Send(HttpMethod.Post, "/v1/keys", new { label = "Karis", organisation = "kbt", role = "editor", person });
+        using var issued = await Send(
+            HttpMethod.Post,
+            "/v1/keys",
+            new
+            {
+                label = "Karis",
+                organisation = "kbt",
+                role = "editor",
+                person,
+            }
+        );
         var key = (await issued.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString();
 
-        var there = await Found("Sendes", Later, new { draftFreezeDays = 21, commentStopDays = 10, signOffStopDays = 3 });
-        await Send(HttpMethod.Put, $"{there}/response/sections/1", new { title = "Innledning", text = "Ring oss på 22 33 44 55." }, "If-Match", "\"1\"");
+        var there = await Found(
+            "Sendes",
+            Later,
+            new
+            {
+                draftFreezeDays = 21,
+                commentStopDays = 10,
+                signOffStopDays = 3,
+            }
+        );
+        await Send(
+            HttpMethod.Put,
+            $"{there}/response/sections/1",
+            new { title = "Innledning", text = "Ring oss på 22 33 44 55." },
+            "If-Match",
+            "\"1\""
+        );
         await Replacement(there, key!);
         var hash = await Signing(there);
         await Judge(there, "kbt", new { verdict = "sign", read = new[] { new { section = 1, hash } } });
-        await Judge(there, "sagatun", new { verdict = "sign", at = "2026-05-17T12:00:00Z", read = new[] { new { section = 1, hash } } });
-        var finding = (await by.GetFromJsonAsync<JsonElement>($"{there}/response/findings")).GetProperty("items")[0].GetProperty("id").GetString();
-        using HttpRequestMessage confirm = new(
-            HttpMethod.Post, $"{there}/response/findings/{finding}/confirm") { Headers = { { "Authorization", $"Bearer {key}" } } };
+        await Judge(
+            there,
+            "sagatun",
+            new
+            {
+                verdict = "sign",
+                at = "2026-05-17T12:00:00Z",
+                read = new[] { new { section = 1, hash } },
+            }
+        );
+        var finding = (await by.GetFromJsonAsync<JsonElement>($"{there}/response/findings"))
+            .GetProperty("items")[0]
+            .GetProperty("id")
+            .GetString();
+        using HttpRequestMessage confirm = new(HttpMethod.Post, $"{there}/response/findings/{finding}/confirm")
+        {
+            Headers = { { "Authorization", $"Bearer {key}" } },
+        };
         Assert.True((await by.SendAsync(confirm)).IsSuccessStatusCode);
-        await Send(HttpMethod.Post, $"{there}/response/submit", new { format = "markdown", channel = "regjeringen.no" });
-        await Send(HttpMethod.Patch, $"{there}/submission", new { receipt = "Mottatt", publishedUrl = "https://example.org/17" });
-        await Send(HttpMethod.Put, $"{there}/submission/outcome",
-            new { points = new[] { new { asked = "At det nevnes", outcome = "partly", note = "Prop. 1" } } });
+        await Send(
+            HttpMethod.Post,
+            $"{there}/response/submit",
+            new { format = "markdown", channel = "regjeringen.no" }
+        );
+        await Send(
+            HttpMethod.Patch,
+            $"{there}/submission",
+            new { receipt = "Mottatt", publishedUrl = "https://example.org/17" }
+        );
+        await Send(
+            HttpMethod.Put,
+            $"{there}/submission/outcome",
+            new
+            {
+                points = new[]
+                {
+                    new
+                    {
+                        asked = "At det nevnes",
+                        outcome = "partly",
+                        note = "Prop. 1",
+                    },
+                },
+            }
+        );
     }
 
     /// <summary>The operator chooses another text than the centre's, which writes its own again.</summary>
     private async Task Replacement(string there, string key)
     {
         await Write("Skriv til oss.", "\"2\"");
-        await Send(HttpMethod.Put, $"{there}/response/sections/1", new { title = "Innledning", text = "Kom til oss.", replaces = true }, "If-Match", "\"3\"");
+        await Send(
+            HttpMethod.Put,
+            $"{there}/response/sections/1",
+            new
+            {
+                title = "Innledning",
+                text = "Kom til oss.",
+                replaces = true,
+            },
+            "If-Match",
+            "\"3\""
+        );
         await Write("Ring oss på 22 33 44 55.", "\"4\"");
 
         async Task Write(string text, string version)
         {
             using HttpRequestMessage write = new(HttpMethod.Put, $"{there}/response/sections/1")
             {
-                Headers = { { "Authorization", $"Bearer {key}" }, { "If-Match", version } }, Content = JsonContent.Create(new { title = "Innledning", text }),
+                Headers = { { "Authorization", $"Bearer {key}" }, { "If-Match", version } },
+                Content = JsonContent.Create(new { title = "Innledning", text }),
             };
             Assert.True((await by.SendAsync(write)).IsSuccessStatusCode);
         }
@@ -252,31 +491,65 @@ internal sealed partial class GoldenStory(HttpClient by)
     {
         foreach (var instead in new[] { "liker", "avviser" })
         {
-            await Send(HttpMethod.Post, $"{there}/response/sections/1/amendments", new { basedOn = 2, from = 3, to = 10, replacement = instead });
+            await Send(
+                HttpMethod.Post,
+                $"{there}/response/sections/1/amendments",
+                new
+                {
+                    basedOn = 2,
+                    from = 3,
+                    to = 10,
+                    replacement = instead,
+                }
+            );
         }
 
         await Send(HttpMethod.Post, $"{there}/response/amendments/1/accept");
-        await Send(HttpMethod.Post, $"{there}/response/amendments/2/reject", new { reason = "Det er ikke det vi mener" });
+        await Send(
+            HttpMethod.Post,
+            $"{there}/response/amendments/2/reject",
+            new { reason = "Det er ikke det vi mener" }
+        );
         await Send(HttpMethod.Post, $"{there}/response/sections/1/comments", new { text = "Er vi enige?" });
         await Send(HttpMethod.Post, $"{there}/response/sections/1/comments", new { text = "Ja.", thread = 1 });
         await Send(HttpMethod.Post, $"{there}/response/comments/1/resolve");
     }
 
-    private static string In(DateTimeOffset at) => at.ToUniversalTime().ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+    private static string In(DateTimeOffset at) =>
+        at.ToUniversalTime().ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 
     /// <summary>An open one with the response of two centres begun.</summary>
     private async Task<string> Found(string title, string deadline, object plan)
     {
-        var there = await Send("/v1/consultations", new
-        {
-            owner = "kbt", title, issuer = "Departementet", deadline, plan, documents = new[] { new { title = "Notat", url = "https://example.org/notat" } },
-        });
+        var there = await Send(
+            "/v1/consultations",
+            new
+            {
+                owner = "kbt",
+                title,
+                issuer = "Departementet",
+                deadline,
+                plan,
+                documents = new[] { new { title = "Notat", url = "https://example.org/notat" } },
+            }
+        );
         await Send(HttpMethod.Post, $"{there}/open");
-        await Send(HttpMethod.Post, $"{there}/response", new
-        {
-            lead = "kbt", centres = new[] { "sagatun" }, quorum = new { atLeast = 2, mustSign = new[] { "kbt" }, ifMissed = "do-not-submit" },
-            sections = new[] { new { title = "Innledning", text = "Vi støtter forslaget." } },
-        });
+        await Send(
+            HttpMethod.Post,
+            $"{there}/response",
+            new
+            {
+                lead = "kbt",
+                centres = new[] { "sagatun" },
+                quorum = new
+                {
+                    atLeast = 2,
+                    mustSign = new[] { "kbt" },
+                    ifMissed = "do-not-submit",
+                },
+                sections = new[] { new { title = "Innledning", text = "Vi støtter forslaget." } },
+            }
+        );
         return there;
     }
 
@@ -285,24 +558,49 @@ internal sealed partial class GoldenStory(HttpClient by)
     {
         await Send(HttpMethod.Post, $"{there}/response/freeze");
         await Send(HttpMethod.Post, $"{there}/response/signing");
-        return (await by.GetFromJsonAsync<JsonElement>($"{there}/response/sections/1")).GetProperty("hash").GetString()!;
+        return (await by.GetFromJsonAsync<JsonElement>($"{there}/response/sections/1"))
+            .GetProperty("hash")
+            .GetString()!;
     }
 
-    private async Task Judge(string there, string centre, object verdict) => await Send(HttpMethod.Put, $"{there}/response/verdicts/{centre}", verdict);
+    private async Task Judge(string there, string centre, object verdict) =>
+        await Send(HttpMethod.Put, $"{there}/response/verdicts/{centre}", verdict);
 
-    private async Task Schedule(string update, string at) => await Send(HttpMethod.Put, $"{update}/schedule", new { publishAt = at });
+    private async Task Schedule(string update, string at) =>
+        await Send(HttpMethod.Put, $"{update}/schedule", new { publishAt = at });
 
-    private async Task Answer(string update, string centre, string answer) => await Send(HttpMethod.Post, $"{update}/consents/{centre}", new { answer });
+    private async Task Answer(string update, string centre, string answer) =>
+        await Send(HttpMethod.Post, $"{update}/consents/{centre}", new { answer });
 
     private Task<string> Draft(string title, params string[] invited) =>
-        Send("/v1/updates", new { owner = "kbt", texts = Texts(title), topics = new[] { "hope" }, tags = new[] { "golden" }, networks = new[] { "knutepunkt" },
-            inviteCentres = invited });
+        Send(
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = Texts(title),
+                topics = new[] { "hope" },
+                tags = new[] { "golden" },
+                networks = new[] { "knutepunkt" },
+                inviteCentres = invited,
+            }
+        );
 
     private static object[] Texts(string title) =>
-    [
-        new { language = "nb", title, body = $"{title}: **alle** er velkomne." },
-        new { language = "nn", title = $"{title} (nn)", body = $"{title}: **alle** er velkomne, på nynorsk." },
-    ];
+        [
+            new
+            {
+                language = "nb",
+                title,
+                body = $"{title}: **alle** er velkomne.",
+            },
+            new
+            {
+                language = "nn",
+                title = $"{title} (nn)",
+                body = $"{title}: **alle** er velkomne, på nynorsk.",
+            },
+        ];
 
     private async Task Until(string address, Func<JsonElement, bool> holds)
     {
@@ -325,17 +623,32 @@ internal sealed partial class GoldenStory(HttpClient by)
         return answer.Headers.Location!.ToString();
     }
 
-    private async Task<HttpResponseMessage> Send(HttpMethod method, string address, object? body = null, string condition = "If-Match", string version = "*")
+    private async Task<HttpResponseMessage> Send(
+        HttpMethod method,
+        string address,
+        object? body = null,
+        string condition = "If-Match",
+        string version = "*"
+    )
     {
-        using HttpRequestMessage request = new(method, address) { Content = body is null ? null : JsonContent.Create(body, body.GetType()) };
-        request.Headers.TryAddWithoutValidation("Idempotency-Key", string.Create(CultureInfo.InvariantCulture, $"golden-{_sent++}"));
+        using HttpRequestMessage request = new(method, address)
+        {
+            Content = body is null ? null : JsonContent.Create(body, body.GetType()),
+        };
+        request.Headers.TryAddWithoutValidation(
+            "Idempotency-Key",
+            string.Create(CultureInfo.InvariantCulture, $"golden-{_sent++}")
+        );
         if (method != HttpMethod.Post || conditional.Any(it => address.EndsWith(it, StringComparison.Ordinal)))
         {
             request.Headers.TryAddWithoutValidation(condition, version);
         }
 
         var answer = await by.SendAsync(request);
-        Assert.True(answer.IsSuccessStatusCode, $"{method} {address}: {(int)answer.StatusCode} {await answer.Content.ReadAsStringAsync()}");
+        Assert.True(
+            answer.IsSuccessStatusCode,
+            $"{method} {address}: {(int)answer.StatusCode} {await answer.Content.ReadAsStringAsync()}"
+        );
         return answer;
     }
 }

@@ -20,7 +20,8 @@ public class RaisingTheLevel
         Assert.True(
             changed.Count == 0 || Migrations.Form > level,
             $"The {string.Join(" and ", changed)} differ from {Last.Version}. Raise Migrations.Form, "
-            + $"and add a migration that begins with \"-- form {level + 1}\".");
+                + $"and add a migration that begins with \"-- form {level + 1}\"."
+        );
     }
 
     [Theory, InlineData("sqlite"), InlineData("postgres")]
@@ -41,8 +42,11 @@ public class RaisingTheLevel
         Assert.Equal(["events", "grain contracts", "search terms"], await ChangedSince(new("0.3.0")));
 
     [Fact]
-    public void the_form_of_an_event_has_unset_fields_and_all_enum_values() => Assert.Equal(
-        """{"Note":"String","Kind":["Unspecified | Utc | Local"]}""", EventForms.Of(typeof(Example)).ToJsonString());
+    public void the_form_of_an_event_has_unset_fields_and_all_enum_values() =>
+        Assert.Equal(
+            """{"Note":"String","Kind":["Unspecified | Utc | Local"]}""",
+            EventForms.Of(typeof(Example)).ToJsonString()
+        );
 
     [Fact]
     public void the_golden_file_of_event_forms_equals_the_code_that_writes_it() =>

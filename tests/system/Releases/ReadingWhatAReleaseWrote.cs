@@ -83,7 +83,8 @@ public class ReadingWhatAReleaseWrote
     {
         await using var data = GoldenData.Of(new(version));
         data.Run(
-            "DELETE FROM update_row; DELETE FROM feed_entry; DELETE FROM centre_row; INSERT INTO installation (name, value) VALUES ('rebuild-due', 'now')");
+            "DELETE FROM update_row; DELETE FROM feed_entry; DELETE FROM centre_row; INSERT INTO installation (name, value) VALUES ('rebuild-due', 'now')"
+        );
 
         await AnswersAsThen(version, data, data.Home);
         Assert.Empty(data.Rows("SELECT name FROM installation WHERE name = 'rebuild-due'"));
@@ -131,7 +132,8 @@ public class ReadingWhatAReleaseWrote
     {
         var activities = data.Rows("SELECT id FROM activity_row").Select(it => (string)it[0]);
         var texts = data.Rows("SELECT id FROM consultation_row").Select(it => (string)it[0]);
-        var sources = activities.Select(it => (Id: it, Update: ActivityAnnouncement.IdFor(new(it)).Value))
+        var sources = activities
+            .Select(it => (Id: it, Update: ActivityAnnouncement.IdFor(new(it)).Value))
             .Concat(texts.Select(it => (Id: it, Update: SubmissionAnnouncement.IdFor(new(it)).Value)))
             .ToArray();
         var updates = data.Rows("SELECT id, COALESCE(announced_activity, announced_text, '') FROM update_row");

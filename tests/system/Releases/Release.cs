@@ -21,8 +21,14 @@ internal sealed record Release(string Version)
 
     /// <summary>All that have files, oldest first.</summary>
     public static ImmutableArray<Release> All =>
-        [.. Directory.GetDirectories(Root).Select(it => Path.GetFileName(it)).Where(it => char.IsAsciiDigit(it[0])).OrderBy(System.Version.Parse)
-            .Select(it => new Release(it))];
+        [
+            .. Directory
+                .GetDirectories(Root)
+                .Select(it => Path.GetFileName(it))
+                .Where(it => char.IsAsciiDigit(it[0]))
+                .OrderBy(System.Version.Parse)
+                .Select(it => new Release(it)),
+        ];
 
     /// <summary>The same for theories.</summary>
     public static TheoryData<string> Versions => [.. All.Select(it => it.Version)];
@@ -59,11 +65,16 @@ internal sealed record Release(string Version)
     /// without Orleans, and has "embedded" and "embedded-postgres", written that way.
     /// </summary>
     public ImmutableArray<string> Variants =>
-        [.. Directory.GetFiles(Path.Combine(Root, Version), "data*.zip").Select(it => Path.GetFileNameWithoutExtension(it)["data".Length..].TrimStart('-'))
-            .Order(StringComparer.Ordinal)];
+        [
+            .. Directory
+                .GetFiles(Path.Combine(Root, Version), "data*.zip")
+                .Select(it => Path.GetFileNameWithoutExtension(it)["data".Length..].TrimStart('-'))
+                .Order(StringComparer.Ordinal),
+        ];
 
     /// <summary>Everything that a release keeps.</summary>
-    public ImmutableArray<string> Files => [Data, Contracts, Payloads, Description, Answers(GoldenAnswers.Public), Answers(GoldenAnswers.Operator)];
+    public ImmutableArray<string> Files =>
+        [Data, Contracts, Payloads, Description, Answers(GoldenAnswers.Public), Answers(GoldenAnswers.Operator)];
 
     private static string Root => Path.Combine(Repository.Root, "tests", "Releases");
 
@@ -78,8 +89,16 @@ internal sealed record Release(string Version)
     public bool Lacks(string file) => Lacks(file, Environment.GetEnvironmentVariable("NETWORK_TEST_WRITE") == "1");
 
     /// <summary>The same where writing is asked for, or not. What a release that is out lacks is refused.</summary>
-    public bool Lacks(string file, bool isAsked) => isAsked && !File.Exists(file) && (IsOut ? throw new InvalidOperationException(
-        $"{Version} is out, and its files are never written again: {Path.GetFileName(file)} is in {Commit}, of which it was made. For what comes after it raise <Version> in Directory.Build.props.") : true);
+    public bool Lacks(string file, bool isAsked) =>
+        isAsked
+        && !File.Exists(file)
+        && (
+            IsOut
+                ? throw new InvalidOperationException(
+                    $"{Version} is out, and its files are never written again: {Path.GetFileName(file)} is in {Commit}, of which it was made. For what comes after it raise <Version> in Directory.Build.props."
+                )
+                : true
+        );
 
     /// <summary>Writes a file that is asked for and not there.</summary>
     public void Write(string file, Func<string> text)

@@ -13,7 +13,8 @@ public class RememberingEveryEvent
 {
     public static TheoryData<string> Versions => Release.Versions;
 
-    private static IReadOnlyCollection<string> Known { get; } = [.. Concepts.All.SelectMany(it => Concepts.EventNames(Concepts.Parts(it)[1]))];
+    private static IReadOnlyCollection<string> Known { get; } =
+    [.. Concepts.All.SelectMany(it => Concepts.EventNames(Concepts.Parts(it)[1]))];
 
     /// <summary>
     /// No program can cause these: days that differed are forgotten a month later, and only an upgrade converts repeats.
@@ -22,9 +23,14 @@ public class RememberingEveryEvent
     /// </summary>
     private static readonly string[] ofALaterDay =
     [
-        "hours.tidied", "offering.tidied", "activity.repeats_converted",
-        "activity.schedule_lost", "activity.schedule_confirmed", "activity.registration_closed",
-        "person.sign_in_address_confirmed", "person.sign_in_address_revoked",
+        "hours.tidied",
+        "offering.tidied",
+        "activity.repeats_converted",
+        "activity.schedule_lost",
+        "activity.schedule_confirmed",
+        "activity.registration_closed",
+        "person.sign_in_address_confirmed",
+        "person.sign_in_address_revoked",
     ];
 
     [Fact]
@@ -36,34 +42,56 @@ public class RememberingEveryEvent
 
         var missing = Known.Except(golden).Except(ofALaterDay).ToList();
 
-        Assert.True(missing.Count == 0, $"No release has {string.Join(", ", missing)}: have it happen in GoldenStory, then {Release.HowToWrite}.");
+        Assert.True(
+            missing.Count == 0,
+            $"No release has {string.Join(", ", missing)}: have it happen in GoldenStory, then {Release.HowToWrite}."
+        );
     }
 
     [Theory, MemberData(nameof(Versions))]
-    public async Task knows_each_by_its_name(string version) => Assert.Empty((await Events(new(version))).Select(it => it.Type).Except(Known));
+    public async Task knows_each_by_its_name(string version) =>
+        Assert.Empty((await Events(new(version))).Select(it => it.Type).Except(Known));
 
     /// <summary>The hash of an event's texts belongs to the event log, which stores them beside it, and not to the event.</summary>
     [Theory, MemberData(nameof(Versions))]
-    public async Task has_everything_that_each_had(string version) => Assert.Empty(
-        (await Events(new(version)))
-            .SelectMany(it => Differences.Of(it.Type, JsonNode.Parse(it.Payload), JsonNode.Parse(ReadAndWritten(it.Type, it.Payload)), "textsHash"))
-            .Distinct());
+    public async Task has_everything_that_each_had(string version) =>
+        Assert.Empty(
+            (await Events(new(version)))
+                .SelectMany(it =>
+                    Differences.Of(
+                        it.Type,
+                        JsonNode.Parse(it.Payload),
+                        JsonNode.Parse(ReadAndWritten(it.Type, it.Payload)),
+                        "textsHash"
+                    )
+                )
+                .Distinct()
+        );
 
     private static string ReadAndWritten(string type, string payload)
     {
-        var events = Concepts.All.Select(it => Concepts.Parts(it)[1]).Single(it => Concepts.EventNames(it).Contains(type));
+        var events = Concepts
+            .All.Select(it => Concepts.Parts(it)[1])
+            .Single(it => Concepts.EventNames(it).Contains(type));
         var json = typeof(EventJson<>).MakeGenericType(events);
         return (string)json.GetMethod("Write")!.Invoke(null, [json.GetMethod("Read")!.Invoke(null, [type, payload])])!;
     }
 
     /// <summary>One of each type as this version writes it, a line each.</summary>
-    public static string Text() => $"{{\n{string.Join(",\n", Known.Order(StringComparer.Ordinal).Select(type => $"\"{type}\": {Sample(type)}"))}\n}}\n";
+    public static string Text() =>
+        $"{{\n{string.Join(",\n", Known.Order(StringComparer.Ordinal).Select(type => $"\"{type}\": {Sample(type)}"))}\n}}\n";
 
     private static string Sample(string type)
     {
-        var events = Concepts.All.Select(it => Concepts.Parts(it)[1]).Single(it => Concepts.EventNames(it).Contains(type));
-        var one = events.GetCustomAttributes<JsonDerivedTypeAttribute>().Single(it => (string)it.TypeDiscriminator! == type).DerivedType;
-        return (string)typeof(EventJson<>).MakeGenericType(events).GetMethod("Write")!.Invoke(null, [new Samples().Of(one)])!;
+        var events = Concepts
+            .All.Select(it => Concepts.Parts(it)[1])
+            .Single(it => Concepts.EventNames(it).Contains(type));
+        var one = events
+            .GetCustomAttributes<JsonDerivedTypeAttribute>()
+            .Single(it => (string)it.TypeDiscriminator! == type)
+            .DerivedType;
+        return (string)
+            typeof(EventJson<>).MakeGenericType(events).GetMethod("Write")!.Invoke(null, [new Samples().Of(one)])!;
     }
 
     /// <summary>Those in the journal of its data, and one of each type.</summary>
@@ -71,7 +99,16 @@ public class RememberingEveryEvent
     {
         await using var data = GoldenData.Of(release);
         var samples = File.Exists(release.Events)
-            ? JsonNode.Parse(await File.ReadAllTextAsync(release.Events))!.AsObject().Select(it => (it.Key, it.Value!.ToJsonString())) : [];
-        return [.. data.Rows("SELECT type, payload FROM journal ORDER BY position").Select(it => ((string)it[0], (string)it[1])), .. samples];
+            ? JsonNode
+                .Parse(await File.ReadAllTextAsync(release.Events))!
+                .AsObject()
+                .Select(it => (it.Key, it.Value!.ToJsonString()))
+            : [];
+        return
+        [
+            .. data.Rows("SELECT type, payload FROM journal ORDER BY position")
+                .Select(it => ((string)it[0], (string)it[1])),
+            .. samples,
+        ];
     }
 }

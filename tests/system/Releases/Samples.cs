@@ -31,8 +31,11 @@ internal sealed class Samples
             var it when it == typeof(TimeOnly) => new TimeOnly(12, 0).AddMinutes(number),
             var it when it.GetCustomAttribute<IdFormatAttribute>() is { } format => Id(it, format, number),
             { IsEnum: true } it => Enum.GetValues(it).GetValue(1 + (number % (Enum.GetValues(it).Length - 1)))!,
-            { IsGenericType: true } it when it.GetGenericTypeDefinition() == typeof(ImmutableArray<>) => List(it.GetGenericArguments()[0]),
-            { IsGenericType: true } it when it.GetGenericTypeDefinition() == typeof(ImmutableSortedDictionary<,>) => Dictionary(it),
+            { IsGenericType: true } it when it.GetGenericTypeDefinition() == typeof(ImmutableArray<>) => List(
+                it.GetGenericArguments()[0]
+            ),
+            { IsGenericType: true } it when it.GetGenericTypeDefinition() == typeof(ImmutableSortedDictionary<,>) =>
+                Dictionary(it),
             var it => Made(it),
         };
     }
@@ -41,7 +44,10 @@ internal sealed class Samples
     private static object Id(Type type, IdFormatAttribute format, int number)
     {
         string[] values = [$"{format.Example}-{number}", $"{format.Example}{number}", format.Example];
-        return Activator.CreateInstance(type, values.First(it => (bool)type.GetMethod("TryFrom")!.Invoke(null, [it, null])!))!;
+        return Activator.CreateInstance(
+            type,
+            values.First(it => (bool)type.GetMethod("TryFrom")!.Invoke(null, [it, null])!)
+        )!;
     }
 
     private object List(Type element)
@@ -49,7 +55,9 @@ internal sealed class Samples
         var two = Array.CreateInstance(element, 2);
         two.SetValue(Of(element), 0);
         two.SetValue(Of(element), 1);
-        var create = typeof(ImmutableArray).GetMethods().Single(it => it.Name == "Create" && it.GetParameters() is [{ ParameterType.IsArray: true }]);
+        var create = typeof(ImmutableArray)
+            .GetMethods()
+            .Single(it => it.Name == "Create" && it.GetParameters() is [{ ParameterType.IsArray: true }]);
         return create.MakeGenericMethod(element).Invoke(null, [two])!;
     }
 

@@ -8,27 +8,35 @@ public class SpeakingWithAnotherRelease
 {
     [Fact]
     public async Task has_every_grain_method_and_member_that_it_had() =>
-        Assert.Empty((await Neighbours()).SelectMany(it => Differences.Of(it.Version, Parsed(it.Contracts), WireContract.Now())));
+        Assert.Empty(
+            (await Neighbours()).SelectMany(it => Differences.Of(it.Version, Parsed(it.Contracts), WireContract.Now()))
+        );
 
     [Fact]
-    public void has_nothing_that_its_own_files_have_not() => Kept(it => Differences.Of("now", WireContract.Now(), Parsed(it.Contracts)));
+    public void has_nothing_that_its_own_files_have_not() =>
+        Kept(it => Differences.Of("now", WireContract.Now(), Parsed(it.Contracts)));
 
     [Fact]
-    public async Task reads_the_bytes_that_it_sent() => Assert.Empty(
-        from release in await Neighbours()
-        from difference in Misread(release.Version, Parsed(release.Payloads))
-        select difference);
+    public async Task reads_the_bytes_that_it_sent() =>
+        Assert.Empty(
+            from release in await Neighbours()
+            from difference in Misread(release.Version, Parsed(release.Payloads))
+            select difference
+        );
 
     /// <summary>Finds a type that cannot be written when it is added, and not on the day of the release.</summary>
     [Fact]
     public void reads_the_bytes_that_this_version_sends() =>
         Assert.Empty(Misread(Release.Current.Version, JsonNode.Parse(WirePayloads.Text())!));
 
-    [Fact] public async Task never_meets_0_3_0() => Assert.NotNull(await FullStop.After(new Release("0.3.0")));
+    [Fact]
+    public async Task never_meets_0_3_0() => Assert.NotNull(await FullStop.After(new Release("0.3.0")));
 
     [Fact]
     public void has_bytes_of_everything_that_crosses() =>
-        Kept(it => WirePayloads.Types.Select(WireContract.Name).Except(Parsed(it.Payloads).AsObject().Select(line => line.Key)));
+        Kept(it =>
+            WirePayloads.Types.Select(WireContract.Name).Except(Parsed(it.Payloads).AsObject().Select(line => line.Key))
+        );
 
     /// <summary>The releases that can be in one cluster with this version. All others stop before it starts, and calls may change.</summary>
     private static async Task<IEnumerable<Release>> Neighbours()
@@ -49,8 +57,10 @@ public class SpeakingWithAnotherRelease
     private static void Kept(Func<Release, IEnumerable<string>> missing)
     {
         string[] lacking = Release.Current.IsWritten ? [.. missing(Release.Current)] : [];
-        Assert.True(lacking.Length == 0,
-            $"The files of {Release.Current.Version} do not know what is new ({string.Join("; ", lacking)}): {Release.HowToWrite}.");
+        Assert.True(
+            lacking.Length == 0,
+            $"The files of {Release.Current.Version} do not know what is new ({string.Join("; ", lacking)}): {Release.HowToWrite}."
+        );
     }
 
     private static IEnumerable<string> Misread(string version, JsonNode payloads) =>

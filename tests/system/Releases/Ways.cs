@@ -15,9 +15,13 @@ internal static class Ways
 
     // Feeds and histories go on for long with more of the same.
     private static IEnumerable<string> Next(string list, JsonNode? answer) =>
-        answer is JsonObject page && page["next"] is JsonValue next && !list.StartsWith("/v1/feeds/", StringComparison.Ordinal)
-            && !list.EndsWith("/revisions", StringComparison.Ordinal)
-        && !(list == "/v1/changes" && page["items"]!.AsArray().Count == 0) ? [next.GetValue<string>()] : [];
+        answer is JsonObject page
+        && page["next"] is JsonValue next
+        && !list.StartsWith("/v1/feeds/", StringComparison.Ordinal)
+        && !list.EndsWith("/revisions", StringComparison.Ordinal)
+        && !(list == "/v1/changes" && page["items"]!.AsArray().Count == 0)
+            ? [next.GetValue<string>()]
+            : [];
 
     private static string[] Into(string list, JsonNode item)
     {
@@ -30,8 +34,19 @@ internal static class Ways
             "/v1/feeds" => [$"{list}/{item["feed"]}?limit=3"],
             "/v1/updates" => [$"{list}/{Id()}", $"{list}/{Id()}/revisions?limit=2", $"{list}/{Id()}/revisions/1"],
             "/v1/activities" =>
-                [$"{list}/{Id()}", $"{list}/{Id()}/registrations", $"{list}/{Id()}/minutes", $"{list}/{Id()}/groupwork"],
-            "/v1/consultations" => [$"{list}/{Id()}", $"{list}/{Id()}/response", $"{list}/{Id()}/response/sections/1", $"{list}/{Id()}/submission"],
+            [
+                $"{list}/{Id()}",
+                $"{list}/{Id()}/registrations",
+                $"{list}/{Id()}/minutes",
+                $"{list}/{Id()}/groupwork",
+            ],
+            "/v1/consultations" =>
+            [
+                $"{list}/{Id()}",
+                $"{list}/{Id()}/response",
+                $"{list}/{Id()}/response/sections/1",
+                $"{list}/{Id()}/submission",
+            ],
             "/v1/pages" => [$"{list}/{Id()}"],
             "/v1/audit" => OfStream(item["stream"]!.GetValue<string>()),
             "/v1/changes" when item["type"]!.GetValue<string>() == "update.withdrawn" => [$"/v1/updates/{Id()}"],
@@ -40,14 +55,15 @@ internal static class Ways
     }
 
     /// <summary>The audit log also names the things that no list has, or no longer has.</summary>
-    private static string[] OfStream(string stream) => stream.Split('/') switch
-    {
-        ["person", var id] => [$"/v1/persons/{id}", $"/v1/persons/{id}/export"],
-        ["offering", var id] => [$"/v1/offerings/{id}"],
-        ["file", var id] => [$"/v1/files/{id}"],
-        ["picture", var id] => [$"/v1/pictures/{id}"],
-        ["evaluation", var id] => [$"/v1/activities/{id}/evaluation", $"/v1/activities/{id}/evaluation/results"],
-        ["recommendations", var id] => [$"/v1/updates/{id}/recommendations"],
-        _ => [],
-    };
+    private static string[] OfStream(string stream) =>
+        stream.Split('/') switch
+        {
+            ["person", var id] => [$"/v1/persons/{id}", $"/v1/persons/{id}/export"],
+            ["offering", var id] => [$"/v1/offerings/{id}"],
+            ["file", var id] => [$"/v1/files/{id}"],
+            ["picture", var id] => [$"/v1/pictures/{id}"],
+            ["evaluation", var id] => [$"/v1/activities/{id}/evaluation", $"/v1/activities/{id}/evaluation/results"],
+            ["recommendations", var id] => [$"/v1/updates/{id}/recommendations"],
+            _ => [],
+        };
 }

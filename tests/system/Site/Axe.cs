@@ -15,11 +15,13 @@ internal static class Axe
     public static async Task<string[]> Violations(IPage page)
     {
         await page.EvaluateAsync(script);
-        return await page.EvaluateAsync<string[]>("""
+        return await page.EvaluateAsync<string[]>(
+            """
             async () => {
               const { violations } = await axe.run({ resultTypes: ['violations'] });
               return violations.flatMap(rule => rule.nodes.map(node => `${rule.id}: ${node.html}`));
             }
-            """);
+            """
+        );
     }
 }

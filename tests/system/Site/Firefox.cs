@@ -21,7 +21,9 @@ internal sealed class Firefox : IAsyncDisposable
     private Firefox()
     {
         // Nothing but the tests' own pages, which take keys although no window has the focus.
-        File.WriteAllText(Path.Combine(folder, "user.js"), """
+        File.WriteAllText(
+            Path.Combine(folder, "user.js"),
+            """
             user_pref("app.normandy.api_url", "");
             user_pref("app.update.disabledForTesting", true);
             user_pref("browser.newtabpage.enabled", false);
@@ -36,11 +38,17 @@ internal sealed class Firefox : IAsyncDisposable
             user_pref("network.connectivity-service.enabled", false);
             user_pref("services.settings.server", "data:,#remote-settings-dummy/v1");
             user_pref("startup.homepage_welcome_url", "about:blank");
-            """);
-        process = Process.Start(new ProcessStartInfo(Program, ["--headless", "--no-remote", "--profile", folder, "--remote-debugging-port", "0", "about:blank"])
-        {
-            RedirectStandardError = true,
-        })!;
+            """
+        );
+        process = Process.Start(
+            new ProcessStartInfo(
+                Program,
+                ["--headless", "--no-remote", "--profile", folder, "--remote-debugging-port", "0", "about:blank"]
+            )
+            {
+                RedirectStandardError = true,
+            }
+        )!;
     }
 
     public static async Task<Firefox> Start()
@@ -58,29 +66,52 @@ internal sealed class Firefox : IAsyncDisposable
         }
     }
 
-    public Task Open(string address) => Send("browsingContext.navigate", new { context = page, url = address, wait = "complete" });
+    public Task Open(string address) =>
+        Send(
+            "browsingContext.navigate",
+            new
+            {
+                context = page,
+                url = address,
+                wait = "complete",
+            }
+        );
 
     /// <summary>Runs a script in the page, and returns its text.</summary>
     public async Task<string> Run(string script)
     {
-        var answer = await Send("script.evaluate", new { expression = script, target = new { context = page }, awaitPromise = true, userActivation = true });
+        var answer = await Send(
+            "script.evaluate",
+            new
+            {
+                expression = script,
+                target = new { context = page },
+                awaitPromise = true,
+                userActivation = true,
+            }
+        );
         return answer.GetProperty("type").GetString() == "success"
-            ? answer.GetProperty("result").TryGetProperty("value", out var value) ? value.ToString() : ""
-            : throw new InvalidOperationException(answer.GetProperty("exceptionDetails").GetProperty("text").GetString());
+            ? answer.GetProperty("result").TryGetProperty("value", out var value)
+                ? value.ToString()
+                : ""
+            : throw new InvalidOperationException(
+                answer.GetProperty("exceptionDetails").GetProperty("text").GetString()
+            );
     }
 
     /// <summary>Waits until a condition of a page holds, also while it is replaced by another.</summary>
-    public Task Until(string condition) => Waiting.Until(async () =>
-    {
-        try
+    public Task Until(string condition) =>
+        Waiting.Until(async () =>
         {
-            return await Run($"String({condition})") == "true";
-        }
-        catch (InvalidOperationException)
-        {
-            return false;
-        }
-    });
+            try
+            {
+                return await Run($"String({condition})") == "true";
+            }
+            catch (InvalidOperationException)
+            {
+                return false;
+            }
+        });
 
     /// <summary>Presses keys as people do. Some have names: <c>{Enter}</c>, <c>{Tab}</c>, and with another one <c>{Control+b}</c>.</summary>
     public Task Type(string keys)
@@ -100,7 +131,22 @@ internal sealed class Firefox : IAsyncDisposable
             actions.AddRange(pressed.Reverse().Select(it => new { type = "keyUp", value = it }));
         }
 
-        return Send("input.performActions", new { context = page, actions = new[] { new { type = "key", id = "keyboard", actions } } });
+        return Send(
+            "input.performActions",
+            new
+            {
+                context = page,
+                actions = new[]
+                {
+                    new
+                    {
+                        type = "key",
+                        id = "keyboard",
+                        actions,
+                    },
+                },
+            }
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -115,7 +161,11 @@ internal sealed class Firefox : IAsyncDisposable
     /// <summary>The keys of WebDriver.</summary>
     private static readonly Dictionary<string, string> named = new()
     {
-        ["Tab"] = "\uE004", ["Enter"] = "\uE007", ["Shift"] = "\uE008", ["Control"] = "\uE009", ["Right"] = "\uE014",
+        ["Tab"] = "\uE004",
+        ["Enter"] = "\uE007",
+        ["Shift"] = "\uE008",
+        ["Control"] = "\uE009",
+        ["Right"] = "\uE014",
     };
 
     private async Task Connect()
@@ -124,9 +174,9 @@ internal sealed class Firefox : IAsyncDisposable
         string? line;
         do
         {
-            line = await process.StandardError.ReadLineAsync().WaitAsync(patience) ?? throw new InvalidOperationException("Firefox has stopped.");
-        }
-        while (!line.StartsWith(sign, StringComparison.Ordinal));
+            line = await process.StandardError.ReadLineAsync().WaitAsync(patience)
+                ?? throw new InvalidOperationException("Firefox has stopped.");
+        } while (!line.StartsWith(sign, StringComparison.Ordinal));
         _ = process.StandardError.ReadToEndAsync(); // or it would wait for a reader
         await socket.ConnectAsync(new($"{line[sign.Length..]}/session"), CancellationToken.None);
         await Send("session.new", new { capabilities = new { } });
@@ -139,7 +189,19 @@ internal sealed class Firefox : IAsyncDisposable
     {
         using CancellationTokenSource late = new(patience);
         var id = ++sent;
-        await socket.SendAsync(JsonSerializer.SerializeToUtf8Bytes(new { id, method, @params = parameters }), WebSocketMessageType.Text, true, late.Token);
+        await socket.SendAsync(
+            JsonSerializer.SerializeToUtf8Bytes(
+                new
+                {
+                    id,
+                    method,
+                    @params = parameters,
+                }
+            ),
+            WebSocketMessageType.Text,
+            true,
+            late.Token
+        );
         while (true)
         {
             using MemoryStream message = new();
@@ -149,13 +211,15 @@ internal sealed class Firefox : IAsyncDisposable
             {
                 part = await socket.ReceiveAsync(buffer.AsMemory(), late.Token);
                 message.Write(buffer, 0, part.Count);
-            }
-            while (!part.EndOfMessage);
+            } while (!part.EndOfMessage);
             var answer = JsonDocument.Parse(message.ToArray()).RootElement;
             if (answer.TryGetProperty("id", out var of) && of.ValueKind == JsonValueKind.Number && of.GetInt32() == id)
             {
-                return answer.TryGetProperty("result", out var result) ? result
-                    : throw new InvalidOperationException(string.Create(CultureInfo.InvariantCulture, $"{method}: {answer.GetProperty("message")}"));
+                return answer.TryGetProperty("result", out var result)
+                    ? result
+                    : throw new InvalidOperationException(
+                        string.Create(CultureInfo.InvariantCulture, $"{method}: {answer.GetProperty("message")}")
+                    );
             }
         }
     }
@@ -165,5 +229,6 @@ internal sealed class Firefox : IAsyncDisposable
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class FirefoxFactAttribute : FactAttribute
 {
-    public FirefoxFactAttribute() => Skip = File.Exists(Firefox.Program) ? null : "Firefox is not installed (apt-get install firefox-esr)";
+    public FirefoxFactAttribute() =>
+        Skip = File.Exists(Firefox.Program) ? null : "Firefox is not installed (apt-get install firefox-esr)";
 }

@@ -13,14 +13,28 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
     {
         var centre = await site.Centre("regional");
         var member = await site.Member();
-        (await site.Operator.Put("/v1/networks/felles", new { kind = "national", name = "Felles" }, ("If-None-Match", "*"))).IsStatus(201);
+        (
+            await site.Operator.Put(
+                "/v1/networks/felles",
+                new { kind = "national", name = "Felles" },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
         var grains = (IGrainFactory)site.Services.GetService(typeof(IGrainFactory))!;
         foreach (var (id, role) in new[] { (centre, "coordinator"), (member, "member") })
         {
-            await grains.Membership(new("felles"), new(id)).Sync(new(Caller.System, $"join-{id}", ""), role, since: null, default);
+            await grains
+                .Membership(new("felles"), new(id))
+                .Sync(new(Caller.System, $"join-{id}", ""), role, since: null, default);
         }
 
-        await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = 390, Height = 844 }, Locale = "nb-NO" });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = 390, Height = 844 },
+                Locale = "nb-NO",
+            }
+        );
         var page = await context.NewPageAsync();
         await site.SignIn(page, await Visitor.Link(site, centre, "leader"));
         await SetFrontPage(page, centre);
@@ -29,7 +43,12 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
         var report = await Report(page, member);
         await AddUpToThirty(page);
 
-        await using var visitor = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = 390, Height = 844 } });
+        await using var visitor = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = 390, Height = 844 },
+            }
+        );
         await ReadLazily(await visitor.NewPageAsync(), report);
         foreach (var width in new[] { 320, 1280 })
         {
@@ -49,7 +68,8 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
 
         await page.GotoAsync(site.Address);
         await Expect(page.Locator(".brand:has(.logo)")).ToHaveTextAsync("Eksempelknutepunktet");
-        await Expect(page.Locator(".wrap:has(#apent) ~ .introduction")).ToContainTextAsync("Fem sentre arbeider sammen.");
+        await Expect(page.Locator(".wrap:has(#apent) ~ .introduction"))
+            .ToContainTextAsync("Fem sentre arbeider sammen.");
     }
 
     private async Task PresentCentre(IPage page, string centre)
@@ -77,7 +97,8 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
     {
         await Write(page, member, "Fra seminaret");
         await page.RouteAsync("**/bilder", route => route.AbortAsync(), new() { Times = 1 });
-        await page.GetByLabel("Legg til bilder").SetInputFilesAsync(Enumerable.Range(0, 6).Select(it => Photo($"foto{it}")));
+        await page.GetByLabel("Legg til bilder")
+            .SetInputFilesAsync(Enumerable.Range(0, 6).Select(it => Photo($"foto{it}")));
         await Expect(page.Locator("[data-picture]")).ToHaveCountAsync(5);
         await Expect(page.Locator(".trouble")).ToContainTextAsync("foto0.png: Bildet kom ikke fram");
         await Expect(page.Locator(".trouble")).ToBeInViewportAsync();
@@ -96,7 +117,8 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
     private static async Task AddUpToThirty(IPage page)
     {
         await page.GetByText("Rett saken").ClickAsync();
-        await page.GetByLabel("Legg til bilder").SetInputFilesAsync(Enumerable.Range(6, 26).Select(it => Photo($"foto{it}")));
+        await page.GetByLabel("Legg til bilder")
+            .SetInputFilesAsync(Enumerable.Range(6, 26).Select(it => Photo($"foto{it}")));
         await Expect(page.Locator(".trouble")).ToContainTextAsync("foto31.png: En sak kan ha opptil 30 bilder");
         await page.Keyboard.TypeAsync(string.Concat(Enumerable.Repeat("x\n", 25)));
         await Press(page, "Lagre endringen");
@@ -110,8 +132,14 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
         var before = await page.EvaluateAsync<int>(Height);
 
         // Browsers also load what is a few screens away.
-        Assert.InRange(await page.EvaluateAsync<int>("[...document.images].filter((it) => it.naturalWidth).length"), 1, 15);
-        await page.EvaluateAsync("Promise.all([...document.images].map((it) => Object.assign(it, { loading: 'eager' }).decode()))");
+        Assert.InRange(
+            await page.EvaluateAsync<int>("[...document.images].filter((it) => it.naturalWidth).length"),
+            1,
+            15
+        );
+        await page.EvaluateAsync(
+            "Promise.all([...document.images].map((it) => Object.assign(it, { loading: 'eager' }).decode()))"
+        );
         Assert.Equal(before, await page.EvaluateAsync<int>(Height));
     }
 
@@ -123,7 +151,12 @@ public class LeavingWordPress(LeavingWordPress.EmptySite site) : IClassFixture<L
     }
 
     private static FilePayload Photo(string name, int width = 480) =>
-        new() { Name = $"{name}.png", MimeType = "image/png", Buffer = Drawings.Png(width, 360) };
+        new()
+        {
+            Name = $"{name}.png",
+            MimeType = "image/png",
+            Buffer = Drawings.Png(width, 360),
+        };
 
     private static ILocatorAssertions Expect(ILocator locator) => Assertions.Expect(locator);
 

@@ -13,7 +13,9 @@ public sealed class ReadingEnglishInABrowser(SiteInAnOrdinaryWeek site) : IClass
     public async Task meets_no_barrier_on_the_site()
     {
         using Visitor reader = new(site.Public.Http.BaseAddress!);
-        var pages = await EnglishCrawl.Pages(reader, ofEachKind: 1, "/en", "/en/sok?q=crisis", "/en/missing").ToListAsync();
+        var pages = await EnglishCrawl
+            .Pages(reader, ofEachKind: 1, "/en", "/en/sok?q=crisis", "/en/missing")
+            .ToListAsync();
 
         var barriers = await site.Barriers([.. pages.DistinctBy(it => it.Split('?')[0])], Width, ColorScheme.Light);
         Assert.True(barriers.Length == 0, barriers);
@@ -25,7 +27,12 @@ public sealed class ReadingEnglishInABrowser(SiteInAnOrdinaryWeek site) : IClass
         using var leader = await Visitor.For(site, Centre, "leader");
         var pages = await EnglishCrawl.Pages(leader, ofEachKind: 1, $"/desk/{Centre}").ToListAsync();
 
-        var barriers = await site.Barriers([$"/desk/{Centre}?sprak=en", .. pages[1..]], Width, ColorScheme.Light, await Visitor.Link(site, Centre, "leader"));
+        var barriers = await site.Barriers(
+            [$"/desk/{Centre}?sprak=en", .. pages[1..]],
+            Width,
+            ColorScheme.Light,
+            await Visitor.Link(site, Centre, "leader")
+        );
         Assert.True(barriers.Length == 0, barriers);
     }
 }

@@ -16,7 +16,9 @@ public class ShowingDoorsWithoutSilos
         using var client = cluster.Of(new SocketsHttpHandler { UseProxy = false }, null);
 
         // Only its log says when the gateway has the copy.
-        await Waiting.Until(() => cluster.Gateway(0).Errors.Contains("has a copy of the doors", StringComparison.Ordinal));
+        await Waiting.Until(() =>
+            cluster.Gateway(0).Errors.Contains("has a copy of the doors", StringComparison.Ordinal)
+        );
         await cluster.Kill(0);
         await Waiting.Until(IsCopy);
         await Waiting.Until(() => Says("degraded"));
@@ -25,9 +27,11 @@ public class ShowingDoorsWithoutSilos
         await cluster.Start(0);
         await Waiting.Until(async () => await Says("ready") && !await IsCopy());
 
-        async Task<bool> IsCopy() => await client.GetAsync("/sentre") is { StatusCode: HttpStatusCode.OK, Headers.CacheControl.NoStore: true };
+        async Task<bool> IsCopy() =>
+            await client.GetAsync("/sentre") is { StatusCode: HttpStatusCode.OK, Headers.CacheControl.NoStore: true };
 
-        async Task<bool> Says(string status) => await client.GetAsync("/health/ready") is { StatusCode: HttpStatusCode.OK } answer
+        async Task<bool> Says(string status) =>
+            await client.GetAsync("/health/ready") is { StatusCode: HttpStatusCode.OK } answer
             && (await answer.Content.ReadAsStringAsync()).Contains($"\"{status}\"", StringComparison.Ordinal);
     }
 }

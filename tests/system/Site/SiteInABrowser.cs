@@ -25,18 +25,24 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
         {
             playwright = await Playwright.CreateAsync();
             Assertions.SetDefaultExpectTimeout(60_000); // the default of five seconds is short for a busy machine
-            Browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = Chromium, Args = ["--no-sandbox"] });
+            Browser = await playwright.Chromium.LaunchAsync(
+                new() { ExecutablePath = Chromium, Args = ["--no-sandbox"] }
+            );
         }
     }
 
     /// <summary>Starts another browser, which keeps its history and form data in a folder.</summary>
-    internal Task<IBrowserContext> OpenProfile(string folder) => playwright!.Chromium.LaunchPersistentContextAsync(folder, new()
-    {
-        ExecutablePath = Chromium,
-        Args = ["--no-sandbox", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
-        IgnoreDefaultArgs = ["--enable-automation"],
-        Locale = "nb-NO",
-    });
+    internal Task<IBrowserContext> OpenProfile(string folder) =>
+        playwright!.Chromium.LaunchPersistentContextAsync(
+            folder,
+            new()
+            {
+                ExecutablePath = Chromium,
+                Args = ["--no-sandbox", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+                IgnoreDefaultArgs = ["--enable-automation"],
+                Locale = "nb-NO",
+            }
+        );
 
     /// <summary>Clicks, and waits until the page is there as a whole: a click waits only for its beginning.</summary>
     internal static async Task Follow(ILocator link)
@@ -64,11 +70,22 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
     /// <param name="width">How wide the screen is.</param>
     /// <param name="scheme">Day or night.</param>
     /// <param name="link">The code of a link that signs in first; null for a visitor.</param>
-    internal async Task<string> Barriers(IReadOnlyList<string> addresses, int width, ColorScheme scheme, string? link = null)
+    internal async Task<string> Barriers(
+        IReadOnlyList<string> addresses,
+        int width,
+        ColorScheme scheme,
+        string? link = null
+    )
     {
         List<string> barriers = [];
         await using var context = await Browser.NewContextAsync(
-            new() { ViewportSize = new() { Width = width, Height = 900 }, ColorScheme = scheme, Locale = "nb-NO" });
+            new()
+            {
+                ViewportSize = new() { Width = width, Height = 900 },
+                ColorScheme = scheme,
+                Locale = "nb-NO",
+            }
+        );
         var page = await context.NewPageAsync();
         if (link is not null)
         {
@@ -104,5 +121,6 @@ public class SiteInABrowser : RunningGateway, IAsyncLifetime
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class BrowserFactAttribute : FactAttribute
 {
-    public BrowserFactAttribute() => Skip = File.Exists(SiteInABrowser.Chromium) ? null : "there is no browser here (apt-get install chromium)";
+    public BrowserFactAttribute() =>
+        Skip = File.Exists(SiteInABrowser.Chromium) ? null : "there is no browser here (apt-get install chromium)";
 }

@@ -15,7 +15,17 @@ public partial class VisitingInABrowser
         var offering = await FirstLink(page, "/tilbud", "a[href^='/tilbud/']");
         var activity = await FirstLink(page, "/", "[aria-labelledby=skjer] li a[href^='/aktiviteter/']");
         var signUp = await FirstLink(page, activity, "a[href^='/pamelding/']");
-        string[] pages = ["/", "/sentre?sted=Elverum", "/tilbud", "/aktiviteter", "/nyheter", "/sentre/eksempel-mjosa", offering, activity];
+        string[] pages =
+        [
+            "/",
+            "/sentre?sted=Elverum",
+            "/tilbud",
+            "/aktiviteter",
+            "/nyheter",
+            "/sentre/eksempel-mjosa",
+            offering,
+            activity,
+        ];
         var englishSignUp = signUp.Replace("sprak=nb", "sprak=en", StringComparison.Ordinal);
 
         await AssertReadableWhenEnlarged(page, [.. pages, signUp, .. pages.Select(it => In("/en", it)), englishSignUp]);
@@ -29,7 +39,9 @@ public partial class VisitingInABrowser
         string[] translated = [.. pages.Where(it => it != "/nn" && !it.StartsWith("/feeds", StringComparison.Ordinal))];
 
         await AssertReadableWhenEnlarged(
-            await context.NewPageAsync(), [.. pages, .. translated.Select(it => In("/nn", it)), .. translated.Select(it => In("/en", it))]);
+            await context.NewPageAsync(),
+            [.. pages, .. translated.Select(it => In("/nn", it)), .. translated.Select(it => In("/en", it))]
+        );
     }
 
     private static string In(string languagePrefix, string address) => languagePrefix + address.TrimEnd('/');

@@ -10,13 +10,42 @@ public partial class VisitingInABrowser
     [BrowserFact]
     public async Task makes_the_addresses_that_partners_wish_for()
     {
-        var update = (await site.Operator.Post("/v1/updates", new
-        {
-            owner = "sagatun", publish = true, inviteCentres = new[] { "kbt" }, tags = new[] { "Rus" }, topics = new[] { "hope" },
-            texts = new[] { new { language = "nb", title = "Veien videre", body = "" }, new { language = "nn", title = "Vegen vidare", body = "" } },
-        })).IsStatus(201).Text("id");
+        var update = (
+            await site.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner = "sagatun",
+                    publish = true,
+                    inviteCentres = new[] { "kbt" },
+                    tags = new[] { "Rus" },
+                    topics = new[] { "hope" },
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Veien videre",
+                            body = "",
+                        },
+                        new
+                        {
+                            language = "nn",
+                            title = "Vegen vidare",
+                            body = "",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
         (await site.Operator.Post($"/v1/updates/{update}/consents/kbt", new { answer = "accept" })).IsStatus(200);
-        await using var context = await site.Browser.NewContextAsync(new() { JavaScriptEnabled = false, ViewportSize = new() { Width = 390, Height = 844 } });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                JavaScriptEnabled = false,
+                ViewportSize = new() { Width = 390, Height = 844 },
+            }
+        );
         var page = await context.NewPageAsync();
 
         await Choose(page, "Nyheter", "Rus", "Innlandet");
@@ -36,7 +65,11 @@ public partial class VisitingInABrowser
         if (OtherReaders.AreHere)
         {
             var calendar = await site.Public.Http.GetByteArrayAsync(await page.Locator("#google").InputValueAsync());
-            var week = await OtherReaders.KhalLists(calendar, DateOnly.FromDateTime(TestClock.OrdinaryDay.Date), days: 7);
+            var week = await OtherReaders.KhalLists(
+                calendar,
+                DateOnly.FromDateTime(TestClock.OrdinaryDay.Date),
+                days: 7
+            );
             Assert.Contains(week, it => it.Contains("Morgenkaffe", StringComparison.Ordinal));
         }
     }
@@ -46,13 +79,17 @@ public partial class VisitingInABrowser
     {
         await using var context = await site.Browser.NewContextAsync();
         var page = await context.NewPageAsync();
-        await page.SetContentAsync($"""
+        await page.SetContentAsync(
+            $"""
             <div data-feed="{site.Address}/feeds/all.rss?topic=rus"></div>
             <div data-feed="{site.Address}/feeds/all.rss?centre=ktb"></div>
             <div data-feed="{site.Address}/nyheter"></div>
             <script type="module" src="{site.Address}/site/embed.js"></script>
-            """);
-        await Assertions.Expect(page.Locator("[data-feed]")).ToContainTextAsync(["topic must be one of belonging", "no centre `ktb`", "ends in .rss"]);
+            """
+        );
+        await Assertions
+            .Expect(page.Locator("[data-feed]"))
+            .ToContainTextAsync(["topic must be one of belonging", "no centre `ktb`", "ends in .rss"]);
     }
 
     [BrowserFact]
@@ -60,10 +97,12 @@ public partial class VisitingInABrowser
     {
         await using var context = await site.Browser.NewContextAsync();
         var page = await context.NewPageAsync();
-        await page.SetContentAsync($"""
+        await page.SetContentAsync(
+            $"""
             <div data-feed="{site.Address}/feeds/all.rss?limit=100"></div>
             <script type="module" src="{site.Address}/site/embed.js"></script>
-            """);
+            """
+        );
 
         var picture = page.Locator("img").First;
         await picture.EvaluateAsync("it => it.scrollIntoView()");
@@ -98,7 +137,14 @@ public partial class VisitingInABrowser
         {
             var parsed = await OtherFeedReaders.Feedparser(address);
             Assert.False(parsed.GetProperty("bozo").GetBoolean());
-            Assert.Equal(titles, parsed.GetProperty("entries").EnumerateArray().Take(titles.Count).Select(it => it.GetProperty("title").GetString()));
+            Assert.Equal(
+                titles,
+                parsed
+                    .GetProperty("entries")
+                    .EnumerateArray()
+                    .Take(titles.Count)
+                    .Select(it => it.GetProperty("title").GetString())
+            );
             using OtherFeedReaders.NewsboatUser newsboat = new(address);
             Assert.Empty(titles.Except((await newsboat.Reload()).Select(it => it.Title)));
         }

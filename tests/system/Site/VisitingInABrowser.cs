@@ -20,7 +20,14 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
 
     [BrowserFact]
     public async Task has_no_barrier_where_most_visitors_come() =>
-        Assert.Equal("", await site.Barriers(["/", "/nyheter", "/tilbud", "/aktiviteter", "/sentre/eksempel-mjosa", "/del"], 320, ColorScheme.Light));
+        Assert.Equal(
+            "",
+            await site.Barriers(
+                ["/", "/nyheter", "/tilbud", "/aktiviteter", "/sentre/eksempel-mjosa", "/del"],
+                320,
+                ColorScheme.Light
+            )
+        );
 
     [BrowserFact]
     public async Task would_notice_pale_text_and_a_picture_without_description()
@@ -28,12 +35,15 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
         await using var context = await site.Browser.NewContextAsync();
         var page = await context.NewPageAsync();
         await page.GotoAsync($"{site.Address}/kontakt");
-        await page.Locator("h1").EvaluateAsync("""
-            title => {
-              Object.assign(title.style, { color: '#ccc', background: '#fff', borderImage: 'none' });
-              title.after(new Image(9, 9));
-            }
-            """);
+        await page.Locator("h1")
+            .EvaluateAsync(
+                """
+                title => {
+                  Object.assign(title.style, { color: '#ccc', background: '#fff', borderImage: 'none' });
+                  title.after(new Image(9, 9));
+                }
+                """
+            );
 
         var violations = await Axe.Violations(page);
 
@@ -44,7 +54,13 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
     [BrowserFact]
     public async Task finds_what_is_on_who_signed_and_whom_to_call()
     {
-        await using var context = await site.Browser.NewContextAsync(new() { JavaScriptEnabled = false, ViewportSize = new() { Width = 390, Height = 800 } });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                JavaScriptEnabled = false,
+                ViewportSize = new() { Width = 390, Height = 800 },
+            }
+        );
         var page = await context.NewPageAsync();
         await page.GotoAsync(site.Address);
         await SiteInABrowser.Follow(page.Locator("[aria-labelledby=skjer] li a[href*='/aktiviteter/']").First);
@@ -56,14 +72,23 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
         Assert.Contains("Signert", await page.Locator(".signatures").InnerTextAsync(), StringComparison.Ordinal);
 
         await SiteInABrowser.Follow(page.GetByRole(AriaRole.Link, new() { Name = "Kontakt", Exact = true }));
-        Assert.Equal("tel:+4762509755", await page.GetByRole(AriaRole.Link, new() { Name = "62 50 97 55" }).GetAttributeAsync("href"));
+        Assert.Equal(
+            "tel:+4762509755",
+            await page.GetByRole(AriaRole.Link, new() { Name = "62 50 97 55" }).GetAttributeAsync("href")
+        );
     }
 
     /// <summary>Two taps from the front page, for somebody who only knows where they are.</summary>
     [BrowserFact]
     public async Task finds_what_is_on_near_a_place_and_prints_it_on_one_page()
     {
-        await using var context = await site.Browser.NewContextAsync(new() { JavaScriptEnabled = false, ViewportSize = new() { Width = 390, Height = 800 } });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                JavaScriptEnabled = false,
+                ViewportSize = new() { Width = 390, Height = 800 },
+            }
+        );
         var page = await context.NewPageAsync();
         await page.GotoAsync(site.Address);
         await page.GetByLabel("Hvor er du?").FillAsync("hamar");
@@ -80,13 +105,25 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
     public async Task finds_news_and_what_is_on_in_the_page_of_a_partner()
     {
         var guide = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "partners", "embed.md"));
-        var snippet = HtmlBlock().Matches(guide)[^1].Groups["html"].Value.Replace("https://nettverk.example.org", site.Address, StringComparison.Ordinal);
-        await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = 390, Height = 800 } });
+        var snippet = HtmlBlock()
+            .Matches(guide)[^1]
+            .Groups["html"]
+            .Value.Replace("https://nettverk.example.org", site.Address, StringComparison.Ordinal);
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = 390, Height = 800 },
+            }
+        );
         var page = await context.NewPageAsync();
         await page.SetContentAsync($"<!doctype html><title>Kommunen</title>{snippet}");
         var lists = page.Locator("[data-feed] > ul");
         await Assertions.Expect(lists).ToHaveCountAsync(2);
-        Assert.StartsWith($"{site.Address}/nyheter/", await lists.First.Locator("a").First.GetAttributeAsync("href"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"{site.Address}/nyheter/",
+            await lists.First.Locator("a").First.GetAttributeAsync("href"),
+            StringComparison.Ordinal
+        );
         Assert.Equal(5, await lists.Last.Locator("li").CountAsync());
 
         var title = await lists.Last.Locator("a").First.InnerTextAsync();
@@ -98,11 +135,19 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
     [BrowserFact]
     public async Task starts_with_a_page_that_is_small_and_can_be_enlarged()
     {
-        await using var context = await site.Browser.NewContextAsync(new() { ViewportSize = new() { Width = 320, Height = 800 } });
+        await using var context = await site.Browser.NewContextAsync(
+            new()
+            {
+                ViewportSize = new() { Width = 320, Height = 800 },
+            }
+        );
         var page = await context.NewPageAsync();
         var front = await page.GotoAsync(site.Address);
         Assert.InRange((await front!.BodyAsync()).Length, 5_000, 20_000);
-        var links = await page.Locator("main a").EvaluateAllAsync<string[]>("all => all.map(it => it.getAttribute('href')).filter(it => /-(upd|act|con)-/.test(it))");
+        var links = await page.Locator("main a")
+            .EvaluateAllAsync<string[]>(
+                "all => all.map(it => it.getAttribute('href')).filter(it => /-(upd|act|con)-/.test(it))"
+            );
         Assert.Equal(links.Distinct(), links);
         await page.EvaluateAsync("document.documentElement.style.fontSize = '200%'");
         Assert.Equal(320, await page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
@@ -120,12 +165,37 @@ public partial class VisitingInABrowser(SiteInAnOrdinaryWeek site) : IClassFixtu
         var page = await context.NewPageAsync();
         List<string> addresses =
         [
-            "/", "/nn", "/nyheter", "/aktiviteter", "/aktiviteter?tidligere=ja", "/sentre", "/sentre/sagatun", "/nettverk", "/nettverk/knutepunkt",
-            "/del", "/del?list=activities&place=hamar", "/feeds/activities.html",
-            "/horingssvar", "/sok?q=recovery", "/sok?q=xyzzy", "/sok?q=krise", "/sentre?sted=Elverum", "/sentre?sted=hamr",
-            "/sentre/midtpunktet", "/sentre/eksempel-mjosa", "/tilbud?sted=hamr", "/tilbud?uke=2027-W03", "/lettlest",
-            "/davvisamegiella", "/om", "/feeds/all.html",
-            "/kontakt", "/personvern", "/tilgjengelighet", "/finnes-ikke", "/feeds.html",
+            "/",
+            "/nn",
+            "/nyheter",
+            "/aktiviteter",
+            "/aktiviteter?tidligere=ja",
+            "/sentre",
+            "/sentre/sagatun",
+            "/nettverk",
+            "/nettverk/knutepunkt",
+            "/del",
+            "/del?list=activities&place=hamar",
+            "/feeds/activities.html",
+            "/horingssvar",
+            "/sok?q=recovery",
+            "/sok?q=xyzzy",
+            "/sok?q=krise",
+            "/sentre?sted=Elverum",
+            "/sentre?sted=hamr",
+            "/sentre/midtpunktet",
+            "/sentre/eksempel-mjosa",
+            "/tilbud?sted=hamr",
+            "/tilbud?uke=2027-W03",
+            "/lettlest",
+            "/davvisamegiella",
+            "/om",
+            "/feeds/all.html",
+            "/kontakt",
+            "/personvern",
+            "/tilgjengelighet",
+            "/finnes-ikke",
+            "/feeds.html",
         ];
         foreach (var list in new[] { "/nyheter", "/aktiviteter", "/horingssvar", "/tilbud" })
         {

@@ -12,8 +12,10 @@ internal sealed class WebKit : IAsyncDisposable
     public const string Screen = "/usr/bin/Xvfb";
 
     private readonly List<Process> processes = [];
-    private readonly HttpClient http =
-        new(new SocketsHttpHandler(), disposeHandler: true) { BaseAddress = new($"http://127.0.0.1:{Ports.Take()}") };
+    private readonly HttpClient http = new(new SocketsHttpHandler(), disposeHandler: true)
+    {
+        BaseAddress = new($"http://127.0.0.1:{Ports.Take()}"),
+    };
     private string session = "/session";
 
     /// <summary>The browser's home, which is deleted with it.</summary>
@@ -31,7 +33,9 @@ internal sealed class WebKit : IAsyncDisposable
         driver.Environment["HOME"] = Folder;
         driver.Environment["WEBKIT_DISABLE_COMPOSITING_MODE"] = "1";
         processes.Insert(0, Process.Start(driver)!);
-        await Tests.Waiting.Until(async () => await Record.ExceptionAsync(() => http.GetStringAsync("/status")) is null);
+        await Tests.Waiting.Until(async () =>
+            await Record.ExceptionAsync(() => http.GetStringAsync("/status")) is null
+        );
 
         var created = await Send("", new { capabilities = new { } });
         session += $"/{created.GetProperty("sessionId")}";
@@ -56,14 +60,17 @@ internal sealed class WebKit : IAsyncDisposable
     /// <summary>Waits for an element of a loaded page. The driver's own waiting fails when a page is left.</summary>
     public async Task<JsonElement> Find(string xpath)
     {
-        const string script = "return document.readyState === 'complete' "
+        const string script =
+            "return document.readyState === 'complete' "
             + "&& document.evaluate(arguments[0], document, null, XPathResult.FIRST_ORDERED_NODE_TYPE).singleNodeValue";
         JsonElement found = default;
-        var timeout = await Record.ExceptionAsync(() => Tests.Waiting.Until(async () =>
-        {
-            var failure = await Record.ExceptionAsync(async () => found = await Run(script, xpath));
-            return failure is null && found.ValueKind == JsonValueKind.Object;
-        }));
+        var timeout = await Record.ExceptionAsync(() =>
+            Tests.Waiting.Until(async () =>
+            {
+                var failure = await Record.ExceptionAsync(async () => found = await Run(script, xpath));
+                return failure is null && found.ValueKind == JsonValueKind.Object;
+            })
+        );
         if (timeout is not null)
         {
             Assert.Fail($"no {xpath} in {await Run("return document.body.innerText")}");

@@ -38,13 +38,24 @@ public sealed class AnsweringByTls : IDisposable
     {
         Renew();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, Server.OnRealClock, "--tls-certificate", Certificate, "--tls-key", Key);
+        await using var server = await Server.On(
+            database,
+            Server.OnRealClock,
+            "--tls-certificate",
+            Certificate,
+            "--tls-key",
+            Key
+        );
         Assert.Equal("https", server.Address.Scheme);
         using var client = Trusting(server, []);
 
         foreach (var version in new[] { HttpVersion.Version11, HttpVersion.Version20 })
         {
-            using HttpRequestMessage request = new(HttpMethod.Get, "/v1/centres") { Version = version, VersionPolicy = HttpVersionPolicy.RequestVersionExact };
+            using HttpRequestMessage request = new(HttpMethod.Get, "/v1/centres")
+            {
+                Version = version,
+                VersionPolicy = HttpVersionPolicy.RequestVersionExact,
+            };
             using var response = await client.SendAsync(request);
             Assert.Equal((HttpStatusCode.OK, version), (response.StatusCode, response.Version));
             Assert.Equal("max-age=31536000", response.Headers.GetValues("Strict-Transport-Security").Single());
@@ -63,7 +74,14 @@ public sealed class AnsweringByTls : IDisposable
     {
         Renew();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, Server.OnRealClock, "--tls-certificate", Certificate, "--tls-key", Key);
+        await using var server = await Server.On(
+            database,
+            Server.OnRealClock,
+            "--tls-certificate",
+            Certificate,
+            "--tls-key",
+            Key
+        );
         ConcurrentQueue<string> shown = [];
         using var client = Trusting(server, shown);
         await client.GetAsync("/v1/centres");
@@ -72,12 +90,16 @@ public sealed class AnsweringByTls : IDisposable
         // The new certificate with the old key, as between the two writes of a renewal.
         using var next = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         await File.WriteAllTextAsync(Certificate, Issued(next));
-        await Waiting.Until(async () => (await client.GetAsync("/v1/centres")).IsSuccessStatusCode
-            && server.Errors.Contains("The files of the TLS certificate cannot be used", StringComparison.Ordinal));
+        await Waiting.Until(async () =>
+            (await client.GetAsync("/v1/centres")).IsSuccessStatusCode
+            && server.Errors.Contains("The files of the TLS certificate cannot be used", StringComparison.Ordinal)
+        );
         Assert.Equal([first], shown.Distinct());
 
         await File.WriteAllTextAsync(Key, next.ExportPkcs8PrivateKeyPem());
-        await Waiting.Until(async () => (await client.GetAsync("/v1/centres")).IsSuccessStatusCode && shown.Distinct().Count() == 2);
+        await Waiting.Until(async () =>
+            (await client.GetAsync("/v1/centres")).IsSuccessStatusCode && shown.Distinct().Count() == 2
+        );
         Assert.Equal(0, await server.Stop());
     }
 
@@ -88,7 +110,15 @@ public sealed class AnsweringByTls : IDisposable
         Renew();
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var server = await Server.On(
-            database, Server.OnRealClock, "--tls-certificate", Certificate, "--tls-key", Key, "--drain-delay-seconds", "300");
+            database,
+            Server.OnRealClock,
+            "--tls-certificate",
+            Certificate,
+            "--tls-key",
+            Key,
+            "--drain-delay-seconds",
+            "300"
+        );
         ConcurrentQueue<string> connections = [];
         using var client = Trusting(server, connections, TimeSpan.FromHours(1));
         client.DefaultRequestVersion = HttpVersion.Version20;
@@ -98,9 +128,13 @@ public sealed class AnsweringByTls : IDisposable
         Assert.Single(connections);
 
         server.Signal("TERM");
-        await Waiting.Until(async () => (await client.GetAsync("/health/ready")).StatusCode == HttpStatusCode.ServiceUnavailable);
+        await Waiting.Until(async () =>
+            (await client.GetAsync("/health/ready")).StatusCode == HttpStatusCode.ServiceUnavailable
+        );
 
-        await Waiting.Until(async () => (await client.GetAsync("/v1/centres")).StatusCode == HttpStatusCode.OK && connections.Count > 2);
+        await Waiting.Until(async () =>
+            (await client.GetAsync("/v1/centres")).StatusCode == HttpStatusCode.OK && connections.Count > 2
+        );
         server.Signal("TERM");
         Assert.Equal(0, await server.Ended());
     }
@@ -113,7 +147,14 @@ public sealed class AnsweringByTls : IDisposable
         File.WriteAllText(Certificate, Issued(key, TestClock.Real.GetUtcNow().AddHours(hours)));
         File.WriteAllText(Key, key.ExportPkcs8PrivateKeyPem());
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, Server.OnRealClock, "--tls-certificate", Certificate, "--tls-key", Key);
+        await using var server = await Server.On(
+            database,
+            Server.OnRealClock,
+            "--tls-certificate",
+            Certificate,
+            "--tls-key",
+            Key
+        );
 
         await Waiting.Until(() => server.Errors.Contains(sentence, StringComparison.Ordinal));
     }
@@ -133,27 +174,50 @@ public sealed class AnsweringByTls : IDisposable
         using var other = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         await File.WriteAllTextAsync(Key, with == "other" ? other.ExportPkcs8PrivateKeyPem() : "");
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = Server.Begin([.. Server.Places(database), "--port", "0", "--empty", "--tls-certificate", Certificate, "--tls-key", Key]);
+        await using var server = Server.Begin([
+            .. Server.Places(database),
+            "--port",
+            "0",
+            "--empty",
+            "--tls-certificate",
+            Certificate,
+            "--tls-key",
+            Key,
+        ]);
         Assert.Equal(1, await server.Ended());
         Assert.Contains(sentence, Assert.Single(server.Errors.Split('\n')), StringComparison.Ordinal);
     }
 
     /// <summary>Who trusts the root alone, so that it takes all that is between it and the server's own; each connection is new.</summary>
-    private HttpClient Trusting(Server server, ConcurrentQueue<string> shown, TimeSpan lifetime = default) => new(new SocketsHttpHandler
-    {
-        PooledConnectionLifetime = lifetime,
-        SslOptions = new()
-        {
-            RemoteCertificateValidationCallback = (_, certificate, sent, errors) =>
+    private HttpClient Trusting(Server server, ConcurrentQueue<string> shown, TimeSpan lifetime = default) =>
+        new(
+            new SocketsHttpHandler
             {
-                using X509Chain chain = new() { ChainPolicy = { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck } };
-                chain.ChainPolicy.CustomTrustStore.Add(root);
-                chain.ChainPolicy.ExtraStore.AddRange(sent!.ChainPolicy.ExtraStore);
-                shown.Enqueue(certificate!.GetCertHashString());
-                return (errors & SslPolicyErrors.RemoteCertificateNameMismatch) == 0 && chain.Build((X509Certificate2)certificate);
-            },
-        },
-    }) { BaseAddress = server.Address };
+                PooledConnectionLifetime = lifetime,
+                SslOptions = new()
+                {
+                    RemoteCertificateValidationCallback = (_, certificate, sent, errors) =>
+                    {
+                        using X509Chain chain = new()
+                        {
+                            ChainPolicy =
+                            {
+                                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                                RevocationMode = X509RevocationMode.NoCheck,
+                            },
+                        };
+                        chain.ChainPolicy.CustomTrustStore.Add(root);
+                        chain.ChainPolicy.ExtraStore.AddRange(sent!.ChainPolicy.ExtraStore);
+                        shown.Enqueue(certificate!.GetCertHashString());
+                        return (errors & SslPolicyErrors.RemoteCertificateNameMismatch) == 0
+                            && chain.Build((X509Certificate2)certificate);
+                    },
+                },
+            }
+        )
+        {
+            BaseAddress = server.Address,
+        };
 
     private void Renew()
     {
@@ -168,7 +232,12 @@ public sealed class AnsweringByTls : IDisposable
         SubjectAlternativeNameBuilder names = new();
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
-        using var made = request.Create(issuer, issuer.NotBefore, until ?? issuer.NotAfter, RandomNumberGenerator.GetBytes(8));
+        using var made = request.Create(
+            issuer,
+            issuer.NotBefore,
+            until ?? issuer.NotAfter,
+            RandomNumberGenerator.GetBytes(8)
+        );
         return $"{made.ExportCertificatePem()}\n{issuer.ExportCertificatePem()}\n";
     }
 

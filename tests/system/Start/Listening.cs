@@ -21,7 +21,10 @@ public class Listening
 
     private static List<int> Ports(int process)
     {
-        var sockets = Directory.GetFiles($"/proc/{process}/fd").Select(it => File.ResolveLinkTarget(it, false)?.Name).ToHashSet();
+        var sockets = Directory
+            .GetFiles($"/proc/{process}/fd")
+            .Select(it => File.ResolveLinkTarget(it, false)?.Name)
+            .ToHashSet();
         return
         [
             .. from table in new[] { "tcp", "tcp6" }

@@ -15,7 +15,11 @@ public class PreparingADatabase
     {
         await using var database = await Databases.Empty(kind);
 
-        Assert.StartsWith("Applied the schema migration 0001-journal.\n", await Prepares(database), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Applied the schema migration 0001-journal.\n",
+            await Prepares(database),
+            StringComparison.Ordinal
+        );
         Assert.Equal(Nothing, await Prepares(database));
         await using var server = await Server.On(database);
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
@@ -31,7 +35,10 @@ public class PreparingADatabase
             Assert.Equal(0, await server.Stop());
         }
 
-        await Change(database, $"DELETE FROM centre_row; INSERT INTO installation (name, value) VALUES ('{ReadModelRebuild.Due}', '1')");
+        await Change(
+            database,
+            $"DELETE FROM centre_row; INSERT INTO installation (name, value) VALUES ('{ReadModelRebuild.Due}', '1')"
+        );
 
         Assert.Equal(
             [
@@ -41,7 +48,8 @@ public class PreparingADatabase
                 "Rebuilt the read model.",
                 "The database is ready for this version.",
             ],
-            (await Prepares(database)).Split('\n'));
+            (await Prepares(database)).Split('\n')
+        );
         Assert.Equal(Nothing, await Prepares(database));
         await using var again = await Server.On(database);
         Assert.Contains("kbt", await again.Client.GetStringAsync("/v1/centres"), StringComparison.Ordinal);
@@ -55,7 +63,11 @@ public class PreparingADatabase
         await using var preparing = Server.Begin([.. Server.Places(database), "--prepare"]);
 
         Assert.Equal((1, ""), (await preparing.Ended(), preparing.Output));
-        Assert.StartsWith("Another server uses ", Assert.Single(preparing.Errors.Split('\n')), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Another server uses ",
+            Assert.Single(preparing.Errors.Split('\n')),
+            StringComparison.Ordinal
+        );
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
     }
 
@@ -83,11 +95,18 @@ public class PreparingADatabase
             Assert.Equal(0, await server.Stop());
         }
 
-        await Change(database, "DELETE FROM journal WHERE position = (SELECT position FROM journal_head); UPDATE journal_head SET position = position - 1");
+        await Change(
+            database,
+            "DELETE FROM journal WHERE position = (SELECT position FROM journal_head); UPDATE journal_head SET position = position - 1"
+        );
         await using var preparing = Server.Begin([.. Server.Places(database), "--prepare"]);
 
         Assert.Equal((1, ""), (await preparing.Ended(), preparing.Output));
-        Assert.Contains("start once with --restored", Assert.Single(preparing.Errors.Split('\n')), StringComparison.Ordinal);
+        Assert.Contains(
+            "start once with --restored",
+            Assert.Single(preparing.Errors.Split('\n')),
+            StringComparison.Ordinal
+        );
     }
 
     private static async Task<string> Prepares(FreshDatabase database, params string[] switches)
@@ -100,8 +119,11 @@ public class PreparingADatabase
     private static async Task<string> Epoch(FreshDatabase database)
     {
         await using var reached = OpenStorage.Reach(database.Options);
-        return await reached.Write(
-            async session => (await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value"))).Single());
+        return await reached.Write(async session =>
+            (
+                await session.Query($"SELECT value FROM installation WHERE name = {"epoch"}", row => row.Text("value"))
+            ).Single()
+        );
     }
 
     private static async Task Change(FreshDatabase database, string sql)

@@ -20,14 +20,33 @@ public class RefusingToStart
     [InlineData("--otlp-protocol must be http/protobuf or grpc, not 'smtp'", "--otlp-protocol", "smtp")]
     [InlineData("--otlp-endpoint must be an http or https URL", "--otlp-endpoint", "ftp://localhost")]
     [InlineData("--drain-seconds must be a whole number from 1 to 300, not '0'", "--drain-seconds", "0")]
-    [InlineData("--database and --database-file cannot be combined", "--database", "Host=db;Password=hush", "--database-file", "/dev/null")]
+    [InlineData(
+        "--database and --database-file cannot be combined",
+        "--database",
+        "Host=db;Password=hush",
+        "--database-file",
+        "/dev/null"
+    )]
     [InlineData("The file '/nowhere/key' of --journal-key-file cannot be read", "--journal-key-file", "/nowhere/key")]
     [InlineData("The file '/dev/null' of --keys-secret-file is empty", "--keys-secret-file", "/dev/null")]
-    [InlineData("The settings file '/nowhere/settings.json' is unreadable or invalid", "--settings", "/nowhere/settings.json")]
+    [InlineData(
+        "The settings file '/nowhere/settings.json' is unreadable or invalid",
+        "--settings",
+        "/nowhere/settings.json"
+    )]
     [InlineData("The database must be a connection string such as", "--database", "postgres://user:hush@localhost")]
-    [InlineData("The PostgreSQL database cannot be reached", "--port", "0", "--data", "/tmp", "--database", "Host=127.0.0.1;Port=1;Username=u;Password=hush")]
+    [InlineData(
+        "The PostgreSQL database cannot be reached",
+        "--port",
+        "0",
+        "--data",
+        "/tmp",
+        "--database",
+        "Host=127.0.0.1;Port=1;Username=u;Password=hush"
+    )]
     [InlineData("The data folder '/dev/null/data' is not writable", "--port", "0", "--data", "/dev/null/data")]
-    public Task for_settings_that_make_no_sense(string sentence, params string[] switches) => Refuses(sentence, switches);
+    public Task for_settings_that_make_no_sense(string sentence, params string[] switches) =>
+        Refuses(sentence, switches);
 
     [Theory]
     [InlineData("--role silo needs --advertise", "--role", "silo")]
@@ -38,7 +57,8 @@ public class RefusingToStart
     [InlineData("--advertise must be an IP address, not 'silo'", "--advertise", "silo", "--database", "Host=db")]
     [InlineData("Several silos need PostgreSQL", "--advertise", "127.0.0.1")]
     [InlineData("--role must be both or silo or api, not 'boss'", "--role", "boss")]
-    public Task for_a_role_that_makes_no_sense(string sentence, params string[] switches) => Refuses(sentence, switches);
+    public Task for_a_role_that_makes_no_sense(string sentence, params string[] switches) =>
+        Refuses(sentence, switches);
 
     [Theory]
     [InlineData("NETWORK_PROT", "1", "Unknown environment variable 'NETWORK_PROT'")]
@@ -80,7 +100,10 @@ public class RefusingToStart
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
         await using var first = await Server.On(database);
 
-        await Refuses($"Another server uses the data folder '{database.Folder}'", [.. Server.Places(database), "--port", "0"]);
+        await Refuses(
+            $"Another server uses the data folder '{database.Folder}'",
+            [.. Server.Places(database), "--port", "0"]
+        );
         await first.Kill();
         await using var next = await Server.On(database);
         Assert.Equal(HttpStatusCode.OK, (await next.Client.GetAsync("/health/ready")).StatusCode);
@@ -94,8 +117,10 @@ public class RefusingToStart
         await using var other = await Databases.Empty(DatabaseKind.Postgres);
         await using var first = await Server.On(database);
 
-        await Refuses($"Another server uses the data folder '{database.Folder}'",
-            ["--data", database.Folder, "--database", other.Options.Database!, "--port", "0"]);
+        await Refuses(
+            $"Another server uses the data folder '{database.Folder}'",
+            ["--data", database.Folder, "--database", other.Options.Database!, "--port", "0"]
+        );
         await first.Kill();
         await using var next = await Server.On(database);
         Assert.Equal(HttpStatusCode.OK, (await next.Client.GetAsync("/health/ready")).StatusCode);
@@ -116,7 +141,8 @@ public class RefusingToStart
         await using (var storage = await OpenStorage.Open(database))
         {
             await storage.Run(
-                "INSERT INTO schema_script (number, name, checksum, form, applied_at) VALUES (9999, 'tomorrow', 'abc', 999, '2030-01-01T00:00:00.000000Z')");
+                "INSERT INTO schema_script (number, name, checksum, form, applied_at) VALUES (9999, 'tomorrow', 'abc', 999, '2030-01-01T00:00:00.000000Z')"
+            );
         }
 
         await Refuses("of a newer version", [.. Server.Places(database), "--port", "0"]);
@@ -126,11 +152,12 @@ public class RefusingToStart
     public async Task with_another_key_than_the_journal_was_begun_with()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using (await OpenStorage.Open(database))
-        {
-        }
+        await using (await OpenStorage.Open(database)) { }
 
-        await Refuses("The journal key is not the one", ["--data", database.Folder, "--port", "0", "--journal-key", new string('7', 64)]);
+        await Refuses(
+            "The journal key is not the one",
+            ["--data", database.Folder, "--port", "0", "--journal-key", new string('7', 64)]
+        );
     }
 
     [Theory, OnDatabases]
@@ -145,10 +172,16 @@ public class RefusingToStart
 
         var secret = await File.ReadAllTextAsync(file);
         File.Delete(file);
-        await Refuses($"the secret that they are derived from is missing: put it into '{file}'", [.. Server.Places(database), "--port", "0"]);
+        await Refuses(
+            $"the secret that they are derived from is missing: put it into '{file}'",
+            [.. Server.Places(database), "--port", "0"]
+        );
         Assert.False(File.Exists(file));
         await File.WriteAllTextAsync(file, new string('7', 64));
-        await Refuses("The API keys in this database were not derived from the secret", [.. Server.Places(database), "--port", "0"]);
+        await Refuses(
+            "The API keys in this database were not derived from the secret",
+            [.. Server.Places(database), "--port", "0"]
+        );
         await File.WriteAllTextAsync(file, secret);
         await using var again = await Server.On(database);
         Assert.Equal(HttpStatusCode.OK, (await again.Operator.GetAsync("/v1/keys")).StatusCode);
@@ -158,10 +191,17 @@ public class RefusingToStart
     public async Task with_a_demo_network_that_is_not_there()
     {
         await using var database = await Databases.Empty(DatabaseKind.Sqlite);
-        await Refuses("The demo network '/nowhere.json' cannot be read", [.. Server.Places(database), "--port", "0", "--demo", "/nowhere.json"]);
+        await Refuses(
+            "The demo network '/nowhere.json' cannot be read",
+            [.. Server.Places(database), "--port", "0", "--demo", "/nowhere.json"]
+        );
     }
 
-    private static async Task Refuses(string sentence, IEnumerable<string> switches, Dictionary<string, string>? environment = null)
+    private static async Task Refuses(
+        string sentence,
+        IEnumerable<string> switches,
+        Dictionary<string, string>? environment = null
+    )
     {
         await using var server = Server.Begin(switches, environment);
 

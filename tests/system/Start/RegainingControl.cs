@@ -45,7 +45,10 @@ public class RegainingControl
     private static async Task<string> Revoked(FreshDatabase database)
     {
         await using var server = await Server.On(database);
-        Assert.Equal(HttpStatusCode.NoContent, (await server.Operator.DeleteAsync("/v1/keys/key-firstoperator")).StatusCode);
+        Assert.Equal(
+            HttpStatusCode.NoContent,
+            (await server.Operator.DeleteAsync("/v1/keys/key-firstoperator")).StatusCode
+        );
         Assert.Equal(HttpStatusCode.Unauthorized, (await server.Operator.GetAsync("/v1/keys")).StatusCode);
         var key = server.OperatorKey;
         Assert.Equal(0, await server.Stop());

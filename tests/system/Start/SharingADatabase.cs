@@ -30,12 +30,18 @@ public class SharingADatabase
     {
         await using var database = await Databases.Empty(kind);
         await using var server = await Server.On(database);
-        await using var other = NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false });
+        await using var other = NpgsqlDataSource.Create(
+            new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }
+        );
         await using var waiting = await other.OpenConnectionAsync();
-        await using var takes = new NpgsqlCommand($"SELECT pg_advisory_lock({PostgresDialect.ProcessLock})", waiting) { CommandTimeout = 60 };
+        await using var takes = new NpgsqlCommand($"SELECT pg_advisory_lock({PostgresDialect.ProcessLock})", waiting)
+        {
+            CommandTimeout = 60,
+        };
         var taken = takes.ExecuteNonQueryAsync();
         await using var ends = other.CreateCommand(
-            $"SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND granted AND database = (SELECT oid FROM pg_database WHERE datname = current_database())");
+            $"SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND granted AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
+        );
 
         while (!taken.IsCompleted)
         {
@@ -45,10 +51,24 @@ public class SharingADatabase
 
         Assert.Equal(1, await server.Ended());
         Assert.Contains("This server stops, and writes nothing more", server.Errors, StringComparison.Ordinal);
-        Assert.Contains("Another server has taken over the database, so this one has stopped.", server.Errors, StringComparison.Ordinal);
+        Assert.Contains(
+            "Another server has taken over the database, so this one has stopped.",
+            server.Errors,
+            StringComparison.Ordinal
+        );
     }
 
     /// <summary>The data folder is another one: nobody shares that.</summary>
     private static string[] Elsewhere(FreshDatabase database) =>
-        ["--data", Databases.Folder(), "--journal-key", database.Options.JournalKey!, "--database", database.Options.Database!, "--port", "0", "--empty"];
+        [
+            "--data",
+            Databases.Folder(),
+            "--journal-key",
+            database.Options.JournalKey!,
+            "--database",
+            database.Options.Database!,
+            "--port",
+            "0",
+            "--empty",
+        ];
 }

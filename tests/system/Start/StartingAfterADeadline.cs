@@ -13,7 +13,8 @@ public class StartingAfterADeadline
     {
         await using var database = await Databases.Empty(kind);
         var due = TestClock.Now.AddHours(1);
-        Uri later, sooner;
+        Uri later,
+            sooner;
         await using (var first = await Server.On(database))
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(first.Operator, "kbt")).StatusCode);
@@ -28,7 +29,9 @@ public class StartingAfterADeadline
         {
             await using var next = await Server.On(database, Server.StartingAt(due.AddMinutes(start)));
             Assert.Equal(("open", "closed"), (await State(next.Client, later), await State(next.Client, sooner)));
-            using var changes = JsonDocument.Parse(await next.Client.GetStringAsync("/v1/changes?types=consultation.closed"));
+            using var changes = JsonDocument.Parse(
+                await next.Client.GetStringAsync("/v1/changes?types=consultation.closed")
+            );
             Assert.Equal(1, changes.RootElement.GetProperty("items").GetArrayLength());
             await next.Kill();
         }
@@ -36,8 +39,24 @@ public class StartingAfterADeadline
 
     private static async Task<Uri> Opened(HttpClient by, DateTimeOffset deadline)
     {
-        var plan = new { draftFreezeDays = 0, commentStopDays = 0, signOffStopDays = 0, reminderDays = Array.Empty<int>() };
-        using var written = await by.PostAsJsonAsync("/v1/consultations", new { owner = "kbt", title = "Ny lov", issuer = "Departementet", deadline, plan });
+        var plan = new
+        {
+            draftFreezeDays = 0,
+            commentStopDays = 0,
+            signOffStopDays = 0,
+            reminderDays = Array.Empty<int>(),
+        };
+        using var written = await by.PostAsJsonAsync(
+            "/v1/consultations",
+            new
+            {
+                owner = "kbt",
+                title = "Ny lov",
+                issuer = "Departementet",
+                deadline,
+                plan,
+            }
+        );
         Assert.Equal(HttpStatusCode.Created, written.StatusCode);
         using var opened = await by.PostAsync($"{written.Headers.Location}/open", null);
         Assert.Equal(HttpStatusCode.OK, opened.StatusCode);
@@ -47,7 +66,10 @@ public class StartingAfterADeadline
     private static async Task Move(HttpClient by, Uri hearing, DateTimeOffset deadline)
     {
         using var before = await by.GetAsync(hearing);
-        using HttpRequestMessage change = new(HttpMethod.Patch, hearing) { Content = JsonContent.Create(new { deadline }) };
+        using HttpRequestMessage change = new(HttpMethod.Patch, hearing)
+        {
+            Content = JsonContent.Create(new { deadline }),
+        };
         change.Headers.TryAddWithoutValidation("If-Match", $"{before.Headers.ETag}");
         using var moved = await by.SendAsync(change);
         Assert.Equal(HttpStatusCode.OK, moved.StatusCode);

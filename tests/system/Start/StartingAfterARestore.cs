@@ -30,7 +30,11 @@ public class StartingAfterARestore
         await using (var unaware = Server.Begin([.. Server.Places(database), "--port", "0", "--empty"]))
         {
             Assert.Equal(1, await unaware.Ended());
-            Assert.Contains("start once with --restored", Assert.Single(unaware.Errors.Split('\n')), StringComparison.Ordinal);
+            Assert.Contains(
+                "start once with --restored",
+                Assert.Single(unaware.Errors.Split('\n')),
+                StringComparison.Ordinal
+            );
         }
 
         string since;
@@ -69,7 +73,10 @@ public class StartingAfterARestore
             }
             else
             {
-                await Databases.Administer(await Databases.Server(), $"CREATE DATABASE {copy.Name}_copy TEMPLATE {copy.Name}");
+                await Databases.Administer(
+                    await Databases.Server(),
+                    $"CREATE DATABASE {copy.Name}_copy TEMPLATE {copy.Name}"
+                );
             }
 
             return copy;
@@ -85,7 +92,9 @@ public class StartingAfterARestore
 
             await Databases.Administer(await Databases.Server(), $"DROP DATABASE {Name} WITH (FORCE)");
             await Databases.Administer(
-                await Databases.Server(), $"CREATE DATABASE {Name} OWNER {Databases.RoleOf(database.Options.Database!)} TEMPLATE {Name}_copy");
+                await Databases.Server(),
+                $"CREATE DATABASE {Name} OWNER {Databases.RoleOf(database.Options.Database!)} TEMPLATE {Name}_copy"
+            );
         }
 
         public async ValueTask DisposeAsync()

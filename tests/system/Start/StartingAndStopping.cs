@@ -15,7 +15,11 @@ public class StartingAndStopping
         await using var server = await Server.On(database, ofBaseImage);
 
         Assert.Matches("^http://127\\.0\\.0\\.1:[0-9]+$", server.Line("Answers on"));
-        Assert.StartsWith(kind == DatabaseKind.Sqlite ? "SQLite, " : "PostgreSQL, test_", server.Line("Database"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            kind == DatabaseKind.Sqlite ? "SQLite, " : "PostgreSQL, test_",
+            server.Line("Database"),
+            StringComparison.Ordinal
+        );
         Assert.Equal(Path.Combine(database.Folder, "operator.key"), server.Line("Operator's key"));
         Assert.Equal(HttpStatusCode.OK, (await server.Client.GetAsync("/health/ready")).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await server.Operator.GetAsync("/v1/keys")).StatusCode);
@@ -45,7 +49,9 @@ public class StartingAndStopping
 
         await using var second = await Server.On(database, "--demo-network", "--sign-in-link");
 
-        await Tests.Waiting.Until(() => Task.FromResult(second.Output.Contains("/logg-inn?kode=", StringComparison.Ordinal)));
+        await Tests.Waiting.Until(() =>
+            Task.FromResult(second.Output.Contains("/logg-inn?kode=", StringComparison.Ordinal))
+        );
         Assert.Matches("(?s)In English .*sprak=en.*In Norwegian .*sprak=nb.*Sign in ", second.Output);
         var link = new Uri(second.Line("In English")).PathAndQuery;
         Assert.Contains("Eksempelsenteret Fjell", await second.Client.GetStringAsync(link), StringComparison.Ordinal);
@@ -58,7 +64,11 @@ public class StartingAndStopping
         }
 
         Assert.StartsWith("not loaded", second.Line("Demo network"), StringComparison.Ordinal);
-        Assert.Contains("\"kbt\"", await second.Client.GetStringAsync("/v1/centres?limit=100"), StringComparison.Ordinal);
+        Assert.Contains(
+            "\"kbt\"",
+            await second.Client.GetStringAsync("/v1/centres?limit=100"),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -129,7 +139,11 @@ public class StartingAndStopping
         }
 
         await using var slow = await Server.On(
-            database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-commit:wait:400" }, "--drain-seconds", "60");
+            database,
+            new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-commit:wait:400" },
+            "--drain-seconds",
+            "60"
+        );
         TaskCompletionSource taken = new();
         var underWay = Story.PutCentre(slow.Operator, "sagatun", taken);
         await taken.Task;

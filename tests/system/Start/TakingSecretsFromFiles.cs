@@ -15,7 +15,11 @@ public class TakingSecretsFromFiles
         await server.Started();
 
         Assert.Equal(HttpStatusCode.OK, (await server.Operator.GetAsync("/v1/keys")).StatusCode);
-        Assert.StartsWith(kind == DatabaseKind.Sqlite ? "SQLite, " : "PostgreSQL, test_", server.Line("Database"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            kind == DatabaseKind.Sqlite ? "SQLite, " : "PostgreSQL, test_",
+            server.Line("Database"),
+            StringComparison.Ordinal
+        );
         Assert.False(File.Exists(Path.Combine(database.Folder, "journal.key")));
         Assert.False(File.Exists(Path.Combine(database.Folder, "keys.secret")));
         Assert.Equal(0, await server.Stop());
@@ -40,13 +44,24 @@ public class TakingSecretsFromFiles
     private static string[] Switches(FreshDatabase database)
     {
         var (journal, keys, connection) = (
-            Path.Combine(database.Folder, "secret"), Path.Combine(database.Folder, "secrets"), Path.Combine(database.Folder, "connection"));
+            Path.Combine(database.Folder, "secret"),
+            Path.Combine(database.Folder, "secrets"),
+            Path.Combine(database.Folder, "connection")
+        );
         File.WriteAllText(journal, secret + "\n");
         File.WriteAllText(keys, secret + "\r\n");
         File.WriteAllText(connection, database.Options.Database + "\n");
         return
         [
-            "--port", "0", "--empty", "--data", database.Folder, "--journal-key-file", journal, "--keys-secret-file", keys,
+            "--port",
+            "0",
+            "--empty",
+            "--data",
+            database.Folder,
+            "--journal-key-file",
+            journal,
+            "--keys-secret-file",
+            keys,
             .. database.Kind == DatabaseKind.Postgres ? new[] { "--database-file", connection } : [],
         ];
     }

@@ -48,13 +48,21 @@ public sealed class TheClusterScript : IDisposable
     {
         await Write("cluster/postgres/PG_VERSION", "15");
 
-        Assert.Contains("is the data folder of a cluster", await Refusal("run.sh", ["--port", "0"]), StringComparison.Ordinal);
+        Assert.Contains(
+            "is the data folder of a cluster",
+            await Refusal("run.sh", ["--port", "0"]),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task says_what_to_install()
     {
-        Assert.Contains("apt install postgresql", await Refusal("cluster.sh", [], new() { ["POSTGRES_BIN"] = folder }), StringComparison.Ordinal);
+        Assert.Contains(
+            "apt install postgresql",
+            await Refusal("cluster.sh", [], new() { ["POSTGRES_BIN"] = folder }),
+            StringComparison.Ordinal
+        );
         Assert.Empty(Directory.GetFileSystemEntries(folder));
     }
 

@@ -56,6 +56,10 @@ public class TheRunScript
         await using var server = Server.ByScript(given);
 
         Assert.Equal(sentence.Length == 0 ? 0 : 1, await server.Ended(building));
-        Assert.Contains(sentence.Length == 0 ? "bash deploy/run.sh" : sentence, server.Output + server.Errors, StringComparison.Ordinal);
+        Assert.Contains(
+            sentence.Length == 0 ? "bash deploy/run.sh" : sentence,
+            server.Output + server.Errors,
+            StringComparison.Ordinal
+        );
     }
 }

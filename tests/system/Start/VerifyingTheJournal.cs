@@ -26,7 +26,11 @@ public class VerifyingTheJournal
         await (await Begun(database)).DisposeAsync();
         await Tamper(database, "UPDATE journal SET payload = '{}' WHERE stream = 'centre/o:kbt'");
 
-        await Verifies(database, 1, "The event log is not intact in centre/o:kbt at version 1: The event was changed after it was written.");
+        await Verifies(
+            database,
+            1,
+            "The event log is not intact in centre/o:kbt at version 1: The event was changed after it was written."
+        );
     }
 
     [Theory, OnDatabases]
@@ -50,7 +54,10 @@ public class VerifyingTheJournal
             Assert.Equal(0, await server.Stop());
         }
 
-        await Tamper(database, "DELETE FROM journal WHERE position = (SELECT position FROM journal_head); UPDATE journal_head SET position = position - 1");
+        await Tamper(
+            database,
+            "DELETE FROM journal WHERE position = (SELECT position FROM journal_head); UPDATE journal_head SET position = position - 1"
+        );
 
         await Verifies(database, 1, "but there is an anchor at");
     }
@@ -70,7 +77,19 @@ public class VerifyingTheJournal
     {
         var server = await Server.On(database);
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
-        var update = new { owner = "kbt", texts = new[] { new { language = "nb", title = "Nytt", body = "Noe" } } };
+        var update = new
+        {
+            owner = "kbt",
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title = "Nytt",
+                    body = "Noe",
+                },
+            },
+        };
         Assert.Equal(HttpStatusCode.Created, (await server.Operator.PostAsJsonAsync("/v1/updates", update)).StatusCode);
         return server;
     }

@@ -7,7 +7,11 @@ namespace NetworkBackend.Tests.Storage;
 /// <summary>A server that hangs, or whose machine is lost, when it has sent a part of its statements. It has the lock that every write needs.</summary>
 public class HangingWhileSending
 {
-    private static readonly Statement[] batch = [Statement.Of($"UPDATE journal_head SET position = position"), Statement.Of($"SELECT 'never sent'")];
+    private static readonly Statement[] batch =
+    [
+        Statement.Of($"UPDATE journal_head SET position = position"),
+        Statement.Of($"SELECT 'never sent'"),
+    ];
 
     [PostgresFact]
     public async Task keeps_the_others_from_writing_only_for_a_while()
@@ -15,7 +19,13 @@ public class HangingWhileSending
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var other = await Open(database);
         await using StallingRelay relay = new(database.Options.Database!, "never sent"u8.ToArray());
-        await using var hanging = Reach(database.Options with { Database = relay.Connection, TransactionPatience = TimeSpan.FromSeconds(1) });
+        await using var hanging = Reach(
+            database.Options with
+            {
+                Database = relay.Connection,
+                TransactionPatience = TimeSpan.FromSeconds(1),
+            }
+        );
         var sending = hanging.Write(session => session.Execute(batch));
         await HasTheLock(other, relay);
 
@@ -44,15 +54,25 @@ public class HangingWhileSending
     /// <summary>A third server wants to write, and gives up.</summary>
     private static async Task WaitInVain(FreshDatabase database)
     {
-        await using var waiting = Reach(database.Options with { TransactionPatience = TimeSpan.FromSeconds(1), LockPatience = TimeSpan.FromSeconds(2) });
+        await using var waiting = Reach(
+            database.Options with
+            {
+                TransactionPatience = TimeSpan.FromSeconds(1),
+                LockPatience = TimeSpan.FromSeconds(2),
+            }
+        );
         await Assert.ThrowsAsync<StorageException>(() => waiting.Write(session => session.Execute([batch[0]])));
     }
 
     private static async Task HasTheLock(OpenStorage storage, StallingRelay relay)
     {
         await relay.Stalled;
-        await Waiting.Until(async () => (await storage.Numbers(
-            "SELECT count(*) AS number FROM pg_stat_activity WHERE datname = current_database() AND backend_xid IS NOT NULL AND wait_event = 'ClientRead'"))
-            .Single() == 1);
+        await Waiting.Until(async () =>
+            (
+                await storage.Numbers(
+                    "SELECT count(*) AS number FROM pg_stat_activity WHERE datname = current_database() AND backend_xid IS NOT NULL AND wait_event = 'ClientRead'"
+                )
+            ).Single() == 1
+        );
     }
 }

@@ -25,10 +25,13 @@ internal sealed class StallingRelay : IAsyncDisposable
     }
 
     /// <summary>The connection string that leads through it.</summary>
-    public string Connection => new NpgsqlConnectionStringBuilder(_server.ConnectionString)
-    {
-        Host = "127.0.0.1", Port = ((IPEndPoint)_listener.LocalEndpoint).Port, SslMode = SslMode.Disable,
-    }.ToString();
+    public string Connection =>
+        new NpgsqlConnectionStringBuilder(_server.ConnectionString)
+        {
+            Host = "127.0.0.1",
+            Port = ((IPEndPoint)_listener.LocalEndpoint).Port,
+            SslMode = SslMode.Disable,
+        }.ToString();
 
     public Task Stalled => _stalled.Task;
 
@@ -55,7 +58,10 @@ internal sealed class StallingRelay : IAsyncDisposable
         using var client = accepted;
         using TcpClient server = new();
         await server.ConnectAsync(_server.Host!, _server.Port, over);
-        await Task.WhenAny(Send(client.GetStream(), server.GetStream(), over), server.GetStream().CopyToAsync(client.GetStream(), over));
+        await Task.WhenAny(
+            Send(client.GetStream(), server.GetStream(), over),
+            server.GetStream().CopyToAsync(client.GetStream(), over)
+        );
     }
 
     private async Task Send(Stream from, Stream to, CancellationToken over)

@@ -20,8 +20,12 @@ public class WhenTheDatabaseFails
         var wrong = new Statement("INSERT INTO no_such_table VALUES (1)", []);
         for (var i = 0; i < 10; i++)
         {
-            await Assert.ThrowsAnyAsync<Exception>(() => storage.Append(Request("update/u:1", i) with { Events = [new("a", "{}", [wrong])] }));
-            await Assert.ThrowsAnyAsync<Exception>(() => storage.Rows.Query($"SELECT nothing FROM nowhere", _ => 0, CancellationToken.None));
+            await Assert.ThrowsAnyAsync<Exception>(() =>
+                storage.Append(Request("update/u:1", i) with { Events = [new("a", "{}", [wrong])] })
+            );
+            await Assert.ThrowsAnyAsync<Exception>(() =>
+                storage.Rows.Query($"SELECT nothing FROM nowhere", _ => 0, CancellationToken.None)
+            );
             Assert.IsType<AppendResult.Appended>(await storage.Append(Request("update/u:1", i, "b")));
         }
 
@@ -38,7 +42,9 @@ public class WhenTheDatabaseFails
         for (var i = 0; i < 5; i++)
         {
             await Databases.Administer(
-                await Databases.Server(), $"SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = '{Name(database)}'");
+                await Databases.Server(),
+                $"SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = '{Name(database)}'"
+            );
 
             Assert.Equal(i + 1, (await storage.Read("update/u:1")).Length);
             Assert.IsType<AppendResult.Appended>(await storage.Append(Request("update/u:1", i + 1, "b")));
@@ -50,8 +56,14 @@ public class WhenTheDatabaseFails
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await using var storage = await Open(database);
-        await Databases.Administer(await Databases.Server(), $"ALTER DATABASE {Name(database)} ALLOW_CONNECTIONS false");
-        await Databases.Administer(await Databases.Server(), $"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{Name(database)}'");
+        await Databases.Administer(
+            await Databases.Server(),
+            $"ALTER DATABASE {Name(database)} ALLOW_CONNECTIONS false"
+        );
+        await Databases.Administer(
+            await Databases.Server(),
+            $"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{Name(database)}'"
+        );
 
         Assert.Equal("storage.unavailable", await Refusal(() => storage.Append(Request("update/u:1", 0, "a"))));
         Assert.Equal("storage.unavailable", await Refusal(() => storage.Read("update/u:1")));
@@ -66,8 +78,14 @@ public class WhenTheDatabaseFails
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
         await (await Open(database)).DisposeAsync();
         await using var storage = await Open(database.Options);
-        await Databases.Administer(await Databases.Server(), $"ALTER DATABASE {Name(database)} SET default_transaction_read_only = on");
-        await Databases.Administer(await Databases.Server(), $"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{Name(database)}'");
+        await Databases.Administer(
+            await Databases.Server(),
+            $"ALTER DATABASE {Name(database)} SET default_transaction_read_only = on"
+        );
+        await Databases.Administer(
+            await Databases.Server(),
+            $"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{Name(database)}'"
+        );
         await Try(() => storage.Append(Request("update/u:1", 0, "a")));
 
         Assert.Equal("storage.unavailable", await Refusal(() => storage.Append(Request("update/u:1", 0, "a"))));
@@ -82,7 +100,11 @@ public class WhenTheDatabaseFails
         await using var paused = PostgresPool.ForWrites(options);
         await using var connection = await paused.Source.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
-        await using var update = new NpgsqlCommand("UPDATE journal_head SET position = position + 1", connection, transaction);
+        await using var update = new NpgsqlCommand(
+            "UPDATE journal_head SET position = position + 1",
+            connection,
+            transaction
+        );
         await update.ExecuteNonQueryAsync();
 
         var result = await storage.Append(Request("update/u:1", 0, "a"));
@@ -95,7 +117,13 @@ public class WhenTheDatabaseFails
     public async Task a_lock_held_too_long_is_told_and_resolves(DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
-        await using var storage = await Open(database.Options with { LockPatience = brief, StatementPatience = TimeSpan.FromSeconds(2) });
+        await using var storage = await Open(
+            database.Options with
+            {
+                LockPatience = brief,
+                StatementPatience = TimeSpan.FromSeconds(2),
+            }
+        );
         await using (await Hold(database))
         {
             Assert.Equal("storage.unavailable", await Refusal(() => storage.Append(Request("update/u:1", 0, "a"))));
@@ -111,7 +139,9 @@ public class WhenTheDatabaseFails
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Open(database);
         using var leaving = new CancellationTokenSource();
-        Task<AppendResult> taken, left, stayed;
+        Task<AppendResult> taken,
+            left,
+            stayed;
         await using (await Hold(database))
         {
             taken = storage.Events.Append(Request("update/u:1", 0, "a"), leaving.Token);
@@ -139,35 +169,63 @@ public class WhenTheDatabaseFails
             new Random(4711).NextBytes(noise);
             var big = Convert.ToBase64String(noise);
             var version = 0;
-            while (await Try(() => storage.Append(
-                Request("update/u:1", version, "a") with { Texts = [WrittenText.Of($"{version}", big)] })) is AppendResult.Appended)
+            while (
+                await Try(() =>
+                    storage.Append(
+                        Request("update/u:1", version, "a") with
+                        {
+                            Texts = [WrittenText.Of($"{version}", big)],
+                        }
+                    )
+                ) is AppendResult.Appended
+            )
             {
                 version++;
             }
 
             Assert.True(version > 10);
-            Assert.Equal("storage.full",
-                await Refusal(() => storage.Append(Request("update/u:1", version, "a") with { Texts = [WrittenText.Of($"{version}", big)] })));
+            Assert.Equal(
+                "storage.full",
+                await Refusal(() =>
+                    storage.Append(
+                        Request("update/u:1", version, "a") with
+                        {
+                            Texts = [WrittenText.Of($"{version}", big)],
+                        }
+                    )
+                )
+            );
             Assert.Equal(version, (await storage.Read("update/u:1")).Length);
             Assert.Null((await storage.Verify()).Break);
             disk.MakeRoom();
             Assert.IsType<AppendResult.Appended>(
-                await storage.Append(Request("update/u:1", version, "a") with { Texts = [WrittenText.Of($"{version}", big)] }));
+                await storage.Append(
+                    Request("update/u:1", version, "a") with
+                    {
+                        Texts = [WrittenText.Of($"{version}", big)],
+                    }
+                )
+            );
             Assert.Equal(version + 1, (await storage.Read("update/u:1")).Length);
         }
     }
 
-    private static string? Name(FreshDatabase database) => new NpgsqlConnectionStringBuilder(database.Options.Database).Database;
+    private static string? Name(FreshDatabase database) =>
+        new NpgsqlConnectionStringBuilder(database.Options.Database).Database;
 
     /// <summary>Somebody else holds what every append needs, until disposed.</summary>
     private static async Task<IAsyncDisposable> Hold(FreshDatabase database)
     {
-        System.Data.Common.DbConnection connection = database.Kind == DatabaseKind.Sqlite
-            ? new SqliteConnection($"Data Source={database.Folder}/network.db;Pooling=false")
-            : new NpgsqlConnection(new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString());
+        System.Data.Common.DbConnection connection =
+            database.Kind == DatabaseKind.Sqlite
+                ? new SqliteConnection($"Data Source={database.Folder}/network.db;Pooling=false")
+                : new NpgsqlConnection(
+                    new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString()
+                );
         await connection.OpenAsync();
         await using var command = connection.CreateCommand();
-        command.CommandText = database.Kind == DatabaseKind.Sqlite ? "BEGIN IMMEDIATE" : "BEGIN; SELECT * FROM journal_head FOR UPDATE";
+        command.CommandText =
+            database.Kind == DatabaseKind.Sqlite ? "BEGIN IMMEDIATE" : "BEGIN; SELECT * FROM journal_head FOR UPDATE";
         await command.ExecuteNonQueryAsync();
         return connection;
     }

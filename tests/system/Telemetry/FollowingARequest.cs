@@ -43,10 +43,20 @@ public class FollowingARequest
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var collector = await Collector.Start();
-        await using (var server = name.StartsWith("--", StringComparison.Ordinal)
-            ? await Server.On(database, "--log-level", "debug", name, collector.Address)
-            : await Server.On(database, new Dictionary<string, string> { [name] = collector.Address, ["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf" },
-                "--log-level", "debug"))
+        await using (
+            var server = name.StartsWith("--", StringComparison.Ordinal)
+                ? await Server.On(database, "--log-level", "debug", name, collector.Address)
+                : await Server.On(
+                    database,
+                    new Dictionary<string, string>
+                    {
+                        [name] = collector.Address,
+                        ["OTEL_EXPORTER_OTLP_PROTOCOL"] = "http/protobuf",
+                    },
+                    "--log-level",
+                    "debug"
+                )
+        )
         {
             await Story.PutCentre(server.Operator, "kbt");
             await server.Operator.GetAsync("/v1/updates/upd-nobody");
@@ -54,15 +64,23 @@ public class FollowingARequest
         }
 
         Assert.All(["traces", "metrics", "logs"], it => Assert.NotEqual(0, collector.Count(it)));
-        Assert.All(["network.decisions", "network.append.duration", "http.server.request.duration", "network-backend"],
-            it => Assert.Contains(it, collector.Text, StringComparison.Ordinal));
+        Assert.All(
+            ["network.decisions", "network.append.duration", "http.server.request.duration", "network-backend"],
+            it => Assert.Contains(it, collector.Text, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public async Task does_not_keep_the_program_from_stopping_when_the_collector_is_gone()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
-        await using var server = await Server.On(database, "--otlp-endpoint", "http://127.0.0.1:9", "--drain-seconds", "300");
+        await using var server = await Server.On(
+            database,
+            "--otlp-endpoint",
+            "http://127.0.0.1:9",
+            "--drain-seconds",
+            "300"
+        );
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
 
         Assert.Equal(0, await server.Stop());

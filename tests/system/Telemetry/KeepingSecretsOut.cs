@@ -36,7 +36,12 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
 
     public async Task InitializeAsync() =>
         (issuer, elsewhere, collector, receiver, subscriber) = (
-            new("openid-configuration", "one"), new(), await Collector.Start(), await Receiver.Start(), await Subscriber.Start());
+            new("openid-configuration", "one"),
+            new(),
+            await Collector.Start(),
+            await Receiver.Start(),
+            await Subscriber.Start()
+        );
 
     public async Task DisposeAsync()
     {
@@ -61,16 +66,21 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
         var told = server.Errors + server.Output + collector.Text;
         Assert.Contains("idempotency.mismatch", string.Join('\n', refusals), StringComparison.Ordinal);
         Assert.Contains("network.decisions", told, StringComparison.Ordinal);
-        var places = new Dictionary<string,
-        string>(StringComparer.Ordinal) { ["the log"] = server.Errors, ["the output"] = server.Output, ["telemetry"] = collector.Text,
-            ["a refusal"] = string.Join('\n', refusals) };
+        var places = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["the log"] = server.Errors,
+            ["the output"] = server.Output,
+            ["telemetry"] = collector.Text,
+            ["a refusal"] = string.Join('\n', refusals),
+        };
         Assert.Empty(
             from place in places
             from secret in secrets
             from form in Forms(secret.Value)
             let at = place.Value.IndexOf(form, StringComparison.OrdinalIgnoreCase)
             where at >= 0
-            select $"{secret.Key} in {place.Key}: {place.Value[Math.Max(0, at - 300)..at]}");
+            select $"{secret.Key} in {place.Key}: {place.Value[Math.Max(0, at - 300)..at]}"
+        );
 
         await using var tables = OpenStorage.Reach(database.Options);
         Assert.NotEmpty(await EveryTable.With(tables, "Not secret"));
@@ -84,9 +94,15 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
     private static IEnumerable<string> Forms(string secret)
     {
         var bytes = Encoding.UTF8.GetBytes(secret);
-        return [secret, Convert.ToHexString(bytes), Convert.ToBase64String(bytes).TrimEnd('='),
-            .. secret.StartsWith("whsec_", StringComparison.Ordinal) ? [secret[6..], Convert.ToHexString(Convert.FromBase64String(secret[6..]))]
-            : Array.Empty<string>()];
+        return
+        [
+            secret,
+            Convert.ToHexString(bytes),
+            Convert.ToBase64String(bytes).TrimEnd('='),
+            .. secret.StartsWith("whsec_", StringComparison.Ordinal)
+                ? [secret[6..], Convert.ToHexString(Convert.FromBase64String(secret[6..]))]
+                : Array.Empty<string>(),
+        ];
     }
 
     /// <summary>What of a key is secret; the rest is its id.</summary>
@@ -96,12 +112,18 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
     {
         var issuers = Path.Combine(database.Folder, "issuers.json");
         await File.WriteAllTextAsync(
-            issuers, $$"""[{ "name": "staff", "issuer": "{{issuer.Address}}", "about": "persons", "audience": "https://network.example" }]""");
+            issuers,
+            $$"""[{ "name": "staff", "issuer": "{{issuer.Address}}", "about": "persons", "audience": "https://network.example" }]"""
+        );
         secrets["journal's key"] = database.Options.JournalKey!;
         secrets["secret of keys"] = keysSecret;
         secrets["database's password"] = Password;
         var port = Ports.Take();
-        Dictionary<string, string> environment = new() { ["NETWORK_JOURNAL_KEY"] = database.Options.JournalKey!, ["NETWORK_KEYS_SECRET"] = keysSecret };
+        Dictionary<string, string> environment = new()
+        {
+            ["NETWORK_JOURNAL_KEY"] = database.Options.JournalKey!,
+            ["NETWORK_KEYS_SECRET"] = keysSecret,
+        };
         if (database.Options.Database is { } connection)
         {
             environment["NETWORK_DATABASE"] = $"{connection};Password={Password}";
@@ -109,11 +131,23 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
 
         var started = Server.Begin(
             [
-                "--data", database.Folder, "--port", $"{port}", "--empty", "--public-address", $"http://127.0.0.1:{port}", "--sources-allow-loopback",
-                "--issuers", issuers,
-                "--log-level", "trace", "--otlp-endpoint", collector.Address,
+                "--data",
+                database.Folder,
+                "--port",
+                $"{port}",
+                "--empty",
+                "--public-address",
+                $"http://127.0.0.1:{port}",
+                "--sources-allow-loopback",
+                "--issuers",
+                issuers,
+                "--log-level",
+                "trace",
+                "--otlp-endpoint",
+                collector.Address,
             ],
-            environment);
+            environment
+        );
         await started.Started();
         return started;
     }
@@ -130,19 +164,56 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
 
     private async Task Keys()
     {
-        var person = (await Done(server.Operator, "POST", "/v1/persons", new { name = "Kari" })).GetProperty("id").GetString();
+        var person = (await Done(server.Operator, "POST", "/v1/persons", new { name = "Kari" }))
+            .GetProperty("id")
+            .GetString();
         await Done(server.Operator, "PUT", $"/v1/centres/kbt/staff/{person}", new { role = "leader" });
-        var invitation = new { label = "Not secret", organisation = "kbt", role = "leader", person };
+        var invitation = new
+        {
+            label = "Not secret",
+            organisation = "kbt",
+            role = "leader",
+            person,
+        };
         secrets["idempotency key"] = "xyzidempotencykey";
-        var issued = await Done(server.Operator, "POST", "/v1/keys", invitation, ("Idempotency-Key", "xyzidempotencykey"));
-        Assert.Equal(issued.GetProperty("key").GetString(),
-            (await Done(server.Operator, "POST", "/v1/keys", invitation, ("Idempotency-Key", "xyzidempotencykey"))).GetProperty("key").GetString());
-        await Refused(server.Operator, "POST", "/v1/keys", invitation with { label = "Other" }, ("Idempotency-Key", "xyzidempotencykey"));
+        var issued = await Done(
+            server.Operator,
+            "POST",
+            "/v1/keys",
+            invitation,
+            ("Idempotency-Key", "xyzidempotencykey")
+        );
+        Assert.Equal(
+            issued.GetProperty("key").GetString(),
+            (await Done(server.Operator, "POST", "/v1/keys", invitation, ("Idempotency-Key", "xyzidempotencykey")))
+                .GetProperty("key")
+                .GetString()
+        );
+        await Refused(
+            server.Operator,
+            "POST",
+            "/v1/keys",
+            invitation with
+            {
+                label = "Other",
+            },
+            ("Idempotency-Key", "xyzidempotencykey")
+        );
         var key = issued.GetProperty("key").GetString()!;
         secrets["key"] = Secret(key);
         using var kari = server.With(key);
         secrets["exchanged key"] = Secret(
-            (await Done(kari, "POST", $"/v1/keys/{issued.GetProperty("id").GetString()}/rotate", new { overlapHours = 1 })).GetProperty("key").GetString()!);
+            (
+                await Done(
+                    kari,
+                    "POST",
+                    $"/v1/keys/{issued.GetProperty("id").GetString()}/rotate",
+                    new { overlapHours = 1 }
+                )
+            )
+                .GetProperty("key")
+                .GetString()!
+        );
 
         var token = issuer.Token(new { sub = "kari", aud = "https://network.example" });
         secrets["token"] = token.Split('.')[2];
@@ -153,11 +224,24 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
         await Done(signedIn, "GET", "/v1/keys");
 
         // Presented wrongly, or in the wrong place.
-        foreach (var (name, wrong) in new[]
-        {
-            ("mistyped key", $"{key[..^1]}{(key[^1] == 'a' ? 'b' : 'a')}"), ("forged token", $"{token[..^6]}xyzxyz"),
-            ("expired token", issuer.Token(new { sub = "kari", aud = "https://network.example", exp = 1 })),
-        })
+        foreach (
+            var (name, wrong) in new[]
+            {
+                ("mistyped key", $"{key[..^1]}{(key[^1] == 'a' ? 'b' : 'a')}"),
+                ("forged token", $"{token[..^6]}xyzxyz"),
+                (
+                    "expired token",
+                    issuer.Token(
+                        new
+                        {
+                            sub = "kari",
+                            aud = "https://network.example",
+                            exp = 1,
+                        }
+                    )
+                ),
+            }
+        )
         {
             secrets[name] = wrong.Split('.') is [_, _, var signature] ? signature : Secret(wrong);
             using var stranger = server.With(wrong);
@@ -168,22 +252,49 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
         secrets["word of a person"] = "eHl6dXNlcjp4eXpwYXNzd29yZA==";
         using (var basic = server.With(null))
         {
-            basic.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Basic", secrets["word of a person"]);
+            basic.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+                "Basic",
+                secrets["word of a person"]
+            );
             await Refused(basic, "GET", "/v1/keys");
         }
 
         await Refused(server.Client, "GET", $"/v1/centres?access_token={key}");
-        await Refused(server.Operator, "POST", "/v1/keys", new { label = "Not secret", organisation = key, role = key, scopes = new[] { key }, person = key });
-        await Refused(server.Operator, "POST", $"/v1/persons/{person}/identities", new { token = $"{token[..^6]}xyzxyz" });
+        await Refused(
+            server.Operator,
+            "POST",
+            "/v1/keys",
+            new
+            {
+                label = "Not secret",
+                organisation = key,
+                role = key,
+                scopes = new[] { key },
+                person = key,
+            }
+        );
+        await Refused(
+            server.Operator,
+            "POST",
+            $"/v1/persons/{person}/identities",
+            new { token = $"{token[..^6]}xyzxyz" }
+        );
     }
 
     private async Task Webhooks()
     {
-        var webhook = await Done(server.Operator, "POST", "/v1/webhooks", new { url = receiver.Address(), organisation = "kbt" });
+        var webhook = await Done(
+            server.Operator,
+            "POST",
+            "/v1/webhooks",
+            new { url = receiver.Address(), organisation = "kbt" }
+        );
         secrets["webhook's secret"] = webhook.GetProperty("secret").GetString()!;
         var there = $"/v1/webhooks/{webhook.GetProperty("id").GetString()}";
         await Done(server.Operator, "POST", $"{there}/test", new { });
-        secrets["webhook's next secret"] = (await Done(server.Operator, "POST", $"{there}/rotate", new { })).GetProperty("secret").GetString()!;
+        secrets["webhook's next secret"] = (await Done(server.Operator, "POST", $"{there}/rotate", new { }))
+            .GetProperty("secret")
+            .GetString()!;
         await Done(server.Operator, "POST", $"{there}/test", new { });
         Assert.Equal(1, receiver.Told.Last().SignedWith(secrets["webhook's next secret"]));
     }
@@ -192,20 +303,31 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
     private async Task Subscriptions()
     {
         secrets["subscriber's secret"] = "xyzsubscriberssecret";
-        using FormUrlEncodedContent form = new(new Dictionary<string, string>
-        {
-            ["hub.mode"] = "subscribe", ["hub.topic"] = $"{server.Address}feeds/joint.atom", ["hub.callback"] = subscriber.NewCallback(),
-            ["hub.secret"] = secrets["subscriber's secret"],
-        });
+        using FormUrlEncodedContent form = new(
+            new Dictionary<string, string>
+            {
+                ["hub.mode"] = "subscribe",
+                ["hub.topic"] = $"{server.Address}feeds/joint.atom",
+                ["hub.callback"] = subscriber.NewCallback(),
+                ["hub.secret"] = secrets["subscriber's secret"],
+            }
+        );
         Assert.True((await server.Client.PostAsync("/websub", form)).IsSuccessStatusCode);
         await Waiting.Until(() => !subscriber.Has.IsEmpty);
         Assert.True(subscriber.Has.First().IsSignedWith(secrets["subscriber's secret"]));
 
         elsewhere.Answers("/hub", "202 Accepted");
-        elsewhere.Answers("/feed",
+        elsewhere.Answers(
+            "/feed",
             $"200 OK\nContent-Type: application/rss+xml\nLink: <{elsewhere.At("/hub")}>; rel=\"hub\", <{elsewhere.At("/feed")}>; rel=\"self\"",
-            Encoding.UTF8.GetBytes(GivenFeeds.Rss("")));
-        var source = await Done(server.Operator, "POST", "/v1/centres/kbt/sources", new { address = elsewhere.At("/feed").AbsoluteUri, label = "Not secret" });
+            Encoding.UTF8.GetBytes(GivenFeeds.Rss(""))
+        );
+        var source = await Done(
+            server.Operator,
+            "POST",
+            "/v1/centres/kbt/sources",
+            new { address = elsewhere.At("/feed").AbsoluteUri, label = "Not secret" }
+        );
         await Done(server.Operator, "POST", $"/v1/sources/{source.GetProperty("id").GetString()}/poll", new { });
         await Waiting.Until(() => elsewhere.Requests.Any(it => it.StartsWith("POST /hub", StringComparison.Ordinal)));
         var asked = elsewhere.Requests.First(it => it.StartsWith("POST /hub", StringComparison.Ordinal));
@@ -214,36 +336,70 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
         var callback = new Uri(fields["hub.callback"].ToString());
         secrets["where a hub tells us"] = callback.Segments[^1];
         await server.Client.GetAsync(
-            $"{callback.AbsolutePath}?hub.mode=subscribe&hub.topic={Uri.EscapeDataString(elsewhere.At("/feed").AbsoluteUri)}&hub.challenge=c&hub.lease_seconds=86400");
+            $"{callback.AbsolutePath}?hub.mode=subscribe&hub.topic={Uri.EscapeDataString(elsewhere.At("/feed").AbsoluteUri)}&hub.challenge=c&hub.lease_seconds=86400"
+        );
         await server.Client.PostAsync(callback.AbsolutePath, new StringContent("x"));
     }
 
     private async Task Evaluation()
     {
-        var activity = (await Done(
-            server.Operator, "POST", "/v1/activities",
-            new { owner = "kbt", kind = "gathering", title = "Fagdag", format = "physical", period = "2025-09", pools = new { physical = new { } } }))
-                .GetProperty("id").GetString();
+        var activity = (
+            await Done(
+                server.Operator,
+                "POST",
+                "/v1/activities",
+                new
+                {
+                    owner = "kbt",
+                    kind = "gathering",
+                    title = "Fagdag",
+                    format = "physical",
+                    period = "2025-09",
+                    pools = new { physical = new { } },
+                }
+            )
+        ).GetProperty("id").GetString();
         var there = $"/v1/activities/{activity}";
         foreach (var step in new[] { "confirm", "hold" })
         {
             await Done(server.Operator, "POST", $"{there}/{step}", new { }, ("If-Match", "*"));
         }
 
-        await Done(server.Operator, "PUT", $"{there}/evaluation", new { questions = new[] { new { key = "overall" } }, until = "2099-12-31T23:59" },
-            ("If-None-Match", "*"));
-        var codes = (await Done(server.Operator, "POST", $"{there}/evaluation/codes", new { count = 2 })).GetProperty("codes").EnumerateArray()
-            .Select(it => it.GetString()!).ToArray();
+        await Done(
+            server.Operator,
+            "PUT",
+            $"{there}/evaluation",
+            new { questions = new[] { new { key = "overall" } }, until = "2099-12-31T23:59" },
+            ("If-None-Match", "*")
+        );
+        var codes = (await Done(server.Operator, "POST", $"{there}/evaluation/codes", new { count = 2 }))
+            .GetProperty("codes")
+            .EnumerateArray()
+            .Select(it => it.GetString()!)
+            .ToArray();
         (secrets["used code"], secrets["unused code"]) = (codes[0], codes[1]);
         (secrets["used code, run together"], secrets["unused code, run together"]) = (
-            codes[0].Replace("-", "", StringComparison.Ordinal), codes[1].Replace("-", "", StringComparison.Ordinal));
+            codes[0].Replace("-", "", StringComparison.Ordinal),
+            codes[1].Replace("-", "", StringComparison.Ordinal)
+        );
         var answer = new { code = codes[0], answers = new[] { new { key = "overall", value = 4 } } };
         await Done(server.Client, "POST", $"{there}/evaluation/answers", answer);
         await Refused(server.Client, "POST", $"{there}/evaluation/answers", answer);
-        await Refused(server.Client, "POST", $"{there}/evaluation/answers", new { code = codes[1], answers = new[] { new { key = "Not secret", value = 4 } } });
+        await Refused(
+            server.Client,
+            "POST",
+            $"{there}/evaluation/answers",
+            new { code = codes[1], answers = new[] { new { key = "Not secret", value = 4 } } }
+        );
     }
 
-    private static async Task<JsonElement> Done(HttpClient client, string method, string path, object? body = null, params (string Name, string Value)[] fields)
+    private static async Task<JsonElement> Done(
+        HttpClient client,
+        string method,
+        string path,
+        object? body = null,
+        params (string Name, string Value)[] fields
+    )
     {
         using var response = await Sent(client, method, path, body, fields);
         var text = await response.Content.ReadAsStringAsync();
@@ -251,7 +407,13 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
         return JsonSerializer.Deserialize<JsonElement>(text);
     }
 
-    private async Task Refused(HttpClient client, string method, string path, object? body = null, params (string Name, string Value)[] fields)
+    private async Task Refused(
+        HttpClient client,
+        string method,
+        string path,
+        object? body = null,
+        params (string Name, string Value)[] fields
+    )
     {
         using var response = await Sent(client, method, path, body, fields);
         var text = await response.Content.ReadAsStringAsync();
@@ -259,9 +421,18 @@ public sealed class KeepingSecretsOut : IAsyncLifetime
         refusals.Enqueue($"{method} {path.Split('?')[0]}: {response.Headers} {text}");
     }
 
-    private static async Task<HttpResponseMessage> Sent(HttpClient client, string method, string path, object? body, (string Name, string Value)[] fields)
+    private static async Task<HttpResponseMessage> Sent(
+        HttpClient client,
+        string method,
+        string path,
+        object? body,
+        (string Name, string Value)[] fields
+    )
     {
-        using HttpRequestMessage request = new(new(method), path) { Content = body is null ? null : JsonContent.Create(body) };
+        using HttpRequestMessage request = new(new(method), path)
+        {
+            Content = body is null ? null : JsonContent.Create(body),
+        };
         foreach (var (name, value) in fields)
         {
             request.Headers.TryAddWithoutValidation(name, value);

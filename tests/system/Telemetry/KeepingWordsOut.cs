@@ -15,7 +15,13 @@ public class KeepingWordsOut
     {
         await using var database = await Databases.Fresh(kind);
         await using var collector = await Collector.Start();
-        await using var server = await Server.On(database, "--log-level", "trace", "--otlp-endpoint", collector.Address);
+        await using var server = await Server.On(
+            database,
+            "--log-level",
+            "trace",
+            "--otlp-endpoint",
+            collector.Address
+        );
         var (update, secrets) = await Tell(server);
         await server.Stop();
         var told = server.Errors + server.Output + collector.Text;
@@ -33,44 +39,115 @@ public class KeepingWordsOut
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, centre)).StatusCode);
         }
 
-        var person = await Json(await server.Operator.PostAsJsonAsync("/v1/persons", new { name = "Canary Canary", email = "canary@canary.example" }));
+        var person = await Json(
+            await server.Operator.PostAsJsonAsync(
+                "/v1/persons",
+                new { name = "Canary Canary", email = "canary@canary.example" }
+            )
+        );
         var personId = person.GetProperty("id").GetString();
         await Json(await server.Operator.PutAsJsonAsync($"/v1/centres/kbt/staff/{personId}", new { role = "editor" }));
-        var kbtKey = (await Json(
-            await server.Operator.PostAsJsonAsync("/v1/keys", new { label = "Canarylabel", organisation = "kbt", role = "editor", person = personId })))
-                .GetProperty("key").GetString()!;
+        var kbtKey = (
+            await Json(
+                await server.Operator.PostAsJsonAsync(
+                    "/v1/keys",
+                    new
+                    {
+                        label = "Canarylabel",
+                        organisation = "kbt",
+                        role = "editor",
+                        person = personId,
+                    }
+                )
+            )
+        ).GetProperty("key").GetString()!;
         using var kbt = server.With(kbtKey);
         kbt.DefaultRequestHeaders.Add("Idempotency-Key", "canaryrepeat");
-        var draft = await kbt.PostAsJsonAsync("/v1/updates", new
-        {
-            owner = "kbt",
-            texts = new[] { new { language = "nb", title = "Canarytitle", body = "Canarybody som ingen skal finne." } },
-            inviteCentres = new[] { "sagatun" },
-            tags = new[] { "canarytag" },
-        });
+        var draft = await kbt.PostAsJsonAsync(
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Canarytitle",
+                        body = "Canarybody som ingen skal finne.",
+                    },
+                },
+                inviteCentres = new[] { "sagatun" },
+                tags = new[] { "canarytag" },
+            }
+        );
         Assert.Equal(HttpStatusCode.Created, draft.StatusCode);
         var update = (await Json(draft)).GetProperty("id").GetString()!;
-        var published = await Send(kbt, HttpMethod.Post, $"/v1/updates/{update}/publish", new { }, draft.Headers.ETag!.ToString());
+        var published = await Send(
+            kbt,
+            HttpMethod.Post,
+            $"/v1/updates/{update}/publish",
+            new { },
+            draft.Headers.ETag!.ToString()
+        );
         Assert.Equal(HttpStatusCode.OK, published.StatusCode);
-        await Send(kbt, HttpMethod.Post, $"/v1/updates/{update}/consents/sagatun", new { answer = "accept" }, published.Headers.ETag!.ToString());
+        await Send(
+            kbt,
+            HttpMethod.Post,
+            $"/v1/updates/{update}/consents/sagatun",
+            new { answer = "accept" },
+            published.Headers.ETag!.ToString()
+        );
         var revised = await Send(
-            kbt, HttpMethod.Patch, $"/v1/updates/{update}",
-            new { texts = new[] { new { language = "nb", title = "Canarytitle to", body = "Canaryagain." } } },
-            published.Headers.ETag!.ToString());
+            kbt,
+            HttpMethod.Patch,
+            $"/v1/updates/{update}",
+            new
+            {
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Canarytitle to",
+                        body = "Canaryagain.",
+                    },
+                },
+            },
+            published.Headers.ETag!.ToString()
+        );
         Assert.Equal(HttpStatusCode.OK, revised.StatusCode);
-        await Send(kbt, HttpMethod.Post, $"/v1/updates/{update}/withdraw", new { reason = "Canaryreason" }, revised.Headers.ETag!.ToString());
+        await Send(
+            kbt,
+            HttpMethod.Post,
+            $"/v1/updates/{update}/withdraw",
+            new { reason = "Canaryreason" },
+            revised.Headers.ETag!.ToString()
+        );
 
         // What is refused, misshapen or not there at all.
         await server.Client.GetAsync("/v1/updates?tag=canaryquery&owner=canaryowner");
         await server.Client.GetAsync("/v1/feeds/joint?cursor=canarycursor");
-        await kbt.PostAsync("/v1/updates", new StringContent("{ \"owner\": \"Canarymalformed", Encoding.UTF8, "application/json"));
+        await kbt.PostAsync(
+            "/v1/updates",
+            new StringContent("{ \"owner\": \"Canarymalformed", Encoding.UTF8, "application/json")
+        );
         await kbt.PostAsJsonAsync("/v1/updates", new { owner = "kbt", canarymember = "Canaryvalue" });
         using var stranger = server.With("rbs_somebody1_canarysecret");
         Assert.Equal(HttpStatusCode.Unauthorized, (await stranger.GetAsync("/v1/keys")).StatusCode);
-        return (update, ["canary", kbtKey, server.OperatorKey, kbtKey.Split('_')[^1], server.OperatorKey.Split('_')[^1]]);
+        return (
+            update,
+            ["canary", kbtKey, server.OperatorKey, kbtKey.Split('_')[^1], server.OperatorKey.Split('_')[^1]]
+        );
     }
 
-    private static async Task<HttpResponseMessage> Send(HttpClient client, HttpMethod method, string path, object body, string tag)
+    private static async Task<HttpResponseMessage> Send(
+        HttpClient client,
+        HttpMethod method,
+        string path,
+        object body,
+        string tag
+    )
     {
         using HttpRequestMessage request = new(method, path) { Content = JsonContent.Create(body) };
         request.Headers.TryAddWithoutValidation("If-Match", tag);

@@ -9,21 +9,26 @@ internal static class Protobuf
     private const int Fixed32 = 5;
 
     /// <summary>The length-delimited fields of a message with a number.</summary>
-    public static IEnumerable<byte[]> Of(this byte[] message, int number) => Fields(message, Bytes).Where(it => it.Number == number).Select(it => it.Value);
+    public static IEnumerable<byte[]> Of(this byte[] message, int number) =>
+        Fields(message, Bytes).Where(it => it.Number == number).Select(it => it.Value);
 
     /// <summary>The only such field; empty when it is not there.</summary>
     public static byte[] One(this byte[] message, int number) => message.Of(number).SingleOrDefault([]);
 
     /// <summary>Whether a field that is true or false is true.</summary>
-    public static bool Is(this byte[] message, int number) => Fields(message, Varint).Any(it => it.Number == number && it.Value is [1]);
+    public static bool Is(this byte[] message, int number) =>
+        Fields(message, Varint).Any(it => it.Number == number && it.Value is [1]);
 
     /// <summary>A whole number of eight bytes; 0 when it is not there.</summary>
     public static long Long(this byte[] message, int number) =>
-        Fields(message, Fixed64).Where(it => it.Number == number).Select(it => BitConverter.ToInt64(it.Value)).SingleOrDefault();
+        Fields(message, Fixed64)
+            .Where(it => it.Number == number)
+            .Select(it => BitConverter.ToInt64(it.Value))
+            .SingleOrDefault();
 
     private static IEnumerable<(int Number, byte[] Value)> Fields(byte[] message, int type)
     {
-        for (var at = 0; at < message.Length;)
+        for (var at = 0; at < message.Length; )
         {
             var tag = Number(message, ref at);
             var start = at;

@@ -13,8 +13,14 @@ public class WatchingAHealthyServer
 {
     private static readonly string[] gauges =
     [
-        "network.untold.age", "network.unanchored.age", "network.webhooks.behind", "network.backup.age", "network.backup.missing",
-        "network.disk.full", "network.clock.doubted", "network.backup.shortfall",
+        "network.untold.age",
+        "network.unanchored.age",
+        "network.webhooks.behind",
+        "network.backup.age",
+        "network.backup.missing",
+        "network.disk.full",
+        "network.clock.doubted",
+        "network.backup.shortfall",
     ];
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -24,7 +30,9 @@ public class WatchingAHealthyServer
         await using (var storage = await OpenStorage.Open(database))
         {
             // As after a quiet day: all changes are old, anchored and queued, and there was a backup.
-            await storage.Get<IEventStore>().Write([Statement.Of($"UPDATE change SET at = {TestClock.Now.AddDays(-1)}")], TestClock.Now, default);
+            await storage
+                .Get<IEventStore>()
+                .Write([Statement.Of($"UPDATE change SET at = {TestClock.Now.AddDays(-1)}")], TestClock.Now, default);
             await storage.Run("DELETE FROM webhook_fanout WHERE name = 'changes'");
             await storage.Run("INSERT INTO webhook_fanout (name, seq) SELECT 'changes', MAX(seq) FROM change");
             await storage.Get<Anchors>().Write(default);
@@ -40,7 +48,9 @@ public class WatchingAHealthyServer
         Assert.All(gauges, it => Assert.InRange(collector.Gauge(it)!.Value, 0, LimitOf(it)));
         Assert.InRange(collector.Gauge("network.disk.free")!.Value, 1, collector.Gauge("network.disk.size")!.Value);
         Assert.DoesNotContain(collector.Instruments, it => it.Name == "db.client.operation.failed");
-        Assert.DoesNotContain(collector.Spans, it => it is { Scope: "Npgsql" or "Microsoft.Orleans.Application", Parent: "" });
+        Assert.DoesNotContain(collector.Spans, it =>
+            it is { Scope: "Npgsql" or "Microsoft.Orleans.Application", Parent: "" }
+        );
         Assert.DoesNotMatch("SqliteException|PostgresException|StorageException", collector.Text);
     }
 

@@ -34,8 +34,11 @@ public class FollowingTheTour
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var server = await Server.On(database, "--demo-network", "--offline");
-        var pages = Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
-            .Where(it => Lines.In(it).Count > 0).Order(StringComparer.Ordinal).ToArray();
+        var pages = Directory
+            .GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
+            .Where(it => Lines.In(it).Count > 0)
+            .Order(StringComparer.Ordinal)
+            .ToArray();
 
         Assert.True(pages.Length >= 6);
         List<string> differences = [];
@@ -48,9 +51,25 @@ public class FollowingTheTour
     }
 
     [Fact]
-    public void reads_every_statement_of_a_block() => Assert.Equal(
-        [new("a=1", null), new("b '\n c'", "2"), new("d \\\n e", null)],
-        Lines.Of(["a=0", "```bash", "a=1", "", "b '", " c'  # → 2", "d \\", " e", "```", "    f", "```json", "g", "```"]));
+    public void reads_every_statement_of_a_block() =>
+        Assert.Equal(
+            [new("a=1", null), new("b '\n c'", "2"), new("d \\\n e", null)],
+            Lines.Of([
+                "a=0",
+                "```bash",
+                "a=1",
+                "",
+                "b '",
+                " c'  # → 2",
+                "d \\",
+                " e",
+                "```",
+                "    f",
+                "```json",
+                "g",
+                "```",
+            ])
+        );
 
     [Theory]
     [InlineData("""{ "state": "open", "at": "2030-02-02", "new": 1 }""", true)]
@@ -59,7 +78,15 @@ public class FollowingTheTour
     [InlineData("", false)]
     public void compares_a_shown_response_with_the_real_one(string printed, bool isAsShown)
     {
-        var lines = Lines.Of(["```bash", "curl", "```", "", "```json", """{ "state": "open", "at": "2026-01-01" }""", "```"]);
+        var lines = Lines.Of([
+            "```bash",
+            "curl",
+            "```",
+            "",
+            "```json",
+            """{ "state": "open", "at": "2026-01-01" }""",
+            "```",
+        ]);
 
         Assert.Equal(isAsShown, IsAsShown(lines.Single(), printed));
     }
@@ -69,8 +96,15 @@ public class FollowingTheTour
     {
         var lines = Lines.In(file);
         var printed = await Run(server, lines);
-        return string.Join('\n', lines.Zip(printed).Where(it => !IsAsShown(it.First, it.Second)).Select(
-            it => $"{it.First.Statement} → {it.Second}, and not {it.First.Response ?? it.First.Prints ?? "nothing"}"));
+        return string.Join(
+            '\n',
+            lines
+                .Zip(printed)
+                .Where(it => !IsAsShown(it.First, it.Second))
+                .Select(it =>
+                    $"{it.First.Statement} → {it.Second}, and not {it.First.Response ?? it.First.Prints ?? "nothing"}"
+                )
+        );
     }
 
     private static bool IsAsShown(Line line, string printed) =>
@@ -87,8 +121,12 @@ public class FollowingTheTour
             script.Append(CultureInfo.InvariantCulture, $"{{ {lines[i].Statement}\n}} >{folder}/{i} 2>&1\n");
         }
 
-        script.Replace("http://127.0.0.1:8080", server.Address.ToString().TrimEnd('/')).Replace("data/operator.key", server.KeyFile);
-        script.Replace("http://127.0.0.1:8081", server.Address.ToString().TrimEnd('/')).Replace("sandbox/operator.key", server.KeyFile);
+        script
+            .Replace("http://127.0.0.1:8080", server.Address.ToString().TrimEnd('/'))
+            .Replace("data/operator.key", server.KeyFile);
+        script
+            .Replace("http://127.0.0.1:8081", server.Address.ToString().TrimEnd('/'))
+            .Replace("sandbox/operator.key", server.KeyFile);
         ProcessStartInfo start = new("bash") { RedirectStandardInput = true, WorkingDirectory = folder };
         start.Environment["TMPDIR"] = folder;
         using var shell = Process.Start(start)!;

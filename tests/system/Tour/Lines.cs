@@ -27,7 +27,10 @@ internal static class Lines
         {
             if (isInside && page.AsSpan(number) is ["```", "", "```json", ..])
             {
-                lines[^1] = lines[^1] with { Response = string.Join('\n', page.Skip(number + 3).TakeWhile(it => it != "```")) };
+                lines[^1] = lines[^1] with
+                {
+                    Response = string.Join('\n', page.Skip(number + 3).TakeWhile(it => it != "```")),
+                };
             }
 
             if (line.StartsWith("```", StringComparison.Ordinal))

@@ -12,7 +12,6 @@ public partial class AreaDirection
         // A person's erasure or departure removes their registrations and their mail in the same transaction.
         "Persons uses AttentionGrain",
         "Persons uses Registrants",
-
         // A picture's change and the events of the feeds that show it are one transaction.
         "Pictures uses EntryPictureChanged",
         "Pictures uses FeedChanges",
@@ -30,12 +29,14 @@ public partial class AreaDirection
     public void has_no_exception_that_is_not_needed() => Assert.Empty(exceptions.Except(upwardUses));
 
     [Fact]
-    public void is_checked_for_every_type() => Assert.Empty(
-        from type in types
-        where !type.IsNested && !type.Name.Contains('<') && LevelOf(type) is null
-        where type.Namespace?.StartsWith("NetworkBackend.", StringComparison.Ordinal) == true
-        where type.Namespace != "NetworkBackend.Generators"
-        select type.Name);
+    public void is_checked_for_every_type() =>
+        Assert.Empty(
+            from type in types
+            where !type.IsNested && !type.Name.Contains('<') && LevelOf(type) is null
+            where type.Namespace?.StartsWith("NetworkBackend.", StringComparison.Ordinal) == true
+            where type.Namespace != "NetworkBackend.Generators"
+            select type.Name
+        );
 
     private static IEnumerable<string> UpwardUses() =>
         from user in types
@@ -46,7 +47,8 @@ public partial class AreaDirection
     private static int? LevelOf(Type type) => levels.TryGetValue(NameOf(type), out var level) ? level : null;
 
     /// <summary>The name of the outermost type, which <see cref="OneTypePerName"/> keeps unique.</summary>
-    private static string NameOf(Type type) => type.DeclaringType is { } outer ? NameOf(outer) : type.Name.Split('`')[0];
+    private static string NameOf(Type type) =>
+        type.DeclaringType is { } outer ? NameOf(outer) : type.Name.Split('`')[0];
 
     private static IEnumerable<(string Type, int Level)> DeclaredLevels() =>
         from area in Areas.All.Index()
@@ -55,6 +57,9 @@ public partial class AreaDirection
         from Match declaration in Declaration().Matches(source)
         select (declaration.Groups["name"].Value, area.Index);
 
-    [GeneratedRegex(@"^(public|internal) ([a-z]+ )*(class|record|struct|enum|interface|delegate [^(]+) (?<name>\w+)", RegexOptions.Multiline)]
+    [GeneratedRegex(
+        @"^(public|internal) ([a-z]+ )*(class|record|struct|enum|interface|delegate [^(]+) (?<name>\w+)",
+        RegexOptions.Multiline
+    )]
     private static partial Regex Declaration();
 }

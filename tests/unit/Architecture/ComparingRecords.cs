@@ -16,15 +16,25 @@ public class ComparingRecords
     [Fact]
     public void heeds_every_member()
     {
-        var compared = new[] { typeof(GrainAccess).Assembly, typeof(IAggregateDefinition<,>).Assembly }.SelectMany(it => it.GetTypes())
-            .Where(it => it.IsClass && !it.IsGenericTypeDefinition && it.GetMethod(nameof(Equals), [it]) is { } equals && equals.DeclaringType == it
-                && !equals.IsDefined(typeof(CompilerGeneratedAttribute))).ToArray();
+        var compared = new[] { typeof(GrainAccess).Assembly, typeof(IAggregateDefinition<,>).Assembly }
+            .SelectMany(it => it.GetTypes())
+            .Where(it =>
+                it.IsClass
+                && !it.IsGenericTypeDefinition
+                && it.GetMethod(nameof(Equals), [it]) is { } equals
+                && equals.DeclaringType == it
+                && !equals.IsDefined(typeof(CompilerGeneratedAttribute))
+            )
+            .ToArray();
 
         Assert.Contains(typeof(NetworkProfile), compared);
-        Assert.Equal(known, from type in compared
-                            from field in type.GetFields(Fields)
-                            where Made(type).Equals(Made(type, field))
-                            select $"{type.Name}.{field.Name.Split('<', '>')[1]}");
+        Assert.Equal(
+            known,
+            from type in compared
+            from field in type.GetFields(Fields)
+            where Made(type).Equals(Made(type, field))
+            select $"{type.Name}.{field.Name.Split('<', '>')[1]}"
+        );
     }
 
     [Fact]

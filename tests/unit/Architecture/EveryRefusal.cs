@@ -12,8 +12,14 @@ public class EveryRefusal
 
     [Fact]
     public void has_a_test() =>
-        Assert.Empty(WithoutTest(
-            codes, Directory.EnumerateFiles(Path.Combine(Repository.Root, "tests"), "*.cs", SearchOption.AllDirectories).Select(File.ReadAllText)));
+        Assert.Empty(
+            WithoutTest(
+                codes,
+                Directory
+                    .EnumerateFiles(Path.Combine(Repository.Root, "tests"), "*.cs", SearchOption.AllDirectories)
+                    .Select(File.ReadAllText)
+            )
+        );
 
     [Fact]
     public void would_be_noticed_if_it_were_otherwise()
@@ -38,6 +44,8 @@ public class EveryRefusal
     private static IEnumerable<string> CodesOf(Type refusals) =>
         from method in refusals.GetMethods(BindingFlags.Public | BindingFlags.Static)
         where method.ReturnType == typeof(Refusal)
-        let arguments = method.GetParameters().Select(it => it.ParameterType.IsValueType ? Activator.CreateInstance(it.ParameterType) : "")
+        let arguments = method
+            .GetParameters()
+            .Select(it => it.ParameterType.IsValueType ? Activator.CreateInstance(it.ParameterType) : "")
         select ((Refusal)method.Invoke(null, [.. arguments])!).Code;
 }

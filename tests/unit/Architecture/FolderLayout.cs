@@ -42,13 +42,15 @@ public class FolderLayout
     [InlineData("tests/unit", "NetworkBackend.Tests")]
     [InlineData("tests/integration", "NetworkBackend.Tests")]
     [InlineData("tests/system", "NetworkBackend.Tests")]
-    public void gives_the_namespace_without_the_area(string project, string root) => Assert.Empty(
-        from file in Declarations(project)
-        let inArea = Areas.All.Contains(file.Folders.FirstOrDefault())
-        where file.Namespace != NamespaceOf(root, file.Folders.Skip(inArea ? 1 : 0))
-        let isSharedService = project == "grains" && file.Folders is ["Shared", ..]
-        where !isSharedService || file.Namespace != NamespaceOf(root, file.Folders)
-        select file.Path);
+    public void gives_the_namespace_without_the_area(string project, string root) =>
+        Assert.Empty(
+            from file in Declarations(project)
+            let inArea = Areas.All.Contains(file.Folders.FirstOrDefault())
+            where file.Namespace != NamespaceOf(root, file.Folders.Skip(inArea ? 1 : 0))
+            let isSharedService = project == "grains" && file.Folders is ["Shared", ..]
+            where !isSharedService || file.Namespace != NamespaceOf(root, file.Folders)
+            select file.Path
+        );
 
     [Theory]
     [InlineData("silo", "NetworkBackend.Silo")]
@@ -64,15 +66,18 @@ public class FolderLayout
     [InlineData("lib/formats/PersonalDataDetector", "NetworkBackend.Shared.PersonalData")]
     [InlineData("lib/formats/PlainText", "NetworkBackend.Shared.Texts")]
     [InlineData("lib/formats/WordForms", "NetworkBackend.Shared.Search.Words")]
-    public void gives_the_namespace_where_there_are_no_areas(string folder, string root) => Assert.Empty(
-        from file in Declarations(folder)
-        where file.Namespace != NamespaceOf(root, file.Folders)
-        select file.Path);
+    public void gives_the_namespace_where_there_are_no_areas(string folder, string root) =>
+        Assert.Empty(
+            from file in Declarations(folder)
+            where file.Namespace != NamespaceOf(root, file.Folders)
+            select file.Path
+        );
 
     private static IEnumerable<string> AreasOf(string project, string concept) =>
         Areas.FoldersOf(project, concept).Select(it => Directory.GetParent(it)!.Name);
 
-    private static string NamespaceOf(string root, IEnumerable<string> folders) => string.Join('.', folders.Prepend(root));
+    private static string NamespaceOf(string root, IEnumerable<string> folders) =>
+        string.Join('.', folders.Prepend(root));
 
     private static IEnumerable<(string Path, string[] Folders, string Namespace)> Declarations(string folder) =>
         from path in Repository.SourceFiles(folder)

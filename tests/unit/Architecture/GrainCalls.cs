@@ -23,7 +23,8 @@ public class GrainCalls
         where contract.IsAssignableTo(typeof(IGrain))
         let map = grain.GetInterfaceMap(contract)
         from pair in map.InterfaceMethods.Zip(map.TargetMethods)
-        select pair).ToLookup(it => (MethodBase)it.First, it => (MethodBase)it.Second);
+        select pair
+    ).ToLookup(it => (MethodBase)it.First, it => (MethodBase)it.Second);
 
     private readonly Dictionary<MethodBase, MethodBase[]> callees = [];
 
@@ -54,7 +55,10 @@ public class GrainCalls
     private static bool IsCallTo(Type grain, MethodBase method) =>
         implementations.Contains(method) && grain.IsAssignableTo(method.DeclaringType);
 
-    private static HashSet<MethodBase> Reachable(IEnumerable<MethodBase> first, Func<MethodBase, IEnumerable<MethodBase>> next)
+    private static HashSet<MethodBase> Reachable(
+        IEnumerable<MethodBase> first,
+        Func<MethodBase, IEnumerable<MethodBase>> next
+    )
     {
         HashSet<MethodBase> seen = [.. first];
         Queue<MethodBase> pending = new(seen);

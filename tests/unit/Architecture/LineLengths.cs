@@ -8,22 +8,43 @@ namespace NetworkBackend.Tests.Architecture;
 public partial class LineLengths
 {
     private static readonly int limit = int.Parse(
-        MaxLineLength().Match(File.ReadAllText(Path.Combine(Repository.Root, ".editorconfig"))).Groups[1].Value, CultureInfo.InvariantCulture);
+        MaxLineLength().Match(File.ReadAllText(Path.Combine(Repository.Root, ".editorconfig"))).Groups[1].Value,
+        CultureInfo.InvariantCulture
+    );
 
     [Fact]
-    public void are_within_the_limit() => Assert.Empty(
-        from folder in new[] { "api", "clients/dotnet", "grains", "grains.interfaces", "lib", "silo", "tests", "web" }
-        from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*.cs", SearchOption.AllDirectories)
-        let path = Path.GetRelativePath(Repository.Root, file)
-        where !path.Split(Path.DirectorySeparatorChar).Any(it => it is "bin" or "obj" or "Releases")
-        from number in TooLong(File.ReadAllLines(file))
-        select $"{path}:{number}");
+    public void are_within_the_limit() =>
+        Assert.Empty(
+            from folder in new[]
+            {
+                "api",
+                "clients/dotnet",
+                "grains",
+                "grains.interfaces",
+                "lib",
+                "silo",
+                "tests",
+                "web",
+            }
+            from file in Directory.EnumerateFiles(
+                Path.Combine(Repository.Root, folder),
+                "*.cs",
+                SearchOption.AllDirectories
+            )
+            let path = Path.GetRelativePath(Repository.Root, file)
+            where !path.Split(Path.DirectorySeparatorChar).Any(it => it is "bin" or "obj" or "Releases")
+            from number in TooLong(File.ReadAllLines(file))
+            select $"{path}:{number}"
+        );
 
     [Fact]
     public void would_be_noticed_if_they_were_not()
     {
         var (code, text) = (new string('x', limit), $"\"{new string('y', limit)}\"");
-        Assert.Equal([2, 7], TooLong([code, $"{code}x", text, "\"\"\"", $"{code} within a raw string", "\"\"\";", $"{code}; // {code}"]));
+        Assert.Equal(
+            [2, 7],
+            TooLong([code, $"{code}x", text, "\"\"\"", $"{code} within a raw string", "\"\"\";", $"{code}; // {code}"])
+        );
     }
 
     private static IEnumerable<int> TooLong(string[] lines)

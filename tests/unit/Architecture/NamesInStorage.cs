@@ -15,11 +15,18 @@ public class NamesInStorage
     [Fact]
     public void a_concept_is_called_as_its_grain_is_pinned()
     {
-        var pairs = Concepts.GrainClasses.SelectMany(
-            grain => Concepts.WrittenBy(grain).Select(concept => (Grain: Concepts.GrainTypeOf(grain), Concept: Concepts.NameOf(concept)))).ToList();
+        var pairs = Concepts
+            .GrainClasses.SelectMany(grain =>
+                Concepts
+                    .WrittenBy(grain)
+                    .Select(concept => (Grain: Concepts.GrainTypeOf(grain), Concept: Concepts.NameOf(concept)))
+            )
+            .ToList();
 
         Assert.All(pairs, it => Assert.Equal(it.Grain, it.Concept));
-        Assert.Empty(Concepts.All.Select(Concepts.NameOf).Except(Concepts.GrainClasses.Select(it => Concepts.GrainTypeOf(it)!)));
+        Assert.Empty(
+            Concepts.All.Select(Concepts.NameOf).Except(Concepts.GrainClasses.Select(it => Concepts.GrainTypeOf(it)!))
+        );
     }
 
     [Fact]
@@ -29,7 +36,9 @@ public class NamesInStorage
 
         Assert.Empty(Contracts.Twice(names));
         Assert.All(names, it => Assert.Matches("^[a-z]+\\.[a-z]+(_[a-z]+)*$", it));
-        Assert.All(Concepts.All, it => Assert.Single(Concepts.EventNames(Concepts.Parts(it)[1]).Select(name => name.Split('.')[0]).Distinct()));
+        Assert.All(Concepts.All, it =>
+            Assert.Single(Concepts.EventNames(Concepts.Parts(it)[1]).Select(name => name.Split('.')[0]).Distinct())
+        );
     }
 
     [Fact]
@@ -40,7 +49,11 @@ public class NamesInStorage
             let events = Concepts.Parts(concept)[1]
             from type in events.Assembly.GetTypes()
             where type.IsSubclassOf(events) && !type.IsAbstract
-            where !events.GetCustomAttributes(typeof(JsonDerivedTypeAttribute), false).Cast<JsonDerivedTypeAttribute>().Any(it => it.DerivedType == type)
+            where
+                !events
+                    .GetCustomAttributes(typeof(JsonDerivedTypeAttribute), false)
+                    .Cast<JsonDerivedTypeAttribute>()
+                    .Any(it => it.DerivedType == type)
             select type.Name;
 
         Assert.Empty(nameless);

@@ -10,37 +10,50 @@ namespace NetworkBackend.Tests.Architecture;
 /// </summary>
 public class StatelessWorkers
 {
-    private static readonly Type[] all = [.. typeof(IReadModel).Assembly.GetTypes().Where(it => it.IsDefined(typeof(StatelessWorkerAttribute)))];
+    private static readonly Type[] all =
+    [
+        .. typeof(IReadModel).Assembly.GetTypes().Where(it => it.IsDefined(typeof(StatelessWorkerAttribute))),
+    ];
 
     [Fact]
     public void are_found() => Assert.True(all.Length > 30);
 
     [Fact]
-    public void are_reentrant_or_name_their_limit() => Assert.Empty(all.Where(it => !IsReentrant(it) && !HasLimit(it)).Select(it => it.Name));
+    public void are_reentrant_or_name_their_limit() =>
+        Assert.Empty(all.Where(it => !IsReentrant(it) && !HasLimit(it)).Select(it => it.Name));
 
     [Fact]
-    public void with_a_limit_do_not_write() => Assert.Empty(
-        from worker in all
-        where !IsReentrant(worker) && FieldsOf(worker).Any(it => it.FieldType == typeof(IEventStore))
-        select worker.Name);
+    public void with_a_limit_do_not_write() =>
+        Assert.Empty(
+            from worker in all
+            where !IsReentrant(worker) && FieldsOf(worker).Any(it => it.FieldType == typeof(IEventStore))
+            select worker.Name
+        );
 
     /// <summary>Calls would interleave on it, and Orleans soon removes an idle worker. What is worth keeping belongs in a singleton.</summary>
     [Fact]
-    public void that_are_reentrant_have_no_state() => Assert.Empty(
-        from worker in all
-        where IsReentrant(worker)
-        from field in FieldsOf(worker)
-        where IsState(field)
-        select $"{worker.Name}.{field.Name}");
+    public void that_are_reentrant_have_no_state() =>
+        Assert.Empty(
+            from worker in all
+            where IsReentrant(worker)
+            from field in FieldsOf(worker)
+            where IsState(field)
+            select $"{worker.Name}.{field.Name}"
+        );
 
     private static bool IsReentrant(Type worker) => worker.IsDefined(typeof(ReentrantAttribute));
 
     private static bool HasLimit(Type worker) =>
-        worker.CustomAttributes.Single(it => it.AttributeType == typeof(StatelessWorkerAttribute)).ConstructorArguments.Count > 0;
+        worker
+            .CustomAttributes.Single(it => it.AttributeType == typeof(StatelessWorkerAttribute))
+            .ConstructorArguments.Count > 0;
 
     private static FieldInfo[] FieldsOf(Type worker) =>
-        worker.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly);
+        worker.GetFields(
+            BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly
+        );
 
     /// <summary>Everything but the services of the constructor, whose fields the compiler names. A scoped service belongs to one activation.</summary>
-    private static bool IsState(FieldInfo field) => !field.Name.EndsWith(">P", StringComparison.Ordinal) || field.FieldType.IsAssignableTo(typeof(IScoped));
+    private static bool IsState(FieldInfo field) =>
+        !field.Name.EndsWith(">P", StringComparison.Ordinal) || field.FieldType.IsAssignableTo(typeof(IScoped));
 }

@@ -10,7 +10,11 @@ public class WhatCrossesAGrain
 
     [Fact]
     public void is_an_immutable_record_with_an_alias() =>
-        Assert.Empty(Contracts.Crossing(interfaces).SelectMany(type => Contracts.ProblemsOfRecord(type).Select(it => $"{type.Name} {it}")));
+        Assert.Empty(
+            Contracts
+                .Crossing(interfaces)
+                .SelectMany(type => Contracts.ProblemsOfRecord(type).Select(it => $"{type.Name} {it}"))
+        );
 
     /// <summary>
     /// Orleans prints messages into logs and exceptions. Where this fails, the record has to be partial: the generator in generators/ then gives it its
@@ -18,7 +22,12 @@ public class WhatCrossesAGrain
     /// </summary>
     [Fact]
     public void does_not_print_what_is_in_it() =>
-        Assert.Empty(Contracts.Crossing(interfaces).Where(Contracts.PrintsAll).Select(it => $"{it.Name} prints every value in it: make it partial"));
+        Assert.Empty(
+            Contracts
+                .Crossing(interfaces)
+                .Where(Contracts.PrintsAll)
+                .Select(it => $"{it.Name} prints every value in it: make it partial")
+        );
 
     [Fact]
     public void prints_neither_names_nor_texts()
@@ -29,12 +38,20 @@ public class WhatCrossesAGrain
 
     [Fact]
     public void is_asked_for_in_one_way() =>
-        Assert.Empty(interfaces.SelectMany(type => Contracts.ProblemsOfInterface(type).Select(it => $"{type.Name}: {it}")));
+        Assert.Empty(
+            interfaces.SelectMany(type => Contracts.ProblemsOfInterface(type).Select(it => $"{type.Name}: {it}"))
+        );
 
     [Fact]
-    public void has_an_alias_that_nothing_else_has() => Assert.Empty(Contracts.Twice(
-        new[] { typeof(GrainAccess).Assembly, typeof(IAggregateDefinition<,>).Assembly }.SelectMany(it => it.GetTypes()).Select(Contracts.AliasOf)
-            .OfType<string>()));
+    public void has_an_alias_that_nothing_else_has() =>
+        Assert.Empty(
+            Contracts.Twice(
+                new[] { typeof(GrainAccess).Assembly, typeof(IAggregateDefinition<,>).Assembly }
+                    .SelectMany(it => it.GetTypes())
+                    .Select(Contracts.AliasOf)
+                    .OfType<string>()
+            )
+        );
 
     private sealed record Printed(string Text);
 

@@ -17,7 +17,12 @@ public class WhatKnowsWhat
     private static readonly Assembly silo = typeof(NetworkSilo).Assembly;
     private static readonly Assembly site = typeof(NetworkBackend.Web.Site).Assembly;
 
-    private static readonly string[] callers = ["NetworkBackend.Keys", "NetworkBackend.Members", "NetworkBackend.Persons"];
+    private static readonly string[] callers =
+    [
+        "NetworkBackend.Keys",
+        "NetworkBackend.Members",
+        "NetworkBackend.Persons",
+    ];
     private static readonly string?[] design = ["NetworkBackend.Web.Layout", "NetworkBackend.Web.Words"];
 
     [Fact]
@@ -33,20 +38,29 @@ public class WhatKnowsWhat
 
     [Fact]
     public void grains_know_neither_silo_nor_gateway_nor_the_web() =>
-        Assert.DoesNotContain(References(grains), it => it is Silo or Api || it.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal));
+        Assert.DoesNotContain(References(grains), it =>
+            it is Silo or Api || it.StartsWith("Microsoft.AspNetCore", StringComparison.Ordinal)
+        );
 
     [Fact]
-    public void contracts_know_nothing_of_who_keeps_them() => Assert.Empty(References(contracts).Intersect([Silo, Api, Grains]));
+    public void contracts_know_nothing_of_who_keeps_them() =>
+        Assert.Empty(References(contracts).Intersect([Silo, Api, Grains]));
 
     [Fact]
-    public void the_reader_of_lists_knows_only_contracts() => Assert.Equal(
-        [contracts.GetName().Name],
-        References(typeof(NetworkBackend.Lists.Rows.ImportedRow).Assembly).Where(it => it.StartsWith("NetworkBackend", StringComparison.Ordinal)));
+    public void the_reader_of_lists_knows_only_contracts() =>
+        Assert.Equal(
+            [contracts.GetName().Name],
+            References(typeof(NetworkBackend.Lists.Rows.ImportedRow).Assembly)
+                .Where(it => it.StartsWith("NetworkBackend", StringComparison.Ordinal))
+        );
 
     [Fact]
-    public void the_list_of_places_knows_only_contracts() => Assert.Equal(
-        [contracts.GetName().Name],
-        References(typeof(NetworkBackend.Places.Place).Assembly).Where(it => it.StartsWith("NetworkBackend", StringComparison.Ordinal)));
+    public void the_list_of_places_knows_only_contracts() =>
+        Assert.Equal(
+            [contracts.GetName().Name],
+            References(typeof(NetworkBackend.Places.Place).Assembly)
+                .Where(it => it.StartsWith("NetworkBackend", StringComparison.Ordinal))
+        );
 
     [Theory]
     [InlineData(typeof(NetworkBackend.Shared.Texts.Difference))]
@@ -55,7 +69,16 @@ public class WhatKnowsWhat
     [InlineData(typeof(NetworkBackend.Places.Place))]
     public void a_library_calls_no_grain_database_or_network(Type member)
     {
-        string[] forbidden = [Grains, Silo, Api, "System.Data.Common", "System.Net.Http", "System.Net.Sockets", "System.Net.NameResolution"];
+        string[] forbidden =
+        [
+            Grains,
+            Silo,
+            Api,
+            "System.Data.Common",
+            "System.Net.Http",
+            "System.Net.Sockets",
+            "System.Net.NameResolution",
+        ];
         var mentioned = member.Assembly.GetTypes().SelectMany(Mentions.Of);
 
         Assert.Empty(References(member.Assembly).Intersect(forbidden));
@@ -76,7 +99,8 @@ public class WhatKnowsWhat
             where IsShared(service)
             from type in Mentions.Of(service)
             where IsOfConcept(type)
-            select $"{service} mentions {type}");
+            select $"{service} mentions {type}"
+        );
     }
 
     /// <summary>
@@ -92,10 +116,17 @@ public class WhatKnowsWhat
             from general in api.GetTypes()
             where IsIn(general, "NetworkBackend.Api.Http")
             from type in Mentions.Of(general)
-            where (type.Assembly == api && type.Namespace != Api && IsIn(type, Api) && !IsIn(type, "NetworkBackend.Api.Http"))
+            where
+                (
+                    type.Assembly == api
+                    && type.Namespace != Api
+                    && IsIn(type, Api)
+                    && !IsIn(type, "NetworkBackend.Api.Http")
+                )
                 || (type.Assembly == contracts && concepts.Contains(type.Namespace))
                 || (type.Assembly == site && !design.Contains(type.Namespace))
-            select $"{general} mentions {type}");
+            select $"{general} mentions {type}"
+        );
     }
 
     /// <summary>The look-out itself: it sees what stands in a signature and what only stands in a body.</summary>
@@ -109,16 +140,22 @@ public class WhatKnowsWhat
         Assert.Contains(Grains, References(silo));
     }
 
-    private static bool IsComposition(Type type) => type.Namespace is null || type.Namespace.StartsWith($"{Api}.Start", StringComparison.Ordinal);
+    private static bool IsComposition(Type type) =>
+        type.Namespace is null || type.Namespace.StartsWith($"{Api}.Start", StringComparison.Ordinal);
 
     private static bool IsShared(Type type) => type.Assembly == grains && IsIn(type, "NetworkBackend.Shared");
 
     private static bool IsOfConcept(Type type) =>
-        type.Assembly == grains && type.Namespace != "NetworkBackend" && IsIn(type, "NetworkBackend") && !IsShared(type);
+        type.Assembly == grains
+        && type.Namespace != "NetworkBackend"
+        && IsIn(type, "NetworkBackend")
+        && !IsShared(type);
 
-    private static bool IsIn(Type type, string place) => $"{type.Namespace}.".StartsWith($"{place}.", StringComparison.Ordinal);
+    private static bool IsIn(Type type, string place) =>
+        $"{type.Namespace}.".StartsWith($"{place}.", StringComparison.Ordinal);
 
-    private static IEnumerable<string> References(Assembly assembly) => assembly.GetReferencedAssemblies().Select(it => it.Name!);
+    private static IEnumerable<string> References(Assembly assembly) =>
+        assembly.GetReferencedAssemblies().Select(it => it.Name!);
 
     private sealed class InASignature
     {

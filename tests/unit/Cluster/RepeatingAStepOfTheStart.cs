@@ -13,33 +13,50 @@ public class RepeatingAStepOfTheStart
     [Fact]
     public async Task outlasts_every_kind_of_outage()
     {
-        Queue<Exception> failures = new(
-            [new SiloUnavailableException(), new TimeoutException(), new StorageException("storage.unavailable", "not now"), new TaskCanceledException()]);
+        Queue<Exception> failures = new([
+            new SiloUnavailableException(),
+            new TimeoutException(),
+            new StorageException("storage.unavailable", "not now"),
+            new TaskCanceledException(),
+        ]);
 
-        Assert.Equal(7, await Retry(inCluster).Run(_ => failures.TryDequeue(out var it) ? Task.FromException<int>(it) : Task.FromResult(7), default));
+        Assert.Equal(
+            7,
+            await Retry(inCluster)
+                .Run(_ => failures.TryDequeue(out var it) ? Task.FromException<int>(it) : Task.FromResult(7), default)
+        );
     }
 
     [Fact]
     public async Task ends_with_advice()
     {
-        var refused = await Assert.ThrowsAsync<SiloRefusedException>(() => Retry(inCluster).Run(_ => Task.FromException(new TimeoutException()), default));
+        var refused = await Assert.ThrowsAsync<SiloRefusedException>(() =>
+            Retry(inCluster).Run(_ => Task.FromException(new TimeoutException()), default)
+        );
 
         Assert.Contains("--advertise", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public Task is_not_for_a_single_process() =>
-        Assert.ThrowsAsync<TimeoutException>(() => Retry(alone).Run(_ => Task.FromException(new TimeoutException()), default));
+        Assert.ThrowsAsync<TimeoutException>(() =>
+            Retry(alone).Run(_ => Task.FromException(new TimeoutException()), default)
+        );
 
     [Fact]
     public Task is_not_for_a_bug() =>
-        Assert.ThrowsAsync<FormatException>(() => Retry(inCluster).Run(_ => Task.FromException(new FormatException()), default));
+        Assert.ThrowsAsync<FormatException>(() =>
+            Retry(inCluster).Run(_ => Task.FromException(new FormatException()), default)
+        );
 
     [Fact]
     public Task ends_when_the_server_is_stopped() =>
-        Assert.ThrowsAnyAsync<OperationCanceledException>(() => Retry(inCluster).Run(Task.FromCanceled, new CancellationToken(canceled: true)));
+        Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            Retry(inCluster).Run(Task.FromCanceled, new CancellationToken(canceled: true))
+        );
 
-    private static StartRetry Retry(SiloSettings settings) => new(settings, new SkippingClock(), NullLogger<StartRetry>.Instance);
+    private static StartRetry Retry(SiloSettings settings) =>
+        new(settings, new SkippingClock(), NullLogger<StartRetry>.Instance);
 
     /// <summary>Jumps to the end of every wait.</summary>
     private sealed class SkippingClock : TimeProvider

@@ -13,10 +13,10 @@ public class ResolvingSilos
     private int _lookups;
 
     public ResolvingSilos() => _silos = new([new("silos", 30000), new("silos", 30000)], _ =>
-    {
-        _lookups++;
-        return _answer;
-    });
+        {
+            _lookups++;
+            return _answer;
+        });
 
     [Fact]
     public async Task follows_the_name()
@@ -36,7 +36,12 @@ public class ResolvingSilos
         Assert.Equal<IPEndPoint>([b], await finding);
     }
 
-    [Theory, InlineData(SocketError.TryAgain, 1), InlineData(SocketError.HostNotFound, 0), InlineData(SocketError.NoData, 0)]
+    [
+        Theory,
+        InlineData(SocketError.TryAgain, 1),
+        InlineData(SocketError.HostNotFound, 0),
+        InlineData(SocketError.NoData, 0)
+    ]
     public async Task forgets_silos_only_if_the_name_is_gone(SocketError error, int left)
     {
         await _silos.Find();

@@ -9,15 +9,17 @@ public class DatingExamples
 {
     /// <summary>Every day of a year, at changing hours.</summary>
     private static readonly DateTimeOffset[] moments =
-        [.. Enumerable.Range(0, 520).Select(it => TestClock.OrdinaryDay.AddHours(17 * it))];
+    [
+        .. Enumerable.Range(0, 520).Select(it => TestClock.OrdinaryDay.AddHours(17 * it)),
+    ];
 
     [Fact]
     public void keeps_news_in_this_month_and_in_order() => Assert.All(moments, now =>
-    {
-        var (older, newer) = (DemoDates.Recent(now, 6), DemoDates.Recent(now, 0));
-        Assert.InRange(newer, older, now);
-        Assert.Equal(Oslo.DayOf(now).Month, Oslo.DayOf(older).Month);
-    });
+        {
+            var (older, newer) = (DemoDates.Recent(now, 6), DemoDates.Recent(now, 0));
+            Assert.InRange(newer, older, now);
+            Assert.Equal(Oslo.DayOf(now).Month, Oslo.DayOf(older).Month);
+        });
 
     [Theory]
     [InlineData(1, 11, 4)]
@@ -32,15 +34,15 @@ public class DatingExamples
 
     [Fact]
     public void keeps_a_door_open_and_leaves_no_question_about_a_season() => Assert.All(moments, loaded =>
-    {
-        WeeklyTime always = new([.. Enum.GetValues<DayOfWeek>()], TimeOnly.MinValue, TimeOnly.MinValue);
-        WeeklyTimes week = new([always], DemoDates.SeasonsAsUsual(Oslo.DayOf(loaded)), OnHolidays: true);
-        CentreHours hours = new(week, Visits.WalkIn, Checked: Oslo.DayOf(loaded));
-        Assert.Null(week.Error());
-        foreach (var now in new[] { loaded, loaded.AddDays(58) })
         {
-            Assert.Equal(DoorState.Open, DoorDays.At(hours, now).State);
-            Assert.Null(Seasons.Question(hours, Oslo.DayOf(now)));
-        }
-    });
+            WeeklyTime always = new([.. Enum.GetValues<DayOfWeek>()], TimeOnly.MinValue, TimeOnly.MinValue);
+            WeeklyTimes week = new([always], DemoDates.SeasonsAsUsual(Oslo.DayOf(loaded)), OnHolidays: true);
+            CentreHours hours = new(week, Visits.WalkIn, Checked: Oslo.DayOf(loaded));
+            Assert.Null(week.Error());
+            foreach (var now in new[] { loaded, loaded.AddDays(58) })
+            {
+                Assert.Equal(DoorState.Open, DoorDays.At(hours, now).State);
+                Assert.Null(Seasons.Question(hours, Oslo.DayOf(now)));
+            }
+        });
 }

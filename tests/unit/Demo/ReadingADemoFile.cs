@@ -14,13 +14,18 @@ public class ReadingADemoFile
         [
             .. demo.Centres.Where(it => it.Hours is not null).Select(it => it.Id),
             .. demo.Offerings!.Select(it => it.Centre),
-            .. demo.Updates.Where(it => it.Published is null).SelectMany(it => (string[])[it.Owner, .. it.JointWith ?? [], .. it.Invited ?? []]),
-            .. demo.Activities!.Where(it => it.DaysAhead is not null).SelectMany(it => it.Organisers!.Concat(it.Invited ?? [])),
+            .. demo
+                .Updates.Where(it => it.Published is null)
+                .SelectMany(it => (string[])[it.Owner, .. it.JointWith ?? [], .. it.Invited ?? []]),
+            .. demo.Activities!.Where(it => it.DaysAhead is not null)
+                .SelectMany(it => it.Organisers!.Concat(it.Invited ?? [])),
             .. demo.Consultations!.Where(it => it.Deadline is null).SelectMany(it => it.Centres),
         ];
 
         Assert.Equal(demo.Examples.ToHashSet(), [.. inExamples]);
-        Assert.All(demo.Centres, it => Assert.Equal(it.Example, it.Name.StartsWith("Eksempel", StringComparison.Ordinal)));
+        Assert.All(demo.Centres, it =>
+            Assert.Equal(it.Example, it.Name.StartsWith("Eksempel", StringComparison.Ordinal))
+        );
         Assert.All(demo.Updates.Where(it => inExamples.Contains(it.Owner)), it => Assert.NotNull(it.English));
         Assert.Equal("Samling", demo.Marked("sagatun", "Samling"));
     }

@@ -18,10 +18,13 @@ public partial class LoggingRequests
         Assert.Equal(logged, Regex.Match(path, Part().Match(nginx.Text).Groups[1].Value).Groups["first"].Value);
 
     [Fact]
-    public void leaves_the_size_of_requests_to_the_server() => Assert.Contains("client_max_body_size 0;", nginx.Text, StringComparison.Ordinal);
+    public void leaves_the_size_of_requests_to_the_server() =>
+        Assert.Contains("client_max_body_size 0;", nginx.Text, StringComparison.Ordinal);
 
-    [GeneratedRegex("""
-        "~(\^.+)" \$first;
-        """)]
+    [GeneratedRegex(
+        """
+            "~(\^.+)" \$first;
+            """
+    )]
     private static partial Regex Part();
 }

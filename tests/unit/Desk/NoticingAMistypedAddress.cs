@@ -5,13 +5,27 @@ namespace NetworkBackend.Tests.Desk;
 public class NoticingAMistypedAddress
 {
     [Theory]
-    [InlineData("kari@gmial.com", "kari@gmail.com"), InlineData("kari@gmail.con", "kari@gmail.com"), InlineData("kari@gamil.com", "kari@gmail.com")]
-    [InlineData("kari@gmail.no", "kari@gmail.com"), InlineData("kari@hotmial.com", "kari@hotmail.com"), InlineData("kari@onlin.no", "kari@online.no")]
+    [
+        InlineData("kari@gmial.com", "kari@gmail.com"),
+        InlineData("kari@gmail.con", "kari@gmail.com"),
+        InlineData("kari@gamil.com", "kari@gmail.com")
+    ]
+    [
+        InlineData("kari@gmail.no", "kari@gmail.com"),
+        InlineData("kari@hotmial.com", "kari@hotmail.com"),
+        InlineData("kari@onlin.no", "kari@online.no")
+    ]
     [InlineData("lise@gmail", "lise@gmail.com"), InlineData("lise@hotmial", "lise@hotmail.com")]
-    public void asks_whether_another_was_meant(string typed, string meant) => Assert.Equal(meant, MistypedAddress.MeantBy(typed));
+    public void asks_whether_another_was_meant(string typed, string meant) =>
+        Assert.Equal(meant, MistypedAddress.MeantBy(typed));
 
     [Theory]
-    [InlineData("kari@gmail.com"), InlineData("kari@mail.com"), InlineData("kari@senteret.example"), InlineData("kari@live.se")]
+    [
+        InlineData("kari@gmail.com"),
+        InlineData("kari@mail.com"),
+        InlineData("kari@senteret.example"),
+        InlineData("kari@live.se")
+    ]
     [InlineData(null), InlineData("@")]
     public void leaves_others_alone(string? typed) => Assert.Null(MistypedAddress.MeantBy(typed));
 }

@@ -8,13 +8,60 @@ public class OpeningAPrivateLinkAfterwards
 {
     private static readonly DateTimeOffset ends = new(2027, 1, 12, 19, 0, 0, TimeSpan.Zero);
 
-    private static OwnRegistrationModel Page(ActivityState activity, RegistrationState registration) => new(
+    private static OwnRegistrationModel Page(ActivityState activity, RegistrationState registration) =>
         new(
-            new("act-1"), 1, activity, new("sagatun"),
-            new(ActivityKind.Gathering, "Kaffe", "nb", null, null, null, null, null, FundingStatus.NotNeeded, [], []), ActivityFormat.Physical,
-            ends.AddHours(-2), ends, null, [], [], [], SeatRules.Usual, null, default, default, 0, default, false),
-        new(new("reg-1"), 1, registration, AttendanceMode.Physical, 1, null, null, null, null, SeatCause.Free, null, null),
-        "code", HasOpenEvaluation: true, HasMinutes: false, MailTrouble.None);
+            new(
+                new("act-1"),
+                1,
+                activity,
+                new("sagatun"),
+                new(
+                    ActivityKind.Gathering,
+                    "Kaffe",
+                    "nb",
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    FundingStatus.NotNeeded,
+                    [],
+                    []
+                ),
+                ActivityFormat.Physical,
+                ends.AddHours(-2),
+                ends,
+                null,
+                [],
+                [],
+                [],
+                SeatRules.Usual,
+                null,
+                default,
+                default,
+                0,
+                default,
+                false
+            ),
+            new(
+                new("reg-1"),
+                1,
+                registration,
+                AttendanceMode.Physical,
+                1,
+                null,
+                null,
+                null,
+                null,
+                SeatCause.Free,
+                null,
+                null
+            ),
+            "code",
+            HasOpenEvaluation: true,
+            HasMinutes: false,
+            MailTrouble.None
+        );
 
     [Theory]
     [InlineData(RegistrationState.Attended, true)]
@@ -30,6 +77,10 @@ public class OpeningAPrivateLinkAfterwards
     [InlineData(ActivityState.Held, RegistrationState.Registered, -1, true)]
     [InlineData(ActivityState.Held, RegistrationState.Attended, 1, false)]
     [InlineData(ActivityState.Postponed, RegistrationState.Registered, 1, false)]
-    public void says_that_it_is_over_instead_of_promising_a_seat(ActivityState activity, RegistrationState registration, int hoursAfter, bool isOver) =>
-        Assert.Equal(isOver, Page(activity, registration).IsOverWithoutThem(ends.AddHours(hoursAfter)));
+    public void says_that_it_is_over_instead_of_promising_a_seat(
+        ActivityState activity,
+        RegistrationState registration,
+        int hoursAfter,
+        bool isOver
+    ) => Assert.Equal(isOver, Page(activity, registration).IsOverWithoutThem(ends.AddHours(hoursAfter)));
 }

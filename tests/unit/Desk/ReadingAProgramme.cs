@@ -8,34 +8,68 @@ public class ReadingAProgramme
     private static readonly DateTime starts = new(2027, 4, 27, 10, 0, 0);
     private static readonly DateTime ends = new(2027, 4, 28, 14, 0, 0);
 
-    private static string[] Read(string text, TimeSpan moved = default) => ProgrammeText.Read(text, starts + moved, ends + moved, moved) is (var sessions, null)
-        ? [.. sessions.Select(it => $"{it.Starts:d.M. HH.mm}-{it.Ends:HH.mm} {it.Title}")] : [];
+    private static string[] Read(string text, TimeSpan moved = default) =>
+        ProgrammeText.Read(text, starts + moved, ends + moved, moved) is (var sessions, null)
+            ? [.. sessions.Select(it => $"{it.Starts:d.M. HH.mm}-{it.Ends:HH.mm} {it.Title}")]
+            : [];
 
     [Theory]
     [InlineData("10.00–10.30 Kaffe\n10.30–12.00 Foredrag"), InlineData("10:00 - 10:30\tKaffe\n10:30 - 12:00\tForedrag")]
-    [InlineData("10:00\t10:30\tKaffe\n10:30\t12:00\tForedrag"), InlineData("Kl. 10–10.30: Kaffe\nKl. 10.30–12: Foredrag")]
-    [InlineData("1000-1030 Kaffe\n1030-1200 Foredrag"), InlineData("kl 10 til 10.30 Kaffe\nklokka 10.30 til 12 Foredrag")]
+    [
+        InlineData("10:00\t10:30\tKaffe\n10:30\t12:00\tForedrag"),
+        InlineData("Kl. 10–10.30: Kaffe\nKl. 10.30–12: Foredrag")
+    ]
+    [
+        InlineData("1000-1030 Kaffe\n1030-1200 Foredrag"),
+        InlineData("kl 10 til 10.30 Kaffe\nklokka 10.30 til 12 Foredrag")
+    ]
     public void takes_times_as_they_come_from_word_and_excel(string text) =>
         Assert.Equal(["27.4. 10.00-10.30 Kaffe", "27.4. 10.30-12.00 Foredrag"], Read(text));
 
     [Theory]
-    [InlineData("Onsdag"), InlineData("onsdag 28. april:"), InlineData("28. april 2027"), InlineData("28.4."), InlineData("Dag 2")]
-    [InlineData("28.04.2027"), InlineData("Onsdag 28.4.27"), InlineData("2027-04-28"), InlineData("28/4"), InlineData("28/04/2027:")]
+    [
+        InlineData("Onsdag"),
+        InlineData("onsdag 28. april:"),
+        InlineData("28. april 2027"),
+        InlineData("28.4."),
+        InlineData("Dag 2")
+    ]
+    [
+        InlineData("28.04.2027"),
+        InlineData("Onsdag 28.4.27"),
+        InlineData("2027-04-28"),
+        InlineData("28/4"),
+        InlineData("28/04/2027:")
+    ]
     public void takes_a_date_on_a_line_of_its_own(string date) =>
-        Assert.Equal(["27.4. 10.00-11.00 Kaffe", "28.4. 09.00-11.00 Gruppearbeid"], Read($"10.00–11.00 Kaffe\n\n{date}\n09.00–11.00 Gruppearbeid"));
+        Assert.Equal(
+            ["27.4. 10.00-11.00 Kaffe", "28.4. 09.00-11.00 Gruppearbeid"],
+            Read($"10.00–11.00 Kaffe\n\n{date}\n09.00–11.00 Gruppearbeid")
+        );
 
     [Theory]
-    [InlineData("28. april 09.00–11.00 Gruppearbeid"), InlineData("28.4. 09.00–11.00 Gruppearbeid"), InlineData("28.4 09.00–11.00 Gruppearbeid")]
+    [
+        InlineData("28. april 09.00–11.00 Gruppearbeid"),
+        InlineData("28.4. 09.00–11.00 Gruppearbeid"),
+        InlineData("28.4 09.00–11.00 Gruppearbeid")
+    ]
     [InlineData("Onsdag 09.00–11.00 Gruppearbeid"), InlineData("Onsdag kl. 9–11: Gruppearbeid")]
-    public void takes_a_date_before_the_time(string line) => Assert.Equal(["28.4. 09.00-11.00 Gruppearbeid"], Read(line));
+    public void takes_a_date_before_the_time(string line) =>
+        Assert.Equal(["28.4. 09.00-11.00 Gruppearbeid"], Read(line));
 
     [Fact]
-    public void ends_a_session_when_the_next_one_begins_or_the_day_is_over() => Assert.Equal(
-        ["27.4. 10.00-10.30 Kaffe", "27.4. 10.30-10.30 3 foredrag", "28.4. 09.00-14.00 Tur"], Read("10.00 Kaffe\n10.30 3 foredrag\nOnsdag\n09.00 Tur"));
+    public void ends_a_session_when_the_next_one_begins_or_the_day_is_over() =>
+        Assert.Equal(
+            ["27.4. 10.00-10.30 Kaffe", "27.4. 10.30-10.30 3 foredrag", "28.4. 09.00-14.00 Tur"],
+            Read("10.00 Kaffe\n10.30 3 foredrag\nOnsdag\n09.00 Tur")
+        );
 
     [Fact]
     public void moves_dates_along_with_the_activity() =>
-        Assert.Equal(["5.5. 09.00-11.00 Gruppearbeid"], Read("28. april\n09.00–11.00 Gruppearbeid", TimeSpan.FromDays(7)));
+        Assert.Equal(
+            ["5.5. 09.00-11.00 Gruppearbeid"],
+            Read("28. april\n09.00–11.00 Gruppearbeid", TimeSpan.FromDays(7))
+        );
 
     [Fact]
     public void a_january_date_after_a_december_course_is_in_the_next_year()

@@ -30,6 +30,8 @@ public class ShowingChangedParagraphs
         Assert.Equal("Hamar | 502520 | fast", string.Concat(runs.Select(it => it.Text)).Trim());
 
         static string Table(int amount) =>
-            ReadableChanges.Lines($"| Sted | Kr | Slag |\n|---|--:|---|\n| Hamar | {amount} | fast |\n| Bodø | 9 | ny |");
+            ReadableChanges.Lines(
+                $"| Sted | Kr | Slag |\n|---|--:|---|\n| Hamar | {amount} | fast |\n| Bodø | 9 | ny |"
+            );
     }
 }

@@ -6,20 +6,74 @@ namespace NetworkBackend.Tests.Desk;
 /// <summary>Without a mail server, organisers write in their own mail program.</summary>
 public class WritingToEverybody
 {
-    private static AttendanceListModel List(params string?[] addresses) => new(
+    private static AttendanceListModel List(params string?[] addresses) =>
         new(
-            new("act-1"), 1, ActivityState.Open, new("sagatun"),
-            new(ActivityKind.Gathering, "Kaffe & kake", "nb", null, null, null, null, null, FundingStatus.NotNeeded, [], []), ActivityFormat.Physical,
-            null, null, null, [], [], [], SeatRules.Usual, null, default, default, 0, default, true),
-        [.. addresses.Select((address, i) => new RegistrationView(
-            new($"reg-{i}"), 1, RegistrationState.Registered, AttendanceMode.Physical, 1, null, null, null, null, SeatCause.Free, null, null)
-            { Details = new($"Person {i}", address, "912 34 567", null, null) })],
-        [], []);
+            new(
+                new("act-1"),
+                1,
+                ActivityState.Open,
+                new("sagatun"),
+                new(
+                    ActivityKind.Gathering,
+                    "Kaffe & kake",
+                    "nb",
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    FundingStatus.NotNeeded,
+                    [],
+                    []
+                ),
+                ActivityFormat.Physical,
+                null,
+                null,
+                null,
+                [],
+                [],
+                [],
+                SeatRules.Usual,
+                null,
+                default,
+                default,
+                0,
+                default,
+                true
+            ),
+            [
+                .. addresses.Select(
+                    (address, i) =>
+                        new RegistrationView(
+                            new($"reg-{i}"),
+                            1,
+                            RegistrationState.Registered,
+                            AttendanceMode.Physical,
+                            1,
+                            null,
+                            null,
+                            null,
+                            null,
+                            SeatCause.Free,
+                            null,
+                            null
+                        )
+                        {
+                            Details = new($"Person {i}", address, "912 34 567", null, null),
+                        }
+                ),
+            ],
+            [],
+            []
+        );
 
     [Fact]
-    public void hides_the_addresses_from_each_other() => Assert.Equal(
-        "mailto:?bcc=ola@senteret.example,kari%26co@senteret.example&subject=Ny%20tid%20%26%20sted&body=%0A%0Ahttps%3A%2F%2Fa.example%2Fb",
-        List("ola@senteret.example", null, "kari&co@senteret.example", "Ola@senteret.example").WriteToAll("Ny tid & sted", "https://a.example/b"));
+    public void hides_the_addresses_from_each_other() =>
+        Assert.Equal(
+            "mailto:?bcc=ola@senteret.example,kari%26co@senteret.example&subject=Ny%20tid%20%26%20sted&body=%0A%0Ahttps%3A%2F%2Fa.example%2Fb",
+            List("ola@senteret.example", null, "kari&co@senteret.example", "Ola@senteret.example")
+                .WriteToAll("Ny tid & sted", "https://a.example/b")
+        );
 
     [Fact]
     public void leaves_only_those_without_an_address_to_call() =>

@@ -9,59 +9,94 @@ namespace NetworkBackend.Tests.Documentation;
 public partial class DocumentationFiles
 {
     private static readonly string[] sources =
-        ["api", "deploy", "grains", "grains.interfaces", "lib", "silo", "tests", "web"];
-    private static readonly Dictionary<string, string> pages = Directory.GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
+    [
+        "api",
+        "deploy",
+        "grains",
+        "grains.interfaces",
+        "lib",
+        "silo",
+        "tests",
+        "web",
+    ];
+    private static readonly Dictionary<string, string> pages = Directory
+        .GetFiles(Path.Combine(Repository.Root, "docs"), "*.md", SearchOption.AllDirectories)
         .Append(Path.Combine(Repository.Root, "CONTRIBUTING.md"))
-        .Append(Path.Combine(Repository.Root, "README.md")).ToDictionary(it => it, File.ReadAllText);
+        .Append(Path.Combine(Repository.Root, "README.md"))
+        .ToDictionary(it => it, File.ReadAllText);
 
     [Fact]
-    public void link_to_pages_and_headings_that_exist() => Assert.Empty(
-        from page in pages
-        from Match link in Link().Matches(Code().Replace(page.Value, ""))
-        where !Exists(Path.GetDirectoryName(page.Key)!, link.Groups["to"].Value, Path.GetFileName(page.Key))
-        select $"{Path.GetFileName(page.Key)}: {link.Value}");
+    public void link_to_pages_and_headings_that_exist() =>
+        Assert.Empty(
+            from page in pages
+            from Match link in Link().Matches(Code().Replace(page.Value, ""))
+            where !Exists(Path.GetDirectoryName(page.Key)!, link.Groups["to"].Value, Path.GetFileName(page.Key))
+            select $"{Path.GetFileName(page.Key)}: {link.Value}"
+        );
 
     [Fact]
-    public void are_found_where_sources_refer_to_them() => Assert.Empty(
-        from folder in sources
-        from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*", SearchOption.AllDirectories)
-        where Path.GetExtension(file) is ".cs" or ".sh" or ".sql" or ".yaml" or ".service" && !BuildOutput().IsMatch(file)
-        from Match reference in Reference().Matches(File.ReadAllText(file))
-        where !Exists(Repository.Root, reference.Value, "") && !IsMovedSinceMigration(file, reference.Value)
-        select $"{Path.GetRelativePath(Repository.Root, file)}: {reference.Value}");
+    public void are_found_where_sources_refer_to_them() =>
+        Assert.Empty(
+            from folder in sources
+            from file in Directory.EnumerateFiles(
+                Path.Combine(Repository.Root, folder),
+                "*",
+                SearchOption.AllDirectories
+            )
+            where
+                Path.GetExtension(file) is ".cs" or ".sh" or ".sql" or ".yaml" or ".service"
+                && !BuildOutput().IsMatch(file)
+            from Match reference in Reference().Matches(File.ReadAllText(file))
+            where !Exists(Repository.Root, reference.Value, "") && !IsMovedSinceMigration(file, reference.Value)
+            select $"{Path.GetRelativePath(Repository.Root, file)}: {reference.Value}"
+        );
 
     [Fact]
-    public void name_files_that_exist() => Assert.Empty(
-        from page in pages
-        where Path.GetFileName(page.Key) is not "configuration.md" // Generated from the options.
-        from Match path in SourcePath().Matches(page.Value)
-        where !Path.Exists(Path.Combine(Repository.Root, path.Groups["path"].Value))
-        select $"{Path.GetFileName(page.Key)}: {path.Value}");
+    public void name_files_that_exist() =>
+        Assert.Empty(
+            from page in pages
+            where Path.GetFileName(page.Key) is not "configuration.md" // Generated from the options.
+            from Match path in SourcePath().Matches(page.Value)
+            where !Path.Exists(Path.Combine(Repository.Root, path.Groups["path"].Value))
+            select $"{Path.GetFileName(page.Key)}: {path.Value}"
+        );
 
     [Fact]
     public void name_options_that_exist()
     {
-        var scripts = string.Concat(Directory.GetFiles(Path.Combine(Repository.Root, "deploy"), "*.sh").Select(File.ReadAllText));
-        var options = OptionReader.All.SelectMany(it => new[] { it.Switch, it.Variable }).ToHashSet(StringComparer.Ordinal);
+        var scripts = string.Concat(
+            Directory.GetFiles(Path.Combine(Repository.Root, "deploy"), "*.sh").Select(File.ReadAllText)
+        );
+        var options = OptionReader
+            .All.SelectMany(it => new[] { it.Switch, it.Variable })
+            .ToHashSet(StringComparer.Ordinal);
 
         Assert.Empty(
             from page in pages
             from Match option in Option().Matches(page.Value)
             where !options.Contains(option.Value) && !scripts.Contains(option.Value, StringComparison.Ordinal)
-            select $"{Path.GetFileName(page.Key)}: {option.Value}");
+            select $"{Path.GetFileName(page.Key)}: {option.Value}"
+        );
     }
 
     [Fact]
     public void quote_what_the_desk_shows()
     {
-        var words = string.Concat(Directory.GetFiles(Path.Combine(Repository.Root, "web"), "*.cs", SearchOption.AllDirectories)
-            .Where(it => it.EndsWith("Words.cs", StringComparison.Ordinal) || it.EndsWith("Messages.cs", StringComparison.Ordinal))
-            .Select(File.ReadAllText));
+        var words = string.Concat(
+            Directory
+                .GetFiles(Path.Combine(Repository.Root, "web"), "*.cs", SearchOption.AllDirectories)
+                .Where(it =>
+                    it.EndsWith("Words.cs", StringComparison.Ordinal)
+                    || it.EndsWith("Messages.cs", StringComparison.Ordinal)
+                )
+                .Select(File.ReadAllText)
+        );
         Assert.Empty(
             from page in new[] { "concepts.md", "operate/mail.md", "privacy/README.md", "privacy/access.md" }
             from Match label in Label().Matches(File.ReadAllText(Path.Combine(Repository.Root, "docs", page)))
             where !words.Contains($"\"{label.Groups["text"].Value}\"", StringComparison.Ordinal)
-            select $"{page}: {label.Value}");
+            select $"{page}: {label.Value}"
+        );
     }
 
     [Fact]
@@ -78,7 +113,8 @@ public partial class DocumentationFiles
 
     /// <summary>A released migration never changes, so its comments name pages by their old paths.</summary>
     private static bool IsMovedSinceMigration(string file, string reference) =>
-        Path.GetExtension(file) == ".sql" && MovedPages.Find($"/docs/manual/{reference["docs/".Length..].Split('.')[0]}") is not null;
+        Path.GetExtension(file) == ".sql"
+        && MovedPages.Find($"/docs/manual/{reference["docs/".Length..].Split('.')[0]}") is not null;
 
     /// <param name="folder">The folder that the link is relative to.</param>
     /// <param name="link">A path, a heading, or both.</param>
@@ -93,7 +129,13 @@ public partial class DocumentationFiles
     /// <summary>The anchors that GitHub gives to the headings of a file.</summary>
     private static IEnumerable<string> Headings(string file) =>
         from Match heading in Heading().Matches(Block().Replace(pages[file], ""))
-        select string.Concat(heading.Groups["text"].Value.Trim().ToLowerInvariant().Where(it => char.IsLetterOrDigit(it) || it is ' ' or '-' or '_'))
+        select string.Concat(
+                heading
+                    .Groups["text"]
+                    .Value.Trim()
+                    .ToLowerInvariant()
+                    .Where(it => char.IsLetterOrDigit(it) || it is ' ' or '-' or '_')
+            )
             .Replace(' ', '-');
 
     [GeneratedRegex(@"\]\((?!https?:)(?<to>[^)\s]+)\)")]

@@ -63,32 +63,54 @@ public partial class TheTypesDocument
 
     private static IEnumerable<string> Tasks()
     {
-        var source = string.Concat(Sources("grains.interfaces").Where(
-            it => it.Contains("class WaitingTypes", StringComparison.Ordinal) || it.Contains("class RestoreTaskTypes", StringComparison.Ordinal)));
-        var comments = Constant().Matches(source).ToDictionary(it => it.Groups["value"].Value, it => it.Groups["comment"].Value);
+        var source = string.Concat(
+            Sources("grains.interfaces")
+                .Where(it =>
+                    it.Contains("class WaitingTypes", StringComparison.Ordinal)
+                    || it.Contains("class RestoreTaskTypes", StringComparison.Ordinal)
+                )
+        );
+        var comments = Constant()
+            .Matches(source)
+            .ToDictionary(it => it.Groups["value"].Value, it => it.Groups["comment"].Value);
         Assert.All(WaitingTypes.All, it => Assert.True(comments.ContainsKey(it), $"Give {it} a summary of one line."));
-        return WaitingTypes.All.Order(StringComparer.Ordinal).Select(it => $"| `{it}` | {comments[it]}{WhoClears(it)} |");
+        return WaitingTypes
+            .All.Order(StringComparer.Ordinal)
+            .Select(it => $"| `{it}` | {comments[it]}{WhoClears(it)} |");
 
-        static string WhoClears(string type) => WaitingApiRules.ClearedByPeople.Contains(type) ? " Only a person can clear it." : "";
+        static string WhoClears(string type) =>
+            WaitingApiRules.ClearedByPeople.Contains(type) ? " Only a person can clear it." : "";
     }
 
     private static IEnumerable<string> Metrics()
     {
-        var metrics = Sources("api", "grains", "silo").SelectMany(it => Instrument().Matches(it)).Select(it => it.Groups).ToArray();
+        var metrics = Sources("api", "grains", "silo")
+            .SelectMany(it => Instrument().Matches(it))
+            .Select(it => it.Groups)
+            .ToArray();
         Assert.All(metrics, it => Assert.True(it["meaning"].Success, $"Give {it["name"]} a unit and a description."));
-        return metrics.Select(it => $"| `{it["name"]}` | `{it["unit"]}` | {it["meaning"]} |").Order(StringComparer.Ordinal);
+        return metrics
+            .Select(it => $"| `{it["name"]}` | `{it["unit"]}` | {it["meaning"]} |")
+            .Order(StringComparer.Ordinal);
     }
 
     private static IEnumerable<string> Sources(params string[] projects) =>
         from project in projects
-        from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, project), "*.cs", SearchOption.AllDirectories)
+        from file in Directory.EnumerateFiles(
+            Path.Combine(Repository.Root, project),
+            "*.cs",
+            SearchOption.AllDirectories
+        )
         select File.ReadAllText(file);
 
     [GeneratedRegex("""<summary>(?<comment>.+)</summary>\s+public const string \w+ = "(?<value>[^"]+)";""")]
     private static partial Regex Constant();
 
-    [GeneratedRegex("""
-        \.Create\w*(Counter|Gauge|Histogram)(<\w+>)?\( \s* "(?<name>[\w.]+)" ([^"]* "(?<unit>[^"]+)", \s* "(?<meaning>[^"]+)")?
-        """, RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            \.Create\w*(Counter|Gauge|Histogram)(<\w+>)?\( \s* "(?<name>[\w.]+)" ([^"]* "(?<unit>[^"]+)", \s* "(?<meaning>[^"]+)")?
+            """,
+        RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Instrument();
 }

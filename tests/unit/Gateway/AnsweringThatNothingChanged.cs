@@ -8,7 +8,11 @@ namespace NetworkBackend.Tests.Gateway;
 /// <summary>Conditional reads (RFC 9110, 13).</summary>
 public class AnsweringThatNothingChanged
 {
-    private static readonly Representation page = new(Encoding.UTF8.GetBytes(new string('t', 5000)), "text/plain", EntityTag.Of(7))
+    private static readonly Representation page = new(
+        Encoding.UTF8.GetBytes(new string('t', 5000)),
+        "text/plain",
+        EntityTag.Of(7)
+    )
     {
         LastModified = new(new DateTimeOffset(1994, 11, 6, 8, 49, 37, TimeSpan.Zero), TestClock.Now),
     };
@@ -30,7 +34,8 @@ public class AnsweringThatNothingChanged
     [InlineData("Sun, 06 Nov 1994 08:49:36 GMT", 200)]
     [InlineData("Sun, 06 Nov 1994 08:49:38 GMT", 200)]
     [InlineData("yesterday", 200)]
-    public async Task takes_a_date_in_each_form(string since, int status) => Assert.Equal(status, (await Get(("If-Modified-Since", since))).StatusCode);
+    public async Task takes_a_date_in_each_form(string since, int status) =>
+        Assert.Equal(status, (await Get(("If-Modified-Since", since))).StatusCode);
 
     [Theory]
     [InlineData(0.2, false)]

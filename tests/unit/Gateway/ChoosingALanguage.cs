@@ -23,5 +23,6 @@ public class ChoosingALanguage
         Assert.Equal(chosen, Languages.Choose(texts, asked)?.Language);
     }
 
-    [Fact] public void does_without_when_there_is_none() => Assert.Null(Languages.Choose([], "nb"));
+    [Fact]
+    public void does_without_when_there_is_none() => Assert.Null(Languages.Choose([], "nb"));
 }

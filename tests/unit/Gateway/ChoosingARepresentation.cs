@@ -42,7 +42,8 @@ public class ChoosingARepresentation
     [InlineData("/v1//centres", false)]
     [InlineData("/v1/centres/a%2fb", false)]
     [InlineData("/v1/centres\\kbt", false)]
-    public void has_one_address_for_each_thing(string path, bool plain) => Assert.Equal(plain, CanonicalUrlMiddleware.IsPlain(path));
+    public void has_one_address_for_each_thing(string path, bool plain) =>
+        Assert.Equal(plain, CanonicalUrlMiddleware.IsPlain(path));
 
     [Theory]
     [InlineData("/v1/centres/kbt", true)]

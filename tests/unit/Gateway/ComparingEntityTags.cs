@@ -33,7 +33,8 @@ public class ComparingEntityTags
     [InlineData("\"7\"", null)]
     public void says_which_of_them_the_caller_has(string field, string? named) => Assert.Equal(named, tag.Named(field));
 
-    [Fact] public void looks_at_every_line() => Assert.NotNull(tag.Named(new StringValues(["\"1\"", "\"7-full\""])));
+    [Fact]
+    public void looks_at_every_line() => Assert.NotNull(tag.Named(new StringValues(["\"1\"", "\"7-full\""])));
 
     [Theory]
     [InlineData("\"7\"", 7L)]
@@ -46,7 +47,10 @@ public class ComparingEntityTags
     [InlineData("7", null)]
     [InlineData("\"7\", \"8\"", null)]
     [InlineData("", null)]
-    public void reads_a_version_for_a_strong_comparison(string field, long? version) => Assert.Equal(version, EntityTag.VersionIn(field));
+    public void reads_a_version_for_a_strong_comparison(string field, long? version) =>
+        Assert.Equal(version, EntityTag.VersionIn(field));
 
-    [Fact] public void gives_other_bytes_another_tag() => Assert.NotEqual(EntityTag.Of(Encoding.UTF8.GetBytes("a")), EntityTag.Of(Encoding.UTF8.GetBytes("b")));
+    [Fact]
+    public void gives_other_bytes_another_tag() =>
+        Assert.NotEqual(EntityTag.Of(Encoding.UTF8.GetBytes("a")), EntityTag.Of(Encoding.UTF8.GetBytes("b")));
 }

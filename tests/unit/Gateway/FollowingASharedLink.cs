@@ -23,7 +23,8 @@ public class FollowingASharedLink
     [InlineData("?centre=kbt", "?centre=kbt")]
     [InlineData("?q=utm_source&from=2027-01-01T00:00:00%2B01:00", "?q=utm_source&from=2027-01-01T00:00:00%2B01:00")]
     [InlineData("?", "?")]
-    public void leaves_what_the_link_asks_for(string query, string kept) => Assert.Equal(kept, TrackingParameters.Without(query));
+    public void leaves_what_the_link_asks_for(string query, string kept) =>
+        Assert.Equal(kept, TrackingParameters.Without(query));
 
     [Theory]
     [InlineData("GET", "/feeds/all.rss?lang=nn")]

@@ -20,7 +20,11 @@ public class MakingCommandIds
     [InlineData("registrations.write", true, false)]
     [InlineData("keys.write", false, false)]
     [InlineData("keys.rotate", false, false)]
-    public void shares_them_with_a_successor_unless_a_repeat_reveals_something(string permission, bool isPersonal, bool isShared)
+    public void shares_them_with_a_successor_unless_a_repeat_reveals_something(
+        string permission,
+        bool isPersonal,
+        bool isShared
+    )
     {
         var first = mine with { Person = isPersonal ? new PersonId("per-aaaaaaaa") : null };
         var successor = first with { Key = others.Key, FirstKey = first.Key };
@@ -29,20 +33,34 @@ public class MakingCommandIds
         Assert.Equal(isShared, before == CommandIds.Of(successor, "POST", "/", "k", permission));
     }
 
-    [Fact] public void gives_the_same_for_the_same() =>
+    [Fact]
+    public void gives_the_same_for_the_same() =>
         Assert.Equal(CommandIds.Of(mine, "POST", "/v1/updates", "k"), CommandIds.Of(mine, "POST", "/v1/updates", "k"));
 
-    [Fact] public void keeps_credentials_apart() =>
-        Assert.NotEqual(CommandIds.Of(mine, "POST", "/v1/updates", "k"), CommandIds.Of(others, "POST", "/v1/updates", "k"));
+    [Fact]
+    public void keeps_credentials_apart() =>
+        Assert.NotEqual(
+            CommandIds.Of(mine, "POST", "/v1/updates", "k"),
+            CommandIds.Of(others, "POST", "/v1/updates", "k")
+        );
 
-    [Fact] public void keeps_methods_apart() =>
-        Assert.NotEqual(CommandIds.Of(mine, "POST", "/v1/updates", "k"), CommandIds.Of(mine, "PUT", "/v1/updates", "k"));
+    [Fact]
+    public void keeps_methods_apart() =>
+        Assert.NotEqual(
+            CommandIds.Of(mine, "POST", "/v1/updates", "k"),
+            CommandIds.Of(mine, "PUT", "/v1/updates", "k")
+        );
 
-    [Fact] public void keeps_addresses_apart() =>
+    [Fact]
+    public void keeps_addresses_apart() =>
         Assert.NotEqual(CommandIds.Of(mine, "POST", "/v1/updates", "k"), CommandIds.Of(mine, "POST", "/v1/keys", "k"));
 
-    [Fact] public void never_repeats_without_a_key() =>
-        Assert.NotEqual(CommandIds.Of(mine, "POST", "/v1/updates", null), CommandIds.Of(mine, "POST", "/v1/updates", null));
+    [Fact]
+    public void never_repeats_without_a_key() =>
+        Assert.NotEqual(
+            CommandIds.Of(mine, "POST", "/v1/updates", null),
+            CommandIds.Of(mine, "POST", "/v1/updates", null)
+        );
 
     [Fact]
     public void makes_ids_of_the_right_shape()
@@ -55,7 +73,8 @@ public class MakingCommandIds
     [Theory]
     [InlineData("""{"a":1,"b":[true,null,"å"]}""", """ { "b" : [ true , null, "\u00e5" ], "a" : 1 } """)]
     [InlineData("""{"a":{"c":1,"b":2}}""", """{"a":{"b":2,"c":1}}""")]
-    public void sees_through_the_way_a_body_is_written(string one, string other) => Assert.Equal(Fingerprint(one), Fingerprint(other));
+    public void sees_through_the_way_a_body_is_written(string one, string other) =>
+        Assert.Equal(Fingerprint(one), Fingerprint(other));
 
     [Theory]
     [InlineData("""{"a":1}""", """{"a":2}""")]
@@ -65,5 +84,9 @@ public class MakingCommandIds
     public void tells_bodies_apart(string one, string other) => Assert.NotEqual(Fingerprint(one), Fingerprint(other));
 
     private static string Fingerprint(string json) =>
-        CommandIds.Fingerprint("POST", "/v1/updates", CanonicalJson.Of(JsonElement.Parse(Encoding.UTF8.GetBytes(json))));
+        CommandIds.Fingerprint(
+            "POST",
+            "/v1/updates",
+            CanonicalJson.Of(JsonElement.Parse(Encoding.UTF8.GetBytes(json)))
+        );
 }

@@ -49,35 +49,55 @@ public class MakingSafeHtml
     [Theory]
     [InlineData("**Åpen dag** på _Skansen_", "<p><strong>Åpen dag</strong> på <em>Skansen</em></p>")]
     [InlineData("# Tittel\n\n- en\n- to", "<h1>Tittel</h1><ul><li>en</li><li>to</li></ul>")]
-    [InlineData("[meld deg på](https://example.org/a?b=c&d=å)",
-        "<p><a href=\"https://example.org/a?b=c&amp;d=%C3%A5\" rel=\"nofollow noopener\">meld deg på</a></p>")]
-    [InlineData("post@example.org <post@example.org>",
-        "<p><a href=\"mailto:post@example.org\" rel=\"nofollow noopener\">post@example.org</a> <a href=\"mailto:post@example.org\" rel=\"nofollow noopener\">post@example.org</a></p>")]
+    [InlineData(
+        "[meld deg på](https://example.org/a?b=c&d=å)",
+        "<p><a href=\"https://example.org/a?b=c&amp;d=%C3%A5\" rel=\"nofollow noopener\">meld deg på</a></p>"
+    )]
+    [InlineData(
+        "post@example.org <post@example.org>",
+        "<p><a href=\"mailto:post@example.org\" rel=\"nofollow noopener\">post@example.org</a> <a href=\"mailto:post@example.org\" rel=\"nofollow noopener\">post@example.org</a></p>"
+    )]
     [InlineData("3. tre\n4. fire", "<ol start=\"3\"><li>tre</li><li>fire</li></ol>")]
     [InlineData("![Folk rundt et bord](https://example.org/a.jpg)", "<p>Folk rundt et bord</p>")]
     [InlineData("1 < 2 & 3 > 2", "<p>1 &lt; 2 &amp; 3 &gt; 2</p>")]
     [InlineData("a  \nb", "<p>a<br>b</p>")]
-    [InlineData("| a | b |\n|---|--:|\n| c | d |", "<table><thead><tr><th>a</th><th>b</th></tr></thead><tbody><tr><td>c</td><td>d</td></tr></tbody></table>")]
+    [InlineData(
+        "| a | b |\n|---|--:|\n| c | d |",
+        "<table><thead><tr><th>a</th><th>b</th></tr></thead><tbody><tr><td>c</td><td>d</td></tr></tbody></table>"
+    )]
     [InlineData("", "")]
-    public void renders_markdown(string markdown, string html) => Assert.Equal(html, Compact(HtmlSanitizer.OfMarkdown(markdown)));
+    public void renders_markdown(string markdown, string html) =>
+        Assert.Equal(html, Compact(HtmlSanitizer.OfMarkdown(markdown)));
 
     [Theory]
     [InlineData("<b>fet</b>", "<p><b>fet</b></p>")]
     [InlineData("<b> og <navn> og <3", "<p>&lt;b&gt; og &lt;navn&gt; og &lt;3</p>")]
-    [InlineData("<p>En <strong>dag</strong><br>til</p>\n<!-- wp:list -->\n<ul>\n<li>kaffe</li>\n</ul>",
-        "<p>En <strong>dag</strong><br>til</p><ul><li>kaffe</li></ul>")]
+    [InlineData(
+        "<p>En <strong>dag</strong><br>til</p>\n<!-- wp:list -->\n<ul>\n<li>kaffe</li>\n</ul>",
+        "<p>En <strong>dag</strong><br>til</p><ul><li>kaffe</li></ul>"
+    )]
     [InlineData("Før<script>alert(1)</script> etter <style>p{}</style>nå", "<p>Før etter nå</p>")]
-    public void reads_html_that_was_pasted(string written, string html) => Assert.Equal(html, Compact(HtmlSanitizer.OfMarkdown(written)));
+    public void reads_html_that_was_pasted(string written, string html) =>
+        Assert.Equal(html, Compact(HtmlSanitizer.OfMarkdown(written)));
 
     [Theory]
     [InlineData("[Ring oss](tel:+4722334455)", "<a href=\"tel:+4722334455\" rel=\"nofollow noopener\">Ring oss</a>")]
     [InlineData("[Ring oss](22334455)", "<a href=\"tel:22334455\" rel=\"nofollow noopener\">Ring oss</a>")]
-    [InlineData("[Ring oss](tel:+47 22 33 44 55)", "<a href=\"tel:+4722334455\" rel=\"nofollow noopener\">Ring oss</a>")]
+    [InlineData(
+        "[Ring oss](tel:+47 22 33 44 55)",
+        "<a href=\"tel:+4722334455\" rel=\"nofollow noopener\">Ring oss</a>"
+    )]
     [InlineData("[SMS](sms:2097)", "<a href=\"sms:2097\" rel=\"nofollow noopener\">SMS</a>")]
     [InlineData("[Skriv](post@kbt.no)", "<a href=\"mailto:post@kbt.no\" rel=\"nofollow noopener\">Skriv</a>")]
     [InlineData("[Skriv](post@blåkors.no)", "<a href=\"mailto:post@blåkors.no\" rel=\"nofollow noopener\">Skriv</a>")]
-    [InlineData("[Meld deg på](www.kbt.no/pamelding)", "<a href=\"https://www.kbt.no/pamelding\" rel=\"nofollow noopener\">Meld deg på</a>")]
-    [InlineData("[Meld deg på](kbt.no/pamelding)", "<a href=\"https://kbt.no/pamelding\" rel=\"nofollow noopener\">Meld deg på</a>")]
+    [InlineData(
+        "[Meld deg på](www.kbt.no/pamelding)",
+        "<a href=\"https://www.kbt.no/pamelding\" rel=\"nofollow noopener\">Meld deg på</a>"
+    )]
+    [InlineData(
+        "[Meld deg på](kbt.no/pamelding)",
+        "<a href=\"https://kbt.no/pamelding\" rel=\"nofollow noopener\">Meld deg på</a>"
+    )]
     [InlineData("[Skjema](skjema.docx)", "Skjema (skjema.docx)")]
     [InlineData("[Trykk](javascript:alert(1))", "Trykk")]
     public void leads_where_a_link_was_meant_to_or_says_where(string written, string html) =>
@@ -96,7 +116,9 @@ public class MakingSafeHtml
         Random random = new(42);
         for (var i = 0; i < Trials.Size(600, 3_000, 20_000); i++)
         {
-            var text = string.Concat(Enumerable.Range(0, random.Next(1, 5)).Select(_ => Cut(hostile[random.Next(hostile.Length)], random)));
+            var text = string.Concat(
+                Enumerable.Range(0, random.Next(1, 5)).Select(_ => Cut(hostile[random.Next(hostile.Length)], random))
+            );
             AssertSafe(HtmlSanitizer.OfMarkdown(text));
             AssertSafe(HtmlSanitizer.OfHtml(text));
         }
@@ -125,19 +147,30 @@ public class MakingSafeHtml
             Assert.Equal("http://www.w3.org/1999/xhtml", element.NamespaceUri);
             foreach (var attribute in element.Attributes)
             {
-                Assert.Contains((element.LocalName, attribute.Name), new[] { ("a", "href"), ("a", "rel"), ("ol", "start") });
+                Assert.Contains(
+                    (element.LocalName, attribute.Name),
+                    new[] { ("a", "href"), ("a", "rel"), ("ol", "start") }
+                );
             }
 
             Assert.True(
-                element.GetAttribute("href") is null or ['h', 't', 't', 'p', ':', ..] or ['h', 't', 't', 'p', 's', ':', ..] or ['m', 'a', 'i', 'l', 't', 'o',
-                    ':', ..] or ['t', 'e', 'l', ':', ..] or ['s', 'm', 's', ':', ..], html);
+                element.GetAttribute("href")
+                    is null
+                        or ['h', 't', 't', 'p', ':', ..]
+                        or ['h', 't', 't', 'p', 's', ':', ..]
+                        or ['m', 'a', 'i', 'l', 't', 'o', ':', ..]
+                        or ['t', 'e', 'l', ':', ..]
+                        or ['s', 'm', 's', ':', ..],
+                html
+            );
         }
 
         Assert.DoesNotContain(body.Descendants(), it => it is IComment);
         Assert.Equal(html, HtmlSanitizer.OfHtml(html));
     }
 
-    private static string Cut(string text, Random random) => text[random.Next(text.Length / 3)..random.Next(text.Length * 2 / 3, text.Length + 1)];
+    private static string Cut(string text, Random random) =>
+        text[random.Next(text.Length / 3)..random.Next(text.Length * 2 / 3, text.Length + 1)];
 
     private static string Compact(string html) => html.Replace("\n", "", StringComparison.Ordinal);
 
@@ -145,7 +178,8 @@ public class MakingSafeHtml
     [Fact]
     public void of_a_table_wider_than_people_write_is_no_table()
     {
-        var header = string.Concat(Enumerable.Repeat("|a", 150)) + "\n" + string.Concat(Enumerable.Repeat("|-", 150)) + "\n";
+        var header =
+            string.Concat(Enumerable.Repeat("|a", 150)) + "\n" + string.Concat(Enumerable.Repeat("|-", 150)) + "\n";
         var html = HtmlSanitizer.OfMarkdown(header + string.Concat(Enumerable.Repeat("|b\n", 20_000)));
         Assert.DoesNotContain("<td>", html, StringComparison.Ordinal);
         Assert.InRange(html.Length, 1, 200_000);
@@ -164,7 +198,12 @@ public class MakingSafeHtml
     [Fact]
     public void of_a_long_text_with_a_few_marks_in_each_paragraph_is_whole()
     {
-        var text = string.Concat(Enumerable.Repeat("* Et *punkt* og [en lenke](https://example.org/).\n\n| a | b |\n|---|---|\n| c | d |\n\n", 2_000));
+        var text = string.Concat(
+            Enumerable.Repeat(
+                "* Et *punkt* og [en lenke](https://example.org/).\n\n| a | b |\n|---|---|\n| c | d |\n\n",
+                2_000
+            )
+        );
         var html = HtmlSanitizer.OfMarkdown(text);
 
         Assert.InRange(text.Length, 150_000, 200_000);
@@ -174,6 +213,9 @@ public class MakingSafeHtml
 
     [Fact]
     public void of_many_wide_tables_is_without_them() =>
-        Assert.DoesNotContain("<td>", HtmlSanitizer.OfMarkdown(string.Concat(Enumerable.Repeat("|a|b|c|d\n|-|-|-|-\n|e\n\n", 1_000))),
-            StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "<td>",
+            HtmlSanitizer.OfMarkdown(string.Concat(Enumerable.Repeat("|a|b|c|d\n|-|-|-|-\n|e\n\n", 1_000))),
+            StringComparison.Ordinal
+        );
 }

@@ -75,7 +75,12 @@ public class NoticingAWrongProxy
         Assert.Empty(faults.Recent);
     }
 
-    [Theory, InlineData("localhost:8080", "127.0.0.1:8080"), InlineData("10.0.0.7", "10.0.0.7"), InlineData("intranett", "intranett")]
+    [
+        Theory,
+        InlineData("localhost:8080", "127.0.0.1:8080"),
+        InlineData("10.0.0.7", "10.0.0.7"),
+        InlineData("intranett", "intranett")
+    ]
     public async Task an_internal_public_address_gives_no_warning(string publicHost, string host)
     {
         var http = FromBrowser("127.0.0.1");
@@ -98,11 +103,17 @@ public class NoticingAWrongProxy
     public void the_example_for_nginx_leaves_compression_to_the_server() =>
         Assert.Contains("\n  gzip off;\n", new DeploymentFile("proxy/nginx.conf").Text, StringComparison.Ordinal);
 
-    private static DefaultHttpContext FromBrowser(string peer) => new()
-    {
-        Connection = { RemoteIpAddress = IPAddress.Parse(peer) },
-        Request = { Scheme = "http", Host = new("127.0.0.1:8080"), Headers = { Accept = "text/html" } },
-    };
+    private static DefaultHttpContext FromBrowser(string peer) =>
+        new()
+        {
+            Connection = { RemoteIpAddress = IPAddress.Parse(peer) },
+            Request =
+            {
+                Scheme = "http",
+                Host = new("127.0.0.1:8080"),
+                Headers = { Accept = "text/html" },
+            },
+        };
 
     private static DefaultHttpContext Forwarded(string peer)
     {
@@ -118,7 +129,12 @@ public class NoticingAWrongProxy
         ForwardedHeadersOptions options = new();
         Api.Gateway.Believe(options, trustedProxies);
         ProxyHeadersMiddleware middleware = new(
-            _ => Task.CompletedTask, new(publicAddress), Options.Create(options), faults, NullLoggerFactory.Instance);
+            _ => Task.CompletedTask,
+            new(publicAddress),
+            Options.Create(options),
+            faults,
+            NullLoggerFactory.Instance
+        );
         return middleware.InvokeAsync(http);
     }
 }

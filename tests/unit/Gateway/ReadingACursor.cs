@@ -10,18 +10,21 @@ public class ReadingACursor
     [InlineData("kbt")]
     [InlineData("638000000000000000 upd-abcdefgh")]
     [InlineData("å/ø")]
-    public void gives_the_key_that_it_was_made_of(string key) => Assert.Equal(key, Cursor.Read(List, Cursor.Write(List, key)));
+    public void gives_the_key_that_it_was_made_of(string key) =>
+        Assert.Equal(key, Cursor.Read(List, Cursor.Write(List, key)));
 
     [Theory]
     [InlineData("/v1/centres?kind=regional")]
     [InlineData("/v1/centres?")]
     [InlineData("/v1/members?kind=local")]
-    public void is_refused_for_another_list_or_filter(string other) => Assert.Null(Cursor.Read(other, Cursor.Write(List, "kbt")));
+    public void is_refused_for_another_list_or_filter(string other) =>
+        Assert.Null(Cursor.Read(other, Cursor.Write(List, "kbt")));
 
     [Theory]
     [InlineData("a\0b")]
     [InlineData("\0")]
-    public void is_refused_with_a_key_that_no_database_reads(string key) => Assert.Null(Cursor.Read(List, Cursor.Write(List, key)));
+    public void is_refused_with_a_key_that_no_database_reads(string key) =>
+        Assert.Null(Cursor.Read(List, Cursor.Write(List, key)));
 
     [Fact]
     public void is_refused_wherever_one_character_is_changed()
@@ -42,5 +45,6 @@ public class ReadingACursor
     [InlineData("a b")]
     public void is_refused_when_it_is_none(string cursor) => Assert.Null(Cursor.Read(List, cursor));
 
-    [Fact] public void is_refused_when_it_is_too_long() => Assert.Null(Cursor.Read(List, new string('A', 5000)));
+    [Fact]
+    public void is_refused_when_it_is_too_long() => Assert.Null(Cursor.Read(List, new string('A', 5000)));
 }

@@ -12,8 +12,12 @@ public class ReadingAPrecondition
     [InlineData("\"1\", \"6-full\"", null, 6L, false)]
     [InlineData("\"6-full\",\"1\", W/\"9\"", null, 9L, false)]
     [InlineData("\"a,b\"", null, -1L, false)]
-    public void takes_a_version_or_anything_or_nothing_there(string? match, string? noneMatch, long? expected, bool mustExist) =>
-        Assert.Equal(new(expected, mustExist, null), Of(PreconditionRule.MatchOrCreate, match, noneMatch));
+    public void takes_a_version_or_anything_or_nothing_there(
+        string? match,
+        string? noneMatch,
+        long? expected,
+        bool mustExist
+    ) => Assert.Equal(new(expected, mustExist, null), Of(PreconditionRule.MatchOrCreate, match, noneMatch));
 
     [Theory]
     [InlineData(nameof(PreconditionRule.Match), null, null, "precondition.required")]
@@ -27,7 +31,9 @@ public class ReadingAPrecondition
     public void is_refused(string rule, string? match, string? noneMatch, string code) =>
         Assert.Equal(code, Of(Enum.Parse<PreconditionRule>(rule), match, noneMatch).Problem?.Code);
 
-    [Fact] public void may_be_left_out_where_nothing_can_be_read_first() => Assert.Equal(default, Of(PreconditionRule.Optional, null, null));
+    [Fact]
+    public void may_be_left_out_where_nothing_can_be_read_first() =>
+        Assert.Equal(default, Of(PreconditionRule.Optional, null, null));
 
     private static Precondition Of(PreconditionRule rule, string? match, string? noneMatch)
     {

@@ -35,10 +35,12 @@ public class ReadingAnIdempotencyKey
     [InlineData("a\tb")]
     public void refuses_what_is_not_one_key(string field) => Assert.False(IdempotencyKey.TryRead(field, out _));
 
-    [Fact] public void refuses_two() => Assert.False(IdempotencyKey.TryRead(new StringValues(["a", "b"]), out _));
+    [Fact]
+    public void refuses_two() => Assert.False(IdempotencyKey.TryRead(new StringValues(["a", "b"]), out _));
 
     [Theory]
     [InlineData(255, true)]
     [InlineData(256, false)]
-    public void takes_up_to_255_characters(int length, bool fits) => Assert.Equal(fits, IdempotencyKey.TryRead(new string('k', length), out _));
+    public void takes_up_to_255_characters(int length, bool fits) =>
+        Assert.Equal(fits, IdempotencyKey.TryRead(new string('k', length), out _));
 }

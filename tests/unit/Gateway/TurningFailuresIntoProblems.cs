@@ -15,11 +15,16 @@ public class TurningFailuresIntoProblems
         Assert.NotNull(problem.RetryAfterSeconds);
     }
 
-    [Fact] public void asks_to_come_back_after_a_time_out() => Assert.Equal(503, ExceptionMiddleware.Of(new TimeoutException()).Status);
+    [Fact]
+    public void asks_to_come_back_after_a_time_out() =>
+        Assert.Equal(503, ExceptionMiddleware.Of(new TimeoutException()).Status);
 
-    [Fact] public void asks_to_come_back_when_the_engine_cannot() => Assert.Equal(503, ExceptionMiddleware.Of(new OrleansException("gone")).Status);
+    [Fact]
+    public void asks_to_come_back_when_the_engine_cannot() =>
+        Assert.Equal(503, ExceptionMiddleware.Of(new OrleansException("gone")).Status);
 
-    [Fact] public void keeps_the_status_of_what_could_not_be_read() =>
+    [Fact]
+    public void keeps_the_status_of_what_could_not_be_read() =>
         Assert.Equal((413, "body.too_large"), Brief(ExceptionMiddleware.Of(new BadHttpRequestException("", 413))));
 
     [Fact]
@@ -36,10 +41,18 @@ public class TurningFailuresIntoProblems
 
     [Fact]
     public void gives_the_current_tag_with_what_is_stale() =>
-        Assert.Equal("\"9-full\"", new Refusal(RefusalKind.Stale, "precondition.failed", "…", 9).ToProblem("full").Current?.Value);
+        Assert.Equal(
+            "\"9-full\"",
+            new Refusal(RefusalKind.Stale, "precondition.failed", "…", 9).ToProblem("full").Current?.Value
+        );
 
-    [Fact] public void says_how_to_authenticate() =>
-        Assert.Contains("invalid_token", new Refusal(RefusalKind.Unauthenticated, "auth.invalid_key", "…").ToProblem().Challenge, StringComparison.Ordinal);
+    [Fact]
+    public void says_how_to_authenticate() =>
+        Assert.Contains(
+            "invalid_token",
+            new Refusal(RefusalKind.Unauthenticated, "auth.invalid_key", "…").ToProblem().Challenge,
+            StringComparison.Ordinal
+        );
 
     public static TheoryData<RefusalKind> Kinds() => new(Enum.GetValues<RefusalKind>());
 

@@ -12,5 +12,11 @@ public class WritingTimes
     [InlineData("2027-03-20T08:00:00.0000001Z", "2027-03-20T08:00:00+00:00")]
     [InlineData("2027-03-20T10:00:00+02:00", "2027-03-20T10:00:00+02:00")]
     public void has_six_decimals_or_none(string time, string written) =>
-        Assert.Equal($"\"{written}\"", JsonSerializer.Serialize(DateTimeOffset.Parse(time, System.Globalization.CultureInfo.InvariantCulture), Json.Options));
+        Assert.Equal(
+            $"\"{written}\"",
+            JsonSerializer.Serialize(
+                DateTimeOffset.Parse(time, System.Globalization.CultureInfo.InvariantCulture),
+                Json.Options
+            )
+        );
 }

@@ -8,8 +8,12 @@ public sealed class ReportingAFailedTest(ITestOutputHelper output) : IDisposable
     private readonly ServerWarnings warnings = new();
 
     /// <summary>xunit's messages need a real test, and only its output helper knows one.</summary>
-    private ITest Test => (ITest)output.GetType()
-        .GetField("test", System.Reflection.BindingFlags.Instance | System.Reflection.BindingFlags.NonPublic)!.GetValue(output)!;
+    private ITest Test =>
+        (ITest)
+            output
+                .GetType()
+                .GetField("test", System.Reflection.BindingFlags.Instance | System.Reflection.BindingFlags.NonPublic)!
+                .GetValue(output)!;
 
     [Fact]
     public void adds_the_warnings_of_its_servers()

@@ -33,7 +33,8 @@ internal sealed class Checker(World world)
     }
 
     /// <summary>The state of an update that is durable as of a version.</summary>
-    public IReadOnlyList<Update> States(UpdateId id) => _updates.TryGetValue($"update/u:{id}", out var it) ? it : [Update.None];
+    public IReadOnlyList<Update> States(UpdateId id) =>
+        _updates.TryGetValue($"update/u:{id}", out var it) ? it : [Update.None];
 
     /// <summary>The newest version that somebody was told of.</summary>
     public long Acknowledged(UpdateId id) => _acknowledged.GetValueOrDefault(id);
@@ -44,7 +45,8 @@ internal sealed class Checker(World world)
     {
         Commits++;
         world.Log?.Invoke(
-            $"commit {request.Stream} v{request.Expected}+{events.Length} {string.Join(' ', events.Select(it => it.Type))} by {request.Command?.Id}");
+            $"commit {request.Stream} v{request.Expected}+{events.Length} {string.Join(' ', events.Select(it => it.Type))} by {request.Command?.Id}"
+        );
         foreach (var it in events)
         {
             if (it.Position != ++_position)
@@ -79,7 +81,10 @@ internal sealed class Checker(World world)
 
         var states = States(id);
         var it = answer.Of!;
-        if (world.Database.Find(command.Id) is not { } recorded || (recorded.Stream, recorded.Version) != ($"update/u:{id}", it.Version))
+        if (
+            world.Database.Find(command.Id) is not { } recorded
+            || (recorded.Stream, recorded.Version) != ($"update/u:{id}", it.Version)
+        )
         {
             Fail($"{command.Id} was acknowledged at v{it.Version} and is not recorded there");
         }
@@ -87,7 +92,10 @@ internal sealed class Checker(World world)
         {
             Fail($"{command.Id} was answered with a state that v{it.Version} never had");
         }
-        else if (_first.TryGetValue(command.Id, out var first) && (first.Of!.Version, first.Position) != (it.Version, answer.Position))
+        else if (
+            _first.TryGetValue(command.Id, out var first)
+            && (first.Of!.Version, first.Position) != (it.Version, answer.Position)
+        )
         {
             Fail($"{command.Id} was answered '{first}' first and '{answer}' then");
         }
@@ -103,13 +111,18 @@ internal sealed class Checker(World world)
     /// <summary>Once everything has come to rest.</summary>
     public void AtRest(IEnumerable<UpdateId> updates)
     {
-        var expected = updates.SelectMany(id => States(id)[^1] is var it ? it.Feeds.Select(feed => $"{feed} {id} r{it.Revision}") : [])
+        var expected = updates
+            .SelectMany(id => States(id)[^1] is var it ? it.Feeds.Select(feed => $"{feed} {id} r{it.Revision}") : [])
             .Order(StringComparer.Ordinal);
-        var shown = world.Database.Rows.Where(it => !it.Value.Gone).Select(it => $"{it.Key.Feed[7..]} {it.Key.Update} r{it.Value.Revision}")
+        var shown = world
+            .Database.Rows.Where(it => !it.Value.Gone)
+            .Select(it => $"{it.Key.Feed[7..]} {it.Key.Update} r{it.Value.Revision}")
             .Order(StringComparer.Ordinal);
         if (!expected.SequenceEqual(shown))
         {
-            Fail($"feeds differ from what the updates say: [{string.Join(", ", expected)}] but [{string.Join(", ", shown)}]");
+            Fail(
+                $"feeds differ from what the updates say: [{string.Join(", ", expected)}] but [{string.Join(", ", shown)}]"
+            );
         }
     }
 
@@ -126,9 +139,14 @@ internal sealed class Checker(World world)
         var before = states[^1];
         var op = _ops[(Original(request.Command!.Id), request.Command.Fingerprint)];
         var decision = op.Decide(before, request.At);
-        if (decision.Refusal is not null || !decision.Events.Select(EventJson<UpdateEvent>.Write).SequenceEqual(events.Select(it => it.Payload)))
+        if (
+            decision.Refusal is not null
+            || !decision.Events.Select(EventJson<UpdateEvent>.Write).SequenceEqual(events.Select(it => it.Payload))
+        )
         {
-            Fail($"{request.Command.Id} ({op.Name}) was recorded after v{states.Count - 1}, where it would have been decided otherwise");
+            Fail(
+                $"{request.Command.Id} ({op.Name}) was recorded after v{states.Count - 1}, where it would have been decided otherwise"
+            );
         }
 
         foreach (var it in events)
@@ -172,11 +190,24 @@ internal sealed class Checker(World world)
             }
         }
 
-        Fail($"{command.Id} ({op.Name}) was refused with {refusal.Code}, which no version from v{from} to v{states.Count - 1} gives");
+        Fail(
+            $"{command.Id} ({op.Name}) was refused with {refusal.Code}, which no version from v{from} to v{states.Count - 1} gives"
+        );
     }
 
-    private static bool Same(Update a, Update b) => a.Others.SequenceEqual(b.Others) && a.Unconfirmed.SequenceEqual(b.Unconfirmed)
-        && a.Answered.SequenceEqual(b.Answered) && a.Comments.SequenceEqual(b.Comments) && WithoutLists(a) == WithoutLists(b);
+    private static bool Same(Update a, Update b) =>
+        a.Others.SequenceEqual(b.Others)
+        && a.Unconfirmed.SequenceEqual(b.Unconfirmed)
+        && a.Answered.SequenceEqual(b.Answered)
+        && a.Comments.SequenceEqual(b.Comments)
+        && WithoutLists(a) == WithoutLists(b);
 
-    private static Update WithoutLists(Update it) => it with { Others = [], Unconfirmed = [], Answered = [], Comments = [] };
+    private static Update WithoutLists(Update it) =>
+        it with
+        {
+            Others = [],
+            Unconfirmed = [],
+            Answered = [],
+            Comments = [],
+        };
 }

@@ -15,7 +15,9 @@ internal sealed class FeedModel
 
     /// <summary>The feeds that show an update otherwise than it is: in which it does not stand and should, or stands and should not.</summary>
     public IEnumerable<FeedId> Behind(string update, Update now) =>
-        now.Feeds.SymmetricExcept(_entries.Where(it => it.Key.Update == update && it.Value.Present).Select(it => new FeedId(it.Key.Feed)));
+        now.Feeds.SymmetricExcept(
+            _entries.Where(it => it.Key.Update == update && it.Value.Present).Select(it => new FeedId(it.Key.Feed))
+        );
 
     /// <summary>What is wrong with what a feed recorded; null for nothing.</summary>
     public string? Hear(string feed, ImmutableArray<RecordedEvent> events, Func<UpdateId, IReadOnlyList<Update>> states)
@@ -58,7 +60,13 @@ internal sealed class FeedModel
         : change is not EntryJoined && known is not { Present: true } ? "something changes that is not in it"
         : null;
 
-    private static string? Untrue(string feed, FeedEvent change, IReadOnlyList<Update> states, long source, int revision)
+    private static string? Untrue(
+        string feed,
+        FeedEvent change,
+        IReadOnlyList<Update> states,
+        long source,
+        int revision
+    )
     {
         if (source >= states.Count)
         {
@@ -67,7 +75,8 @@ internal sealed class FeedModel
 
         var then = states[(int)source];
         var belongs = then.Feeds.Contains(new(feed));
-        return (change is EntryLeft) == belongs ? $"shown {(belongs ? "no more, against" : "without")} the update's word"
+        return (change is EntryLeft) == belongs
+                ? $"shown {(belongs ? "no more, against" : "without")} the update's word"
             : change is not EntryLeft && revision != then.Revision ? "another revision than the update's"
             : null;
     }

@@ -13,14 +13,34 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
     private static readonly UpdateContent content = new([new("nb", "Nytt", "")], [], [], []);
     private static readonly UpdateContext nothingMissing = new([], []);
 
-    public static Op Draft(Caller by, OrganisationId owner, ImmutableArray<OrganisationId> invite, ContentHashes said) =>
-        new($"draft inviting {string.Join(',', invite)}", by, (it, now) => it.Draft(by, new(owner, content, invite), said, nothingMissing, now));
+    public static Op Draft(
+        Caller by,
+        OrganisationId owner,
+        ImmutableArray<OrganisationId> invite,
+        ContentHashes said
+    ) =>
+        new($"draft inviting {string.Join(',', invite)}", by, (it, now) =>
+            it.Draft(by, new(owner, content, invite), said, nothingMissing, now)
+        );
 
     public static Op Revise(Caller by, ContentHashes said, ImmutableArray<OrganisationId>? invite) =>
-        new($"revise {string.Join(',', said.Topics)} {string.Join(',', said.Tags)} inviting {string.Join(',', invite ?? [])}", by,
+        new(
+            $"revise {string.Join(',', said.Topics)} {string.Join(',', said.Tags)} inviting {string.Join(',', invite ?? [])}",
+            by,
             (it, now) =>
-                it.Revise(by, new(null, said.Topics, said.Tags, null, invite), it.Said with { Topics = said.Topics, Tags = said.Tags }, content, nothingMissing,
-                now));
+                it.Revise(
+                    by,
+                    new(null, said.Topics, said.Tags, null, invite),
+                    it.Said with
+                    {
+                        Topics = said.Topics,
+                        Tags = said.Tags,
+                    },
+                    content,
+                    nothingMissing,
+                    now
+                )
+        );
 
     public static Op Publish(Caller by) => new("publish", by, (it, now) => it.Publish(by, nothingMissing, now));
 
@@ -33,5 +53,8 @@ internal sealed record Op(string Name, Caller By, Func<Update, DateTimeOffset, D
 /// <summary>What a caller is answered.</summary>
 internal sealed record Answer(Refusal? Refusal, Versioned<Update>? Of, long Position, bool Replayed)
 {
-    public override string ToString() => Refusal is { } no ? $"no: {no.Code} {no.CurrentVersion}" : $"v{Of!.Version} @{Position}{(Replayed ? " again" : "")}";
+    public override string ToString() =>
+        Refusal is { } no
+            ? $"no: {no.Code} {no.CurrentVersion}"
+            : $"v{Of!.Version} @{Position}{(Replayed ? " again" : "")}";
 }

@@ -33,7 +33,9 @@ public class SeededBugs(ITestOutputHelper output)
             }
         }
 
-        output.WriteLine($"{name}: found by {found.Count} of {tried} seeds, first by {found.FirstOrDefault()?.Seed}: {found.FirstOrDefault()?.Violation}");
+        output.WriteLine(
+            $"{name}: found by {found.Count} of {tried} seeds, first by {found.FirstOrDefault()?.Seed}: {found.FirstOrDefault()?.Violation}"
+        );
         Assert.NotEmpty(found);
     }
 }

@@ -42,7 +42,13 @@ internal sealed class Silo
     {
         if (!_updates.TryGetValue(id, out var it))
         {
-            Journal<Update, UpdateEvent> journal = new($"update/u:{id}", Store, new UpdateDefinition(), new NoSnapshots(), _services);
+            Journal<Update, UpdateEvent> journal = new(
+                $"update/u:{id}",
+                Store,
+                new UpdateDefinition(),
+                new NoSnapshots(),
+                _services
+            );
             _updates[id] = it = new(id, journal.Load(CancellationToken.None), Wrapped(journal), Clock, _world.Bug);
         }
 
@@ -58,12 +64,13 @@ internal sealed class Silo
         }
     }
 
-    private IJournal<Update, UpdateEvent> Wrapped(Journal<Update, UpdateEvent> journal) => _world.Bug switch
-    {
-        Bug.HastyRefusals => new Hasty<Update, UpdateEvent>(journal),
-        Bug.RepeatsExecuted => new ReExecuting<Update, UpdateEvent>(journal),
-        _ => journal,
-    };
+    private IJournal<Update, UpdateEvent> Wrapped(Journal<Update, UpdateEvent> journal) =>
+        _world.Bug switch
+        {
+            Bug.HastyRefusals => new Hasty<Update, UpdateEvent>(journal),
+            Bug.RepeatsExecuted => new ReExecuting<Update, UpdateEvent>(journal),
+            _ => journal,
+        };
 
     private sealed class NoSnapshots : ISnapshots
     {
@@ -76,7 +83,13 @@ internal sealed class Silo
 }
 
 /// <summary>What an update's grain does, without its engine.</summary>
-internal sealed class UpdateActivation(UpdateId id, Task loading, IJournal<Update, UpdateEvent> journal, TimeProvider clock, Bug bug)
+internal sealed class UpdateActivation(
+    UpdateId id,
+    Task loading,
+    IJournal<Update, UpdateEvent> journal,
+    TimeProvider clock,
+    Bug bug
+)
 {
     public Task Loading => loading;
 
@@ -84,7 +97,9 @@ internal sealed class UpdateActivation(UpdateId id, Task loading, IJournal<Updat
     {
         Func<long, DateTimeOffset, System.Collections.Immutable.ImmutableArray<SharedEvent>>? first = null;
         var outcome = await journal.Record(command, Decide, AppendExtras.None, CancellationToken.None);
-        return outcome.Succeeded ? new(null, outcome.Value, outcome.Position, outcome.Replayed) : new(outcome.Refusal, null, 0, false);
+        return outcome.Succeeded
+            ? new(null, outcome.Value, outcome.Position, outcome.Replayed)
+            : new(outcome.Refusal, null, 0, false);
 
         Decision<UpdateEvent> Decide(Update before)
         {
@@ -93,19 +108,41 @@ internal sealed class UpdateActivation(UpdateId id, Task loading, IJournal<Updat
             return bug switch
             {
                 Bug.FeedsOfAnEarlierDecision when decision.Shared is not null => decision with { Shared = first },
-                Bug.ConsentIgnored when decision.Shared is not null => decision with { Shared = Believing(before, decision).Shared },
+                Bug.ConsentIgnored when decision.Shared is not null => decision with
+                {
+                    Shared = Believing(before, decision).Shared,
+                },
                 _ => decision,
             };
         }
     }
 
     /// <summary>As if everybody who was asked had said yes.</summary>
-    private Decision<UpdateEvent> Believing(Update before, Decision<UpdateEvent> decision) => FeedChanges.With(id, AllAccepted(before), decision with
-    {
-        Events = [.. decision.Events, .. decision.Events.Aggregate(before, (it, change) => it.With(change)).Others
-            .Where(it => it.Consent == ConsentState.Invited).Select(it => new ConsentGiven(it.Id, ConsentState.Accepted))],
-    });
+    private Decision<UpdateEvent> Believing(Update before, Decision<UpdateEvent> decision) =>
+        FeedChanges.With(
+            id,
+            AllAccepted(before),
+            decision with
+            {
+                Events =
+                [
+                    .. decision.Events,
+                    .. decision
+                        .Events.Aggregate(before, (it, change) => it.With(change))
+                        .Others.Where(it => it.Consent == ConsentState.Invited)
+                        .Select(it => new ConsentGiven(it.Id, ConsentState.Accepted)),
+                ],
+            }
+        );
 
     private static Update AllAccepted(Update of) =>
-        of with { Others = [.. of.Others.Select(it => it.Consent == ConsentState.Invited ? it with { Consent = ConsentState.Accepted } : it)] };
+        of with
+        {
+            Others =
+            [
+                .. of.Others.Select(it =>
+                    it.Consent == ConsentState.Invited ? it with { Consent = ConsentState.Accepted } : it
+                ),
+            ],
+        };
 }

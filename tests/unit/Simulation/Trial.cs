@@ -16,14 +16,32 @@ internal sealed record Trial(int Seed, Bug Bug, int Commands, string? Violation,
         Checker checker = new(world);
         world.Database.Committed = checker.Commit;
         var count = random.Next(6, 31);
-        Story story = new(commands ?? count, random.Next(1, 4), random.Next(3) switch { 0 => 4, 1 => 50, _ => 400 });
-        Visitor[] visitors = [.. Enumerable.Range(0, random.Next(2, 8)).Select(it => new Visitor(world, checker, story, $"{(char)('a' + it)}"))];
+        Story story = new(
+            commands ?? count,
+            random.Next(1, 4),
+            random.Next(3) switch
+            {
+                0 => 4,
+                1 => 50,
+                _ => 400,
+            }
+        );
+        Visitor[] visitors =
+        [
+            .. Enumerable
+                .Range(0, random.Next(2, 8))
+                .Select(it => new Visitor(world, checker, story, $"{(char)('a' + it)}")),
+        ];
         foreach (var it in visitors)
         {
             world.Outside.Do(() => _ = it.Visit());
         }
 
-        world.Turns.Run(() => Goes(world, checker) && !visitors.All(it => it.IsDone), longest.Ticks, world.Faults.Stall);
+        world.Turns.Run(
+            () => Goes(world, checker) && !visitors.All(it => it.IsDone),
+            longest.Ticks,
+            world.Faults.Stall
+        );
         world.Calm();
         log?.Invoke("calm");
         world.Turns.Run(() => checker.Violation is null, world.Turns.Now + rest.Ticks, 0);
@@ -44,7 +62,11 @@ internal sealed record Trial(int Seed, Bug Bug, int Commands, string? Violation,
     /// <summary>The same seed with as few commands as still break a promise, and what happened in it.</summary>
     public string Explain()
     {
-        var shortest = Enumerable.Range(1, Commands).Select(it => Run(Seed, Bug, it)).FirstOrDefault(it => it.Violation is not null) ?? this;
+        var shortest = Enumerable
+            .Range(1, Commands)
+            .Select(it => Run(Seed, Bug, it))
+            .FirstOrDefault(it => it.Violation is not null)
+            ?? this;
         List<string> log = [];
         Run(Seed, Bug, shortest.Commands == Commands ? null : shortest.Commands, log.Add);
         return $"seed {Seed} with {shortest.Commands} commands: {shortest.Violation}\n  {string.Join("\n  ", log.TakeLast(120))}";

@@ -22,7 +22,17 @@ internal sealed class Visitor(World world, Checker checker, Story story, string 
             await Pause(0, story.Pace);
             var update = story.Updates[_random.Next(story.Updates.Length)];
             var op = Story.Choose(checker.States(update)[^1], _random);
-            Command command = new(op.By, $"{name}-{i}", "print", _random.Next(8) switch { 0 => _seen, 1 => checker.States(update).Count - 1, _ => null });
+            Command command = new(
+                op.By,
+                $"{name}-{i}",
+                "print",
+                _random.Next(8) switch
+                {
+                    0 => _seen,
+                    1 => checker.States(update).Count - 1,
+                    _ => null,
+                }
+            );
             var twice = _random.Next(8) == 0 ? Send(update, command, op, isRepeat: true) : Task.CompletedTask;
             var isAnswered = await Send(update, command, op, isRepeat: twice != Task.CompletedTask);
             await twice;
@@ -50,8 +60,12 @@ internal sealed class Visitor(World world, Checker checker, Story story, string 
             try
             {
                 var before = checker.Acknowledged(update);
-                world.Log?.Invoke($"{command.Id} to {update}: {op.Name} by {op.By.Organisation} {command.Expected} attempt {attempt}");
-                var answer = await world.Call(world.Outside, $"update/u:{update}", silo => silo.Carry(update, command, op));
+                world.Log?.Invoke(
+                    $"{command.Id} to {update}: {op.Name} by {op.By.Organisation} {command.Expected} attempt {attempt}"
+                );
+                var answer = await world.Call(world.Outside, $"update/u:{update}", silo =>
+                    silo.Carry(update, command, op)
+                );
                 world.Log?.Invoke($"{command.Id} is answered {answer}");
                 if (answer.Refusal?.Kind != RefusalKind.InProgress)
                 {
@@ -86,7 +100,8 @@ internal sealed class Story(int commands, int updates, double pace)
     /// <summary>The longest pause between two commands, in milliseconds: where it is short, they meet.</summary>
     public double Pace { get; } = pace;
 
-    public ImmutableArray<UpdateId> Updates { get; } = [.. Enumerable.Range(0, updates).Select(it => new UpdateId($"upd-aaaaaaa{it}"))];
+    public ImmutableArray<UpdateId> Updates { get; } =
+    [.. Enumerable.Range(0, updates).Select(it => new UpdateId($"upd-aaaaaaa{it}"))];
 
     public bool Next() => _left-- > 0;
 
@@ -98,12 +113,28 @@ internal sealed class Story(int commands, int updates, double pace)
         return (now.State, dice) switch
         {
             (_, < 4) => Op.Publish(Editor(other)),
-            (_, < 8) => Op.Answer(Editor(other) with { Role = random.Next(2) == 0 ? Role.Reader : Role.Editor }, other, ConsentAnswer.Accept),
-            (UpdateState.Unknown, _) => Op.Draft(owner, centres[0], [.. centres[1..].Where(_ => random.Next(3) > 0)], Said(random)),
+            (_, < 8) => Op.Answer(
+                Editor(other) with
+                {
+                    Role = random.Next(2) == 0 ? Role.Reader : Role.Editor,
+                },
+                other,
+                ConsentAnswer.Accept
+            ),
+            (UpdateState.Unknown, _) => Op.Draft(
+                owner,
+                centres[0],
+                [.. centres[1..].Where(_ => random.Next(3) > 0)],
+                Said(random)
+            ),
             (UpdateState.Draft or UpdateState.Inviting, < 45) => Op.Publish(owner),
             (UpdateState.Published, < 12) => Op.Publish(owner),
             (UpdateState.Published, < 16) or (_, < 11) => Op.Withdraw(owner),
-            (UpdateState.Published, < 45) or (_, < 65) => Op.Revise(owner, Said(random), random.Next(4) == 0 ? [other] : null),
+            (UpdateState.Published, < 45) or (_, < 65) => Op.Revise(
+                owner,
+                Said(random),
+                random.Next(4) == 0 ? [other] : null
+            ),
             _ => Op.Answer(random.Next(10) == 0 ? Caller.System : Editor(other), other, (ConsentAnswer)random.Next(3)),
         };
     }

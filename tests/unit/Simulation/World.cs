@@ -48,7 +48,9 @@ internal sealed class World
     public Task<T> Call<T>(Place from, string grain, Func<Silo, Task<T>> method)
     {
         TaskCompletionSource<T> reply = new();
-        var timeout = Turns.After(patience, from, () => reply.TrySetException(new TimeoutException($"no answer from {grain}")));
+        var timeout = Turns.After(patience, from, () =>
+            reply.TrySetException(new TimeoutException($"no answer from {grain}"))
+        );
         if (!Turns.Chance(Faults.LostCall))
         {
             var silo = _silos[Where(grain)];

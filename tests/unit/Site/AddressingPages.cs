@@ -25,10 +25,15 @@ public class AddressingPages
     }
 
     [Fact]
-    public void are_the_id_alone_where_a_title_has_no_letters() => Assert.Equal($"/nyheter/{id}", new SiteLinks("").Of(id, "🎉"));
+    public void are_the_id_alone_where_a_title_has_no_letters() =>
+        Assert.Equal($"/nyheter/{id}", new SiteLinks("").Of(id, "🎉"));
 
     [Theory]
-    [InlineData("/", "/nn"), InlineData("/nyheter/en-sak-upd-a", "/nn/nyheter/en-sak-upd-a"), InlineData("/nnyheter", "/nn/nnyheter")]
+    [
+        InlineData("/", "/nn"),
+        InlineData("/nyheter/en-sak-upd-a", "/nn/nyheter/en-sak-upd-a"),
+        InlineData("/nnyheter", "/nn/nnyheter")
+    ]
     public void have_a_counterpart_in_the_other_languages(string bokmal, string nynorsk)
     {
         Assert.Equal(nynorsk, SiteLinks.In(SiteWords.Nynorsk, bokmal));

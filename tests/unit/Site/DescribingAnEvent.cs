@@ -7,8 +7,19 @@ namespace NetworkBackend.Tests.Site;
 /// <summary>Search engines ignore events whose place has no address.</summary>
 public class DescribingAnEvent
 {
-    private static readonly SiteContext site = new(SiteWords.Bokmal, "https://network.example", "/", new(2026, 12, 1, 12, 0, 0, TimeSpan.Zero));
-    private static readonly EventData meeting = new("Fagdag <b>", site.Now, site.Now.AddHours(2), "https://network.example/aktiviteter/1", [new("kbt")]);
+    private static readonly SiteContext site = new(
+        SiteWords.Bokmal,
+        "https://network.example",
+        "/",
+        new(2026, 12, 1, 12, 0, 0, TimeSpan.Zero)
+    );
+    private static readonly EventData meeting = new(
+        "Fagdag <b>",
+        site.Now,
+        site.Now.AddHours(2),
+        "https://network.example/aktiviteter/1",
+        [new("kbt")]
+    );
 
     [Fact]
     public void has_an_address_also_where_nobody_wrote_one()
@@ -20,8 +31,18 @@ public class DescribingAnEvent
     [Fact]
     public void names_both_ways_to_take_part()
     {
-        var it = Read(meeting with { Place = "Salen", Address = "Storgata 1, Hamar", OnlineAt = "https://network.example/aktiviteter/1" });
-        Assert.Equal(["Place", "VirtualLocation"], it.GetProperty("location").EnumerateArray().Select(one => Text(one, "@type")));
+        var it = Read(
+            meeting with
+            {
+                Place = "Salen",
+                Address = "Storgata 1, Hamar",
+                OnlineAt = "https://network.example/aktiviteter/1",
+            }
+        );
+        Assert.Equal(
+            ["Place", "VirtualLocation"],
+            it.GetProperty("location").EnumerateArray().Select(one => Text(one, "@type"))
+        );
         Assert.Equal("https://schema.org/MixedEventAttendanceMode", Text(it, "eventAttendanceMode"));
     }
 
@@ -33,7 +54,9 @@ public class DescribingAnEvent
         Assert.Equal("VirtualLocation", Text(it.GetProperty("location"), "@type"));
     }
 
-    [Fact] public void stays_within_its_element_of_the_page() => Assert.DoesNotContain("<", meeting.Write(site), StringComparison.Ordinal);
+    [Fact]
+    public void stays_within_its_element_of_the_page() =>
+        Assert.DoesNotContain("<", meeting.Write(site), StringComparison.Ordinal);
 
     private static JsonElement Read(EventData it) => JsonDocument.Parse(it.Write(site)).RootElement;
 

@@ -17,7 +17,11 @@ namespace NetworkBackend.Tests.Site;
 public class FindingSomewhereToGoNow
 {
     private static readonly (string Home, string Near, string Far)[] towns =
-        [("Drammen", "Oslo", "Trondheim"), ("Vadsø", "Kirkenes", "Harstad"), ("Elverum", "Hamar", "Bergen")];
+    [
+        ("Drammen", "Oslo", "Trondheim"),
+        ("Vadsø", "Kirkenes", "Harstad"),
+        ("Elverum", "Hamar", "Bergen"),
+    ];
 
     private static readonly House host = HouseIn("Oslo", "vert");
 
@@ -28,33 +32,54 @@ public class FindingSomewhereToGoNow
     [InlineData(false, " For pårørende.", ForWhom.Relatives)]
     [InlineData(false, " For unge.", ForWhom.YoungPeople)]
     [InlineData(false, " For ansatte.", ForWhom.Staff)]
-    public Task all_pages_agree_before_during_and_after_an_offering(bool counts, string audience, params ForWhom[] people) =>
-        AssertEvening([Offering("Kafé", 18, 21, people)], [], counts, audience);
+    public Task all_pages_agree_before_during_and_after_an_offering(
+        bool counts,
+        string audience,
+        params ForWhom[] people
+    ) => AssertEvening([Offering("Kafé", 18, 21, people)], [], counts, audience);
 
     [Theory]
     [InlineData(true, "")]
     [InlineData(true, "", "rus")]
     [InlineData(false, " For pårørende.", "pårørende")]
     [InlineData(false, " For unge.", "unge")]
-    public Task all_pages_agree_before_during_and_after_an_activity(bool counts, string audience, params string[] tags) =>
-        AssertEvening([], [Activity(tags)], counts, audience);
+    public Task all_pages_agree_before_during_and_after_an_activity(
+        bool counts,
+        string audience,
+        params string[] tags
+    ) => AssertEvening([], [Activity(tags)], counts, audience);
 
     [Fact]
     public void the_item_for_everybody_wins_among_simultaneous_items()
     {
-        OfferingView[] items = [Offering("Gruppe", 17, 22, ForWhom.Relatives), Offering("Ung", 18, 21, ForWhom.YoungPeople), Offering("Kafé", 18, 20)];
+        OfferingView[] items =
+        [
+            Offering("Gruppe", 17, 22, ForWhom.Relatives),
+            Offering("Ung", 18, 21, ForWhom.YoungPeople),
+            Offering("Kafé", 18, 20),
+        ];
         var directory = new AgendaSources([host], items, []).Directory;
 
         var doors = Enumerable.Range(17, 4).Select(hour => directory.StreetAt(At(Tuesday, hour)).Doors[0]);
 
-        Assert.Equal([("Gruppe", false), ("Kafé", true), ("Kafé", true), ("Gruppe", false)], doors.Select(it => (it.WalkIn!.Titles[0].Title, it.CanWalkIn)));
+        Assert.Equal(
+            [("Gruppe", false), ("Kafé", true), ("Kafé", true), ("Gruppe", false)],
+            doors.Select(it => (it.WalkIn!.Titles[0].Title, it.CanWalkIn))
+        );
     }
 
-    [Theory, InlineData(Visits.WalkIn, DoorState.HasClosed), InlineData(Visits.RingFirst, DoorState.RingFirst), InlineData(Visits.NoVisits, DoorState.NoVisits)]
+    [
+        Theory,
+        InlineData(Visits.WalkIn, DoorState.HasClosed),
+        InlineData(Visits.RingFirst, DoorState.RingFirst),
+        InlineData(Visits.NoVisits, DoorState.NoVisits)
+    ]
     public async Task an_item_lights_the_house_but_answers_no_telephone(Visits visits, DoorState state)
     {
         var house = host with { Hours = host.Hours! with { Visits = visits } };
-        var street = new AgendaSources([house, Centre], [Offering("Kafé", 18, 21)], []).Directory.StreetAt(At(Tuesday, 19));
+        var street = new AgendaSources([house, Centre], [Offering("Kafé", 18, 21)], []).Directory.StreetAt(
+            At(Tuesday, 19)
+        );
 
         var page = await List(street, "Oslo", At(Tuesday, 19));
 
@@ -71,7 +96,12 @@ public class FindingSomewhereToGoNow
     [InlineData(7, 9, 8, "Bare kom Kafé nå, til 9.", "Åpner i dag kl. 9")]
     [InlineData(14, 17, 14, "Åpent nå, til 15")]
     [InlineData(14, 17, 15, "Bare kom Kafé nå, til 17.")]
-    public async Task a_row_names_the_end_also_at_night_and_beside_the_opening_hours(int starts, int ends, int hour, params string[] lines)
+    public async Task a_row_names_the_end_also_at_night_and_beside_the_opening_hours(
+        int starts,
+        int ends,
+        int hour,
+        params string[] lines
+    )
     {
         var now = At(Tuesday, 0).AddHours(hour);
         var street = new AgendaSources([host], [Offering("Kafé", starts, ends)], []).Directory.StreetAt(now);
@@ -99,7 +129,10 @@ public class FindingSomewhereToGoNow
 
         var page = await List(street, "Oslo", Now);
 
-        Assert.Equal(["Storgata 1", "Storgata 1"], page.Paragraphs().Where(it => it.StartsWith("Storgata", StringComparison.Ordinal)));
+        Assert.Equal(
+            ["Storgata 1", "Storgata 1"],
+            page.Paragraphs().Where(it => it.StartsWith("Storgata", StringComparison.Ordinal))
+        );
     }
 
     [Theory]
@@ -111,16 +144,35 @@ public class FindingSomewhereToGoNow
     public void a_row_leaves_out_only_the_town_that_its_heading_has(string address, string shown) =>
         Assert.Equal(shown, StreetAddress.Within("Bergen", address));
 
-    private static async Task AssertEvening(OfferingView[] offerings, ActivityView[] activities, bool counts, string audience)
+    private static async Task AssertEvening(
+        OfferingView[] offerings,
+        ActivityView[] activities,
+        bool counts,
+        string audience
+    )
     {
         const string Closed = "Stengt nå. Åpner i morgen kl. 9";
         string[] announced = [Closed, $"Bare kom Kafé, i dag kl. 18–21.{audience}"];
         (int Hour, bool IsLit, string[] Lines)[] moments =
-            [(17, false, announced), (18, counts, counts ? [$"Bare kom Kafé nå, til 21.{audience}"] : announced), (21, false, [Closed])];
+        [
+            (17, false, announced),
+            (18, counts, counts ? [$"Bare kom Kafé nå, til 21.{audience}"] : announced),
+            (21, false, [Closed]),
+        ];
         foreach (var (home, near, far) in towns)
         {
-            var distant = HouseIn(far, "fjern") with { Hours = host.Hours! with { Week = new([new([DayOfWeek.Tuesday], new(9, 0), new(23, 0))], []) } };
-            House[] houses = [HouseIn(home, "en"), HouseIn(home, "to"), HouseIn(home, "tre"), HouseIn(near, "vert"), distant];
+            var distant = HouseIn(far, "fjern") with
+            {
+                Hours = host.Hours! with { Week = new([new([DayOfWeek.Tuesday], new(9, 0), new(23, 0))], []) },
+            };
+            House[] houses =
+            [
+                HouseIn(home, "en"),
+                HouseIn(home, "to"),
+                HouseIn(home, "tre"),
+                HouseIn(near, "vert"),
+                distant,
+            ];
 
             // One directory for the evening, because it remembers the doors until they change.
             var directory = new AgendaSources(houses, offerings, activities).Directory;
@@ -129,7 +181,10 @@ public class FindingSomewhereToGoNow
                 var now = At(Tuesday, hour);
                 var street = directory.StreetAt(now);
                 var list = await List(street, home, now);
-                var search = await Render<SearchPage>(new ShownResults(home, Found: [], More: null, Suggestions: []) { Near = From(street, home) }, now);
+                var search = await Render<SearchPage>(
+                    new ShownResults(home, Found: [], More: null, Suggestions: []) { Near = From(street, home) },
+                    now
+                );
                 var nearest = isLit ? "vert" : "fjern";
 
                 Assert.Equal(lines, list.RowOf("vert")!.Paragraphs()[1..]);
@@ -154,23 +209,31 @@ public class FindingSomewhereToGoNow
         return Render<CentresPage>(new ShownCentres(town, near, near.Doors), now);
     }
 
-    private static OfferingView Offering(string title, int starts, int ends, params ForWhom[] people) => Cafe with
-    {
-        Id = new($"off-aaaa{starts:00}{ends:00}"),
-        Owner = host.Id,
-        Facts = Cafe.Facts with
+    private static OfferingView Offering(string title, int starts, int ends, params ForWhom[] people) =>
+        Cafe with
         {
-            Texts = [new("nb", title, "")],
-            ForWhom = [.. people],
-            Times = new([new([DayOfWeek.Tuesday], new(starts, 0), new(ends, 0))], []),
-            Place = Cafe.Facts.Place with { Location = Location.At(host.Id) },
-        },
-    };
+            Id = new($"off-aaaa{starts:00}{ends:00}"),
+            Owner = host.Id,
+            Facts = Cafe.Facts with
+            {
+                Texts = [new("nb", title, "")],
+                ForWhom = [.. people],
+                Times = new([new([DayOfWeek.Tuesday], new(starts, 0), new(ends, 0))], []),
+                Place = Cafe.Facts.Place with { Location = Location.At(host.Id) },
+            },
+        };
 
-    private static ActivityView Activity(params string[] tags) => Course with
-    {
-        Starts = At(Tuesday, 18),
-        Ends = At(Tuesday, 21),
-        Profile = Course.Profile with { Title = "Kafé", Access = OfferingAccess.WalkIn, Location = Location.At(host.Id), Tags = [.. tags] },
-    };
+    private static ActivityView Activity(params string[] tags) =>
+        Course with
+        {
+            Starts = At(Tuesday, 18),
+            Ends = At(Tuesday, 21),
+            Profile = Course.Profile with
+            {
+                Title = "Kafé",
+                Access = OfferingAccess.WalkIn,
+                Location = Location.At(host.Id),
+                Tags = [.. tags],
+            },
+        };
 }

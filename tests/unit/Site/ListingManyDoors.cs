@@ -16,7 +16,17 @@ public class ListingManyDoors
     public async Task from_a_place_ends_with_a_link_to_all(int doors, int? distance, int shown)
     {
         var now = TestClock.OrdinaryDay;
-        Door door = new(new("huset"), DoorState.RingFirst, Opening: null, Next: null, now, "Hamar", Address: null, Telephone: null, distance);
+        Door door = new(
+            new("huset"),
+            DoorState.RingFirst,
+            Opening: null,
+            Next: null,
+            now,
+            "Hamar",
+            Address: null,
+            Telephone: null,
+            distance
+        );
         ShownCentres model = new(Place: null, Near: null, [.. Enumerable.Repeat(door, doors)]);
         using PageRenderer renderer = new(NullLoggerFactory.Instance);
 
@@ -31,17 +41,47 @@ public class ListingManyDoors
     {
         var now = TestClock.OrdinaryDay;
         WalkInItem cafe = new(
-            now.AddHours(hours), now.AddHours(3), [new("nb", "<b>Kaffe", "")], ForWhom: [], new("huset"),
-            new("off-k3v9x2m7q4w83"), Activity: null);
+            now.AddHours(hours),
+            now.AddHours(3),
+            [new("nb", "<b>Kaffe", "")],
+            ForWhom: [],
+            new("huset"),
+            new("off-k3v9x2m7q4w83"),
+            Activity: null
+        );
         Door closed = new(
-            new("huset"), DoorState.ClosedToday, Opening: null, Next: null, now, "Hamar", Address: null,
-            Telephone: null, Distance: 1);
-        var near = Whereabouts.Sought("Hamar")!.With(
-            [closed with { WalkIn = cafe, IsOpenForItem = hours < 0 }, closed, closed, closed with { State = DoorState.Open, Distance = 90 }]);
+            new("huset"),
+            DoorState.ClosedToday,
+            Opening: null,
+            Next: null,
+            now,
+            "Hamar",
+            Address: null,
+            Telephone: null,
+            Distance: 1
+        );
+        var near = Whereabouts
+            .Sought("Hamar")!
+            .With([
+                closed with
+                {
+                    WalkIn = cafe,
+                    IsOpenForItem = hours < 0,
+                },
+                closed,
+                closed,
+                closed with
+                {
+                    State = DoorState.Open,
+                    Distance = 90,
+                },
+            ]);
         using PageRenderer renderer = new(NullLoggerFactory.Instance);
 
         var page = await renderer.Render<CentresPage>(
-            new(SiteWords.Bokmal, "", "/sentre", now), new ShownCentres("Hamar", near, near.Doors));
+            new(SiteWords.Bokmal, "", "/sentre", now),
+            new ShownCentres("Hamar", near, near.Doors)
+        );
 
         Assert.Contains("&lt;b&gt;Kaffe</a>", page.Content, StringComparison.Ordinal);
         Assert.Equal(isSuggested, page.Content!.Contains("Nærmeste som er åpent", StringComparison.Ordinal));

@@ -12,7 +12,17 @@ namespace NetworkBackend.Tests.Site;
 public class SayingWhatIsOpen
 {
     private static readonly DateTimeOffset noon = At("2026-12-21T12:00");
-    private static readonly Door door = new(new("sagatun"), DoorState.RingFirst, null, null, noon.AddHours(12), "Hamar", null, "62 50 97 55", null);
+    private static readonly Door door = new(
+        new("sagatun"),
+        DoorState.RingFirst,
+        null,
+        null,
+        noon.AddHours(12),
+        "Hamar",
+        null,
+        "62 50 97 55",
+        null
+    );
 
     [Fact]
     public void names_when_it_closes_or_opens()
@@ -28,7 +38,10 @@ public class SayingWhatIsOpen
     [InlineData("2026-12-28T10:00", "Stengt nå. Åpner 28. desember kl. 10")]
     [InlineData("2027-01-04T10:00", "Stengt nå. Åpner 4. januar 2027 kl. 10")]
     public void names_the_next_day_as_people_do(string opens, string said) =>
-        Assert.Equal(said, Say(door with { State = DoorState.ClosedToday, Next = new(At(opens), At(opens).AddHours(4)) }));
+        Assert.Equal(
+            said,
+            Say(door with { State = DoorState.ClosedToday, Next = new(At(opens), At(opens).AddHours(4)) })
+        );
 
     [Theory]
     [InlineData("2026-12-22T00:00", "Åpent nå, til midnatt")]
@@ -42,7 +55,10 @@ public class SayingWhatIsOpen
     [InlineData("2026-12-21T18:00", "18–24")]
     [InlineData("2026-12-21T00:00", "Åpent hele døgnet")]
     public void names_midnight(string opens, string said) =>
-        Assert.Equal(said, SiteWords.Bokmal.HoursOf(new(new(2026, 12, 21), [new(At(opens), At("2026-12-22T00:00"))], null)));
+        Assert.Equal(
+            said,
+            SiteWords.Bokmal.HoursOf(new(new(2026, 12, 21), [new(At(opens), At("2026-12-22T00:00"))], null))
+        );
 
     [Fact]
     public void asks_to_ring_only_where_there_is_a_number()
@@ -57,7 +73,12 @@ public class SayingWhatIsOpen
     [InlineData("2026-12-21T18:00", Visits.RingFirst, ". Åpner i morgen kl. 9", "2026-12-22T00:00")]
     [InlineData("2026-12-24T12:00", Visits.WalkIn, ". Åpner mandag kl. 9", "2026-12-25T00:00")]
     [InlineData("2027-03-01T12:00", Visits.RingFirst, "", "2027-03-02T00:00")]
-    public void ring_first_comes_with_the_opening_that_checked_hours_give(string now, Visits visits, string opening, string changesAt)
+    public void ring_first_comes_with_the_opening_that_checked_hours_give(
+        string now,
+        Visits visits,
+        string opening,
+        string changesAt
+    )
     {
         var house = DoorPages.HouseIn("Hamar", "huset");
 
@@ -72,19 +93,42 @@ public class SayingWhatIsOpen
     {
         ImmutableArray<DoorDay> days =
         [
-            Closed(24), Closed(25), Closed(26), new(new(2026, 12, 28), [new(At("2026-12-28T10:00"), At("2026-12-28T14:00"))], null),
+            Closed(24),
+            Closed(25),
+            Closed(26),
+            new(new(2026, 12, 28), [new(At("2026-12-28T10:00"), At("2026-12-28T14:00"))], null),
         ];
-        Assert.Equal(["24.–26. desember: Stengt, jul", "28. desember: 10–14"], SiteWords.Bokmal.Exceptions(days).AsEnumerable());
+        Assert.Equal(
+            ["24.–26. desember: Stengt, jul", "28. desember: 10–14"],
+            SiteWords.Bokmal.Exceptions(days).AsEnumerable()
+        );
     }
 
     [Fact]
     public void is_right_until_the_first_door_changes() =>
-        Assert.Equal(noon.AddHours(1), new SitePage("").RightUntilChange(door, door with { ChangesAt = noon.AddHours(1) }).RightUntil);
+        Assert.Equal(
+            noon.AddHours(1),
+            new SitePage("").RightUntilChange(door, door with { ChangesAt = noon.AddHours(1) }).RightUntil
+        );
 
     [Fact]
     public void lights_a_town_on_the_map_if_one_door_there_is_open()
     {
-        var towns = TownOnMap.All([door, door with { State = DoorState.Open }, door with { Town = "Tromsø" }, door with { Town = "Ukjent" }]);
+        var towns = TownOnMap.All([
+            door,
+            door with
+            {
+                State = DoorState.Open,
+            },
+            door with
+            {
+                Town = "Tromsø",
+            },
+            door with
+            {
+                Town = "Ukjent",
+            },
+        ]);
         Assert.Equal([("Tromsø", false), ("Hamar", true)], towns.Select(it => (it.Name, it.IsOpen)));
     }
 
@@ -97,5 +141,6 @@ public class SayingWhatIsOpen
     /// <summary>The time of day stays on one line with its word.</summary>
     private static string Say(Door of) => SiteWords.Bokmal.StateOf(of, noon).Replace('\u00a0', ' ');
 
-    private static DateTimeOffset At(string local) => new(DateTime.Parse(local, CultureInfo.InvariantCulture), TimeSpan.FromHours(1));
+    private static DateTimeOffset At(string local) =>
+        new(DateTime.Parse(local, CultureInfo.InvariantCulture), TimeSpan.FromHours(1));
 }

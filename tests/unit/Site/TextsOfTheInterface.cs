@@ -7,15 +7,22 @@ namespace NetworkBackend.Tests.Site;
 /// <summary>Each concept adds its texts in its folder, as extension members of <see cref="SiteWords"/> and <see cref="DeskWords"/>.</summary>
 public class TextsOfTheInterface
 {
-    private static readonly InterfaceWords[] all = [.. SiteWords.All, .. SiteWords.All.Select(it => DeskWords.In(it.Language))];
+    private static readonly InterfaceWords[] all =
+    [
+        .. SiteWords.All,
+        .. SiteWords.All.Select(it => DeskWords.In(it.Language)),
+    ];
 
     private static readonly MethodInfo[] ofConcepts =
     [
         .. from type in typeof(SiteWords).Assembly.GetTypes()
-           from method in type.GetMethods(BindingFlags.Public | BindingFlags.Static)
-           where method.Name.StartsWith("get_", StringComparison.Ordinal) && method.ReturnType == typeof(string)
-               && method.GetParameters() is [var words] && words.ParameterType.IsSubclassOf(typeof(InterfaceWords))
-           select method,
+        from method in type.GetMethods(BindingFlags.Public | BindingFlags.Static)
+        where
+            method.Name.StartsWith("get_", StringComparison.Ordinal)
+            && method.ReturnType == typeof(string)
+            && method.GetParameters() is [var words]
+            && words.ParameterType.IsSubclassOf(typeof(InterfaceWords))
+        select method,
     ];
 
     [Fact]
@@ -25,17 +32,26 @@ public class TextsOfTheInterface
         Assert.Empty(
             from words in all
             from text in ofConcepts
-            where text.GetParameters()[0].ParameterType == words.GetType() && string.IsNullOrWhiteSpace((string?)text.Invoke(null, [words]))
-            select $"{text.DeclaringType!.Name}.{text.Name} ({words.Language})");
+            where
+                text.GetParameters()[0].ParameterType == words.GetType()
+                && string.IsNullOrWhiteSpace((string?)text.Invoke(null, [words]))
+            select $"{text.DeclaringType!.Name}.{text.Name} ({words.Language})"
+        );
         Assert.DoesNotContain(
             DeskMessages.Tasks.Concat(DeskMessages.Done).Concat(DeskMessages.Refusals).Select(it => it.Value),
-            it => string.IsNullOrWhiteSpace(it.Bokmal) || string.IsNullOrWhiteSpace(it.Nynorsk) || string.IsNullOrWhiteSpace(it.English));
+            it =>
+                string.IsNullOrWhiteSpace(it.Bokmal)
+                || string.IsNullOrWhiteSpace(it.Nynorsk)
+                || string.IsNullOrWhiteSpace(it.English)
+        );
     }
 
     /// <summary>The compiler would take the shared one without a word.</summary>
     [Fact]
-    public void of_a_concept_have_no_name_of_a_shared_one() => Assert.Empty(
-        from text in ofConcepts
-        where text.GetParameters()[0].ParameterType.GetMember(text.Name["get_".Length..]).Length > 0
-        select $"{text.DeclaringType!.Name}.{text.Name}");
+    public void of_a_concept_have_no_name_of_a_shared_one() =>
+        Assert.Empty(
+            from text in ofConcepts
+            where text.GetParameters()[0].ParameterType.GetMember(text.Name["get_".Length..]).Length > 0
+            select $"{text.DeclaringType!.Name}.{text.Name}"
+        );
 }

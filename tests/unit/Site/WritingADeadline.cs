@@ -11,16 +11,33 @@ namespace NetworkBackend.Tests.Site;
 public class WritingADeadline
 {
     [Theory]
-    [InlineData("2027-01-12T08:00+01:00", "tirsdag 12. januar kl. 8", "12.1.2027 kl. 8.00", "12. januar 2027 kl. 08.00")]
+    [InlineData(
+        "2027-01-12T08:00+01:00",
+        "tirsdag 12. januar kl. 8",
+        "12.1.2027 kl. 8.00",
+        "12. januar 2027 kl. 08.00"
+    )]
     [InlineData("2027-01-12T23:59+01:00", "12. januar", "12.1.2027", "12. januar 2027")]
     [InlineData("2027-01-13T00:00+01:00", "12. januar", "12.1.2027", "12. januar 2027")]
     [InlineData("2027-01-12T23:59Z", "onsdag 13. januar kl. 0.59", "13.1.2027 kl. 0.59", "13. januar 2027 kl. 00.59")]
     [InlineData("2027-03-28T21:59:59Z", "28. mars", "28.3.2027", "28. mars 2027")]
-    [InlineData("2027-10-31T21:59Z", "søndag 31. oktober kl. 22.59", "31.10.2027 kl. 22.59", "31. oktober 2027 kl. 22.59")]
+    [InlineData(
+        "2027-10-31T21:59Z",
+        "søndag 31. oktober kl. 22.59",
+        "31.10.2027 kl. 22.59",
+        "31. oktober 2027 kl. 22.59"
+    )]
     public void only_the_end_of_a_day_has_no_hour(string instant, string onPages, string inMail, string inLetter)
     {
         var deadline = DateTimeOffset.Parse(instant, CultureInfo.InvariantCulture);
-        var mail = MailText.Of(new("kbt"), _ => "KBT", [new(WaitingTypes.Hearing, "Ny lov", deadline)], "https://network.example", "nb", deadline);
+        var mail = MailText.Of(
+            new("kbt"),
+            _ => "KBT",
+            [new(WaitingTypes.Hearing, "Ny lov", deadline)],
+            "https://network.example",
+            "nb",
+            deadline
+        );
         var letter = ResponseDocumentModel.Of(AResponse.Rich with { Day = new(Submitted: false, deadline) });
 
         Assert.Equal(onPages, NorwegianDates.Deadline(deadline, SiteWords.In("nb"), now: deadline));

@@ -18,7 +18,10 @@ public class WritingDates
 
     [Fact]
     public void uses_the_words_of_the_language() =>
-        Assert.Equal("laurdag 3. juli 2027 kl. 18", NorwegianDates.DayAndTime(At("2027-07-03T16:00:00Z"), SiteWords.Nynorsk, now));
+        Assert.Equal(
+            "laurdag 3. juli 2027 kl. 18",
+            NorwegianDates.DayAndTime(At("2027-07-03T16:00:00Z"), SiteWords.Nynorsk, now)
+        );
 
     [Theory]
     [InlineData("2026-03-05T17:00:00Z", "2026-03-05T19:30:00Z", "torsdag 5. mars kl. 18–20.30")]
@@ -34,7 +37,8 @@ public class WritingDates
     [InlineData("2018-10-30/2018-11-02", "30. oktober – 2. november 2018")]
     [InlineData("2018-12-30/2019-01-02", "30. desember 2018 – 2. januar 2019")]
     [InlineData("våren", "våren")]
-    public void says_a_period_in_words(string period, string said) => Assert.Equal(said, NorwegianDates.Period(period, SiteWords.Bokmal));
+    public void says_a_period_in_words(string period, string said) =>
+        Assert.Equal(said, NorwegianDates.Period(period, SiteWords.Bokmal));
 
     private static DateTimeOffset At(string time) => DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
 }

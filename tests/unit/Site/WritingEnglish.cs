@@ -13,7 +13,11 @@ public class WritingEnglish
 
     [Theory]
     [InlineData("2026-03-05T17:00Z", "2026-03-05T19:30Z", "Thursday 5 March at 18:00–20:30")]
-    [InlineData("2027-07-03T07:05Z", "2027-07-04T10:00Z", "Saturday 3 July 2027 at 09:05 – Sunday 4 July 2027 at 12:00")]
+    [InlineData(
+        "2027-07-03T07:05Z",
+        "2027-07-04T10:00Z",
+        "Saturday 3 July 2027 at 09:05 – Sunday 4 July 2027 at 12:00"
+    )]
     public void names_the_month_and_keeps_norwegian_time(string from, string to, string said) =>
         Assert.Equal(said, NorwegianDates.Span(At(from), At(to), english, At("2026-03-01T12:00Z")));
 
@@ -21,33 +25,65 @@ public class WritingEnglish
     [InlineData("2022-05", "May 2022")]
     [InlineData("2018-10-30/2018-10-31", "30–31 October 2018")]
     [InlineData("2018-10-30/2018-11-02", "30 October – 2 November 2018")]
-    public void has_no_point_after_a_day(string period, string said) => Assert.Equal(said, NorwegianDates.Period(period, english));
+    public void has_no_point_after_a_day(string period, string said) =>
+        Assert.Equal(said, NorwegianDates.Period(period, english));
 
     [Theory]
     [InlineData("2026-12-23T23:00Z", "Open day and night, Christmas Eve")]
     [InlineData("2026-12-24T17:00Z", "18:00–24:00, Christmas Eve")]
     public void knows_midnight_and_holidays(string opens, string said)
     {
-        DoorDay day = new(new(2026, 12, 24), [new(At(opens), At("2026-12-24T23:00Z"))], "Julaften", "Julaftan", ReasonInEnglish: "Christmas Eve");
+        DoorDay day = new(
+            new(2026, 12, 24),
+            [new(At(opens), At("2026-12-24T23:00Z"))],
+            "Julaften",
+            "Julaftan",
+            ReasonInEnglish: "Christmas Eve"
+        );
         Assert.Equal(said, english.HoursOf(day));
     }
 
     [Theory]
-    [InlineData("5 May"), InlineData("Wednesday"), InlineData("Wednesday, 5th May 2027:"), InlineData("Day 2"), InlineData("5. mai")]
+    [
+        InlineData("5 May"),
+        InlineData("Wednesday"),
+        InlineData("Wednesday, 5th May 2027:"),
+        InlineData("Day 2"),
+        InlineData("5. mai")
+    ]
     public void is_understood_in_a_programme(string day)
     {
-        var read = ProgrammeText.Read($"{day}\n10:00 to 11:30 Welcome", new(2027, 5, 4, 9, 0, 0), new(2027, 5, 5, 16, 0, 0), TimeSpan.Zero);
-        Assert.Equal(new(new(2027, 5, 5, 10, 0, 0), new(2027, 5, 5, 11, 30, 0), "Welcome"), Assert.Single(read.Sessions));
+        var read = ProgrammeText.Read(
+            $"{day}\n10:00 to 11:30 Welcome",
+            new(2027, 5, 4, 9, 0, 0),
+            new(2027, 5, 5, 16, 0, 0),
+            TimeSpan.Zero
+        );
+        Assert.Equal(
+            new(new(2027, 5, 5, 10, 0, 0), new(2027, 5, 5, 11, 30, 0), "Welcome"),
+            Assert.Single(read.Sessions)
+        );
     }
 
     [Fact]
     public void marks_what_people_wrote_and_keeps_it_text() =>
-        Assert.Equal("Closed, <span lang=\"no\">på &lt;tur&gt;</span>", LanguageMarks.Html("Closed, på <tur>", "no", null, "jul", "på <tur>").Value);
+        Assert.Equal(
+            "Closed, <span lang=\"no\">på &lt;tur&gt;</span>",
+            LanguageMarks.Html("Closed, på <tur>", "no", null, "jul", "på <tur>").Value
+        );
 
     [Theory]
-    [InlineData("/sentre", "/en/sentre"), InlineData("/tilbud?sted=Hamar", "/en/tilbud?sted=Hamar"), InlineData("/nn/om", "/nn/om")]
-    [InlineData("/filer/hefte.pdf", "/filer/hefte.pdf"), InlineData("https://help.example/om", "https://help.example/om")]
-    public void leads_from_help_to_english_pages(string typed, string address) => Assert.Equal(address, new SiteLinks("/en").Localised(typed));
+    [
+        InlineData("/sentre", "/en/sentre"),
+        InlineData("/tilbud?sted=Hamar", "/en/tilbud?sted=Hamar"),
+        InlineData("/nn/om", "/nn/om")
+    ]
+    [
+        InlineData("/filer/hefte.pdf", "/filer/hefte.pdf"),
+        InlineData("https://help.example/om", "https://help.example/om")
+    ]
+    public void leads_from_help_to_english_pages(string typed, string address) =>
+        Assert.Equal(address, new SiteLinks("/en").Localised(typed));
 
     private static DateTimeOffset At(string time) => DateTimeOffset.Parse(time, CultureInfo.InvariantCulture);
 }

@@ -15,7 +15,8 @@ public class FailingInTheBackground
     }
 
     [Fact]
-    public async Task is_not_reported_for_a_requested_stop() => Assert.Null(await Run((_, lifetime) => lifetime.StopApplication()));
+    public async Task is_not_reported_for_a_requested_stop() =>
+        Assert.Null(await Run((_, lifetime) => lifetime.StopApplication()));
 
     private static async Task<Exception?> Run(Action<TaskCompletionSource, IHostApplicationLifetime> afterStart)
     {
@@ -24,11 +25,11 @@ public class FailingInTheBackground
         builder.Services.AddHostedService(_ => new AwaitingService(work.Task));
         using var host = builder.Build();
         return await Record.ExceptionAsync(() => BackgroundFailures.Rethrow(host, async () =>
-        {
-            await host.StartAsync();
-            afterStart(work, host.Services.GetRequiredService<IHostApplicationLifetime>());
-            await host.WaitForShutdownAsync();
-        }));
+            {
+                await host.StartAsync();
+                afterStart(work, host.Services.GetRequiredService<IHostApplicationLifetime>());
+                await host.WaitForShutdownAsync();
+            }));
     }
 
     private sealed class AwaitingService(Task work) : BackgroundService

@@ -7,7 +7,12 @@ public class StartingASandbox
     [Theory]
     [InlineData("--sandbox", "", "./sandbox", 8081)]
     [InlineData("--sandbox=True", "DATA=real PORT=80 DATABASE=Host=real ADVERTISE=127.0.0.1", "./sandbox", 8081)]
-    [InlineData("--sandbox", "DATABASE_FILE=missing JOURNAL_KEY_FILE=missing KEYS_SECRET_FILE=missing", "./sandbox", 8081)]
+    [InlineData(
+        "--sandbox",
+        "DATABASE_FILE=missing JOURNAL_KEY_FILE=missing KEYS_SECRET_FILE=missing",
+        "./sandbox",
+        8081
+    )]
     [InlineData("--sandbox", "ROLE=api SILOS=real:30000 OTLP_ENDPOINT=http://127.0.0.1:4318", "./sandbox", 8081)]
     [InlineData("--sandbox --data mine --port 9000", "DATA=real", "mine", 9000)]
     [InlineData("--empty", "SANDBOX=true", "./sandbox", 8081)]
@@ -15,7 +20,9 @@ public class StartingASandbox
     [InlineData("--sandbox=false", "SANDBOX=true", "./data", 8080)]
     public void opens_only_what_is_named_with_it(string switches, string variables, string data, int port)
     {
-        var environment = variables.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(it => it.Split('=', 2))
+        var environment = variables
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(it => it.Split('=', 2))
             .ToDictionary(it => $"NETWORK_{it[0]}", it => it[1]);
 
         var (options, _) = OptionReader.Read(switches.Split(' '), environment);

@@ -10,7 +10,10 @@ public class StoppingAfterAFailedStart
     public async Task stops_what_already_runs_before_anything_is_disposed()
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Services.AddSingleton<RunningService>().AddHostedService(it => it.GetRequiredService<RunningService>()).AddHostedService<CannotStart>();
+        builder
+            .Services.AddSingleton<RunningService>()
+            .AddHostedService(it => it.GetRequiredService<RunningService>())
+            .AddHostedService<CannotStart>();
         using var host = builder.Build();
         var running = host.Services.GetRequiredService<RunningService>();
 

@@ -29,7 +29,9 @@ public class ChoosingWhatToRestore
             "3200; 3466 16800 EVENT TRIGGER - watch postgres",
         ];
 
-        var (kept, others) = ArchiveContents.Divide(string.Join('\n', [";", "; Selected TOC Entries:", .. added, .. own, ""]));
+        var (kept, others) = ArchiveContents.Divide(
+            string.Join('\n', [";", "; Selected TOC Entries:", .. added, .. own, ""])
+        );
 
         Assert.Equal(own, kept);
         Assert.Equal(["EXTENSION postgis", "SCHEMA provider", "EVENT TRIGGER watch"], others);
@@ -38,7 +40,11 @@ public class ChoosingWhatToRestore
     [Fact]
     public void takes_everything_if_it_cannot_tell_the_schema()
     {
-        string[] lines = ["217; 1259 16400 TABLE our network journal_head network", "3500; 0 16400 TABLE DATA our network journal_head network"];
+        string[] lines =
+        [
+            "217; 1259 16400 TABLE our network journal_head network",
+            "3500; 0 16400 TABLE DATA our network journal_head network",
+        ];
 
         Assert.Equal(lines, ArchiveContents.Divide(string.Join('\n', lines)).Own);
     }

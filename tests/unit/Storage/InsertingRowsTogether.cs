@@ -16,7 +16,10 @@ public class InsertingRowsTogether
         var together = Together(Label(1, "a", "x"), Label(2, "b", "y"));
 
         var one = Assert.Single(together);
-        Assert.Equal("INSERT INTO label (thing, value) SELECT n.v0, n.v1\nFROM unnest(@p0, @p1) AS n (v0, v1)", one.Statement.Sql);
+        Assert.Equal(
+            "INSERT INTO label (thing, value) SELECT n.v0, n.v1\nFROM unnest(@p0, @p1) AS n (v0, v1)",
+            one.Statement.Sql
+        );
         Assert.Equal([new[] { "a", "b" }, new[] { "x", "y" }], one.Statement.Values.Cast<string[]>());
         Assert.Equal((null, 2), (one.Item, one.Rows));
     }
@@ -28,13 +31,17 @@ public class InsertingRowsTogether
     [Fact]
     public void leaves_a_value_out_that_has_been_empty_so_far()
     {
-        BatchStatement Row(string id, DateTimeOffset? at) => Of(1, Statement.Of($"INSERT INTO thing (id, at, count) VALUES ({id}, {at}, 1)"));
+        BatchStatement Row(string id, DateTimeOffset? at) =>
+            Of(1, Statement.Of($"INSERT INTO thing (id, at, count) VALUES ({id}, {at}, 1)"));
 
         Assert.Equal(
-            "INSERT INTO thing (id, at, count) SELECT n.v0, NULL, 1\nFROM unnest(@p0) AS n (v0)", Assert.Single(Together(Row("a", null))).Statement.Sql);
+            "INSERT INTO thing (id, at, count) SELECT n.v0, NULL, 1\nFROM unnest(@p0) AS n (v0)",
+            Assert.Single(Together(Row("a", null))).Statement.Sql
+        );
         Assert.Equal(
             "INSERT INTO thing (id, at, count) SELECT n.v0, n.v1, 1\nFROM unnest(@p0, @p1) AS n (v0, v1)",
-            Assert.Single(Together(Row("a", DateTimeOffset.UnixEpoch))).Statement.Sql);
+            Assert.Single(Together(Row("a", DateTimeOffset.UnixEpoch))).Statement.Sql
+        );
         Assert.Equal([null], (DateTime?[])Assert.Single(Together(Row("b", null))).Statement.Values[1]!);
     }
 
@@ -52,8 +59,10 @@ public class InsertingRowsTogether
     public void takes_one_statement_for_the_entries_of_several_feeds()
     {
         var noon = new DateTimeOffset(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
-        IEnumerable<BatchStatement> Joined(string feed) => new FeedDefinition()
-            .Rows(new(feed, new EntryJoined(new("upd-aaaaaaaa"), 2, 1, noon), Feed.Empty, Feed.Empty, 7, noon)).Select(row => Of(1, row));
+        IEnumerable<BatchStatement> Joined(string feed) =>
+            new FeedDefinition()
+                .Rows(new(feed, new EntryJoined(new("upd-aaaaaaaa"), 2, 1, noon), Feed.Empty, Feed.Empty, 7, noon))
+                .Select(row => Of(1, row));
 
         Assert.Equal([2, 2], Together([.. Joined("all"), .. Joined("centres/kbt")]).Select(it => it.Rows));
     }
@@ -61,19 +70,24 @@ public class InsertingRowsTogether
     [Fact]
     public void goes_before_a_change_of_other_rows()
     {
-        var together = Together(Label(1, "a", "x"), Of(2, Statement.Of($"UPDATE label SET value = {"z"} WHERE thing = {"b"}")), Label(3, "c", "y"));
+        var together = Together(
+            Label(1, "a", "x"),
+            Of(2, Statement.Of($"UPDATE label SET value = {"z"} WHERE thing = {"b"}")),
+            Label(3, "c", "y")
+        );
 
         Assert.Equal([2, 1], together.Select(it => it.Rows));
     }
 
-    public static TheoryData<int, string> WhatMayConcernThem { get; } = new()
-    {
-        { 2, "DELETE FROM label WHERE thing = 'c'" },
-        { 2, "DELETE FROM label WHERE value = 'y' OR thing = 'b'" },
-        { 2, "UPDATE label SET value = 'z'" },
-        { 2, "INSERT INTO other (id) SELECT thing FROM label" },
-        { 2, "INSERT INTO label (thing, value, more) VALUES ('c', 'y', 1)" },
-    };
+    public static TheoryData<int, string> WhatMayConcernThem { get; } =
+        new()
+        {
+            { 2, "DELETE FROM label WHERE thing = 'c'" },
+            { 2, "DELETE FROM label WHERE value = 'y' OR thing = 'b'" },
+            { 2, "UPDATE label SET value = 'z'" },
+            { 2, "INSERT INTO other (id) SELECT thing FROM label" },
+            { 2, "INSERT INTO label (thing, value, more) VALUES ('c', 'y', 1)" },
+        };
 
     [Theory, MemberData(nameof(WhatMayConcernThem))]
     public void never_goes_before_what_may_concern_it(int work, string statement) =>
@@ -91,7 +105,12 @@ public class InsertingRowsTogether
     [Fact]
     public void keeps_what_concerns_other_tables_in_its_place()
     {
-        var together = Together(Count(1, "a"), Label(1, "a", "x"), Of(1, Statement.Of($"DELETE FROM other WHERE id = {"a"}")), Label(2, "b", "x"));
+        var together = Together(
+            Count(1, "a"),
+            Label(1, "a", "x"),
+            Of(1, Statement.Of($"DELETE FROM other WHERE id = {"a"}")),
+            Label(2, "b", "x")
+        );
 
         Assert.Equal(["tally", "label", "other"], together.Select(it => it.Statement.Sql.Split(' ')[2]));
     }
@@ -102,7 +121,12 @@ public class InsertingRowsTogether
         Of(work, Statement.Of($"INSERT INTO label (thing, value) VALUES ({thing}, {value})"));
 
     private static BatchStatement Count(int work, string id) =>
-        Of(work, Statement.Of($"INSERT INTO tally (id, number) VALUES ({id}, 1) ON CONFLICT (id) DO UPDATE SET number = tally.number + 1"));
+        Of(
+            work,
+            Statement.Of(
+                $"INSERT INTO tally (id, number) VALUES ({id}, 1) ON CONFLICT (id) DO UPDATE SET number = tally.number + 1"
+            )
+        );
 
     private BatchStatement[] Together(params BatchStatement[] statements) => [.. _inserts.Rows(statements)];
 }

@@ -11,5 +11,8 @@ public class NoticingAFullDisk
     [InlineData(10, 4874, true)]
     [InlineData(10, 266, false)]
     public void tells_it_from_a_broken_one(int code, int extended, bool isFull) =>
-        Assert.Equal(isFull ? Fault.Full : Fault.Unavailable, SqliteDialect.ToFault(new SqliteException("disk I/O error", code, extended)));
+        Assert.Equal(
+            isFull ? Fault.Full : Fault.Unavailable,
+            SqliteDialect.ToFault(new SqliteException("disk I/O error", code, extended))
+        );
 }

@@ -13,12 +13,19 @@ public class SizingThePools
     [InlineData(97, true, 50, 50, 4)]
     [InlineData(0, false, null, 2, 2)]
     public void fits_a_single_server(int available, bool isBehindPooler, int? chosen, int reads, int writes) =>
-        Assert.Equal(new(reads, writes), PoolSizes.Within(new(available, isBehindPooler, RunningSilos: 0), isAlone: true, chosen));
+        Assert.Equal(
+            new(reads, writes),
+            PoolSizes.Within(new(available, isBehindPooler, RunningSilos: 0), isAlone: true, chosen)
+        );
 
     [Fact]
     public void leaves_room_for_three_silos_and_a_backup() => Assert.All(Enumerable.Range(18, 200), available =>
-    {
-        var sizes = PoolSizes.Within(new(available, IsBehindPooler: false, RunningSilos: 0), isAlone: false, chosenReads: null);
-        Assert.InRange((3 * (sizes.Reads + sizes.Writes + 1)) + 3, 0, available);
-    });
+        {
+            var sizes = PoolSizes.Within(
+                new(available, IsBehindPooler: false, RunningSilos: 0),
+                isAlone: false,
+                chosenReads: null
+            );
+            Assert.InRange((3 * (sizes.Reads + sizes.Writes + 1)) + 3, 0, available);
+        });
 }

@@ -8,23 +8,36 @@ public class SummingIncrements
     private static readonly EntryJoined joined = new(new("upd-aaaaaaaa"), 2, 1, TestClock.OrdinaryDay);
 
     [Fact]
-    public void writes_each_feed_once_with_its_last_version() => Assert.Equal(
-        ["all 3 3", "joint 1 1"],
-        FeedRows(("all", 1, joined), ("joint", 1, joined), ("all", 2, joined), ("all", 3, joined)));
+    public void writes_each_feed_once_with_its_last_version() =>
+        Assert.Equal(
+            ["all 3 3", "joint 1 1"],
+            FeedRows(("all", 1, joined), ("joint", 1, joined), ("all", 2, joined), ("all", 3, joined))
+        );
 
     [Fact]
-    public void moves_nothing_past_another_change_of_the_table() => Assert.Equal(
-        ["all 1 1", "2 all", "all 4 2"],
-        FeedRows(("all", 1, joined), ("all", 2, new EntryLeft(joined.Update, 3)), ("all", 3, joined), ("all", 4, joined)));
+    public void moves_nothing_past_another_change_of_the_table() =>
+        Assert.Equal(
+            ["all 1 1", "2 all", "all 4 2"],
+            FeedRows(
+                ("all", 1, joined),
+                ("all", 2, new EntryLeft(joined.Update, 3)),
+                ("all", 3, joined),
+                ("all", 4, joined)
+            )
+        );
 
     /// <summary>The first values of each statement on feed_row: feed, version and increment, or version and feed.</summary>
     private static IEnumerable<string> FeedRows(params (string Feed, int Version, FeedEvent Change)[] events)
     {
         var statements =
             from it in events
-            from row in new FeedDefinition().Rows(new(it.Feed, it.Change, Feed.Empty, Feed.Empty, it.Version, joined.At))
+            from row in new FeedDefinition().Rows(
+                new(it.Feed, it.Change, Feed.Empty, Feed.Empty, it.Version, joined.At)
+            )
             select BatchStatement.Of(it.Version, row, position: 1);
-        return Increments.Summed([.. statements]).Select(it => it.Statement)
+        return Increments
+            .Summed([.. statements])
+            .Select(it => it.Statement)
             .Where(it => it.Sql.Contains("feed_row", StringComparison.Ordinal))
             .Select(it => string.Join(' ', it.Values.Take(3)));
     }

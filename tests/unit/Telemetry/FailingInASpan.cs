@@ -10,13 +10,17 @@ public class FailingInASpan
     public void leaves_no_message_in_tags_or_events()
     {
         using ActivitySource source = new(nameof(FailingInASpan));
-        using ActivityListener listener = new() { ShouldListenTo = it => it == source,
-            Sample = (ref ActivityCreationOptions<ActivityContext> _) => ActivitySamplingResult.AllDataAndRecorded };
+        using ActivityListener listener = new()
+        {
+            ShouldListenTo = it => it == source,
+            Sample = (ref ActivityCreationOptions<ActivityContext> _) => ActivitySamplingResult.AllDataAndRecorded,
+        };
         ActivitySource.AddActivityListener(listener);
         using var span = source.StartActivity("statement")!;
         span.AddException(new InvalidOperationException("Kari Nordmann"));
-        span.SetTag("exception.message", "Kari Nordmann").SetTag("exception.type", "InvalidOperationException").SetStatus(
-            ActivityStatusCode.Error, "Kari Nordmann");
+        span.SetTag("exception.message", "Kari Nordmann")
+            .SetTag("exception.type", "InvalidOperationException")
+            .SetStatus(ActivityStatusCode.Error, "Kari Nordmann");
         using ExceptionMessageFilter processor = new();
 
         processor.OnEnd(span);

@@ -10,7 +10,11 @@ public class ReachingACollector
     [InlineData("http://collector:4317", false, OtlpExportProtocol.Grpc)]
     [InlineData("http://collector:4318", true, OtlpExportProtocol.Grpc)]
     [InlineData("https://collector.example/otlp", false, OtlpExportProtocol.HttpProtobuf)]
-    public void speaks_http_where_the_environment_names_an_endpoint_and_no_protocol(string endpoint, bool grpc, OtlpExportProtocol protocol)
+    public void speaks_http_where_the_environment_names_an_endpoint_and_no_protocol(
+        string endpoint,
+        bool grpc,
+        OtlpExportProtocol protocol
+    )
     {
         OtlpExporterOptions exporter = new() { Endpoint = new(endpoint) };
 

@@ -36,7 +36,9 @@ public class StoppingWithACollector
         builder.AddNetworkTelemetry(new() { Endpoint = new(collector.Urls.Single()) });
         using var host = builder.Build();
         await host.StartAsync();
-        host.Services.GetRequiredService<ILoggerFactory>().CreateLogger("test").Log(LogLevel.Warning, default, "said", null, (it, _) => it);
+        host.Services.GetRequiredService<ILoggerFactory>()
+            .CreateLogger("test")
+            .Log(LogLevel.Warning, default, "said", null, (it, _) => it);
         using ActivitySource source = new(Diagnostics.Name);
         source.StartActivity("commit")!.Dispose();
 

@@ -15,7 +15,12 @@ namespace NetworkBackend.Web.Desk.Account;
 /// <param name="Sessions">Their sessions and passkeys, newest first.</param>
 /// <param name="Mail">Their e-mail preferences.</param>
 /// <param name="SignIn">Their sign-in address.</param>
-public sealed record AccountModel(string? Name, ImmutableArray<KeyView> Sessions, MailChoice Mail, OwnSignInAddress SignIn);
+public sealed record AccountModel(
+    string? Name,
+    ImmutableArray<KeyView> Sessions,
+    MailChoice Mail,
+    OwnSignInAddress SignIn
+);
 
 /// <summary>The account page of a signed-in person.</summary>
 internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, Passkeys passkeys) : IDeskSection
@@ -25,7 +30,13 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
 
     private const int MostColleagues = 200;
 
-    public static DeskMenuEntry Menu { get; } = new(11, "/meg", at => at.Words.Me) { Help = words => words.HelpWithAccount, IsMore = true, IsFor = _ => true };
+    public static DeskMenuEntry Menu { get; } =
+        new(11, "/meg", at => at.Words.Me)
+        {
+            Help = words => words.HelpWithAccount,
+            IsMore = true,
+            IsFor = _ => true,
+        };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
@@ -47,7 +58,15 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
         var mail = await grains.Attention.Mail(it.By, it.Organisation, cancellation);
         var sessions = await grains.KeyQueries.Sessions(it.By, cancellation);
         var signIn = await grains.SignInAddresses.Own(it.By, cancellation);
-        AccountModel model = new(details?.Name, sessions, mail with { Address = mail.Address ?? details?.Email }, signIn);
+        AccountModel model = new(
+            details?.Name,
+            sessions,
+            mail with
+            {
+                Address = mail.Address ?? details?.Email,
+            },
+            signIn
+        );
         return await renderer.Desk<AccountPage>(it.At, model);
     }
 
@@ -60,7 +79,9 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
             return await ConfirmAddress(it, cancellation);
         }
 
-        return chosen.Succeeded ? DeskResponse.To($"{it.At.Home}/meg", "lagret") : await Show(it.With(chosen.Refusal), cancellation);
+        return chosen.Succeeded
+            ? DeskResponse.To($"{it.At.Home}/meg", "lagret")
+            : await Show(it.With(chosen.Refusal), cancellation);
     }
 
     private async Task<DeskResponse> ConfirmAddress(DeskRequest request, CancellationToken cancellation)
@@ -77,18 +98,28 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
 
     /// <summary>Starts the registration of a passkey.</summary>
     private async Task<DeskResponse> AskForPasskey(DeskRequest it, CancellationToken cancellation) =>
-        DeskResponse.Of(await passkeys.AskToMake(it, (await Details(it, cancellation))?.Name ?? it.At.Words.MayDo(it.By.Role), cancellation));
+        DeskResponse.Of(
+            await passkeys.AskToMake(
+                it,
+                (await Details(it, cancellation))?.Name ?? it.At.Words.MayDo(it.By.Role),
+                cancellation
+            )
+        );
 
     /// <summary>Completes the registration of a passkey.</summary>
-    private async Task<DeskResponse> AddPasskey(DeskRequest it, CancellationToken cancellation) => await passkeys.Keep(it, cancellation) is null
-        ? await Show(it.With(it.At.Words.NoPasskey), cancellation)
-        : DeskResponse.To(SignInPages.Wanted(it) ?? $"{it.At.Home}/meg", "passnokkel");
+    private async Task<DeskResponse> AddPasskey(DeskRequest it, CancellationToken cancellation) =>
+        await passkeys.Keep(it, cancellation) is null
+            ? await Show(it.With(it.At.Words.NoPasskey), cancellation)
+            : DeskResponse.To(SignInPages.Wanted(it) ?? $"{it.At.Home}/meg", "passnokkel");
 
     /// <summary>Revokes another session or a passkey, e.g. of a lost telephone.</summary>
     private async Task<DeskResponse> SignOutElsewhere(DeskRequest it, CancellationToken cancellation)
     {
-        var ended = KeyId.TryFrom(it.Text("enhet"), out var session) ? await grains.ApiKey(session).Revoke(it.Command(), cancellation) : null;
-        return ended is { Succeeded: false, Refusal: var refusal } ? await Show(it.With(refusal), cancellation)
+        var ended = KeyId.TryFrom(it.Text("enhet"), out var session)
+            ? await grains.ApiKey(session).Revoke(it.Command(), cancellation)
+            : null;
+        return ended is { Succeeded: false, Refusal: var refusal }
+            ? await Show(it.With(refusal), cancellation)
             : DeskResponse.To($"{it.At.Home}/meg", "lagret");
     }
 
@@ -98,6 +129,8 @@ internal sealed class AccountPages(IGrainFactory grains, PageRenderer renderer, 
     private async Task<PersonDetails?> Details(DeskRequest it, CancellationToken cancellation) =>
         it.By.Person is not { } person ? null
         : await grains.Person(person).Get(it.By, cancellation) is { Succeeded: true } found ? found.Value.Details
-        : await grains.PersonQueries.Staff(it.By, it.Organisation, null, MostColleagues, cancellation) is { Succeeded: true } staff
-            ? staff.Value.FirstOrDefault(colleague => colleague.Person == person)?.Details : null;
+        : await grains.PersonQueries.Staff(it.By, it.Organisation, null, MostColleagues, cancellation)
+            is { Succeeded: true } staff
+            ? staff.Value.FirstOrDefault(colleague => colleague.Person == person)?.Details
+        : null;
 }

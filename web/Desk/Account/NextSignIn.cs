@@ -28,6 +28,7 @@ public sealed record NextSignIn(OwnSignInAddress Address, bool OffersPasskey, bo
             address,
             OffersPasskey: showsCard && !isSharedDevice,
             OffersMail: showsCard && address.IsOffered,
-            DependsOnOthers: lacksAddress && passkeys.IsEmpty && !request.By.IsOperator);
+            DependsOnOthers: lacksAddress && passkeys.IsEmpty && !request.By.IsOperator
+        );
     }
 }

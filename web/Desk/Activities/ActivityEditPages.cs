@@ -23,7 +23,11 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <param name="Elsewhere">The caller's other centres, where the same activity can take place again.</param>
 /// <param name="IsCourse">True if the caller has said that a new activity takes place several times.</param>
 public sealed record ActivityFormModel(
-    ActivityView? Activity, Form<ActivityProfile> Form, ImmutableArray<OrganisationId> Elsewhere, bool IsCourse) : IFormModel<ActivityProfile>
+    ActivityView? Activity,
+    Form<ActivityProfile> Form,
+    ImmutableArray<OrganisationId> Elsewhere,
+    bool IsCourse
+) : IFormModel<ActivityProfile>
 {
     /// <summary>True if a task has led here to complete the form.</summary>
     public bool IsAsked { get; init; }
@@ -37,12 +41,21 @@ public sealed record ActivityFormModel(
 
 /// <summary>Creates and edits activities, and changes their format or schedule.</summary>
 internal sealed class ActivityEditPages(
-    IGrainFactory grains, PageRenderer renderer, FormEditor editor, ActivityWriter writer) : IDeskSection
+    IGrainFactory grains,
+    PageRenderer renderer,
+    FormEditor editor,
+    ActivityWriter writer
+) : IDeskSection
 {
     private static readonly ImmutableArray<string> buttons =
     [
-        ActivityForm.Publish, ActivityForm.Cancel, ActivityForm.Postpone, ActivityForm.Resume, PendingStep.OnlySave,
-        "apne", "bekreft",
+        ActivityForm.Publish,
+        ActivityForm.Cancel,
+        ActivityForm.Postpone,
+        ActivityForm.Resume,
+        PendingStep.OnlySave,
+        "apne",
+        "bekreft",
     ];
 
     // csharpier-ignore
@@ -65,11 +78,16 @@ internal sealed class ActivityEditPages(
             { Buttons = ["gjor"] },
     ];
 
-    private DeskHandler Show => (request, cancellation) =>
-        renderer.Shows<PlanningPage, ActivityFormModel>(Load)(SaveResult.Describe(request), cancellation);
+    private DeskHandler Show =>
+        (request, cancellation) =>
+            renderer.Shows<PlanningPage, ActivityFormModel>(Load)(SaveResult.Describe(request), cancellation);
 
-    private DeskHandler Save => (request, cancellation) =>
-        editor.Saves<PlanningPage, ActivityFormModel>(Load, writer.Write)(PendingStep.Continue(request), cancellation);
+    private DeskHandler Save =>
+        (request, cancellation) =>
+            editor.Saves<PlanningPage, ActivityFormModel>(Load, writer.Write)(
+                PendingStep.Continue(request),
+                cancellation
+            );
 
     /// <summary>An empty form, or one for a date of an offering that needs seats.</summary>
     private async Task<DeskResponse> ShowNew(DeskRequest request, CancellationToken cancellation) =>
@@ -78,7 +96,10 @@ internal sealed class ActivityEditPages(
             : await Show(await OfferingDates.Begin(grains, request, cancellation), cancellation);
 
     private async Task<DeskResponse> ShowUnclear(DeskRequest request, CancellationToken cancellation) =>
-        await renderer.Desk<UnclearPage>(request.At, await grains.AgendaQueries.Unclear(request.By, request.Organisation, cancellation));
+        await renderer.Desk<UnclearPage>(
+            request.At,
+            await grains.AgendaQueries.Unclear(request.By, request.Organisation, cancellation)
+        );
 
     private async Task<ActivityFormModel?> Load(DeskRequest request, CancellationToken cancellation)
     {
@@ -128,14 +149,28 @@ internal sealed class ActivityEditPages(
         var moved = it.Button switch
         {
             "holdt" => await grain.HoldAndAsk(it.Command(), basedOn: null, counted: null, cancellation),
-            "likevel" or "angre" when HoursForm.Day(it.Line("dag")) is { } day =>
-                await grain.GoOn(it.Command(), day, goesOn: it.Button == "likevel", cancellation),
+            "likevel" or "angre" when HoursForm.Day(it.Line("dag")) is { } day => await grain.GoOn(
+                it.Command(),
+                day,
+                goesOn: it.Button == "likevel",
+                cancellation
+            ),
             "rapport" => await grain.Report(it.Command(), null, cancellation),
-            "apne" or "bekreft" => await grain.Change(it.Command(), null, ActivityChange.None with { Then = StepIn(it) }, cancellation),
+            "apne" or "bekreft" => await grain.Change(
+                it.Command(),
+                null,
+                ActivityChange.None with
+                {
+                    Then = StepIn(it),
+                },
+                cancellation
+            ),
             _ => it.At.Words.UnknownButton,
         };
         await grains.Mailer.LookNow(cancellation);
-        return moved.Succeeded ? DeskResponse.To($"{it.At.Home}/aktiviteter/{activity.Id}", "lagret") : await Show(it.With(moved.Refusal), cancellation);
+        return moved.Succeeded
+            ? DeskResponse.To($"{it.At.Home}/aktiviteter/{activity.Id}", "lagret")
+            : await Show(it.With(moved.Refusal), cancellation);
     }
 
     private async Task<DeskResponse?> AskAboutHost(DeskRequest request, ActivityId id, CancellationToken cancellation)
@@ -153,16 +188,30 @@ internal sealed class ActivityEditPages(
     {
         var grain = grains.Activity(activity.Id);
         var chosen = activity.Dates.FirstOrDefault(date => NorwegianDates.Machine(date.Starts) == it.Text("velg"));
-        var changed = chosen is not null ? await grain.ChooseDate(it.Command(), chosen.Starts, cancellation)
+        var changed =
+            chosen is not null ? await grain.ChooseDate(it.Command(), chosen.Starts, cancellation)
             : it.Has("velg") ? it.At.Words.UnknownButton
-            : it.Has("dato-fra") ? await grain.AddDate(it.Command(), new(it.Time("dato-fra"), it.Time("dato-til"), null), cancellation)
+            : it.Has("dato-fra")
+                ? await grain.AddDate(it.Command(), new(it.Time("dato-fra"), it.Time("dato-til"), null), cancellation)
             : await grain.AnswerDates(
-                it.Command(), it.Organisation,
-                [.. activity.Dates.Select(date => date.Starts).Where(date => it.Form["passer"].Contains(NorwegianDates.Machine(date)))], cancellation);
-        return changed.Succeeded ? DeskResponse.To($"{it.At.Home}/aktiviteter/{activity.Id}", "lagret") : await Show(it.With(changed.Refusal), cancellation);
+                it.Command(),
+                it.Organisation,
+                [
+                    .. activity
+                        .Dates.Select(date => date.Starts)
+                        .Where(date => it.Form["passer"].Contains(NorwegianDates.Machine(date))),
+                ],
+                cancellation
+            );
+        return changed.Succeeded
+            ? DeskResponse.To($"{it.At.Home}/aktiviteter/{activity.Id}", "lagret")
+            : await Show(it.With(changed.Refusal), cancellation);
     }
 
     private async Task<ActivityView?> Find(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ActivityId>() is { } id && (await grains.Activity(id).Get(it.By, cancellation)).Value is { } activity
-            && activity.OrganisersAndMembers().Any(centre => centre.Id == it.Organisation) ? activity : null;
+        it.Id<ActivityId>() is { } id
+        && (await grains.Activity(id).Get(it.By, cancellation)).Value is { } activity
+        && activity.OrganisersAndMembers().Any(centre => centre.Id == it.Organisation)
+            ? activity
+            : null;
 }

@@ -21,10 +21,14 @@ namespace NetworkBackend.Web.Desk.Activities;
 internal static class ActivityForm
 {
     /// <summary>The choices of who finds an activity.</summary>
-    public const string Everybody = "alle", WithLink = "lenke";
+    public const string Everybody = "alle",
+        WithLink = "lenke";
 
     /// <summary>The values of the buttons.</summary>
-    public const string Publish = "publiser", Cancel = "avlys", Postpone = "utsett", Resume = "gjenoppta";
+    public const string Publish = "publiser",
+        Cancel = "avlys",
+        Postpone = "utsett",
+        Resume = "gjenoppta";
 
     /// <param name="request">The request, with what is typed and not saved.</param>
     /// <param name="activity">The stored activity; null for a new one.</param>
@@ -49,8 +53,12 @@ internal static class ActivityForm
             .Folded(Form.Unplaced)
             .AddEach(new ScheduleFields(request, activity).Fields)
             .Add(Field.For(ShapeChangeFields.Reason, words.WhyTold, "grunn") with { IsRequired = false })
-            .Add(networks?.OneOf(request.At, profile.Network),
-                (it, typed) => it with { Network = NetworkChoice.ChosenIn(typed) });
+            .Add(networks?.OneOf(request.At, profile.Network), (it, typed) =>
+                it with
+                {
+                    Network = NetworkChoice.ChosenIn(typed),
+                }
+            );
         AddWhere(form, request, activity);
         AddHowToJoin(form, words, activity);
         AddWithWhom(form, request, activity);
@@ -75,16 +83,21 @@ internal static class ActivityForm
 
         var format = activity?.Format == ActivityFormat.Hybrid ? "Hybrid" : "Physical";
         form.Add(LocationField.OfActivity(request, known), WithLocation)
-            .Text(ActivityProfileFields.Place, words.RoomOrAddress, "sted",
-                it => it with { Values = known?.Profile.Place ?? "" })
+            .Text(ActivityProfileFields.Place, words.RoomOrAddress, "sted", it =>
+                it with
+                {
+                    Values = known?.Profile.Place ?? "",
+                }
+            )
             .Add(Field.Radios(words.CanPeopleJoinOnline, "format", formats, format))
             .Add(Field.For(NewActivityFields.Meeting, words.MeetingLink, "mote", activity?.Meeting));
 
-        ActivityProfile WithLocation(ActivityProfile profile, DeskRequest typed) => profile with
-        {
-            Location = LocationField.In(typed) ?? profile.Location,
-            Place = known?.Profile.Place,
-        };
+        ActivityProfile WithLocation(ActivityProfile profile, DeskRequest typed) =>
+            profile with
+            {
+                Location = LocationField.In(typed) ?? profile.Location,
+                Place = known?.Profile.Place,
+            };
     }
 
     private static void AddHowToJoin(Form<ActivityProfile> form, DeskWords words, ActivityView? activity)
@@ -97,8 +110,10 @@ internal static class ActivityForm
             .Add(Field.Number(words.SeatsOnline, "nettplasser", online?.Capacity))
             .Add(Field.Date(words.SignUpUntil, "frist", activity?.SignUpUntil))
             .Text(ActivityProfileFields.SignUpUrl, words.SignUpOnOtherSite, "pamelding")
-            .Add(Field.Checkboxes(words.WhatToAsk, "sporsmal", Field.All<SignUpQuestion>(words.Of), questions),
-                (it, typed) => it with { Questions = typed.Choices<SignUpQuestion>("sporsmal") });
+            .Add(
+                Field.Checkboxes(words.WhatToAsk, "sporsmal", Field.All<SignUpQuestion>(words.Of), questions),
+                (it, typed) => it with { Questions = typed.Choices<SignUpQuestion>("sporsmal") }
+            );
     }
 
     private static void AddWithWhom(Form<ActivityProfile> form, DeskRequest request, ActivityView? activity)
@@ -129,7 +144,11 @@ internal static class ActivityForm
     }
 
     private static void AddTheRest(
-        Form<ActivityProfile> form, DeskContext at, ActivityView? activity, ActivityProfile profile)
+        Form<ActivityProfile> form,
+        DeskContext at,
+        ActivityView? activity,
+        ActivityProfile profile
+    )
     {
         var words = at.Words;
         var programme = Field.Text(words.ProgrammeHint, "program") with { IsPublic = true };
@@ -152,11 +171,20 @@ internal static class ActivityForm
             .Add(Field.For(NewActivityFields.Welcome, words.WhoMeetsPeople, "mottak", activity?.Welcome))
             .Add(programme)
             .Add(activity?.Reason is null ? null : reason)
-            .Add(Field.Radios(
-                words.WhoFindsIt, "synlig", [(Everybody, words.Everybody), (WithLink, words.OnlyWithLink)],
-                activity is { IsUnlisted: true } ? WithLink : Everybody))
-            .Add(Field.Select(words.WhatKindOfActivity, "slag", kinds, $"{profile.Kind}"),
-                (it, typed) => it with { Kind = typed.Choice("slag", it.Kind) })
+            .Add(
+                Field.Radios(
+                    words.WhoFindsIt,
+                    "synlig",
+                    [(Everybody, words.Everybody), (WithLink, words.OnlyWithLink)],
+                    activity is { IsUnlisted: true } ? WithLink : Everybody
+                )
+            )
+            .Add(Field.Select(words.WhatKindOfActivity, "slag", kinds, $"{profile.Kind}"), (it, typed) =>
+                it with
+                {
+                    Kind = typed.Choice("slag", it.Kind),
+                }
+            )
             .Tags(ActivityProfileFields.Tags, words)
             .Topics(at, profile.Topics, (it, topics) => it with { Topics = topics })
             .Add(Field.Number(words.CertificateAfter, "bevis", activity?.CertificateAfter, max: 366))
@@ -165,20 +193,39 @@ internal static class ActivityForm
     }
 
     private static ActivityProfile WithOffering(ActivityProfile profile, DeskRequest request) =>
-        profile with { Offering = OfferingId.TryFrom(request.Text("tilbud"), out var offering) ? offering : null };
+        profile with
+        {
+            Offering = OfferingId.TryFrom(request.Text("tilbud"), out var offering) ? offering : null,
+        };
 
     private static ActivityProfile WithAccess(ActivityProfile profile, DeskRequest request) =>
         request.Choices<OfferingAccess>("adgang") is [var access] ? profile with { Access = access } : profile;
 
-    private static ActivityProfile Blank(DeskContext at) => new(
-        ActivityKind.Gathering, Title: "", at.LanguageOfNewText == "nn" ? "nn" : at.Words.Language, Summary: null, Series: null,
-        Network: null, Place: null, Url: null, FundingStatus.NotNeeded, Topics: [], Partners: []);
+    private static ActivityProfile Blank(DeskContext at) =>
+        new(
+            ActivityKind.Gathering,
+            Title: "",
+            at.LanguageOfNewText == "nn" ? "nn" : at.Words.Language,
+            Summary: null,
+            Series: null,
+            Network: null,
+            Place: null,
+            Url: null,
+            FundingStatus.NotNeeded,
+            Topics: [],
+            Partners: []
+        );
 
     /// <summary>Partners from before keep their role, and centres stay, because the form does not list them.</summary>
     private static ActivityProfile WithPartners(ActivityProfile profile, DeskRequest request)
     {
-        var byTick = request.At.Site.Partners.ToLookup(it => request.Form["partner"].Contains(it.Id.Value), it => it.Id);
-        var added = byTick[true].Except(profile.Partners.Select(it => it.Id)).Select(it => new ActivityPartner(it, PartnerRole.Supporter));
+        var byTick = request.At.Site.Partners.ToLookup(
+            it => request.Form["partner"].Contains(it.Id.Value),
+            it => it.Id
+        );
+        var added = byTick[true]
+            .Except(profile.Partners.Select(it => it.Id))
+            .Select(it => new ActivityPartner(it, PartnerRole.Supporter));
         return profile with { Partners = [.. profile.Partners.Where(it => !byTick[false].Contains(it.Id)), .. added] };
     }
 }

@@ -27,7 +27,8 @@ internal sealed class ActivityMistakes(TypedActivity typed)
 
     private bool Publishes => typed.IsDraft && Request.Button == ActivityForm.Publish;
 
-    private bool DropsSignUpInUse => Changes("adgang")
+    private bool DropsSignUpInUse =>
+        Changes("adgang")
         && typed.Stored is { Profile.Access: OfferingAccess.SignUp, State: ActivityState.Open or ActivityState.Full }
         && typed.Stored.Pools.Any(it => it.Taken + it.Offered + it.Waiting > 0);
 
@@ -76,25 +77,29 @@ internal sealed class ActivityMistakes(TypedActivity typed)
 
     private bool Changes(string input) => !typed.IsDraft && typed.IsChanged(input);
 
-    private string? OfTime() => typed.Schedule switch
-    {
-        { IsChanged: true } when Request.Has("utkast") && !typed.IsDraft => Words.PublishedMeanwhile,
-        _ when typed.Stored is { } stored && CourseFields.HasOutdatedInput(Request, stored) => Words.DaysChangedMeanwhile,
-        { Course: { } course } => course.Mistake,
-        { Start: null } or { End: null } when Publishes && typed.Stored?.Period is null => Words.SayWhen,
-        { End: null, HasOtherEnd: true, HasOtherStart: false, IsAnnounced: true } => Words.SayWhen,
-        { Start: null, HasOtherStart: true, IsAnnounced: true } when Request.Button is "" or "lagre" => Words.SayWhen,
-        _ => null,
-    };
+    private string? OfTime() =>
+        typed.Schedule switch
+        {
+            { IsChanged: true } when Request.Has("utkast") && !typed.IsDraft => Words.PublishedMeanwhile,
+            _ when typed.Stored is { } stored && CourseFields.HasOutdatedInput(Request, stored) =>
+                Words.DaysChangedMeanwhile,
+            { Course: { } course } => course.Mistake,
+            { Start: null } or { End: null } when Publishes && typed.Stored?.Period is null => Words.SayWhen,
+            { End: null, HasOtherEnd: true, HasOtherStart: false, IsAnnounced: true } => Words.SayWhen,
+            { Start: null, HasOtherStart: true, IsAnnounced: true } when Request.Button is "" or "lagre" =>
+                Words.SayWhen,
+            _ => null,
+        };
 
-    private string? OfPlace(PlaceDoubt doubt) => doubt switch
-    {
-        PlaceDoubt.NoTown => Words.SayTown,
-        PlaceDoubt.OutsideHouse => Words.PlaceIsOutsideHouse,
-        _ when typed.Format == ActivityFormat.Digital || LocationField.In(Request) is not null => null,
-        _ when Publishes || Changes(LocationField.Name) => Words.SayWhere,
-        _ => null,
-    };
+    private string? OfPlace(PlaceDoubt doubt) =>
+        doubt switch
+        {
+            PlaceDoubt.NoTown => Words.SayTown,
+            PlaceDoubt.OutsideHouse => Words.PlaceIsOutsideHouse,
+            _ when typed.Format == ActivityFormat.Digital || LocationField.In(Request) is not null => null,
+            _ when Publishes || Changes(LocationField.Name) => Words.SayWhere,
+            _ => null,
+        };
 
     private string? OfAccess()
     {

@@ -38,12 +38,13 @@ internal static class ActivitySeats
     private static int? SeatsIn(DeskRequest request, string field) =>
         request.Number(field) is > 0 and var seats ? seats : null;
 
-    private static SeatPlan PlanOf(ActivityFormat format, PoolPlan first, PoolPlan online) => format switch
-    {
-        ActivityFormat.Physical => new(first, Digital: null, SharesUntil: null),
-        ActivityFormat.Digital => new(Physical: null, first, SharesUntil: null),
-        _ => new(first, online, SharesUntil: null),
-    };
+    private static SeatPlan PlanOf(ActivityFormat format, PoolPlan first, PoolPlan online) =>
+        format switch
+        {
+            ActivityFormat.Physical => new(first, Digital: null, SharesUntil: null),
+            ActivityFormat.Digital => new(Physical: null, first, SharesUntil: null),
+            _ => new(first, online, SharesUntil: null),
+        };
 
     /// <summary>A week before the activity, or halfway to it if it starts within two weeks.</summary>
     private static Moment? SharesEnd(ActivityView activity, DateTimeOffset now) =>

@@ -18,8 +18,11 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IWrittenTogether
 
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<ActivityId>() is not { } id || (await Versions(long.MaxValue, 1)).First() is not { } last
-            || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity)
+        if (
+            request.Id<ActivityId>() is not { } id
+            || (await Versions(long.MaxValue, 1)).First() is not { } last
+            || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity
+        )
         {
             return null;
         }
@@ -30,20 +33,38 @@ internal sealed class ActivityVersions(IGrainFactory grains) : IWrittenTogether
             Expected = activity.Revision,
             IsOpen = activity.State is not (ActivityState.Held or ActivityState.Reported),
             IsPublic = form.IsPublic,
-            Before = async (before, limit) => (await Versions(before, limit)).OrEmpty().Select(it => new VersionInList(it.Number, it.By, it.IsErased)),
-            Read = async number => (await Versions(number + 1, 1)).First() is not { IsErased: false } then ? null : new(
-                [
-                    .. form.TextsOf(then.Profile),
-                    Field.Text(request.At.Site.Words.Programme, "program", ProgrammeLines.Of(then.Programme, then.Starts, request.At.Words)),
-                ],
-                async (command, expected) => (await grains.Activity(id).Change(command, expected, Back(then), cancellation)).Refusal),
+            Before = async (before, limit) =>
+                (await Versions(before, limit))
+                    .OrEmpty()
+                    .Select(it => new VersionInList(it.Number, it.By, it.IsErased)),
+            Read = async number =>
+                (await Versions(number + 1, 1)).First() is not { IsErased: false } then
+                    ? null
+                    : new(
+                        [
+                            .. form.TextsOf(then.Profile),
+                            Field.Text(
+                                request.At.Site.Words.Programme,
+                                "program",
+                                ProgrammeLines.Of(then.Programme, then.Starts, request.At.Words)
+                            ),
+                        ],
+                        async (command, expected) =>
+                            (await grains.Activity(id).Change(command, expected, Back(then), cancellation)).Refusal
+                    ),
         };
 
         Task<Outcome<ImmutableArray<ActivityVersion>>> Versions(long before, int limit) =>
             grains.VersionQueries.OfActivity(request.By, id, before, limit, cancellation);
 
-        ActivityChange Back(ActivityVersion then) => new(
-            form.Restore(then.Profile), Time: null, activity.Starts is { } starts ? ProgrammeLines.Moved(then.Programme, then.Starts, starts) : null,
-            Organisers: null, Pools: null, Rules: null);
+        ActivityChange Back(ActivityVersion then) =>
+            new(
+                form.Restore(then.Profile),
+                Time: null,
+                activity.Starts is { } starts ? ProgrammeLines.Moved(then.Programme, then.Starts, starts) : null,
+                Organisers: null,
+                Pools: null,
+                Rules: null
+            );
     }
 }

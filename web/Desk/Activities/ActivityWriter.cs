@@ -53,7 +53,11 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
         activity.State is ActivityState.Postponed or ActivityState.Cancelled;
 
     private async Task<Outcome<DeskResponse>> Change(
-        Edit edit, ActivityView activity, TypedActivity typed, CancellationToken cancellation)
+        Edit edit,
+        ActivityView activity,
+        TypedActivity typed,
+        CancellationToken cancellation
+    )
     {
         var request = edit.Request;
         var grain = grains.Activity(activity.Id);
@@ -93,7 +97,10 @@ internal sealed class ActivityWriter(IGrainFactory grains, PageRenderer renderer
 
     /// <summary>Leads to the list of whom to ring, if there is anybody.</summary>
     private async Task<DeskResponse> AfterSaving(
-        DeskRequest request, ActivityView saved, CancellationToken cancellation)
+        DeskRequest request,
+        ActivityView saved,
+        CancellationToken cancellation
+    )
     {
         if (saved.Told.IsEmpty && !request.Has(ChangeQuestion.Answer))
         {

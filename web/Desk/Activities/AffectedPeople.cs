@@ -12,8 +12,12 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <param name="ToRing">The others.</param>
 /// <param name="HasMail">False if the installation sends no e-mail.</param>
 public sealed record AffectedPeople(
-    ActivityView? Activity, ImmutableArray<AffectedParticipant> Affected, ImmutableArray<RegistrationView> Mailed,
-    ImmutableArray<RegistrationView> ToRing, bool HasMail)
+    ActivityView? Activity,
+    ImmutableArray<AffectedParticipant> Affected,
+    ImmutableArray<RegistrationView> Mailed,
+    ImmutableArray<RegistrationView> ToRing,
+    bool HasMail
+)
 {
     /// <summary>How many get an e-mail, whether or not the caller sees their names.</summary>
     public int Mails { get; init; }
@@ -21,10 +25,16 @@ public sealed record AffectedPeople(
     public int Calls => Affected.Length - Mails;
 
     internal static async Task<AffectedPeople> Of(
-        DeskRequest request, ActivityView? activity, ImmutableArray<AffectedParticipant> affected, CancellationToken cancellation)
+        DeskRequest request,
+        ActivityView? activity,
+        ImmutableArray<AffectedParticipant> affected,
+        CancellationToken cancellation
+    )
     {
         var grains = request.At.Grains;
-        var all = activity is null ? [] : (await grains.Activity(activity.Id).AllRegistrations(request.By, cancellation)).OrEmpty();
+        var all = activity is null
+            ? []
+            : (await grains.Activity(activity.Id).AllRegistrations(request.By, cancellation)).OrEmpty();
         RegistrationView[] people = [.. all.IntersectBy(affected.Select(it => it.Id), it => it.Id)];
         var hasMail = (await grains.Attention.Mail(request.By, request.Organisation, cancellation)).IsAvailable;
         var mailed = affected.Where(it => hasMail && it.HasEmail).Select(it => it.Id).ToHashSet();

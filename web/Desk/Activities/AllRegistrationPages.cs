@@ -12,20 +12,31 @@ internal static class AllRegistrationPages
 {
     /// <summary>Returns all registrations in order of arrival.</summary>
     public static async Task<Outcome<ImmutableArray<RegistrationView>>> AllRegistrations(
-        this IActivityGrain activity, Caller by, CancellationToken cancellation)
+        this IActivityGrain activity,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
         Refusal? refusal = null;
-        var all = await AllPages.Read<RegistrationView>(async (last, limit) =>
-        {
-            var page = await activity.Registrations(by, null, last?.Id, limit, cancellation);
-            refusal ??= page.Refusal;
-            return page.Succeeded ? page.Value : [];
-        });
+        var all = await AllPages.Read<RegistrationView>(
+            async (last, limit) =>
+            {
+                var page = await activity.Registrations(by, null, last?.Id, limit, cancellation);
+                refusal ??= page.Refusal;
+                return page.Succeeded ? page.Value : [];
+            }
+        );
         return refusal is null ? all : refusal;
     }
 
     /// <summary>Returns those who may not have an e-mail.</summary>
     public static async Task<ImmutableDictionary<RegistrationId, MailTrouble>> Undelivered(
-        this IGrainFactory grains, IEnumerable<RegistrationView> among, CancellationToken cancellation) =>
-        (await grains.Attention.Undelivered([.. among.Select(it => it.Id)], cancellation)).ToImmutableDictionary(it => it.Registration, it => it.Trouble);
+        this IGrainFactory grains,
+        IEnumerable<RegistrationView> among,
+        CancellationToken cancellation
+    ) =>
+        (await grains.Attention.Undelivered([.. among.Select(it => it.Id)], cancellation)).ToImmutableDictionary(
+            it => it.Registration,
+            it => it.Trouble
+        );
 }

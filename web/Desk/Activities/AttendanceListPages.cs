@@ -19,7 +19,11 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <param name="Waiting">The waiting list, in order.</param>
 /// <param name="SignedOff">Those who do not come after all, as long as anything about them is stored.</param>
 public sealed record AttendanceListModel(
-    ActivityView Activity, ImmutableArray<RegistrationView> Seated, ImmutableArray<RegistrationView> Waiting, ImmutableArray<RegistrationView> SignedOff)
+    ActivityView Activity,
+    ImmutableArray<RegistrationView> Seated,
+    ImmutableArray<RegistrationView> Waiting,
+    ImmutableArray<RegistrationView> SignedOff
+)
 {
     /// <summary>The lines on paper for people who come without having signed up.</summary>
     public const int EmptyLines = 8;
@@ -38,12 +42,15 @@ public sealed record AttendanceListModel(
 
     /// <summary>True if somebody is ticked off, on that day if there are several.</summary>
     public bool IsHere(RegistrationView who) =>
-        who.State == RegistrationState.Attended && (Day is not { } day || (!who.Days.IsDefault && who.Days.Contains(day)));
+        who.State == RegistrationState.Attended
+        && (Day is not { } day || (!who.Days.IsDefault && who.Days.Contains(day)));
 
     /// <summary>Those who come to the door, by name.</summary>
-    public IEnumerable<RegistrationView> OnPaper => Seated.Concat(Waiting)
-        .Where(it => it.Mode == AttendanceMode.Physical || Activity.Format == ActivityFormat.Digital)
-        .OrderBy(it => it.Details?.Name, NorwegianOrder.Names);
+    public IEnumerable<RegistrationView> OnPaper =>
+        Seated
+            .Concat(Waiting)
+            .Where(it => it.Mode == AttendanceMode.Physical || Activity.Format == ActivityFormat.Digital)
+            .OrderBy(it => it.Details?.Name, NorwegianOrder.Names);
 
     /// <summary>False if the installation sends no e-mail.</summary>
     public bool HasMail { get; init; }
@@ -52,14 +59,18 @@ public sealed record AttendanceListModel(
     public bool IsHalted => Activity.State is ActivityState.Postponed or ActivityState.Cancelled;
 
     /// <summary>Those with a seat, and those who wait if it was changed.</summary>
-    private IEnumerable<RegistrationView> ToTell => Seated.Concat(Waiting.Where(it => IsHalted || it.ChooseUntil is not null));
+    private IEnumerable<RegistrationView> ToTell =>
+        Seated.Concat(Waiting.Where(it => IsHalted || it.ChooseUntil is not null));
 
     /// <summary>Those of them whom a message does not reach.</summary>
     public IEnumerable<RegistrationView> ToRing =>
-        ToTell.Where(it => !it.IsFromBefore && (it.Details?.Email is null || Mail.GetValueOrDefault(it.Id) == MailTrouble.Failed));
+        ToTell.Where(it =>
+            !it.IsFromBefore && (it.Details?.Email is null || Mail.GetValueOrDefault(it.Id) == MailTrouble.Failed)
+        );
 
     /// <summary>Their e-mail addresses, for organisers who write in their own mail program.</summary>
-    public ImmutableArray<string> Addresses => [.. ToTell.Select(it => it.Details?.Email).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase)];
+    public ImmutableArray<string> Addresses =>
+        [.. ToTell.Select(it => it.Details?.Email).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase)];
 
     /// <summary>
     /// Opens a message to all of them in a mail program. As blind copies, because nobody should learn who else comes. Null if the link would be too long.
@@ -69,7 +80,8 @@ public sealed record AttendanceListModel(
     public string? WriteToAll(string subject, string text)
     {
         var addresses = Addresses.Select(it => Uri.EscapeDataString(it).Replace("%40", "@", StringComparison.Ordinal));
-        var link = $"mailto:?bcc={string.Join(',', addresses)}&subject={Uri.EscapeDataString(subject)}&body={Uri.EscapeDataString($"\n\n{text}")}";
+        var link =
+            $"mailto:?bcc={string.Join(',', addresses)}&subject={Uri.EscapeDataString(subject)}&body={Uri.EscapeDataString($"\n\n{text}")}";
         return link.Length <= LongestLink ? link : null;
     }
 
@@ -83,10 +95,12 @@ public sealed record AttendanceListModel(
     public (RegistrationId Of, string Code)? PrivateLink { get; init; }
 
     /// <summary>Those who may not have an e-mail.</summary>
-    public ImmutableDictionary<RegistrationId, MailTrouble> Mail { get; init; } = ImmutableDictionary<RegistrationId, MailTrouble>.Empty;
+    public ImmutableDictionary<RegistrationId, MailTrouble> Mail { get; init; } =
+        ImmutableDictionary<RegistrationId, MailTrouble>.Empty;
 
     /// <summary>Those who come and have to be called, because an e-mail did not arrive.</summary>
-    public RegistrationView[] Unreached => [.. Seated.Concat(Waiting).Where(it => Mail.GetValueOrDefault(it.Id) == MailTrouble.Failed)];
+    public RegistrationView[] Unreached =>
+        [.. Seated.Concat(Waiting).Where(it => Mail.GetValueOrDefault(it.Id) == MailTrouble.Failed)];
 
     /// <summary>Those whom organisers should contact.</summary>
     public ImmutableArray<ParticipantFollowUp> FollowUps { get; init; } = [];
@@ -114,9 +128,16 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
 
     private Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) => Show(it, null, cancellation);
 
-    private async Task<DeskResponse> Show(DeskRequest it, (RegistrationId Of, string Code)? privateLink, CancellationToken cancellation)
+    private async Task<DeskResponse> Show(
+        DeskRequest it,
+        (RegistrationId Of, string Code)? privateLink,
+        CancellationToken cancellation
+    )
     {
-        if (it.Id<ActivityId>() is not { } id || (await grains.Activity(id).Get(it.By, cancellation)).Value is not { } activity)
+        if (
+            it.Id<ActivityId>() is not { } id
+            || (await grains.Activity(id).Get(it.By, cancellation)).Value is not { } activity
+        )
         {
             return DeskResponse.To($"{it.At.Home}/aktiviteter");
         }
@@ -129,10 +150,18 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
 
         AttendanceListModel door = new(
             activity,
-            [.. all.Value.Where(who => who.State is RegistrationState.Registered or RegistrationState.Attended).OrderBy(
-                who => who.Details?.Name, NorwegianOrder.Names)],
+            [
+                .. all
+                    .Value.Where(who => who.State is RegistrationState.Registered or RegistrationState.Attended)
+                    .OrderBy(who => who.Details?.Name, NorwegianOrder.Names),
+            ],
             [.. all.Value.Where(who => who.State is RegistrationState.Waitlisted or RegistrationState.Offered)],
-            [.. all.Value.Where(who => who.State == RegistrationState.Cancelled && (who.Details is not null || who.Repeats.Any(IsLeftOver)))])
+            [
+                .. all.Value.Where(who =>
+                    who.State == RegistrationState.Cancelled && (who.Details is not null || who.Repeats.Any(IsLeftOver))
+                ),
+            ]
+        )
         {
             Mail = await grains.Undelivered(all.Value, cancellation),
             HasMail = (await grains.Attention.Mail(it.By, it.Organisation, cancellation)).IsAvailable,
@@ -147,22 +176,37 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     }
 
     private static bool IsBetweenDays(ActivityView activity, DateTimeOffset now) =>
-        activity.LastStart > now && !activity.Days.IsEmpty && !activity.Days.Contains(DateOnly.FromDateTime(NorwegianDates.Local(now)));
+        activity.LastStart > now
+        && !activity.Days.IsEmpty
+        && !activity.Days.Contains(DateOnly.FromDateTime(NorwegianDates.Local(now)));
 
     private static bool IsLeftOver(RepeatedSignUp again) => again.LeftOver is not null;
 
     private async Task<DeskResponse> Sheet(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ActivityId>() is { } id && (await grains.Activity(id).Get(it.By, cancellation)).Value is { } activity
-            && await grains.Activity(id).AllRegistrations(it.By, cancellation) is { Succeeded: true } all
-            ? new() { File = [.. AttendanceSheet.Of(all.Value, activity.Days.IsDefault ? [] : activity.Days, it.At.Words.IsEnglish)],
-                MediaType = CsvFile.MediaType }
+        it.Id<ActivityId>() is { } id
+        && (await grains.Activity(id).Get(it.By, cancellation)).Value is { } activity
+        && await grains.Activity(id).AllRegistrations(it.By, cancellation) is { Succeeded: true } all
+            ? new()
+            {
+                File =
+                [
+                    .. AttendanceSheet.Of(
+                        all.Value,
+                        activity.Days.IsDefault ? [] : activity.Days,
+                        it.At.Words.IsEnglish
+                    ),
+                ],
+                MediaType = CsvFile.MediaType,
+            }
             : DeskResponse.To($"{it.At.Home}/aktiviteter");
 
     /// <summary>A participant's certificate, for those who have no private link.</summary>
     private async Task<DeskResponse> Certify(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ActivityId>() is { } id && RegistrationId.TryFrom(it.Values["hvem"], out var who)
-            && (await grains.Activity(id).Certificate(it.By, who, ActivityFileFormat.Docx, cancellation)).Value is { } file
-            ? DeskResponse.Word(file.Content) : DeskResponse.To($"{it.At.Home}/aktiviteter");
+        it.Id<ActivityId>() is { } id
+        && RegistrationId.TryFrom(it.Values["hvem"], out var who)
+        && (await grains.Activity(id).Certificate(it.By, who, ActivityFileFormat.Docx, cancellation)).Value is { } file
+            ? DeskResponse.Word(file.Content)
+            : DeskResponse.To($"{it.At.Home}/aktiviteter");
 
     /// <summary>All certificates as one page to print, each on a sheet of its own.</summary>
     private async Task<DeskResponse> CertifyAll(DeskRequest request, ActivityId id, CancellationToken cancellation)
@@ -171,7 +215,9 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         var all = (await grains.Activity(id).AllRegistrations(request.By, cancellation)).OrEmpty();
         foreach (var person in all.Where(it => it.HasAttended).OrderBy(it => it.Details?.Name, NorwegianOrder.Names))
         {
-            var file = await grains.Activity(id).Certificate(request.By, person.Id, ActivityFileFormat.Html, cancellation);
+            var file = await grains
+                .Activity(id)
+                .Certificate(request.By, person.Id, ActivityFileFormat.Html, cancellation);
             sheets.AddRange(file.Succeeded ? [file.Value.Content] : []);
         }
 
@@ -187,7 +233,13 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
             return await ShowLink(it, activity, whose, cancellation);
         }
 
-        if (button switch { "ny" => it.Registrant().Email is not null && it.HasImpossibleEmail("kontakt"), _ => it.HasImpossibleEmail("epost") })
+        if (
+            button switch
+            {
+                "ny" => it.Registrant().Email is not null && it.HasImpossibleEmail("kontakt"),
+                _ => it.HasImpossibleEmail("epost"),
+            }
+        )
         {
             return await Show(it.With(it.At.Words.WriteWholeAddress), cancellation);
         }
@@ -200,51 +252,87 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
         var day = HoursForm.Day(it.Query["dag"].ToString());
         var refusal = button switch
         {
-            "ny" => (await activity.Admit(it.Command(), it.Organisation, it.Registrant(), it.Party ?? 1, day, cancellation)).Refusal,
+            "ny" => (
+                await activity.Admit(it.Command(), it.Organisation, it.Registrant(), it.Party ?? 1, day, cancellation)
+            ).Refusal,
             "beskjed" => await Tell(it, activity, cancellation),
             "lenke" => (await activity.MakeDoorLink(it.Command(), cancellation)).Refusal,
             "trekk" => await activity.WithdrawDoorLink(it.Command(), cancellation),
             _ when !RegistrationId.TryFrom(it.Text("hvem"), out _) => it.At.Words.UnknownButton,
             "ja" => (await activity.AcceptOffer(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
-            "angre" => (day is { } one ? await activity.TakeBackAttendanceOn(it.Command(), new(it.Text("hvem")), one, cancellation)
-                : await activity.TakeBackAttendance(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
-            "behold" => (await activity.Choose(it.Command(), new(it.Text("hvem")), it.Choice("hvordan", AttendanceMode.Physical), cancellation)).Refusal,
+            "angre" => (
+                day is { } one
+                    ? await activity.TakeBackAttendanceOn(it.Command(), new(it.Text("hvem")), one, cancellation)
+                    : await activity.TakeBackAttendance(it.Command(), new(it.Text("hvem")), cancellation)
+            ).Refusal,
+            "behold" => (
+                await activity.Choose(
+                    it.Command(),
+                    new(it.Text("hvem")),
+                    it.Choice("hvordan", AttendanceMode.Physical),
+                    cancellation
+                )
+            ).Refusal,
             "her" => (await Tick(activity, it.Command(), new(it.Text("hvem")), day, cancellation)).Refusal,
             "slett" => (await activity.EraseEntry(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
             "kontaktet" => await activity.CompleteFollowUp(
-                it.Command(), new(new(it.Text("hvem")), it.Choice("om", FollowUpKind.Change)), it.Number("sett") ?? 0, cancellation),
+                it.Command(),
+                new(new(it.Text("hvem")), it.Choice("om", FollowUpKind.Change)),
+                it.Number("sett") ?? 0,
+                cancellation
+            ),
             "fjern" => (await activity.Cancel(it.Command(), new(it.Text("hvem")), cancellation)).Refusal,
             _ => it.At.Words.UnknownButton,
         };
         var place = button is "lenke" or "trekk" ? "#dor" : "";
-        return refusal is null ? DeskResponse.To($"{it.At.Home}/aktiviteter/{id}/folk{QueryOf(day)}{place}", button switch
-            {
-                "her" or "angre" or "lenke" or "trekk" => null,
-                "slett" => "slettet",
-                "beskjed" => "beskjed-sendt",
-                _ => "lagret",
-            })
+        return refusal is null
+            ? DeskResponse.To(
+                $"{it.At.Home}/aktiviteter/{id}/folk{QueryOf(day)}{place}",
+                button switch
+                {
+                    "her" or "angre" or "lenke" or "trekk" => null,
+                    "slett" => "slettet",
+                    "beskjed" => "beskjed-sendt",
+                    _ => "lagret",
+                }
+            )
             : await Show(it.With(refusal), cancellation);
     }
 
     /// <summary>Without a button, a form with a name saves that person.</summary>
-    private static string ButtonIn(DeskRequest request) => request.Button switch
-    {
-        "" when request.Has("navn") => request.Has("hvem") ? "rett" : "ny",
-        var button => button,
-    };
+    private static string ButtonIn(DeskRequest request) =>
+        request.Button switch
+        {
+            "" when request.Has("navn") => request.Has("hvem") ? "rett" : "ny",
+            var button => button,
+        };
 
-    private async Task<DeskResponse> ShowLink(DeskRequest request, IActivityGrain activity, RegistrationId whose, CancellationToken cancellation)
+    private async Task<DeskResponse> ShowLink(
+        DeskRequest request,
+        IActivityGrain activity,
+        RegistrationId whose,
+        CancellationToken cancellation
+    )
     {
-        var code = request.Button == "privat" ? await activity.ShowPrivateLink(request.Command(), whose, cancellation)
-            : (await activity.ReplacePrivateLink(request.Command(), whose, cancellation)).Select(it => it.PrivateCode!);
+        var code =
+            request.Button == "privat"
+                ? await activity.ShowPrivateLink(request.Command(), whose, cancellation)
+                : (await activity.ReplacePrivateLink(request.Command(), whose, cancellation)).Select(it =>
+                    it.PrivateCode!
+                );
         await grains.Mailer.LookNow(cancellation);
-        return code.Succeeded ? await Show(request, (whose, code.Value), cancellation) : await Show(request.With(code.Refusal), cancellation);
+        return code.Succeeded
+            ? await Show(request, (whose, code.Value), cancellation)
+            : await Show(request.With(code.Refusal), cancellation);
     }
 
     private async Task<Refusal?> Tell(DeskRequest it, IActivityGrain activity, CancellationToken cancellation)
     {
-        var sent = await activity.SendMessage(it.Command(), it.Text("beskjed", CommandTextLimits.Message), cancellation);
+        var sent = await activity.SendMessage(
+            it.Command(),
+            it.Text("beskjed", CommandTextLimits.Message),
+            cancellation
+        );
         await grains.Mailer.LookNow(cancellation);
         return sent.Refusal;
     }
@@ -256,16 +344,32 @@ internal sealed class AttendanceListPages(IGrainFactory grains, PageRenderer ren
     public static string ValueOf(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     /// <summary>The chosen day, or the one that it is; null for an activity of one day.</summary>
-    private static DateOnly? DayOf(DeskRequest it, ActivityView activity) => activity.Days.IsDefaultOrEmpty ? null
-        : HoursForm.Day(it.Query["dag"].ToString()) is { } day && activity.Days.Contains(day) ? day : activity.DayAt(NorwegianDates.Local(it.At.Site.Now));
+    private static DateOnly? DayOf(DeskRequest it, ActivityView activity) =>
+        activity.Days.IsDefaultOrEmpty ? null
+        : HoursForm.Day(it.Query["dag"].ToString()) is { } day && activity.Days.Contains(day) ? day
+        : activity.DayAt(NorwegianDates.Local(it.At.Site.Now));
 
     private static Task<Outcome<RegistrationView>> Tick(
-        IActivityGrain activity, Command command, RegistrationId who, DateOnly? day, CancellationToken cancellation) =>
-        day is { } one ? activity.AttendOn(command, who, one, cancellation) : activity.Attend(command, who, cancellation);
+        IActivityGrain activity,
+        Command command,
+        RegistrationId who,
+        DateOnly? day,
+        CancellationToken cancellation
+    ) =>
+        day is { } one
+            ? activity.AttendOn(command, who, one, cancellation)
+            : activity.Attend(command, who, cancellation);
 
-    private async Task<DeskResponse> Correct(DeskRequest request, ActivityId id, RegistrationId who, CancellationToken cancellation)
+    private async Task<DeskResponse> Correct(
+        DeskRequest request,
+        ActivityId id,
+        RegistrationId who,
+        CancellationToken cancellation
+    )
     {
-        var corrected = await grains.Activity(id).CorrectParty(request.Command(), who, request.CorrectedRegistrant(), request.Party, cancellation);
+        var corrected = await grains
+            .Activity(id)
+            .CorrectParty(request.Command(), who, request.CorrectedRegistrant(), request.Party, cancellation);
         if (corrected.Refusal is { } refusal)
         {
             return await Show(request.With(refusal), cancellation);

@@ -29,8 +29,12 @@ internal static class AttendanceSheet
     {
         var site = isEnglish ? SiteWords.English : SiteWords.Bokmal;
         return CsvFile.ForExcel(
-            [.. isEnglish ? englishHeadings : headings, .. days.Select(it => NorwegianDates.DayAlone(it.ToDateTime(default), site))],
-            Coming(all).Select(it => RowOf(it, days, site)));
+            [
+                .. isEnglish ? englishHeadings : headings,
+                .. days.Select(it => NorwegianDates.DayAlone(it.ToDateTime(default), site)),
+            ],
+            Coming(all).Select(it => RowOf(it, days, site))
+        );
     }
 
     private static object[] RowOf(RegistrationView person, ImmutableArray<DateOnly> days, SiteWords site)
@@ -38,21 +42,41 @@ internal static class AttendanceSheet
         var (details, words, yes) = (person.Details, DeskWords.In(site.Language), site["Ja", "Ja", "Yes"]);
         return
         [
-            details?.Name ?? "", person.Party, words.RegistrationOf(person.State),
-            person.Mode == AttendanceMode.Digital ? site.Online : site.InTheRoom, person.Organisation?.Value ?? "",
-            details?.Phone ?? "", details?.Email ?? "", NotesOn(person, words), details?.ExternalId ?? "", person.Id.Value,
-            details?.Answers?.Food ?? "", details?.Answers?.Overnight switch { true => yes, false => words.No, null => "" },
+            details?.Name ?? "",
+            person.Party,
+            words.RegistrationOf(person.State),
+            person.Mode == AttendanceMode.Digital ? site.Online : site.InTheRoom,
+            person.Organisation?.Value ?? "",
+            details?.Phone ?? "",
+            details?.Email ?? "",
+            NotesOn(person, words),
+            details?.ExternalId ?? "",
+            person.Id.Value,
+            details?.Answers?.Food ?? "",
+            details?.Answers?.Overnight switch
+            {
+                true => yes,
+                false => words.No,
+                null => "",
+            },
             details?.Answers?.Transport ?? "",
             .. days.Select(day => !person.Days.IsDefault && person.Days.Contains(day) ? yes : ""),
         ];
     }
 
     /// <summary>The note, and what the same person said who signed up again.</summary>
-    private static string NotesOn(RegistrationView it, DeskWords words) => string.Join(" ", new[] { it.Details?.Note }
-        .Concat(it.SeatlessRepeats.SelectMany(again => new[] { words.SignedUpAgain(again, it.Party), again.Note }))
-        .OfType<string>());
+    private static string NotesOn(RegistrationView it, DeskWords words) =>
+        string.Join(
+            " ",
+            new[] { it.Details?.Note }
+                .Concat(
+                    it.SeatlessRepeats.SelectMany(again => new[] { words.SignedUpAgain(again, it.Party), again.Note })
+                )
+                .OfType<string>()
+        );
 
     /// <summary>Returns those who come or wait, sorted by name.</summary>
     public static IEnumerable<RegistrationView> Coming(IEnumerable<RegistrationView> all) =>
-        all.Where(it => it.State != RegistrationState.Cancelled).OrderBy(it => it.Details?.Name ?? "", NorwegianOrder.Names);
+        all.Where(it => it.State != RegistrationState.Cancelled)
+            .OrderBy(it => it.Details?.Name ?? "", NorwegianOrder.Names);
 }

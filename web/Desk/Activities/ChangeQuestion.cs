@@ -12,7 +12,8 @@ namespace NetworkBackend.Web.Desk.Activities;
 public sealed record ChangeQuestion(string Path, ImmutableArray<AffectedPeople> Activities)
 {
     /// <summary>The name of the buttons that answer whether to tell them, and the value that marks a correction.</summary>
-    internal const string Answer = "varsle", Correction = "retting";
+    internal const string Answer = "varsle",
+        Correction = "retting";
 
     internal ScheduleAspects Aspects =>
         Activities.SelectMany(it => it.Affected).Aggregate(ScheduleAspects.None, (all, it) => all | it.Aspects);
@@ -28,7 +29,11 @@ public sealed record ChangeQuestion(string Path, ImmutableArray<AffectedPeople> 
 
     /// <summary>The page with the question about a house or an offering; null if there is nothing to ask.</summary>
     internal static async Task<DeskResponse?> Ask(
-        PageRenderer renderer, DeskRequest request, PlannedChange planned, CancellationToken cancellation)
+        PageRenderer renderer,
+        DeskRequest request,
+        PlannedChange planned,
+        CancellationToken cancellation
+    )
     {
         if (!IsDue(request))
         {

@@ -27,21 +27,35 @@ internal static class CourseDates
             return once;
         }
 
-        if (once.Time is not { Starts.Local: { } starts, Ends.Local: { } ends }
-            || (ends - starts).TotalDays is <= 0 or >= 1 || Typed(request) is not { } typed)
+        if (
+            once.Time is not { Starts.Local: { } starts, Ends.Local: { } ends }
+            || (ends - starts).TotalDays is <= 0 or >= 1
+            || Typed(request) is not { } typed
+        )
         {
             return DeskWords.Unreadable(request.At.Words.WrongCourseDates);
         }
 
         // Only sessions say when the days in between begin and end.
-        var fillsDay = once.Programme.Any(it => it.Starts.Local == starts)
-            && once.Programme.Any(it => it.Ends.Local == ends);
+        var fillsDay =
+            once.Programme.Any(it => it.Starts.Local == starts) && once.Programme.Any(it => it.Ends.Local == ends);
         var offsets = typed.Concat(Weekly(request)).Select(it => it.ToDateTime(default) - starts.Date).ToArray();
         var sessions =
             from offset in offsets.Index()
-            let whole = new ProgrammeSession(new(null, starts), new(null, ends), request.At.Words.TimeNumber(offset.Index + 1), null, null, [])
+            let whole = new ProgrammeSession(
+                new(null, starts),
+                new(null, ends),
+                request.At.Words.TimeNumber(offset.Index + 1),
+                null,
+                null,
+                []
+            )
             from session in fillsDay ? once.Programme : once.Programme.Insert(0, whole)
-            select session with { Starts = new(null, session.Starts.Local + offset.Item), Ends = new(null, session.Ends.Local + offset.Item) };
+            select session with
+            {
+                Starts = new(null, session.Starts.Local + offset.Item),
+                Ends = new(null, session.Ends.Local + offset.Item),
+            };
         return once with { Time = once.Time with { Ends = new(null, ends + offsets[^1]) }, Programme = [.. sessions] };
     }
 
@@ -74,14 +88,23 @@ internal static class CourseDates
         request.Line("ganger").Length == 0 ? 1 : request.Number("ganger");
 
     private static DateOnly?[] FurtherDates(DeskRequest request) =>
-        [.. Numbers.Select(it => request.Line($"dato-{it}")).Where(it => it.Length > 0).Select(HoursForm.Day).Distinct()];
+        [
+            .. Numbers
+                .Select(it => request.Line($"dato-{it}"))
+                .Where(it => it.Length > 0)
+                .Select(HoursForm.Day)
+                .Distinct(),
+        ];
 
     /// <summary>
     /// The first date and the further ones, in order; null if these or the number of times are impossible.
     /// </summary>
     private static DateOnly[]? Typed(DeskRequest request)
     {
-        if (request.Time("fra")?.Local is not { Year: < 9990 } starts || TimesIn(request) is not (>= 1 and <= MostWeeks))
+        if (
+            request.Time("fra")?.Local is not { Year: < 9990 } starts
+            || TimesIn(request) is not (>= 1 and <= MostWeeks)
+        )
         {
             return null;
         }

@@ -31,7 +31,9 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
             }
 
             DeskWords words = new(course.Profile.Language);
-            var isNumbered = day.Date > last.Date && course.Programme.Any(it => it.Title == words.TimeNumber(Rows.Count))
+            var isNumbered =
+                day.Date > last.Date
+                && course.Programme.Any(it => it.Title == words.TimeNumber(Rows.Count))
                 && course.Programme.All(it => it.Title != words.TimeNumber(Rows.Count + 1));
             var title = isNumbered ? words.TimeNumber(Rows.Count + 1) : words.UnnumberedDay;
             return new(new(null, day.Starts), new(null, day.Ends), title, Track: null, Room: null, Speakers: []);
@@ -74,8 +76,8 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     {
         var bases = (request.Sent ?? request.Form)[FormMerge.Base].ToString().Split(' ');
         var stored = activity.CourseDays.Select(it => DayFields.Of(it).Show("", it, request.At.Words)).ToArray();
-        var sent = request.Form.Keys
-            .Where(it => it.StartsWith(DayFields.Prefix, StringComparison.Ordinal))
+        var sent = request
+            .Form.Keys.Where(it => it.StartsWith(DayFields.Prefix, StringComparison.Ordinal))
             .Select(it => new DayFields(it[DayFields.Prefix.Length..]).Show("", day: null, request.At.Words))
             .ExceptBy(stored.Select(it => it.Name), it => it.Name)
             .ToList();
@@ -88,7 +90,8 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
         return movesOneDay || sent.Select(it => it.In(request.Form)).Any(IsUnsaved);
 
         // A form that is sent twice finds its own change stored.
-        bool IsUnsaved(Field typed) => bases.Any(it => it.StartsWith($"{typed.Name}:", StringComparison.Ordinal))
+        bool IsUnsaved(Field typed) =>
+            bases.Any(it => it.StartsWith($"{typed.Name}:", StringComparison.Ordinal))
             && !bases.Contains($"{typed.Name}:{typed.Digest}")
             && stored.All(it => it.Digest != typed.Digest);
     }
@@ -133,7 +136,8 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     /// <summary>
     /// After a restore has lost a change, the next start is empty, so that nobody confirms it unread.
     /// </summary>
-    private bool IsAskedAgain(CourseDay day) => course.Doubts.IsScheduleLost
+    private bool IsAskedAgain(CourseDay day) =>
+        course.Doubts.IsScheduleLost
         && day == course.CourseDays.FirstOrDefault(it => it.Starts > request.At.Site.Now, course.CourseDays[^1]);
 
     private string LabelOf(CourseDay day) => NorwegianDates.Capital(CourseDates.NameOf(day.Day, request.At.Site));
@@ -141,8 +145,9 @@ internal sealed class CourseFields(DeskRequest request, ActivityView course)
     /// <summary>A stored day and what the form makes of it, which is null if that cannot be read.</summary>
     private sealed record Row(CourseDay Stored, TypedDay? After, bool IsChanged, bool HasTypedDate)
     {
-        public DayMove ToMove() => After is null
-            ? new(Stored.Day, Starts: null)
-            : new(Stored.Day, new(null, After.Starts)) { Ends = new(null, After.Ends) };
+        public DayMove ToMove() =>
+            After is null
+                ? new(Stored.Day, Starts: null)
+                : new(Stored.Day, new(null, After.Starts)) { Ends = new(null, After.Ends) };
     }
 }

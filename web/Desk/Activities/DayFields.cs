@@ -29,10 +29,12 @@ internal sealed record TypedDay(DateOnly Date, TimeSpan From, TimeSpan To)
     }
 
     /// <summary>This day with the changes of another: it moves as many days, and gets the hours that are new.</summary>
-    public TypedDay ChangedLike(TypedDay before, TypedDay after) => new(
-        Date.AddDays(after.Date.DayNumber - before.Date.DayNumber),
-        after.From == before.From ? From : after.From,
-        after.To == before.To ? To : after.To);
+    public TypedDay ChangedLike(TypedDay before, TypedDay after) =>
+        new(
+            Date.AddDays(after.Date.DayNumber - before.Date.DayNumber),
+            after.From == before.From ? From : after.From,
+            after.To == before.To ? To : after.To
+        );
 }
 
 /// <summary>The date, start and end of one day of a course.</summary>
@@ -55,9 +57,10 @@ internal sealed record DayFields(string Key)
     /// <summary>The inputs, which are empty without a day.</summary>
     public Field Show(string label, CourseDay? day, DeskWords words, bool hasStart = true)
     {
-        var end = day is not null && TypedDay.Of(day).NeedsEndDate
-            ? Field.DateTime(words.Ends, EndName, day.Ends)
-            : Field.Time(words.Ends, EndName, Clock(day?.Ends));
+        var end =
+            day is not null && TypedDay.Of(day).NeedsEndDate
+                ? Field.DateTime(words.Ends, EndName, day.Ends)
+                : Field.Time(words.Ends, EndName, Clock(day?.Ends));
         var start = Field.Time(words.Begins, StartName, hasStart ? Clock(day?.Starts) : null);
         return Field.Group(label, Field.Date(words.DateOfDay, DateName, day?.Day), start, end);
     }
@@ -71,8 +74,10 @@ internal sealed record DayFields(string Key)
     /// <summary>What was typed, with the usual hours for empty inputs; null if something is no date or time.</summary>
     public TypedDay? Read(DeskRequest request, TypedDay usual)
     {
-        if (HoursForm.Day(request.Line(DateName)) is not { Year: > 1900 and < 9000 } date
-            || Hour(request.Line(StartName), usual.From) is not { } from)
+        if (
+            HoursForm.Day(request.Line(DateName)) is not { Year: > 1900 and < 9000 } date
+            || Hour(request.Line(StartName), usual.From) is not { } from
+        )
         {
             return null;
         }

@@ -23,28 +23,38 @@ public sealed record DoorModel(DoorView Door, string Code)
 internal sealed class DoorPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("volunteersPage", "GET", "/dor/{id}/{kode}", Role.None, Show),
-        new("tickOff", "POST", "/dor/{id}/{kode}", Role.None, TickOff) { Buttons = ["apne", "her", "angre"] },
-    ];
+        [
+            new("volunteersPage", "GET", "/dor/{id}/{kode}", Role.None, Show),
+            new("tickOff", "POST", "/dor/{id}/{kode}", Role.None, TickOff) { Buttons = ["apne", "her", "angre"] },
+        ];
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
     {
         var code = it.Values["kode"];
         return it.Id<ActivityId>() is { } id && (await grains.Activity(id).Door(code, cancellation)).Value is { } door
             ? await renderer.Desk<DoorPage>(it.At, new DoorModel(door, code) { HasOpened = it.HasOpened })
-            : (await renderer.Desk<DoorLinkEndedPage>(it.At)) with { Status = StatusCodes.Status404NotFound, CountsAsGuess = true };
+            : (await renderer.Desk<DoorLinkEndedPage>(it.At)) with
+            {
+                Status = StatusCodes.Status404NotFound,
+                CountsAsGuess = true,
+            };
     }
 
     private async Task<DeskResponse> TickOff(DeskRequest it, CancellationToken cancellation)
     {
         var button = it.Button;
-        if (button == "apne" || it.Id<ActivityId>() is not { } id || !RegistrationId.TryFrom(it.Text("hvem"), out var who))
+        if (
+            button == "apne"
+            || it.Id<ActivityId>() is not { } id
+            || !RegistrationId.TryFrom(it.Text("hvem"), out var who)
+        )
         {
             return DeskResponse.To(it.At.Public(it.Path)) with { OpensPage = button == "apne" };
         }
 
-        var refusal = await grains.Activity(id).TickOff(it.Command(), it.Values["kode"], who, isHere: button != "angre", cancellation);
+        var refusal = await grains
+            .Activity(id)
+            .TickOff(it.Command(), it.Values["kode"], who, isHere: button != "angre", cancellation);
         if (refusal is null)
         {
             return DeskResponse.To($"{it.At.Public(it.Path)}#{who}");

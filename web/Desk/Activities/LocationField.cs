@@ -10,9 +10,13 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <summary>Asks whether an activity or an offering is in a centre's house.</summary>
 internal static class LocationField
 {
-    public const string Name = "hvor", OtherHouseName = "hus", Online = "nett";
+    public const string Name = "hvor",
+        OtherHouseName = "hus",
+        Online = "nett";
 
-    private const string House = "hos-", Elsewhere = "annet", OtherHouse = "senter";
+    private const string House = "hos-",
+        Elsewhere = "annet",
+        OtherHouse = "senter";
 
     public static Field Of(DeskContext at, Location? stored)
     {
@@ -23,7 +27,11 @@ internal static class LocationField
 
         // A stored house stays in the list after its centre has closed down, or saving would choose another.
         var others = at.Site.Centres.Select(it => it.Id).Union(stored?.Centre is { } centre ? [centre] : []);
-        options.AddRange(others.Where(it => it != at.Organisation).Select(it => ($"{House}{it}", words.InHouseOf(at.Site.NameOf(it)))));
+        options.AddRange(
+            others
+                .Where(it => it != at.Organisation)
+                .Select(it => ($"{House}{it}", words.InHouseOf(at.Site.NameOf(it))))
+        );
         return Field.Select(words.WhereIsIt, Name, options, ValueOf(stored));
     }
 
@@ -46,7 +54,8 @@ internal static class LocationField
         return Field.Group(
             "",
             Field.Radios(at.Words.WhereIsIt, Name, options, chosen),
-            Field.Organisation(at.Words.WhoseHouse, OtherHouseName, others));
+            Field.Organisation(at.Words.WhoseHouse, OtherHouseName, others)
+        );
 
         string LabelOf(OrganisationId house)
         {
@@ -55,12 +64,13 @@ internal static class LocationField
         }
     }
 
-    public static string ValueOf(Location? location) => location switch
-    {
-        null => "",
-        { Centre: { } centre } => $"{House}{centre}",
-        _ => Elsewhere,
-    };
+    public static string ValueOf(Location? location) =>
+        location switch
+        {
+            null => "",
+            { Centre: { } centre } => $"{House}{centre}",
+            _ => Elsewhere,
+        };
 
     /// <summary>The chosen location; null for none.</summary>
     public static Location? In(DeskRequest request)

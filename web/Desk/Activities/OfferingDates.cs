@@ -13,20 +13,28 @@ internal static class OfferingDates
     /// <summary>Fills the form for a new activity with what the offering says. Without one in the query string, it stays empty.</summary>
     public static async Task<DeskRequest> Begin(IGrainFactory grains, DeskRequest it, CancellationToken cancellation)
     {
-        if (!OfferingId.TryFrom(it.Query["tilbud"], out var id) || HoursForm.Day(it.Query["dag"].ToString()) is not { } day
-            || (await grains.Offering(id).Get(it.By, cancellation)).Value is not { } offering || offering.Owner != it.Organisation)
+        if (
+            !OfferingId.TryFrom(it.Query["tilbud"], out var id)
+            || HoursForm.Day(it.Query["dag"].ToString()) is not { } day
+            || (await grains.Offering(id).Get(it.By, cancellation)).Value is not { } offering
+            || offering.Owner != it.Organisation
+        )
         {
             return it;
         }
 
         var midnight = NorwegianDates.Midnight(day.ToDateTime(default));
-        var date = (await grains.OfferingQueries.DaysOf(it.By, it.Organisation, midnight, 0, int.MaxValue, cancellation)).Dates
-            .FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
+        var date = (
+            await grains.OfferingQueries.DaysOf(it.By, it.Organisation, midnight, 0, int.MaxValue, cancellation)
+        ).Dates.FirstOrDefault(one => one.Offering!.Id == id && one.Day == day);
         var (place, text) = (offering.Facts.Place, offering.Facts.Texts.FirstOrDefault());
         (string, StringValues)[] fields =
         [
-            ("tilbud", id.Value), ("tittel", text?.Title), ("om", text?.Body),
-            ("fra", Field.Local(date?.Starts)), ("til", Field.Local(date?.Ends)),
+            ("tilbud", id.Value),
+            ("tittel", text?.Title),
+            ("om", text?.Body),
+            ("fra", Field.Local(date?.Starts)),
+            ("til", Field.Local(date?.Ends)),
             ("sted", string.Join(", ", new[] { place.Venue, place.Address ?? place.Town }.OfType<string>())),
             (LocationField.Name, place.Town is null ? LocationField.Online : LocationField.ValueOf(place.Location)),
             ("adgang", nameof(OfferingAccess.SignUp)),

@@ -16,26 +16,63 @@ internal sealed class PartVersions(IGrainFactory grains) : IWrittenTogether
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
         var (part, words) = (ProceedingsPages.PartOf(request.Values["del"]), request.At.Words);
-        if (request.Id<ActivityId>() is not { } id
-            || (await grains.Activity(id).Standing(request.By, cancellation)).Value is not { NotArranging: null } standing
-            || (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value?.Part is not { } now)
+        if (
+            request.Id<ActivityId>() is not { } id
+            || (await grains.Activity(id).Standing(request.By, cancellation)).Value
+                is not { NotArranging: null } standing
+            || (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value?.Part is not { } now
+        )
         {
             return null;
         }
 
         var texts = grains.Proceedings(id);
-        return new(now.Title, $"{request.At.Home}/aktiviteter/{id}/referat/{ProceedingsPages.NameOf(part)}", now.Version)
+        return new(
+            now.Title,
+            $"{request.At.Home}/aktiviteter/{id}/referat/{ProceedingsPages.NameOf(part)}",
+            now.Version
+        )
         {
             IsPublic = standing.IsReported,
             Before = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, now.Version);
-                return (await texts.Versions(request.By, part, Math.Max(0, last - limit), Math.Min(limit, last), cancellation)).OrEmpty()
-                    .Reverse().Select(it => new VersionInList(it.Number, new(it.At, it.Person, it.Organisation), it.Redacted is not null));
+                return (
+                    await texts.Versions(
+                        request.By,
+                        part,
+                        Math.Max(0, last - limit),
+                        Math.Min(limit, last),
+                        cancellation
+                    )
+                )
+                    .OrEmpty()
+                    .Reverse()
+                    .Select(it => new VersionInList(
+                        it.Number,
+                        new(it.At, it.Person, it.Organisation),
+                        it.Redacted is not null
+                    ));
             },
-            Read = async number => (await texts.Get(request.By, part, (int)number, cancellation)).Value is not { } then ? null : new(
-                [Field.Line(words.Title, "tittel", then.Part.Title), Field.Text(words.Text, "tekst", then.Text)],
-                async (command, expected) => (await texts.Write(command, part, (int)expected, new(then.Part.Title, then.Text), cancellation)).Refusal),
+            Read = async number =>
+                (await texts.Get(request.By, part, (int)number, cancellation)).Value is not { } then
+                    ? null
+                    : new(
+                        [
+                            Field.Line(words.Title, "tittel", then.Part.Title),
+                            Field.Text(words.Text, "tekst", then.Text),
+                        ],
+                        async (command, expected) =>
+                            (
+                                await texts.Write(
+                                    command,
+                                    part,
+                                    (int)expected,
+                                    new(then.Part.Title, then.Text),
+                                    cancellation
+                                )
+                            ).Refusal
+                    ),
         };
     }
 }

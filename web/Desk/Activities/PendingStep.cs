@@ -10,7 +10,8 @@ namespace NetworkBackend.Web.Desk.Activities;
 internal static class PendingStep
 {
     /// <summary>The hidden fields with its button, and with a reason that is not to be published yet.</summary>
-    public const string Name = "pabegynt", DraftReason = "grunn-utkast";
+    public const string Name = "pabegynt",
+        DraftReason = "grunn-utkast";
 
     /// <summary>The button that gives it up.</summary>
     public const string OnlySave = "bare-lagre";
@@ -41,9 +42,13 @@ internal static class PendingStep
     }
 
     /// <summary>The request without what the preview asks for.</summary>
-    public static DeskRequest Unanswered(DeskRequest request) => request.WithFields(
-        ("grunn", default), (DraftReason, default), (ChangeQuestion.Answer, default),
-        (PersonalDataQuestion.Correct, default));
+    public static DeskRequest Unanswered(DeskRequest request) =>
+        request.WithFields(
+            ("grunn", default),
+            (DraftReason, default),
+            (ChangeQuestion.Answer, default),
+            (PersonalDataQuestion.Correct, default)
+        );
 
     /// <summary>The reason that staff have typed so far; null for none.</summary>
     public static string? ReasonIn(DeskContext at) =>

@@ -20,7 +20,12 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <param name="Parts">All questions and tables.</param>
 /// <param name="Form">The form of the text.</param>
 public sealed record ActivityTexts(
-    ActivityView Activity, PartId Part, PartView? Text, ImmutableArray<PartSummary> Parts, Form<PartText> Form) : IFormModel<PartText>;
+    ActivityView Activity,
+    PartId Part,
+    PartView? Text,
+    ImmutableArray<PartSummary> Parts,
+    Form<PartText> Form
+) : IFormModel<PartText>;
 
 /// <summary>The pages of minutes and group work.</summary>
 internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer renderer, FormEditor editor) : IDeskSection
@@ -40,17 +45,26 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
     private DeskHandler Save => editor.Saves<TextsPage, ActivityTexts>(Load, Write);
 
     /// <summary>Returns a text's name in URLs, e.g. <c>1-2</c> for the second table of the first question.</summary>
-    public static string NameOf(PartId part) => part switch
-    {
-        { Table: { } table, Question: { } question } => string.Create(CultureInfo.InvariantCulture, $"{question}-{table}"),
-        { Question: { } question } => question.ToString(CultureInfo.InvariantCulture),
-        _ => Minutes,
-    };
+    public static string NameOf(PartId part) =>
+        part switch
+        {
+            { Table: { } table, Question: { } question } => string.Create(
+                CultureInfo.InvariantCulture,
+                $"{question}-{table}"
+            ),
+            { Question: { } question } => question.ToString(CultureInfo.InvariantCulture),
+            _ => Minutes,
+        };
 
     /// <summary>Returns the text with a name in a URL.</summary>
-    public static PartId PartOf(string name) => name != Minutes
-        && PartId.TryFrom(name.Split('-') is [var question, var table] ? $"groupwork/{question}/tables/{table}" : $"groupwork/{name}", out var part)
-            ? part : PartId.Minutes;
+    public static PartId PartOf(string name) =>
+        name != Minutes
+        && PartId.TryFrom(
+            name.Split('-') is [var question, var table] ? $"groupwork/{question}/tables/{table}" : $"groupwork/{name}",
+            out var part
+        )
+            ? part
+            : PartId.Minutes;
 
     /// <summary>The minutes and the group work, which are stored, and become public with the activity's report.</summary>
     public static async Task<PublicForm?> PublicWithReport(DeskRequest request, CancellationToken cancellation)
@@ -61,23 +75,40 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         }
 
         var proceedings = request.At.Grains.Proceedings(id);
-        var parts = (await proceedings.GroupWork(request.By, cancellation)).OrEmpty().Select(it => it.Id).Prepend(PartId.Minutes);
+        var parts = (await proceedings.GroupWork(request.By, cancellation))
+            .OrEmpty()
+            .Select(it => it.Id)
+            .Prepend(PartId.Minutes);
         var found = await Task.WhenAll(parts.Select(it => proceedings.Get(request.By, it, null, cancellation)));
-        var texts = found.Select(it => it.Value).OfType<PartView>().Select(
-            it => new PublicText($"{it.Part.Title}\n\n{it.Text}", it.Part.Title, $"{request.At.Home}/aktiviteter/{id}/referat/{NameOf(it.Part.Id)}"));
+        var texts = found
+            .Select(it => it.Value)
+            .OfType<PartView>()
+            .Select(it => new PublicText(
+                $"{it.Part.Title}\n\n{it.Text}",
+                it.Part.Title,
+                $"{request.At.Home}/aktiviteter/{id}/referat/{NameOf(it.Part.Id)}"
+            ));
         return new([.. texts], Before: []);
     }
 
     private async Task<ActivityTexts?> Load(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<ActivityId>() is not { } id || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity)
+        if (
+            request.Id<ActivityId>() is not { } id
+            || (await grains.Activity(id).Get(request.By, cancellation)).Value is not { } activity
+        )
         {
             return null;
         }
 
         var (part, words) = (PartOf(request.Values.GetValueOrDefault("del") ?? Minutes), request.At.Words);
         var text = (await grains.Proceedings(id).Get(request.By, part, null, cancellation)).Value;
-        var usualTitle = part switch { { Table: { } table } => $"{words.Table} {table}", { Question: null } => words.Minutes, _ => "" };
+        var usualTitle = part switch
+        {
+            { Table: { } table } => $"{words.Table} {table}",
+            { Question: null } => words.Minutes,
+            _ => "",
+        };
         Form<PartText> form = new(new(text?.Part.Title ?? usualTitle, text?.Text ?? ""))
         {
             Version = text?.Part.Version ?? 0,
@@ -87,7 +118,13 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         };
         form.Text(PartTextFields.Title, usualTitle.Length > 0 ? words.Title : words.Question, "tittel-tekst")
             .Text(PartTextFields.Text, words.Text, "tekst-tekst", it => it with { Type = InputType.Editor });
-        return new(activity, part, text, (await grains.Proceedings(id).GroupWork(request.By, cancellation)).OrEmpty(), form);
+        return new(
+            activity,
+            part,
+            text,
+            (await grains.Proceedings(id).GroupWork(request.By, cancellation)).OrEmpty(),
+            form
+        );
     }
 
     /// <summary>Saves the text, and begins a news item with it if the form asks for that.</summary>
@@ -97,12 +134,21 @@ internal sealed class ProceedingsPages(IGrainFactory grains, PageRenderer render
         var text = found.Form.Bind(request) with { ErasesEarlier = request.ErasesEarlier };
         if (request.Button != "sak")
         {
-            var saved = await grains.Proceedings(activity).Write(request.Command(), found.Part, (int)edit.Expected, text, cancellation);
+            var saved = await grains
+                .Proceedings(activity)
+                .Write(request.Command(), found.Part, (int)edit.Expected, text, cancellation);
             return saved.Select(_ => DeskResponse.To(request.Path, "lagret"));
         }
 
-        var drafted = await grains.Update(request.Made<UpdateId>("upd")).DraftFromMinutes(
-            request.Command(), request.Organisation, new(activity, found.Part, (int)edit.Expected), text, cancellation);
+        var drafted = await grains
+            .Update(request.Made<UpdateId>("upd"))
+            .DraftFromMinutes(
+                request.Command(),
+                request.Organisation,
+                new(activity, found.Part, (int)edit.Expected),
+                text,
+                cancellation
+            );
         return drafted.Select(it => DeskResponse.To($"{request.At.Home}/saker/{it.Id}", "lagret"));
     }
 }

@@ -13,22 +13,36 @@ namespace NetworkBackend.Web.Desk.Activities;
 internal static class ProgrammeLines
 {
     /// <summary>Formats the programme, one line for each session.</summary>
-    public static string Of(ActivityView activity, InterfaceWords words) => Of(activity.Programme, activity.Starts, words);
+    public static string Of(ActivityView activity, InterfaceWords words) =>
+        Of(activity.Programme, activity.Starts, words);
 
     /// <inheritdoc cref="Of(ActivityView, InterfaceWords)"/>
     public static string Of(ImmutableArray<ShownSession> programme, DateTimeOffset? starts, InterfaceWords words)
     {
         var days = programme.GroupBy(it => NorwegianDates.Local(it.Starts).Date).ToArray();
-        var isOneDay = days.Length == 0 || (days.Length == 1 && (starts is null || days[0].Key == NorwegianDates.Local(starts.Value).Date));
+        var isOneDay =
+            days.Length == 0
+            || (days.Length == 1 && (starts is null || days[0].Key == NorwegianDates.Local(starts.Value).Date));
         return string.Join(
             "\n\n",
-            days.Select(day => string.Join('\n',
-                [.. isOneDay ? [] : new[] { NorwegianDates.DayAlone(day.Key, words) }, .. day.Select(it => LineOf(it, words))])));
+            days.Select(day =>
+                string.Join(
+                    '\n',
+                    [
+                        .. isOneDay ? [] : new[] { NorwegianDates.DayAlone(day.Key, words) },
+                        .. day.Select(it => LineOf(it, words)),
+                    ]
+                )
+            )
+        );
     }
 
     /// <summary>Moves the programme with the activity's start, unchanged otherwise.</summary>
-    public static ImmutableArray<ProgrammeSession> Moved(ImmutableArray<ShownSession> programme, DateTimeOffset? from, DateTimeOffset starts) =>
-        Moved(programme, NorwegianDates.Local(starts) - NorwegianDates.Local(from ?? starts));
+    public static ImmutableArray<ProgrammeSession> Moved(
+        ImmutableArray<ShownSession> programme,
+        DateTimeOffset? from,
+        DateTimeOffset starts
+    ) => Moved(programme, NorwegianDates.Local(starts) - NorwegianDates.Local(from ?? starts));
 
     public static ImmutableArray<ProgrammeSession> Moved(ImmutableArray<ShownSession> programme, TimeSpan later) =>
         [.. programme.Select(it => Kept(it, later))];
@@ -41,7 +55,12 @@ internal static class ProgrammeLines
     /// <param name="starts">The start of the activity.</param>
     /// <param name="ends">Its end.</param>
     /// <returns>The sessions, or the first line that is no session.</returns>
-    public static (ImmutableArray<ProgrammeSession> Sessions, string? Wrong) Read(string text, ActivityView? before, DateTime starts, DateTime ends)
+    public static (ImmutableArray<ProgrammeSession> Sessions, string? Wrong) Read(
+        string text,
+        ActivityView? before,
+        DateTime starts,
+        DateTime ends
+    )
     {
         var days = before?.Starts is { } was ? starts.Date - NorwegianDates.Local(was).Date : TimeSpan.Zero;
         var (lines, wrong) = ProgrammeText.Read(text, starts, ends, days);
@@ -50,17 +69,24 @@ internal static class ProgrammeLines
 
     /// <summary>Pairs lines with stored sessions that have their title or overlap them, the most alike first.</summary>
     public static ImmutableArray<ProgrammeSession> Inherit(
-        ImmutableArray<ProgrammeText.Session> lines, ImmutableArray<ProgrammeSession> stored)
+        ImmutableArray<ProgrammeText.Session> lines,
+        ImmutableArray<ProgrammeSession> stored
+    )
     {
         var hasDetails = stored.Any(it => it is not { Track: null, Room: null, Speakers.IsEmpty: true });
         var pairs =
             from session in (hasDetails ? stored : []).Index()
             let was = new ProgrammeText.Session(
-                session.Item.Starts.Local!.Value, session.Item.Ends.Local!.Value, session.Item.Title)
+                session.Item.Starts.Local!.Value,
+                session.Item.Ends.Local!.Value,
+                session.Item.Title
+            )
             from line in lines.Index()
             let rank = RankOf(line.Item, was)
             where rank is not null
-            orderby rank, SharedLetters(line.Item.Title, was.Title) descending, (line.Item.Starts - was.Starts).Duration()
+            orderby rank, SharedLetters(line.Item.Title, was.Title) descending, (
+                line.Item.Starts - was.Starts
+            ).Duration()
             select (Line: line.Index, Session: session.Index);
         Dictionary<int, ProgrammeSession> inherited = [];
         HashSet<int> taken = [];
@@ -76,32 +102,43 @@ internal static class ProgrammeLines
     }
 
     /// <summary>The lower, the surer it is that a line means this session; null if it does not.</summary>
-    private static int? RankOf(ProgrammeText.Session line, ProgrammeText.Session was) => (line.Title == was.Title) switch
-    {
-        true when line == was => 0,
-        true when line.Starts.Date == was.Starts.Date => 1,
-        _ when line.Starts == was.Starts && line.Ends == was.Ends => 2,
-        true => 3,
-        _ when line.Starts == was.Starts || (line.Starts < was.Ends && was.Starts < line.Ends) => 4,
-        _ => null,
-    };
+    private static int? RankOf(ProgrammeText.Session line, ProgrammeText.Session was) =>
+        (line.Title == was.Title) switch
+        {
+            true when line == was => 0,
+            true when line.Starts.Date == was.Starts.Date => 1,
+            _ when line.Starts == was.Starts && line.Ends == was.Ends => 2,
+            true => 3,
+            _ when line.Starts == was.Starts || (line.Starts < was.Ends && was.Starts < line.Ends) => 4,
+            _ => null,
+        };
 
     /// <summary>The length of the common beginning and end, which a correction leaves.</summary>
-    private static int SharedLetters(string one, string other) => one.AsSpan().CommonPrefixLength(other)
+    private static int SharedLetters(string one, string other) =>
+        one.AsSpan().CommonPrefixLength(other)
         + one.Reverse().Zip(other.Reverse()).TakeWhile(it => it.First == it.Second).Count();
 
     private static ProgrammeSession SessionOf(ProgrammeText.Session line, ProgrammeSession? was) =>
         new(new(null, line.Starts), new(null, line.Ends), line.Title, was?.Track, was?.Room, was?.Speakers ?? []);
 
     private static ProgrammeSession Kept(ShownSession it, TimeSpan later) =>
-        new(new(null, NorwegianDates.Local(it.Starts) + later), new(null, NorwegianDates.Local(it.Ends) + later), it.Title, it.Track, it.Room, it.Speakers);
+        new(
+            new(null, NorwegianDates.Local(it.Starts) + later),
+            new(null, NorwegianDates.Local(it.Ends) + later),
+            it.Title,
+            it.Track,
+            it.Room,
+            it.Speakers
+        );
 
     private static string LineOf(ShownSession session, InterfaceWords words) =>
         LineOf(NorwegianDates.Local(session.Starts), NorwegianDates.Local(session.Ends), session.Title, words);
 
     private static string LineOf(DateTime from, DateTime to, string title, InterfaceWords words)
     {
-        var clocks = new[] { from, to }.Distinct().Select(it => it.ToString(words["HH.mm", "HH.mm", "HH:mm"], CultureInfo.InvariantCulture));
+        var clocks = new[] { from, to }
+            .Distinct()
+            .Select(it => it.ToString(words["HH.mm", "HH.mm", "HH:mm"], CultureInfo.InvariantCulture));
         return $"{string.Join('–', clocks)} {title}";
     }
 }

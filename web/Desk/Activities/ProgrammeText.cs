@@ -15,7 +15,15 @@ internal static partial class ProgrammeText
 
     /// <summary>How the weekdays begin in all three languages, from Sunday on.</summary>
     private static readonly string[][] weekdays =
-        [["søn", "sun"], ["man", "mån", "mon"], ["tirs", "tys", "tue"], ["ons", "wed"], ["tors", "thu"], ["fre", "fri"], ["lør", "laur", "sat"]];
+    [
+        ["søn", "sun"],
+        ["man", "mån", "mon"],
+        ["tirs", "tys", "tue"],
+        ["ons", "wed"],
+        ["tors", "thu"],
+        ["fre", "fri"],
+        ["lør", "laur", "sat"],
+    ];
 
     /// <summary>A session in local time.</summary>
     internal sealed record Session(DateTime Starts, DateTime Ends, string Title);
@@ -25,14 +33,22 @@ internal static partial class ProgrammeText
     /// <param name="ends">Its end.</param>
     /// <param name="moved">By how much the activity moved since the text was written. Dates that were right before it move, too.</param>
     /// <returns>The sessions, and the first line that is none.</returns>
-    public static (ImmutableArray<Session> Sessions, string? Wrong) Read(string text, DateTime starts, DateTime ends, TimeSpan moved)
+    public static (ImmutableArray<Session> Sessions, string? Wrong) Read(
+        string text,
+        DateTime starts,
+        DateTime ends,
+        TimeSpan moved
+    )
     {
         List<(DateTime Starts, DateTime? Ends, string Title)> sessions = [];
         var day = starts.Date;
         foreach (var line in text.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
         {
             var rest = line;
-            if (Date().Match(line) is { Success: true, Length: > 0 } date && DayOf(date, day, starts, ends, moved) is { } on)
+            if (
+                Date().Match(line) is { Success: true, Length: > 0 } date
+                && DayOf(date, day, starts, ends, moved) is { } on
+            )
             {
                 (day, rest) = (on, line[date.Length..]);
             }
@@ -42,23 +58,31 @@ internal static partial class ProgrammeText
                 continue;
             }
 
-            if (Times().Match(rest) is not { Success: true } found || Clock(found, "from") is not { } from
+            if (
+                Times().Match(rest) is not { Success: true } found
+                || Clock(found, "from") is not { } from
                 || (found.Groups["to"].Success && Clock(found, "to") is null)
-                || found.Groups["title"].Value.Trim() is not { Length: > 0 and <= LongestTitle } title)
+                || found.Groups["title"].Value.Trim() is not { Length: > 0 and <= LongestTitle } title
+            )
             {
                 return ([], line);
             }
 
             var to = Clock(found, "to");
-            sessions.Add((day + from, to is null ? null : day + to + (to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero), title));
+            sessions.Add(
+                (day + from, to is null ? null : day + to + (to < from ? TimeSpan.FromDays(1) : TimeSpan.Zero), title)
+            );
         }
 
         // Without an end, a session lasts until the next one begins.
         return ([.. sessions.Select(it => new Session(it.Starts, it.Ends ?? EndOf(it.Starts), it.Title))], null);
 
         DateTime EndOf(DateTime from) =>
-            sessions.Where(it => it.Starts > from && it.Starts.Date == from.Date).Select(it => (DateTime?)it.Starts).Min()
-                ?? (ends.Date == from.Date && ends > from ? ends : from);
+            sessions
+                .Where(it => it.Starts > from && it.Starts.Date == from.Date)
+                .Select(it => (DateTime?)it.Starts)
+                .Min()
+            ?? (ends.Date == from.Date && ends > from ? ends : from);
     }
 
     private static DateTime? DayOf(Match date, DateTime current, DateTime starts, DateTime ends, TimeSpan moved)
@@ -70,20 +94,26 @@ internal static partial class ProgrammeText
 
         if (date.Groups["day"] is { Success: true, Value: var digits })
         {
-            var month = date.Groups["name"] is { Success: true, Value: var name } ? NorwegianDates.MonthOf(name)
+            var month = date.Groups["name"] is { Success: true, Value: var name }
+                ? NorwegianDates.MonthOf(name)
                 : int.Parse(date.Groups["month"].Value, CultureInfo.InvariantCulture);
             var day = int.Parse(digits, CultureInfo.InvariantCulture);
             DateTime[] possible =
             [
                 .. from year in new[] { starts.Year, starts.Year + 1, starts.Year - 1 }
-                   where day >= 1 && day <= DateTime.DaysInMonth(year, month)
-                   select new DateTime(year, month, day),
+                where day >= 1 && day <= DateTime.DaysInMonth(year, month)
+                select new DateTime(year, month, day),
             ];
-            return possible.SelectMany(it => new[] { it, it + moved }).Select(it => (DateTime?)it).FirstOrDefault(it => it >= starts.Date && it <= ends.Date)
+            return possible
+                .SelectMany(it => new[] { it, it + moved })
+                .Select(it => (DateTime?)it)
+                .FirstOrDefault(it => it >= starts.Date && it <= ends.Date)
                 ?? possible.OrderBy(it => (it - current).Duration()).Select(it => (DateTime?)it).FirstOrDefault();
         }
 
-        var weekday = Array.FindIndex(weekdays, names => names.Any(it => date.Groups["weekday"].Value.StartsWith(it, StringComparison.OrdinalIgnoreCase)));
+        var weekday = Array.FindIndex(weekdays, names =>
+            names.Any(it => date.Groups["weekday"].Value.StartsWith(it, StringComparison.OrdinalIgnoreCase))
+        );
         return current.AddDays(((weekday - (int)current.DayOfWeek) + 7) % 7);
     }
 
@@ -96,32 +126,45 @@ internal static partial class ProgrammeText
 
         var digits = string.Concat(typed.Where(char.IsAsciiDigit));
         var (hours, minutes) = digits.Length <= 2 ? (digits, "0") : (digits[..^2], digits[^2..]);
-        TimeSpan clock = new(int.Parse(hours, CultureInfo.InvariantCulture), int.Parse(minutes, CultureInfo.InvariantCulture), 0);
+        TimeSpan clock = new(
+            int.Parse(hours, CultureInfo.InvariantCulture),
+            int.Parse(minutes, CultureInfo.InvariantCulture),
+            0
+        );
         return clock <= TimeSpan.FromDays(1) ? clock : null;
     }
 
     /// <summary><c>10.30</c> is a time. As a date it needs a point at its end, or a time after it.</summary>
-    private const string NorwegianDate = @"(?<day>\d{1,2})\.\s*(?:(?<name>januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember)\b"
+    private const string NorwegianDate =
+        @"(?<day>\d{1,2})\.\s*(?:(?<name>januar|februar|mars|april|mai|juni|juli|august|september|oktober|november|desember)\b"
         + @"|(?<month>0?[1-9]|1[0-2])(?:\.(?:20)?\d\d(?![\d.:]\d)\b|\.(?!\d)|(?=\s+(?:kl\.?\s*)?\d{1,2}(?:[.:]\d{2})?\s*[-–—])))";
 
-    private const string EnglishDate = @"(?<day>\d{1,2})(?:st|nd|rd|th)?\s+"
+    private const string EnglishDate =
+        @"(?<day>\d{1,2})(?:st|nd|rd|th)?\s+"
         + @"(?<name>january|february|march|april|may|june|july|august|september|october|november|december)\b";
 
     /// <summary>As spreadsheets write it: <c>2027-02-10</c> or <c>10/02/2027</c>.</summary>
-    private const string NumericDate = @"20\d\d-(?<month>0[1-9]|1[0-2])-(?<day>\d\d)\b|(?<day>\d{1,2})/(?<month>0?[1-9]|1[0-2])(?:/(?:20)?\d\d)?\b";
+    private const string NumericDate =
+        @"20\d\d-(?<month>0[1-9]|1[0-2])-(?<day>\d\d)\b|(?<day>\d{1,2})/(?<month>0?[1-9]|1[0-2])(?:/(?:20)?\d\d)?\b";
 
     private const string DayAndMonth = $"(?:{NorwegianDate}|{EnglishDate}|{NumericDate})";
 
     /// <summary>A date at the beginning of a line.</summary>
     [GeneratedRegex(
         @"^(?:da[gy]\s+(?<number>[1-9]\d?)\b|(?<weekday>(?:man|mån|tirs|tys|ons|tors|fre|lør|laur|søn|sun)dag"
-        + @"|(?:mon|tues|wednes|thurs|fri|satur|sun)day)\b(?:,?\s+(?:den\s+)?"
-        + DayAndMonth + ")?|" + DayAndMonth + @")(?:\s*20\d\d\b(?!\s*[-–—]))?[\s:,]*", RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture)]
+            + @"|(?:mon|tues|wednes|thurs|fri|satur|sun)day)\b(?:,?\s+(?:den\s+)?"
+            + DayAndMonth
+            + ")?|"
+            + DayAndMonth
+            + @")(?:\s*20\d\d\b(?!\s*[-–—]))?[\s:,]*",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Date();
 
     /// <summary>A time or two, and the title. A single time needs minutes or "kl.", because a title can begin with a number.</summary>
     [GeneratedRegex(
         @"^(?:(?:kl\.?|klokk[ae]n?)\s*)?(?:(?<from>\d{1,2}(?:[.:]?[0-5]\d)?)(?:\s*(?:[-–—]|\b(?:til|to)\b)\s*(?:kl\.?\s*)?(?<to>\d{1,2}(?:[.:]?[0-5]\d)?)|\s*\t\s*(?<to>\d{1,2}[.:][0-5]\d))|(?<from>\d{1,2}[.:][0-5]\d)|(?<=kl\.?\s*)(?<from>\d{1,2}))(?:\s*[:;,–-]\s*|\s+)(?<title>.*\p{L}.*)$",
-        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture)]
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Times();
 }

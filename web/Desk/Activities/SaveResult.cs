@@ -8,14 +8,20 @@ namespace NetworkBackend.Web.Desk.Activities;
 /// <summary>Says what holds after the form of an activity is saved. Its address has only keys and numbers.</summary>
 internal static class SaveResult
 {
-    private const string Mails = "eposter", Calls = "ringes", Erased = "slettet";
+    private const string Mails = "eposter",
+        Calls = "ringes",
+        Erased = "slettet";
 
     /// <param name="request">The form that was saved.</param>
     /// <param name="saved">The grain's answer.</param>
     /// <param name="told">The participants in that answer; null for none.</param>
     /// <param name="page">The page below the activity's address to go to.</param>
     public static DeskResponse Redirect(
-        DeskRequest request, ActivityView saved, AffectedPeople? told = null, string page = "")
+        DeskRequest request,
+        ActivityView saved,
+        AffectedPeople? told = null,
+        string page = ""
+    )
     {
         var query = QueryString.Empty;
         if (told is not null)

@@ -17,7 +17,8 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     public const string EndFollows = "slutt-folger";
 
     /// <summary>The day of a course that is cancelled, and the value for all of them.</summary>
-    public const string Cancelled = "avlyst-dag", AllDays = "alle";
+    public const string Cancelled = "avlyst-dag",
+        AllDays = "alle";
 
     private const int LongestProgramme = 40_000;
 
@@ -29,13 +30,16 @@ internal sealed class ScheduleFields(DeskRequest request, ActivityView? activity
     /// <summary>True if people know its times, so that changing them moves it.</summary>
     public bool IsAnnounced => activity is { State: not ActivityState.Proposed, Starts: not null };
 
-    public IEnumerable<Field> Fields => Course?.Fields ??
-    [
-        Field.Group(
-            "",
-            Field.DateTime(request.At.Words.Begins, "fra", ShownStart),
-            Field.DateTime(request.At.Words.Ends, "til", ShownEnd)),
-    ];
+    public IEnumerable<Field> Fields =>
+        Course?.Fields
+        ??
+        [
+            Field.Group(
+                "",
+                Field.DateTime(request.At.Words.Begins, "fra", ShownStart),
+                Field.DateTime(request.At.Words.Ends, "til", ShownEnd)
+            ),
+        ];
 
     public DateTime? Start => IsCourse ? Course!.Start : request.Time("fra")?.Local;
 

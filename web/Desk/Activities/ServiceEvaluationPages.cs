@@ -15,12 +15,13 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
     private const int LongestSeries = 64;
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("serviceEvaluationPage", "GET", "/desk/{organisation}/aktiviteter/evaluer", Role.Editor, Show),
-        new("beginServiceEvaluation", "POST", "/desk/{organisation}/aktiviteter/evaluer", Role.Editor, Begin),
-    ];
+        [
+            new("serviceEvaluationPage", "GET", "/desk/{organisation}/aktiviteter/evaluer", Role.Editor, Show),
+            new("beginServiceEvaluation", "POST", "/desk/{organisation}/aktiviteter/evaluer", Role.Editor, Begin),
+        ];
 
-    private Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) => renderer.Desk<ServiceEvaluationPage>(it.At);
+    private Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
+        renderer.Desk<ServiceEvaluationPage>(it.At);
 
     /// <summary>Proposes the interview without a date. All interviews about a service are one series.</summary>
     private async Task<DeskResponse> Begin(DeskRequest it, CancellationToken cancellation)
@@ -31,17 +32,38 @@ internal sealed class ServiceEvaluationPages(IGrainFactory grains, PageRenderer 
         }
 
         var (id, words) = (it.Made<ActivityId>("act"), it.At.Words);
-        var series = $"{Series}{service}" is var name && name.Length > LongestSeries ? name[..LongestSeries].TrimEnd('-') : name;
+        var series =
+            $"{Series}{service}" is var name && name.Length > LongestSeries ? name[..LongestSeries].TrimEnd('-') : name;
         ActivityProfile profile = new(
-            ActivityKind.Dialogue, $"{words.GroupInterview} {it.At.Site.NameOf(service)}", words.Language, words.GroupInterviewSummary, series,
-            null, null, null, FundingStatus.NotNeeded, Topics: [], [new(service, PartnerRole.Commissioner)]);
+            ActivityKind.Dialogue,
+            $"{words.GroupInterview} {it.At.Site.NameOf(service)}",
+            words.Language,
+            words.GroupInterviewSummary,
+            series,
+            null,
+            null,
+            null,
+            FundingStatus.NotNeeded,
+            Topics: [],
+            [new(service, PartnerRole.Commissioner)]
+        );
         var year = NorwegianDates.Local(it.At.Site.Now.AddDays(31)).Year.ToString(CultureInfo.InvariantCulture);
         NewActivity interview = new(
-            it.Organisation, profile, ActivityFormat.Physical, new(null, null, year), [], [], new(PoolPlan.Unlimited, null, null), SeatRules.Usual)
+            it.Organisation,
+            profile,
+            ActivityFormat.Physical,
+            new(null, null, year),
+            [],
+            [],
+            new(PoolPlan.Unlimited, null, null),
+            SeatRules.Usual
+        )
         {
             IsUnlisted = true,
         };
         var proposed = await grains.Activity(id).Propose(it.Command(), interview, cancellation);
-        return proposed.Succeeded ? DeskResponse.To($"{it.At.Home}/aktiviteter/{id}", "lagret") : await Show(it.With(proposed.Refusal), cancellation);
+        return proposed.Succeeded
+            ? DeskResponse.To($"{it.At.Home}/aktiviteter/{id}", "lagret")
+            : await Show(it.With(proposed.Refusal), cancellation);
     }
 }

@@ -15,7 +15,8 @@ namespace NetworkBackend.Web.Desk.Activities;
 internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
 {
     /// <summary>The boxes that keep sign-up closed, and that name members without inviting them.</summary>
-    public const string OpensLater = "senere", OnlyNames = "bare-nevn";
+    public const string OpensLater = "senere",
+        OnlyNames = "bare-nevn";
 
     /// <summary>The value of <see cref="OnlyNames"/> for all chosen members. Its other values are ids.</summary>
     public const string AllMembers = "*";
@@ -34,12 +35,13 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
 
     public bool IsPast => Schedule.Start <= NorwegianDates.Local(Request.At.Site.Now);
 
-    public ActivityFormat Format => Request.Text(LocationField.Name) switch
-    {
-        LocationField.Online => ActivityFormat.Digital,
-        "" when Stored?.Format == ActivityFormat.Digital => ActivityFormat.Digital,
-        _ => Request.Choice("format", ActivityFormat.Physical),
-    };
+    public ActivityFormat Format =>
+        Request.Text(LocationField.Name) switch
+        {
+            LocationField.Online => ActivityFormat.Digital,
+            "" when Stored?.Format == ActivityFormat.Digital => ActivityFormat.Digital,
+            _ => Request.Choice("format", ActivityFormat.Physical),
+        };
 
     /// <summary>Postponing to a date only moves it, and a new time or format ends a postponement.</summary>
     private ActivityShape Shape
@@ -66,8 +68,11 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
     {
         get
         {
-            var opens = Profile is { Access: OfferingAccess.SignUp, SignUpUrl: null }
-                && !Request.Has(OpensLater) && !IsPast && Schedule.Start is not null;
+            var opens =
+                Profile is { Access: OfferingAccess.SignUp, SignUpUrl: null }
+                && !Request.Has(OpensLater)
+                && !IsPast
+                && Schedule.Start is not null;
             var getsSignUp = Stored is { State: ActivityState.Confirmed, Profile.Access: not OfferingAccess.SignUp };
             return Request.Button switch
             {
@@ -80,9 +85,10 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
         }
     }
 
-    private ImmutableArray<OrganisationId> InvitedMembers => Request.Form[OnlyNames].Contains(AllMembers)
-        ? []
-        : [.. Request.Members("spor").Except(Request.Members(OnlyNames))];
+    private ImmutableArray<OrganisationId> InvitedMembers =>
+        Request.Form[OnlyNames].Contains(AllMembers)
+            ? []
+            : [.. Request.Members("spor").Except(Request.Members(OnlyNames))];
 
     /// <summary>The reason for this change, or a correction of the last one; empty for neither.</summary>
     private string Reason
@@ -108,7 +114,15 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
         var seats = ActivitySeats.NewPlan(Request, Format);
         var centres = Request.Centres("spor");
         NewActivity once = new(
-            Request.Organisation, Profile, Format, Schedule.Time, programme, centres, seats, SeatRules.Usual)
+            Request.Organisation,
+            Profile,
+            Format,
+            Schedule.Time,
+            programme,
+            centres,
+            seats,
+            SeatRules.Usual
+        )
         {
             InviteMembers = InvitedMembers,
             Meeting = Request.Address("mote"),
@@ -147,8 +161,10 @@ internal sealed class TypedActivity(Edit edit, ActivityFormModel model)
             Welcome = Request.Line("mottak", NewActivityLimits.Welcome),
             CertificateAfter = IsChanged("bevis") ? Request.Number("bevis") ?? 0 : null,
         };
-        if (Request.Button is ActivityForm.Cancel or ActivityForm.Postpone
-            && shape.To is ActivityShape.Cancelled or ActivityShape.Postponed)
+        if (
+            Request.Button is ActivityForm.Cancel or ActivityForm.Postpone
+            && shape.To is ActivityShape.Cancelled or ActivityShape.Postponed
+        )
         {
             return (change, shape);
         }

@@ -17,28 +17,42 @@ namespace NetworkBackend.Web.Desk.Agendas;
 /// <param name="Coming">Upcoming and ongoing activities, soonest first.</param>
 /// <param name="Past">Past activities, latest first.</param>
 /// <param name="Older">The URL of the next page, if there is one.</param>
-public sealed record OwnAgenda(OfferingDays? Offerings, ImmutableArray<ActivityView> Coming, ImmutableArray<ActivityView> Past, string? Older);
+public sealed record OwnAgenda(
+    OfferingDays? Offerings,
+    ImmutableArray<ActivityView> Coming,
+    ImmutableArray<ActivityView> Past,
+    string? Older
+);
 
 /// <summary>One list of a centre's activities and offerings, at the addresses of both.</summary>
 internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     private const int PageSize = 50;
 
-    public static DeskMenuEntry Menu { get; } = new(3, "/aktiviteter", at => at.Words.WhatIsOn)
-    {
-        Help = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings, .. words.HelpWithLists],
-    };
+    public static DeskMenuEntry Menu { get; } =
+        new(3, "/aktiviteter", at => at.Words.WhatIsOn)
+        {
+            Help = words => [.. words.HelpWithActivities, .. words.HelpWithOfferings, .. words.HelpWithLists],
+        };
 
-    public static DeskMenuEntry MenuOfMembers { get; } = Menu with { Help = words => words.HelpWithActivities, IsFor = at => at.IsMember };
+    public static DeskMenuEntry MenuOfMembers { get; } =
+        Menu with
+        {
+            Help = words => words.HelpWithActivities,
+            IsFor = at => at.IsMember,
+        };
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("activitiesPage", "GET", "/desk/{organisation}/aktiviteter", Role.Reader, List),
-        new("offeringsPage", "GET", "/desk/{organisation}/tilbud", Role.Reader, List),
-        new("mentionsPage", "GET", "/desk/{organisation}/aktiviteter/andre", Role.Reader, ShowMentions),
-        new("answerMention", "POST", "/desk/{organisation}/aktiviteter/andre", Role.Editor, AnswerMention)
-            { ButtonName = "svar", Buttons = ["ja", "nei", "lest"] },
-    ];
+        [
+            new("activitiesPage", "GET", "/desk/{organisation}/aktiviteter", Role.Reader, List),
+            new("offeringsPage", "GET", "/desk/{organisation}/tilbud", Role.Reader, List),
+            new("mentionsPage", "GET", "/desk/{organisation}/aktiviteter/andre", Role.Reader, ShowMentions),
+            new("answerMention", "POST", "/desk/{organisation}/aktiviteter/andre", Role.Editor, AnswerMention)
+            {
+                ButtonName = "svar",
+                Buttons = ["ja", "nei", "lest"],
+            },
+        ];
 
     private async Task<DeskResponse> ShowMentions(DeskRequest request, CancellationToken cancellation)
     {
@@ -56,15 +70,24 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
 
         var command = request.Command();
         var key = request.Text("om");
-        var refusal = answer != "nei" && request.Number("sett") is { } seen
-            ? await grains.Mentions.Agree(command, request.Organisation, key, seen, cancellation)
-            : await grains.Mentions.Answer(command, request.Organisation, key, agrees: answer != "nei", cancellation);
+        var refusal =
+            answer != "nei" && request.Number("sett") is { } seen
+                ? await grains.Mentions.Agree(command, request.Organisation, key, seen, cancellation)
+                : await grains.Mentions.Answer(
+                    command,
+                    request.Organisation,
+                    key,
+                    agrees: answer != "nei",
+                    cancellation
+                );
         return refusal switch
         {
             null when answer == "lest" => DeskResponse.To(request.At.Home),
             null => DeskResponse.To(request.Path, answer),
-            { Kind: RefusalKind.Stale } =>
-                await ShowMentions(request.With(request.At.Words.ChangedWhileReading), cancellation),
+            { Kind: RefusalKind.Stale } => await ShowMentions(
+                request.With(request.At.Words.ChangedWhileReading),
+                cancellation
+            ),
             _ => await ShowMentions(request.With(refusal), cancellation),
         };
     }
@@ -72,17 +95,49 @@ internal sealed class AgendaPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
         var (by, centre, begun) = (request.By, request.Organisation, request.At.Site.Now.AddHours(-12));
-        var before = PageQuery.Position<ActivityId>(request.Query["eldre"]) is var (dated, id) ? new ActivityCursor(dated, id) : null;
+        var before = PageQuery.Position<ActivityId>(request.Query["eldre"]) is var (dated, id)
+            ? new ActivityCursor(dated, id)
+            : null;
         ActivityFilter toCome = new(centre, null, null, null, begun, null) { IsSoonestFirst = true };
-        ImmutableArray<ActivityView> coming = before is not null ? [] : await AllPages.Read<ActivityView>(
-            (last, limit) => grains.ActivityQueries.List(by, toCome, last is null ? null : new(last.Dated, last.Id), limit, cancellation));
-        var offerings = before is not null ? null : await grains.OfferingQueries.DaysOf(
-            by, centre, request.At.Site.Now, OfferingEditPages.DaysAhead, OfferingEditPages.MostDates, cancellation);
-        var past = await grains.ActivityQueries.List(by, new(centre, null, null, null, null, begun), before, PageSize + 1, cancellation);
-        var older = past.Length > PageSize ? $"{request.Path}?eldre={past[PageSize - 1].Dated.UtcTicks}_{past[PageSize - 1].Id}" : null;
+        ImmutableArray<ActivityView> coming = before is not null
+            ? []
+            : await AllPages.Read<ActivityView>(
+                (last, limit) =>
+                    grains.ActivityQueries.List(
+                        by,
+                        toCome,
+                        last is null ? null : new(last.Dated, last.Id),
+                        limit,
+                        cancellation
+                    )
+            );
+        var offerings = before is not null
+            ? null
+            : await grains.OfferingQueries.DaysOf(
+                by,
+                centre,
+                request.At.Site.Now,
+                OfferingEditPages.DaysAhead,
+                OfferingEditPages.MostDates,
+                cancellation
+            );
+        var past = await grains.ActivityQueries.List(
+            by,
+            new(centre, null, null, null, null, begun),
+            before,
+            PageSize + 1,
+            cancellation
+        );
+        var older =
+            past.Length > PageSize
+                ? $"{request.Path}?eldre={past[PageSize - 1].Dated.UtcTicks}_{past[PageSize - 1].Id}"
+                : null;
 
         // A course that has begun is still on.
         var byIsOn = past.Take(PageSize).ToLookup(it => it.Ends > begun);
-        return await renderer.Desk<OwnAgendaPage>(request.At, new OwnAgenda(offerings, [.. byIsOn[true], .. coming], [.. byIsOn[false]], older));
+        return await renderer.Desk<OwnAgendaPage>(
+            request.At,
+            new OwnAgenda(offerings, [.. byIsOn[true], .. coming], [.. byIsOn[false]], older)
+        );
     }
 }

@@ -28,20 +28,29 @@ internal sealed class CentreForm : Form
             History = profile.History,
             IsPublic = true,
         };
-        form.Fields.AddRange(profile.Fields.Select(it => isAboutHours ? it with { Fold = it.Fold ?? words.AboutCentre } : it));
+        form.Fields.AddRange(
+            profile.Fields.Select(it => isAboutHours ? it with { Fold = it.Fold ?? words.AboutCentre } : it)
+        );
         form.Fields.AddRange(ofWeek.Select(it => it with { Fold = it.Fold ?? words.ChangeOpeningHours }));
         return form;
     }
 
-    public static DeskHandler Saves(FormEditor editor, PageRenderer renderer) => editor.Saves<ProfilePage, CentreModel>(
-        ProfilePages.Load, (edit, model, cancellation) => Write(renderer, edit, model, cancellation));
+    public static DeskHandler Saves(FormEditor editor, PageRenderer renderer) =>
+        editor.Saves<ProfilePage, CentreModel>(ProfilePages.Load, (edit, model, cancellation) =>
+            Write(renderer, edit, model, cancellation)
+        );
 
     /// <summary>
     /// Checks the week, saves the profile, then the week, so that a mistake in either part saves neither. If the last
     /// step is interrupted, sending the form again changes nothing twice. A new number moves the version of the hours,
     /// so <see cref="FormEditor"/> then makes a second attempt.
     /// </summary>
-    private static async Task<Outcome<DeskResponse>> Write(PageRenderer renderer, Edit edit, CentreModel model, CancellationToken cancellation)
+    private static async Task<Outcome<DeskResponse>> Write(
+        PageRenderer renderer,
+        Edit edit,
+        CentreModel model,
+        CancellationToken cancellation
+    )
     {
         var request = edit.Request;
         var today = request.At.Site.Today;
@@ -53,7 +62,11 @@ internal sealed class CentreForm : Form
             return DeskWords.Unreadable(request.At.Words.NoSuchTime);
         }
 
-        PlannedChange planned = new(model.Centre.Id, Times: week, Profile: hasProfile ? model.Profile.Bind(request) : null);
+        PlannedChange planned = new(
+            model.Centre.Id,
+            Times: week,
+            Profile: hasProfile ? model.Profile.Bind(request) : null
+        );
         if (await ChangeQuestion.Ask(renderer, request, planned, cancellation) is { } question)
         {
             return question;
@@ -61,7 +74,12 @@ internal sealed class CentreForm : Form
 
         if (request.Has(ChangeQuestion.Answer))
         {
-            await request.At.Grains.HouseWatch.MarkCorrection(request.By, planned, ChangeQuestion.IsCorrection(request), cancellation);
+            await request.At.Grains.HouseWatch.MarkCorrection(
+                request.By,
+                planned,
+                ChangeQuestion.IsCorrection(request),
+                cancellation
+            );
         }
 
         var hours = (hasWeek ? model.Week.Bind(request) : stored) with { Week = week };
@@ -103,5 +121,6 @@ internal sealed class CentreForm : Form
     }
 
     /// <summary>A conflict in either part refuses both.</summary>
-    private static long Expected(Edit edit, Form part) => edit.Request.At.Conflicts.IsEmpty ? part.Version : edit.Expected;
+    private static long Expected(Edit edit, Form part) =>
+        edit.Request.At.Conflicts.IsEmpty ? part.Version : edit.Expected;
 }

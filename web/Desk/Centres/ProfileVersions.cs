@@ -16,8 +16,11 @@ internal sealed class ProfileVersions(IGrainFactory grains) : IWrittenTogether
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
         var grain = grains.Centre(request.Organisation);
-        if (request.Values["id"] != request.Organisation.Value || (await grain.Get(cancellation)).Value is not { } centre
-            || (await Versions(long.MaxValue, 1)).First() is not { } last)
+        if (
+            request.Values["id"] != request.Organisation.Value
+            || (await grain.Get(cancellation)).Value is not { } centre
+            || (await Versions(long.MaxValue, 1)).First() is not { } last
+        )
         {
             return null;
         }
@@ -27,10 +30,18 @@ internal sealed class ProfileVersions(IGrainFactory grains) : IWrittenTogether
         {
             Expected = centre.Version,
             IsPublic = true,
-            Before = async (before, limit) => (await Versions(before, limit)).OrEmpty().Select(it => new VersionInList(it.Number, it.By, it.Profile is null)),
-            Read = async number => (await Versions(number + 1, 1)).First()?.Profile is not { } then ? null : new(
-                form.TextsOf(then),
-                async (command, expected) => (await grain.Put(command with { Expected = expected }, form.Restore(then), cancellation)).Refusal),
+            Before = async (before, limit) =>
+                (await Versions(before, limit))
+                    .OrEmpty()
+                    .Select(it => new VersionInList(it.Number, it.By, it.Profile is null)),
+            Read = async number =>
+                (await Versions(number + 1, 1)).First()?.Profile is not { } then
+                    ? null
+                    : new(form.TextsOf(then), async (command, expected) =>
+                        (
+                            await grain.Put(command with { Expected = expected }, form.Restore(then), cancellation)
+                        ).Refusal
+                    ),
         };
 
         Task<Outcome<ImmutableArray<CentreVersion>>> Versions(long before, int limit) =>

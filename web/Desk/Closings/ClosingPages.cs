@@ -17,7 +17,12 @@ namespace NetworkBackend.Web.Desk.Closings;
 /// <param name="Until">The last day.</param>
 /// <param name="Dates">The dates of offerings that this changes, or that go on all the same.</param>
 /// <param name="Activities">The centre's activities during these days.</param>
-public sealed record ShownClosing(DateOnly From, DateOnly Until, ImmutableArray<Occurrence> Dates, ImmutableArray<Occurrence> Activities)
+public sealed record ShownClosing(
+    DateOnly From,
+    DateOnly Until,
+    ImmutableArray<Occurrence> Dates,
+    ImmutableArray<Occurrence> Activities
+)
 {
     /// <summary>The longest exception has so many days.</summary>
     private const int MostDays = 366;
@@ -33,17 +38,29 @@ public sealed record ShownClosing(DateOnly From, DateOnly Until, ImmutableArray<
         $"{at.Home}/{HoursPages.Path}/stengt/{OfferingForm.Machine(from)}/{OfferingForm.Machine(until)}";
 
     /// <summary>Reads what is affected and not over.</summary>
-    internal static async Task<ShownClosing> Read(IGrainFactory grains, DeskRequest request, DateOnly from, DateOnly until, CancellationToken cancellation)
+    internal static async Task<ShownClosing> Read(
+        IGrainFactory grains,
+        DeskRequest request,
+        DateOnly from,
+        DateOnly until,
+        CancellationToken cancellation
+    )
     {
         var first = from < request.At.Site.Today ? request.At.Site.Today : from;
-        var planned = until < first || until > AgendaSelection.Latest || until.DayNumber - first.DayNumber > MostDays ? []
-            : (await grains.AgendaQueries.OfStaff(request.By, request.Organisation, first, until, cancellation))
-                .RemoveAll(it => it.Ends <= request.At.Site.Now);
+        var planned =
+            until < first || until > AgendaSelection.Latest || until.DayNumber - first.DayNumber > MostDays
+                ? []
+                : (
+                    await grains.AgendaQueries.OfStaff(request.By, request.Organisation, first, until, cancellation)
+                ).RemoveAll(it => it.Ends <= request.At.Site.Now);
         var mentions = await grains.Mentions.List(request.By, request.Organisation, state: null, cancellation);
         var borrowers = mentions.Select(it => it with { Days = [.. it.Days.Where(IsWithin)] });
         return new(
-            from, until, [.. planned.Where(it => it.Activity is null && it.Day >= first && (IsAffected(it) || GoesOn(it)))],
-            [.. planned.Where(it => it is { Activity: not null, Precision: not TimePrecision.Rough })])
+            from,
+            until,
+            [.. planned.Where(it => it.Activity is null && it.Day >= first && (IsAffected(it) || GoesOn(it)))],
+            [.. planned.Where(it => it is { Activity: not null, Precision: not TimePrecision.Rough })]
+        )
         {
             Borrowers = [.. borrowers.Where(it => !it.Days.IsEmpty)],
         };
@@ -54,9 +71,11 @@ public sealed record ShownClosing(DateOnly From, DateOnly Until, ImmutableArray<
         static DateOnly DayOf(DateTimeOffset time) => DateOnly.FromDateTime(NorwegianDates.Local(time));
     }
 
-    internal static bool IsAffected(Occurrence date) => date.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
+    internal static bool IsAffected(Occurrence date) =>
+        date.Cause is OccurrenceCause.CentreClosed or OccurrenceCause.ShorterHours;
 
-    private static bool GoesOn(Occurrence date) => date.Offering!.Facts.Times.Exceptions.Any(it => it.Covers(date.Day) && it.DespiteClosing);
+    private static bool GoesOn(Occurrence date) =>
+        date.Offering!.Facts.Times.Exceptions.Any(it => it.Covers(date.Day) && it.DespiteClosing);
 }
 
 /// <summary>Names what closing a centre affects, and lets staff say what goes on all the same.</summary>
@@ -74,8 +93,16 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
     private async Task<DeskResponse> GoOn(DeskRequest request, ShownClosing closing, CancellationToken cancellation)
     {
         var (here, answer) = (ShownClosing.AddressOf(request.At, closing.From, closing.Until), request.Text("svar"));
-        if (answer is not ("likevel" or "angre") || !OfferingId.TryFrom(request.Text("tilbud"), out var id)
-            || closing.Dates.Where(date => date.Offering!.Id == id).Select(date => date.Day).Distinct().ToImmutableArray() is not { IsEmpty: false } days)
+        if (
+            answer is not ("likevel" or "angre")
+            || !OfferingId.TryFrom(request.Text("tilbud"), out var id)
+            || closing
+                .Dates.Where(date => date.Offering!.Id == id)
+                .Select(date => date.Day)
+                .Distinct()
+                .ToImmutableArray()
+                is not { IsEmpty: false } days
+        )
         {
             return DeskResponse.To(here);
         }
@@ -98,11 +125,15 @@ internal sealed class ClosingPages(IGrainFactory grains, PageRenderer renderer) 
         }
 
         var done = await grains.Offering(id).GoOn(request.Command(), days, planned.GoesOn, cancellation);
-        return done.Succeeded ? DeskResponse.To(here, answer == "likevel" ? "likevel" : "lagret")
+        return done.Succeeded
+            ? DeskResponse.To(here, answer == "likevel" ? "likevel" : "lagret")
             : await renderer.Desk<ClosingPage>(request.At.With(done.Refusal), closing);
     }
 
     private async Task<ShownClosing?> Read(DeskRequest request, CancellationToken cancellation) =>
-        HoursForm.Day(request.Values["from"]) is { } from && HoursForm.Day(request.Values["until"]) is { } until && from <= until
-            ? await ShownClosing.Read(grains, request, from, until, cancellation) : null;
+        HoursForm.Day(request.Values["from"]) is { } from
+        && HoursForm.Day(request.Values["until"]) is { } until
+        && from <= until
+            ? await ShownClosing.Read(grains, request, from, until, cancellation)
+            : null;
 }

@@ -14,7 +14,11 @@ public sealed record HostQuestion(OrganisationId Host, string Path, string Back)
 
     /// <summary>The page with the question; null in the caller's own house, and once it is answered.</summary>
     internal static async Task<DeskResponse?> Ask(
-        PageRenderer renderer, DeskRequest request, OrganisationId? house, string back)
+        PageRenderer renderer,
+        DeskRequest request,
+        OrganisationId? house,
+        string back
+    )
     {
         if (house is not { } host || host == request.Organisation || request.Has(Answer))
         {

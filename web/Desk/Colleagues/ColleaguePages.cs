@@ -32,10 +32,13 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
 
     private const int Most = 200;
 
-    public static DeskMenuEntry Menu { get; } = new(5, "/kolleger", at => at.Words.Colleagues)
-    {
-        Help = words => words.HelpWithColleagues, IsMore = true, IsFor = _ => true,
-    };
+    public static DeskMenuEntry Menu { get; } =
+        new(5, "/kolleger", at => at.Words.Colleagues)
+        {
+            Help = words => words.HelpWithColleagues,
+            IsMore = true,
+            IsFor = _ => true,
+        };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
@@ -52,14 +55,20 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         var colleagues = await Load(it, cancellation);
         return colleagues.Succeeded
             ? await renderer.Desk<ColleaguesPage>(it.At, colleagues.Value)
-            : (await renderer.Desk<ColleaguesPage>(it.At.With(colleagues.Refusal), new ColleaguesModel([], []))) with { Status = 403 };
+            : (await renderer.Desk<ColleaguesPage>(it.At.With(colleagues.Refusal), new ColleaguesModel([], []))) with
+            {
+                Status = 403,
+            };
     }
 
     private async Task<Outcome<ColleaguesModel>> Load(DeskRequest request, CancellationToken cancellation)
     {
         var staff = await grains.PersonQueries.Staff(request.By, request.Organisation, null, Most, cancellation);
         var addresses = await grains.SignInAddresses.List(request.By, request.Organisation, cancellation);
-        return staff.Select(all => new ColleaguesModel([.. all.OrderBy(it => it.Details?.Name, StringComparer.CurrentCulture)], addresses));
+        return staff.Select(all => new ColleaguesModel(
+            [.. all.OrderBy(it => it.Details?.Name, StringComparer.CurrentCulture)],
+            addresses
+        ));
     }
 
     /// <summary>Registers a person, grants them a role, and returns a sign-in link.</summary>
@@ -67,8 +76,18 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
     {
         PersonDetails details = new(it.Line("navn", PersonDetailsLimits.Name), Email: null);
         NewColleague colleague = new(
-            it.Made<PersonId>("per"), details, new(it.Organisation, it.Choice("rolle", Role.Editor)), it.Made<KeyId>("key"), it.At.Words.LinkLabel);
-        return await HandOver(it, details, await grains.Colleagues.Add(it.Command(), colleague, cancellation), cancellation);
+            it.Made<PersonId>("per"),
+            details,
+            new(it.Organisation, it.Choice("rolle", Role.Editor)),
+            it.Made<KeyId>("key"),
+            it.At.Words.LinkLabel
+        );
+        return await HandOver(
+            it,
+            details,
+            await grains.Colleagues.Add(it.Command(), colleague, cancellation),
+            cancellation
+        );
     }
 
     /// <summary>Asks before a colleague is removed.</summary>
@@ -87,7 +106,9 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         if (it.Button == "lenke")
         {
             var colleague = await person.Get(it.By, cancellation);
-            return colleague.Succeeded ? await Link(it, colleague.Value, cancellation) : await List(it.With(colleague.Refusal), cancellation);
+            return colleague.Succeeded
+                ? await Link(it, colleague.Value, cancellation)
+                : await List(it.With(colleague.Refusal), cancellation);
         }
 
         if (it.Button == RevokeAddressButton)
@@ -99,24 +120,51 @@ internal sealed class ColleaguePages(IGrainFactory grains, PageRenderer renderer
         }
 
         var role = it.Button == "fjern" ? Role.None : it.Choice("rolle", Role.None);
-        var changed = role == Role.None && it.Button != "fjern" ? it.At.Words.UnknownButton
-            : await person.ChangeRole(it.Command(), new(it.Organisation, role), keepsLeader: !it.By.IsOperator, cancellation);
-        return changed.Succeeded ? DeskResponse.To($"{it.At.Home}/kolleger", "lagret")
-            : await List(it.At.Words.RefusalOfRole(changed.Refusal) is { } text ? it.With(text) : it.With(changed.Refusal), cancellation);
+        var changed =
+            role == Role.None && it.Button != "fjern"
+                ? it.At.Words.UnknownButton
+                : await person.ChangeRole(
+                    it.Command(),
+                    new(it.Organisation, role),
+                    keepsLeader: !it.By.IsOperator,
+                    cancellation
+                );
+        return changed.Succeeded
+            ? DeskResponse.To($"{it.At.Home}/kolleger", "lagret")
+            : await List(
+                it.At.Words.RefusalOfRole(changed.Refusal) is { } text ? it.With(text) : it.With(changed.Refusal),
+                cancellation
+            );
     }
 
     private async Task<DeskResponse> Link(DeskRequest it, PersonView person, CancellationToken cancellation)
     {
-        var role = person.Authorities.FirstOrDefault(authority => authority.Organisation == it.Organisation)?.Role ?? Role.None;
-        KeyRequest request = new(it.At.Words.LinkLabel, it.Organisation, role, person.Id, [], null) { Purpose = KeyPurpose.SignInLink };
+        var role = person.Authorities.FirstOrDefault(authority => authority.Organisation == it.Organisation)?.Role
+            ?? Role.None;
+        KeyRequest request = new(it.At.Words.LinkLabel, it.Organisation, role, person.Id, [], null)
+        {
+            Purpose = KeyPurpose.SignInLink,
+        };
         var link = await grains.ApiKey(it.Made<KeyId>("key")).Issue(it.Command(":link"), request, cancellation);
         return await HandOver(it, person.Details, link, cancellation);
     }
 
-    private async Task<DeskResponse> HandOver(DeskRequest request, PersonDetails? to, Outcome<KeyView> link, CancellationToken cancellation)
+    private async Task<DeskResponse> HandOver(
+        DeskRequest request,
+        PersonDetails? to,
+        Outcome<KeyView> link,
+        CancellationToken cancellation
+    )
     {
-        SignInLinkModel shown = new(to?.Name ?? request.At.Words.Unnamed, $"{request.At.Site.Host}{DeskLinks.SignIn}?kode={link.Value?.Secret}");
-        return link.Succeeded ? await renderer.Desk<LinkPage>(request.At, shown) with { HasSaved = true }
+        SignInLinkModel shown = new(
+            to?.Name ?? request.At.Words.Unnamed,
+            $"{request.At.Site.Host}{DeskLinks.SignIn}?kode={link.Value?.Secret}"
+        );
+        return link.Succeeded
+            ? await renderer.Desk<LinkPage>(request.At, shown) with
+            {
+                HasSaved = true,
+            }
             : await List(request.With(link.Refusal), cancellation);
     }
 }

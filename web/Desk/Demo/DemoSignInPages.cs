@@ -25,10 +25,7 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
     private const int MostCodes = 20;
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("demoSignInPage", "GET", Path, Role.None, Show),
-        new("signInToDemo", "POST", Path, Role.None, SignIn),
-    ];
+        [new("demoSignInPage", "GET", Path, Role.None, Show), new("signInToDemo", "POST", Path, Role.None, SignIn)];
 
     /// <summary>The path and query of the link.</summary>
     public static string LinkFor(string codes, string language) => $"{Path}?sprak={language}&{CodesField}={codes}";
@@ -39,7 +36,8 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
         var codes = request.Query[CodesField].FirstOrDefault() ?? "";
         var links = await Links(request, codes, cancellation);
         ImmutableArray<OrganisationId> centres = [.. links.Where(it => it.Works).Select(it => it.Centre)];
-        return centres.IsEmpty ? Resume(request, links) ?? await Ended(request)
+        return centres.IsEmpty
+            ? Resume(request, links) ?? await Ended(request)
             : await renderer.Desk<DemoSignInPage>(request.At, new DemoSignInModel(codes, centres));
     }
 
@@ -47,13 +45,32 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
     {
         var links = await Links(request, request.Line(CodesField, 2000), cancellation);
         SessionDevice device = new(DeviceNames.Of(request.Device), IsShared: false);
-        var outcomes = await Task.WhenAll(links.Select(link => grains.ApiKey(link.Id).SignIn(
-            request.Command($":{link.Id}"), link.Code, request.Made<KeyId>("key", link.Id.Value), device, cancellation)));
+        var outcomes = await Task.WhenAll(
+            links.Select(link =>
+                grains
+                    .ApiKey(link.Id)
+                    .SignIn(
+                        request.Command($":{link.Id}"),
+                        link.Code,
+                        request.Made<KeyId>("key", link.Id.Value),
+                        device,
+                        cancellation
+                    )
+            )
+        );
 
         // A form that is sent again after signing out gets its sessions back without secrets.
-        ImmutableArray<KeyView> sessions = [.. outcomes.Select(it => it.Value).OfType<KeyView>().Where(it => it.Secret is not null)];
-        return sessions.IsEmpty ? Resume(request, links) ?? (await Ended(request)) with { Status = 401, CountsAsGuess = true }
-            : ToDesk(request, sessions[0].Request.Organisation!.Value) with { SignedIn = sessions[0], AlsoSignedIn = sessions[1..] };
+        ImmutableArray<KeyView> sessions =
+        [
+            .. outcomes.Select(it => it.Value).OfType<KeyView>().Where(it => it.Secret is not null),
+        ];
+        return sessions.IsEmpty
+            ? Resume(request, links) ?? (await Ended(request)) with { Status = 401, CountsAsGuess = true }
+            : ToDesk(request, sessions[0].Request.Organisation!.Value) with
+            {
+                SignedIn = sessions[0],
+                AlsoSignedIn = sessions[1..],
+            };
     }
 
     /// <summary>The links up to the first wrong code, so that a request is one guess. The page calls them examples, so others are left out.</summary>
@@ -64,7 +81,10 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
         List<CentreLink> links = [];
         foreach (var code in candidates.Take(MostCodes))
         {
-            if (KeyId.In(code) is not { } id || (await grains.ApiKey(id).LinkTarget(code, cancellation)).Value is not { } target)
+            if (
+                KeyId.In(code) is not { } id
+                || (await grains.ApiKey(id).LinkTarget(code, cancellation)).Value is not { } target
+            )
             {
                 break;
             }
@@ -79,12 +99,16 @@ internal sealed class DemoSignInPages(IGrainFactory grains, PageRenderer rendere
     }
 
     private static DeskResponse? Resume(DeskRequest request, List<CentreLink> links) =>
-        links.Find(link => request.Sessions.Any(it => it.Organisation == link.Centre)) is { } used ? ToDesk(request, used.Centre) : null;
+        links.Find(link => request.Sessions.Any(it => it.Organisation == link.Centre)) is { } used
+            ? ToDesk(request, used.Centre)
+            : null;
 
     /// <summary>The desk remembers the language of the first request that has a session.</summary>
-    private static DeskResponse ToDesk(DeskRequest request, OrganisationId centre) => DeskResponse.To(request.At.Public($"/desk/{centre}"));
+    private static DeskResponse ToDesk(DeskRequest request, OrganisationId centre) =>
+        DeskResponse.To(request.At.Public($"/desk/{centre}"));
 
-    private async Task<DeskResponse> Ended(DeskRequest request) => await renderer.Desk<DemoSignInPage>(request.At, new DemoSignInModel("", []));
+    private async Task<DeskResponse> Ended(DeskRequest request) =>
+        await renderer.Desk<DemoSignInPage>(request.At, new DemoSignInModel("", []));
 
     private sealed record CentreLink(KeyId Id, string Code, OrganisationId Centre, bool Works);
 }

@@ -10,7 +10,23 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Web.Desk.Forms;
 
 /// <summary>How a field is entered.</summary>
-public enum InputType { Text, Url, Tel, Email, Number, Date, Time, DateTime, TextArea, Editor, Checkbox, Radio, Select, Hidden }
+public enum InputType
+{
+    Text,
+    Url,
+    Tel,
+    Email,
+    Number,
+    Date,
+    Time,
+    DateTime,
+    TextArea,
+    Editor,
+    Checkbox,
+    Radio,
+    Select,
+    Hidden,
+}
 
 /// <summary>An input of a form, with its stored value.</summary>
 /// <param name="Label">What the page calls it.</param>
@@ -65,11 +81,17 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
     /// <summary>Changes with the value, but not with line ends, surrounding white space or the order of boxes.</summary>
     public string Digest => Digests.Of(string.Join('\u001e', Inputs.Select(it => it.Normalised)), length: 16);
 
-    private string Chosen => string.Join(", ", Values.Select(value => Options.FirstOrDefault(it => it.Value == value).Label ?? value));
+    private string Chosen =>
+        string.Join(", ", Values.Select(value => Options.FirstOrDefault(it => it.Value == value).Label ?? value));
 
-    private string Normalised => string.Join('\u001f', Values
-        .Select(it => (it ?? "").ReplaceLineEndings("\n").NormalizeLeniently().Trim())
-        .Where(it => it.Length > 0).Order(StringComparer.Ordinal));
+    private string Normalised =>
+        string.Join(
+            '\u001f',
+            Values
+                .Select(it => (it ?? "").ReplaceLineEndings("\n").NormalizeLeniently().Trim())
+                .Where(it => it.Length > 0)
+                .Order(StringComparer.Ordinal)
+        );
 
     /// <summary>The input for a declared text, with its type, its limit, and whether it is public.</summary>
     public static Field For(TextField text, string label, string name, string? value = null)
@@ -84,72 +106,117 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
             _ => InputType.Text,
         };
         var isRequired = text.IsRequired && type == InputType.Text;
-        return Line(label, name, value, type) with { MaxLength = text.IsList ? null : text.MaxLength, IsPublic = text.IsPublic, IsRequired = isRequired };
+        return Line(label, name, value, type) with
+        {
+            MaxLength = text.IsList ? null : text.MaxLength,
+            IsPublic = text.IsPublic,
+            IsRequired = isRequired,
+        };
     }
 
     public static Field Line(string label, string name, string? value = null, InputType type = InputType.Text) =>
         new(label, name, type, value ?? "");
 
-    public static Field Text(string label, string name, string? value = null) => Line(label, name, value, InputType.TextArea);
+    public static Field Text(string label, string name, string? value = null) =>
+        Line(label, name, value, InputType.TextArea);
 
     public static Field Hidden(string name, string? value) => Line("", name, value, InputType.Hidden);
 
     public static Field Number(string label, string name, int? value, int min = 1, int max = 100_000) =>
-        Line(label, name, Formatted(value, "D"), InputType.Number) with { Range = (min, max) };
+        Line(label, name, Formatted(value, "D"), InputType.Number) with
+        {
+            Range = (min, max),
+        };
 
     public static Field Date(string label, string name, DateOnly? day = null) =>
         Line(label, name, Formatted(day, "yyyy-MM-dd"), InputType.Date);
 
-    public static Field Date(string label, string name, DateTimeOffset? at) => Line(label, name, Local(at)?[..10], InputType.Date);
+    public static Field Date(string label, string name, DateTimeOffset? at) =>
+        Line(label, name, Local(at)?[..10], InputType.Date);
 
-    public static Field Time(string label, string name, TimeOnly? time) => Line(label, name, Formatted(time, "HH:mm"), InputType.Time);
+    public static Field Time(string label, string name, TimeOnly? time) =>
+        Line(label, name, Formatted(time, "HH:mm"), InputType.Time);
 
-    public static Field DateTime(string label, string name, DateTimeOffset? at = null) => Line(label, name, Local(at), InputType.DateTime);
+    public static Field DateTime(string label, string name, DateTimeOffset? at = null) =>
+        Line(label, name, Local(at), InputType.DateTime);
 
     public static Field Checkbox(string label, string name, bool isOn = false, string value = "on") =>
         Checkboxes("", name, [(value, label)], isOn ? [value] : []);
 
-    public static Field Checkboxes(string label, string name, IEnumerable<(string Value, string Label)> options, params IEnumerable<string> chosen) =>
-        new(label, name, InputType.Checkbox, options.Select(it => it.Value).Intersect(chosen).ToArray()) { Options = [.. options] };
+    public static Field Checkboxes(
+        string label,
+        string name,
+        IEnumerable<(string Value, string Label)> options,
+        params IEnumerable<string> chosen
+    ) =>
+        new(label, name, InputType.Checkbox, options.Select(it => it.Value).Intersect(chosen).ToArray())
+        {
+            Options = [.. options],
+        };
 
-    public static Field Radios(string label, string name, IEnumerable<(string Value, string Label)> options, string? chosen = null) =>
-        new(label, name, InputType.Radio, chosen) { Options = [.. options] };
+    public static Field Radios(
+        string label,
+        string name,
+        IEnumerable<(string Value, string Label)> options,
+        string? chosen = null
+    ) => new(label, name, InputType.Radio, chosen) { Options = [.. options] };
 
-    public static Field Select(string label, string name, IEnumerable<(string Value, string Label)> options, string? chosen = null) =>
-        Radios(label, name, options, chosen ?? options.First().Value) with { Type = InputType.Select };
+    public static Field Select(
+        string label,
+        string name,
+        IEnumerable<(string Value, string Label)> options,
+        string? chosen = null
+    ) => Radios(label, name, options, chosen ?? options.First().Value) with { Type = InputType.Select };
 
     /// <summary>Any number of organisations. <see cref="DeskRequest.Organisations"/> reads them.</summary>
     public static Field Organisations(
-        string label, string name, IEnumerable<(string Value, string Label)> options, params IEnumerable<string> chosen) =>
-        Checkboxes(label, name, options, chosen) with { HasPicker = true };
+        string label,
+        string name,
+        IEnumerable<(string Value, string Label)> options,
+        params IEnumerable<string> chosen
+    ) => Checkboxes(label, name, options, chosen) with { HasPicker = true };
 
     /// <summary>One organisation.</summary>
     public static Field Organisation(
-        string label, string name, IEnumerable<(string Value, string Label)> options, string? chosen = null) =>
-        Select(label, name, options, chosen ?? "") with { HasPicker = true };
+        string label,
+        string name,
+        IEnumerable<(string Value, string Label)> options,
+        string? chosen = null
+    ) => Select(label, name, options, chosen ?? "") with { HasPicker = true };
 
     /// <summary>Inputs that only make sense together, such as a start and an end. They are merged as one.</summary>
-    public static Field Group(string label, params ImmutableArray<Field> parts) => Line(label, parts[0].Name) with { Parts = parts };
+    public static Field Group(string label, params ImmutableArray<Field> parts) =>
+        Line(label, parts[0].Name) with
+        {
+            Parts = parts,
+        };
 
     /// <summary>Every value of an enum as an option.</summary>
-    public static IEnumerable<(string Value, string Label)> All<T>(Func<T, string> label, Func<T, string>? value = null) where T : struct, Enum =>
-        Enum.GetValues<T>().Select(it => (value?.Invoke(it) ?? it.ToString(), label(it)));
+    public static IEnumerable<(string Value, string Label)> All<T>(Func<T, string> label, Func<T, string>? value = null)
+        where T : struct, Enum => Enum.GetValues<T>().Select(it => (value?.Invoke(it) ?? it.ToString(), label(it)));
 
     /// <summary>A time as <c>datetime-local</c> inputs have it.</summary>
-    public static string? Local(DateTimeOffset? at) => at is { } time ? Formatted(NorwegianDates.Local(time), "yyyy-MM-dd'T'HH:mm") : null;
+    public static string? Local(DateTimeOffset? at) =>
+        at is { } time ? Formatted(NorwegianDates.Local(time), "yyyy-MM-dd'T'HH:mm") : null;
 
     /// <summary>The field with the values of a submitted form.</summary>
-    public Field In(IFormCollection form) => this with { Values = form[Name], Parts = [.. Parts.Select(it => it.In(form))] };
+    public Field In(IFormCollection form) =>
+        this with
+        {
+            Values = form[Name],
+            Parts = [.. Parts.Select(it => it.In(form))],
+        };
 
     /// <summary>The text that was typed into it, tidied as its type needs. <see cref="Form.TooLong"/> checks the length.</summary>
-    internal string Read(DeskRequest request) => Type switch
-    {
-        InputType.Editor => request.Text(Name).TrimStart('\n'),
-        InputType.TextArea => request.Text(Name).Trim(),
-        InputType.Url => request.Address(Name) ?? "",
-        InputType.Email => request.Email(Name) ?? "",
-        _ => request.Line(Name, int.MaxValue),
-    };
+    internal string Read(DeskRequest request) =>
+        Type switch
+        {
+            InputType.Editor => request.Text(Name).TrimStart('\n'),
+            InputType.TextArea => request.Text(Name).Trim(),
+            InputType.Url => request.Address(Name) ?? "",
+            InputType.Email => request.Email(Name) ?? "",
+            _ => request.Line(Name, int.MaxValue),
+        };
 
     /// <summary>True if a digest is that of the stored value, in any language of the desk.</summary>
     internal bool HasDigest(string? digest) =>
@@ -157,5 +224,6 @@ public sealed record Field(string Label, string Name, InputType Type, StringValu
 
     internal bool IsChangedIn(DeskRequest request) => In(request.Form).Digest != Digest;
 
-    private static string? Formatted(IFormattable? value, string format) => value?.ToString(format, CultureInfo.InvariantCulture);
+    private static string? Formatted(IFormattable? value, string format) =>
+        value?.ToString(format, CultureInfo.InvariantCulture);
 }

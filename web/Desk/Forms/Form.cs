@@ -18,7 +18,8 @@ internal interface IFormModel
 }
 
 /// <inheritdoc/>
-internal interface IFormModel<T> : IFormModel where T : class
+internal interface IFormModel<T> : IFormModel
+    where T : class
 {
     new Form<T> Form { get; }
 
@@ -69,27 +70,37 @@ public abstract class Form
 
     /// <summary>The fields in a fold; with null, those that are seen at first.</summary>
     internal IEnumerable<Field> Under(string? fold) =>
-        Fields.SelectMany(field => field.Parts.Where(it => it.Fold is not null).Prepend(field)).Where(it => it.Fold == fold);
+        Fields
+            .SelectMany(field => field.Parts.Where(it => it.Fold is not null).Prepend(field))
+            .Where(it => it.Fold == fold);
 
     /// <summary>Says which text is too long; null if none is. What is stored already is never refused.</summary>
     internal string? TooLong(DeskRequest request) =>
-        Inputs.FirstOrDefault(it => request.Text(it.Name, int.MaxValue).Length > it.MaxLength && it.IsChangedIn(request)) is { } input
-            ? $"{input.Label}: {request.At.Words.TooLong(new(input.MaxLength!.Value))}" : null;
+        Inputs.FirstOrDefault(it =>
+            request.Text(it.Name, int.MaxValue).Length > it.MaxLength && it.IsChangedIn(request)
+        )
+            is { } input
+            ? $"{input.Label}: {request.At.Words.TooLong(new(input.MaxLength!.Value))}"
+            : null;
 
     /// <summary>What becomes public. A number or an address in a field of its own is meant to, and may be repeated in the texts.</summary>
     internal PublicForm PublicTexts(DeskRequest request)
     {
         var texts = Inputs.Where(it => it.IsPublic && (it.IsMultiline || it.Type == InputType.Text)).ToArray();
-        var contacts = Inputs.Where(it => it.Type is InputType.Tel or InputType.Email).Select(it => $"Telefon {it.Read(request)}");
+        var contacts = Inputs
+            .Where(it => it.Type is InputType.Tel or InputType.Email)
+            .Select(it => $"Telefon {it.Read(request)}");
         return PublicForm.Of(
             [IsPublic ? string.Join("\n\n", texts.Select(it => it.Shown)) : "", .. contacts, .. Known],
-            string.Join("\n\n", texts.Select(it => it.Read(request))));
+            string.Join("\n\n", texts.Select(it => it.Read(request)))
+        );
     }
 }
 
 /// <summary>A form that also turns what was typed into a record.</summary>
 /// <param name="stored">The stored record, or what a new one begins with.</param>
-public sealed class Form<T>(T stored) : Form where T : class
+public sealed class Form<T>(T stored) : Form
+    where T : class
 {
     private readonly List<(Field Field, Func<T, DeskRequest, T> Bind)> bindings = [];
     private readonly List<(Field Field, TextField<T> Text)> texts = [];
@@ -105,7 +116,8 @@ public sealed class Form<T>(T stored) : Form where T : class
     }
 
     /// <summary>Adds any other field, unless it is null. Without <paramref name="bind"/>, the handler reads it.</summary>
-    internal Form<T> Add(Field? field, Func<T, DeskRequest, T>? bind = null) => AddEach(field is null ? [] : [field], bind);
+    internal Form<T> Add(Field? field, Func<T, DeskRequest, T>? bind = null) =>
+        AddEach(field is null ? [] : [field], bind);
 
     internal Form<T> AddEach(IEnumerable<Field> fields, Func<T, DeskRequest, T>? bind = null)
     {
@@ -122,24 +134,38 @@ public sealed class Form<T>(T stored) : Form where T : class
     internal Form<T> Tags(TextField<T> tags, DeskWords words)
     {
         var own = tags.Values(stored);
-        var suggested = SuggestedTag.All.Select(
-            tag => (own.FirstOrDefault(it => SuggestedTag.KeyOf(it) == tag.Tag, tag.Tag), words[tag.Tag, tag.Nynorsk, tag.English]));
-        var boxes = Field.Checkboxes(words.Tags, "emneord", suggested.UnionBy(own.Select(it => (it, it)), it => it.Item1), own)
-            with { HasWrittenOptions = true };
-        return AddEach([boxes, Field.Line(words.OtherTags, "nye-emneord") with { IsPublic = true }], (record, request) =>
+        var suggested = SuggestedTag.All.Select(tag =>
+            (
+                own.FirstOrDefault(it => SuggestedTag.KeyOf(it) == tag.Tag, tag.Tag),
+                words[tag.Tag, tag.Nynorsk, tag.English]
+            )
+        );
+        var boxes = Field.Checkboxes(
+            words.Tags,
+            "emneord",
+            suggested.UnionBy(own.Select(it => (it, it)), it => it.Item1),
+            own
+        ) with
         {
-            var all = request.Form["emneord"].OfType<string>().Concat(TypedTags.Split(request.Text("nye-emneord")));
-            return tags.With(record, string.Join('\n', all.DistinctBy(SuggestedTag.KeyOf)));
-        });
+            HasWrittenOptions = true,
+        };
+        return AddEach(
+            [boxes, Field.Line(words.OtherTags, "nye-emneord") with { IsPublic = true }],
+            (record, request) =>
+            {
+                var all = request.Form["emneord"].OfType<string>().Concat(TypedTags.Split(request.Text("nye-emneord")));
+                return tags.With(record, string.Join('\n', all.DistinctBy(SuggestedTag.KeyOf)));
+            }
+        );
     }
 
     /// <summary>Adds the recovery topics as boxes.</summary>
     internal Form<T> Topics(DeskContext at, ImmutableArray<string> ticked, Func<T, ImmutableArray<string>, T> bind)
     {
         var topics = RecoveryTopic.All.Select(it => (it.Key, it.Labels[at.Words.Language]));
-        return Add(
-            Field.Checkboxes(at.Words.WhichTopics, "tema", topics, ticked),
-            (record, request) => bind(record, [.. ticked.Union(topics.Select(it => it.Key)).Where(request.Form["tema"].Contains)]));
+        return Add(Field.Checkboxes(at.Words.WhichTopics, "tema", topics, ticked), (record, request) =>
+            bind(record, [.. ticked.Union(topics.Select(it => it.Key)).Where(request.Form["tema"].Contains)])
+        );
     }
 
     /// <summary>Puts the following fields into the <see cref="Fold"/> with this title.</summary>
@@ -154,8 +180,10 @@ public sealed class Form<T>(T stored) : Form where T : class
         bindings.Where(it => it.Field.IsChangedIn(request)).Aggregate(stored, (record, it) => it.Bind(record, request));
 
     /// <summary>The declared texts of an earlier version, to read them.</summary>
-    internal ImmutableArray<Field> TextsOf(T earlier) => [.. texts.Select(it => it.Field with { Values = it.Text.Get(earlier) ?? "" })];
+    internal ImmutableArray<Field> TextsOf(T earlier) =>
+        [.. texts.Select(it => it.Field with { Values = it.Text.Get(earlier) ?? "" })];
 
     /// <summary>The stored record with the declared texts of an earlier version.</summary>
-    internal T Restore(T earlier) => texts.Aggregate(stored, (record, it) => it.Text.With(record, it.Text.Get(earlier)));
+    internal T Restore(T earlier) =>
+        texts.Aggregate(stored, (record, it) => it.Text.With(record, it.Text.Get(earlier)));
 }

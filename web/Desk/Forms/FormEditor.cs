@@ -33,8 +33,12 @@ internal sealed record Edit(DeskRequest Request, long Expected, ImmutableArray<A
 
 /// <summary>Saves the forms of what several people edit. A form that is not saved is shown again with all its input.</summary>
 internal sealed class FormEditor(
-    IGrainFactory grains, PageRenderer renderer, PersonalDataGate gate, FileUploads files,
-    IEnumerable<IWrittenTogether> histories) : ISingleton
+    IGrainFactory grains,
+    PageRenderer renderer,
+    PersonalDataGate gate,
+    FileUploads files,
+    IEnumerable<IWrittenTogether> histories
+) : ISingleton
 {
     /// <summary>How often a form is merged again when others save between reading and writing.</summary>
     private const int Attempts = 5;
@@ -45,51 +49,83 @@ internal sealed class FormEditor(
     /// <summary>Returns the handler that reads, merges, asks about personal data and writes.</summary>
     /// <param name="load">Reads what is stored; null if the caller cannot edit it.</param>
     /// <param name="write">Sends the command, and returns where to go afterwards.</param>
-    public DeskHandler Saves<TPage, TModel>(Finder<TModel> load, Func<Edit, TModel, CancellationToken, Task<Outcome<DeskResponse>>> write)
-        where TPage : DeskPageOf<TModel> where TModel : class, IFormModel => async (request, cancellation) =>
-    {
-        for (var attempt = 1; await load(request, cancellation) is { Form: var form } model; attempt++)
+    public DeskHandler Saves<TPage, TModel>(
+        Finder<TModel> load,
+        Func<Edit, TModel, CancellationToken, Task<Outcome<DeskResponse>>> write
+    )
+        where TPage : DeskPageOf<TModel>
+        where TModel : class, IFormModel =>
+        async (request, cancellation) =>
         {
-            var merged = await FormMerge.Merge(request, form, (field, digest) => MergeText(request, form, field, digest, cancellation));
-            var hasConflicts = !merged.At.Conflicts.IsEmpty;
-            var error = request.At.Error ?? FileUploads.Error(request) ?? form.TooLong(merged);
-            if (error is not null || request.Has(PersonalDataQuestion.Correct))
+            for (var attempt = 1; await load(request, cancellation) is { Form: var form } model; attempt++)
             {
-                return await renderer.Desk<TPage>(merged.At.With(error), model) with { Status = StatusCodes.Status422UnprocessableEntity };
+                var merged = await FormMerge.Merge(request, form, (field, digest) =>
+                    MergeText(request, form, field, digest, cancellation)
+                );
+                var hasConflicts = !merged.At.Conflicts.IsEmpty;
+                var error = request.At.Error ?? FileUploads.Error(request) ?? form.TooLong(merged);
+                if (error is not null || request.Has(PersonalDataQuestion.Correct))
+                {
+                    return await renderer.Desk<TPage>(merged.At.With(error), model) with
+                    {
+                        Status = StatusCodes.Status422UnprocessableEntity,
+                    };
+                }
+
+                Edit edit = new(
+                    merged,
+                    hasConflicts ? -1 : form.Version,
+                    await FileUploads.Chosen(merged.At, form.Files, cancellation)
+                );
+                if (
+                    !hasConflicts
+                    && (form.Publishes?.Invoke(merged) ?? form.IsPublic)
+                    && await Ask(request, form, edit, cancellation) is { } question
+                )
+                {
+                    return question;
+                }
+
+                var undescribed = hasConflicts ? null : PictureUploads.Undescribed(edit);
+                var outcome = undescribed ?? await write(edit, model, cancellation);
+                if (outcome.Succeeded)
+                {
+                    return outcome.Value;
+                }
+
+                if (hasConflicts || outcome.Refusal.Kind != RefusalKind.Stale || attempt == Attempts)
+                {
+                    var isConflict = hasConflicts && outcome.Refusal.Kind == RefusalKind.Stale;
+                    var at = isConflict
+                        ? merged.At.With(await WhoChanged(request, form, cancellation))
+                        : merged.At.With(outcome.Refusal);
+                    return await renderer.Desk<TPage>(at, model);
+                }
             }
 
-            Edit edit = new(merged, hasConflicts ? -1 : form.Version, await FileUploads.Chosen(merged.At, form.Files, cancellation));
-            if (!hasConflicts && (form.Publishes?.Invoke(merged) ?? form.IsPublic) && await Ask(request, form, edit, cancellation) is { } question)
-            {
-                return question;
-            }
-
-            var undescribed = hasConflicts ? null : PictureUploads.Undescribed(edit);
-            var outcome = undescribed ?? await write(edit, model, cancellation);
-            if (outcome.Succeeded)
-            {
-                return outcome.Value;
-            }
-
-            if (hasConflicts || outcome.Refusal.Kind != RefusalKind.Stale || attempt == Attempts)
-            {
-                var isConflict = hasConflicts && outcome.Refusal.Kind == RefusalKind.Stale;
-                var at = isConflict ? merged.At.With(await WhoChanged(request, form, cancellation)) : merged.At.With(outcome.Refusal);
-                return await renderer.Desk<TPage>(at, model);
-            }
-        }
-
-        return request.ToSection();
-    };
+            return request.ToSection();
+        };
 
     private async Task<DeskResponse?> Ask(DeskRequest sent, Form form, Edit edit, CancellationToken cancellation)
     {
-        var texts = await files.In(form.PublicTexts(edit.Request), form.IsPublic ? form.Files : [], edit.Files, sent.At.Home, cancellation);
+        var texts = await files.In(
+            form.PublicTexts(edit.Request),
+            form.IsPublic ? form.Files : [],
+            edit.Files,
+            sent.At.Home,
+            cancellation
+        );
         return await gate.Ask(sent, texts, cancellation);
     }
 
     /// <summary>Merges word by word if the text that both began with is among the earlier versions. Otherwise the whole texts conflict.</summary>
-    private async Task<MergedText> MergeText(DeskRequest request, Form form, Field field, string? digest, CancellationToken cancellation)
+    private async Task<MergedText> MergeText(
+        DeskRequest request,
+        Form form,
+        Field field,
+        string? digest,
+        CancellationToken cancellation
+    )
     {
         var (mine, theirs) = (request.Text(field.Name).Trim('\n'), field.Shown.Trim('\n'));
         if (digest is not null && await histories.Find(request, form.History, cancellation) is { } history)
@@ -97,9 +133,16 @@ internal sealed class FormEditor(
             var recent = (await history.Before(long.MaxValue, RecentVersions)).Select(it => it.Number);
             foreach (var number in recent.Prepend(request.Number(form.VersionName) ?? 0).Where(it => it > 0))
             {
-                if ((await history.Read(number))?.Fields.FirstOrDefault(it => it.Digest.StartsWith(digest, StringComparison.Ordinal)) is { } old)
+                if (
+                    (await history.Read(number))?.Fields.FirstOrDefault(it =>
+                        it.Digest.StartsWith(digest, StringComparison.Ordinal)
+                    ) is
+                    { } old
+                )
                 {
-                    return MergedText.Of(await grains.VersionQueries.Merge(old.Shown.Trim('\n'), mine, theirs, cancellation));
+                    return MergedText.Of(
+                        await grains.VersionQueries.Merge(old.Shown.Trim('\n'), mine, theirs, cancellation)
+                    );
                 }
             }
         }
@@ -109,7 +152,9 @@ internal sealed class FormEditor(
 
     private async Task<string> WhoChanged(DeskRequest request, Form form, CancellationToken cancellation)
     {
-        var author = form.Stream is var (kind, id) ? await grains.VersionQueries.LastAuthor(request.By, kind, id, cancellation) : null;
+        var author = form.Stream is var (kind, id)
+            ? await grains.VersionQueries.LastAuthor(request.By, kind, id, cancellation)
+            : null;
         if (author is null && await histories.Find(request, form.History, cancellation) is { } history)
         {
             author = (await history.Before(long.MaxValue, 1)).FirstOrDefault()?.By;

@@ -17,7 +17,8 @@ internal static class FormMerge
     public const string Choice = "velg-";
 
     /// <summary>The answers to a conflict. They also begin the names of the fields that have each side's text alone.</summary>
-    public const string Mine = "min", Theirs = "deres";
+    public const string Mine = "min",
+        Theirs = "deres";
 
     public static string BaseOf(IEnumerable<Field> stored, Func<Field, string?>? earlier = null) =>
         string.Join(' ', stored.Select(it => $"{it.Name}:{earlier?.Invoke(it) ?? it.Digest}"));
@@ -30,11 +31,19 @@ internal static class FormMerge
     /// <param name="request">The request as it was sent.</param>
     /// <param name="stored">What is stored now.</param>
     /// <param name="mergeText">Merges a text that both changed, given the digest of the text that both began with.</param>
-    public static async Task<DeskRequest> Merge(DeskRequest request, Form stored, Func<Field, string?, Task<MergedText>> mergeText)
+    public static async Task<DeskRequest> Merge(
+        DeskRequest request,
+        Form stored,
+        Func<Field, string?, Task<MergedText>> mergeText
+    )
     {
         var bases = request.Text(Base).Split(' ').Select(it => it.Split(':')).ToLookup(it => it[0], it => it[^1]);
         var isCurrent = (request.Number(stored.VersionName) ?? 0) == stored.Version;
-        List<(string, StringValues)> merged = [(Base, BaseOf(stored.Fields)), (stored.VersionName, $"{stored.Version}")];
+        List<(string, StringValues)> merged =
+        [
+            (Base, BaseOf(stored.Fields)),
+            (stored.VersionName, $"{stored.Version}"),
+        ];
         List<(Field, MergedText)> conflicts = [];
         foreach (var field in stored.Fields)
         {
@@ -44,7 +53,8 @@ internal static class FormMerge
             var before = sentBase ?? (isCurrent || field.Shown.Length == 0 ? field.Digest : null);
             var typed = field.In(request.Form);
             var wasInForm = sentBase is not null || (isCurrent && HasBoxesWithoutDigest(request, stored, field));
-            var isSent = field.Inputs.Any(it => request.Has(it.Name)) || (field.Type == InputType.Checkbox && wasInForm);
+            var isSent =
+                field.Inputs.Any(it => request.Has(it.Name)) || (field.Type == InputType.Checkbox && wasInForm);
             var answer = field.HasDigest(before) ? request.Text(Choice + field.Name) : "";
             if (answer.Split('-') is [var side, var digest] && request.Has($"{side}-{field.Name}"))
             {
@@ -57,7 +67,9 @@ internal static class FormMerge
             }
             else if (typed.Digest != field.Digest && !field.HasDigest(before))
             {
-                var text = field.IsMultiline ? await mergeText(field, before) : new("", "", "", [(typed.Shown, field.Shown)]);
+                var text = field.IsMultiline
+                    ? await mergeText(field, before)
+                    : new("", "", "", [(typed.Shown, field.Shown)]);
                 merged.Add((field.Name, field.IsMultiline ? text.Both : typed.Values));
                 conflicts.AddRange(text.Places.IsEmpty ? [] : [(field, text)]);
             }
@@ -71,6 +83,12 @@ internal static class FormMerge
     /// neither tags nor the kind of a centre, and send <c>skribenter</c> if they choose the writers of a section.
     /// </summary>
     private static bool HasBoxesWithoutDigest(DeskRequest request, Form stored, Field field) =>
-        request.Has(stored.VersionName) && !request.Has(Base)
-            && field.Name switch { "emneord" or "regionalt" => false, "skriver" => request.Has("skribenter"), _ => true };
+        request.Has(stored.VersionName)
+        && !request.Has(Base)
+        && field.Name switch
+        {
+            "emneord" or "regionalt" => false,
+            "skriver" => request.Has("skribenter"),
+            _ => true,
+        };
 }

@@ -12,11 +12,20 @@ namespace NetworkBackend.Web.Desk.Forms;
 /// <param name="form">What it edits, if several people can.</param>
 /// <param name="restored">The unsaved text to show in it.</param>
 /// <param name="onRegistered">Renders the form again.</param>
-public sealed class FormState(DeskContext at, string? key, string action, Form? form, UnsavedText? restored, Action onRegistered)
+public sealed class FormState(
+    DeskContext at,
+    string? key,
+    string action,
+    Form? form,
+    UnsavedText? restored,
+    Action onRegistered
+)
 {
     private readonly OrderedDictionary<string, Field> inputs = [];
 
-    private readonly Dictionary<string, TypedField> typed = (restored?.Fields ?? []).Where(FormOrigin.IsKept).ToDictionary(it => it.Name);
+    private readonly Dictionary<string, TypedField> typed = (restored?.Fields ?? [])
+        .Where(FormOrigin.IsKept)
+        .ToDictionary(it => it.Name);
 
     internal DeskContext At => at;
 
@@ -25,10 +34,12 @@ public sealed class FormState(DeskContext at, string? key, string action, Form? 
     internal UnsavedText? Restored => restored;
 
     /// <summary>True if the page answers this form, and it was not saved.</summary>
-    internal bool IsSent => at.Forms.Sent is { } sent ? sent.Form == key : at.Form.Count > 0 && action.Split('?')[0] == at.Forms.Path;
+    internal bool IsSent =>
+        at.Forms.Sent is { } sent ? sent.Form == key : at.Form.Count > 0 && action.Split('?')[0] == at.Forms.Path;
 
     /// <summary>Further unsaved texts of this form, newest first.</summary>
-    internal IEnumerable<UnsavedText> OtherTexts => at.Forms.Unsaved.Where(it => HasInput && it.Of.Form == key && it.Of != restored?.Of);
+    internal IEnumerable<UnsavedText> OtherTexts =>
+        at.Forms.Unsaved.Where(it => HasInput && it.Of.Form == key && it.Of != restored?.Of);
 
     /// <summary>True if the form shows unsaved text that differs from what is stored.</summary>
     internal bool ShowsUnsaved => HasInput && typed.Values.Any(Differs);
@@ -38,16 +49,32 @@ public sealed class FormState(DeskContext at, string? key, string action, Form? 
         inputs.Values.Where(it => it.Type != InputType.Hidden && it.Shown.Length > 0 && OutdatedBase(it) is not null);
 
     /// <summary>Unsaved text for which the form has no input any more.</summary>
-    internal IEnumerable<string> WithoutInput => FormOrigin.TextsIn(typed.Values.Where(it => !inputs.ContainsKey(it.Name)));
+    internal IEnumerable<string> WithoutInput =>
+        FormOrigin.TextsIn(typed.Values.Where(it => !inputs.ContainsKey(it.Name)));
 
     /// <summary>The digests that saving merges with. Unsaved text is based on what was stored when it was typed.</summary>
-    internal string MergeBase => IsSent && at.Form.TryGetValue(FormMerge.Base, out var sent) ? sent.ToString()
-        : FormMerge.BaseOf(form!.Fields, it => it.Inputs.Select(OutdatedBase).OfType<string>().FirstOrDefault());
+    internal string MergeBase =>
+        IsSent && at.Form.TryGetValue(FormMerge.Base, out var sent)
+            ? sent.ToString()
+            : FormMerge.BaseOf(form!.Fields, it => it.Inputs.Select(OutdatedBase).OfType<string>().FirstOrDefault());
 
     /// <summary>The value of the hidden field that describes the form; null if nothing can be typed, or nothing is kept.</summary>
-    internal FormOrigin? Origin => key is null || !HasInput ? null : new(
-        at.Forms.Page ?? action.Split('?')[0], key, restored is null ? null : new(restored.Of.Number, restored.Version),
-        [.. inputs.Values.Select(it => new FieldBefore(it.Name, FormOrigin.IsText(it), DigestBefore(it), it.IsChoice))]);
+    internal FormOrigin? Origin =>
+        key is null || !HasInput
+            ? null
+            : new(
+                at.Forms.Page ?? action.Split('?')[0],
+                key,
+                restored is null ? null : new(restored.Of.Number, restored.Version),
+                [
+                    .. inputs.Values.Select(it => new FieldBefore(
+                        it.Name,
+                        FormOrigin.IsText(it),
+                        DigestBefore(it),
+                        it.IsChoice
+                    )),
+                ]
+            );
 
     private bool HasInput => inputs.Values.Any(it => it.Type != InputType.Hidden);
 
@@ -55,12 +82,17 @@ public sealed class FormState(DeskContext at, string? key, string action, Form? 
     internal StringValues Register(Field input, Fold? fold)
     {
         inputs[input.Name] = inputs.TryGetValue(input.Name, out var first)
-            ? first with { Values = StringValues.Concat(first.Values, input.Values) } : input;
+            ? first with
+            {
+                Values = StringValues.Concat(first.Values, input.Values),
+            }
+            : input;
         at.Forms.Rendered.Add(key);
         onRegistered();
 
         var shown = ValuesOf(input);
-        var own = input.Options.IsEmpty || input.HasPicker ? shown : input.Options.Select(it => it.Value).Intersect(shown);
+        var own =
+            input.Options.IsEmpty || input.HasPicker ? shown : input.Options.Select(it => it.Value).Intersect(shown);
         if (!FormOrigin.IsBase(input.Name) && Digests.OfInput(own) != Digests.OfInput(input.Values))
         {
             fold?.Reveal();
@@ -83,14 +115,22 @@ public sealed class FormState(DeskContext at, string? key, string action, Form? 
 
     /// <summary>An input counts as changed for as long as it differs from what it had when the person began.</summary>
     private string DigestBefore(Field input) =>
-        typed.GetValueOrDefault(input.Name)?.Before ?? (form is null ? SentDigest(input) : null) ?? Digests.OfInput(input.Values);
+        typed.GetValueOrDefault(input.Name)?.Before
+        ?? (form is null ? SentDigest(input) : null)
+        ?? Digests.OfInput(input.Values);
 
-    private string? SentDigest(Field input) => IsSent ? at.Forms.Sent?.Fields.FirstOrDefault(it => it.Name == input.Name)?.Digest : null;
+    private string? SentDigest(Field input) =>
+        IsSent ? at.Forms.Sent?.Fields.FirstOrDefault(it => it.Name == input.Name)?.Digest : null;
 
-    private bool Differs(TypedField unsaved) => !FormOrigin.IsBase(unsaved.Name)
-        && Digests.OfInput(unsaved.Values) != Digests.OfInput(inputs.GetValueOrDefault(unsaved.Name)?.Values ?? default);
+    private bool Differs(TypedField unsaved) =>
+        !FormOrigin.IsBase(unsaved.Name)
+        && Digests.OfInput(unsaved.Values)
+            != Digests.OfInput(inputs.GetValueOrDefault(unsaved.Name)?.Values ?? default);
 
     private string? OutdatedBase(Field input) =>
-        typed.TryGetValue(input.Name, out var unsaved) && unsaved.Before != Digests.OfInput(input.Values)
-            && !input.Translations.Any(it => Digests.OfInput([it]) == unsaved.Before) ? unsaved.Before : null;
+        typed.TryGetValue(input.Name, out var unsaved)
+        && unsaved.Before != Digests.OfInput(input.Values)
+        && !input.Translations.Any(it => Digests.OfInput([it]) == unsaved.Before)
+            ? unsaved.Before
+            : null;
 }

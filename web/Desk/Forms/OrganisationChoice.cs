@@ -27,15 +27,23 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
 
     /// <summary>The options of a field. They keep their order, on which the digest of unsaved input depends.</summary>
     public static async Task<ImmutableArray<OrganisationChoice>> Load(
-        DeskContext at, Field field, IEnumerable<string?> chosen)
+        DeskContext at,
+        Field field,
+        IEnumerable<string?> chosen
+    )
     {
         var unattended = await at.Grains.UpdateQueries.Unattended([.. at.Site.Names.Keys], CancellationToken.None);
         var marked = unattended.Select(it => it.Value).ToHashSet();
         var regional = at.OtherRegionalCentres.ToHashSet();
         var members = at.Partners.Select(it => it.Value).ToHashSet();
-        var all = field.Options
-            .Select(it => new OrganisationChoice(
-                it.Value, it.Label, regional.Contains(it.Value), members.Contains(it.Value), marked.Contains(it.Value)))
+        var all = field
+            .Options.Select(it => new OrganisationChoice(
+                it.Value,
+                it.Label,
+                regional.Contains(it.Value),
+                members.Contains(it.Value),
+                marked.Contains(it.Value)
+            ))
             .ToList();
 
         var likely = MostLikelyFirst(at, all, await RecentPartners(at)).Take(MostSuggestions);
@@ -52,7 +60,10 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
     }
 
     private static IEnumerable<OrganisationChoice> MostLikelyFirst(
-        DeskContext at, List<OrganisationChoice> all, List<OrganisationId> recent)
+        DeskContext at,
+        List<OrganisationChoice> all,
+        List<OrganisationId> recent
+    )
     {
         if (at.IsExample)
         {
@@ -64,7 +75,8 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
         var region = own?.Region;
         var neighbours = at.Site.Centres.Where(it => region is not null && it.Profile.Region == region);
         var known = recent.Concat(neighbours.Select(it => it.Id));
-        return all.Where(it => it.IsRegional).Take(MostRegional)
+        return all.Where(it => it.IsRegional)
+            .Take(MostRegional)
             .Union(all.Where(it => it.Name == $"{own?.Place} kommune"))
             .Union(known.Join(all, it => it.Value, it => it.Id, (_, choice) => choice))
             .Union(all.OrderBy(it => it.IsUnattended));
@@ -80,7 +92,13 @@ internal sealed record OrganisationChoice(string Id, string Name, bool IsRegiona
 
         Selection selection = at.IsMember ? new() { Members = [own] } : new() { Centres = [own] };
         var filter = UpdateFilter.Published with { Selection = selection };
-        var updates = await at.Grains.UpdateQueries.List(at.By, filter, before: null, RecentUpdates, CancellationToken.None);
+        var updates = await at.Grains.UpdateQueries.List(
+            at.By,
+            filter,
+            before: null,
+            RecentUpdates,
+            CancellationToken.None
+        );
         return [.. updates.SelectMany(it => it.Update.Centres).Select(it => it.Id)];
     }
 }

@@ -16,12 +16,15 @@ internal sealed class HelpPages(PageRenderer renderer) : IDeskSection
     /// <param name="here">Its path, or that of the menu's entry that it belongs to.</param>
     public static string AddressFor(DeskContext at, string here)
     {
-        var entry = DeskMenuEntry.All.Where(it => here.StartsWith($"{at.Home}{it.Path}", StringComparison.Ordinal)).MaxBy(it => it.Path.Length);
+        var entry = DeskMenuEntry
+            .All.Where(it => here.StartsWith($"{at.Home}{it.Path}", StringComparison.Ordinal))
+            .MaxBy(it => it.Path.Length);
         return $"{at.Home}/hjelp{(entry is null ? "" : $"#{AnchorOf(entry)}")}";
     }
 
     /// <summary>The id of an entry's part on the page.</summary>
-    public static string AnchorOf(DeskMenuEntry entry) => entry.Path.Length == 0 ? "oppgaver" : entry.Path[1..].Replace('/', '-');
+    public static string AnchorOf(DeskMenuEntry entry) =>
+        entry.Path.Length == 0 ? "oppgaver" : entry.Path[1..].Replace('/', '-');
 
     /// <summary>The id of a topic of that part, counted from 0.</summary>
     public static string AnchorOf(DeskMenuEntry entry, int topic) => $"{AnchorOf(entry)}-{topic + 1}";

@@ -24,7 +24,10 @@ namespace NetworkBackend.Web.Desk.Layout;
 public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, OrganisationId? Organisation)
 {
     /// <summary>The path of the caller's start page.</summary>
-    public string Home => Organisation is { } organisation ? $"/desk/{organisation}" : By.IsOperator ? DeskLinks.Operation : Site.Links.Front;
+    public string Home =>
+        Organisation is { } organisation ? $"/desk/{organisation}"
+        : By.IsOperator ? DeskLinks.Operation
+        : Site.Links.Front;
 
     /// <summary>The organisation's name; the site's name on pages without an organisation.</summary>
     public string Name => Organisation is { } organisation ? Site.NameOf(organisation) : Site.SiteName;
@@ -45,10 +48,12 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     public string LanguageOfNewText => Words.IsEnglish ? Words.Language : WrittenLanguage;
 
     /// <summary>The text that stands for something in lists: the English one at the English desk, otherwise the first.</summary>
-    internal UpdateText? TextOf(ImmutableArray<UpdateText> texts) => Languages.Choose(texts, Words.IsEnglish ? "en" : null, it => it.Language);
+    internal UpdateText? TextOf(ImmutableArray<UpdateText> texts) =>
+        Languages.Choose(texts, Words.IsEnglish ? "en" : null, it => it.Language);
 
     /// <inheritdoc cref="TextOf(ImmutableArray{UpdateText})"/>
-    internal EntryText? TextOf(ImmutableArray<EntryText> texts) => Languages.Choose(texts, Words.IsEnglish ? "en" : null);
+    internal EntryText? TextOf(ImmutableArray<EntryText> texts) =>
+        Languages.Choose(texts, Words.IsEnglish ? "en" : null);
 
     /// <summary>True if the caller may manage the organisation's people.</summary>
     public bool MayLead => Organisation is { } organisation && By.MayLead(organisation);
@@ -87,28 +92,33 @@ public sealed record DeskContext(SiteContext Site, DeskWords Words, Caller By, O
     internal bool IsExample => Organisation is { } own && Site.IsExample(own);
 
     /// <summary>The other centres as options of a form: an example's fellow examples, then the regional ones.</summary>
-    internal IEnumerable<(string Value, string Label)> OtherCentres => Site.Centres
-        .Where(it => it.Id != Organisation)
-        .OrderByDescending(it => IsExample && Site.IsExample(it.Id))
-        .ThenBy(it => it.Profile.Kind)
-        .ThenBy(it => it.Profile.Name, NorwegianOrder.Names)
-        .Select(it => (it.Id.Value, it.Profile.Name));
+    internal IEnumerable<(string Value, string Label)> OtherCentres =>
+        Site
+            .Centres.Where(it => it.Id != Organisation)
+            .OrderByDescending(it => IsExample && Site.IsExample(it.Id))
+            .ThenBy(it => it.Profile.Kind)
+            .ThenBy(it => it.Profile.Name, NorwegianOrder.Names)
+            .Select(it => (it.Id.Value, it.Profile.Name));
 
     /// <summary>The other organisations that are no centres, as options of a form.</summary>
-    internal IEnumerable<(string Value, string Label)> Partners => Site.Partners.Where(it => it.Id != Organisation).Select(it => (it.Id.Value, it.Name));
+    internal IEnumerable<(string Value, string Label)> Partners =>
+        Site.Partners.Where(it => it.Id != Organisation).Select(it => (it.Id.Value, it.Name));
 
     /// <summary>All other organisations, as options of a form.</summary>
     internal IEnumerable<(string Value, string Label)> OtherOrganisations => OtherCentres.Concat(Partners);
 
     /// <summary>The ids of the other regional centres.</summary>
-    internal IEnumerable<string> OtherRegionalCentres => Site.Centres
-        .Where(it => it.Id != Organisation && it.Profile.Kind == CentreKind.Regional)
-        .Select(it => it.Id.Value);
+    internal IEnumerable<string> OtherRegionalCentres =>
+        Site
+            .Centres.Where(it => it.Id != Organisation && it.Profile.Kind == CentreKind.Regional)
+            .Select(it => it.Id.Value);
 
-    internal CentreContact? ContactOf(OrganisationId? centre) => Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile.Contact;
+    internal CentreContact? ContactOf(OrganisationId? centre) =>
+        Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile.Contact;
 
     /// <summary>An id of the person in the browser's storage, so that it shows nobody else's text; empty for the public.</summary>
-    public string Writer => (By.Person?.Value ?? By.Key?.Value) is { } who && By.Role != Role.None ? Digests.Of(who, length: 16) : "";
+    public string Writer =>
+        (By.Person?.Value ?? By.Key?.Value) is { } who && By.Role != Role.None ? Digests.Of(who, length: 16) : "";
 
     /// <summary>True if the browser must drop the submitted form from its history.</summary>
     public bool ForgetsForm { get; init; }

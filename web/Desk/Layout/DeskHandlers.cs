@@ -7,18 +7,28 @@ namespace NetworkBackend.Web.Desk.Layout;
 internal delegate Task<DeskResponse> DeskHandler(DeskRequest request, CancellationToken cancellation);
 
 /// <summary>Reads what a path names; null if it does not exist, or is not the caller's.</summary>
-internal delegate Task<T?> Finder<T>(DeskRequest request, CancellationToken cancellation) where T : class;
+internal delegate Task<T?> Finder<T>(DeskRequest request, CancellationToken cancellation)
+    where T : class;
 
 /// <summary>Handlers for paths that name something. If it is not found, they lead to the list that it would be in.</summary>
 internal static class DeskHandlers
 {
-    public static DeskHandler With<T>(Finder<T> find, Func<DeskRequest, T, CancellationToken, Task<DeskResponse>> answer) where T : class =>
+    public static DeskHandler With<T>(
+        Finder<T> find,
+        Func<DeskRequest, T, CancellationToken, Task<DeskResponse>> answer
+    )
+        where T : class =>
         async (request, cancellation) =>
-            await find(request, cancellation) is { } found ? await answer(request, found, cancellation) : request.ToSection();
+            await find(request, cancellation) is { } found
+                ? await answer(request, found, cancellation)
+                : request.ToSection();
 
-    public static DeskHandler With<TId>(Func<DeskRequest, TId, CancellationToken, Task<DeskResponse>> answer) where TId : struct, IId<TId> =>
-        async (request, cancellation) => request.Id<TId>() is { } id ? await answer(request, id, cancellation) : request.ToSection();
+    public static DeskHandler With<TId>(Func<DeskRequest, TId, CancellationToken, Task<DeskResponse>> answer)
+        where TId : struct, IId<TId> =>
+        async (request, cancellation) =>
+            request.Id<TId>() is { } id ? await answer(request, id, cancellation) : request.ToSection();
 
-    public static DeskHandler Shows<TPage, T>(this PageRenderer renderer, Finder<T> find) where TPage : DeskPageOf<T> where T : class =>
-        With(find, (request, model, _) => renderer.Desk<TPage>(request.At, model));
+    public static DeskHandler Shows<TPage, T>(this PageRenderer renderer, Finder<T> find)
+        where TPage : DeskPageOf<T>
+        where T : class => With(find, (request, model, _) => renderer.Desk<TPage>(request.At, model));
 }

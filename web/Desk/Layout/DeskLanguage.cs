@@ -15,7 +15,9 @@ internal sealed record DeskLanguage(string? Chosen, string OfBrowser)
 
     /// <summary>Adds a language to a URL without a fragment; null adds nothing.</summary>
     public static string AddTo(string address, string? language) =>
-        language is null ? address : $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{Parameter}={language}";
+        language is null
+            ? address
+            : $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{Parameter}={language}";
 
     /// <summary>Returns the language for somebody who is signed in, and stores it if they have just chosen it.</summary>
     public async Task<string> Resolve(Caller by, IGrainFactory grains, CancellationToken cancellation)

@@ -81,10 +81,13 @@ public abstract class DeskComponent : ComponentBase
     /// characters, such as <c>&amp;#x96;</c>, as other characters.
     /// </summary>
     internal static MarkupString Verbatim(string? text) =>
-        new("\n" + text?.Replace("&", "&amp;", StringComparison.Ordinal).Replace("<", "&lt;", StringComparison.Ordinal));
+        new(
+            "\n" + text?.Replace("&", "&amp;", StringComparison.Ordinal).Replace("<", "&lt;", StringComparison.Ordinal)
+        );
 
     /// <summary>Returns the submitted value when a form is shown again after an error, else the stored one.</summary>
-    protected string? Value(string name, string? stored = null) => At.Form.TryGetValue(name, out var typed) ? typed.ToString() : stored;
+    protected string? Value(string name, string? stored = null) =>
+        At.Form.TryGetValue(name, out var typed) ? typed.ToString() : stored;
 
     /// <summary>The submitted number, or else the stored one.</summary>
     protected string? Value(string name, int? stored) => Value(name, stored?.ToString(CultureInfo.InvariantCulture));

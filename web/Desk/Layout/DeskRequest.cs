@@ -44,7 +44,13 @@ public sealed class FieldTooLongException(int most, bool isList = false) : Excep
 /// <param name="Device">The browser's <c>User-Agent</c>.</param>
 /// <param name="Sessions">The sessions of this browser.</param>
 public sealed record DeskRequest(
-    DeskContext At, string Path, IReadOnlyDictionary<string, string> Values, IQueryCollection Query, string Device, IReadOnlyList<BrowserSession> Sessions)
+    DeskContext At,
+    string Path,
+    IReadOnlyDictionary<string, string> Values,
+    IQueryCollection Query,
+    string Device,
+    IReadOnlyList<BrowserSession> Sessions
+)
 {
     private const string FormNumberField = "nr";
     private const int ShortestFormNumber = 16;
@@ -59,14 +65,18 @@ public sealed record DeskRequest(
     /// <summary>Returns the request with other values; a field without any is removed. Its commands stay the same.</summary>
     public DeskRequest WithFields(params IEnumerable<(string Name, StringValues Values)> fields)
     {
-        var all = Form.Select(it => (Name: it.Key, Values: it.Value)).Concat(fields).GroupBy(it => it.Name, (_, same) => same.Last());
+        var all = Form.Select(it => (Name: it.Key, Values: it.Value))
+            .Concat(fields)
+            .GroupBy(it => it.Name, (_, same) => same.Last());
         FormCollection form = new(all.Where(it => it.Values.Count > 0).ToDictionary(), Form.Files);
         return this with { At = At with { Form = form }, Sent = Sent ?? Form };
     }
 
     /// <summary>Redirects to the list that the page belongs to, such as <c>/desk/sagatun/saker</c>, or else to the tasks.</summary>
     public DeskResponse ToSection() =>
-        DeskResponse.To(Path.Split('/') is [_, _, _, not "versjoner" and var section, _, ..] ? $"{At.Home}/{section}" : At.Home);
+        DeskResponse.To(
+            Path.Split('/') is [_, _, _, not "versjoner" and var section, _, ..] ? $"{At.Home}/{section}" : At.Home
+        );
 
     /// <summary>The value of the button that was pressed; empty for none.</summary>
     public string Button => Text("knapp");
@@ -90,23 +100,28 @@ public sealed record DeskRequest(
     public Caller By => At.By;
 
     /// <summary>The organisation that the page belongs to.</summary>
-    public OrganisationId Organisation => At.Organisation ?? throw new InvalidOperationException("the page is no organisation's");
+    public OrganisationId Organisation =>
+        At.Organisation ?? throw new InvalidOperationException("the page is no organisation's");
 
-    private static int? NumberIn(string? text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
+    private static int? NumberIn(string? text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Parses an id in the path; null if it is invalid.</summary>
-    public TId? Id<TId>(string name = "id") where TId : struct, IId<TId> => TId.TryFrom(Values.GetValueOrDefault(name), out var id) ? id : null;
+    public TId? Id<TId>(string name = "id")
+        where TId : struct, IId<TId> => TId.TryFrom(Values.GetValueOrDefault(name), out var id) ? id : null;
 
     /// <summary>Returns a field as typed, with line feeds; empty if it is missing.</summary>
     /// <exception cref="FieldTooLongException">The field is too long.</exception>
     public string Text(string name, int longest = 200_000)
     {
-        var text = Form[name].FirstOrDefault()?.ReplaceLineEndings("\n").Replace("\0", "", StringComparison.Ordinal) ?? "";
+        var text = Form[name].FirstOrDefault()?.ReplaceLineEndings("\n").Replace("\0", "", StringComparison.Ordinal)
+            ?? "";
         return text.Length <= longest ? text : throw new FieldTooLongException(longest);
     }
 
     /// <summary>Returns a field without surrounding white space; null if it is empty.</summary>
-    public string? TextOrNull(string name, int longest = 200_000) => Text(name, longest).Trim() is { Length: > 0 } text ? text : null;
+    public string? TextOrNull(string name, int longest = 200_000) =>
+        Text(name, longest).Trim() is { Length: > 0 } text ? text : null;
 
     /// <summary>Returns a field as a single line without surrounding white space.</summary>
     /// <exception cref="FieldTooLongException">The field is too long.</exception>
@@ -114,26 +129,34 @@ public sealed record DeskRequest(
         string.Concat(OlderCharacters.Replaced(Text(name, longest)).Select(it => char.IsControl(it) ? ' ' : it)).Trim();
 
     /// <summary>Returns a field as a single line, by default up to 200 characters; null if it is empty.</summary>
-    public string? LineOrNull(string name, int longest = 200) => Line(name, longest) is { Length: > 0 } line ? line : null;
+    public string? LineOrNull(string name, int longest = 200) =>
+        Line(name, longest) is { Length: > 0 } line ? line : null;
 
     /// <summary>Returns a URL, and adds <c>https://</c> before a host name; null if the field is empty.</summary>
     public string? Address(string name, int longest = 2000) =>
         LineOrNull(name, longest) is { } typed ? Forms.TypedAddress.WithScheme(typed) : null;
 
     /// <summary>Returns an e-mail address without what came along when it was pasted; null if the field is empty.</summary>
-    public string? Email(string name) => LineOrNull(name, LongestPastedAddress) is { } typed ? EmailAddress.Clean(typed) : null;
+    public string? Email(string name) =>
+        LineOrNull(name, LongestPastedAddress) is { } typed ? EmailAddress.Clean(typed) : null;
 
     /// <summary>True if somebody typed something that cannot be an e-mail address. The form should ask back.</summary>
-    public bool HasImpossibleEmail(string name) => !IsUnchanged(name) && Email(name) is { } address && !EmailAddress.IsPossible(address);
+    public bool HasImpossibleEmail(string name) =>
+        !IsUnchanged(name) && Email(name) is { } address && !EmailAddress.IsPossible(address);
 
     /// <summary>Returns a list with one element per line, without empty lines and duplicates.</summary>
     /// <exception cref="FieldTooLongException">A line is too long, or there are too many.</exception>
     public ImmutableArray<string> Lines(string name, int longest = 200, int most = 100)
     {
-        ImmutableArray<string> lines = [
-            .. Text(name).Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Distinct(StringComparer.Ordinal)];
-        return lines.Any(it => it.Length > longest) ? throw new FieldTooLongException(longest) : lines.Length > most
-            ? throw new FieldTooLongException(most, isList: true) : lines;
+        ImmutableArray<string> lines =
+        [
+            .. Text(name)
+                .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+                .Distinct(StringComparer.Ordinal),
+        ];
+        return lines.Any(it => it.Length > longest) ? throw new FieldTooLongException(longest)
+            : lines.Length > most ? throw new FieldTooLongException(most, isList: true)
+            : lines;
     }
 
     /// <summary>Returns a whole number; null if it is invalid.</summary>
@@ -144,15 +167,24 @@ public sealed record DeskRequest(
 
     /// <summary>Returns a <c>datetime-local</c> value as local time in Norway; null if it is invalid.</summary>
     public Moment? Time(string name) =>
-        DateTime.TryParseExact(Text(name), "yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var local) ? new Moment(null, local)
+        DateTime.TryParseExact(
+            Text(name),
+            "yyyy-MM-dd'T'HH:mm",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var local
+        )
+            ? new Moment(null, local)
             : null;
 
     /// <summary>Returns one of several options; the default if it is invalid.</summary>
-    public TChoice Choice<TChoice>(string name, TChoice otherwise) where TChoice : struct, Enum =>
+    public TChoice Choice<TChoice>(string name, TChoice otherwise)
+        where TChoice : struct, Enum =>
         Enum.TryParse<TChoice>(Text(name), out var chosen) && Enum.IsDefined(chosen) ? chosen : otherwise;
 
     /// <summary>Returns the ticked values of an enum.</summary>
-    public ImmutableArray<T> Choices<T>(string name, Func<T, string>? value = null) where T : struct, Enum =>
+    public ImmutableArray<T> Choices<T>(string name, Func<T, string>? value = null)
+        where T : struct, Enum =>
         [.. Enum.GetValues<T>().Where(it => Form[name].Contains(value?.Invoke(it) ?? it.ToString()))];
 
     /// <summary>Returns the other organisations that are ticked, centres first.</summary>
@@ -175,20 +207,26 @@ public sealed record DeskRequest(
         [.. At.Site.Partners.Select(it => it.Id).Where(it => it != Organisation && Form[name].Contains(it.Value))];
 
     /// <summary>Returns a participant's name with e-mail address or telephone number, from the fields <c>navn</c> and <c>kontakt</c>.</summary>
-    public RegistrantDetails Registrant() => Text("kontakt").Contains('@', StringComparison.Ordinal)
-        ? new(Line("navn", RegistrantDetailsLimits.Name), Email("kontakt"), null, null, null)
-        : new(Line("navn", RegistrantDetailsLimits.Name), null, LineOrNull("kontakt", 254), null, null);
+    public RegistrantDetails Registrant() =>
+        Text("kontakt").Contains('@', StringComparison.Ordinal)
+            ? new(Line("navn", RegistrantDetailsLimits.Name), Email("kontakt"), null, null, null)
+            : new(Line("navn", RegistrantDetailsLimits.Name), null, LineOrNull("kontakt", 254), null, null);
 
     /// <summary>
     /// Returns a participant's corrected details, from the fields <c>navn</c>, <c>epost</c>, <c>telefon</c> and <c>merknad</c>. Empty fields are cleared.
     /// An address or number that was not touched is left out: somebody else can have corrected it meanwhile, and the wrong one would get the link.
     /// </summary>
-    public RegistrantDetails CorrectedRegistrant() => new(
-        Name: Line("navn", RegistrantDetailsLimits.Name),
-        Email: IsUnchanged("epost") ? null : Email("epost") ?? "",
-        Phone: IsUnchanged("telefon") ? null : Line("telefon", RegistrantDetailsLimits.Phone),
-        Note: Text("merknad", RegistrantDetailsLimits.Note).Trim(),
-        ExternalId: null) { Answers = Answers() };
+    public RegistrantDetails CorrectedRegistrant() =>
+        new(
+            Name: Line("navn", RegistrantDetailsLimits.Name),
+            Email: IsUnchanged("epost") ? null : Email("epost") ?? "",
+            Phone: IsUnchanged("telefon") ? null : Line("telefon", RegistrantDetailsLimits.Phone),
+            Note: Text("merknad", RegistrantDetailsLimits.Note).Trim(),
+            ExternalId: null
+        )
+        {
+            Answers = Answers(),
+        };
 
     /// <summary>The number of people in a registration; null if none is given.</summary>
     public int? Party => Number("antall") is > 0 and var people ? people : null;
@@ -199,8 +237,17 @@ public sealed record DeskRequest(
     /// <summary>
     /// Returns the answers to an activity's questions, from the fields <c>mat</c>, <c>overnatting</c> and <c>transport</c>. Missing fields keep their answers.
     /// </summary>
-    public SignUpAnswers Answers() => new(
-        Has("mat") ? Line("mat") : null, Text("overnatting") switch { "ja" => true, "nei" => false, _ => null }, Has("transport") ? Line("transport") : null);
+    public SignUpAnswers Answers() =>
+        new(
+            Has("mat") ? Line("mat") : null,
+            Text("overnatting") switch
+            {
+                "ja" => true,
+                "nei" => false,
+                _ => null,
+            },
+            Has("transport") ? Line("transport") : null
+        );
 
     /// <summary>
     /// True if the form has the random number of our own forms. Without it, two people who send the same would count as one, and get the same private link.
@@ -230,19 +277,32 @@ public sealed record DeskRequest(
     public Command Command(string step = "", long? expected = null) => new(By, $"{Digest()}{step}", "desk", expected);
 
     /// <summary>Returns an id for a resource that the form creates. The same form always gives the same id.</summary>
-    public TId Made<TId>(string prefix, string step = "") where TId : struct, IId<TId> =>
-        TId.TryFrom($"{prefix}-{Digest(step)[..24]}", out var id) ? id : throw new InvalidOperationException("made an id of the wrong form");
+    public TId Made<TId>(string prefix, string step = "")
+        where TId : struct, IId<TId> =>
+        TId.TryFrom($"{prefix}-{Digest(step)[..24]}", out var id)
+            ? id
+            : throw new InvalidOperationException("made an id of the wrong form");
 
     /// <summary>Returns a new random id.</summary>
-    public static string NewId(string prefix) => $"{prefix}-{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 24)}";
+    public static string NewId(string prefix) =>
+        $"{prefix}-{RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 24)}";
 
     /// <summary>Returns a digest of the form and its content, which identifies the submission.</summary>
     public string Digest(string step = "")
     {
         var sent = Sent ?? Form;
-        var fields = sent.OrderBy(it => it.Key, StringComparer.Ordinal).Select(it => $"{it.Key}={string.Join('\u001f', it.Value.ToArray())}");
+        var fields = sent.OrderBy(it => it.Key, StringComparer.Ordinal)
+            .Select(it => $"{it.Key}={string.Join('\u001f', it.Value.ToArray())}");
         var files = Form.Files.Select(it => string.Create(CultureInfo.InvariantCulture, $"{it.Name}={it.Length}"));
         return Convert.ToHexStringLower(
-            SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', [By.Key?.Value, Path, Form[FormNumberField].ToString(), step, .. fields, .. files]))));
+            SHA256.HashData(
+                Encoding.UTF8.GetBytes(
+                    string.Join(
+                        '\n',
+                        [By.Key?.Value, Path, Form[FormNumberField].ToString(), step, .. fields, .. files]
+                    )
+                )
+            )
+        );
     }
 }

@@ -63,9 +63,13 @@ public sealed record DeskResponse
     /// <summary>Returns HTML documents of one kind as a page to print. It has no script, so a line above says how, and leads back.</summary>
     internal static DeskResponse ToPrint(IEnumerable<ImmutableArray<byte>> documents, string back, DeskWords words)
     {
-        var parts = documents.Select(it => Encoding.UTF8.GetString(it.AsSpan()).Split(["<body>", "</body>"], StringSplitOptions.None)).ToArray();
+        var parts = documents
+            .Select(it => Encoding.UTF8.GetString(it.AsSpan()).Split(["<body>", "</body>"], StringSplitOptions.None))
+            .ToArray();
         var page = $$$"""
-            {{{parts[0][0]}}}<body><style>@media print {.back {display: none}} main + header {break-before: page}</style>
+            {{{parts[0][
+                0
+            ]}}}<body><style>@media print {.back {display: none}} main + header {break-before: page}</style>
             <p class="back"><a href="{{{back}}}">{{{words.Back}}}</a> · {{{words.PrintFromMenu}}}</p>
             {{{string.Concat(parts.Select(it => it[1]))}}}</body></html>
             """;
@@ -74,7 +78,11 @@ public sealed record DeskResponse
 
     /// <summary>Returns the options of a WebAuthn request.</summary>
     internal static DeskResponse Of(PasskeyChallenge question) =>
-        new() { Page = $$"""{"attempt":"{{question.Attempt}}","options":{{question.Options}}}""", MediaType = "application/json" };
+        new()
+        {
+            Page = $$"""{"attempt":"{{question.Attempt}}","options":{{question.Options}}}""",
+            MediaType = "application/json",
+        };
 
     /// <summary>Redirects to another page.</summary>
     /// <param name="address">The path.</param>
@@ -82,7 +90,9 @@ public sealed record DeskResponse
     public static DeskResponse To(string address, string? done = null) =>
         new()
         {
-            RedirectTo = done is null ? address : $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{DoneParameter}={done}",
+            RedirectTo = done is null
+                ? address
+                : $"{address}{(address.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{DoneParameter}={done}",
             HasSaved = done is not null,
         };
 

@@ -15,8 +15,21 @@ internal sealed class DeskFiles(IGrainFactory grains) : IDeskSection
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
     {
-        int? number = int.TryParse(it.Query[FileUrls.Version], NumberStyles.None, CultureInfo.InvariantCulture, out var wanted) ? wanted : null;
-        return it.Id<FileId>() is { } id && await grains.FileQueries.Serve(it.By, id, number, cancellation) is { } file ? new() { Attached = file }
-            : new() { Page = "", MediaType = "text/plain", Status = 404 };
+        int? number = int.TryParse(
+            it.Query[FileUrls.Version],
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var wanted
+        )
+            ? wanted
+            : null;
+        return it.Id<FileId>() is { } id && await grains.FileQueries.Serve(it.By, id, number, cancellation) is { } file
+            ? new() { Attached = file }
+            : new()
+            {
+                Page = "",
+                MediaType = "text/plain",
+                Status = 404,
+            };
     }
 }

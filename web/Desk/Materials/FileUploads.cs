@@ -49,7 +49,8 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     private const string InPlaceOf = "fil-for-";
 
     /// <summary>The id of the new version that a form was sent with; <paramref name="id"/> if it has none.</summary>
-    public static string NewestOf(IFormCollection form, string id) => form[$"{InPlaceOf}{id}"].FirstOrDefault() is { Length: > 0 } newer ? newer : id;
+    public static string NewestOf(IFormCollection form, string id) =>
+        form[$"{InPlaceOf}{id}"].FirstOrDefault() is { Length: > 0 } newer ? newer : id;
 
     /// <summary>True for the fields of a form that send files to be stored as they arrive.</summary>
     public static bool IsOne(string field) => field == New || field.StartsWith(NewVersion, StringComparison.Ordinal);
@@ -61,7 +62,12 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     /// <param name="time">Shared by the files of the form.</param>
     /// <param name="cancellation">Stops receiving.</param>
     public async Task<KeyValuePair<string, StringValues>> Take(
-        Caller by, OrganisationId organisation, SentFile sent, ReadingTime time, CancellationToken cancellation)
+        Caller by,
+        OrganisationId organisation,
+        SentFile sent,
+        ReadingTime time,
+        CancellationToken cancellation
+    )
     {
         try
         {
@@ -74,21 +80,32 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     }
 
     /// <summary>Returns the files after a form. What others added or removed since it was opened stays so.</summary>
-    public static async Task<ImmutableArray<AttachedFile>> Chosen(DeskContext at, ImmutableArray<AttachedFile> now, CancellationToken cancellation)
+    public static async Task<ImmutableArray<AttachedFile>> Chosen(
+        DeskContext at,
+        ImmutableArray<AttachedFile> now,
+        CancellationToken cancellation
+    )
     {
         ImmutableArray<FileId> ids =
         [
             .. from text in at.Form[Ids]
-               where !at.Form[Removed].Contains(text)
-               let id = FileId.TryFrom(NewestOf(at.Form, text ?? ""), out var known) ? known : (FileId?)null
-               where id is not null
-               select id.Value,
+            where !at.Form[Removed].Contains(text)
+            let id = FileId.TryFrom(NewestOf(at.Form, text ?? ""), out var known) ? known : (FileId?)null
+            where id is not null
+            select id.Value,
         ];
         var before = at.Form[Before].ToString().Split(' ');
-        ImmutableArray<FileId> added = [.. ids.Except(now.Select(file => file.Id)).Where(id => !before.Contains(id.Value))];
-        var found = now.AddRange(added.IsEmpty ? [] : await at.Grains.FileQueries.OfOwner(at.Organisation!.Value, added, cancellation));
-        var chosen = ids.Concat(now.Select(file => file.Id).Where(id => !before.Contains(id.Value))).Distinct()
-            .Select(id => found.FirstOrDefault(file => file.Id == id)).OfType<AttachedFile>();
+        ImmutableArray<FileId> added =
+        [
+            .. ids.Except(now.Select(file => file.Id)).Where(id => !before.Contains(id.Value)),
+        ];
+        var found = now.AddRange(
+            added.IsEmpty ? [] : await at.Grains.FileQueries.OfOwner(at.Organisation!.Value, added, cancellation)
+        );
+        var chosen = ids.Concat(now.Select(file => file.Id).Where(id => !before.Contains(id.Value)))
+            .Distinct()
+            .Select(id => found.FirstOrDefault(file => file.Id == id))
+            .OfType<AttachedFile>();
         return [.. chosen.GroupBy(file => file.Address).Select(versions => versions.MaxBy(file => file.Number)!)];
     }
 
@@ -99,27 +116,45 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     /// <param name="desk">The start page of the organisation's desk.</param>
     /// <param name="cancellation">Cancels the call.</param>
     public async Task<PublicForm> In(
-        PublicForm form, ImmutableArray<AttachedFile> now, ImmutableArray<AttachedFile> chosen, string desk, CancellationToken cancellation) => new(
-        [
-            .. form.Texts,
-            // The name of a file can say something about somebody, too.
-            .. (await Texts([.. chosen.Except(now)], cancellation)).Select(
-                it => new PublicText($"{it.File.Name}\n{it.Text}", it.File.Name, FileUrls.OfVersion(it.File, desk))),
-        ],
-        [.. form.Before, .. (await Texts(now, cancellation)).Select(it => it.Text)])
-    {
-        NotableFiles = await Notable([.. chosen.Except(now)], cancellation),
-    };
+        PublicForm form,
+        ImmutableArray<AttachedFile> now,
+        ImmutableArray<AttachedFile> chosen,
+        string desk,
+        CancellationToken cancellation
+    ) =>
+        new(
+            [
+                .. form.Texts,
+                // The name of a file can say something about somebody, too.
+                .. (await Texts([.. chosen.Except(now)], cancellation)).Select(it => new PublicText(
+                    $"{it.File.Name}\n{it.Text}",
+                    it.File.Name,
+                    FileUrls.OfVersion(it.File, desk)
+                )),
+            ],
+            [.. form.Before, .. (await Texts(now, cancellation)).Select(it => it.Text)]
+        )
+        {
+            NotableFiles = await Notable([.. chosen.Except(now)], cancellation),
+        };
 
     /// <summary>The files that were not checked whole, or whose properties say what their pages do not.</summary>
-    private async Task<ImmutableArray<NotableFile>> Notable(ImmutableArray<AttachedFile> files, CancellationToken cancellation)
+    private async Task<ImmutableArray<NotableFile>> Notable(
+        ImmutableArray<AttachedFile> files,
+        CancellationToken cancellation
+    )
     {
-        var all = files.IsEmpty ? [] : await grains.FileQueries.Properties([.. files.Select(it => it.Id)], cancellation);
+        var all = files.IsEmpty
+            ? []
+            : await grains.FileQueries.Properties([.. files.Select(it => it.Id)], cancellation);
         List<NotableFile> notable = [];
         foreach (var properties in all)
         {
             var file = files.First(it => it.Id == properties.Id);
-            if (properties is not { Authors: "", Reading: FileReading.Everything } || await HasHiddenTitle(file, properties.Title))
+            if (
+                properties is not { Authors: "", Reading: FileReading.Everything }
+                || await HasHiddenTitle(file, properties.Title)
+            )
             {
                 notable.Add(new(file.Name, properties));
             }
@@ -135,38 +170,65 @@ internal sealed class FileUploads(IGrainFactory grains, FileIntake intake) : ISi
     }
 
     /// <summary>Says what is wrong with the files of a form; null if nothing is.</summary>
-    public static string? Error(DeskRequest it) => it.Text(Wrong).Split(' ', 2) switch
-    {
-        [""] => null,
-        [StorageException.Full, _] => $"{it.At.Words.ServerIsFull}. {it.At.Words.TellTheOperator} {it.At.Words.ChooseAgain(Refused(it))}",
-        [var fault, var name] when Enum.TryParse<FileFault>(fault, out var known) => it.At.Words.WrongFile(known, name),
-        _ => it.At.Words.ChooseAgain(Refused(it)),
-    };
+    public static string? Error(DeskRequest it) =>
+        it.Text(Wrong).Split(' ', 2) switch
+        {
+            [""] => null,
+            [StorageException.Full, _] =>
+                $"{it.At.Words.ServerIsFull}. {it.At.Words.TellTheOperator} {it.At.Words.ChooseAgain(Refused(it))}",
+            [var fault, var name] when Enum.TryParse<FileFault>(fault, out var known) => it.At.Words.WrongFile(
+                known,
+                name
+            ),
+            _ => it.At.Words.ChooseAgain(Refused(it)),
+        };
 
     /// <summary>The names of the pictures and files that are lost if a form is not handled.</summary>
     public static string NotStored(DeskRequest request) =>
-        string.Join(", ", request.Form.Files.Select(it => it.FileName).Append(Refused(request)).Where(it => it.Length > 0));
+        string.Join(
+            ", ",
+            request.Form.Files.Select(it => it.FileName).Append(Refused(request)).Where(it => it.Length > 0)
+        );
 
-    private static string Refused(DeskRequest request) => string.Join(", ", request.Form[Wrong].Select(it => it?.Split(' ', 2)[^1]));
+    private static string Refused(DeskRequest request) =>
+        string.Join(", ", request.Form[Wrong].Select(it => it?.Split(' ', 2)[^1]));
 
     private async Task<KeyValuePair<string, StringValues>> Stored(
-        Caller by, OrganisationId organisation, SentFile sent, ReadingTime time, CancellationToken cancellation)
+        Caller by,
+        OrganisationId organisation,
+        SentFile sent,
+        ReadingTime time,
+        CancellationToken cancellation
+    )
     {
         var (field, name, content) = sent;
         var file = await intake.Receive(
-            name, (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop), time, cancellation);
+            name,
+            (buffer, stop) => content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop),
+            time,
+            cancellation
+        );
         if (file.Fault is { } fault)
         {
             return new(Wrong, $"{fault} {file.Name}");
         }
 
-        FileId? replaces = field.StartsWith(NewVersion, StringComparison.Ordinal) && FileId.TryFrom(field[NewVersion.Length..], out var old) ? old : null;
+        FileId? replaces =
+            field.StartsWith(NewVersion, StringComparison.Ordinal)
+            && FileId.TryFrom(field[NewVersion.Length..], out var old)
+                ? old
+                : null;
         var stored = await grains.FileQueries.StoreOnce(by, file.ToDraft(organisation, replaces), cancellation);
         return !stored.Succeeded ? new(Wrong, $"{stored.Refusal.Code} {name}")
             : replaces is { } before ? new($"{InPlaceOf}{before}", stored.Value.File.Id.Value)
             : new(Ids, stored.Value.File.Id.Value);
     }
 
-    private async Task<ImmutableArray<(AttachedFile File, string Text)>> Texts(ImmutableArray<AttachedFile> files, CancellationToken cancellation) =>
-        files.IsEmpty ? [] : [.. files.Zip(await grains.FileQueries.Texts([.. files.Select(it => it.Id)], cancellation))];
+    private async Task<ImmutableArray<(AttachedFile File, string Text)>> Texts(
+        ImmutableArray<AttachedFile> files,
+        CancellationToken cancellation
+    ) =>
+        files.IsEmpty
+            ? []
+            : [.. files.Zip(await grains.FileQueries.Texts([.. files.Select(it => it.Id)], cancellation))];
 }

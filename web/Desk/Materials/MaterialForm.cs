@@ -16,22 +16,56 @@ internal static class MaterialForm
     public static Form<UpdateContent> Materials(this Form<UpdateContent> form, UpdateContent stored, DeskRequest typed)
     {
         var (words, site) = (typed.At.Words, typed.At.Site.Words);
-        var used = Enumerable.Range(0, MediaLink.Most).LastOrDefault(it => it < stored.Media.Length || typed.Text($"lenke-{it}").Length > 0, -1) + 1;
+        var used =
+            Enumerable
+                .Range(0, MediaLink.Most)
+                .LastOrDefault(it => it < stored.Media.Length || typed.Text($"lenke-{it}").Length > 0, -1) + 1;
         var links =
             from number in Enumerable.Range(0, Math.Min(used + 1, MediaLink.Most))
             let link = stored.Media.ElementAtOrDefault(number)
             select Field.Group(
-                "", Field.For(MediaLinkFields.Url, words.FilmOrSound, $"lenke-{number}", link?.Url),
-                Field.Line(words.HowLong, $"lengde-{number}", link?.Seconds is { } seconds ? MaterialWords.Clock(seconds) : ""),
+                "",
+                Field.For(MediaLinkFields.Url, words.FilmOrSound, $"lenke-{number}", link?.Url),
+                Field.Line(
+                    words.HowLong,
+                    $"lengde-{number}",
+                    link?.Seconds is { } seconds ? MaterialWords.Clock(seconds) : ""
+                ),
                 Field.Checkbox(words.HasCaptions, $"teksting-{number}", link?.HasCaptions == true),
-                Field.Checkbox(words.OnlySound, $"lyd-{number}", link?.Kind == MediaKind.Sound));
-        var kind = Field.Radios(words.MaterialMeans, "slag", [("", words.JustNews), .. Field.All<MaterialKind>(site.Of)], $"{stored.Material?.Kind}");
-        var forWhom = Field.Checkboxes(words.WhomItIsFor, "for-hvem", Field.All<ForWhom>(site.Of), stored.Material?.ForWhom.Select(it => $"{it}") ?? []);
-        return form
-            .AddEach([kind, forWhom], (it, request) =>
-                it with { Material = request.Choices<MaterialKind>("slag") is [var chosen] ? new(chosen, request.Choices<ForWhom>("for-hvem")) : null })
+                Field.Checkbox(words.OnlySound, $"lyd-{number}", link?.Kind == MediaKind.Sound)
+            );
+        var kind = Field.Radios(
+            words.MaterialMeans,
+            "slag",
+            [("", words.JustNews), .. Field.All<MaterialKind>(site.Of)],
+            $"{stored.Material?.Kind}"
+        );
+        var forWhom = Field.Checkboxes(
+            words.WhomItIsFor,
+            "for-hvem",
+            Field.All<ForWhom>(site.Of),
+            stored.Material?.ForWhom.Select(it => $"{it}") ?? []
+        );
+        return form.AddEach([kind, forWhom], (it, request) =>
+                it with
+                {
+                    Material = request.Choices<MaterialKind>("slag") is [var chosen]
+                        ? new(chosen, request.Choices<ForWhom>("for-hvem"))
+                        : null,
+                }
+            )
             .AddEach(links, (it, request) =>
-                it with { Media = [.. Enumerable.Range(0, used).Select(number => LinkIn(request, number, stored.Media)).OfType<MediaLink>()] });
+                it with
+                {
+                    Media =
+                    [
+                        .. Enumerable
+                            .Range(0, used)
+                            .Select(number => LinkIn(request, number, stored.Media))
+                            .OfType<MediaLink>(),
+                    ],
+                }
+            );
     }
 
     /// <summary>A link with what is known of it besides, such as the size of a podcast's file.</summary>
@@ -39,8 +73,15 @@ internal static class MaterialForm
     {
         var (url, hasCaptions) = (request.Address($"lenke-{number}"), request.Has($"teksting-{number}"));
         var before = known.FirstOrDefault(it => it.Url == url);
-        return url is null ? null : new(
-            request.Has($"lyd-{number}") ? MediaKind.Sound : MediaKind.Film, url, MaterialWords.Seconds(request.Line($"lengde-{number}")),
-            !hasCaptions && before is { HasCaptions: null } ? null : hasCaptions, before?.MediaType, before?.Length);
+        return url is null
+            ? null
+            : new(
+                request.Has($"lyd-{number}") ? MediaKind.Sound : MediaKind.Film,
+                url,
+                MaterialWords.Seconds(request.Line($"lengde-{number}")),
+                !hasCaptions && before is { HasCaptions: null } ? null : hasCaptions,
+                before?.MediaType,
+                before?.Length
+            );
     }
 }

@@ -20,12 +20,13 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
 {
     private const string Path = "/desk/{organisation}/organisasjonen";
 
-    public static DeskMenuEntry Menu { get; } = new(4, "/organisasjonen", at => at.Words.OurOrganisation)
-    {
-        Help = words => words.HelpWithMemberProfile,
-        IsMore = true,
-        IsFor = at => at.MayLead && at.IsMember,
-    };
+    public static DeskMenuEntry Menu { get; } =
+        new(4, "/organisasjonen", at => at.Words.OurOrganisation)
+        {
+            Help = words => words.HelpWithMemberProfile,
+            IsMore = true,
+            IsFor = at => at.MayLead && at.IsMember,
+        };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
@@ -42,18 +43,26 @@ internal sealed class MemberProfilePages(IGrainFactory grains, PageRenderer rend
         }
 
         var at = request.At;
-        Form<MemberProfile> form = new(member.Profile) { Version = member.Version, Stream = ("member", member.Id.Value), IsPublic = true };
-        return new(form
-            .Text(MemberProfileFields.Summary, at.Words.WhatYouDo, "om")
-            .Text(MemberProfileFields.Telephone, at.Words.TelephoneForActivities, "telefon")
-            .Text(MemberProfileFields.RecoveryContacts, at.Words.ContactsAndReach, "kontakter")
-            .Logo(at.Words, member.Profile.Logo, (it, logo) => it with { Logo = logo })
-            .Text(MemberProfileFields.Site, at.Site.Words.MembersSite, "nettsted"));
+        Form<MemberProfile> form = new(member.Profile)
+        {
+            Version = member.Version,
+            Stream = ("member", member.Id.Value),
+            IsPublic = true,
+        };
+        return new(
+            form.Text(MemberProfileFields.Summary, at.Words.WhatYouDo, "om")
+                .Text(MemberProfileFields.Telephone, at.Words.TelephoneForActivities, "telefon")
+                .Text(MemberProfileFields.RecoveryContacts, at.Words.ContactsAndReach, "kontakter")
+                .Logo(at.Words, member.Profile.Logo, (it, logo) => it with { Logo = logo })
+                .Text(MemberProfileFields.Site, at.Site.Words.MembersSite, "nettsted")
+        );
     }
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, MemberProfileModel model, CancellationToken cancellation)
     {
-        var saved = await grains.Member(edit.Request.Organisation).Put(edit.Command, model.Form.Bind(edit.Request), cancellation);
+        var saved = await grains
+            .Member(edit.Request.Organisation)
+            .Put(edit.Command, model.Form.Bind(edit.Request), cancellation);
         return saved.Select(_ => DeskResponse.To(edit.Request.Path, "lagret"));
     }
 }

@@ -28,14 +28,22 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
 
     private async Task<PartnerListModel?> Load(DeskRequest request, CancellationToken cancellation)
     {
-        var activity = request.Id<ActivityId>() is { } id ? (await grains.Activity(id).Get(request.By, cancellation)).Value : null;
+        var activity = request.Id<ActivityId>() is { } id
+            ? (await grains.Activity(id).Get(request.By, cancellation)).Value
+            : null;
         if (activity is null || !activity.Profile.Partners.Contains(new(request.Organisation, PartnerRole.CoOrganiser)))
         {
             return null;
         }
 
-        var people = await AllPages.Read<RegistrationView>(async (last, limit) =>
-            (await grains.Activity(activity.Id).VisibleRegistrations(request.By, state: null, last?.Id, limit, cancellation)).OrEmpty());
+        var people = await AllPages.Read<RegistrationView>(
+            async (last, limit) =>
+                (
+                    await grains
+                        .Activity(activity.Id)
+                        .VisibleRegistrations(request.By, state: null, last?.Id, limit, cancellation)
+                ).OrEmpty()
+        );
         return new(activity, people.RemoveAll(it => it.State == RegistrationState.Cancelled));
     }
 
@@ -46,7 +54,13 @@ internal sealed class PartnerListPages(IGrainFactory grains, PageRenderer render
         // A partner owns a registration through an id of its own.
         var details = request.Registrant() with { ExternalId = request.Made<RegistrationId>("reg").Value };
         NewRegistration entered = new(
-            isOnline ? AttendanceMode.Digital : AttendanceMode.Physical, Party: 1, ShareOf: null, Organisation: null, Person: null, details);
+            isOnline ? AttendanceMode.Digital : AttendanceMode.Physical,
+            Party: 1,
+            ShareOf: null,
+            Organisation: null,
+            Person: null,
+            details
+        );
         var outcome = RegistrationId.TryFrom(request.Text("meld-av"), out var leaving)
             ? await activity.Cancel(request.Command(), leaving, cancellation)
             : await activity.Enter(request.Command(), entered, cancellation);

@@ -13,7 +13,11 @@ namespace NetworkBackend.Web.Desk.Networks;
 /// <param name="National">The national network, if a new joint item can go there.</param>
 /// <param name="InNational">Its members.</param>
 public sealed record NetworkChoice(
-    ImmutableArray<(string Value, string Label)> Options, NetworkId? Suggested, NetworkId? National, ImmutableArray<OrganisationId> InNational)
+    ImmutableArray<(string Value, string Label)> Options,
+    NetworkId? Suggested,
+    NetworkId? National,
+    ImmutableArray<OrganisationId> InNational
+)
 {
     /// <summary>The name of the input, and of the parameter with which a network's page fills it in.</summary>
     public const string Name = "nettverk";
@@ -28,12 +32,19 @@ public sealed record NetworkChoice(
     /// <param name="stored">The item's networks; null for a new item.</param>
     /// <param name="cancellation">Stops waiting.</param>
     internal static async Task<NetworkChoice> Load(
-        DeskRequest request, OrganisationId owner, IEnumerable<NetworkId>? stored, CancellationToken cancellation) =>
-        await Among(request, await request.At.Grains.NetworkQueries.OpenTo(owner, cancellation), stored, cancellation);
+        DeskRequest request,
+        OrganisationId owner,
+        IEnumerable<NetworkId>? stored,
+        CancellationToken cancellation
+    ) => await Among(request, await request.At.Grains.NetworkQueries.OpenTo(owner, cancellation), stored, cancellation);
 
     /// <summary>The same, given the networks in which the owner may post.</summary>
     internal static async Task<NetworkChoice> Among(
-        DeskRequest request, ImmutableArray<NetworkId> open, IEnumerable<NetworkId>? stored, CancellationToken cancellation)
+        DeskRequest request,
+        ImmutableArray<NetworkId> open,
+        IEnumerable<NetworkId>? stored,
+        CancellationToken cancellation
+    )
     {
         var at = request.At;
         var choice = None with { Options = [.. open.Union(stored ?? []).Select(it => (it.Value, at.Site.NameOf(it)))] };
@@ -62,7 +73,8 @@ public sealed record NetworkChoice(
     }
 
     /// <summary>The query that hands the network of a request on to the next page; empty for none.</summary>
-    internal static string QueryOf(DeskRequest request) => NetworkId.TryFrom(request.Query[Name], out var id) ? $"?{Name}={id}" : "";
+    internal static string QueryOf(DeskRequest request) =>
+        NetworkId.TryFrom(request.Query[Name], out var id) ? $"?{Name}={id}" : "";
 
     /// <summary>The national network, if a form without a script asks for it and all invited centres belong to it.</summary>
     internal NetworkId? ForJoint(DeskRequest request, ImmutableArray<OrganisationId> invited)
@@ -73,9 +85,18 @@ public sealed record NetworkChoice(
 
     /// <summary>The input for an item that has at most one network. <see cref="NetworkInputs"/> shows it.</summary>
     internal Field OneOf(DeskContext at, NetworkId? stored) =>
-        Field.Radios(at.Words.WhichNetwork, Name, Options.Append(("", at.Words.NoneOfTheNetworks)), stored?.Value ?? "") with { Fold = Form.Unplaced };
+        Field.Radios(
+            at.Words.WhichNetwork,
+            Name,
+            Options.Append(("", at.Words.NoneOfTheNetworks)),
+            stored?.Value ?? ""
+        ) with
+        {
+            Fold = Form.Unplaced,
+        };
 
-    internal static NetworkId? ChosenIn(DeskRequest request) => NetworkId.TryFrom(request.Text(Name), out var id) ? id : null;
+    internal static NetworkId? ChosenIn(DeskRequest request) =>
+        NetworkId.TryFrom(request.Text(Name), out var id) ? id : null;
 
     internal ImmutableArray<NetworkId> TickedIn(DeskRequest request) =>
         [.. Options.Where(it => request.Form[Name].Contains(it.Value)).Select(it => new NetworkId(it.Value))];

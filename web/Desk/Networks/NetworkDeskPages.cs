@@ -23,7 +23,12 @@ namespace NetworkBackend.Web.Desk.Networks;
 /// <param name="News">A page of its updates, with those for members if the caller may read them.</param>
 /// <param name="Older">The cursor of the next page; null for none.</param>
 public sealed record NetworkDeskModel(
-    NetworkView Network, ImmutableArray<MembershipView> Memberships, bool MayPost, ImmutableArray<UpdateSummary> News, string? Older)
+    NetworkView Network,
+    ImmutableArray<MembershipView> Memberships,
+    bool MayPost,
+    ImmutableArray<UpdateSummary> News,
+    string? Older
+)
 {
     /// <summary>Its activities that are not over, soonest first.</summary>
     public ImmutableArray<ActivityView> Coming { get; init; } = [];
@@ -44,25 +49,33 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
 
     private const int PageSize = 10;
 
-    public static DeskMenuEntry MenuOfCentres { get; } = new(4, "/nettverk", at => at.Site.Words.Networks)
-    {
-        Help = words => words.HelpWithNetworks,
-        IsMore = true,
-    };
+    public static DeskMenuEntry MenuOfCentres { get; } =
+        new(4, "/nettverk", at => at.Site.Words.Networks) { Help = words => words.HelpWithNetworks, IsMore = true };
 
     /// <summary>Networks are what a member comes for, and its menu has room.</summary>
-    public static DeskMenuEntry MenuOfMembers { get; } = MenuOfCentres with { IsMore = false, IsFor = at => !at.IsCentre };
+    public static DeskMenuEntry MenuOfMembers { get; } =
+        MenuOfCentres with
+        {
+            IsMore = false,
+            IsFor = at => !at.IsCentre,
+        };
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("ownNetworksPage", "GET", Path, Role.Reader, List),
-        new("ownNetworkPage", "GET", Path + "/{id}", Role.Reader, DeskHandlers.With<NetworkId>(Show)),
-        new("inviteToNetwork", "POST", Path + "/{id}/inviter", Role.Leader, DeskHandlers.With<NetworkId>(Invite)),
-        new("changeMembership", "POST", Path + "/{id}/medlemskap", Role.Leader, DeskHandlers.With<NetworkId>(Change))
-        {
-            Buttons = ["ja", "nei", "sok", .. MembershipView.Roles],
-        },
-    ];
+        [
+            new("ownNetworksPage", "GET", Path, Role.Reader, List),
+            new("ownNetworkPage", "GET", Path + "/{id}", Role.Reader, DeskHandlers.With<NetworkId>(Show)),
+            new("inviteToNetwork", "POST", Path + "/{id}/inviter", Role.Leader, DeskHandlers.With<NetworkId>(Invite)),
+            new(
+                "changeMembership",
+                "POST",
+                Path + "/{id}/medlemskap",
+                Role.Leader,
+                DeskHandlers.With<NetworkId>(Change)
+            )
+            {
+                Buttons = ["ja", "nei", "sok", .. MembershipView.Roles],
+            },
+        ];
 
     public static string AddressOf(DeskContext at, NetworkId network) => $"{at.Home}/nettverk/{network}";
 
@@ -73,8 +86,13 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         foreach (var organisation in request.Organisations("hvem"))
         {
             // Not the caller's token: a browser that leaves must not stop the list halfway.
-            var invited = await request.At.Grains.Membership(network, organisation)
-                .Invite(request.Command($":{organisation}"), request.LineOrNull("rolle") ?? "member", CancellationToken.None);
+            var invited = await request
+                .At.Grains.Membership(network, organisation)
+                .Invite(
+                    request.Command($":{organisation}"),
+                    request.LineOrNull("rolle") ?? "member",
+                    CancellationToken.None
+                );
             refusal ??= invited.Refusal;
         }
 
@@ -82,7 +100,10 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     }
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation) =>
-        await renderer.Desk<OwnNetworksPage>(request.At, await grains.NetworkQueries.MembershipsOf(request.Organisation, cancellation));
+        await renderer.Desk<OwnNetworksPage>(
+            request.At,
+            await grains.NetworkQueries.MembershipsOf(request.Organisation, cancellation)
+        );
 
     private async Task<DeskResponse> Show(DeskRequest request, NetworkId id, CancellationToken cancellation)
     {
@@ -92,7 +113,9 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
         }
 
         var memberships = await AllPages.Read<MembershipView>(
-            (last, limit) => grains.NetworkQueries.Members(id, new(State: null, Role: null), last?.Member.Value, limit, cancellation));
+            (last, limit) =>
+                grains.NetworkQueries.Members(id, new(State: null, Role: null), last?.Member.Value, limit, cancellation)
+        );
         var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
 
         var activities = await NetworkPages.ActivitiesOf(grains, id, cancellation);
@@ -100,10 +123,13 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
 
         // An activity that is listed needs no announcement beside it.
         var filter = UpdateFilter.Published with { Network = id, NotAnnouncing = [.. coming.Select(it => it.Id)] };
-        var before = PageQuery.Position<UpdateId>(request.Query["eldre"]) is var (dated, update) ? new UpdateCursor(dated, update) : null;
+        var before = PageQuery.Position<UpdateId>(request.Query["eldre"]) is var (dated, update)
+            ? new UpdateCursor(dated, update)
+            : null;
         var found = await grains.UpdateQueries.List(request.By, filter, before, PageSize + 1, cancellation);
         ImmutableArray<UpdateSummary> news = [.. found.Take(PageSize)];
-        var older = found.Length > PageSize ? $"{news[^1].Update.Published!.Value.UtcTicks}_{news[^1].Update.Id}" : null;
+        var older =
+            found.Length > PageSize ? $"{news[^1].Update.Published!.Value.UtcTicks}_{news[^1].Update.Id}" : null;
 
         NetworkDeskModel model = new(network, memberships, open.Contains(id), news, older)
         {
@@ -116,21 +142,42 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
     }
 
     private Task<ImmutableArray<OfferingView>> OfferingsOf(NetworkId id, CancellationToken cancellation) =>
-        AllPages.Read<OfferingView>((last, limit) =>
-            grains.OfferingQueries.Select(Caller.Public, new() { Networks = [id] }, last?.Id.Value, limit, cancellation));
+        AllPages.Read<OfferingView>(
+            (last, limit) =>
+                grains.OfferingQueries.Select(
+                    Caller.Public,
+                    new() { Networks = [id] },
+                    last?.Id.Value,
+                    limit,
+                    cancellation
+                )
+        );
 
     private Task<ImmutableArray<ConsultationView>> JointTextsOf(NetworkId id, CancellationToken cancellation)
     {
         var kinds = Enum.GetValues<JointTextKind>().Select(it => SelectionRules.NameOf(it));
         Selection selection = new() { Networks = [id], Kinds = [.. kinds] };
-        return AllPages.Read<ConsultationView>((last, limit) => grains.ConsultationQueries.Select(
-            Caller.Public, state: null, selection, last is null ? null : new(last.Deadline, last.Id), limit, cancellation));
+        return AllPages.Read<ConsultationView>(
+            (last, limit) =>
+                grains.ConsultationQueries.Select(
+                    Caller.Public,
+                    state: null,
+                    selection,
+                    last is null ? null : new(last.Deadline, last.Id),
+                    limit,
+                    cancellation
+                )
+        );
     }
 
     private async Task<DeskResponse> Invite(DeskRequest request, NetworkId id, CancellationToken cancellation)
     {
-        var refusal = request.Has("hvem") ? await InviteTicked(request, id) : DeskWords.Unreadable(request.At.Words.ChooseMembers);
-        return refusal is null ? DeskResponse.To(AddressOf(request.At, id), "invitert") : await Show(request.With(refusal), id, cancellation);
+        var refusal = request.Has("hvem")
+            ? await InviteTicked(request, id)
+            : DeskWords.Unreadable(request.At.Words.ChooseMembers);
+        return refusal is null
+            ? DeskResponse.To(AddressOf(request.At, id), "invitert")
+            : await Show(request.With(refusal), id, cancellation);
     }
 
     private async Task<DeskResponse> Change(DeskRequest request, NetworkId id, CancellationToken cancellation)
@@ -145,7 +192,11 @@ internal sealed class NetworkDeskPages(IGrainFactory grains, PageRenderer render
             "ja" => await membership.Accept(command, since: null, cancellation),
             "nei" => await membership.End(command, cancellation),
             "sok" => await membership.Apply(command, "member", cancellation),
-            var role when MembershipView.Roles.Contains(role) => await membership.ChangeRole(command, role, cancellation),
+            var role when MembershipView.Roles.Contains(role) => await membership.ChangeRole(
+                command,
+                role,
+                cancellation
+            ),
             _ => request.At.Words.UnknownButton,
         };
         return outcome.Succeeded

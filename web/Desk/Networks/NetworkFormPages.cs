@@ -28,12 +28,30 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
     private const int LongestSlug = 60;
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("startNetworkPage", "GET", New, Role.Leader, renderer.Shows<NetworkFormPage, NetworkFormModel>(Blank)),
-        new("startNetwork", "POST", New, Role.Leader, editor.Saves<NetworkFormPage, NetworkFormModel>(Blank, Write)),
-        new("editNetworkPage", "GET", Existing, Role.Leader, renderer.Shows<NetworkFormPage, NetworkFormModel>(Load)),
-        new("saveNetwork", "POST", Existing, Role.Leader, editor.Saves<NetworkFormPage, NetworkFormModel>(Load, Write)),
-    ];
+        [
+            new("startNetworkPage", "GET", New, Role.Leader, renderer.Shows<NetworkFormPage, NetworkFormModel>(Blank)),
+            new(
+                "startNetwork",
+                "POST",
+                New,
+                Role.Leader,
+                editor.Saves<NetworkFormPage, NetworkFormModel>(Blank, Write)
+            ),
+            new(
+                "editNetworkPage",
+                "GET",
+                Existing,
+                Role.Leader,
+                renderer.Shows<NetworkFormPage, NetworkFormModel>(Load)
+            ),
+            new(
+                "saveNetwork",
+                "POST",
+                Existing,
+                Role.Leader,
+                editor.Saves<NetworkFormPage, NetworkFormModel>(Load, Write)
+            ),
+        ];
 
     private static Task<NetworkFormModel?> Blank(DeskRequest request, CancellationToken _) =>
         Task.FromResult<NetworkFormModel?>(new(Saved: null, FormOf(request.At, saved: null)));
@@ -49,10 +67,15 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         var words = at.Words;
         var profile = saved?.Profile ?? new(NetworkKind.Regional, Name: "", Goals: [], From: null, To: null);
         var isNational = profile.Kind == NetworkKind.National;
-        var kinds = new[] { NetworkKind.Regional, NetworkKind.Learning }.Select(it => ($"{it}", at.Site.Words.NameOfNetworkKind(it)));
+        var kinds = new[] { NetworkKind.Regional, NetworkKind.Learning }.Select(it =>
+            ($"{it}", at.Site.Words.NameOfNetworkKind(it))
+        );
         var kind = Field.Radios(words.KindOfNetwork, "slag", kinds, $"{profile.Kind}");
         var period = Field.Group(
-            words.NetworkPeriod, Field.Date(words.NetworkBegins, "fra", profile.From), Field.Date(words.NetworkEnds, "til", profile.To));
+            words.NetworkPeriod,
+            Field.Date(words.NetworkBegins, "fra", profile.From),
+            Field.Date(words.NetworkEnds, "til", profile.To)
+        );
 
         // The field for a contact asks for an address, so that needs no question about personal data.
         var contact = at.Form["kontakt"].ToString();
@@ -63,23 +86,41 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
             IsPublic = true,
             Known = EmailAddressFinder.In(contact).Select(it => contact.Substring(it.Start, it.Length)),
         };
-        return form
-            .Text(NetworkProfileFields.Name, words.TheirName, "navn")
+        return form.Text(NetworkProfileFields.Name, words.TheirName, "navn")
             .Text(NetworkProfileFields.Purpose, isNational ? words.Introduction : words.NetworkPurpose, "formal")
             .Logo(words, profile.Logo, (it, logo) => it with { Logo = logo })
-            .Add(saved is null || (at.By.IsOperator && !isNational) ? kind : null,
-                (it, request) => it with { Kind = request.Choice("slag", it.Kind) })
-            .Add(at.By.IsOperator || !isNational ? period : null,
-                (it, request) => it with { From = DayIn(request, "fra"), To = DayIn(request, "til") })
-            .Add(Field.Checkbox(words.LetMembersPublish, "medlemmer-legger-ut", profile.MembersPublish is true),
-                (it, request) => it with { MembersPublish = request.Has("medlemmer-legger-ut") })
+            .Add(saved is null || (at.By.IsOperator && !isNational) ? kind : null, (it, request) =>
+                it with
+                {
+                    Kind = request.Choice("slag", it.Kind),
+                }
+            )
+            .Add(at.By.IsOperator || !isNational ? period : null, (it, request) =>
+                it with
+                {
+                    From = DayIn(request, "fra"),
+                    To = DayIn(request, "til"),
+                }
+            )
+            .Add(
+                Field.Checkbox(words.LetMembersPublish, "medlemmer-legger-ut", profile.MembersPublish is true),
+                (it, request) => it with { MembersPublish = request.Has("medlemmer-legger-ut") }
+            )
             .Folded(words.GoalsAndContact)
             .Text(NetworkProfileFields.Goals, $"{at.Site.Words.Goals} ({words.OnePerLine})", "mal")
             .Text(NetworkProfileFields.Contact, words.WhomToContact, "kontakt");
     }
 
     private static DateOnly? DayIn(DeskRequest request, string name) =>
-        DateOnly.TryParseExact(request.Line(name), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
+        DateOnly.TryParseExact(
+            request.Line(name),
+            "yyyy-MM-dd",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var day
+        )
+            ? day
+            : null;
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, NetworkFormModel model, CancellationToken cancellation)
     {
@@ -101,7 +142,11 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         bool IsUnreadable(string name) => request.Line(name).Length > 0 && DayIn(request, name) is null;
     }
 
-    private async Task<Outcome<DeskResponse>> Start(DeskRequest request, NetworkProfile profile, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> Start(
+        DeskRequest request,
+        NetworkProfile profile,
+        CancellationToken cancellation
+    )
     {
         var words = request.At.Words;
         if (IdFor(profile.Name, request.At.Site) is not { } id)
@@ -119,7 +164,8 @@ internal sealed class NetworkFormPages(IGrainFactory grains, PageRenderer render
         if (request.By.IsOperator)
         {
             // An operator belongs to no organisation, so the network cannot know at whose desk it was started.
-            await grains.Membership(id, request.Organisation)
+            await grains
+                .Membership(id, request.Organisation)
                 .Sync(request.Command(":coordinator"), MembershipView.Coordinator, since: null, CancellationToken.None);
         }
 

@@ -18,8 +18,12 @@ namespace NetworkBackend.Web.Desk.Networks;
 /// <param name="Consequence">What happens to it, in words.</param>
 /// <param name="Remove">The command of its grain.</param>
 public sealed record RemovableItem(
-    NetworkId Network, string Id, string Title, string Consequence,
-    Func<Command, NetworkRemoval, CancellationToken, Task<Outcome<NetworkRemoval>>> Remove);
+    NetworkId Network,
+    string Id,
+    string Title,
+    string Consequence,
+    Func<Command, NetworkRemoval, CancellationToken, Task<Outcome<NetworkRemoval>>> Remove
+);
 
 /// <summary>Lets coordinators remove their network from an item.</summary>
 internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -27,11 +31,17 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
     private const string Path = NetworkDeskPages.Path + "/{id}/ta-ut/{item}";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("networkRemovalPage", "GET", Path, Role.Leader, renderer.Shows<NetworkRemovalPage, RemovableItem>(Find)),
-        new("removeFromNetwork", "POST", Path, Role.Leader, DeskHandlers.With<RemovableItem>(Find, Remove)),
-        new("acknowledgeRemoval", "POST", Path + "/lest", Role.Editor, DeskHandlers.With<NetworkId>(Acknowledge)),
-    ];
+        [
+            new(
+                "networkRemovalPage",
+                "GET",
+                Path,
+                Role.Leader,
+                renderer.Shows<NetworkRemovalPage, RemovableItem>(Find)
+            ),
+            new("removeFromNetwork", "POST", Path, Role.Leader, DeskHandlers.With<RemovableItem>(Find, Remove)),
+            new("acknowledgeRemoval", "POST", Path + "/lest", Role.Editor, DeskHandlers.With<NetworkId>(Acknowledge)),
+        ];
 
     private async Task<RemovableItem?> Find(DeskRequest request, CancellationToken cancellation)
     {
@@ -61,21 +71,40 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
         return item is null && update is not null ? await Update(request, network, update.Value, cancellation) : item;
     }
 
-    private async Task<RemovableItem?> Update(DeskRequest request, NetworkId network, UpdateId id, CancellationToken cancellation)
+    private async Task<RemovableItem?> Update(
+        DeskRequest request,
+        NetworkId network,
+        UpdateId id,
+        CancellationToken cancellation
+    )
     {
         var grain = grains.Update(id);
         var text = request.At.TextOf((await grain.Get(request.By, cancellation)).Value?.Content.Texts ?? []);
-        return text is null ? null : new(network, id.Value, text.Title, request.At.Words.TakingOutMeans, grain.RemoveNetwork);
+        return text is null
+            ? null
+            : new(network, id.Value, text.Title, request.At.Words.TakingOutMeans, grain.RemoveNetwork);
     }
 
-    private async Task<RemovableItem?> Offering(DeskRequest request, NetworkId network, OfferingId id, CancellationToken cancellation)
+    private async Task<RemovableItem?> Offering(
+        DeskRequest request,
+        NetworkId network,
+        OfferingId id,
+        CancellationToken cancellation
+    )
     {
         var grain = grains.Offering(id);
         var text = request.At.TextOf((await grain.Get(request.By, cancellation)).Value?.Facts.Texts ?? []);
-        return text is null ? null : new(network, id.Value, text.Title, request.At.Words.TakingOutKeepsPage, grain.RemoveNetwork);
+        return text is null
+            ? null
+            : new(network, id.Value, text.Title, request.At.Words.TakingOutKeepsPage, grain.RemoveNetwork);
     }
 
-    private async Task<RemovableItem?> Activity(DeskRequest request, NetworkId network, ActivityId id, CancellationToken cancellation)
+    private async Task<RemovableItem?> Activity(
+        DeskRequest request,
+        NetworkId network,
+        ActivityId id,
+        CancellationToken cancellation
+    )
     {
         var grain = grains.Activity(id);
         var profile = (await grain.Get(request.By, cancellation)).Value?.Profile;
@@ -84,7 +113,12 @@ internal sealed class NetworkRemovalPages(IGrainFactory grains, PageRenderer ren
             : null;
     }
 
-    private async Task<RemovableItem?> JointText(DeskRequest request, NetworkId network, ConsultationId id, CancellationToken cancellation)
+    private async Task<RemovableItem?> JointText(
+        DeskRequest request,
+        NetworkId network,
+        ConsultationId id,
+        CancellationToken cancellation
+    )
     {
         var grain = grains.Consultation(id);
         var profile = (await grain.Get(request.By, cancellation)).Value?.Profile;

@@ -17,21 +17,33 @@ internal static class EndedOfferingForm
             from exception in stored.Times.Exceptions.Index()
             where exception.Item.Reason is not null
             let day = NorwegianDates.Heading(exception.Item.Date.ToDateTime(default), at.Site.Words, at.Site.Now)
-            select Field.For(WeeklyExceptionFields.Reason, day, NameOf(exception.Item, exception.Index), exception.Item.Reason);
+            select Field.For(
+                WeeklyExceptionFields.Reason,
+                day,
+                NameOf(exception.Item, exception.Index),
+                exception.Item.Reason
+            );
         form.Fields.Clear();
-        return form.Folded(null).AddEach(texts.Select(it => folds.Contains(it.Fold) ? it : it with { Fold = null })).AddEach(reasons);
+        return form.Folded(null)
+            .AddEach(texts.Select(it => folds.Contains(it.Fold) ? it : it with { Fold = null }))
+            .AddEach(reasons);
     }
 
     /// <summary>The stored facts with the texts of a merged form.</summary>
     public static OfferingFacts Read(OfferingForm stored, DeskRequest request)
     {
         var (typed, times) = (stored.Form.Bind(request), stored.Facts.Times);
-        var exceptions = times.Exceptions.Select((it, index) => it with { Reason = request.LineOrNull(NameOf(it, index)) });
+        var exceptions = times.Exceptions.Select(
+            (it, index) => it with { Reason = request.LineOrNull(NameOf(it, index)) }
+        );
         return stored.Form.Restore(typed) with
         {
-            Texts = stored.TextsIn(request), Tags = typed.Tags, Times = times with { Exceptions = [.. exceptions] },
+            Texts = stored.TextsIn(request),
+            Tags = typed.Tags,
+            Times = times with { Exceptions = [.. exceptions] },
         };
     }
 
-    private static string NameOf(WeeklyException exception, int index) => $"grunn-{OfferingForm.Machine(exception.Date)}-{index}";
+    private static string NameOf(WeeklyException exception, int index) =>
+        $"grunn-{OfferingForm.Machine(exception.Date)}-{index}";
 }

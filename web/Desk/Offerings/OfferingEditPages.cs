@@ -60,7 +60,9 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         // A form with times was opened before the offering ended. It goes the usual way, and is refused.
         if (stored.Saved is { State: OfferingState.Ended } ended && !request.Form.ContainsKey("kl-fra-0"))
         {
-            var corrected = await grains.Offering(ended.Id).Correct(edit.Command, EndedOfferingForm.Read(stored, request), cancellation);
+            var corrected = await grains
+                .Offering(ended.Id)
+                .Correct(edit.Command, EndedOfferingForm.Read(stored, request), cancellation);
             return corrected.Select(_ => ToPage(request, "lagret"));
         }
 
@@ -75,13 +77,22 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         if (stored.Saved is not { } before)
         {
             var offering = grains.Offering(request.Made<OfferingId>("off"));
-            return (await offering.Create(request.Command(), request.Organisation, facts, publishes, cancellation)).Select(_ => ToList(request, done));
+            return (
+                await offering.Create(request.Command(), request.Organisation, facts, publishes, cancellation)
+            ).Select(_ => ToList(request, done));
         }
 
-        var saved = publishes ? await grains.Offering(before.Id).ChangeAndPublish(edit.Command, facts, cancellation)
+        var saved = publishes
+            ? await grains.Offering(before.Id).ChangeAndPublish(edit.Command, facts, cancellation)
             : await grains.Offering(before.Id).ChangeSeries(edit.Command, facts, cancellation);
-        var address = UnchangedTranslations.AddTo($"{request.At.Home}/{Path}/{before.Id}", before.Facts.Texts, facts.Texts);
-        return saved.Select(after => DeskResponse.To(address, !publishes && HasLostDates(before, after) ? "datoer-ute" : done));
+        var address = UnchangedTranslations.AddTo(
+            $"{request.At.Home}/{Path}/{before.Id}",
+            before.Facts.Texts,
+            facts.Texts
+        );
+        return saved.Select(after =>
+            DeskResponse.To(address, !publishes && HasLostDates(before, after) ? "datoer-ute" : done)
+        );
     }
 
     /// <summary>True if a date with its own times is off because the series has changed.</summary>
@@ -93,7 +104,11 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     {
         var (answer, reason) = (it.Text("svar"), it.LineOrNull("grunn"));
         var hasOnlyReason = it.Has("grunn") && HoursForm.IsEmpty(it, "kl-fra", "kl-til");
-        answer = answer switch { "" or "lagre" => hasOnlyReason ? "avlys" : "tid", _ => answer };
+        answer = answer switch
+        {
+            "" or "lagre" => hasOnlyReason ? "avlys" : "tid",
+            _ => answer,
+        };
         var time = answer == "tid" ? HoursForm.TimesIn(it, "kl-fra", "kl-til") : null;
         if (HoursForm.Day(it.Line("dato")) is not { } day)
         {
@@ -131,22 +146,38 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return question;
         }
 
-        var done = await (answer switch
-        {
-            "likevel" => offering.GoOn(it.Command(), [day], goesOn: true, cancellation),
-            "angre" when isOwn => offering.RestoreDate(it.Command(), day, cancellation),
-            _ when time is not null && it.Has("ekstra") => offering.AddTime(it.Command(), day, time, cancellation),
-            _ => offering.ChangeDate(it.Command(), date, cancellation),
-        });
+        var done = await (
+            answer switch
+            {
+                "likevel" => offering.GoOn(it.Command(), [day], goesOn: true, cancellation),
+                "angre" when isOwn => offering.RestoreDate(it.Command(), day, cancellation),
+                _ when time is not null && it.Has("ekstra") => offering.AddTime(it.Command(), day, time, cancellation),
+                _ => offering.ChangeDate(it.Command(), date, cancellation),
+            }
+        );
         if (!done.Succeeded)
         {
             return await Show(it.With(done.Refusal), cancellation);
         }
 
-        var isClosed = answer is "tid" or "angre" && (await ShownClosing.Read(grains, it, day, day, cancellation)).Dates
-            .Any(date => date.Offering!.Id == saved.Id && ShownClosing.IsAffected(date));
-        return isClosed ? DeskResponse.To(ShownClosing.AddressOf(it.At, day, day), "lagret-men-stengt")
-            : Back(it, answer switch { "angre" => "angret", "vanlig" => "lagret", "tid" => "ny-tid", "likevel" => "likevel", _ => "avlyst" });
+        var isClosed =
+            answer is "tid" or "angre"
+            && (await ShownClosing.Read(grains, it, day, day, cancellation)).Dates.Any(date =>
+                date.Offering!.Id == saved.Id && ShownClosing.IsAffected(date)
+            );
+        return isClosed
+            ? DeskResponse.To(ShownClosing.AddressOf(it.At, day, day), "lagret-men-stengt")
+            : Back(
+                it,
+                answer switch
+                {
+                    "angre" => "angret",
+                    "vanlig" => "lagret",
+                    "tid" => "ny-tid",
+                    "likevel" => "likevel",
+                    _ => "avlyst",
+                }
+            );
     }
 
     /// <summary>Notes how many people came on the days that the page lists. An empty field changes nothing.</summary>
@@ -155,10 +186,11 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
         ImmutableArray<OfferingCount> counts =
         [
             .. from day in (await Load(it, cancellation))?.PastDays ?? []
-               where it.Line(OfferingForm.FieldOf(day)).Length > 0
-               select new OfferingCount(day, it.Number(OfferingForm.FieldOf(day)) ?? -1),
+            where it.Line(OfferingForm.FieldOf(day)).Length > 0
+            select new OfferingCount(day, it.Number(OfferingForm.FieldOf(day)) ?? -1),
         ];
-        var done = counts.Any(count => count.People is < 0 or > OfferingForm.MostPeople) ? DeskWords.Unreadable(it.At.Words.NotANumberOfPeople)
+        var done = counts.Any(count => count.People is < 0 or > OfferingForm.MostPeople)
+            ? DeskWords.Unreadable(it.At.Words.NotANumberOfPeople)
             : await grains.Offering(saved.Id).CountDays(it.Command(), counts, cancellation);
         return done.Succeeded ? ToPage(it, "lagret") : await Show(it.With(done.Refusal), cancellation);
     }
@@ -171,7 +203,9 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     }
 
     private async Task<DeskResponse> AskToEnd(DeskRequest it, CancellationToken cancellation) =>
-        await Find(it, cancellation) is { State: not OfferingState.Ended } saved ? await renderer.Desk<EndOfferingPage>(it.At, saved) : ToList(it);
+        await Find(it, cancellation) is { State: not OfferingState.Ended } saved
+            ? await renderer.Desk<EndOfferingPage>(it.At, saved)
+            : ToList(it);
 
     /// <summary>Pauses an offering, publishes it again, ends it, or erases the texts of one that has ended.</summary>
     private async Task<DeskResponse> Move(DeskRequest it, OfferingView saved, CancellationToken cancellation)
@@ -198,34 +232,46 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
             return question;
         }
 
-        var moved = it.Button == "slett" ? await grains.Offering(saved.Id).Redact(it.Command(), it.At.Words.ErasedByCentre, cancellation)
-            : await grains.Offering(saved.Id).Move(it.Command(), to, cancellation);
-        return !moved.Succeeded ? await Show(it.With(moved.Refusal), cancellation) : to == OfferingState.Ended ? ToList(it, done) : ToPage(it, done);
+        var moved =
+            it.Button == "slett"
+                ? await grains.Offering(saved.Id).Redact(it.Command(), it.At.Words.ErasedByCentre, cancellation)
+                : await grains.Offering(saved.Id).Move(it.Command(), to, cancellation);
+        return !moved.Succeeded ? await Show(it.With(moved.Refusal), cancellation)
+            : to == OfferingState.Ended ? ToList(it, done)
+            : ToPage(it, done);
     }
 
-    private static DeskResponse ToList(DeskRequest it, string? done = null) => DeskResponse.To($"{it.At.Home}/{Path}", done);
+    private static DeskResponse ToList(DeskRequest it, string? done = null) =>
+        DeskResponse.To($"{it.At.Home}/{Path}", done);
 
-    private static DeskResponse ToPage(DeskRequest it, string done) => DeskResponse.To($"{it.At.Home}/{Path}/{it.Values["id"]}", done);
+    private static DeskResponse ToPage(DeskRequest it, string done) =>
+        DeskResponse.To($"{it.At.Home}/{Path}/{it.Values["id"]}", done);
 
     /// <summary>Returns to the page with the button.</summary>
-    private static DeskResponse Back(DeskRequest it, string done) => it.Text("side") switch
-    {
-        "oppgaver" => DeskResponse.To(it.At.Home, done),
-        "liste" => ToList(it, done),
-        _ => ToPage(it, done),
-    };
+    private static DeskResponse Back(DeskRequest it, string done) =>
+        it.Text("side") switch
+        {
+            "oppgaver" => DeskResponse.To(it.At.Home, done),
+            "liste" => ToList(it, done),
+            _ => ToPage(it, done),
+        };
 
     /// <summary>The centre's own offering in the path; null for those of others.</summary>
     private async Task<OfferingView?> Find(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<OfferingId>() is { } id && (await grains.Offering(id).Get(it.By, cancellation)).Value is { } saved && saved.Owner == it.Organisation
-            ? saved : null;
+        it.Id<OfferingId>() is { } id
+        && (await grains.Offering(id).Get(it.By, cancellation)).Value is { } saved
+        && saved.Owner == it.Organisation
+            ? saved
+            : null;
 
     private async Task<OfferingForm?> Load(DeskRequest it, CancellationToken cancellation)
     {
         if (await Find(it, cancellation) is not { Id: var id } saved)
         {
-            return it.Values.ContainsKey("id") ? null
-                : OfferingForm.New(it.At, (await grains.CentreQueries.Shown(it.Organisation, cancellation))?.Profile)
+            return it.Values.ContainsKey("id")
+                ? null
+                : OfferingForm
+                    .New(it.At, (await grains.CentreQueries.Shown(it.Organisation, cancellation))?.Profile)
                     .WithForm(it, await NetworkChoice.Load(it, it.Organisation, stored: null, cancellation));
         }
 
@@ -241,6 +287,11 @@ internal sealed class OfferingEditPages(IGrainFactory grains, PageRenderer rende
     }
 
     /// <summary>The dates of the centre's published offerings.</summary>
-    private Task<OfferingDays> Dates(DeskRequest it, DateTimeOffset from, int days, int most, CancellationToken cancellation) =>
-        grains.OfferingQueries.DaysOf(it.By, it.Organisation, from, days, most, cancellation);
+    private Task<OfferingDays> Dates(
+        DeskRequest it,
+        DateTimeOffset from,
+        int days,
+        int most,
+        CancellationToken cancellation
+    ) => grains.OfferingQueries.DaysOf(it.By, it.Organisation, from, days, most, cancellation);
 }

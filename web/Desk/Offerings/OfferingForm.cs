@@ -64,8 +64,23 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         var address = centre?.Contact?.Address;
         var town = centre?.Place ?? address?[(address.LastIndexOf(',') + 1)..].Trim();
         return new(
-            new(OfferingKind.DropIn, [], [], [], [], null, WeeklyTimes.None, OfferingAccess.WalkIn, new(town, null, address, []), null), null)
-        { Language = at.LanguageOfNewText };
+            new(
+                OfferingKind.DropIn,
+                [],
+                [],
+                [],
+                [],
+                null,
+                WeeklyTimes.None,
+                OfferingAccess.WalkIn,
+                new(town, null, address, []),
+                null
+            ),
+            null
+        )
+        {
+            Language = at.LanguageOfNewText,
+        };
     }
 
     /// <summary>The languages of its texts, the main one first.</summary>
@@ -78,20 +93,32 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     internal bool NeedsCheck(DateOnly today) => Saved is { } saved && NeedsCheck(saved, today);
 
     internal static bool NeedsCheck(OfferingView it, DateOnly today) =>
-        it.State is OfferingState.Published or OfferingState.Paused && it.IsUncheckedFor(OfferingView.DaysUntilCheck, today);
+        it.State is OfferingState.Published or OfferingState.Paused
+        && it.IsUncheckedFor(OfferingView.DaysUntilCheck, today);
 
     /// <summary>True if people agree on a time.</summary>
     internal bool IsOnRequest => Saved is { State: not OfferingState.Draft } && Facts.Times.Times.IsEmpty;
 
     internal OfferingForm WithForm(DeskRequest request, NetworkChoice networks)
     {
-        var (words, main, isPublic) = (request.At.Words, Languages.First(), Saved?.State is OfferingState.Published or OfferingState.Paused);
+        var (words, main, isPublic) = (
+            request.At.Words,
+            Languages.First(),
+            Saved?.State is OfferingState.Published or OfferingState.Paused
+        );
         Form<OfferingFacts> form = new(Facts)
         {
-            Version = Saved?.Version ?? 0, Stream = ("offering", $"{Saved?.Id}"), IsPublic = isPublic, Publishes = it => isPublic || it.Button == "publiser",
+            Version = Saved?.Version ?? 0,
+            Stream = ("offering", $"{Saved?.Id}"),
+            IsPublic = isPublic,
+            Publishes = it => isPublic || it.Button == "publiser",
         };
         form.Add(Title(main, "") with { Placeholder = words.TitleExample })
-            .AddEach(Enumerable.Range(0, Math.Max(FewestTimes, Facts.Times.Times.Length + 1)).Select(it => TimeField(it, request.At)))
+            .AddEach(
+                Enumerable
+                    .Range(0, Math.Max(FewestTimes, Facts.Times.Times.Length + 1))
+                    .Select(it => TimeField(it, request.At))
+            )
             .Folded(words.MoreChoices)
             .Add(Body(main, ""))
             .Folded(words.HowOften)
@@ -106,27 +133,80 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
             .Text(OfferingFactsFields.PlaceVenue, words.HouseOrRoom, "hus")
             .Text(OfferingFactsFields.PlaceAddress, words.StreetAddress, "adresse")
             .Add(Field.Checkbox(words.AddressOnContact, "skjult", HidesAddress))
-            .Add(Field.Checkboxes(words.EasyToUse, "tilgang", Field.All<Facility>(words.Of, names.Of), Facts.Place.Facilities.Select(names.Of)),
-                (it, typed) => it with { Place = it.Place with { Facilities = typed.Choices<Facility>("tilgang", names.Of) } })
+            .Add(
+                Field.Checkboxes(
+                    words.EasyToUse,
+                    "tilgang",
+                    Field.All<Facility>(words.Of, names.Of),
+                    Facts.Place.Facilities.Select(names.Of)
+                ),
+                (it, typed) =>
+                    it with
+                    {
+                        Place = it.Place with { Facilities = typed.Choices<Facility>("tilgang", names.Of) },
+                    }
+            )
             .Folded(words.WhoAndHow)
-            .Add(Field.Radios(words.HowToCome, "adgang", Field.All<OfferingAccess>(words.Of, names.Of), names.Of(Facts.Access)),
-                (it, typed) => it with { Access = typed.Choices<OfferingAccess>("adgang", names.Of).FirstOrDefault(it.Access) })
-            .Add(Field.Checkboxes($"{words.ForWhomIsIt} {words.ForEverybody}", "for", Field.All<ForWhom>(words.Of, names.Of), Facts.ForWhom.Select(names.Of)),
-                (it, typed) => it with { ForWhom = typed.Choices<ForWhom>("for", names.Of) })
+            .Add(
+                Field.Radios(
+                    words.HowToCome,
+                    "adgang",
+                    Field.All<OfferingAccess>(words.Of, names.Of),
+                    names.Of(Facts.Access)
+                ),
+                (it, typed) =>
+                    it with
+                    {
+                        Access = typed.Choices<OfferingAccess>("adgang", names.Of).FirstOrDefault(it.Access),
+                    }
+            )
+            .Add(
+                Field.Checkboxes(
+                    $"{words.ForWhomIsIt} {words.ForEverybody}",
+                    "for",
+                    Field.All<ForWhom>(words.Of, names.Of),
+                    Facts.ForWhom.Select(names.Of)
+                ),
+                (it, typed) => it with { ForWhom = typed.Choices<ForWhom>("for", names.Of) }
+            )
             .Text(OfferingFactsFields.Price, words.WhatItCosts, "pris")
-            .Text(OfferingFactsFields.FirstTime, words.TheFirstTime, "forste-gang", it => it with { Placeholder = words.TheFirstTimeExample })
-            .Add(Field.Checkboxes(words.SpokenThere, "snakker", SpokenLanguages.Select(it => (it, SpokenName(it, words))), Facts.Languages),
-                (it, typed) => it with { Languages = [.. SpokenLanguages.Where(typed.Form["snakker"].Contains)] })
+            .Text(OfferingFactsFields.FirstTime, words.TheFirstTime, "forste-gang", it =>
+                it with
+                {
+                    Placeholder = words.TheFirstTimeExample,
+                }
+            )
+            .Add(
+                Field.Checkboxes(
+                    words.SpokenThere,
+                    "snakker",
+                    SpokenLanguages.Select(it => (it, SpokenName(it, words))),
+                    Facts.Languages
+                ),
+                (it, typed) => it with { Languages = [.. SpokenLanguages.Where(typed.Form["snakker"].Contains)] }
+            )
             .Folded(words.WhatKind)
-            .Add(Field.Radios(
-                Saved is null ? words.KindFromTitle : words.WhatKind, "slag", Field.All<OfferingKind>(words.Of, names.Of),
-                Saved is null ? null : names.Of(Facts.Kind)))
+            .Add(
+                Field.Radios(
+                    Saved is null ? words.KindFromTitle : words.WhatKind,
+                    "slag",
+                    Field.All<OfferingKind>(words.Of, names.Of),
+                    Saved is null ? null : names.Of(Facts.Kind)
+                )
+            )
             .Folded(words.Tags)
             .Tags(OfferingFactsFields.Tags, words)
             .Topics(request.At, Facts.Topics, (it, topics) => it with { Topics = topics })
             .Folded(Forms.Form.Unplaced)
-            .Add(Field.Checkboxes(words.WhichNetwork, NetworkChoice.Name, networks.Options, (Facts.ShownIn ?? []).Select(it => it.Value)),
-                (it, typed) => it with { ShownIn = networks.TickedIn(typed) })
+            .Add(
+                Field.Checkboxes(
+                    words.WhichNetwork,
+                    NetworkChoice.Name,
+                    networks.Options,
+                    (Facts.ShownIn ?? []).Select(it => it.Value)
+                ),
+                (it, typed) => it with { ShownIn = networks.TickedIn(typed) }
+            )
             .Folded(words.InAnotherLanguage);
         foreach (var language in Languages.Skip(1))
         {
@@ -134,13 +214,28 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
             form.Add(Title(language, suffix) with { IsRequired = false }).Add(Body(language, suffix));
         }
 
-        return this with { Networks = networks, Form = Saved?.State == OfferingState.Ended ? EndedOfferingForm.Reduce(form, Facts, request.At) : form };
+        return this with
+        {
+            Networks = networks,
+            Form = Saved?.State == OfferingState.Ended ? EndedOfferingForm.Reduce(form, Facts, request.At) : form,
+        };
 
         Field Title(string language, string suffix) =>
-            Field.For(UpdateTextFields.Title, words.WhatIsItCalled + suffix, $"tittel-{language}", TextIn(language)?.Title) with { Language = language };
+            Field.For(
+                UpdateTextFields.Title,
+                words.WhatIsItCalled + suffix,
+                $"tittel-{language}",
+                TextIn(language)?.Title
+            ) with
+            {
+                Language = language,
+            };
 
         Field Body(string language, string suffix) =>
-            Field.For(UpdateTextFields.Body, words.WhatHappens + suffix, $"om-{language}", TextIn(language)?.Body) with { Language = language };
+            Field.For(UpdateTextFields.Body, words.WhatHappens + suffix, $"om-{language}", TextIn(language)?.Body) with
+            {
+                Language = language,
+            };
     }
 
     /// <summary>True if people get the address when they make contact.</summary>
@@ -159,44 +254,65 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         var isOnline = it.Has("nett");
         var movesOnline = isOnline && (Saved is null || Facts.Place.Town is not null);
         var town = isOnline ? null : typed.Place.Town ?? (Saved is null ? Facts.Place.Town : null);
-        var error = texts.IsEmpty ? words.RefusalOf("offering.no_text")
+        var error =
+            texts.IsEmpty ? words.RefusalOf("offering.no_text")
             : hasError && !isOnRequest ? words.NoDayOrTime
             : times.IsEmpty && !isOnRequest && !isDraft ? words.NoDayYet
-            : (first is null && it.Line("forste-dag").Length > 0) || (last is null && it.Line("siste-dag").Length > 0) ? words.NoSuchDay
-            : town is null && !isOnline ? words.NoTownYet : null;
+            : (first is null && it.Line("forste-dag").Length > 0) || (last is null && it.Line("siste-dag").Length > 0)
+                ? words.NoSuchDay
+            : town is null && !isOnline ? words.NoTownYet
+            : null;
         if (error is not null)
         {
             return (null, error);
         }
 
-        return (typed with
-        {
-            Kind = it.Choices<OfferingKind>("slag", names.Of) is [var kind, ..] ? kind : KindOf(texts[0].Title),
-            Texts = texts,
-            Times = isOnRequest ? Facts.Times with { Times = [], From = first, Until = last } : Facts.Times with
+        return (
+            typed with
             {
-                Times = times, From = first ?? FirstOfTwoWeeks(times, today), Until = last, OnHolidays = it.Has("helligdag"),
-            },
-            Place = typed.Place with { Town = town, Address = movesOnline || it.Has("skjult") ? null : typed.Place.Address },
+                Kind = it.Choices<OfferingKind>("slag", names.Of) is [var kind, ..] ? kind : KindOf(texts[0].Title),
+                Texts = texts,
+                Times = isOnRequest
+                    ? Facts.Times with
+                    {
+                        Times = [],
+                        From = first,
+                        Until = last,
+                    }
+                    : Facts.Times with
+                    {
+                        Times = times,
+                        From = first ?? FirstOfTwoWeeks(times, today),
+                        Until = last,
+                        OnHolidays = it.Has("helligdag"),
+                    },
+                Place = typed.Place with
+                {
+                    Town = town,
+                    Address = movesOnline || it.Has("skjult") ? null : typed.Place.Address,
+                },
 
-            // The page asked whether everything is right, and this is the answer.
-            Checked = NeedsCheck(today) ? today : null,
-        }, null);
+                // The page asked whether everything is right, and this is the answer.
+                Checked = NeedsCheck(today) ? today : null,
+            },
+            null
+        );
     }
 
     /// <summary>Languages that are spoken at centres, and those that are stored.</summary>
     internal IEnumerable<string> SpokenLanguages => usualLanguages.Union(Facts.Languages);
 
     /// <summary>The name of a language in itself, for those who look for it.</summary>
-    internal static string SpokenName(string language, DeskWords words) => language switch
-    {
-        "nsl" => words["tegnspråk", "teiknspråk", "Norwegian Sign Language"],
-        "uk" => "українська",
-        "ar" => "العربية",
-        "pl" => "polski",
-        "so" => "soomaali",
-        _ => words.NameOfLanguage(language),
-    };
+    internal static string SpokenName(string language, DeskWords words) =>
+        language switch
+        {
+            "nsl" => words["tegnspråk", "teiknspråk", "Norwegian Sign Language"],
+            "uk" => "українська",
+            "ar" => "العربية",
+            "pl" => "polski",
+            "so" => "soomaali",
+            _ => words.NameOfLanguage(language),
+        };
 
     internal static string ValueOf(DayOfWeek it) => SiteWords.Bokmal.Of(it);
 
@@ -215,7 +331,11 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
 
     /// <summary>The ways in which a time can return, each with an example.</summary>
     internal static ImmutableArray<WeeklyTime> Rhythms { get; } =
-        [new([], default, default), new([], default, default, 2), .. Enum.GetValues<WeekOfMonth>().Select(it => new WeeklyTime([], default, default, 1, it))];
+    [
+        new([], default, default),
+        new([], default, default, 2),
+        .. Enum.GetValues<WeekOfMonth>().Select(it => new WeeklyTime([], default, default, 1, it)),
+    ];
 
     /// <summary>A day as <c>date</c> fields have it.</summary>
     internal static string? Machine(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
@@ -228,7 +348,11 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
         var house = New(request.At, request.At.Site.Centres.FirstOrDefault(it => it.Id == centre)?.Profile).Facts.Place;
         var place = location switch
         {
-            { Kind: LocationKind.House } => facts.Place with { Town = house.Town ?? facts.Place.Town, Address = house.Address },
+            { Kind: LocationKind.House } => facts.Place with
+            {
+                Town = house.Town ?? facts.Place.Town,
+                Address = house.Address,
+            },
             not null when facts.Place.Address == house.Address => facts.Place with { Address = null },
             _ => facts.Place,
         };
@@ -238,23 +362,44 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     /// <summary>The stored times are seen at first, apart from how often they are. One empty time is folded away.</summary>
     private Field TimeField(int index, DeskContext at)
     {
-        var (words, time, shown) = (at.Words, Facts.Times.Times.ElementAtOrDefault(index), Math.Max(1, Facts.Times.Times.Length));
+        var (words, time, shown) = (
+            at.Words,
+            Facts.Times.Times.ElementAtOrDefault(index),
+            Math.Max(1, Facts.Times.Times.Length)
+        );
         var days = HoursForm.Days.Select(it => (ValueOf(it), NorwegianDates.Capital(at.Site.Words.Of(it))));
         var often = Field.Radios(
-            time is null || shown == 1 ? words.HowOften : words.Said(time, at.Site.Words), $"ofte-{index}",
-            Rhythms.Select(it => (ValueOf(it), words.HowOftenOf(it))), ValueOf(time));
+            time is null || shown == 1 ? words.HowOften : words.Said(time, at.Site.Words),
+            $"ofte-{index}",
+            Rhythms.Select(it => (ValueOf(it), words.HowOftenOf(it))),
+            ValueOf(time)
+        );
         var group = Field.Group(
-            words.WhenIsIt, Field.Checkboxes("", $"dag-{index}", days, time?.Days.Select(ValueOf) ?? []),
-            Field.Time(words.From, $"kl-fra-{index}", time?.Starts), Field.Time(words.To, $"kl-til-{index}", time?.Ends),
-            often with { Fold = index < shown ? words.HowOften : null });
+            words.WhenIsIt,
+            Field.Checkboxes("", $"dag-{index}", days, time?.Days.Select(ValueOf) ?? []),
+            Field.Time(words.From, $"kl-fra-{index}", time?.Starts),
+            Field.Time(words.To, $"kl-til-{index}", time?.Ends),
+            often with
+            {
+                Fold = index < shown ? words.HowOften : null,
+            }
+        );
         return index < shown ? group : group with { Fold = index == shown ? words.AnotherTime : Forms.Form.Unplaced };
     }
 
     internal ImmutableArray<UpdateText> TextsIn(DeskRequest it)
     {
-        var typed = Languages.Select(language => new UpdateText(language, it.Line($"tittel-{language}"), it.Text($"om-{language}").Trim())).ToArray();
+        var typed = Languages
+            .Select(language => new UpdateText(
+                language,
+                it.Line($"tittel-{language}"),
+                it.Text($"om-{language}").Trim()
+            ))
+            .ToArray();
         var written = typed.Where(text => text.Title.Length + text.Body.Length > 0);
-        return typed[0].Title.Length == 0 ? [] : [.. written.Select(text => text.Title.Length > 0 ? text : text with { Title = typed[0].Title })];
+        return typed[0].Title.Length == 0
+            ? []
+            : [.. written.Select(text => text.Title.Length > 0 ? text : text with { Title = typed[0].Title })];
     }
 
     /// <summary>The times in the form. A row without a day and without times is none.</summary>
@@ -283,8 +428,10 @@ public sealed record OfferingForm(OfferingFacts Facts, OfferingView? Saved) : IF
     }
 
     /// <summary>Every second week counts from a first day: without one, the next of its weekdays.</summary>
-    private static DateOnly? FirstOfTwoWeeks(ImmutableArray<WeeklyTime> times, DateOnly today) => times.FirstOrDefault(it => it.Every == 2) is { } time
-        ? Enumerable.Range(0, 7).Select(today.AddDays).First(day => time.Days.Contains(day.DayOfWeek)) : null;
+    private static DateOnly? FirstOfTwoWeeks(ImmutableArray<WeeklyTime> times, DateOnly today) =>
+        times.FirstOrDefault(it => it.Every == 2) is { } time
+            ? Enumerable.Range(0, 7).Select(today.AddDays).First(day => time.Days.Contains(day.DayOfWeek))
+            : null;
 
     /// <summary>What a title says about the kind of offering.</summary>
     private static OfferingKind KindOf(string title)

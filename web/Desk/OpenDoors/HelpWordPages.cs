@@ -18,7 +18,8 @@ namespace NetworkBackend.Web.Desk.OpenDoors;
 /// <param name="Entries">The stored entries.</param>
 /// <param name="Forms">A form for each, and one for a new entry.</param>
 /// <param name="Index">The entry that the submitted form is about.</param>
-public sealed record HelpWordsModel(ImmutableArray<HelpEntry> Entries, ImmutableArray<Form> Forms, int Index) : IFormModel
+public sealed record HelpWordsModel(ImmutableArray<HelpEntry> Entries, ImmutableArray<Form> Forms, int Index)
+    : IFormModel
 {
     public Form Form => Forms[Index];
 }
@@ -41,12 +42,19 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
     private async Task<HelpWordsModel?> Load(DeskRequest request, CancellationToken cancellation)
     {
         var list = (await grains.HelpWords.Get(cancellation)).Value!;
-        var known = HelpEntryFields.All.SelectMany(field => list.Entries.Select(field.Get)).OfType<string>()
+        var known = HelpEntryFields
+            .All.SelectMany(field => list.Entries.Select(field.Get))
+            .OfType<string>()
             .Concat(PublicForm.FieldsOf(request, "til-").Select(it => $"Telefon {it}"));
         var forms =
             from entry in list.Entries.Append(new([], []))
-            select new Form<HelpEntry>(entry) { Version = list.Version, Stream = ("help-words", "help-words"), IsPublic = true, Known = known }
-                .AddEach(FieldsOf(entry, request.At));
+            select new Form<HelpEntry>(entry)
+            {
+                Version = list.Version,
+                Stream = ("help-words", "help-words"),
+                IsPublic = true,
+                Known = known,
+            }.AddEach(FieldsOf(entry, request.At));
         return new(list.Entries, [.. forms], IndexOf(request, list.Entries));
     }
 
@@ -66,8 +74,13 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
 
         HelpEntry[] kept = written.Words.IsEmpty ? [] : [written];
         var saved = await grains.HelpWords.Write(
-            edit.Command, [.. model.Entries.Take(model.Index), .. kept, .. model.Entries.Skip(model.Index + 1)], cancellation);
-        return saved.Refusal?.Kind == RefusalKind.Invalid ? noSuchTarget : saved.Select(_ => DeskResponse.To(edit.Request.Path, "lagret"));
+            edit.Command,
+            [.. model.Entries.Take(model.Index), .. kept, .. model.Entries.Skip(model.Index + 1)],
+            cancellation
+        );
+        return saved.Refusal?.Kind == RefusalKind.Invalid
+            ? noSuchTarget
+            : saved.Select(_ => DeskResponse.To(edit.Request.Path, "lagret"));
     }
 
     /// <summary>The fields of an entry's form; null for a new entry.</summary>
@@ -78,7 +91,10 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
         {
             var target = entry?.LeadsTo.ElementAtOrDefault(row);
             var (title, text) = TextsOf(target, at.Words.Language);
-            yield return Field.Line(at.Words.LeadsTo, $"til-{row}", AddressOf(target, at)) with { MaxLength = HelpTargetLimits.Target };
+            yield return Field.Line(at.Words.LeadsTo, $"til-{row}", AddressOf(target, at)) with
+            {
+                MaxLength = HelpTargetLimits.Target,
+            };
             yield return Field.For(HelpTargetFields.TitleInNynorsk, at.Words.Heading, $"navn-{row}", title);
             yield return Field.For(HelpTargetFields.TextInNynorsk, at.Words.Explanation, $"tekst-{row}", text);
         }
@@ -97,9 +113,16 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
         var nothing = FieldsOf(null, it.At).Select(Signed).ToHashSet();
         var fields = it.Text(FormMerge.Base).Split(' ').Except(nothing).ToHashSet();
         var number = it.Number("nummer") ?? entries.Length;
-        var alike = entries.Select((entry, i) => (Index: i, Same: FieldsOf(entry, it.At).Count(field => fields.Contains(Signed(field)))))
-            .OrderByDescending(one => one.Same).ThenBy(one => Math.Abs(one.Index - number)).FirstOrDefault();
-        return alike.Same > 0 ? alike.Index : it.Has(FormMerge.Base) ? entries.Length : Math.Min(number, entries.Length);
+        var alike = entries
+            .Select(
+                (entry, i) => (Index: i, Same: FieldsOf(entry, it.At).Count(field => fields.Contains(Signed(field))))
+            )
+            .OrderByDescending(one => one.Same)
+            .ThenBy(one => Math.Abs(one.Index - number))
+            .FirstOrDefault();
+        return alike.Same > 0 ? alike.Index
+            : it.Has(FormMerge.Base) ? entries.Length
+            : Math.Min(number, entries.Length);
 
         static string Signed(Field field) => FormMerge.BaseOf([field]);
     }
@@ -118,12 +141,22 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
                 }
 
                 var before = old?.LeadsTo.FirstOrDefault(one => (one.Kind, one.Target) == (kind, target));
-                targets.Add(Written(it, before ?? new(kind, target, ""), it.Line($"navn-{row}", 200), it.Line($"tekst-{row}", 500)));
+                targets.Add(
+                    Written(
+                        it,
+                        before ?? new(kind, target, ""),
+                        it.Line($"navn-{row}", 200),
+                        it.Line($"tekst-{row}", 500)
+                    )
+                );
             }
         }
 
         // The API allows more help than the form has rows.
-        return new(it.Lines("ord", HelpEntryFields.Words.MaxLength, HelpEntryFields.Words.MaxItems), [.. targets, .. old?.LeadsTo.Skip(Targets) ?? []]);
+        return new(
+            it.Lines("ord", HelpEntryFields.Words.MaxLength, HelpEntryFields.Words.MaxItems),
+            [.. targets, .. old?.LeadsTo.Skip(Targets) ?? []]
+        );
     }
 
     /// <summary>What somebody typed: a number, an address, or a centre by its name.</summary>
@@ -138,19 +171,21 @@ internal sealed class HelpWordPages(IGrainFactory grains, PageRenderer renderer,
         centre.Id.Value == typed || string.Equals(centre.Profile.Name, typed, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Changes the texts in the language of the interface. A new text is the same in all until somebody writes the others.</summary>
-    private static HelpTarget Written(DeskRequest it, HelpTarget old, string title, string text) => it.At.Words.Language switch
-    {
-        var language when TextsOf(old, language) == (title, text) => old,
-        "nn" when old.Title.Length > 0 => old with { TitleInNynorsk = title, TextInNynorsk = text },
-        "en" when old.Title.Length > 0 => old with { TitleInEnglish = title, TextInEnglish = text },
-        "en" => old with { Title = title, Text = text, TitleInEnglish = title, TextInEnglish = text },
-        _ => old with { Title = title, Text = text },
-    };
+    private static HelpTarget Written(DeskRequest it, HelpTarget old, string title, string text) =>
+        it.At.Words.Language switch
+        {
+            var language when TextsOf(old, language) == (title, text) => old,
+            "nn" when old.Title.Length > 0 => old with { TitleInNynorsk = title, TextInNynorsk = text },
+            "en" when old.Title.Length > 0 => old with { TitleInEnglish = title, TextInEnglish = text },
+            "en" => old with { Title = title, Text = text, TitleInEnglish = title, TextInEnglish = text },
+            _ => old with { Title = title, Text = text },
+        };
 
-    private static (string? Title, string? Text) TextsOf(HelpTarget? target, string language) => language switch
-    {
-        "nn" => (target?.TitleInNynorsk ?? target?.Title, target?.TextInNynorsk ?? target?.Text),
-        "en" => (target?.TitleInEnglish ?? target?.Title, target?.TextInEnglish ?? target?.Text),
-        _ => (target?.Title, target?.Text),
-    };
+    private static (string? Title, string? Text) TextsOf(HelpTarget? target, string language) =>
+        language switch
+        {
+            "nn" => (target?.TitleInNynorsk ?? target?.Title, target?.TextInNynorsk ?? target?.Text),
+            "en" => (target?.TitleInEnglish ?? target?.Title, target?.TextInEnglish ?? target?.Text),
+            _ => (target?.Title, target?.Text),
+        };
 }

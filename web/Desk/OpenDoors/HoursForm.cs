@@ -27,17 +27,28 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
 
     /// <summary>Monday to Sunday.</summary>
     internal static ImmutableArray<DayOfWeek> Days { get; } =
-        [DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday, DayOfWeek.Thursday, DayOfWeek.Friday, DayOfWeek.Saturday, DayOfWeek.Sunday];
+    [
+        DayOfWeek.Monday,
+        DayOfWeek.Tuesday,
+        DayOfWeek.Wednesday,
+        DayOfWeek.Thursday,
+        DayOfWeek.Friday,
+        DayOfWeek.Saturday,
+        DayOfWeek.Sunday,
+    ];
 
     private const int Workdays = 5;
     private const string StepFree = "trinnfri";
 
     /// <summary>The first time of a weekday that returns every week; null if it has none.</summary>
-    internal WeeklyTime? TimeOn(DayOfWeek day) => Hours.Week.Times.FirstOrDefault(it => IsPlain(it) && it.Days.Contains(day));
+    internal WeeklyTime? TimeOn(DayOfWeek day) =>
+        Hours.Week.Times.FirstOrDefault(it => IsPlain(it) && it.Days.Contains(day));
 
     /// <summary>The times that the seven rows do not show, each with the days on which they do not: further ones on a day, and those of some weeks.</summary>
-    internal IEnumerable<WeeklyTime> Others => Hours.Week.Times
-        .Select(it => it with { Days = it.Days.RemoveAll(day => ReferenceEquals(TimeOn(day), it)) }).Where(it => !it.Days.IsEmpty);
+    internal IEnumerable<WeeklyTime> Others =>
+        Hours
+            .Week.Times.Select(it => it with { Days = it.Days.RemoveAll(day => ReferenceEquals(TimeOn(day), it)) })
+            .Where(it => !it.Days.IsEmpty);
 
     /// <summary>True if the times have a last day, or a first one that is still to come. People should ring first on other days.</summary>
     internal bool HasPeriod(DateOnly today) => Hours.Week.Until is not null || Hours.Week.From > today;
@@ -81,7 +92,9 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             }
 
             var same = times.FindIndex(other => (other.Starts, other.Ends) == (time.Starts, time.Ends));
-            times.Add(new([.. same < 0 ? [] : times[same].Days, day], time.Starts, time.Ends, Overnight: time.Overnight));
+            times.Add(
+                new([.. same < 0 ? [] : times[same].Days, day], time.Starts, time.Ends, Overnight: time.Overnight)
+            );
             if (same >= 0)
             {
                 times.RemoveAt(same);
@@ -92,30 +105,70 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
         ImmutableArray<WeeklyTime> all = [.. times, .. others];
 
         // Times that say the same stay grouped as their author had them.
-        var week = Hours.Week with { Times = ByDay(all).SetEquals(ByDay(Hours.Week.Times)) ? Hours.Week.Times : all, OnHolidays = it.Has("helligdag") };
+        var week = Hours.Week with
+        {
+            Times = ByDay(all).SetEquals(ByDay(Hours.Week.Times)) ? Hours.Week.Times : all,
+            OnHolidays = it.Has("helligdag"),
+        };
         week = it.Form["bort"].Contains(Period) ? WithoutPeriod(week, today) : week;
-        return IsEmpty(it, $"{Starts}ny", $"{Ends}ny") ? week : TimesIn(it, $"{Starts}ny", $"{Ends}ny") is { } more
-            ? WithMore(week, more, DaysIn(it), it.Text("ofte"), today) : null;
+        return IsEmpty(it, $"{Starts}ny", $"{Ends}ny") ? week
+            : TimesIn(it, $"{Starts}ny", $"{Ends}ny") is { } more
+                ? WithMore(week, more, DaysIn(it), it.Text("ofte"), today)
+            : null;
     }
 
     internal Form<CentreHours> FormOf(DeskContext at)
     {
         var (words, site) = (at.Words, at.Site.Words);
-        return new Form<CentreHours>(Hours) { Version = Version, Stream = ("hours", $"{at.Organisation}"), IsPublic = true }
+        return new Form<CentreHours>(Hours)
+        {
+            Version = Version,
+            Stream = ("hours", $"{at.Organisation}"),
+            IsPublic = true,
+        }
             .Add(Span(words, words.SameTime, AllStart, AllEnd))
             .Folded(words.OrByDay)
-            .AddEach(Days.Select((day, i) => Span(words, NorwegianDates.Capital(site.Of(day)), $"{Starts}{i}", $"{Ends}{i}", TimeOn(day))))
+            .AddEach(
+                Days.Select(
+                    (day, i) =>
+                        Span(words, NorwegianDates.Capital(site.Of(day)), $"{Starts}{i}", $"{Ends}{i}", TimeOn(day))
+                )
+            )
             .Add(Field.Checkbox(words.OnHolidays, "helligdag", Hours.Week.OnHolidays))
             .Folded(words.AboutVisits)
-            .Add(Field.Radios(words.CanOneCome, "besok", Field.All<Visits>(words.Of), $"{Hours.Visits}"),
-                (it, typed) => it with { Visits = typed.Choice("besok", it.Visits) })
-            .Add(Field.Radios(words.IsEntranceStepFree, StepFree, Field.All<StepFreeEntrance>(words.Of), $"{Hours.StepFree ?? StepFreeEntrance.NotStated}"),
-                WithStepFree)
-            .Text(CentreHoursFields.FirstVisit, words.FirstVisit, "forste", it => it with { Placeholder = words.FirstVisitExample })
-            .Add(Field.For(CentreContactFields.Telephone, site.Telephone, "telefon", Hours.Telephone),
-                (it, typed) => it with { Telephone = typed.Line("telefon") })
-            .Add(Field.For(CentreContactFields.Address, words.AddressWithTown, "adresse", Hours.Address),
-                (it, typed) => it with { Address = typed.Line("adresse") });
+            .Add(Field.Radios(words.CanOneCome, "besok", Field.All<Visits>(words.Of), $"{Hours.Visits}"), (it, typed) =>
+                it with
+                {
+                    Visits = typed.Choice("besok", it.Visits),
+                }
+            )
+            .Add(
+                Field.Radios(
+                    words.IsEntranceStepFree,
+                    StepFree,
+                    Field.All<StepFreeEntrance>(words.Of),
+                    $"{Hours.StepFree ?? StepFreeEntrance.NotStated}"
+                ),
+                WithStepFree
+            )
+            .Text(CentreHoursFields.FirstVisit, words.FirstVisit, "forste", it =>
+                it with
+                {
+                    Placeholder = words.FirstVisitExample,
+                }
+            )
+            .Add(Field.For(CentreContactFields.Telephone, site.Telephone, "telefon", Hours.Telephone), (it, typed) =>
+                it with
+                {
+                    Telephone = typed.Line("telefon"),
+                }
+            )
+            .Add(Field.For(CentreContactFields.Address, words.AddressWithTown, "adresse", Hours.Address), (it, typed) =>
+                it with
+                {
+                    Address = typed.Line("adresse"),
+                }
+            );
     }
 
     /// <summary>The inputs for a start and an end.</summary>
@@ -124,7 +177,10 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
 
     /// <summary>Names a time by all that it is, so that the form removes no other one that has taken its place.</summary>
     internal static string NameOf(WeeklyTime it) =>
-        string.Create(CultureInfo.InvariantCulture, $"{string.Join('+', it.Days)} {Clock(it.Starts)}-{Clock(it.Ends)} {it.Every} {it.OfMonth}");
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{string.Join('+', it.Days)} {Clock(it.Starts)}-{Clock(it.Ends)} {it.Every} {it.OfMonth}"
+        );
 
     /// <summary>A time of day as <c>time</c> fields have it.</summary>
     internal static string? Clock(TimeOnly? time) => time?.ToString("HH:mm", CultureInfo.InvariantCulture);
@@ -151,22 +207,43 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
             return null;
         }
 
-        TimeOfDay plain = new(from, to), confirmed = new(from, to, Overnight: true);
-        return (plain.LooksLikeSlip && it.Has(Overnight)) || stored?.Times.Any(time => time.TimeOfDay == confirmed) == true ? confirmed : plain;
+        TimeOfDay plain = new(from, to),
+            confirmed = new(from, to, Overnight: true);
+        return
+            (plain.LooksLikeSlip && it.Has(Overnight)) || stored?.Times.Any(time => time.TimeOfDay == confirmed) == true
+            ? confirmed
+            : plain;
     }
 
     /// <summary>Reads a date from a field; null if it is empty or none.</summary>
     internal static DateOnly? Day(string typed) =>
-        DateOnly.TryParseExact(typed, ["yyyy-MM-dd", "d.M.yyyy"], CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
+        DateOnly.TryParseExact(
+            typed,
+            ["yyyy-MM-dd", "d.M.yyyy"],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var day
+        )
+            ? day
+            : null;
 
     /// <summary>Browsers send 09:30; people whose browser has no field for times type 9.30, 930 or 9.</summary>
-    internal static TimeOnly? Time(string typed) => TimeOnly.TryParseExact(
-        typed.Replace("kl", "", StringComparison.OrdinalIgnoreCase).Trim(' ', '.').Replace('.', ':'), ["HH:mm", "H:mm", "HH:mm:ss", "%H", "HHmm"],
-        CultureInfo.InvariantCulture, DateTimeStyles.None, out var time) ? time : null;
+    internal static TimeOnly? Time(string typed) =>
+        TimeOnly.TryParseExact(
+            typed.Replace("kl", "", StringComparison.OrdinalIgnoreCase).Trim(' ', '.').Replace('.', ':'),
+            ["HH:mm", "H:mm", "HH:mm:ss", "%H", "HHmm"],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var time
+        )
+            ? time
+            : null;
 
-    private static TimeOnly? End(string typed) => typed is "24" or "24:00" or "24.00" or "2400" ? TimeOnly.MinValue : Time(typed);
+    private static TimeOnly? End(string typed) =>
+        typed is "24" or "24:00" or "24.00" or "2400" ? TimeOnly.MinValue : Time(typed);
 
-    internal static bool IsEmpty(DeskRequest it, string starts, string ends) => it.Line(starts).Length == 0 && it.Line(ends).Length == 0;
+    internal static bool IsEmpty(DeskRequest it, string starts, string ends) =>
+        it.Line(starts).Length == 0 && it.Line(ends).Length == 0;
 
     /// <summary>The same answer leaves the hours equal to the stored ones, so that saving only the profile does not count as a check.</summary>
     private static CentreHours WithStepFree(CentreHours hours, DeskRequest typed)
@@ -181,37 +258,52 @@ public sealed record HoursForm(CentreHours Hours, long Version, SeasonQuestion? 
     private static HashSet<(DayOfWeek, WeeklyTime)> ByDay(IEnumerable<WeeklyTime> times) =>
         [.. times.SelectMany(it => it.Days.Select(day => (day, it with { Days = [] })))];
 
-    private static ImmutableArray<DayOfWeek> DaysIn(DeskRequest it) => it.Text("dag") switch
-    {
-        OnWorkdays => Days[..Workdays],
-        OnAllDays => Days,
-        _ => [it.Choice("dag", DayOfWeek.Monday)],
-    };
+    private static ImmutableArray<DayOfWeek> DaysIn(DeskRequest it) =>
+        it.Text("dag") switch
+        {
+            OnWorkdays => Days[..Workdays],
+            OnAllDays => Days,
+            _ => [it.Choice("dag", DayOfWeek.Monday)],
+        };
 
     private static DateOnly MondayOf(DateOnly day) => day.AddDays(-Days.IndexOf(day.DayOfWeek));
 
-    private static bool AreTwoWeeksApart(DateOnly one, DateOnly other) => (MondayOf(one).DayNumber - MondayOf(other).DayNumber) / Days.Length % 2 == 0;
+    private static bool AreTwoWeeksApart(DateOnly one, DateOnly other) =>
+        (MondayOf(one).DayNumber - MondayOf(other).DayNumber) / Days.Length % 2 == 0;
 
     /// <summary>Lets the times apply from now on. Those of every second week stay in the same weeks.</summary>
-    private static WeeklyTimes WithoutPeriod(WeeklyTimes week, DateOnly today) => week with
-    {
-        Until = null,
-        From = week.From is not { } first || first <= today ? week.From
-            : week.Times.All(it => it.Every == 1) ? null
-            : MondayOf(today).AddDays(AreTwoWeeksApart(first, today) ? 0 : -Days.Length),
-    };
+    private static WeeklyTimes WithoutPeriod(WeeklyTimes week, DateOnly today) =>
+        week with
+        {
+            Until = null,
+            From =
+                week.From is not { } first || first <= today ? week.From
+                : week.Times.All(it => it.Every == 1) ? null
+                : MondayOf(today).AddDays(AreTwoWeeksApart(first, today) ? 0 : -Days.Length),
+        };
 
     /// <summary>Adds a time. Every second week counts from the week of the first day, which moves only if that changes no other time.</summary>
-    private WeeklyTimes WithMore(WeeklyTimes week, TimeOfDay time, ImmutableArray<DayOfWeek> days, string often, DateOnly today)
+    private WeeklyTimes WithMore(
+        WeeklyTimes week,
+        TimeOfDay time,
+        ImmutableArray<DayOfWeek> days,
+        string often,
+        DateOnly today
+    )
     {
-        var month = Enum.TryParse<WeekOfMonth>(often, out var of) && Enum.IsDefined(of) && !char.IsAsciiDigit(often[0]) ? of : (WeekOfMonth?)null;
+        var month =
+            Enum.TryParse<WeekOfMonth>(often, out var of) && Enum.IsDefined(of) && !char.IsAsciiDigit(often[0])
+                ? of
+                : (WeekOfMonth?)null;
         var isOther = often is "denne" or "neste";
         var monday = FixedSecondWeek(today) ?? MondayOf(today).AddDays(often == "neste" ? Days.Length : 0);
         return week with
         {
             Times = [.. week.Times, new(days, time.Starts, time.Ends, isOther ? 2 : 1, month, time.Overnight)],
-            From = !isOther || (week.From is { } first && AreTwoWeeksApart(first, monday)) ? week.From
-                : MondayOf(today).AddDays(AreTwoWeeksApart(today, monday) ? 0 : -Days.Length),
+            From =
+                !isOther || (week.From is { } first && AreTwoWeeksApart(first, monday))
+                    ? week.From
+                    : MondayOf(today).AddDays(AreTwoWeeksApart(today, monday) ? 0 : -Days.Length),
         };
     }
 }

@@ -20,20 +20,38 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     public const string Path = "apningstider";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("hoursPage", "GET", "/desk/{organisation}/apningstider", Role.Reader, Show),
-        new("saveHours", "POST", "/desk/{organisation}/apningstider", Role.Editor, CentreForm.Saves(editor, renderer)),
-        new("saveOtherDays", "POST", "/desk/{organisation}/apningstider/unntak", Role.Editor, SaveException)
-            { Publishes = PublicForm.OfReason, ButtonName = "svar", Buttons = ["stengt", "vanlig", "tider"] },
-        new("confirmHours", "POST", "/desk/{organisation}/apningstider/stemmer", Role.Editor, Check),
-        new("chooseContact", "POST", "/desk/{organisation}/apningstider/kontakt", Role.Editor, ChooseContact),
-    ];
+        [
+            new("hoursPage", "GET", "/desk/{organisation}/apningstider", Role.Reader, Show),
+            new(
+                "saveHours",
+                "POST",
+                "/desk/{organisation}/apningstider",
+                Role.Editor,
+                CentreForm.Saves(editor, renderer)
+            ),
+            new("saveOtherDays", "POST", "/desk/{organisation}/apningstider/unntak", Role.Editor, SaveException)
+            {
+                Publishes = PublicForm.OfReason,
+                ButtonName = "svar",
+                Buttons = ["stengt", "vanlig", "tider"],
+            },
+            new("confirmHours", "POST", "/desk/{organisation}/apningstider/stemmer", Role.Editor, Check),
+            new("chooseContact", "POST", "/desk/{organisation}/apningstider/kontakt", Role.Editor, ChooseContact),
+        ];
 
-    private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) => Show(request, refusal: null, cancellation);
+    private Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation) =>
+        Show(request, refusal: null, cancellation);
 
     private async Task<DeskResponse> Show(DeskRequest request, Refusal? refusal, CancellationToken cancellation) =>
-        await ProfilePages.Load(request, cancellation) is not { } model ? DeskResponse.To(request.At.Home) : await renderer.Desk<ProfilePage>(
-            refusal is null ? request.At : request.At.With(refusal), model with { Hours = model.Hours with { Asked = refusal } });
+        await ProfilePages.Load(request, cancellation) is not { } model
+            ? DeskResponse.To(request.At.Home)
+            : await renderer.Desk<ProfilePage>(
+                refusal is null ? request.At : request.At.With(refusal),
+                model with
+                {
+                    Hours = model.Hours with { Asked = refusal },
+                }
+            );
 
     /// <summary>Adds a day or several that differ, or changes some in the list. What colleagues do with other days does not matter.</summary>
     private async Task<DeskResponse> SaveException(DeskRequest it, CancellationToken cancellation)
@@ -49,14 +67,22 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
             return await Show(it.With(error), cancellation);
         }
 
-        PlannedChange planned = new(it.Organisation, Added: exception, Overlap: it.Choice(OtherDaysForm.Others, Overlap.Ask));
+        PlannedChange planned = new(
+            it.Organisation,
+            Added: exception,
+            Overlap: it.Choice(OtherDaysForm.Others, Overlap.Ask)
+        );
         if (await ChangeQuestion.Ask(renderer, it, planned, cancellation) is { } question)
         {
             return question;
         }
 
-        var saved = await grains.Hours(it.Organisation).AddException(it.Command(), exception, planned.Overlap, cancellation);
-        return saved.Succeeded ? await AfterSaving(it, exception, cancellation) : await Show(it, saved.Refusal, cancellation);
+        var saved = await grains
+            .Hours(it.Organisation)
+            .AddException(it.Command(), exception, planned.Overlap, cancellation);
+        return saved.Succeeded
+            ? await AfterSaving(it, exception, cancellation)
+            : await Show(it, saved.Refusal, cancellation);
     }
 
     /// <summary>Leads to the page that names what the days affect, if they affect anything.</summary>
@@ -64,12 +90,24 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     {
         var affected = await ShownClosing.Read(grains, it, saved.Date, saved.Last, cancellation);
         var matters = saved.IsClosing ? !affected.IsEmpty : affected.Dates.Any(ShownClosing.IsAffected);
-        return DeskResponse.To(matters ? ShownClosing.AddressOf(it.At, saved.Date, saved.Last) : $"{it.At.Home}/{Path}", saved.IsClosing ? "stengt" : "lagret");
+        return DeskResponse.To(
+            matters ? ShownClosing.AddressOf(it.At, saved.Date, saved.Last) : $"{it.At.Home}/{Path}",
+            saved.IsClosing ? "stengt" : "lagret"
+        );
     }
 
-    private async Task<Outcome<DeskResponse>> ChangeException(Edit edit, CentreModel model, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> ChangeException(
+        Edit edit,
+        CentreModel model,
+        CancellationToken cancellation
+    )
     {
-        var changed = model.Hours.Hours with { Week = OtherDaysForm.Changed(edit.Request, model.Hours.Hours.Week), Telephone = null, Address = null };
+        var changed = model.Hours.Hours with
+        {
+            Week = OtherDaysForm.Changed(edit.Request, model.Hours.Hours.Week),
+            Telephone = null,
+            Address = null,
+        };
         PlannedChange planned = new(model.Centre.Id, Times: changed.Week);
         if (await ChangeQuestion.Ask(renderer, edit.Request, planned, cancellation) is { } question)
         {
@@ -95,12 +133,20 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
         }
 
         var done = await grains.Hours(it.Organisation).SettleContact(it.Command(), right, cancellation);
-        return done.Succeeded ? DeskResponse.To($"{it.At.Home}/{(it.Text("side") == ProfilePages.Path ? ProfilePages.Path : Path)}", "lagret")
+        return done.Succeeded
+            ? DeskResponse.To(
+                $"{it.At.Home}/{(it.Text("side") == ProfilePages.Path ? ProfilePages.Path : Path)}",
+                "lagret"
+            )
             : await Show(it, done.Refusal, cancellation);
     }
 
     /// <summary>The page that shows whom another address touches; null if it touches nobody, or was confirmed there.</summary>
-    private async Task<DeskResponse?> AskAboutAddress(DeskRequest request, string address, CancellationToken cancellation)
+    private async Task<DeskResponse?> AskAboutAddress(
+        DeskRequest request,
+        string address,
+        CancellationToken cancellation
+    )
     {
         if (request.At.Site.Centres.FirstOrDefault(it => it.Id == request.Organisation) is not { } centre)
         {
@@ -111,7 +157,12 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
         PlannedChange planned = new(centre.Id, Profile: centre.Profile with { Contact = contact });
         if (request.Has(ChangeQuestion.Answer))
         {
-            await grains.HouseWatch.MarkCorrection(request.By, planned, ChangeQuestion.IsCorrection(request), cancellation);
+            await grains.HouseWatch.MarkCorrection(
+                request.By,
+                planned,
+                ChangeQuestion.IsCorrection(request),
+                cancellation
+            );
         }
 
         return await ChangeQuestion.Ask(renderer, request, planned, cancellation);
@@ -121,6 +172,8 @@ internal sealed class HoursPages(IGrainFactory grains, PageRenderer renderer, Fo
     private async Task<DeskResponse> Check(DeskRequest it, CancellationToken cancellation)
     {
         var done = await grains.Hours(it.Organisation).Check(it.Command(), cancellation);
-        return done.Succeeded ? DeskResponse.To($"{it.At.Home}/{Path}", "lagret") : await Show(it, done.Refusal, cancellation);
+        return done.Succeeded
+            ? DeskResponse.To($"{it.At.Home}/{Path}", "lagret")
+            : await Show(it, done.Refusal, cancellation);
     }
 }

@@ -16,7 +16,11 @@ internal static class OtherDaysForm
     public const string Others = "andre-dager";
 
     /// <summary>A day can have a break.</summary>
-    private static readonly (string Starts, string Ends)[] timeFields = [("kl-fra", "kl-til"), ("kl-fra-2", "kl-til-2")];
+    private static readonly (string Starts, string Ends)[] timeFields =
+    [
+        ("kl-fra", "kl-til"),
+        ("kl-fra-2", "kl-til-2"),
+    ];
 
     /// <summary>The new exception, or what is wrong with the form. Without a button, as after Enter, it is open if the form has times.</summary>
     public static (WeeklyException? Exception, string? Error) Read(DeskRequest it)
@@ -27,24 +31,40 @@ internal static class OtherDaysForm
             return (null, words.NoSuchDay);
         }
 
-        var typed = timeFields.Where(field => !HoursForm.IsEmpty(it, field.Starts, field.Ends))
-            .Select(field => HoursForm.TimesIn(it, field.Starts, field.Ends)).ToArray();
+        var typed = timeFields
+            .Where(field => !HoursForm.IsEmpty(it, field.Starts, field.Ends))
+            .Select(field => HoursForm.TimesIn(it, field.Starts, field.Ends))
+            .ToArray();
         ImmutableArray<TimeOfDay> times = [.. typed.OfType<TimeOfDay>()];
-        var error = answer == "stengt" && typed.Length > 0 ? words.ClosedWithTimes
+        var error =
+            answer == "stengt" && typed.Length > 0 ? words.ClosedWithTimes
             : times.Length < typed.Length || (answer == "tider" && times.IsEmpty) ? words.NoSuchTime
             : null;
         bool? onClosedDays = it.Has(ClosedDays) ? it.Text(ClosedDays) == "ja" : null;
-        return error is not null ? (null, error) : (new(
-            date, until == date ? null : until, times, AsUsual: answer == "vanlig", Reason: answer == "vanlig" ? null : it.LineOrNull("grunn"),
-            OnClosedDays: onClosedDays), null);
+        return error is not null
+            ? (null, error)
+            : (
+                new(
+                    date,
+                    until == date ? null : until,
+                    times,
+                    AsUsual: answer == "vanlig",
+                    Reason: answer == "vanlig" ? null : it.LineOrNull("grunn"),
+                    OnClosedDays: onClosedDays
+                ),
+                null
+            );
     }
 
     /// <summary>The times after a button in the list. An exception that a colleague has removed meanwhile stays away.</summary>
     public static WeeklyTimes Changed(DeskRequest it, WeeklyTimes week) =>
-        week.Exceptions.FirstOrDefault(one => NameOf(one) == it.Text(it.Has(Remove) ? Remove : Widen)) is not { } exception ? week
+        week.Exceptions.FirstOrDefault(one => NameOf(one) == it.Text(it.Has(Remove) ? Remove : Widen))
+            is not { } exception
+            ? week
         : it.Has(Remove) ? week.Without(exception.Date, exception.Until)
         : week.With(exception with { OnClosedDays = true });
 
     /// <summary>Names an exception by its days.</summary>
-    public static string NameOf(WeeklyException it) => FormattableString.Invariant($"{it.Date:yyyy-MM-dd}/{it.Last:yyyy-MM-dd}");
+    public static string NameOf(WeeklyException it) =>
+        FormattableString.Invariant($"{it.Date:yyyy-MM-dd}/{it.Last:yyyy-MM-dd}");
 }

@@ -24,7 +24,11 @@ internal sealed class MaintenancePages(IGrainFactory grains) : IDeskSection
 
     private async Task<DeskResponse> DeclareBackups(DeskRequest request, CancellationToken cancellation)
     {
-        var refusal = await grains.Maintenance.DeclareBackups(request.By, request.Text("hvor") == "andre", cancellation);
+        var refusal = await grains.Maintenance.DeclareBackups(
+            request.By,
+            request.Text("hvor") == "andre",
+            cancellation
+        );
         return DeskResponse.To(DeskLinks.Operation, refusal is null ? "lagret" : null);
     }
 }

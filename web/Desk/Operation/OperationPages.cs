@@ -16,7 +16,11 @@ namespace NetworkBackend.Web.Desk.Operation;
 /// <param name="Sessions">The operator's own sessions.</param>
 /// <param name="Servers">The state of the installation.</param>
 public sealed record OperationModel(
-    ImmutableArray<CentreSetup> Centres, ImmutableArray<KeyView> Keys, ImmutableArray<KeyView> Sessions, StatusModel Servers)
+    ImmutableArray<CentreSetup> Centres,
+    ImmutableArray<KeyView> Keys,
+    ImmutableArray<KeyView> Sessions,
+    StatusModel Servers
+)
 {
     /// <summary>True if a centre that is not closed coordinates the national network.</summary>
     public bool HasCoordinator { get; init; }
@@ -33,19 +37,26 @@ public sealed record OperationModel(
 /// <param name="ServesDashboard">True if this gateway serves Orleans' dashboard.</param>
 /// <param name="ProxyFaults">What this gateway has lately found wrong with the reverse proxy.</param>
 public sealed record StatusModel(
-    InstallationStatus Status, bool ServesDashboard, ImmutableArray<ProxyFault> ProxyFaults);
+    InstallationStatus Status,
+    bool ServesDashboard,
+    ImmutableArray<ProxyFault> ProxyFaults
+);
 
 /// <summary>The operators' page.</summary>
 internal sealed class OperationPages(
-    IGrainFactory grains, PageRenderer renderer, DashboardMode dashboard, ProxyFaults proxyFaults) : IDeskSection
+    IGrainFactory grains,
+    PageRenderer renderer,
+    DashboardMode dashboard,
+    ProxyFaults proxyFaults
+) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("operationPage", "GET", "/drift", Role.Operator, Show) { InOutage = ShowStatus },
-        new("addCentre", "POST", "/drift/sentre", Role.Operator, AddCentre),
-        new("addOrganisation", "POST", "/drift/organisasjoner", Role.Operator, AddOrganisation),
-        new("revokeKey", "POST", "/drift/nokler/{id}", Role.Operator, RevokeKey),
-    ];
+        [
+            new("operationPage", "GET", "/drift", Role.Operator, Show) { InOutage = ShowStatus },
+            new("addCentre", "POST", "/drift/sentre", Role.Operator, AddCentre),
+            new("addOrganisation", "POST", "/drift/organisasjoner", Role.Operator, AddOrganisation),
+            new("revokeKey", "POST", "/drift/nokler/{id}", Role.Operator, RevokeKey),
+        ];
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
     {
@@ -57,13 +68,22 @@ internal sealed class OperationPages(
 
         var site = it.At.Site;
         var keys = await CentreSetup.AllKeys(grains, it.By, cancellation);
-        var centres = await Task.WhenAll(site.Centres.Select(centre => CentreSetup.Read(grains, it.By, centre, keys, cancellation)));
+        var centres = await Task.WhenAll(
+            site.Centres.Select(centre => CentreSetup.Read(grains, it.By, centre, keys, cancellation))
+        );
         var coordinators = site.NationalNetwork is { } national
-            ? await NetworkSetupPages.MembersOf(grains, national.Id, NetworkSetupPages.Coordinator, cancellation) : [];
+            ? await NetworkSetupPages.MembersOf(grains, national.Id, NetworkSetupPages.Coordinator, cancellation)
+            : [];
         OperationModel installation = new(
-            [.. centres], OfPrograms(keys, site.Now), await grains.KeyQueries.Sessions(it.By, cancellation), await Status(it.By, cancellation))
+            [.. centres],
+            OfPrograms(keys, site.Now),
+            await grains.KeyQueries.Sessions(it.By, cancellation),
+            await Status(it.By, cancellation)
+        )
         {
-            HasCoordinator = coordinators.Any(coordinator => site.Centres.Any(centre => centre.Id == coordinator.Member)),
+            HasCoordinator = coordinators.Any(coordinator =>
+                site.Centres.Any(centre => centre.Id == coordinator.Member)
+            ),
             NewCentre = it.Has("navn") ? IdFor(it, "navn") : null,
             NewOrganisation = it.Has("organisasjon") ? IdFor(it, "organisasjon") : null,
         };
@@ -77,7 +97,8 @@ internal sealed class OperationPages(
         new((await grains.StatusQueries.Read(by, cancellation)).Value!, dashboard.IsOn, proxyFaults.Recent);
 
     /// <summary>The typed id of a new organisation or network, or else one derived from its name. It is permanent, so the operator sees it first.</summary>
-    public static string IdFor(DeskRequest it, string name) => it.LineOrNull("adresse", 64) ?? SiteLinks.Slug(it.Line(name, 200));
+    public static string IdFor(DeskRequest it, string name) =>
+        it.LineOrNull("adresse", 64) ?? SiteLinks.Slug(it.Line(name, 200));
 
     /// <summary>Adds a centre after the operator has seen its id.</summary>
     private async Task<DeskResponse> AddCentre(DeskRequest it, CancellationToken cancellation)
@@ -102,9 +123,12 @@ internal sealed class OperationPages(
             Site: null,
             Departments: [],
             Values: [],
-            Board: null);
+            Board: null
+        );
         var made = await grains.Centre(id).Put(it.Command(expected: 0), profile, cancellation);
-        return made.Succeeded ? DeskResponse.To($"/desk/{id}/kolleger", "lagret") : await Show(it.With(made.Refusal), cancellation);
+        return made.Succeeded
+            ? DeskResponse.To($"/desk/{id}/kolleger", "lagret")
+            : await Show(it.With(made.Refusal), cancellation);
     }
 
     /// <summary>Adds a member organisation, which can participate in responses.</summary>
@@ -126,9 +150,16 @@ internal sealed class OperationPages(
             return await Show(it.With(it.At.Words.RefusalOf("precondition.exists")), cancellation);
         }
 
-        var kind = it.Text("slag") is var chosen && it.At.Words.OrganisationKinds.Any(it => it.Kind == chosen) ? chosen : "ngo";
-        var made = await grains.Member(id).Put(it.Command(expected: 0), new(kind, name, it.LineOrNull("nummer", 20), null), cancellation);
-        return made.Succeeded ? DeskResponse.To($"/desk/{id}/kolleger", "lagret") : await Show(it.With(made.Refusal), cancellation);
+        var kind =
+            it.Text("slag") is var chosen && it.At.Words.OrganisationKinds.Any(it => it.Kind == chosen)
+                ? chosen
+                : "ngo";
+        var made = await grains
+            .Member(id)
+            .Put(it.Command(expected: 0), new(kind, name, it.LineOrNull("nummer", 20), null), cancellation);
+        return made.Succeeded
+            ? DeskResponse.To($"/desk/{id}/kolleger", "lagret")
+            : await Show(it.With(made.Refusal), cancellation);
     }
 
     /// <summary>Revokes an API key or a session.</summary>
@@ -141,13 +172,21 @@ internal sealed class OperationPages(
 
         var revoked = await grains.ApiKey(id).Revoke(it.Command(), cancellation);
         return !revoked.Succeeded ? await Show(it.With(revoked.Refusal), cancellation)
-            : id == it.By.Key ? DeskResponse.To(DeskLinks.SignIn, "ute") with { Ended = [.. it.Sessions.Where(session => session.Organisation is null)] }
+            : id == it.By.Key
+                ? DeskResponse.To(DeskLinks.SignIn, "ute") with
+                {
+                    Ended = [.. it.Sessions.Where(session => session.Organisation is null)],
+                }
             : DeskResponse.To(DeskLinks.Operation, "lagret");
     }
 
     private static ImmutableArray<KeyView> OfPrograms(ImmutableArray<KeyView> keys, DateTimeOffset now) =>
-    [
-        .. keys.Where(key => key is { Request.Purpose: null, Revoked: null } && !(key.Request.Expires <= now) && !(key.Retires <= now))
-            .OrderByDescending(key => key.LastUsed),
-    ];
+        [
+            .. keys.Where(key =>
+                    key is { Request.Purpose: null, Revoked: null }
+                    && !(key.Request.Expires <= now)
+                    && !(key.Retires <= now)
+                )
+                .OrderByDescending(key => key.LastUsed),
+        ];
 }

@@ -42,11 +42,15 @@ public static partial class EditedTexts
             return form;
         }
 
-        var fields = form.Where(it => !it.Key.EndsWith(Parts, StringComparison.Ordinal)).ToDictionary(it => it.Key, it => it.Value, StringComparer.Ordinal);
+        var fields = form.Where(it => !it.Key.EndsWith(Parts, StringComparison.Ordinal))
+            .ToDictionary(it => it.Key, it => it.Value, StringComparer.Ordinal);
         string[] editors = [.. fields.Keys.Where(it => IsEditor(it) && form.ContainsKey(it + Parts))];
         foreach (var name in editors)
         {
-            if (editors.Length > MostEditors || Edited(form[name].ToString(), form[name + Parts].ToString()) is not { } text)
+            if (
+                editors.Length > MostEditors
+                || Edited(form[name].ToString(), form[name + Parts].ToString()) is not { } text
+            )
             {
                 return null;
             }
@@ -58,7 +62,8 @@ public static partial class EditedTexts
     }
 
     /// <summary>A text as it looks, in which the desk's script knows each part by its number.</summary>
-    public static string Html(string? text) => string.Concat(EditableText.Of((text ?? "").ReplaceLineEndings("\n")).Html.Select(Numbered));
+    public static string Html(string? text) =>
+        string.Concat(EditableText.Of((text ?? "").ReplaceLineEndings("\n")).Html.Select(Numbered));
 
     private static string? Edited(string written, string json)
     {
@@ -80,17 +85,29 @@ public static partial class EditedTexts
     {
         html = LineFeeds().Replace(html, "");
         var mark = string.Create(CultureInfo.InvariantCulture, $" data-part=\"{number}\"");
-        return FirstTag().Match(html) is { Success: true, Groups: var groups, Length: var end }
-            && html.IndexOf($"</{groups["name"]}>", StringComparison.Ordinal) == html.Length - groups["name"].Length - "</>".Length
-            ? html.Insert(end, mark) : $"<div{mark}>{html}</div>";
+        return
+            FirstTag().Match(html) is { Success: true, Groups: var groups, Length: var end }
+            && html.IndexOf($"</{groups["name"]}>", StringComparison.Ordinal)
+                == html.Length - groups["name"].Length - "</>".Length
+            ? html.Insert(end, mark)
+            : $"<div{mark}>{html}</div>";
     }
 
     private static EditedPart[]? PartsIn(string json)
     {
         try
         {
-            return [.. JsonElement.Parse(json).EnumerateArray().Select(it =>
-                it.ValueKind == JsonValueKind.Number ? new EditedPart(it.GetInt32(), null) : new(null, it.GetString()))];
+            return
+            [
+                .. JsonElement
+                    .Parse(json)
+                    .EnumerateArray()
+                    .Select(it =>
+                        it.ValueKind == JsonValueKind.Number
+                            ? new EditedPart(it.GetInt32(), null)
+                            : new(null, it.GetString())
+                    ),
+            ];
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException or FormatException)
         {
@@ -99,7 +116,9 @@ public static partial class EditedTexts
     }
 
     /// <summary>Line feeds that do not show. In a list, Firefox takes them for items of their own.</summary>
-    [GeneratedRegex(@"(?<=<br ?/?>)\n|\n+(?=</?(?:ul|ol|li|p|h[1-6]|blockquote|pre|hr|div|table|thead|tbody|tr|th|td)\b)")]
+    [GeneratedRegex(
+        @"(?<=<br ?/?>)\n|\n+(?=</?(?:ul|ol|li|p|h[1-6]|blockquote|pre|hr|div|table|thead|tbody|tr|th|td)\b)"
+    )]
     private static partial Regex LineFeeds();
 
     [GeneratedRegex("^<(?<name>[a-z]+[1-6]?)")]

@@ -16,14 +16,16 @@ internal sealed class PastingPages : IDeskSection
     public ImmutableArray<DeskPage> Pages =>
         [new("pasteText", "POST", "/desk/{organisation}/innliming", Role.Editor, (it, _) => Task.FromResult(Answer(it)))];
 
-    private static DeskResponse Answer(DeskRequest request) => request.Line("som") switch
-    {
-        "bilder" => PlainText(NamePictures(request)),
-        "merknader" => PlainText(NameReviewMarks(request)),
-        _ => Convert(request),
-    };
+    private static DeskResponse Answer(DeskRequest request) =>
+        request.Line("som") switch
+        {
+            "bilder" => PlainText(NamePictures(request)),
+            "merknader" => PlainText(NameReviewMarks(request)),
+            _ => Convert(request),
+        };
 
-    private static DeskResponse PlainText(string text) => new() { Page = text, MediaType = "text/plain; charset=utf-8" };
+    private static DeskResponse PlainText(string text) =>
+        new() { Page = text, MediaType = "text/plain; charset=utf-8" };
 
     /// <summary>Says what becomes of comments and tracked changes in the field <c>html</c>; nothing if it has none.</summary>
     private static string NameReviewMarks(DeskRequest request) =>
@@ -34,7 +36,10 @@ internal sealed class PastingPages : IDeskSection
     {
         var words = request.At.Words;
         var names = HtmlPictures.NamesIn(request.Text("html", Longest));
-        var list = string.Join(", ", names.Select((name, index) => name.Length > 0 ? words.Quote(name) : $"{words.Picture} {index + 1}"));
+        var list = string.Join(
+            ", ",
+            names.Select((name, index) => name.Length > 0 ? words.Quote(name) : $"{words.Picture} {index + 1}")
+        );
         return names.Count == 0 ? "" : $"{words.PicturesLeftOut}: {list}.";
     }
 
@@ -45,7 +50,12 @@ internal sealed class PastingPages : IDeskSection
     private static DeskResponse Convert(DeskRequest it) =>
         MarkdownIn(it) is { } markdown
             ? PlainText(it.Line("som") == "html" ? EditedTexts.Html(markdown) : markdown)
-            : new() { Page = "", MediaType = "text/plain", Status = StatusCodes.Status422UnprocessableEntity };
+            : new()
+            {
+                Page = "",
+                MediaType = "text/plain",
+                Status = StatusCodes.Status422UnprocessableEntity,
+            };
 
     /// <summary>Without <c>limt</c>, the text is the editor's own, and has to look as it does when it is stored.</summary>
     private static string? MarkdownIn(DeskRequest request)

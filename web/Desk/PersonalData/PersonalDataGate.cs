@@ -14,16 +14,32 @@ internal sealed class PersonalDataGate(IGrainFactory grains, PageRenderer render
     {
         ImmutableArray<string> confirmed = [.. PersonalDataQuestion.ConfirmedIn(request.Form)];
         var findings = await grains.PublicationCheck.Find(
-            new(request.Organisation, [.. form.Texts.Select(it => it.Text)], form.Before, confirmed), cancellation);
-        var files = form.NotableFiles.RemoveAll(it => request.Form[FileUploads.Shown].Concat(confirmed).Contains(it.Properties.Id.Value));
+            new(request.Organisation, [.. form.Texts.Select(it => it.Text)], form.Before, confirmed),
+            cancellation
+        );
+        var files = form.NotableFiles.RemoveAll(it =>
+            request.Form[FileUploads.Shown].Concat(confirmed).Contains(it.Properties.Id.Value)
+        );
         var passages =
             from text in form.Texts.Index()
             let marks = findings.Where(it => it.Text == text.Index).Select(it => (it.Kind, it.From, it.To))
             from passage in MarkedPassage.In(text.Item.Text, marks)
-            select passage with { Title = text.Item.Title, Link = text.Item.Link };
-        ImmutableArray<string> asked = [.. findings.Select(it => it.Id).Distinct(), .. files.Select(it => it.Properties.Id.Value)];
+            select passage with
+            {
+                Title = text.Item.Title,
+                Link = text.Item.Link,
+            };
+        ImmutableArray<string> asked =
+        [
+            .. findings.Select(it => it.Id).Distinct(),
+            .. files.Select(it => it.Properties.Id.Value),
+        ];
         PersonalDataQuestion question = new(request.Path, [.. request.Form], [.. passages], asked) { Files = files };
-        return asked.IsEmpty ? null
-            : await renderer.Desk<PersonalDataPage>(request.At, question) with { Status = StatusCodes.Status422UnprocessableEntity };
+        return asked.IsEmpty
+            ? null
+            : await renderer.Desk<PersonalDataPage>(request.At, question) with
+            {
+                Status = StatusCodes.Status422UnprocessableEntity,
+            };
     }
 }

@@ -12,7 +12,11 @@ namespace NetworkBackend.Web.Desk.PersonalData;
 /// <param name="Passages">The passages.</param>
 /// <param name="Findings">The ids of the findings. A text with others is asked about again.</param>
 public sealed record PersonalDataQuestion(
-    string To, ImmutableArray<KeyValuePair<string, StringValues>> Fields, ImmutableArray<MarkedPassage> Passages, ImmutableArray<string> Findings)
+    string To,
+    ImmutableArray<KeyValuePair<string, StringValues>> Fields,
+    ImmutableArray<MarkedPassage> Passages,
+    ImmutableArray<string> Findings
+)
 {
     /// <summary>The button that publishes. Its value has the ids of the findings, separated by spaces, and forms that are shown again keep it.</summary>
     public const string Confirmed = "kan-sta";
@@ -21,7 +25,8 @@ public sealed record PersonalDataQuestion(
     public const string Correct = "rett-teksten";
 
     /// <summary>Returns the ids of the findings that somebody has confirmed in a form.</summary>
-    public static IEnumerable<string> ConfirmedIn(IFormCollection form) => form[Confirmed].SelectMany(ids => (ids ?? "").Split(' '));
+    public static IEnumerable<string> ConfirmedIn(IFormCollection form) =>
+        form[Confirmed].SelectMany(ids => (ids ?? "").Split(' '));
 
     /// <summary>True if something else than a publication follows, such as signing.</summary>
     public bool IsStep { get; init; }
@@ -42,7 +47,11 @@ public sealed record NotableFile(string Name, FileProperties Properties);
 /// <param name="Text">The lines that contain them.</param>
 /// <param name="Marks">The positions of the findings in it, in order.</param>
 /// <param name="Kinds">The kinds of the findings.</param>
-public sealed record MarkedPassage(string Text, ImmutableArray<(int From, int To)> Marks, ImmutableArray<FindingKind> Kinds)
+public sealed record MarkedPassage(
+    string Text,
+    ImmutableArray<(int From, int To)> Marks,
+    ImmutableArray<FindingKind> Kinds
+)
 {
     /// <summary>How much of a long line is shown around a finding, in characters.</summary>
     private const int Around = 200;
@@ -57,7 +66,11 @@ public sealed record MarkedPassage(string Text, ImmutableArray<(int From, int To
     public static IEnumerable<MarkedPassage> In(string text, IEnumerable<(FindingKind Kind, int From, int To)> findings)
     {
         List<(int From, int To, List<(FindingKind Kind, int From, int To)> Found)> parts = [];
-        foreach (var it in findings.Where(it => it.From >= 0 && it.From < it.To && it.To <= text.Length).OrderBy(it => it.From))
+        foreach (
+            var it in findings
+                .Where(it => it.From >= 0 && it.From < it.To && it.To <= text.Length)
+                .OrderBy(it => it.From)
+        )
         {
             var from = Math.Max(text.LastIndexOf('\n', it.From) + 1, it.From - Around);
             var end = text.IndexOf('\n', it.To);
@@ -74,7 +87,9 @@ public sealed record MarkedPassage(string Text, ImmutableArray<(int From, int To
         }
 
         return parts.Select(part => new MarkedPassage(
-            text[part.From..part.To], [.. part.Found.Select(it => (it.From - part.From, it.To - part.From))],
-            [.. part.Found.Select(it => it.Kind).Distinct()]));
+            text[part.From..part.To],
+            [.. part.Found.Select(it => (it.From - part.From, it.To - part.From))],
+            [.. part.Found.Select(it => it.Kind).Distinct()]
+        ));
     }
 }

@@ -17,7 +17,8 @@ internal sealed record PublicForm(ImmutableArray<PublicText> Texts, ImmutableArr
         new([.. texts.Where(text => text.Length > 0).Select(text => new PublicText(text))], before);
 
     /// <summary>The reason why a day is different.</summary>
-    public static Task<PublicForm?> OfReason(DeskRequest request, CancellationToken _) => Task.FromResult<PublicForm?>(Of([], request.Text("grunn")));
+    public static Task<PublicForm?> OfReason(DeskRequest request, CancellationToken _) =>
+        Task.FromResult<PublicForm?>(Of([], request.Text("grunn")));
 
     /// <summary>The values of the form's fields with this beginning of their names.</summary>
     public static IEnumerable<string> FieldsOf(DeskRequest it, string prefix) =>

@@ -13,12 +13,12 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
     private const string Erasure = "/desk/{organisation}/saker/bilder/{id}";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("deskPicture", "GET", "/desk/{organisation}/bilder/{id}-{bredde}.jpg", Role.Reader, Show),
-        new("addPicture", "POST", "/desk/{organisation}/bilder", Role.Editor, Upload) { KeepsNothing = true },
-        new("erasePicturePage", "GET", Erasure, Role.Editor, renderer.Shows<ErasePicturePage, PictureView>(Own)),
-        new("erasePicture", "POST", Erasure, Role.Editor, Erase),
-    ];
+        [
+            new("deskPicture", "GET", "/desk/{organisation}/bilder/{id}-{bredde}.jpg", Role.Reader, Show),
+            new("addPicture", "POST", "/desk/{organisation}/bilder", Role.Editor, Upload) { KeepsNothing = true },
+            new("erasePicturePage", "GET", Erasure, Role.Editor, renderer.Shows<ErasePicturePage, PictureView>(Own)),
+            new("erasePicture", "POST", Erasure, Role.Editor, Erase),
+        ];
 
     public static string AddressOfErasure(DeskContext at, PictureId id) => $"{at.Home}/saker/bilder/{id}";
 
@@ -50,13 +50,22 @@ internal sealed class DeskPictures(IGrainFactory grains, PageRenderer renderer, 
 
     private async Task<PictureView?> Own(DeskRequest request, CancellationToken cancellation)
     {
-        var found = request.Id<PictureId>() is { } id ? (await grains.Picture(id).See(request.By, cancellation)).Value : null;
+        var found = request.Id<PictureId>() is { } id
+            ? (await grains.Picture(id).See(request.By, cancellation)).Value
+            : null;
         return found?.Owner == request.Organisation ? found : null;
     }
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<PictureId>() is { } id && it.NumberInPath("bredde") is { } width && (await grains.Picture(id).See(it.By, cancellation)).Succeeded
-            && await grains.PictureQueries.File(id, width, cancellation) is { } file
-                ? new() { File = file.Content, MediaType = "image/jpeg" }
-                : new() { Page = "", MediaType = "text/plain", Status = 404 };
+        it.Id<PictureId>() is { } id
+        && it.NumberInPath("bredde") is { } width
+        && (await grains.Picture(id).See(it.By, cancellation)).Succeeded
+        && await grains.PictureQueries.File(id, width, cancellation) is { } file
+            ? new() { File = file.Content, MediaType = "image/jpeg" }
+            : new()
+            {
+                Page = "",
+                MediaType = "text/plain",
+                Status = 404,
+            };
 }

@@ -45,7 +45,11 @@ public sealed class GalleryForm
     /// <param name="stored">The update's pictures.</param>
     /// <param name="cancellation">Cancels the call.</param>
     internal static async Task<GalleryForm> Load(
-        DeskRequest request, string key, ImmutableArray<UpdatePicture> stored, CancellationToken cancellation)
+        DeskRequest request,
+        string key,
+        ImmutableArray<UpdatePicture> stored,
+        CancellationToken cancellation
+    )
     {
         var unsaved = (await request.At.Forms.TextOf(key))?.Fields ?? [];
         ImmutableArray<PictureId> storedIds = [.. stored.Select(it => it.Id)];
@@ -74,7 +78,9 @@ public sealed class GalleryForm
 
         ImmutableArray<PictureId>? Typed(string name)
         {
-            var ids = request.Has(name) ? request.Text(name) : unsaved.FirstOrDefault(it => it.Name == name)?.Values.FirstOrDefault();
+            var ids = request.Has(name)
+                ? request.Text(name)
+                : unsaved.FirstOrDefault(it => it.Name == name)?.Values.FirstOrDefault();
             return ids is null ? null : PictureOrder.Parse(ids);
         }
 
@@ -96,22 +102,32 @@ public sealed class GalleryForm
         return
         [
             .. from row in Rows(edit.Picture)
-               where !edit.Request.Has(Removal(words, row.Id).Name)
-               let picture = Stored.FirstOrDefault(it => it.Id == row.Id) ?? new(row.Id)
-               select picture with { Caption = Read(Caption(words, picture)), Credit = Read(Credit(words, picture)) },
+            where !edit.Request.Has(Removal(words, row.Id).Name)
+            let picture = Stored.FirstOrDefault(it => it.Id == row.Id) ?? new(row.Id)
+            select picture with
+            {
+                Caption = Read(Caption(words, picture)),
+                Credit = Read(Credit(words, picture)),
+            },
         ];
 
         string Read(Field field) => field.IsChangedIn(edit.Request) ? field.Read(edit.Request) : field.Shown;
     }
 
-    internal ImmutableArray<AltText> AltTexts(Edit edit) => [.. Pictures(edit).Select(it => new AltText(it.Id, AltOf(edit, it.Id)))];
+    internal ImmutableArray<AltText> AltTexts(Edit edit) =>
+        [.. Pictures(edit).Select(it => new AltText(it.Id, AltOf(edit, it.Id)))];
 
     /// <summary>Names the first picture that says nothing to people who cannot see it, unless that is meant.</summary>
     internal Refusal? Undescribed(Edit edit)
     {
         var words = edit.Request.At.Words;
-        var undescribed = Pictures(edit).FirstOrDefault(it =>
-            it.Id != edit.Picture && it.Caption is "" && AltOf(edit, it.Id) is "" && !edit.Request.Has($"pynt-{it.Id}"));
+        var undescribed = Pictures(edit)
+            .FirstOrDefault(it =>
+                it.Id != edit.Picture
+                && it.Caption is ""
+                && AltOf(edit, it.Id) is ""
+                && !edit.Request.Has($"pynt-{it.Id}")
+            );
         var number = Rows(edit.Picture).TakeWhile(it => it.Id != undescribed?.Id).Count() + 1;
         return undescribed is null ? null : DeskWords.Unreadable($"{words.Picture} {number}: {words.DescribePicture}");
     }
@@ -125,5 +141,6 @@ public sealed class GalleryForm
         }
     }
 
-    private static string AltOf(Edit edit, PictureId id) => id == edit.Picture ? edit.PictureAlt : edit.Request.Line($"alt-{id}", int.MaxValue);
+    private static string AltOf(Edit edit, PictureId id) =>
+        id == edit.Picture ? edit.PictureAlt : edit.Request.Line($"alt-{id}", int.MaxValue);
 }

@@ -8,11 +8,19 @@ namespace NetworkBackend.Web.Desk.Pictures;
 internal static class LogoForm
 {
     /// <summary>The names of the file's input, of the hidden field with the picture's id, and of the box that removes it.</summary>
-    public const string File = "logo", Id = "logo-id", Removed = "uten-logo";
+    public const string File = "logo",
+        Id = "logo-id",
+        Removed = "uten-logo";
 
     /// <summary>Adds the field that <see cref="LogoFields"/> shows. A removed logo has an empty id.</summary>
-    public static Form<T> Logo<T>(this Form<T> form, DeskWords words, PictureId? stored, Func<T, PictureId, T> with) where T : class =>
+    public static Form<T> Logo<T>(this Form<T> form, DeskWords words, PictureId? stored, Func<T, PictureId, T> with)
+        where T : class =>
         form.Add(
-            Field.Hidden(Id, stored?.Value) with { Label = words.Logo, Fold = Form.Unplaced },
-            (profile, request) => with(profile, PictureId.TryFrom(request.Text(Id), out var id) ? id : new("")));
+            Field.Hidden(Id, stored?.Value) with
+            {
+                Label = words.Logo,
+                Fold = Form.Unplaced,
+            },
+            (profile, request) => with(profile, PictureId.TryFrom(request.Text(Id), out var id) ? id : new(""))
+        );
 }

@@ -20,11 +20,20 @@ internal static class PictureOrder
     private const int Most = 10 * UpdatePicture.Most;
 
     public static ImmutableArray<PictureId> Parse(string ids) =>
-        [.. ids.Split(' ').Where(it => PictureId.TryFrom(it, out _)).Distinct().Take(Most).Select(it => new PictureId(it))];
+        [
+            .. ids.Split(' ')
+                .Where(it => PictureId.TryFrom(it, out _))
+                .Distinct()
+                .Take(Most)
+                .Select(it => new PictureId(it)),
+        ];
 
     /// <summary>The typed order, with what colleagues have added and removed since the form was opened.</summary>
     public static ImmutableArray<PictureId> Merge(
-        ImmutableArray<PictureId> before, ImmutableArray<PictureId> typed, ImmutableArray<PictureId> stored)
+        ImmutableArray<PictureId> before,
+        ImmutableArray<PictureId> typed,
+        ImmutableArray<PictureId> stored
+    )
     {
         if (typed.Take(before.Length).SequenceEqual(before))
         {
@@ -45,11 +54,17 @@ internal static class PictureOrder
         }
 
         var from = order.IndexOf(new(id));
-        return from < 0 ? order : order.RemoveAt(from).Insert(Math.Clamp(from + steps, 0, order.Length - 1), order[from]);
+        return from < 0
+            ? order
+            : order.RemoveAt(from).Insert(Math.Clamp(from + steps, 0, order.Length - 1), order[from]);
     }
 
     /// <summary>Puts a picture into the place of another, or first if there was none. Null removes the other.</summary>
-    public static ImmutableArray<PictureId> Replace(ImmutableArray<PictureId> order, PictureId? old, PictureId? replacement)
+    public static ImmutableArray<PictureId> Replace(
+        ImmutableArray<PictureId> order,
+        PictureId? old,
+        PictureId? replacement
+    )
     {
         if (old == replacement)
         {

@@ -25,14 +25,29 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
     public const string Removed = "uten-bilde";
 
     /// <summary>Returns a picture with its caption; null if there is none.</summary>
-    public static async Task<ShownPicture?> Find(DeskContext at, PictureId? id, CancellationToken cancellation = default) =>
-        id is { } picture ? (await at.Grains.PictureQueries.Find([picture], cancellation)).FirstOrDefault() : null;
+    public static async Task<ShownPicture?> Find(
+        DeskContext at,
+        PictureId? id,
+        CancellationToken cancellation = default
+    ) => id is { } picture ? (await at.Grains.PictureQueries.Find([picture], cancellation)).FirstOrDefault() : null;
 
     /// <summary>Returns those pictures of an update that are not deleted, in their order.</summary>
-    public static async Task<ImmutableArray<Figure>> Figures(DeskContext at, UpdateContent content, CancellationToken cancellation = default)
+    public static async Task<ImmutableArray<Figure>> Figures(
+        DeskContext at,
+        UpdateContent content,
+        CancellationToken cancellation = default
+    )
     {
         var found = await at.Grains.PictureQueries.Find([.. content.Pictures.Select(it => it.Id)], cancellation);
-        return [.. content.Pictures.Join(found, it => it.Id, it => it.Id, (texts, picture) => new Figure(picture, texts.Caption, texts.Credit))];
+        return
+        [
+            .. content.Pictures.Join(
+                found,
+                it => it.Id,
+                it => it.Id,
+                (texts, picture) => new Figure(picture, texts.Caption, texts.Credit)
+            ),
+        ];
     }
 
     /// <summary>The fields that <see cref="PictureFields"/> shows.</summary>
@@ -44,12 +59,20 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
     }
 
     public static Field IdField(DeskWords words, PictureId? picture) =>
-        Field.Hidden(Id, picture?.Value) with { Label = words.Picture, Fold = Form.Unplaced };
+        Field.Hidden(Id, picture?.Value) with
+        {
+            Label = words.Picture,
+            Fold = Form.Unplaced,
+        };
 
     /// <summary>The alternative text, and the box that says that none is needed. The suffix ends both names.</summary>
     public static Field Description(DeskWords words, string? alt, bool isDecoration, string suffix)
     {
-        var text = Field.Line(words.WhatItShows, $"alt{suffix}", alt) with { MaxLength = PictureCaptionLimits.Alt, IsPublic = true };
+        var text = Field.Line(words.WhatItShows, $"alt{suffix}", alt) with
+        {
+            MaxLength = PictureCaptionLimits.Alt,
+            IsPublic = true,
+        };
         var box = Field.Checkbox(words.OnlyDecorates, $"pynt{suffix}", isDecoration, "ja");
         return Field.Group(words.WhatItShows, text, box) with { Fold = Form.Unplaced };
     }
@@ -58,9 +81,16 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
     public async Task<DeskRequest> Store(DeskRequest request, CancellationToken cancellation)
     {
         request = request.Has(Removed) ? request.WithFields((Id, ""), (Removed, default)) : request;
-        request = request.Has(LogoForm.Removed) ? request.WithFields((LogoForm.Id, ""), (LogoForm.Removed, default)) : request;
-        var order = PictureOrder.Moved(PictureOrder.Parse(request.Text(PictureOrder.Name)), request.Text(PictureOrder.Move));
-        var files = request.Form.Files.Where(it => it is { Name: First or More or LogoForm.File, Length: > 0 } && request.At.MayEdit);
+        request = request.Has(LogoForm.Removed)
+            ? request.WithFields((LogoForm.Id, ""), (LogoForm.Removed, default))
+            : request;
+        var order = PictureOrder.Moved(
+            PictureOrder.Parse(request.Text(PictureOrder.Name)),
+            request.Text(PictureOrder.Move)
+        );
+        var files = request.Form.Files.Where(it =>
+            it is { Name: First or More or LogoForm.File, Length: > 0 } && request.At.MayEdit
+        );
         List<string> unreadable = [];
         foreach (var (index, file) in files.Index())
         {
@@ -84,25 +114,37 @@ internal sealed class PictureUploads(IGrainFactory grains, PictureEncoding encod
         }
 
         request = order.IsEmpty ? request : request.WithFields((PictureOrder.Name, string.Join(' ', order)));
-        return unreadable.Count == 0 ? request : request.With($"{string.Join(", ", unreadable)}: {request.At.Words.UnreadablePicture}");
+        return unreadable.Count == 0
+            ? request
+            : request.With($"{string.Join(", ", unreadable)}: {request.At.Words.UnreadablePicture}");
     }
 
     /// <summary>An empty description means decoration, so the form has to say that it is meant, or have a caption.</summary>
     public static Refusal? Undescribed(Edit edit)
     {
-        var isMeant = edit.Request.Has("pynt") || edit.Request.TextOrNull(GalleryForm.CaptionName(edit.Picture)) is not null;
-        return edit is { Picture: not null, PictureAlt: "" } && !isMeant ? DeskWords.Unreadable(edit.Request.At.Words.DescribePicture) : null;
+        var isMeant =
+            edit.Request.Has("pynt") || edit.Request.TextOrNull(GalleryForm.CaptionName(edit.Picture)) is not null;
+        return edit is { Picture: not null, PictureAlt: "" } && !isMeant
+            ? DeskWords.Unreadable(edit.Request.At.Words.DescribePicture)
+            : null;
     }
 
     /// <summary>Null if the file is no picture.</summary>
     private async Task<Outcome<PictureView>?> Store(
-        DeskRequest request, IFormFile file, string step, string alt, CancellationToken cancellation)
+        DeskRequest request,
+        IFormFile file,
+        string step,
+        string alt,
+        CancellationToken cancellation
+    )
     {
         var content = new byte[file.Length];
         await using var stream = file.OpenReadStream();
         await stream.ReadExactlyAsync(content, cancellation);
         var sizes = await encode(content, cancellation);
         var picture = grains.Picture(request.Made<PictureId>("pic", step));
-        return sizes.IsEmpty ? null : await picture.Store(request.Command(step), request.Organisation, new(alt), sizes, cancellation);
+        return sizes.IsEmpty
+            ? null
+            : await picture.Store(request.Command(step), request.Organisation, new(alt), sizes, cancellation);
     }
 }

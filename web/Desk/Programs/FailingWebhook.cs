@@ -16,17 +16,31 @@ public sealed record FailingWebhook(WebhookView Webhook, DeliveryView? Last)
     public string Host => new Uri(Webhook.Address).Authority;
 
     internal static async Task<ImmutableArray<FailingWebhook>> AllOf(
-        DeskRequest request, IGrainFactory grains, CancellationToken cancellation)
+        DeskRequest request,
+        IGrainFactory grains,
+        CancellationToken cancellation
+    )
     {
-        var webhooks = await grains.WebhookQueries.List(request.By, request.Organisation, after: null, int.MaxValue, cancellation);
+        var webhooks = await grains.WebhookQueries.List(
+            request.By,
+            request.Organisation,
+            after: null,
+            int.MaxValue,
+            cancellation
+        );
         List<FailingWebhook> failing = [];
         foreach (var webhook in webhooks.OrEmpty())
         {
-            var log = await grains.Webhook(webhook.Id).Deliveries(request.By, state: null, after: null, RecentDeliveries, cancellation);
-            var last = log.OrEmpty().Where(it => it is { Attempted: not null, Error: not "overtaken" }).MaxBy(it => it.Attempted);
-            var fails = webhook.State == WebhookState.Active
-                ? webhook.PausedUntil is not null || last?.Error is not null
-                : webhook.Reason is not null;
+            var log = await grains
+                .Webhook(webhook.Id)
+                .Deliveries(request.By, state: null, after: null, RecentDeliveries, cancellation);
+            var last = log.OrEmpty()
+                .Where(it => it is { Attempted: not null, Error: not "overtaken" })
+                .MaxBy(it => it.Attempted);
+            var fails =
+                webhook.State == WebhookState.Active
+                    ? webhook.PausedUntil is not null || last?.Error is not null
+                    : webhook.Reason is not null;
             if (fails)
             {
                 failing.Add(new(webhook, last));

@@ -20,23 +20,24 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
 
     private static readonly TimeSpan overlap = TimeSpan.FromHours(24);
 
-    public static DeskMenuEntry Menu { get; } = new(8, "/programmer", at => at.Words.ConnectedPrograms)
-    {
-        Help = words => words.HelpWithPrograms,
-        IsMore = true,
-        IsFor = at => at.MayLead,
-    };
+    public static DeskMenuEntry Menu { get; } =
+        new(8, "/programmer", at => at.Words.ConnectedPrograms)
+        {
+            Help = words => words.HelpWithPrograms,
+            IsMore = true,
+            IsFor = at => at.MayLead,
+        };
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("programsPage", "GET", Pattern, Role.Leader, List) { NeedsRecentSignIn = true },
-        new("connectProgram", "POST", Pattern, Role.Leader, Issue) { NeedsRecentSignIn = true },
-        new("changeProgram", "POST", Pattern + "/{id}", Role.Leader, With<KeyView>(Find, Change))
-        {
-            NeedsRecentSignIn = true,
-            Buttons = ["bytt", "sperr"],
-        },
-    ];
+        [
+            new("programsPage", "GET", Pattern, Role.Leader, List) { NeedsRecentSignIn = true },
+            new("connectProgram", "POST", Pattern, Role.Leader, Issue) { NeedsRecentSignIn = true },
+            new("changeProgram", "POST", Pattern + "/{id}", Role.Leader, With<KeyView>(Find, Change))
+            {
+                NeedsRecentSignIn = true,
+                Buttons = ["bytt", "sperr"],
+            },
+        ];
 
     private async Task<DeskResponse> List(DeskRequest request, CancellationToken cancellation)
     {
@@ -78,10 +79,11 @@ internal sealed class ProgramPages(IGrainFactory grains, PageRenderer renderer) 
     }
 
     /// <summary>A revoked key has no secret, also when the form that issued it is sent again.</summary>
-    private async Task<DeskResponse> Show(DeskRequest request, Outcome<KeyView> key, CancellationToken cancellation) => key switch
-    {
-        { Refusal: { } refusal } => await List(request.With(refusal), cancellation),
-        { Value.Secret: null } => DeskResponse.To(request.At.Home + Menu.Path, "sperret"),
-        _ => await renderer.Desk<NewKeyPage>(request.At, key.Value) with { HasSaved = true },
-    };
+    private async Task<DeskResponse> Show(DeskRequest request, Outcome<KeyView> key, CancellationToken cancellation) =>
+        key switch
+        {
+            { Refusal: { } refusal } => await List(request.With(refusal), cancellation),
+            { Value.Secret: null } => DeskResponse.To(request.At.Home + Menu.Path, "sperret"),
+            _ => await renderer.Desk<NewKeyPage>(request.At, key.Value) with { HasSaved = true },
+        };
 }

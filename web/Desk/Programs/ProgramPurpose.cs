@@ -12,17 +12,39 @@ namespace NetworkBackend.Web.Desk.Programs;
 /// <param name="Guide">The page of the integrators' manual to begin with.</param>
 /// <param name="Scopes">The scopes of its key, which has the role of an editor.</param>
 internal sealed record ProgramPurpose(
-    string Value, Func<DeskWords, string> Name, string Guide, params ImmutableArray<string> Scopes)
+    string Value,
+    Func<DeskWords, string> Name,
+    string Guide,
+    params ImmutableArray<string> Scopes
+)
 {
-    private static readonly ProgramPurpose offerings = new("tilbud", words => words.ToKeepOfferings, "offerings", "offerings.write");
+    private static readonly ProgramPurpose offerings = new(
+        "tilbud",
+        words => words.ToKeepOfferings,
+        "offerings",
+        "offerings.write"
+    );
 
     private static readonly ImmutableArray<ProgramPurpose> all =
     [
-        new("nettsted", words => words.ToSendPosts, "mirror", "updates.write", "updates.publish", "pictures.write", "files.write"),
+        new(
+            "nettsted",
+            words => words.ToSendPosts,
+            "mirror",
+            "updates.write",
+            "updates.publish",
+            "pictures.write",
+            "files.write"
+        ),
         new("endringer", words => words.ToHearOfChanges, "webhooks", "webhooks.read", "webhooks.write"),
         new(
-            "aktiviteter", words => $"{words.ToKeepActivities} ({words.AlsoCoversNews})", "activities",
-            "activities.write", "updates.publish", "pictures.write"),
+            "aktiviteter",
+            words => $"{words.ToKeepActivities} ({words.AlsoCoversNews})",
+            "activities",
+            "activities.write",
+            "updates.publish",
+            "pictures.write"
+        ),
         offerings,
         new("pamelding", words => words.ToRegisterPeople, "activities", "registrations.write"),
         new("deltakere", words => words.ToReadParticipants, "activities", "registrations.write", "registrations.read"),

@@ -18,7 +18,11 @@ namespace NetworkBackend.Web.Desk.Recommendations;
 /// <param name="Report">The update that has the report.</param>
 /// <param name="Items">The recommendations.</param>
 /// <param name="Unattended">The services where nobody can answer.</param>
-public sealed record RecommendationsModel(UpdateView Report, ImmutableArray<RecommendationView> Items, ImmutableArray<OrganisationId> Unattended);
+public sealed record RecommendationsModel(
+    UpdateView Report,
+    ImmutableArray<RecommendationView> Items,
+    ImmutableArray<OrganisationId> Unattended
+);
 
 /// <summary>Centres write recommendations, services answer them, and both record what became of them.</summary>
 internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
@@ -41,21 +45,34 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation)
     {
-        if (it.Id<UpdateId>() is not { } id || (await grains.Update(id).Get(it.By, cancellation)).Value is not { } report)
+        if (
+            it.Id<UpdateId>() is not { } id
+            || (await grains.Update(id).Get(it.By, cancellation)).Value is not { } report
+        )
         {
             return DeskResponse.To(it.At.Home);
         }
 
         var items = (await grains.Recommendations(id).Get(it.By, cancellation)).Value?.Items ?? [];
-        return await renderer.Desk<RecommendationsPage>(it.At, new RecommendationsModel(
-            report, items, await grains.UpdateQueries.Unattended([.. items.Select(item => item.Service).OfType<OrganisationId>().Distinct()], cancellation)));
+        return await renderer.Desk<RecommendationsPage>(
+            it.At,
+            new RecommendationsModel(
+                report,
+                items,
+                await grains.UpdateQueries.Unattended(
+                    [.. items.Select(item => item.Service).OfType<OrganisationId>().Distinct()],
+                    cancellation
+                )
+            )
+        );
     }
 
     /// <summary>Adds, corrects or removes one recommendation. The others stay as they are.</summary>
     private async Task<DeskResponse> Write(DeskRequest it, UpdateId id, CancellationToken cancellation)
     {
         var number = it.Number("nummer");
-        var outcome = it.Has("fjern") ? await grains.Recommendations(id).Remove(it.Command(), number ?? 0, cancellation)
+        var outcome = it.Has("fjern")
+            ? await grains.Recommendations(id).Remove(it.Command(), number ?? 0, cancellation)
             : await grains.Recommendations(id).Put(it.Command(), Written(it, number), cancellation);
         return await After(it, id, outcome, cancellation);
     }
@@ -75,30 +92,55 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         }
 
         RecommendationAnswer answer = new(
-            it.Choice(Field("svar", number), ServiceAnswer.WillNot), it.Text(Field("ord", number), RecommendationAnswerLimits.Text),
-            HoursForm.Day(it.Line(Field("igjen", number))));
+            it.Choice(Field("svar", number), ServiceAnswer.WillNot),
+            it.Text(Field("ord", number), RecommendationAnswerLimits.Text),
+            HoursForm.Day(it.Line(Field("igjen", number)))
+        );
         var outcome = isAnswer
             ? await grains.Recommendations(id).Answer(it.Command(), number, answer, it.ErasesEarlier, cancellation)
-            : await grains.Recommendations(id).See(
-                it.Command(), number, it.Text(Field("sett", number), CommandTextLimits.Observation), HoursForm.Day(it.Line(Field("neste", number))),
-                it.ErasesEarlier, cancellation);
+            : await grains
+                .Recommendations(id)
+                .See(
+                    it.Command(),
+                    number,
+                    it.Text(Field("sett", number), CommandTextLimits.Observation),
+                    HoursForm.Day(it.Line(Field("neste", number))),
+                    it.ErasesEarlier,
+                    cancellation
+                );
         return await After(it, id, outcome, cancellation);
     }
 
-    private async Task<DeskResponse> After(DeskRequest it, UpdateId id, Outcome<RecommendationsView> outcome, CancellationToken cancellation) =>
-        outcome.Succeeded ? DeskResponse.To($"{it.At.Home}/saker/{id}/anbefalinger", "lagret") : await Show(it.With(outcome.Refusal), cancellation);
+    private async Task<DeskResponse> After(
+        DeskRequest it,
+        UpdateId id,
+        Outcome<RecommendationsView> outcome,
+        CancellationToken cancellation
+    ) =>
+        outcome.Succeeded
+            ? DeskResponse.To($"{it.At.Home}/saker/{id}/anbefalinger", "lagret")
+            : await Show(it.With(outcome.Refusal), cancellation);
 
     /// <summary>A name that a member has means that member.</summary>
     private static WrittenRecommendation Written(DeskRequest it, int? number)
     {
         var name = it.LineOrNull(Field("tjeneste", number));
-        var member = it.At.Site.Names.Where(one => string.Equals(one.Value, name, StringComparison.OrdinalIgnoreCase))
-            .Select(one => (OrganisationId?)one.Key).FirstOrDefault();
-        return new(number, it.Text(Field("tekst", number), WrittenRecommendationLimits.Text), member, member is null ? name : null, it.ErasesEarlier);
+        var member = it
+            .At.Site.Names.Where(one => string.Equals(one.Value, name, StringComparison.OrdinalIgnoreCase))
+            .Select(one => (OrganisationId?)one.Key)
+            .FirstOrDefault();
+        return new(
+            number,
+            it.Text(Field("tekst", number), WrittenRecommendationLimits.Text),
+            member,
+            member is null ? name : null,
+            it.ErasesEarlier
+        );
     }
 
     /// <summary>The name of a field. Each recommendation has its own, so that a form that is shown again fills no other.</summary>
-    public static string Field(string name, int? number) => $"{name}-{number?.ToString(CultureInfo.InvariantCulture) ?? New}";
+    public static string Field(string name, int? number) =>
+        $"{name}-{number?.ToString(CultureInfo.InvariantCulture) ?? New}";
 
     /// <summary>Also while the report is a draft: its recommendations become public with it, and nobody is asked then.</summary>
     private async Task<PublicForm?> PublicText(DeskRequest it, CancellationToken cancellation)
@@ -111,6 +153,7 @@ internal sealed class RecommendationPages(IGrainFactory grains, PageRenderer ren
         var known = (await grains.Recommendations(id).Get(it.By, cancellation)).Value?.Items ?? [];
         return PublicForm.Of(
             [.. known.SelectMany(item => item.History).Select(entry => entry.Text).OfType<string>()],
-            texts.SelectMany(field => PublicForm.FieldsOf(it, field)));
+            texts.SelectMany(field => PublicForm.FieldsOf(it, field))
+        );
     }
 }

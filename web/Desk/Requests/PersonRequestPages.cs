@@ -20,23 +20,35 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
     private const string Ids = "hvem";
     private const int MostIds = 500;
 
-    public static DeskMenuEntry Menu { get; } = new(10, "/innsyn", at => at.Words.InTheMenu)
-    {
-        Help = words => words.HelpWithRequests, IsMore = true, IsFor = at => at.MayLead,
-    };
+    public static DeskMenuEntry Menu { get; } =
+        new(10, "/innsyn", at => at.Words.InTheMenu)
+        {
+            Help = words => words.HelpWithRequests,
+            IsMore = true,
+            IsFor = at => at.MayLead,
+        };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages => [.. At("", "/desk/{organisation}", Role.Leader), .. At("Everywhere", "/drift", Role.Operator)];
 
     /// <summary>Words and ids are sent in forms only: addresses end up in histories and logs.</summary>
     private DeskPage[] At(string where, string home, Role least) =>
-    [
-        new($"requestsPage{where}", "GET", $"{home}/innsyn", least, (it, _) => Ask(it)) { NeedsRecentSignIn = true },
-        new($"leaveResult{where}", "GET", $"{home}/innsyn/{{resultat}}", least, (it, _) => Task.FromResult(DeskResponse.To(Address(it.At)))),
-        new($"findPerson{where}", "POST", $"{home}/innsyn", least, Find) { NeedsRecentSignIn = true, HasPersonalData = true },
-        new($"showPerson{where}", "POST", $"{home}/innsyn/alt", least, Show) { NeedsRecentSignIn = true },
-        new($"erasePerson{where}", "POST", $"{home}/innsyn/slett", least, Erase) { NeedsRecentSignIn = true },
-    ];
+        [
+            new($"requestsPage{where}", "GET", $"{home}/innsyn", least, (it, _) => Ask(it))
+            {
+                NeedsRecentSignIn = true,
+            },
+            new($"leaveResult{where}", "GET", $"{home}/innsyn/{{resultat}}", least, (it, _) =>
+                Task.FromResult(DeskResponse.To(Address(it.At)))
+            ),
+            new($"findPerson{where}", "POST", $"{home}/innsyn", least, Find)
+            {
+                NeedsRecentSignIn = true,
+                HasPersonalData = true,
+            },
+            new($"showPerson{where}", "POST", $"{home}/innsyn/alt", least, Show) { NeedsRecentSignIn = true },
+            new($"erasePerson{where}", "POST", $"{home}/innsyn/slett", least, Erase) { NeedsRecentSignIn = true },
+        ];
 
     private Task<DeskResponse> Ask(DeskRequest it) => Search(it, null);
 
@@ -51,15 +63,20 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
         var subject = SubjectIn(it);
         var data = await Asked(it).Show(Unnamed(it), subject, cancellation);
         return !data.Succeeded ? await Search(it.With(data.Refusal), null)
-            : (data.Value.Person?.Details?.Name ?? data.Value.Registrations.FirstOrDefault()?.Registration.Details?.Name) is not { } name
+            : (
+                data.Value.Person?.Details?.Name
+                ?? data.Value.Registrations.FirstOrDefault()?.Registration.Details?.Name
+            )
+                is not { } name
                 ? DeskResponse.To(Address(it.At))
-                : await renderer.Desk<StoredDataPage>(it.At, new StoredDataModel(name, subject, data.Value));
+            : await renderer.Desk<StoredDataPage>(it.At, new StoredDataModel(name, subject, data.Value));
     }
 
     private async Task<DeskResponse> Erase(DeskRequest it, CancellationToken cancellation)
     {
         var left = await Asked(it).Erase(it.Command(), SubjectIn(it), cancellation);
-        return left.Refusal?.Code == "request.last_leader" ? await Search(it.With(it.At.Words.RefusalOf("staff.last_leader")), null)
+        return left.Refusal?.Code == "request.last_leader"
+                ? await Search(it.With(it.At.Words.RefusalOf("staff.last_leader")), null)
             : !left.Succeeded ? await Search(it.With(left.Refusal), null)
             : left.Value is { Person: null, Registrations.IsEmpty: true } ? DeskResponse.To(Address(it.At), "slettet")
             : await Search(it.With(it.At.Words.SomethingIsLeft), null);
@@ -70,14 +87,15 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
 
     /// <summary>The values of the form's hidden fields for somebody.</summary>
     public static IEnumerable<string> FieldsOf(DataSubject subject) =>
-    [
-        .. subject.Person is { } person ? new[] { person.Value } : [],
-        .. subject.Registrations.Select(it => $"{it.Activity}/{it.Id}"),
-    ];
+        [
+            .. subject.Person is { } person ? new[] { person.Value } : [],
+            .. subject.Registrations.Select(it => $"{it.Activity}/{it.Id}"),
+        ];
 
     private IRequestsGrain Asked(DeskRequest it) => grains.Requests(it.At.Organisation);
 
-    private Task<DeskResponse> Search(DeskRequest it, FoundPeople? found) => renderer.Desk<FindPersonPage>(it.At, new FindPersonModel(found));
+    private Task<DeskResponse> Search(DeskRequest it, FoundPeople? found) =>
+        renderer.Desk<FindPersonPage>(it.At, new FindPersonModel(found));
 
     /// <summary>A command with a random id. Those of other forms are digests, from which the words could be guessed.</summary>
     private static Command Unnamed(DeskRequest it) => new(it.By, DeskRequest.NewId("ask"), "desk");
@@ -92,8 +110,11 @@ internal sealed class PersonRequestPages(IGrainFactory grains, PageRenderer rend
             {
                 person = id;
             }
-            else if (field?.Split('/') is [var activity, var registration] && ActivityId.TryFrom(activity, out var where)
-                && RegistrationId.TryFrom(registration, out var which))
+            else if (
+                field?.Split('/') is [var activity, var registration]
+                && ActivityId.TryFrom(activity, out var where)
+                && RegistrationId.TryFrom(registration, out var which)
+            )
             {
                 registrations.Add(new(where, which));
             }

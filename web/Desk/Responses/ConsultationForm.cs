@@ -11,7 +11,12 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>The fields that describe a consultation, an oral hearing or an op-ed.</summary>
 internal static class ConsultationForm
 {
-    public static Form<ConsultationProfile> Of(DeskContext at, ConsultationView? stored, JointTextKind kind, NetworkChoice networks)
+    public static Form<ConsultationProfile> Of(
+        DeskContext at,
+        ConsultationView? stored,
+        JointTextKind kind,
+        NetworkChoice networks
+    )
     {
         var words = at.Words;
         var profile = stored?.Profile ?? new("", "", Reference: null, Documents: [], Questions: []) { Kind = kind };
@@ -19,8 +24,15 @@ internal static class ConsultationForm
 
         // An oral hearing without a deadline of its own has its time as the deadline.
         var deadline = stored?.Deadline == profile.HeldAt ? null : stored?.Deadline;
-        var form = new Form<ConsultationProfile>(profile) { Version = stored?.Revision ?? 0, Stream = ("consultation", $"{stored?.Id}") };
-        var time = Field.DateTime(words.WhenIsHearing, "tid", profile.HeldAt) with { IsRequired = profile.HeldAt is not null };
+        var form = new Form<ConsultationProfile>(profile)
+        {
+            Version = stored?.Revision ?? 0,
+            Stream = ("consultation", $"{stored?.Id}"),
+        };
+        var time = Field.DateTime(words.WhenIsHearing, "tid", profile.HeldAt) with
+        {
+            IsRequired = profile.HeldAt is not null,
+        };
         var due = DeadlineFields.Main.Inputs(words.For(kind).AskDeadline, deadline, isRequired: !isOral, words);
         if (stored?.Response == ResponseState.Submitted)
         {
@@ -28,7 +40,12 @@ internal static class ConsultationForm
             return WithNetwork(isOral ? form.Add(time).AddEach(due) : form);
         }
 
-        var notes = DeadlineFields.Notes.Inputs(at.Site.Words.DeadlineForNotes, profile.NotesDue, isRequired: profile.NotesDue is not null, words);
+        var notes = DeadlineFields.Notes.Inputs(
+            at.Site.Words.DeadlineForNotes,
+            profile.NotesDue,
+            isRequired: profile.NotesDue is not null,
+            words
+        );
         form.Text(ConsultationProfileFields.Title, words.For(kind).WhatIsItAbout, "tittel")
             .Text(ConsultationProfileFields.Issuer, words.For(kind).WhoAsks, "fra")
             .Add(isOral ? time : null)
@@ -37,16 +54,31 @@ internal static class ConsultationForm
         if (kind != JointTextKind.OpEd)
         {
             form.Text(ConsultationProfileFields.Reference, words.TheirReference, "saksnummer")
-                .Add(Field.For(ConsultationDocumentFields.Url, words.HearingAddress, "adresse", profile.Documents.FirstOrDefault()?.Url),
-                    (it, typed) => it with { Documents = [.. DocumentsIn(typed), .. it.Documents.Skip(1)] })
+                .Add(
+                    Field.For(
+                        ConsultationDocumentFields.Url,
+                        words.HearingAddress,
+                        "adresse",
+                        profile.Documents.FirstOrDefault()?.Url
+                    ),
+                    (it, typed) => it with { Documents = [.. DocumentsIn(typed), .. it.Documents.Skip(1)] }
+                )
                 .Text(ConsultationProfileFields.Questions, words.QuestionsAsked, "sporsmal");
         }
 
         return WithNetwork(form)
-            .Folded(at.Site.Words.Topics).Add(LabelFields.Topics(at, profile), (it, typed) => it with { Topics = LabelFields.TopicsIn(typed) });
+            .Folded(at.Site.Words.Topics)
+            .Add(LabelFields.Topics(at, profile), (it, typed) => it with { Topics = LabelFields.TopicsIn(typed) });
 
-        Form<ConsultationProfile> WithNetwork(Form<ConsultationProfile> others) => others.Folded(Form.Unplaced)
-            .Add(LabelFields.Network(at, networks, profile), (it, typed) => it with { Network = LabelFields.NetworkIn(typed) });
+        Form<ConsultationProfile> WithNetwork(Form<ConsultationProfile> others) =>
+            others
+                .Folded(Form.Unplaced)
+                .Add(LabelFields.Network(at, networks, profile), (it, typed) =>
+                    it with
+                    {
+                        Network = LabelFields.NetworkIn(typed),
+                    }
+                );
     }
 
     private static ImmutableArray<ConsultationDocument> DocumentsIn(DeskRequest request) =>

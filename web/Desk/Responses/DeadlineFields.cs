@@ -22,7 +22,14 @@ internal sealed class DeadlineFields(string name)
     {
         var written = Written(stored);
         var hourLabel = this == Notes ? words.HourForNotes : words.HourOfDeadline;
-        return [Field.Date(label, name, written?.Day) with { IsRequired = isRequired }, Field.Time(hourLabel, HourName, written?.Hour)];
+        return
+        [
+            Field.Date(label, name, written?.Day) with
+            {
+                IsRequired = isRequired,
+            },
+            Field.Time(hourLabel, HourName, written?.Hour),
+        ];
     }
 
     /// <summary>True for an hour that is unreadable, or has no day.</summary>

@@ -16,12 +16,16 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
     private const string Text = "/desk/{organisation}/svar/{id}";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("comment", "POST", Text + "/del/{del}/kommentar", Role.Editor, With<ConsultationId>(Comment))
-            { Buttons = ["ferdig"] },
-        new("decideAmendment", "POST", Text + "/endring/{endring}", Role.Editor, With<ConsultationId>(Decide))
-            { Buttons = ["godta", "avvis", "pa-nytt"] },
-    ];
+        [
+            new("comment", "POST", Text + "/del/{del}/kommentar", Role.Editor, With<ConsultationId>(Comment))
+            {
+                Buttons = ["ferdig"],
+            },
+            new("decideAmendment", "POST", Text + "/endring/{endring}", Role.Editor, With<ConsultationId>(Decide))
+            {
+                Buttons = ["godta", "avvis", "pa-nytt"],
+            },
+        ];
 
     private async Task<DeskResponse> Comment(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
@@ -41,7 +45,10 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
             return await page.Show(request.With(refusal), cancellation);
         }
 
-        return DeskResponse.To($"{JointTextPage.AddressOf(request, id)}#kommentarer") with { HasSaved = true };
+        return DeskResponse.To($"{JointTextPage.AddressOf(request, id)}#kommentarer") with
+        {
+            HasSaved = true,
+        };
     }
 
     private async Task<DeskResponse> Decide(DeskRequest request, ConsultationId id, CancellationToken cancellation)
@@ -66,7 +73,11 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
     }
 
     private async Task<DeskResponse> Accept(
-        DeskRequest request, ConsultationId id, int amendment, CancellationToken cancellation)
+        DeskRequest request,
+        ConsultationId id,
+        int amendment,
+        CancellationToken cancellation
+    )
     {
         if (request.Has(PersonalDataQuestion.Correct))
         {
@@ -75,9 +86,16 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
 
         var text = grains.Consultation(id);
         var accepted = await text.AcceptReviewedAmendment(
-            request.Command(), amendment, request.Number("lest"), FindingQuestions.ConfirmedIn(request), cancellation);
-        if (accepted.Refusal?.Code == "response.findings_open"
-            && await AskAboutResult(request, text, amendment, cancellation) is { } question)
+            request.Command(),
+            amendment,
+            request.Number("lest"),
+            FindingQuestions.ConfirmedIn(request),
+            cancellation
+        );
+        if (
+            accepted.Refusal?.Code == "response.findings_open"
+            && await AskAboutResult(request, text, amendment, cancellation) is { } question
+        )
         {
             return question;
         }
@@ -86,7 +104,11 @@ internal sealed class DiscussionPages(IGrainFactory grains, JointTextPage page, 
     }
 
     private async Task<DeskResponse?> AskAboutResult(
-        DeskRequest request, IConsultationGrain text, int amendment, CancellationToken cancellation)
+        DeskRequest request,
+        IConsultationGrain text,
+        int amendment,
+        CancellationToken cancellation
+    )
     {
         var shown = (await text.Amendment(request.By, amendment, cancellation)).Value;
         var section = (await text.Section(request.By, shown?.Amendment.Section ?? 0, cancellation)).Value?.Section;

@@ -20,12 +20,13 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
     ];
 
     /// <summary>The value of a part in the form.</summary>
-    public static string KeyOf(TextPart part) => part.Kind switch
-    {
-        TextPartKind.Section => $"del:{part.Number}",
-        TextPartKind.Statement => $"ord:{part.Party}",
-        _ => $"{part.Kind}:{part.Number}{part.Party}",
-    };
+    public static string KeyOf(TextPart part) =>
+        part.Kind switch
+        {
+            TextPartKind.Section => $"del:{part.Number}",
+            TextPartKind.Statement => $"ord:{part.Party}",
+            _ => $"{part.Kind}:{part.Number}{part.Party}",
+        };
 
     private async Task<DeskResponse> Erase(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
@@ -37,7 +38,15 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
             return await page.Show(request.With(request.At.Words.ChooseWhatToErase), cancellation);
         }
 
-        var refusal = await Redact(request, text, erasure with { Reason = request.At.Words.ErasedByCentre }, cancellation);
+        var refusal = await Redact(
+            request,
+            text,
+            erasure with
+            {
+                Reason = request.At.Words.ErasedByCentre,
+            },
+            cancellation
+        );
         var done = chosen.Kind == TextPartKind.Statement ? "uttalelse-slettet" : "tekstdel-slettet";
         return await page.After(request, id, refusal, done, cancellation);
     }
@@ -46,12 +55,22 @@ internal sealed class ErasurePages(IGrainFactory grains, JointTextPage page) : I
     /// Earlier versions go first, so that the page still offers the section after a crash in between.
     /// </summary>
     private static async Task<Refusal?> Redact(
-        DeskRequest request, IConsultationGrain text, ResponseRedaction redaction, CancellationToken cancellation)
+        DeskRequest request,
+        IConsultationGrain text,
+        ResponseRedaction redaction,
+        CancellationToken cancellation
+    )
     {
         if (redaction.Version > 1)
         {
-            var earlier =
-                await text.Redact(request.Command("earlier"), redaction with { Version = null }, cancellation);
+            var earlier = await text.Redact(
+                request.Command("earlier"),
+                redaction with
+                {
+                    Version = null,
+                },
+                cancellation
+            );
 
             // In texts of early releases, an earlier version can be the very text that is erased next.
             if (earlier.Refusal is { Code: not "response.text_still_stands" } refusal)

@@ -13,11 +13,11 @@ namespace NetworkBackend.Web.Desk.Responses;
 internal sealed class FindingQuestions(PageRenderer renderer) : ISingleton
 {
     public static ImmutableArray<FindingId> ConfirmedIn(DeskRequest request) =>
-    [
-        .. from id in PersonalDataQuestion.ConfirmedIn(request.Form)
-           where FindingId.TryFrom(id, out _)
-           select new FindingId(id),
-    ];
+        [
+            .. from id in PersonalDataQuestion.ConfirmedIn(request.Form)
+            where FindingId.TryFrom(id, out _)
+            select new FindingId(id),
+        ];
 
     /// <summary>Returns the page with the question; null if the form confirms all findings.</summary>
     public async Task<DeskResponse?> Ask(DeskRequest request, Outcome<ImmutableArray<FindingView>> found)

@@ -17,10 +17,14 @@ namespace NetworkBackend.Web.Desk.Responses;
 /// <summary>The model of the list of consultations.</summary>
 /// <param name="Own">Those that the organisation added or responds to.</param>
 /// <param name="Others">Other open consultations.</param>
-public sealed record ConsultationListModel(ImmutableArray<ConsultationView> Own, ImmutableArray<ConsultationView> Others)
+public sealed record ConsultationListModel(
+    ImmutableArray<ConsultationView> Own,
+    ImmutableArray<ConsultationView> Others
+)
 {
     /// <summary>Who leads the responses to the other consultations, as far as the caller may know.</summary>
-    public ImmutableDictionary<ConsultationId, ResponseLead?> Leads { get; init; } = ImmutableDictionary<ConsultationId, ResponseLead?>.Empty;
+    public ImmutableDictionary<ConsultationId, ResponseLead?> Leads { get; init; } =
+        ImmutableDictionary<ConsultationId, ResponseLead?>.Empty;
 
     /// <summary>The query that passes on the network from whose page somebody came.</summary>
     public string NetworkQuery { get; init; } = "";
@@ -38,7 +42,10 @@ public sealed record ConsultationListModel(ImmutableArray<ConsultationView> Own,
 /// <param name="Form">Its form.</param>
 /// <param name="Same">Registered consultations that may be the same one.</param>
 public sealed record ConsultationFormModel(
-    ConsultationView? Hearing, Form<ConsultationProfile> Form, ImmutableArray<ConsultationView> Same) : IFormModel<ConsultationProfile>
+    ConsultationView? Hearing,
+    Form<ConsultationProfile> Form,
+    ImmutableArray<ConsultationView> Same
+) : IFormModel<ConsultationProfile>
 {
     public JointTextKind Kind { get; init; }
 
@@ -56,11 +63,12 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
 {
     private const int SearchedAtOnce = 8;
 
-    public static DeskMenuEntry Menu { get; } = new(5, "/svar", at => at.Words.JointTexts)
-    {
-        Help = words => [.. words.HelpWithResponses, .. JointTextHelp.Topics(words)],
-        IsFor = _ => true,
-    };
+    public static DeskMenuEntry Menu { get; } =
+        new(5, "/svar", at => at.Words.JointTexts)
+        {
+            Help = words => [.. words.HelpWithResponses, .. JointTextHelp.Topics(words)],
+            IsFor = _ => true,
+        };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
@@ -81,12 +89,13 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
 
     private DeskHandler Save => editor.Saves<ConsultationFormPage, ConsultationFormModel>(Load, Write);
 
-    public static string PathOfNew(JointTextKind kind) => kind switch
-    {
-        JointTextKind.OpEd => "/ny-kronikk",
-        JointTextKind.OralHearing => "/ny-muntlig",
-        _ => "/ny",
-    };
+    public static string PathOfNew(JointTextKind kind) =>
+        kind switch
+        {
+            JointTextKind.OpEd => "/ny-kronikk",
+            JointTextKind.OralHearing => "/ny-muntlig",
+            _ => "/ny",
+        };
 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
     {
@@ -100,18 +109,42 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
         var found = await All(it, ConsultationState.Discovered, null, cancellation);
 
         // Lists have no forecast of the sign-off; only the consultation's grain does.
-        var active = await Task.WhenAll(own.Select(async hearing =>
-            hearing.State == ConsultationState.Closed ? hearing : (await grains.Consultation(hearing.Id).Get(it.By, cancellation)).Value ?? hearing));
+        var active = await Task.WhenAll(
+            own.Select(async hearing =>
+                hearing.State == ConsultationState.Closed
+                    ? hearing
+                    : (await grains.Consultation(hearing.Id).Get(it.By, cancellation)).Value ?? hearing
+            )
+        );
         ConsultationListModel all = new(
-            [.. active.Where(hearing => hearing.State != ConsultationState.Closed).OrderBy(hearing => hearing.Deadline),
-                .. active.Where(hearing => hearing.State == ConsultationState.Closed)],
-            [.. open.Concat(found).Where(hearing => own.All(other => other.Id != hearing.Id)).OrderBy(hearing => hearing.Deadline)]);
+            [
+                .. active
+                    .Where(hearing => hearing.State != ConsultationState.Closed)
+                    .OrderBy(hearing => hearing.Deadline),
+                .. active.Where(hearing => hearing.State == ConsultationState.Closed),
+            ],
+            [
+                .. open.Concat(found)
+                    .Where(hearing => own.All(other => other.Id != hearing.Id))
+                    .OrderBy(hearing => hearing.Deadline),
+            ]
+        );
         var leads = await Leads(it.By, all.Others, cancellation);
-        return await renderer.Desk<ConsultationsPage>(it.At, all with { NetworkQuery = NetworkChoice.QueryOf(it), Leads = leads });
+        return await renderer.Desk<ConsultationsPage>(
+            it.At,
+            all with
+            {
+                NetworkQuery = NetworkChoice.QueryOf(it),
+                Leads = leads,
+            }
+        );
     }
 
     private async Task<ImmutableDictionary<ConsultationId, ResponseLead?>> Leads(
-        Caller by, ImmutableArray<ConsultationView> hearings, CancellationToken cancellation)
+        Caller by,
+        ImmutableArray<ConsultationView> hearings,
+        CancellationToken cancellation
+    )
     {
         var leads = ImmutableDictionary.CreateBuilder<ConsultationId, ResponseLead?>();
         foreach (var hearing in hearings.Where(it => it.State == ConsultationState.Open))
@@ -124,13 +157,18 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
 
     /// <summary>No index has the texts, so their grains are asked. A centre takes part in some tens a year.</summary>
     private async Task<DeskResponse> Search(
-        DeskRequest request, ImmutableArray<ConsultationView> own, string words, CancellationToken cancellation)
+        DeskRequest request,
+        ImmutableArray<ConsultationView> own,
+        string words,
+        CancellationToken cancellation
+    )
     {
         List<ConsultationView> found = [];
         foreach (var some in own.Chunk(SearchedAtOnce))
         {
             var matches = await Task.WhenAll(
-                some.Select(it => grains.Consultation(it.Id).Mentions(request.By, words, cancellation)));
+                some.Select(it => grains.Consultation(it.Id).Mentions(request.By, words, cancellation))
+            );
             found.AddRange(some.Where((_, index) => matches[index]));
         }
 
@@ -146,9 +184,14 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
 
     private async Task<ConsultationFormModel?> Load(DeskRequest request, CancellationToken cancellation)
     {
-        var hearing = request.Id<ConsultationId>() is { } id ? (await grains.Consultation(id).Get(request.By, cancellation)).Value : null;
-        var kind = hearing?.Profile.Kind ?? Enum.GetValues<JointTextKind>()
-            .FirstOrDefault(it => request.Path.TrimEnd('/').EndsWith(PathOfNew(it), StringComparison.OrdinalIgnoreCase));
+        var hearing = request.Id<ConsultationId>() is { } id
+            ? (await grains.Consultation(id).Get(request.By, cancellation)).Value
+            : null;
+        var kind = hearing?.Profile.Kind
+            ?? Enum.GetValues<JointTextKind>()
+                .FirstOrDefault(it =>
+                    request.Path.TrimEnd('/').EndsWith(PathOfNew(it), StringComparison.OrdinalIgnoreCase)
+                );
         var networks = await LabelFields.Choice(request, hearing?.Profile, cancellation);
         var form = ConsultationForm.Of(request.At, hearing, kind, networks);
         ConsultationFormModel model = new(hearing, form, Same: []) { Kind = kind, Networks = networks };
@@ -166,7 +209,11 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
     }
 
     /// <summary>Edits a consultation, or adds one. One that may be registered already leads to a question first.</summary>
-    private async Task<Outcome<DeskResponse>> Write(Edit edit, ConsultationFormModel model, CancellationToken cancellation)
+    private async Task<Outcome<DeskResponse>> Write(
+        Edit edit,
+        ConsultationFormModel model,
+        CancellationToken cancellation
+    )
     {
         var (request, profile) = (edit.Request, model.Form.Bind(edit.Request));
         if (DeadlineFields.Main.HasUnusableHour(request) || DeadlineFields.Notes.HasUnusableHour(request))
@@ -178,13 +225,20 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
         var heldAt = isOral && model.Form["tid"].IsChangedIn(request) ? request.Time("tid") : null;
         var notesDue = DeadlineFields.Notes.Read(request, profile.NotesDue);
         Moment? settled = model.Hearing is { Response: ResponseState.Submitted } sent ? new(sent.Deadline, null) : null;
-        if ((DeadlineFields.Main.Read(request, model.Hearing?.Deadline) ?? (isOral ? request.Time("tid") : settled)) is not { } deadline)
+        if (
+            (DeadlineFields.Main.Read(request, model.Hearing?.Deadline) ?? (isOral ? request.Time("tid") : settled))
+            is not { } deadline
+        )
         {
             return DeskWords.Unreadable(isOral ? request.At.Words.GiveTimeOrDeadline : request.At.Words.GiveDate);
         }
 
-        if (model.Hearing is null && request.Button != "ny"
-            && await grains.ConsultationQueries.Same(request.Address("adresse"), profile.Reference, cancellation) is { IsEmpty: false } same)
+        if (
+            model.Hearing is null
+            && request.Button != "ny"
+            && await grains.ConsultationQueries.Same(request.Address("adresse"), profile.Reference, cancellation)
+                is { IsEmpty: false } same
+        )
         {
             var question = await renderer.Desk<ConsultationFormPage>(request.At, model with { Same = same });
             return question with { Status = StatusCodes.Status422UnprocessableEntity };
@@ -192,7 +246,15 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
 
         var consultation = grains.Consultation(model.Hearing?.Id ?? request.Made<ConsultationId>("con"));
         var reference = profile.Reference == model.Hearing?.Profile.Reference ? null : profile.Reference ?? "";
-        ConsultationChange change = new(profile.Title, profile.Issuer, reference, deadline, profile.Documents, profile.Questions, null)
+        ConsultationChange change = new(
+            profile.Title,
+            profile.Issuer,
+            reference,
+            deadline,
+            profile.Documents,
+            profile.Questions,
+            null
+        )
         {
             HeldAt = heldAt,
             NotesDue = notesDue,
@@ -205,16 +267,33 @@ internal sealed class HearingPages(IGrainFactory grains, PageRenderer renderer, 
             HeldAt = heldAt,
             NotesDue = notesDue,
         };
-        var saved = model.Hearing is not null ? await consultation.Change(request.Command(), edit.Expected, change, cancellation)
+        var saved = model.Hearing is not null
+            ? await consultation.Change(request.Command(), edit.Expected, change, cancellation)
             : await consultation.Discover(request.Command(), added, cancellation);
         return saved.Select(it => DeskResponse.To($"{request.At.Home}/svar/{it.Id}", "lagret"));
     }
 
     /// <summary>A centre's own list has every kind.</summary>
-    private Task<ImmutableArray<ConsultationView>> All(DeskRequest it, ConsultationState? state, OrganisationId? centre, CancellationToken cancellation)
+    private Task<ImmutableArray<ConsultationView>> All(
+        DeskRequest it,
+        ConsultationState? state,
+        OrganisationId? centre,
+        CancellationToken cancellation
+    )
     {
-        var selection = centre is { } own ? new Selection { Centres = [own], Kinds = SelectionRules.Responses.Kinds } : Selection.All;
-        return AllPages.Read<ConsultationView>((last, limit) =>
-            grains.ConsultationQueries.Select(it.By, state, selection, last is null ? null : new(last.Deadline, last.Id), limit, cancellation));
+        var selection = centre is { } own
+            ? new Selection { Centres = [own], Kinds = SelectionRules.Responses.Kinds }
+            : Selection.All;
+        return AllPages.Read<ConsultationView>(
+            (last, limit) =>
+                grains.ConsultationQueries.Select(
+                    it.By,
+                    state,
+                    selection,
+                    last is null ? null : new(last.Deadline, last.Id),
+                    limit,
+                    cancellation
+                )
+        );
     }
 }

@@ -38,28 +38,43 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
 
     /// <summary>Returns to the page with the message <paramref name="done"/>, or with the refused form.</summary>
     public async Task<DeskResponse> After(
-        DeskRequest request, ConsultationId id, Refusal? refusal, string done, CancellationToken cancellation) =>
-        refusal is null ? DeskResponse.To(AddressOf(request, id), done)
+        DeskRequest request,
+        ConsultationId id,
+        Refusal? refusal,
+        string done,
+        CancellationToken cancellation
+    ) =>
+        refusal is null
+            ? DeskResponse.To(AddressOf(request, id), done)
             : await Show(request.With(refusal), cancellation);
 
     private async Task<ManageResponseModel> BeforeStart(
-        DeskRequest request, ConsultationView hearing, CancellationToken cancellation) => new(hearing, Response: null)
-    {
-        Lead = (await grains.Consultation(hearing.Id).Lead(request.By, cancellation)).Value,
-        Networks = await LabelFields.Choice(request, hearing.Profile, cancellation),
-        Coordinators = hearing.Response is null ? await Coordinators(request, cancellation) : [],
-    };
+        DeskRequest request,
+        ConsultationView hearing,
+        CancellationToken cancellation
+    ) =>
+        new(hearing, Response: null)
+        {
+            Lead = (await grains.Consultation(hearing.Id).Lead(request.By, cancellation)).Value,
+            Networks = await LabelFields.Choice(request, hearing.Profile, cancellation),
+            Coordinators = hearing.Response is null ? await Coordinators(request, cancellation) : [],
+        };
 
     private async Task<ManageResponseModel> WithText(
-        DeskRequest request, ConsultationView hearing, ResponseView response, CancellationToken cancellation)
+        DeskRequest request,
+        ConsultationView hearing,
+        ResponseView response,
+        CancellationToken cancellation
+    )
     {
         var text = grains.Consultation(hearing.Id);
         var waiting = (await text.WaitingFor(request.By, request.Organisation, cancellation)).Value;
         var isSender = response.IfFinished is { IsLeadSender: true } && response.Lead == request.Organisation;
 
         // Sections come first. Forms name their versions, so a form under a newer difference is refused.
-        var sections =
-            await Task.WhenAll(response.Sections.Select(it => Section(request, text, it.Number, cancellation)));
+        var sections = await Task.WhenAll(
+            response.Sections.Select(it => Section(request, text, it.Number, cancellation))
+        );
         return new(hearing, response)
         {
             Sections = [.. sections.OfType<DiscussedSection>()],
@@ -76,19 +91,31 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     }
 
     private static async Task<DiscussedSection?> Section(
-        DeskRequest request, IConsultationGrain text, int number, CancellationToken cancellation)
+        DeskRequest request,
+        IConsultationGrain text,
+        int number,
+        CancellationToken cancellation
+    )
     {
         var section = (await text.Section(request.By, number, cancellation)).Value;
-        var comments = await AllPages.Read<CommentView>(async (last, limit) =>
-            (await text.Comments(request.By, number, last?.Id ?? 0, limit, cancellation)).OrEmpty());
+        var comments = await AllPages.Read<CommentView>(
+            async (last, limit) =>
+                (await text.Comments(request.By, number, last?.Id ?? 0, limit, cancellation)).OrEmpty()
+        );
         return section is null ? null : new(section.Section, section.Text, comments);
     }
 
     private async Task<ImmutableArray<AmendmentShown>> Amendments(
-        DeskRequest request, IConsultationGrain text, ResponseView response, CancellationToken cancellation)
+        DeskRequest request,
+        IConsultationGrain text,
+        ResponseView response,
+        CancellationToken cancellation
+    )
     {
-        var all = await AllPages.Read<AmendmentView>(async (last, limit) =>
-            (await text.Amendments(request.By, state: null, last?.Id ?? 0, limit, cancellation)).OrEmpty());
+        var all = await AllPages.Read<AmendmentView>(
+            async (last, limit) =>
+                (await text.Amendments(request.By, state: null, last?.Id ?? 0, limit, cancellation)).OrEmpty()
+        );
         var wanted = all.Where(IsShown).Where(it => response.Sections.Any(section => section.Number == it.Section));
         List<AmendmentShown?> shown = [];
         foreach (var some in wanted.Chunk(AtOnce))
@@ -98,16 +125,21 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
 
         return [.. shown.OfType<AmendmentShown>()];
 
-        bool IsShown(AmendmentView amendment) => amendment.State switch
-        {
-            AmendmentState.Rejected => amendment.Reason is { Length: > 0 }
-                && amendment.Organisation == request.Organisation,
-            var state => state == AmendmentState.Open,
-        };
+        bool IsShown(AmendmentView amendment) =>
+            amendment.State switch
+            {
+                AmendmentState.Rejected => amendment.Reason is { Length: > 0 }
+                    && amendment.Organisation == request.Organisation,
+                var state => state == AmendmentState.Open,
+            };
     }
 
     private async Task<AmendmentShown?> Amendment(
-        DeskRequest request, IConsultationGrain text, int id, CancellationToken cancellation)
+        DeskRequest request,
+        IConsultationGrain text,
+        int id,
+        CancellationToken cancellation
+    )
     {
         if ((await text.Amendment(request.By, id, cancellation)).Value is not { } shown)
         {
@@ -122,16 +154,22 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
     }
 
     private async Task<ImmutableArray<SectionDifference>> ChangedSinceAnswer(
-        DeskRequest request, IConsultationGrain text, CancellationToken cancellation)
+        DeskRequest request,
+        IConsultationGrain text,
+        CancellationToken cancellation
+    )
     {
         var changed = (await text.DifferenceSinceVerdict(request.By, request.Organisation, cancellation)).OrEmpty();
-        return [.. await Task.WhenAll(
-            changed.Select(async it => it with { Runs = await AsRead(it.Runs, cancellation) }))];
+        return
+        [
+            .. await Task.WhenAll(changed.Select(async it => it with { Runs = await AsRead(it.Runs, cancellation) })),
+        ];
     }
 
     private async Task<ImmutableArray<DifferenceRun>> AsRead(
-        ImmutableArray<DifferenceRun> runs, CancellationToken cancellation) =>
-        runs.IsEmpty ? [] : ChangedParagraphs.Of(await grains.VersionQueries.AsRead(runs, cancellation));
+        ImmutableArray<DifferenceRun> runs,
+        CancellationToken cancellation
+    ) => runs.IsEmpty ? [] : ChangedParagraphs.Of(await grains.VersionQueries.AsRead(runs, cancellation));
 
     private async Task<ResponseContact> Contact(DeskRequest it, CancellationToken cancellation)
     {
@@ -143,6 +181,16 @@ internal sealed class JointTextPage(IGrainFactory grains, PageRenderer renderer)
 
     private async Task<ImmutableArray<OrganisationId>> Coordinators(DeskRequest it, CancellationToken cancellation) =>
         it.At.Site.NationalNetwork is { } national
-            ? [.. from one in await grains.NetworkQueries.Members(national.Id, new(MembershipState.Active, "coordinator"), null, AtOnce, cancellation)
-                  select one.Member] : [];
+            ?
+            [
+                .. from one in await grains.NetworkQueries.Members(
+                    national.Id,
+                    new(MembershipState.Active, "coordinator"),
+                    null,
+                    AtOnce,
+                    cancellation
+                )
+                select one.Member,
+            ]
+            : [];
 }

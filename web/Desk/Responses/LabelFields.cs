@@ -17,24 +17,54 @@ internal static class LabelFields
 
     private const string TopicsName = "tema";
 
-    public static Task<NetworkChoice> Choice(DeskRequest request, ConsultationProfile? stored, CancellationToken cancellation) =>
-        NetworkChoice.Load(request, request.Organisation, stored?.Network is { } network ? [network] : null, cancellation);
+    public static Task<NetworkChoice> Choice(
+        DeskRequest request,
+        ConsultationProfile? stored,
+        CancellationToken cancellation
+    ) =>
+        NetworkChoice.Load(
+            request,
+            request.Organisation,
+            stored?.Network is { } network ? [network] : null,
+            cancellation
+        );
 
-    public static Field Network(DeskContext at, NetworkChoice networks, ConsultationProfile profile) => Field.Radios(
-        at.Words.NetworkOfText, NetworkChoice.Name, [("", at.Words.TextOfNoNetwork), .. networks.Options], profile.Network?.Value ?? "");
+    public static Field Network(DeskContext at, NetworkChoice networks, ConsultationProfile profile) =>
+        Field.Radios(
+            at.Words.NetworkOfText,
+            NetworkChoice.Name,
+            [("", at.Words.TextOfNoNetwork), .. networks.Options],
+            profile.Network?.Value ?? ""
+        );
 
     public static Field Topics(DeskContext at, ConsultationProfile profile) =>
-        Field.Checkboxes("", TopicsName, RecoveryTopic.All.Select(it => (it.Key, it.Labels[at.Words.Language])), profile.Topics);
+        Field.Checkboxes(
+            "",
+            TopicsName,
+            RecoveryTopic.All.Select(it => (it.Key, it.Labels[at.Words.Language])),
+            profile.Topics
+        );
 
-    public static NetworkId? NetworkIn(DeskRequest request) => NetworkId.TryFrom(request.Text(NetworkChoice.Name), out var id) ? id : null;
+    public static NetworkId? NetworkIn(DeskRequest request) =>
+        NetworkId.TryFrom(request.Text(NetworkChoice.Name), out var id) ? id : null;
 
-    public static ImmutableArray<string> TopicsIn(DeskRequest request) => [.. request.Form[TopicsName].OfType<string>().Distinct()];
+    public static ImmutableArray<string> TopicsIn(DeskRequest request) =>
+        [.. request.Form[TopicsName].OfType<string>().Distinct()];
 
     /// <summary>What the form that starts a text changes.</summary>
-    public static ConsultationChange? ChangeIn(DeskRequest request, NetworkChoice networks, ImmutableArray<OrganisationId> invited)
+    public static ConsultationChange? ChangeIn(
+        DeskRequest request,
+        NetworkChoice networks,
+        ImmutableArray<OrganisationId> invited
+    )
     {
         var network = NetworkIn(request) ?? networks.ForJoint(request, invited);
-        var change = ConsultationChange.None with { Network = network, RemovesNetwork = network is null, Topics = TopicsIn(request) };
+        var change = ConsultationChange.None with
+        {
+            Network = network,
+            RemovesNetwork = network is null,
+            Topics = TopicsIn(request),
+        };
         return request.Has(AreInForm) ? change : null;
     }
 }

@@ -43,23 +43,55 @@ public sealed record SectionModel(ConsultationView Hearing, ResponseView Respons
     internal SectionModel WithForm(DeskContext at)
     {
         var others = Response.Centres.Where(it => it != Response.Lead).Select(it => (it.Value, at.Site.NameOf(it)));
-        var writers = Field.Checkboxes("", "skriver", others, (Section?.Section.Contributors ?? Response.Centres).Select(it => it.Value));
-        Form<SectionText> form = new(new(Section?.Section.Title ?? "", Section?.Text, Section is null && ChoosesWriters ? Response.Centres : null))
+        var writers = Field.Checkboxes(
+            "",
+            "skriver",
+            others,
+            (Section?.Section.Contributors ?? Response.Centres).Select(it => it.Value)
+        );
+        Form<SectionText> form = new(
+            new(
+                Section?.Section.Title ?? "",
+                Section?.Text,
+                Section is null && ChoosesWriters ? Response.Centres : null
+            )
+        )
         {
-            Version = Section?.Section.Version ?? 0, VersionName = "fra-versjon", History = new(SectionVersions.Name, Hearing.Id.Value, $"{Number}"),
+            Version = Section?.Section.Version ?? 0,
+            VersionName = "fra-versjon",
+            History = new(SectionVersions.Name, Hearing.Id.Value, $"{Number}"),
         };
         form.Text(SectionTextFields.Title, at.Words.Title, "tittel-del", it => MayWrite ? it : null)
-            .Text(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, it => it with { Type = InputType.Editor, Language = Response.Language })
+            .Text(SectionTextFields.Text, at.Words.Text, SectionPages.TextField, it =>
+                it with
+                {
+                    Type = InputType.Editor,
+                    Language = Response.Language,
+                }
+            )
             .Folded(at.Words.WhoWrites)
             .Add(ChoosesWriters ? writers : null, (it, typed) =>
-                it with { Contributors = [.. Response.Centres.Where(id => id == Response.Lead || typed.Form["skriver"].Contains(id.Value))] });
+                it with
+                {
+                    Contributors =
+                    [
+                        .. Response.Centres.Where(id =>
+                            id == Response.Lead || typed.Form["skriver"].Contains(id.Value)
+                        ),
+                    ],
+                }
+            );
         return this with { Form = form };
     }
 }
 
 /// <summary>Edits a section of a joint text, or suggests a change to it.</summary>
 internal sealed class SectionPages(
-    IGrainFactory grains, PageRenderer renderer, FormEditor editor, FindingQuestions questions) : IDeskSection
+    IGrainFactory grains,
+    PageRenderer renderer,
+    FormEditor editor,
+    FindingQuestions questions
+) : IDeskSection
 {
     /// <summary>The name of the field for the text.</summary>
     internal const string TextField = "tekst-del";
@@ -73,13 +105,16 @@ internal sealed class SectionPages(
         new("saveSection", "POST", "/desk/{organisation}/svar/{id}/del/{del}", Role.Editor, Save) { Buttons = ["sett", "foresla", "slett"] },
     ];
 
-    private Task<DeskResponse> Save(DeskRequest request, CancellationToken cancellation) => (request.Button switch
-    {
-        "sett" => With<SectionModel>(Find, SeeReplaced),
-        "foresla" => With<SectionModel>(Find, Propose),
-        "slett" => With<SectionModel>(Find, Erase),
-        _ => editor.Saves<SectionPage, SectionModel>(Find, Write),
-    })(request, cancellation);
+    private Task<DeskResponse> Save(DeskRequest request, CancellationToken cancellation) =>
+        (
+            request.Button switch
+            {
+                "sett" => With<SectionModel>(Find, SeeReplaced),
+                "foresla" => With<SectionModel>(Find, Propose),
+                "slett" => With<SectionModel>(Find, Erase),
+                _ => editor.Saves<SectionPage, SectionModel>(Find, Write),
+            }
+        )(request, cancellation);
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, SectionModel shown, CancellationToken cancellation)
     {
@@ -91,8 +126,13 @@ internal sealed class SectionPages(
             Confirmed = FindingQuestions.ConfirmedIn(request),
         };
         var consultation = grains.Consultation(shown.Hearing.Id);
-        var saved =
-            await consultation.WriteSection(request.Command(), shown.Number, (int)edit.Expected, text, cancellation);
+        var saved = await consultation.WriteSection(
+            request.Command(),
+            shown.Number,
+            (int)edit.Expected,
+            text,
+            cancellation
+        );
         if (saved.Refusal?.Code == "response.findings_open")
         {
             var found = await consultation.FindingsInSection(request.By, shown.Number, text, cancellation);
@@ -110,17 +150,30 @@ internal sealed class SectionPages(
     /// <summary>Erases a comment, or else the earlier versions of the section.</summary>
     private async Task<DeskResponse> Erase(DeskRequest request, SectionModel shown, CancellationToken cancellation)
     {
-        var (part, number) = request.Text("hva").Length > 0 ? (ResponsePart.Comment, request.Number("hva") ?? 0)
-            : (ResponsePart.Section, shown.Number);
-        var erased = await grains.Consultation(shown.Hearing.Id).Redact(
-            request.Command(), new(part, number, Version: null, Centre: null, request.At.Words.ErasedByCentre), cancellation);
+        var (part, number) =
+            request.Text("hva").Length > 0
+                ? (ResponsePart.Comment, request.Number("hva") ?? 0)
+                : (ResponsePart.Section, shown.Number);
+        var erased = await grains
+            .Consultation(shown.Hearing.Id)
+            .Redact(
+                request.Command(),
+                new(part, number, Version: null, Centre: null, request.At.Words.ErasedByCentre),
+                cancellation
+            );
         var next = part == ResponsePart.Comment ? JointTextPage.AddressOf(request, shown.Hearing.Id) : request.Path;
         return erased.Succeeded ? DeskResponse.To(next, "slettet") : await Page(request.At.With(erased.Refusal), shown);
     }
 
-    private async Task<DeskResponse> SeeReplaced(DeskRequest request, SectionModel shown, CancellationToken cancellation)
+    private async Task<DeskResponse> SeeReplaced(
+        DeskRequest request,
+        SectionModel shown,
+        CancellationToken cancellation
+    )
     {
-        var seen = await grains.Consultation(shown.Hearing.Id).SeeReplaced(request.Command(), request.Organisation, shown.Number, cancellation);
+        var seen = await grains
+            .Consultation(shown.Hearing.Id)
+            .SeeReplaced(request.Command(), request.Organisation, shown.Number, cancellation);
         return seen.Succeeded ? DeskResponse.To(request.Path) : await Page(request.At.With(seen.Refusal), shown);
     }
 
@@ -132,18 +185,34 @@ internal sealed class SectionPages(
         var proposal = shown.Form[TextField].Read(it).NormalizeLeniently();
         if (!before.Succeeded || MinimalEdit.Between(before.Value.Text, proposal) is not { } change)
         {
-            return await Page(before.Succeeded ? it.At.With(it.At.Words.NothingChanged) : it.At.With(before.Refusal), shown);
+            return await Page(
+                before.Succeeded ? it.At.With(it.At.Words.NothingChanged) : it.At.With(before.Refusal),
+                shown
+            );
         }
 
-        var proposed = await consultation.Propose(it.Command(), shown.Number, new(basedOn, change.From, change.To, change.Text), cancellation);
-        return proposed.Succeeded ? DeskResponse.To(JointTextPage.AddressOf(it, shown.Hearing.Id), "foreslatt")
+        var proposed = await consultation.Propose(
+            it.Command(),
+            shown.Number,
+            new(basedOn, change.From, change.To, change.Text),
+            cancellation
+        );
+        return proposed.Succeeded
+            ? DeskResponse.To(JointTextPage.AddressOf(it, shown.Hearing.Id), "foreslatt")
             : await Page(it.At.With(proposed.Refusal), shown);
     }
 
     private async Task<SectionModel?> Find(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<ConsultationId>() is { } id && it.NumberInPath("del") is > 0 and var number ? await Find(it, id, number, cancellation) : null;
+        it.Id<ConsultationId>() is { } id && it.NumberInPath("del") is > 0 and var number
+            ? await Find(it, id, number, cancellation)
+            : null;
 
-    private async Task<SectionModel?> Find(DeskRequest it, ConsultationId id, int number, CancellationToken cancellation)
+    private async Task<SectionModel?> Find(
+        DeskRequest it,
+        ConsultationId id,
+        int number,
+        CancellationToken cancellation
+    )
     {
         var consultation = grains.Consultation(id);
         var hearing = await consultation.Get(it.By, cancellation);
@@ -157,21 +226,35 @@ internal sealed class SectionPages(
         if (section is null)
         {
             return number == response.Value.Sections.Length + response.Value.Deleted.Length + 1
-                ? new SectionModel(hearing.Value, response.Value, number, Section: null).WithForm(it.At) : null;
+                ? new SectionModel(hearing.Value, response.Value, number, Section: null).WithForm(it.At)
+                : null;
         }
 
         var writing = response.Value.WritableSections.Contains(number)
-            ? await grains.SectionWriters(id, number).Come(it.Organisation, it.By.Key, cancellation) : [];
-        var waiting = it.At.MayEdit ? (await consultation.WaitingFor(it.By, it.Organisation, cancellation)).Value : null;
-        var findings = response.Value.OpenFindings > 0 ? (await consultation.Findings(it.By, false, 0, Most, cancellation)).Value : [];
+            ? await grains.SectionWriters(id, number).Come(it.Organisation, it.By.Key, cancellation)
+            : [];
+        var waiting = it.At.MayEdit
+            ? (await consultation.WaitingFor(it.By, it.Organisation, cancellation)).Value
+            : null;
+        var findings =
+            response.Value.OpenFindings > 0
+                ? (await consultation.Findings(it.By, false, 0, Most, cancellation)).Value
+                : [];
         return new SectionModel(hearing.Value, response.Value, number, section)
         {
             WritingNow = writing,
             Replaced = waiting?.Replaced.FirstOrDefault(one => one.Section == number),
-            Findings = findings.IsDefault ? []
-                : [.. findings.Where(finding => finding.Section == number && finding.Part is { IsTitle: false }).OrderBy(finding => finding.Part!.From)],
+            Findings = findings.IsDefault
+                ? []
+                :
+                [
+                    .. findings
+                        .Where(finding => finding.Section == number && finding.Part is { IsTitle: false })
+                        .OrderBy(finding => finding.Part!.From),
+                ],
         }.WithForm(it.At);
     }
 
-    private async Task<DeskResponse> Page(DeskContext at, SectionModel shown) => await renderer.Desk<SectionPage>(at, shown);
+    private async Task<DeskResponse> Page(DeskContext at, SectionModel shown) =>
+        await renderer.Desk<SectionPage>(at, shown);
 }

@@ -39,16 +39,46 @@ internal sealed class SectionVersions(IGrainFactory grains) : IWrittenTogether
             Before = async (before, limit) =>
             {
                 var last = (int)Math.Min(before - 1, section.Version);
-                return (await consultation.SectionVersions(it.By, number, Math.Max(0, last - limit), Math.Min(limit, last), cancellation)).OrEmpty()
-                    .Reverse().Select(one => new VersionInList(one.Number, new(one.At, one.Person, one.Organisation), one.IsErased));
+                return (
+                    await consultation.SectionVersions(
+                        it.By,
+                        number,
+                        Math.Max(0, last - limit),
+                        Math.Min(limit, last),
+                        cancellation
+                    )
+                )
+                    .OrEmpty()
+                    .Reverse()
+                    .Select(one => new VersionInList(
+                        one.Number,
+                        new(one.At, one.Person, one.Organisation),
+                        one.IsErased
+                    ));
             },
             Read = async version =>
-                (await consultation.SectionAt(it.By, number, (int)version, cancellation)).Value is not { } then || IsErased(then) ? null : new(
-                    [Field.Line(it.At.Words.Title, "tittel", then.Section.Title), Field.Text(it.At.Words.Text, "tekst", then.Text)],
-                    async (command, expected) =>
-                        (await consultation.WriteSection(command, number, (int)expected, new(then.Section.Title, then.Text, null), cancellation)).Refusal),
+                (await consultation.SectionAt(it.By, number, (int)version, cancellation)).Value is not { } then
+                || IsErased(then)
+                    ? null
+                    : new(
+                        [
+                            Field.Line(it.At.Words.Title, "tittel", then.Section.Title),
+                            Field.Text(it.At.Words.Text, "tekst", then.Text),
+                        ],
+                        async (command, expected) =>
+                            (
+                                await consultation.WriteSection(
+                                    command,
+                                    number,
+                                    (int)expected,
+                                    new(then.Section.Title, then.Text, null),
+                                    cancellation
+                                )
+                            ).Refusal
+                    ),
         };
     }
 
-    private static bool IsErased(SectionView version) => version is { Section.Title: "" } or { Text: "", Section.Bytes: > 0 };
+    private static bool IsErased(SectionView version) =>
+        version is { Section.Title: "" } or { Text: "", Section.Bytes: > 0 };
 }

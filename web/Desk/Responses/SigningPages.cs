@@ -12,14 +12,14 @@ namespace NetworkBackend.Web.Desk.Responses;
 internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, FindingQuestions questions) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("signingPage", "GET", "/desk/{organisation}/svar/{id}/signer", Role.Leader, page.Show),
-        new("sign", "POST", "/desk/{organisation}/svar/{id}/signer", Role.Leader, With<ConsultationId>(Judge))
-        {
-            NeedsRecentSignIn = true,
-            AcceptsMailedLink = true,
-        },
-    ];
+        [
+            new("signingPage", "GET", "/desk/{organisation}/svar/{id}/signer", Role.Leader, page.Show),
+            new("sign", "POST", "/desk/{organisation}/svar/{id}/signer", Role.Leader, With<ConsultationId>(Judge))
+            {
+                NeedsRecentSignIn = true,
+                AcceptsMailedLink = true,
+            },
+        ];
 
     private async Task<DeskResponse> Judge(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
@@ -46,14 +46,23 @@ internal sealed class SigningPages(IGrainFactory grains, JointTextPage page, Fin
     /// <summary>The verdict on the text that was read: the form has the hash of each section.</summary>
     private static GivenVerdict VerdictIn(DeskRequest it)
     {
-        ImmutableArray<int> except = [
-            .. it.Form["unntatt"].Select(number => int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var section) ? section : 0)];
+        ImmutableArray<int> except =
+        [
+            .. it.Form["unntatt"]
+                .Select(number =>
+                    int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var section) ? section : 0
+                ),
+        ];
         ImmutableArray<ReadSection> read =
         [
             .. from field in it.Form
-               where field.Key.StartsWith("lest-", StringComparison.Ordinal)
-                   && int.TryParse(field.Key["lest-".Length..], NumberStyles.None, CultureInfo.InvariantCulture, out _)
-               select new ReadSection(int.Parse(field.Key["lest-".Length..], CultureInfo.InvariantCulture), field.Value.ToString()),
+            where
+                field.Key.StartsWith("lest-", StringComparison.Ordinal)
+                && int.TryParse(field.Key["lest-".Length..], NumberStyles.None, CultureInfo.InvariantCulture, out _)
+            select new ReadSection(
+                int.Parse(field.Key["lest-".Length..], CultureInfo.InvariantCulture),
+                field.Value.ToString()
+            ),
         ];
         var words = it.TextOrNull("ord");
         var verdict = it.Choice("svar", Verdict.None) switch

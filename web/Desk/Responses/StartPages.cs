@@ -17,10 +17,18 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
     public const string Ask = "spor";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("beginResponse", "POST", "/desk/{organisation}/svar/{id}/start", Role.Editor, With<ConsultationId>(Start))
-            { Buttons = [Ask] },
-    ];
+        [
+            new(
+                "beginResponse",
+                "POST",
+                "/desk/{organisation}/svar/{id}/start",
+                Role.Editor,
+                With<ConsultationId>(Start)
+            )
+            {
+                Buttons = [Ask],
+            },
+        ];
 
     private async Task<DeskResponse> Start(DeskRequest request, ConsultationId id, CancellationToken cancellation)
     {
@@ -53,7 +61,10 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
     }
 
     private static async Task<NewResponse> ResponseIn(
-        DeskRequest request, ConsultationProfile profile, CancellationToken cancellation)
+        DeskRequest request,
+        ConsultationProfile profile,
+        CancellationToken cancellation
+    )
     {
         var inNetworks = await WholeNetwork.TickedIn(request, cancellation);
         ImmutableArray<OrganisationId> others = [.. request.Organisations("med").Union(inNetworks)];
@@ -84,7 +95,10 @@ internal sealed class StartPages(IGrainFactory grains, JointTextPage page, Findi
 
     /// <summary>A draft is one section. Without a draft, each question of the hearing gets an empty one.</summary>
     private static ImmutableArray<SectionText> SectionsIn(
-        DeskRequest request, ConsultationProfile profile, string language)
+        DeskRequest request,
+        ConsultationProfile profile,
+        string language
+    )
     {
         var usual = DeskWords.In(language).For(profile.Kind).FirstSections;
         var draft = request.Text(SectionPages.TextField).TrimStart('\n').NormalizeLeniently();

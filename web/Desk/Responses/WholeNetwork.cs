@@ -26,11 +26,17 @@ internal sealed record WholeNetwork(NetworkId Id, ImmutableArray<OrganisationId>
     /// <summary>The centres of the ticked networks. A lead may ask any centre, so its own membership is not checked again.</summary>
     public static async Task<IEnumerable<OrganisationId>> TickedIn(DeskRequest request, CancellationToken cancellation)
     {
-        var ticked = request.At.Site.Networks.Select(it => it.Id).Where(it => request.Form[FieldName].Contains(it.Value));
+        var ticked = request
+            .At.Site.Networks.Select(it => it.Id)
+            .Where(it => request.Form[FieldName].Contains(it.Value));
         return (await Load(request.At, ticked, cancellation)).SelectMany(it => it.Centres);
     }
 
-    private static async Task<ImmutableArray<WholeNetwork>> Load(DeskContext at, IEnumerable<NetworkId> ids, CancellationToken cancellation)
+    private static async Task<ImmutableArray<WholeNetwork>> Load(
+        DeskContext at,
+        IEnumerable<NetworkId> ids,
+        CancellationToken cancellation
+    )
     {
         var others = at.Site.Centres.Select(it => it.Id).Where(it => it != at.Organisation).ToArray();
         List<WholeNetwork> networks = [];

@@ -10,11 +10,19 @@ internal static class LostSignUps
 
     /// <summary>The same for every code and activity, so that it says nothing about who comes. Null without a recent restore.</summary>
     public static async Task<DeskResponse?> Explain(
-        IGrainFactory grains, PageRenderer renderer, DeskRequest request, CancellationToken cancellation)
+        IGrainFactory grains,
+        PageRenderer renderer,
+        DeskRequest request,
+        CancellationToken cancellation
+    )
     {
         var restored = await grains.Installation.RestoredAt(cancellation);
         return request.At.Site.Now - restored < explainedFor
-            ? (await renderer.Desk<LostSignUpPage>(request.At)) with { Status = 404, CountsAsGuess = true }
+            ? (await renderer.Desk<LostSignUpPage>(request.At)) with
+            {
+                Status = 404,
+                CountsAsGuess = true,
+            }
             : null;
     }
 }

@@ -10,17 +10,27 @@ namespace NetworkBackend.Web.Desk.Restores;
 internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("restorePage", "GET", "/desk/{organisation}/gjenoppretting", Role.Reader, Show),
-        new("answerRestore", "POST", "/desk/{organisation}/gjenoppretting", Role.Editor, Answer)
-            { ButtonName = "oppgave", Buttons = RestoreTaskTypes.All },
-        new("repeatedStepsPage", "GET", "/drift/gjenoppretting", Role.Operator, ShowRepeated),
-    ];
+        [
+            new("restorePage", "GET", "/desk/{organisation}/gjenoppretting", Role.Reader, Show),
+            new("answerRestore", "POST", "/desk/{organisation}/gjenoppretting", Role.Editor, Answer)
+            {
+                ButtonName = "oppgave",
+                Buttons = RestoreTaskTypes.All,
+            },
+            new("repeatedStepsPage", "GET", "/drift/gjenoppretting", Role.Operator, ShowRepeated),
+        ];
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
         List<RestoreNote> notes = [];
-        foreach (var note in await grains.Restores.Notes(request.By, request.Organisation, request.At.Words.Language, cancellation))
+        foreach (
+            var note in await grains.Restores.Notes(
+                request.By,
+                request.Organisation,
+                request.At.Words.Language,
+                cancellation
+            )
+        )
         {
             notes.Add(await WithName(note, request.By, cancellation));
         }
@@ -30,8 +40,15 @@ internal sealed class RestorePages(IGrainFactory grains, PageRenderer renderer) 
 
     private async Task<DeskResponse> Answer(DeskRequest request, CancellationToken cancellation)
     {
-        var refusal = await grains.Restores.Answer(request.By, request.Organisation, request.Text("oppgave"), cancellation);
-        return refusal is null ? DeskResponse.To(request.At.Home, "lagret") : await Show(request.With(refusal), cancellation);
+        var refusal = await grains.Restores.Answer(
+            request.By,
+            request.Organisation,
+            request.Text("oppgave"),
+            cancellation
+        );
+        return refusal is null
+            ? DeskResponse.To(request.At.Home, "lagret")
+            : await Show(request.With(refusal), cancellation);
     }
 
     private async Task<DeskResponse> ShowRepeated(DeskRequest request, CancellationToken cancellation)

@@ -23,21 +23,46 @@ public enum CentreGap
 /// <param name="Leaders">The names of its leaders.</param>
 /// <param name="Gaps">What it still lacks.</param>
 /// <param name="FailingSources">The number of its sources that do not work.</param>
-public sealed record CentreSetup(CentreView Centre, ImmutableArray<string> Leaders, ImmutableArray<CentreGap> Gaps, int FailingSources)
+public sealed record CentreSetup(
+    CentreView Centre,
+    ImmutableArray<string> Leaders,
+    ImmutableArray<CentreGap> Gaps,
+    int FailingSources
+)
 {
     /// <summary>All keys of the installation. Sessions are among them, also ended ones.</summary>
-    internal static Task<ImmutableArray<KeyView>> AllKeys(IGrainFactory grains, Caller by, CancellationToken cancellation) =>
-        AllPages.Read<KeyView>(async (last, limit) => (await grains.KeyQueries.List(by, last?.Id.Value, limit, cancellation)).Value);
+    internal static Task<ImmutableArray<KeyView>> AllKeys(
+        IGrainFactory grains,
+        Caller by,
+        CancellationToken cancellation
+    ) =>
+        AllPages.Read<KeyView>(
+            async (last, limit) => (await grains.KeyQueries.List(by, last?.Id.Value, limit, cancellation)).Value
+        );
 
     internal static async Task<CentreSetup> Read(
-        IGrainFactory grains, Caller by, CentreView centre, ImmutableArray<KeyView> keys, CancellationToken cancellation)
+        IGrainFactory grains,
+        Caller by,
+        CentreView centre,
+        ImmutableArray<KeyView> keys,
+        CancellationToken cancellation
+    )
     {
         var staff = await AllPages.Read<StaffView>(
-            async (last, limit) => (await grains.PersonQueries.Staff(by, centre.Id, last?.Person.Value, limit, cancellation)).Value);
+            async (last, limit) =>
+                (await grains.PersonQueries.Staff(by, centre.Id, last?.Person.Value, limit, cancellation)).Value
+        );
         var sources = await AllPages.Read<SourceView>(
-            async (last, limit) => (await grains.SourceQueries.List(by, centre.Id, last?.Id.Value, limit, cancellation)).Value);
-        ImmutableArray<string> leaders = [.. staff.Where(it => it.Role == Role.Leader).Select(it => it.Details?.Name).OfType<string>()];
-        var hasSignedIn = keys.Any(it => it.Request.Purpose == KeyPurpose.Session && it.Request.Organisation == centre.Id);
+            async (last, limit) =>
+                (await grains.SourceQueries.List(by, centre.Id, last?.Id.Value, limit, cancellation)).Value
+        );
+        ImmutableArray<string> leaders =
+        [
+            .. staff.Where(it => it.Role == Role.Leader).Select(it => it.Details?.Name).OfType<string>(),
+        ];
+        var hasSignedIn = keys.Any(it =>
+            it.Request.Purpose == KeyPurpose.Session && it.Request.Organisation == centre.Id
+        );
 
         // A centre that takes no visits has said so without any times.
         var hasHours = centre.HasHours || (await grains.Hours(centre.Id).Get(cancellation)).Succeeded;
@@ -49,9 +74,16 @@ public sealed record CentreSetup(CentreView Centre, ImmutableArray<string> Leade
             (CentreGap.Address, string.IsNullOrEmpty(centre.Profile.Contact?.Address)),
             (CentreGap.Hours, !hasHours),
         ];
-        return new(centre, leaders, [.. needs.Where(it => it.IsMissing).Select(it => it.Gap)], sources.Count(IsFailing));
+        return new(
+            centre,
+            leaders,
+            [.. needs.Where(it => it.IsMissing).Select(it => it.Gap)],
+            sources.Count(IsFailing)
+        );
     }
 
     private static bool IsFailing(SourceView source) =>
-        source is { State: SourceState.Failing or SourceState.Silent } or { State: SourceState.Stopped, Reason: not null };
+        source
+            is { State: SourceState.Failing or SourceState.Silent }
+                or { State: SourceState.Stopped, Reason: not null };
 }

@@ -12,11 +12,11 @@ namespace NetworkBackend.Web.Desk.Setup;
 internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("centreSetupPage", "GET", "/drift/sentre/{id}", Role.Operator, Show),
-        new("closeCentre", "POST", "/drift/sentre/{id}/legg-ned", Role.Operator, Close),
-        new("reopenCentre", "POST", "/drift/sentre/{id}/apne", Role.Operator, Reopen),
-    ];
+        [
+            new("centreSetupPage", "GET", "/drift/sentre/{id}", Role.Operator, Show),
+            new("closeCentre", "POST", "/drift/sentre/{id}/legg-ned", Role.Operator, Close),
+            new("reopenCentre", "POST", "/drift/sentre/{id}/apne", Role.Operator, Reopen),
+        ];
 
     public static string AddressOf(OrganisationId centre) => $"{DeskLinks.Operation}/sentre/{centre}";
 
@@ -29,7 +29,10 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
         }
 
         var keys = await CentreSetup.AllKeys(grains, request.By, cancellation);
-        return await renderer.Desk<CentreSetupPage>(request.At, await CentreSetup.Read(grains, request.By, centre, keys, cancellation));
+        return await renderer.Desk<CentreSetupPage>(
+            request.At,
+            await CentreSetup.Read(grains, request.By, centre, keys, cancellation)
+        );
     }
 
     private Task<DeskResponse> Close(DeskRequest request, CancellationToken cancellation)
@@ -42,7 +45,11 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
         Change(request, it => it.Reopen(request.Command(), cancellation), "aapnet-igjen", cancellation);
 
     private async Task<DeskResponse> Change(
-        DeskRequest request, Func<ICentreGrain, Task<Outcome<CentreView>>> change, string done, CancellationToken cancellation)
+        DeskRequest request,
+        Func<ICentreGrain, Task<Outcome<CentreView>>> change,
+        string done,
+        CancellationToken cancellation
+    )
     {
         if (request.Id<OrganisationId>() is not { } id)
         {
@@ -50,6 +57,8 @@ internal sealed class CentreSetupPages(IGrainFactory grains, PageRenderer render
         }
 
         var changed = await change(grains.Centre(id));
-        return changed.Succeeded ? DeskResponse.To(DeskLinks.Operation, done) : await Show(request.With(changed.Refusal), cancellation);
+        return changed.Succeeded
+            ? DeskResponse.To(DeskLinks.Operation, done)
+            : await Show(request.With(changed.Refusal), cancellation);
     }
 }

@@ -12,16 +12,30 @@ namespace NetworkBackend.Web.Desk.Setup;
 /// <param name="Profile">What the line says.</param>
 /// <param name="Exists">True if an organisation has this name.</param>
 /// <param name="Problem">Why it cannot be added; null if it can.</param>
-public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile Profile, bool Exists = false, string? Problem = null)
+public sealed partial record ListedOrganisation(
+    OrganisationId Id,
+    MemberProfile Profile,
+    bool Exists = false,
+    string? Problem = null
+)
 {
     private const int LongestId = 64;
 
     /// <summary>A repeated line counts once. Of different lines that would get the same id, only the first can be added.</summary>
     internal static IEnumerable<ListedOrganisation> ReadAll(
-        IEnumerable<string> lines, string usualKind, IReadOnlyDictionary<OrganisationId, string> known, DeskWords words)
+        IEnumerable<string> lines,
+        string usualKind,
+        IReadOnlyDictionary<OrganisationId, string> known,
+        DeskWords words
+    )
     {
         HashSet<OrganisationId> added = [];
-        foreach (var line in lines.Where(it => !Heading().IsMatch(it)).Select(it => Read(it, usualKind, known, words)).Distinct())
+        foreach (
+            var line in lines
+                .Where(it => !Heading().IsMatch(it))
+                .Select(it => Read(it, usualKind, known, words))
+                .Distinct()
+        )
         {
             var isNew = line is { Exists: false, Problem: null };
             yield return isNew && !added.Add(line.Id) ? line with { Problem = words.AddressIsTaken } : line;
@@ -30,7 +44,11 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
 
     /// <summary>Reads a name, which a kind and an organisation number may follow in any order.</summary>
     private static ListedOrganisation Read(
-        string line, string usualKind, IReadOnlyDictionary<OrganisationId, string> known, DeskWords words)
+        string line,
+        string usualKind,
+        IReadOnlyDictionary<OrganisationId, string> known,
+        DeskWords words
+    )
     {
         var cells = Cells(ListMarker.AfterBullet(line) ?? ListMarker.Numbered().Replace(line, "").TrimStart(), words);
         var name = cells[0];
@@ -96,8 +114,10 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
     }
 
     private static string? KindOf(string cell, DeskWords words) =>
-        words.OrganisationKinds.Concat(DeskWords.In("nb").OrganisationKinds)
-            .FirstOrDefault(it => IsSame(it.Name, cell) || IsSame(it.Kind, cell)).Kind;
+        words
+            .OrganisationKinds.Concat(DeskWords.In("nb").OrganisationKinds)
+            .FirstOrDefault(it => IsSame(it.Name, cell) || IsSame(it.Kind, cell))
+            .Kind;
 
     private static bool IsNumber(string cell) => cell.Count(char.IsAsciiDigit) == 9;
 
@@ -110,6 +130,7 @@ public sealed partial record ListedOrganisation(OrganisationId Id, MemberProfile
     [GeneratedRegex(
         @":\s*$|^\W*(na[vm]n|name|kommun(e|er|ar|ena[vm]n)|organisasjon(er|ar|sna[vm]n)?|medlem(mer|mar)?"
             + @"|virksomhet|organisations?|members?)""?\s*([;,\t]|$)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Heading();
 }

@@ -22,26 +22,42 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
     public const string Coordinator = "coordinator";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("newNetworkPage", "GET", Path, Role.Operator, (request, _) => ShowNew(request)),
-        new("addNetwork", "POST", Path, Role.Operator, Add),
-        new("networkSetupPage", "GET", Path + "/{id}", Role.Operator, OfNetwork(Show)),
-        new("renameNetwork", "POST", Path + "/{id}", Role.Operator, OfNetwork(Rename)),
-        new("setNetworkMembers", "POST", Path + "/{id}/medlemmer", Role.Operator, OfNetwork(SetMembers)),
-        new("removeNetworkMember", "POST", Path + "/{id}/meld-ut", Role.Operator, OfNetwork(RemoveMember)),
-    ];
+        [
+            new("newNetworkPage", "GET", Path, Role.Operator, (request, _) => ShowNew(request)),
+            new("addNetwork", "POST", Path, Role.Operator, Add),
+            new("networkSetupPage", "GET", Path + "/{id}", Role.Operator, OfNetwork(Show)),
+            new("renameNetwork", "POST", Path + "/{id}", Role.Operator, OfNetwork(Rename)),
+            new("setNetworkMembers", "POST", Path + "/{id}/medlemmer", Role.Operator, OfNetwork(SetMembers)),
+            new("removeNetworkMember", "POST", Path + "/{id}/meld-ut", Role.Operator, OfNetwork(RemoveMember)),
+        ];
 
     public static string AddressOf(NetworkId network) => $"{Path}/{network}";
 
     /// <summary>The current members of a network, in one role or in all.</summary>
     public static Task<ImmutableArray<MembershipView>> MembersOf(
-        IGrainFactory grains, NetworkId network, string? role, CancellationToken cancellation) => AllPages.Read<MembershipView>(
-        (last, limit) => grains.NetworkQueries.Members(network, new(MembershipState.Active, role), last?.Member.Value, limit, cancellation));
+        IGrainFactory grains,
+        NetworkId network,
+        string? role,
+        CancellationToken cancellation
+    ) =>
+        AllPages.Read<MembershipView>(
+            (last, limit) =>
+                grains.NetworkQueries.Members(
+                    network,
+                    new(MembershipState.Active, role),
+                    last?.Member.Value,
+                    limit,
+                    cancellation
+                )
+        );
 
     private static DeskHandler OfNetwork(
-        Func<DeskRequest, NetworkView, CancellationToken, Task<DeskResponse>> answer) => (request, cancellation) =>
-        request.At.Site.Networks.FirstOrDefault(it => it.Id == request.Id<NetworkId>()) is { } network
-            ? answer(request, network, cancellation) : Task.FromResult(DeskResponse.To(DeskLinks.Operation));
+        Func<DeskRequest, NetworkView, CancellationToken, Task<DeskResponse>> answer
+    ) =>
+        (request, cancellation) =>
+            request.At.Site.Networks.FirstOrDefault(it => it.Id == request.Id<NetworkId>()) is { } network
+                ? answer(request, network, cancellation)
+                : Task.FromResult(DeskResponse.To(DeskLinks.Operation));
 
     private async Task<DeskResponse> ShowNew(DeskRequest request) =>
         await renderer.Desk<NewNetworkPage>(request.At, OperationPages.IdFor(request, "navn"));
@@ -55,7 +71,9 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         {
             _ when !hasId => words.NameNeedsLetters,
             _ when profile.To is null && request.Line("slutt").Length > 0 => words.WriteLastDay,
-            { } named when profile.Kind == NetworkKind.National && named.Id != id => words.NetworkHasName(named.Profile.Name),
+            { } named when profile.Kind == NetworkKind.National && named.Id != id => words.NetworkHasName(
+                named.Profile.Name
+            ),
             _ when !request.Has("adresse") => words.CheckTheAddress,
             _ => null,
         };
@@ -72,25 +90,55 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
     private static NetworkProfile ProfileIn(DeskRequest request)
     {
         NetworkProfile profile = new(
-            request.Has("nasjonalt") ? NetworkKind.National : NetworkKind.Regional, request.Line("navn", 200), Goals: [], From: null, To: null);
-        return DateOnly.TryParseExact(request.Line("slutt"), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var last)
-            ? profile with { Kind = NetworkKind.Learning, To = last } : profile;
+            request.Has("nasjonalt") ? NetworkKind.National : NetworkKind.Regional,
+            request.Line("navn", 200),
+            Goals: [],
+            From: null,
+            To: null
+        );
+        return DateOnly.TryParseExact(
+            request.Line("slutt"),
+            "yyyy-MM-dd",
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.None,
+            out var last
+        )
+            ? profile with
+            {
+                Kind = NetworkKind.Learning,
+                To = last,
+            }
+            : profile;
     }
 
     private async Task<DeskResponse> Show(DeskRequest request, NetworkView network, CancellationToken cancellation) =>
-        await renderer.Desk<NetworkSetupPage>(request.At, new NetworkSetup(network, await MembersOf(grains, network.Id, role: null, cancellation)));
+        await renderer.Desk<NetworkSetupPage>(
+            request.At,
+            new NetworkSetup(network, await MembersOf(grains, network.Id, role: null, cancellation))
+        );
 
     private async Task<DeskResponse> Rename(DeskRequest request, NetworkView network, CancellationToken cancellation)
     {
         var profile = network.Profile with { Name = request.Line("navn", 200) };
-        var renamed = await grains.Network(network.Id).Put(request.Command(expected: network.Version), profile, cancellation);
+        var renamed = await grains
+            .Network(network.Id)
+            .Put(request.Command(expected: network.Version), profile, cancellation);
         return await After(request, network, renamed.Refusal, cancellation);
     }
 
-    private async Task<DeskResponse> SetMembers(DeskRequest request, NetworkView network, CancellationToken cancellation)
+    private async Task<DeskResponse> SetMembers(
+        DeskRequest request,
+        NetworkView network,
+        CancellationToken cancellation
+    )
     {
-        var chosen = request.At.Site.Names.Keys.Where(it => request.Form["hvem"].Contains(it.Value)).OrderBy(it => it.Value, StringComparer.Ordinal);
-        ImmutableArray<SyncEntry> entries = [.. chosen.Select(it => new SyncEntry(it, request.Line("rolle"), Since: null))];
+        var chosen = request
+            .At.Site.Names.Keys.Where(it => request.Form["hvem"].Contains(it.Value))
+            .OrderBy(it => it.Value, StringComparer.Ordinal);
+        ImmutableArray<SyncEntry> entries =
+        [
+            .. chosen.Select(it => new SyncEntry(it, request.Line("rolle"), Since: null)),
+        ];
         if (entries.IsEmpty)
         {
             return await Show(request.With(request.At.Words.ChooseMembers), network, cancellation);
@@ -98,12 +146,23 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
 
         var command = request.Command();
         var synced = await grains.MembershipSync(network.Id, command).Sync(command, entries, cancellation);
-        var refused = synced.Succeeded ? synced.Value.Where(it => it.Result == SyncResult.Refused).Select(it => it.Member).ToArray() : [];
-        return refused.Length == 0 ? await After(request, network, synced.Refusal, cancellation)
-            : await Show(request.With(request.At.Words.MembersNotChanged(request.At.Site.Together(refused))), network, cancellation);
+        var refused = synced.Succeeded
+            ? synced.Value.Where(it => it.Result == SyncResult.Refused).Select(it => it.Member).ToArray()
+            : [];
+        return refused.Length == 0
+            ? await After(request, network, synced.Refusal, cancellation)
+            : await Show(
+                request.With(request.At.Words.MembersNotChanged(request.At.Site.Together(refused))),
+                network,
+                cancellation
+            );
     }
 
-    private async Task<DeskResponse> RemoveMember(DeskRequest request, NetworkView network, CancellationToken cancellation)
+    private async Task<DeskResponse> RemoveMember(
+        DeskRequest request,
+        NetworkView network,
+        CancellationToken cancellation
+    )
     {
         if (!OrganisationId.TryFrom(request.Line("medlem"), out var member))
         {
@@ -114,6 +173,13 @@ internal sealed class NetworkSetupPages(IGrainFactory grains, PageRenderer rende
         return await After(request, network, left.Refusal, cancellation);
     }
 
-    private async Task<DeskResponse> After(DeskRequest request, NetworkView network, Refusal? refusal, CancellationToken cancellation) =>
-        refusal is null ? DeskResponse.To(AddressOf(network.Id), "lagret") : await Show(request.With(refusal), network, cancellation);
+    private async Task<DeskResponse> After(
+        DeskRequest request,
+        NetworkView network,
+        Refusal? refusal,
+        CancellationToken cancellation
+    ) =>
+        refusal is null
+            ? DeskResponse.To(AddressOf(network.Id), "lagret")
+            : await Show(request.With(refusal), network, cancellation);
 }

@@ -14,10 +14,10 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
     private const int MostLines = 400;
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("organisationListPage", "GET", Path, Role.Operator, (request, _) => Show(request.At, [])),
-        new("addOrganisations", "POST", Path, Role.Operator, Add) { Buttons = ["vis", "legg-til"] },
-    ];
+        [
+            new("organisationListPage", "GET", Path, Role.Operator, (request, _) => Show(request.At, [])),
+            new("addOrganisations", "POST", Path, Role.Operator, Add) { Buttons = ["vis", "legg-til"] },
+        ];
 
     private Task<DeskResponse> Show(DeskContext at, ImmutableArray<ListedOrganisation> lines) =>
         renderer.Desk<OrganisationListPage>(at, lines);
@@ -41,8 +41,12 @@ internal sealed class OrganisationListPages(IGrainFactory grains, PageRenderer r
                 continue;
             }
 
-            var added = await grains.Member(line.Id).Put(request.Command($":{number}", expected: 0), line.Profile, cancellation);
-            results.Add(added.Succeeded ? line with { Exists = true } : line with { Problem = words.RefusalOf(added.Refusal) });
+            var added = await grains
+                .Member(line.Id)
+                .Put(request.Command($":{number}", expected: 0), line.Profile, cancellation);
+            results.Add(
+                added.Succeeded ? line with { Exists = true } : line with { Problem = words.RefusalOf(added.Refusal) }
+            );
         }
 
         return await Show(request.At.With(results.All(it => it.Exists) ? null : words.SomeLinesRemain), [.. results]);

@@ -5,12 +5,27 @@ internal static class DeviceNames
 {
     // A User-Agent header also names the browsers that it is compatible with, so the most specific name comes first.
     private static readonly (string Sign, string Name)[] browsers =
-        [("Edg", "Edge"), ("OPR/", "Opera"), ("SamsungBrowser", "Samsung Internet"), ("Firefox", "Firefox"), ("FxiOS", "Firefox"), ("CriOS", "Chrome"),
-            ("Chrome", "Chrome"), ("Safari", "Safari")];
+    [
+        ("Edg", "Edge"),
+        ("OPR/", "Opera"),
+        ("SamsungBrowser", "Samsung Internet"),
+        ("Firefox", "Firefox"),
+        ("FxiOS", "Firefox"),
+        ("CriOS", "Chrome"),
+        ("Chrome", "Chrome"),
+        ("Safari", "Safari"),
+    ];
 
     private static readonly (string Sign, string Name)[] systems =
-        [("iPhone", "iPhone"), ("iPad", "iPad"), ("Android", "Android"), ("CrOS", "Chromebook"), ("Windows", "Windows"), ("Macintosh", "Mac"),
-            ("Linux", "Linux")];
+    [
+        ("iPhone", "iPhone"),
+        ("iPad", "iPad"),
+        ("Android", "Android"),
+        ("CrOS", "Chromebook"),
+        ("Windows", "Windows"),
+        ("Macintosh", "Mac"),
+        ("Linux", "Linux"),
+    ];
 
     /// <summary>Returns a name such as "Chrome, Android".</summary>
     /// <param name="userAgent">The header <c>User-Agent</c>.</param>
@@ -28,7 +43,11 @@ internal static class DeviceNames
     public static bool? IsWithinApp(string userAgent)
     {
         bool Has(string sign) => userAgent.Contains(sign, StringComparison.Ordinal);
-        return Has("; wv)") ? true : Has("iPhone") || Has("iPad") ? Has("Safari/") ? null : true : false;
+        return Has("; wv)") ? true
+            : Has("iPhone") || Has("iPad")
+                ? Has("Safari/") ? null
+                    : true
+            : false;
     }
 
     private static string? Found((string Sign, string Name)[] names, string text) =>

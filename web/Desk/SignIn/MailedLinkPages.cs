@@ -19,12 +19,12 @@ internal sealed class MailedLinkPages(IGrainFactory grains, PageRenderer rendere
     private const string Path = "/desk/{organisation}/bekreft";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        // For everybody, because mail programs often open links in a browser of their own.
-        new("mailedLinkPage", "GET", Path, Role.None, Show),
-        new("useMailedLink", "POST", Path, Role.Leader, Use) { KeepsNothing = true },
-        new("sendMailedLink", "POST", $"{Path}/send", Role.Leader, Send) { KeepsNothing = true },
-    ];
+        [
+            // For everybody, because mail programs often open links in a browser of their own.
+            new("mailedLinkPage", "GET", Path, Role.None, Show),
+            new("useMailedLink", "POST", Path, Role.Leader, Use) { KeepsNothing = true },
+            new("sendMailedLink", "POST", $"{Path}/send", Role.Leader, Send) { KeepsNothing = true },
+        ];
 
     /// <summary>Only the button uses the link, because mail programs open links to scan them.</summary>
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
@@ -56,7 +56,10 @@ internal sealed class MailedLinkPages(IGrainFactory grains, PageRenderer rendere
 
         var isMailFailing = await grains.Mailer.Trouble(cancellation) is not null;
         return isMailFailing
-            ? await renderer.Desk<LinkRequestedPage>(request.At, new LinkRequestedModel(request.At.Words.AnswerIsKept, target.Page))
+            ? await renderer.Desk<LinkRequestedPage>(
+                request.At,
+                new LinkRequestedModel(request.At.Words.AnswerIsKept, target.Page)
+            )
             : DeskResponse.To(target.Page, "svarlenke-sendt");
     }
 

@@ -10,14 +10,23 @@ internal sealed record PasskeyOwner(string Handle);
 /// <summary>Adapts the key grains to the framework's passkey store. Only reading is supported.</summary>
 /// <param name="grains">Store the passkeys.</param>
 /// <param name="own">The passkeys of the caller: a new one must be on another device, and only these confirm who it is. Empty for anybody who signs in.</param>
-internal sealed class PasskeyStore(IGrainFactory grains, ImmutableArray<UserPasskeyInfo> own) : IUserPasskeyStore<PasskeyOwner>
+internal sealed class PasskeyStore(IGrainFactory grains, ImmutableArray<UserPasskeyInfo> own)
+    : IUserPasskeyStore<PasskeyOwner>
 {
-    public Task<PasskeyOwner?> FindByIdAsync(string userId, CancellationToken cancellationToken) => Task.FromResult<PasskeyOwner?>(new(userId));
+    public Task<PasskeyOwner?> FindByIdAsync(string userId, CancellationToken cancellationToken) =>
+        Task.FromResult<PasskeyOwner?>(new(userId));
 
-    public Task<string> GetUserIdAsync(PasskeyOwner user, CancellationToken cancellationToken) => Task.FromResult(user.Handle);
+    public Task<string> GetUserIdAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
+        Task.FromResult(user.Handle);
 
-    public async Task<UserPasskeyInfo?> FindPasskeyAsync(PasskeyOwner user, byte[] credentialId, CancellationToken cancellationToken) =>
-        (await grains.ApiKey(Passkeys.KeyOf(credentialId)).Passkey(cancellationToken)).Value is { } passkey ? Passkeys.Read(passkey) : null;
+    public async Task<UserPasskeyInfo?> FindPasskeyAsync(
+        PasskeyOwner user,
+        byte[] credentialId,
+        CancellationToken cancellationToken
+    ) =>
+        (await grains.ApiKey(Passkeys.KeyOf(credentialId)).Passkey(cancellationToken)).Value is { } passkey
+            ? Passkeys.Read(passkey)
+            : null;
 
     public async Task<PasskeyOwner?> FindByPasskeyIdAsync(byte[] credentialId, CancellationToken cancellationToken) =>
         (await grains.ApiKey(Passkeys.KeyOf(credentialId)).Passkey(cancellationToken)).Succeeded ? new("") : null;
@@ -25,27 +34,41 @@ internal sealed class PasskeyStore(IGrainFactory grains, ImmutableArray<UserPass
     public Task<IList<UserPasskeyInfo>> GetPasskeysAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
         Task.FromResult<IList<UserPasskeyInfo>>([.. own]);
 
-    public Task AddOrUpdatePasskeyAsync(PasskeyOwner user, UserPasskeyInfo passkey, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task AddOrUpdatePasskeyAsync(
+        PasskeyOwner user,
+        UserPasskeyInfo passkey,
+        CancellationToken cancellationToken
+    ) => throw new NotSupportedException();
 
-    public Task RemovePasskeyAsync(PasskeyOwner user, byte[] credentialId, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task RemovePasskeyAsync(PasskeyOwner user, byte[] credentialId, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
 
-    public Task<string?> GetUserNameAsync(PasskeyOwner user, CancellationToken cancellationToken) => Task.FromResult<string?>(user.Handle);
+    public Task<string?> GetUserNameAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>(user.Handle);
 
-    public Task<string?> GetNormalizedUserNameAsync(PasskeyOwner user, CancellationToken cancellationToken) => Task.FromResult<string?>(user.Handle);
+    public Task<string?> GetNormalizedUserNameAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>(user.Handle);
 
-    public Task SetUserNameAsync(PasskeyOwner user, string? userName, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task SetUserNameAsync(PasskeyOwner user, string? userName, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
 
-    public Task SetNormalizedUserNameAsync(PasskeyOwner user, string? normalizedName, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task SetNormalizedUserNameAsync(
+        PasskeyOwner user,
+        string? normalizedName,
+        CancellationToken cancellationToken
+    ) => throw new NotSupportedException();
 
-    public Task<IdentityResult> CreateAsync(PasskeyOwner user, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task<IdentityResult> CreateAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
 
-    public Task<IdentityResult> UpdateAsync(PasskeyOwner user, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task<IdentityResult> UpdateAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
 
-    public Task<IdentityResult> DeleteAsync(PasskeyOwner user, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task<IdentityResult> DeleteAsync(PasskeyOwner user, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
 
-    public Task<PasskeyOwner?> FindByNameAsync(string normalizedUserName, CancellationToken cancellationToken) => Task.FromResult<PasskeyOwner?>(null);
+    public Task<PasskeyOwner?> FindByNameAsync(string normalizedUserName, CancellationToken cancellationToken) =>
+        Task.FromResult<PasskeyOwner?>(null);
 
-    public void Dispose()
-    {
-    }
+    public void Dispose() { }
 }

@@ -29,7 +29,12 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     /// <summary>Starts the registration of a passkey for the signed-in caller.</summary>
     public async Task<PasskeyChallenge> AskToMake(DeskRequest it, string person, CancellationToken cancellation)
     {
-        PasskeyUserEntity user = new() { Id = HandleOf(it.By), Name = $"{person}, {it.At.Name}", DisplayName = person };
+        PasskeyUserEntity user = new()
+        {
+            Id = HandleOf(it.By),
+            Name = $"{person}, {it.At.Name}",
+            DisplayName = person,
+        };
         var made = await Handler(it.At, await Of(it.By, cancellation)).MakeCreationOptionsAsync(user, Request(it.At));
         return await Asked(made.AttestationState!, made.CreationOptionsJson, cancellation);
     }
@@ -38,19 +43,37 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     public async Task<KeyId?> Keep(DeskRequest it, CancellationToken cancellation)
     {
         var challenge = await grains.SignInAttempt(it.Text("forsok")).End(cancellation);
-        var result = challenge is null ? null
-            : await Handler(it.At, []).PerformAttestationAsync(
-                new() { HttpContext = Request(it.At), CredentialJson = it.Text("svar"), AttestationState = challenge });
-        return result is { Succeeded: true, Passkey: { } passkey }
-            && (await grains.ApiKey(KeyOf(passkey.CredentialId)).AddPasskey(it.Command(), DeviceNames.Of(it.Device), Write(passkey), cancellation)).Succeeded
-                ? KeyOf(passkey.CredentialId) : null;
+        var result = challenge is null
+            ? null
+            : await Handler(it.At, [])
+                .PerformAttestationAsync(
+                    new()
+                    {
+                        HttpContext = Request(it.At),
+                        CredentialJson = it.Text("svar"),
+                        AttestationState = challenge,
+                    }
+                );
+        return
+            result is { Succeeded: true, Passkey: { } passkey }
+            && (
+                await grains
+                    .ApiKey(KeyOf(passkey.CredentialId))
+                    .AddPasskey(it.Command(), DeviceNames.Of(it.Device), Write(passkey), cancellation)
+            ).Succeeded
+            ? KeyOf(passkey.CredentialId)
+            : null;
     }
 
     /// <summary>Starts a sign-in with a passkey.</summary>
     /// <param name="it">The request.</param>
     /// <param name="allowed">The passkeys to choose from; empty for any that the device has for this site.</param>
     /// <param name="cancellation">Cancels the call.</param>
-    public async Task<PasskeyChallenge> Ask(DeskRequest it, ImmutableArray<UserPasskeyInfo> allowed, CancellationToken cancellation)
+    public async Task<PasskeyChallenge> Ask(
+        DeskRequest it,
+        ImmutableArray<UserPasskeyInfo> allowed,
+        CancellationToken cancellation
+    )
     {
         var made = await Handler(it.At, allowed).MakeRequestOptionsAsync(anybody, Request(it.At));
         return await Asked(made.AssertionState!, made.RequestOptionsJson, cancellation);
@@ -59,7 +82,9 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     /// <summary>The passkeys of a caller for their current organisation.</summary>
     public async Task<ImmutableArray<UserPasskeyInfo>> Of(Caller by, CancellationToken cancellation)
     {
-        var keys = (await grains.KeyQueries.Sessions(by, cancellation)).Where(it => it.Request.Purpose == KeyPurpose.Passkey);
+        var keys = (await grains.KeyQueries.Sessions(by, cancellation)).Where(it =>
+            it.Request.Purpose == KeyPurpose.Passkey
+        );
         var stored = await Task.WhenAll(keys.Select(it => grains.ApiKey(it.Id).Passkey(cancellation)));
         return [.. stored.Select(it => it.Value).OfType<string>().Select(Read)];
     }
@@ -70,8 +95,12 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
         try
         {
             using var response = JsonDocument.Parse(it.Text("svar"));
-            return response.RootElement.GetProperty("id").GetString() is { } id && Base64Url.IsValid(id)
-                && !(await grains.ApiKey(KeyOf(Base64Url.DecodeFromChars(id))).Passkey(cancellation)).Succeeded ? id : null;
+            return
+                response.RootElement.GetProperty("id").GetString() is { } id
+                && Base64Url.IsValid(id)
+                && !(await grains.ApiKey(KeyOf(Base64Url.DecodeFromChars(id))).Passkey(cancellation)).Succeeded
+                ? id
+                : null;
         }
         catch (Exception e) when (e is JsonException or KeyNotFoundException or InvalidOperationException)
         {
@@ -83,31 +112,63 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
     public async Task<KeyId?> Verify(DeskRequest it, CancellationToken cancellation)
     {
         var challenge = await grains.SignInAttempt(it.Text("forsok")).End(cancellation);
-        var result = challenge is null ? null
-            : await Handler(it.At, []).PerformAssertionAsync(
-                new() { HttpContext = Request(it.At), CredentialJson = it.Text("svar"), AssertionState = challenge });
+        var result = challenge is null
+            ? null
+            : await Handler(it.At, [])
+                .PerformAssertionAsync(
+                    new()
+                    {
+                        HttpContext = Request(it.At),
+                        CredentialJson = it.Text("svar"),
+                        AssertionState = challenge,
+                    }
+                );
         return result is { Succeeded: true, Passkey: { } passkey } ? KeyOf(passkey.CredentialId) : null;
     }
 
     /// <summary>Derives the key id from the credential id, so that no index is needed.</summary>
-    internal static KeyId KeyOf(byte[] credential) => new($"key-{Convert.ToHexStringLower(SHA256.HashData(credential))[..40]}");
+    internal static KeyId KeyOf(byte[] credential) =>
+        new($"key-{Convert.ToHexStringLower(SHA256.HashData(credential))[..40]}");
 
     /// <summary>
     /// The user handle of new passkeys. Password managers keep one passkey for each, and may reveal it, so it names neither person nor organisation. It has 43
     /// of 64 allowed characters. Passkeys from before 0.4.0 have another, which nothing compares.
     /// </summary>
-    internal static string HandleOf(Caller by) => Base64Url.EncodeToString(
-        by.Person is { } person ? SHA256.HashData(Encoding.UTF8.GetBytes($"{person}/{by.Organisation}")) : RandomNumberGenerator.GetBytes(32));
+    internal static string HandleOf(Caller by) =>
+        Base64Url.EncodeToString(
+            by.Person is { } person
+                ? SHA256.HashData(Encoding.UTF8.GetBytes($"{person}/{by.Organisation}"))
+                : RandomNumberGenerator.GetBytes(32)
+        );
 
-    internal static string Write(UserPasskeyInfo it) => JsonSerializer.Serialize(new StoredPasskey(
-        Base64Url.EncodeToString(it.CredentialId), Base64Url.EncodeToString(it.PublicKey), it.CreatedAt, it.SignCount, it.IsUserVerified, it.IsBackupEligible,
-        it.IsBackedUp));
+    internal static string Write(UserPasskeyInfo it) =>
+        JsonSerializer.Serialize(
+            new StoredPasskey(
+                Base64Url.EncodeToString(it.CredentialId),
+                Base64Url.EncodeToString(it.PublicKey),
+                it.CreatedAt,
+                it.SignCount,
+                it.IsUserVerified,
+                it.IsBackupEligible,
+                it.IsBackedUp
+            )
+        );
 
     internal static UserPasskeyInfo Read(string text)
     {
         var it = JsonSerializer.Deserialize<StoredPasskey>(text)!;
-        return new(Base64Url.DecodeFromChars(it.Id), Base64Url.DecodeFromChars(it.Key), it.At, it.Count, null, it.IsVerified, it.MayBeBackedUp, it.IsBackedUp,
-            [], []);
+        return new(
+            Base64Url.DecodeFromChars(it.Id),
+            Base64Url.DecodeFromChars(it.Key),
+            it.At,
+            it.Count,
+            null,
+            it.IsVerified,
+            it.MayBeBackedUp,
+            it.IsBackedUp,
+            [],
+            []
+        );
     }
 
     private async Task<PasskeyChallenge> Asked(string state, string options, CancellationToken cancellation)
@@ -126,14 +187,37 @@ internal sealed class Passkeys(IGrainFactory grains) : ISingleton
             ResidentKeyRequirement = "required",
             UserVerificationRequirement = "required",
             ValidateOrigin = it =>
-                ValueTask.FromResult(!it.CrossOrigin && Uri.TryCreate(it.Origin, UriKind.Absolute, out var origin) && origin.Authority == here.Authority),
+                ValueTask.FromResult(
+                    !it.CrossOrigin
+                        && Uri.TryCreate(it.Origin, UriKind.Absolute, out var origin)
+                        && origin.Authority == here.Authority
+                ),
         };
-        UserManager<PasskeyOwner> users = new(new PasskeyStore(grains, own), null!, null!, null!, null!, null!, null!, null!, null!);
+        UserManager<PasskeyOwner> users = new(
+            new PasskeyStore(grains, own),
+            null!,
+            null!,
+            null!,
+            null!,
+            null!,
+            null!,
+            null!,
+            null!
+        );
         return new(users, Options.Create(options));
     }
 
-    private static DefaultHttpContext Request(DeskContext at) => new() { Request = { Host = new(new Uri(at.Site.Host).Authority) } };
+    private static DefaultHttpContext Request(DeskContext at) =>
+        new() { Request = { Host = new(new Uri(at.Site.Host).Authority) } };
 
     /// <summary>The stored form of a passkey.</summary>
-    private sealed record StoredPasskey(string Id, string Key, DateTimeOffset At, uint Count, bool IsVerified, bool MayBeBackedUp, bool IsBackedUp);
+    private sealed record StoredPasskey(
+        string Id,
+        string Key,
+        DateTimeOffset At,
+        uint Count,
+        bool IsVerified,
+        bool MayBeBackedUp,
+        bool IsBackedUp
+    );
 }

@@ -49,14 +49,14 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
     private const string CodeParameter = "kode=";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("signInPage", "GET", "/logg-inn", Role.None, Show),
-        new("signIn", "POST", "/logg-inn", Role.None, SignIn),
-        new("askForPasskey", "POST", "/logg-inn/passnokkel/start", Role.None, AskForPasskey),
-        new("signInWithPasskey", "POST", "/logg-inn/passnokkel", Role.None, SignInWithPasskey),
-        new("choicePage", "GET", "/desk", Role.None, (it, _) => Choose(it)),
-        new("signOut", "POST", "/desk/{organisation}/logg-ut", Role.Reader, SignOut),
-    ];
+        [
+            new("signInPage", "GET", "/logg-inn", Role.None, Show),
+            new("signIn", "POST", "/logg-inn", Role.None, SignIn),
+            new("askForPasskey", "POST", "/logg-inn/passnokkel/start", Role.None, AskForPasskey),
+            new("signInWithPasskey", "POST", "/logg-inn/passnokkel", Role.None, SignInWithPasskey),
+            new("choicePage", "GET", "/desk", Role.None, (it, _) => Choose(it)),
+            new("signOut", "POST", "/desk/{organisation}/logg-ut", Role.Reader, SignOut),
+        ];
 
     /// <summary>
     /// Shows the page without using the link. Mail programs open links to scan them, so only the button signs in. A link that was used before opens the desk
@@ -80,18 +80,27 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
 
     /// <summary>Returns the path to return to after the sign-in. Only paths of the desk are allowed, which prevents open redirects.</summary>
     public static string? Wanted(DeskRequest it) =>
-        it.Text("til") is var there && (there.StartsWith("/desk/", StringComparison.Ordinal) || there == DeskLinks.Operation) && !there.Any(char.IsControl)
-            && !there.Contains('\\', StringComparison.Ordinal) ? there : null;
+        it.Text("til") is var there
+        && (there.StartsWith("/desk/", StringComparison.Ordinal) || there == DeskLinks.Operation)
+        && !there.Any(char.IsControl)
+        && !there.Contains('\\', StringComparison.Ordinal)
+            ? there
+            : null;
 
     /// <summary>The path to return to, if a session of the organisation can open it. People who work for two centres may sign in for the other.</summary>
     private static string? WantedOf(DeskRequest it, OrganisationId? organisation) =>
-        Wanted(it) is { } there && (organisation is null || $"{there}/".StartsWith($"{HomeOf(organisation)}/", StringComparison.Ordinal)) ? there : null;
+        Wanted(it) is { } there
+        && (organisation is null || $"{there}/".StartsWith($"{HomeOf(organisation)}/", StringComparison.Ordinal))
+            ? there
+            : null;
 
     private async Task<DeskResponse> SignIn(DeskRequest it, CancellationToken cancellation)
     {
         // People can also paste the complete link, or only its code.
         var typed = it.Line("kode", 500);
-        var code = typed.LastIndexOf(CodeParameter, StringComparison.Ordinal) is >= 0 and var at ? typed[(at + CodeParameter.Length)..] : typed;
+        var code = typed.LastIndexOf(CodeParameter, StringComparison.Ordinal) is >= 0 and var at
+            ? typed[(at + CodeParameter.Length)..]
+            : typed;
         if (KeyId.In(code) is not { } id)
         {
             return await Refused(it);
@@ -103,7 +112,9 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             it = it.WithFields(("til", page));
         }
 
-        var session = await grains.ApiKey(id).SignIn(it.Command(), code, it.Made<KeyId>("key"), DeviceOf(it), cancellation);
+        var session = await grains
+            .ApiKey(id)
+            .SignIn(it.Command(), code, it.Made<KeyId>("key"), DeviceOf(it), cancellation);
         if (session.Succeeded || link is null)
         {
             return await SignedIn(it, session, cancellation);
@@ -131,28 +142,42 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         }
 
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);
-        return await renderer.Desk<ConfirmPage>(request.At, model with
-        {
-            Wanted = origin.Page,
-            HasAnswer = true,
-            Address = mail is { IsAvailable: true, IsConfirmed: true } ? mail.Address : null,
-        });
+        return await renderer.Desk<ConfirmPage>(
+            request.At,
+            model with
+            {
+                Wanted = origin.Page,
+                HasAnswer = true,
+                Address = mail is { IsAvailable: true, IsConfirmed: true } ? mail.Address : null,
+            }
+        );
     }
 
     /// <summary>Starts a sign-in with a passkey. Only one for the same organisation can confirm a session.</summary>
     private async Task<DeskResponse> AskForPasskey(DeskRequest it, CancellationToken cancellation)
     {
-        var session = it.Has(ConfirmedSession) ? it.Sessions.FirstOrDefault(one => $"{one.Organisation}" == it.Text(ConfirmedSession)) : null;
-        var who = session is not null && KeyId.In(session.Key) is { } key ? (await grains.ApiKey(key).Authenticate(session.Key, cancellation)).Value : null;
-        return DeskResponse.Of(await passkeys.Ask(it, who is null ? [] : await passkeys.Of(who, cancellation), cancellation));
+        var session = it.Has(ConfirmedSession)
+            ? it.Sessions.FirstOrDefault(one => $"{one.Organisation}" == it.Text(ConfirmedSession))
+            : null;
+        var who =
+            session is not null && KeyId.In(session.Key) is { } key
+                ? (await grains.ApiKey(key).Authenticate(session.Key, cancellation)).Value
+                : null;
+        return DeskResponse.Of(
+            await passkeys.Ask(it, who is null ? [] : await passkeys.Of(who, cancellation), cancellation)
+        );
     }
 
     private async Task<DeskResponse> SignInWithPasskey(DeskRequest it, CancellationToken cancellation)
     {
         if (await passkeys.Verify(it, cancellation) is { } passkey)
         {
-            var session = await grains.ApiKey(passkey).SignInWithPasskey(it.Command(), it.Made<KeyId>("key"), DeviceOf(it), cancellation);
-            return session.Succeeded ? await SignedIn(it, session, cancellation) : await Refused(it, it.At.Words.PasskeyEnded);
+            var session = await grains
+                .ApiKey(passkey)
+                .SignInWithPasskey(it.Command(), it.Made<KeyId>("key"), DeviceOf(it), cancellation);
+            return session.Succeeded
+                ? await SignedIn(it, session, cancellation)
+                : await Refused(it, it.At.Words.PasskeyEnded);
         }
 
         var removed = await passkeys.Removed(it, cancellation);
@@ -167,7 +192,10 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             [] => DeskResponse.To(DeskLinks.SignIn),
             [{ Organisation: { } only }] => DeskResponse.To($"/desk/{only}"),
             [_] => DeskResponse.To(DeskLinks.Operation),
-            var several => await renderer.Desk<OrganisationChoicePage>(it.At, several.Select(session => session.Organisation).ToImmutableArray()),
+            var several => await renderer.Desk<OrganisationChoicePage>(
+                it.At,
+                several.Select(session => session.Organisation).ToImmutableArray()
+            ),
         };
     }
 
@@ -179,7 +207,10 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
             await End(it, session, cancellation);
         }
 
-        return DeskResponse.To(DeskLinks.SignIn, "ute") with { Ended = [.. it.Sessions] };
+        return DeskResponse.To(DeskLinks.SignIn, "ute") with
+        {
+            Ended = [.. it.Sessions],
+        };
     }
 
     private static SessionDevice DeviceOf(DeskRequest it) => new(DeviceNames.Of(it.Device), it.Has("delt"));
@@ -192,18 +223,31 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         }
 
         var organisation = session.Value.Request.Organisation;
-        foreach (var replaced in it.Sessions.Where(before => before.Organisation == organisation && KeyId.In(before.Key) != session.Value.Id))
+        foreach (
+            var replaced in it.Sessions.Where(before =>
+                before.Organisation == organisation && KeyId.In(before.Key) != session.Value.Id
+            )
+        )
         {
             await End(it, replaced, cancellation);
         }
 
-        return DeskResponse.To(WantedOf(it, organisation) ?? HomeOf(organisation),
-            it.Has("delt") ? "innlogget-delt" : "innlogget") with { SignedIn = session.Value, IsShared = it.Has("delt") };
+        return DeskResponse.To(
+            WantedOf(it, organisation) ?? HomeOf(organisation),
+            it.Has("delt") ? "innlogget-delt" : "innlogget"
+        ) with
+        {
+            SignedIn = session.Value,
+            IsShared = it.Has("delt"),
+        };
     }
 
     private async Task End(DeskRequest it, BrowserSession session, CancellationToken cancellation)
     {
-        if (KeyId.In(session.Key) is { } key && (await grains.ApiKey(key).Authenticate(session.Key, cancellation)).Value is { } who)
+        if (
+            KeyId.In(session.Key) is { } key
+            && (await grains.ApiKey(key).Authenticate(session.Key, cancellation)).Value is { } who
+        )
         {
             await grains.ApiKey(key).Revoke(it.Command($":end:{key}") with { By = who }, cancellation);
         }
@@ -225,16 +269,26 @@ internal sealed class SignInPages(IGrainFactory grains, PageRenderer renderer, P
         return caller.Succeeded && !(link.IsMailed && caller.Value.IsOldSession);
     }
 
-    private static string HomeOf(OrganisationId? organisation) => organisation is null ? DeskLinks.Operation : $"/desk/{organisation}";
+    private static string HomeOf(OrganisationId? organisation) =>
+        organisation is null ? DeskLinks.Operation : $"/desk/{organisation}";
 
-    private static string Ended(DeskRequest it, SignInLinkTarget link) => link switch
-    {
-        { IsMailed: true } => it.At.Words.MailedLinkEnded,
-        { Organisation: { } organisation } => it.At.Words.EndedLinkTo(it.At.Site.NameOf(organisation)),
-        _ => it.At.Words.LinkEnded,
-    };
+    private static string Ended(DeskRequest it, SignInLinkTarget link) =>
+        link switch
+        {
+            { IsMailed: true } => it.At.Words.MailedLinkEnded,
+            { Organisation: { } organisation } => it.At.Words.EndedLinkTo(it.At.Site.NameOf(organisation)),
+            _ => it.At.Words.LinkEnded,
+        };
 
     private async Task<DeskResponse> Refused(DeskRequest it, string? reason = null, string? removedPasskey = null) =>
-        (await renderer.Desk<SignInPage>(it.At.With(reason ?? it.At.Words.LinkEnded), new SignInModel("", it.Text("til")) { RemovedPasskey = removedPasskey }))
-            with { Status = 401, CountsAsGuess = true };
+        (
+            await renderer.Desk<SignInPage>(
+                it.At.With(reason ?? it.At.Words.LinkEnded),
+                new SignInModel("", it.Text("til")) { RemovedPasskey = removedPasskey }
+            )
+        ) with
+        {
+            Status = 401,
+            CountsAsGuess = true,
+        };
 }

@@ -12,7 +12,12 @@ namespace NetworkBackend.Web.Desk.SignInByMail;
 /// <param name="Address">The address, or why the link does not work.</param>
 /// <param name="Replaced">The address that it replaces, if any.</param>
 /// <param name="NotificationAddress">The person's address for notifications, if any.</param>
-public sealed record ConfirmAddressModel(string Code, Outcome<string> Address, string? Replaced, string? NotificationAddress)
+public sealed record ConfirmAddressModel(
+    string Code,
+    Outcome<string> Address,
+    string? Replaced,
+    string? NotificationAddress
+)
 {
     /// <summary>True if notifications go nowhere yet, or to the replaced address, which the person may no longer read.</summary>
     public bool OffersNotifications =>
@@ -48,7 +53,9 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
     {
         NewSignInAddress address = new(request.Email(AddressField) ?? "", request.At.Words.Language);
         var proposed = await grains.SignInAddresses.Propose(request.By, address, cancellation);
-        return proposed.Succeeded ? DeskResponse.To(AddressOf(request.At)) : await Show(request.With(proposed.Refusal), cancellation);
+        return proposed.Succeeded
+            ? DeskResponse.To(AddressOf(request.At))
+            : await Show(request.With(proposed.Refusal), cancellation);
     }
 
     private async Task<DeskResponse> ShowConfirmation(DeskRequest request, CancellationToken cancellation)
@@ -86,7 +93,9 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
             return DeskResponse.To(account);
         }
 
-        var revoked = await grains.Person(person).RevokeSignInAddress(request.Command(), request.Organisation, cancellation);
+        var revoked = await grains
+            .Person(person)
+            .RevokeSignInAddress(request.Command(), request.Organisation, cancellation);
         if (!revoked.Succeeded)
         {
             return await Show(request.With(revoked.Refusal), cancellation);
@@ -97,7 +106,12 @@ internal sealed class SignInAddressPages(IGrainFactory grains, PageRenderer rend
         return DeskResponse.To(isStillSignedIn ? account : DeskLinks.SignIn, "innloggingsadresse-fjernet");
     }
 
-    private async Task<DeskResponse> Render(DeskRequest request, string code, Outcome<string> address, CancellationToken cancellation)
+    private async Task<DeskResponse> Render(
+        DeskRequest request,
+        string code,
+        Outcome<string> address,
+        CancellationToken cancellation
+    )
     {
         var own = await grains.SignInAddresses.Own(request.By, cancellation);
         var mail = await grains.Attention.Mail(request.By, request.Organisation, cancellation);

@@ -15,7 +15,8 @@ namespace NetworkBackend.Web.Desk.SignInByMail;
 public sealed record LinkRequestedModel(string? Lead, string? Wanted);
 
 /// <summary>Takes requests for a sign-in link by e-mail, from visitors and from old sessions.</summary>
-internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer renderer, ILogger<SignInMailPages> log) : IDeskSection
+internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer renderer, ILogger<SignInMailPages> log)
+    : IDeskSection
 {
     public const string Path = $"{DeskLinks.SignIn}/epost";
 
@@ -43,7 +44,10 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
         }
 
         // The page is complete before the look-up begins, so neither its text nor its timing says who works here.
-        var response = await renderer.Desk<LinkRequestedPage>(request.At, new LinkRequestedModel(words.LinkComesIfKnown, wanted));
+        var response = await renderer.Desk<LinkRequestedPage>(
+            request.At,
+            new LinkRequestedModel(words.LinkComesIfKnown, wanted)
+        );
         _ = SendInBackground(new(address, wanted));
         return response;
     }
@@ -70,6 +74,9 @@ internal sealed partial class SignInMailPages(IGrainFactory grains, PageRenderer
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A request for a sign-in link by e-mail failed ({Cause}); the person has to ask again")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A request for a sign-in link by e-mail failed ({Cause}); the person has to ask again"
+    )]
     private partial void NotQueued(string cause);
 }

@@ -17,7 +17,9 @@ public sealed record LostLinkModel(ActivityView Activity, bool HasMail, bool Has
 /// <summary>Sends a private link again. The answer is the same whether or not the address is signed up.</summary>
 internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer) : IDeskSection
 {
-    private const string Ended = "ugyldig", Sent = "sendt", Left = "stengt";
+    private const string Ended = "ugyldig",
+        Sent = "sendt",
+        Left = "stengt";
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
@@ -34,12 +36,19 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
     /// <summary>Where people arrive who have ended their own link.</summary>
     public static DeskResponse AfterLeaving(DeskRequest request) => To(request, Left);
 
-    private static DeskResponse To(DeskRequest request, string state) => DeskResponse.To(
-        request.Id<ActivityId>() is { } id ? $"{PathOf(id)}?{state}=ja&sprak={request.At.Words.Language}" : request.At.Site.Links.Activities);
+    private static DeskResponse To(DeskRequest request, string state) =>
+        DeskResponse.To(
+            request.Id<ActivityId>() is { } id
+                ? $"{PathOf(id)}?{state}=ja&sprak={request.At.Words.Language}"
+                : request.At.Site.Links.Activities
+        );
 
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<ActivityId>() is not { } id || (await grains.Activity(id).Get(Caller.Public, cancellation)).Value is not { } activity)
+        if (
+            request.Id<ActivityId>() is not { } id
+            || (await grains.Activity(id).Get(Caller.Public, cancellation)).Value is not { } activity
+        )
         {
             return DeskResponse.To(request.At.Site.Links.Activities);
         }
@@ -50,7 +59,12 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
         }
 
         var mail = await grains.Attention.Mail(Caller.Public, activity.Owner, cancellation);
-        LostLinkModel model = new(activity, mail.IsAvailable, request.Query.ContainsKey(Ended), request.Query.ContainsKey(Sent));
+        LostLinkModel model = new(
+            activity,
+            mail.IsAvailable,
+            request.Query.ContainsKey(Ended),
+            request.Query.ContainsKey(Sent)
+        );
         return await renderer.Desk<LostLinkPage>(request.At, model);
     }
 
@@ -61,7 +75,11 @@ internal sealed class LostLinkPages(IGrainFactory grains, PageRenderer renderer)
             return await Show(request.With(request.At.Words.TooManyAtOnce), cancellation);
         }
 
-        if (request.Id<ActivityId>() is not { } id || request.Email("epost") is not { } email || !EmailAddress.IsPossible(email))
+        if (
+            request.Id<ActivityId>() is not { } id
+            || request.Email("epost") is not { } email
+            || !EmailAddress.IsPossible(email)
+        )
         {
             return await Show(request.With(request.At.Words.WriteWholeAddress), cancellation);
         }

@@ -8,14 +8,38 @@ internal static class MistypedAddress
 {
     /// <summary>The providers that most people in Norway use, the most common first.</summary>
     private static readonly string[] common =
-        ["gmail.com", "hotmail.com", "outlook.com", "online.no", "icloud.com", "live.no", "yahoo.no", "yahoo.com", "live.com", "msn.com", "getmail.no"];
+    [
+        "gmail.com",
+        "hotmail.com",
+        "outlook.com",
+        "online.no",
+        "icloud.com",
+        "live.no",
+        "yahoo.no",
+        "yahoo.com",
+        "live.com",
+        "msn.com",
+        "getmail.no",
+    ];
 
     /// <summary>Real ones that differ from a common one in a single letter, and endings that people mix up.</summary>
     private static readonly HashSet<string> real = new(
         [
-            .. common, "mail.com", "ymail.com", "email.com", "hotmail.no", "outlook.no", "me.com", "mac.com", "gmx.com", "live.dk", "live.se", "yahoo.se",
+            .. common,
+            "mail.com",
+            "ymail.com",
+            "email.com",
+            "hotmail.no",
+            "outlook.no",
+            "me.com",
+            "mac.com",
+            "gmx.com",
+            "live.dk",
+            "live.se",
+            "yahoo.se",
         ],
-        StringComparer.OrdinalIgnoreCase);
+        StringComparer.OrdinalIgnoreCase
+    );
 
     /// <summary>Returns the address that was probably meant; null if nothing seems wrong.</summary>
     public static string? MeantBy(string? address)
@@ -27,7 +51,10 @@ internal static class MistypedAddress
 
         var typed = domain.ToLowerInvariant();
         return typed == "gmail.no" ? $"{name}@gmail.com"
-            : common.FirstOrDefault(it => IsOneSlip(typed, typed.Contains('.') ? it : it.Split('.')[0]) || it.Split('.')[0] == typed) is { } meant
+            : common.FirstOrDefault(it =>
+                IsOneSlip(typed, typed.Contains('.') ? it : it.Split('.')[0]) || it.Split('.')[0] == typed
+            )
+                is { } meant
                 ? $"{name}@{meant}"
             : null;
     }
@@ -38,7 +65,11 @@ internal static class MistypedAddress
         var same = typed.Zip(meant).TakeWhile(it => it.First == it.Second).Count();
         var (rest, right) = (typed[same..], meant[same..]);
         return rest.Length == right.Length
-            ? rest.Length > 0 && (rest[1..] == right[1..] || (rest.Length > 1 && rest[0] == right[1] && rest[1] == right[0] && rest[2..] == right[2..]))
+                ? rest.Length > 0
+                    && (
+                        rest[1..] == right[1..]
+                        || (rest.Length > 1 && rest[0] == right[1] && rest[1] == right[0] && rest[2..] == right[2..])
+                    )
             : rest.Length == right.Length + 1 ? rest[1..] == right
             : rest.Length + 1 == right.Length && rest == right[1..];
     }

@@ -24,7 +24,13 @@ public sealed record SignUpModel(ActivityView Activity, ImmutableArray<Occurrenc
 /// <param name="HasMinutes">True if there are minutes that they may read.</param>
 /// <param name="Mail">Whether their e-mails arrived.</param>
 public sealed record OwnRegistrationModel(
-    ActivityView Activity, RegistrationView Registration, string Code, bool HasOpenEvaluation, bool HasMinutes, MailTrouble Mail)
+    ActivityView Activity,
+    RegistrationView Registration,
+    string Code,
+    bool HasOpenEvaluation,
+    bool HasMinutes,
+    MailTrouble Mail
+)
 {
     /// <summary>What the agenda says of its days.</summary>
     public ImmutableArray<Occurrence> Days { get; init; } = [];
@@ -33,11 +39,16 @@ public sealed record OwnRegistrationModel(
     public bool HasMail { get; init; }
 
     /// <summary>True if they can evaluate it. A seat is enough, because not all organisers tick people off.</summary>
-    public bool IsAsked => HasOpenEvaluation && (Registration.State == RegistrationState.Registered || Registration.HasAttended);
+    public bool IsAsked =>
+        HasOpenEvaluation && (Registration.State == RegistrationState.Registered || Registration.HasAttended);
 
     /// <summary>True if it is over and nobody has recorded that they came. Then a seat or a place in the queue means nothing any more.</summary>
-    public bool IsOverWithoutThem(DateTimeOffset now) => Registration.State is not (RegistrationState.Attended or RegistrationState.Cancelled)
-        && (Activity.State is ActivityState.Held or ActivityState.Reported || (Activity.State != ActivityState.Postponed && Activity.Ends <= now));
+    public bool IsOverWithoutThem(DateTimeOffset now) =>
+        Registration.State is not (RegistrationState.Attended or RegistrationState.Cancelled)
+        && (
+            Activity.State is ActivityState.Held or ActivityState.Reported
+            || (Activity.State != ActivityState.Postponed && Activity.Ends <= now)
+        );
 }
 
 /// <summary>The model of the minutes page for a participant.</summary>
@@ -73,7 +84,9 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     ];
 
     private async Task<DeskResponse> Show(DeskRequest it, CancellationToken cancellation) =>
-        await Find(it, cancellation) is { } activity ? await Form(it, activity, cancellation) : DeskResponse.To(it.At.Site.Links.Activities);
+        await Find(it, cancellation) is { } activity
+            ? await Form(it, activity, cancellation)
+            : DeskResponse.To(it.At.Site.Links.Activities);
 
     private async Task<DeskResponse> SignUp(DeskRequest it, CancellationToken cancellation)
     {
@@ -84,7 +97,11 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
 
         if (it.IsOverLimit)
         {
-            return await Form(it.With($"{it.At.Words.NotSignedUpYet} {it.At.Words.TooManyAtOnce}"), activity, cancellation);
+            return await Form(
+                it.With($"{it.At.Words.NotSignedUpYet} {it.At.Words.TooManyAtOnce}"),
+                activity,
+                cancellation
+            );
         }
 
         if (!it.HasFormNumber)
@@ -99,8 +116,18 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var details = it.Registrant() with { Note = it.TextOrNull("merknad", 1000), Answers = it.Answers() };
-        var mode = activity.Format == ActivityFormat.Digital ? AttendanceMode.Digital : it.Choice("hvordan", AttendanceMode.Physical);
-        NewRegistration registration = new(mode, Math.Max(1, it.Number("antall") ?? 1), ShareOf: null, Organisation: null, Person: null, details)
+        var mode =
+            activity.Format == ActivityFormat.Digital
+                ? AttendanceMode.Digital
+                : it.Choice("hvordan", AttendanceMode.Physical);
+        NewRegistration registration = new(
+            mode,
+            Math.Max(1, it.Number("antall") ?? 1),
+            ShareOf: null,
+            Organisation: null,
+            Person: null,
+            details
+        )
         {
             Language = it.At.Words.Language,
         };
@@ -130,7 +157,14 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var undelivered = await grains.Attention.Undelivered([mine.Id], cancellation);
         var trouble = undelivered.FirstOrDefault()?.Trouble ?? MailTrouble.None;
         var mail = await grains.Attention.Mail(Caller.Public, activity.Owner, cancellation);
-        OwnRegistrationModel model = new(activity, mine, code, evaluation.Value is { IsOpen: true }, minutes.Succeeded, trouble)
+        OwnRegistrationModel model = new(
+            activity,
+            mine,
+            code,
+            evaluation.Value is { IsOpen: true },
+            minutes.Succeeded,
+            trouble
+        )
         {
             Days = await Days(activity, cancellation),
             HasMail = mail.IsAvailable,
@@ -183,7 +217,10 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> WithoutRegistration(DeskRequest request, CancellationToken cancellation)
     {
         var command = request.Command() with { By = PrivateLink.Of(request.Values["kode"]) };
-        return request.HasFormNumber && request.Id<ActivityId>() is { } id && await grains.Activity(id).PrivateLinkMadeBy(command, cancellation) is { } code
+        return
+            request.HasFormNumber
+            && request.Id<ActivityId>() is { } id
+            && await grains.Activity(id).PrivateLinkMadeBy(command, cancellation) is { } code
             ? DeskResponse.To(request.At.Public($"{DeskLinks.SignUp}/{id}/{code}"), "ny-lenke")
             : await LostSignUps.Explain(grains, renderer, request, cancellation) ?? LostLinkPages.ForEndedLink(request);
     }
@@ -197,8 +234,13 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var certificate = await grains.Activity(id).Certificate(by, mine.Id, ActivityFileFormat.Docx, cancellation);
-        return certificate.Succeeded ? DeskResponse.Word(certificate.Value.Content) with { FileName = it.At.Words.CertificateFile }
-            : certificate.Refusal.Kind == RefusalKind.Forbidden ? await ShowOwn(it.With(certificate.Refusal), cancellation)
+        return certificate.Succeeded
+                ? DeskResponse.Word(certificate.Value.Content) with
+                {
+                    FileName = it.At.Words.CertificateFile,
+                }
+            : certificate.Refusal.Kind == RefusalKind.Forbidden
+                ? await ShowOwn(it.With(certificate.Refusal), cancellation)
             : DeskResponse.To(it.At.Public($"{DeskLinks.SignUp}/{id}/{it.Values["kode"]}"));
     }
 
@@ -226,8 +268,18 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         var button = it.Button;
         if (button == "bevis")
         {
-            var certificate = await activity.CompanionCertificate(command.By, mine.Id, it.Line("deltaker", 200), ActivityFileFormat.Docx, cancellation);
-            return certificate.Succeeded ? DeskResponse.Word(certificate.Value.Content) with { FileName = it.At.Words.CertificateFile }
+            var certificate = await activity.CompanionCertificate(
+                command.By,
+                mine.Id,
+                it.Line("deltaker", 200),
+                ActivityFileFormat.Docx,
+                cancellation
+            );
+            return certificate.Succeeded
+                ? DeskResponse.Word(certificate.Value.Content) with
+                {
+                    FileName = it.At.Words.CertificateFile,
+                }
                 : await ShowOwn(it.With(certificate.Refusal), cancellation);
         }
 
@@ -242,7 +294,12 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
             "slett" => await activity.EraseEntry(command, mine.Id, cancellation),
             "ja" => await activity.AcceptOffer(command, mine.Id, cancellation),
             "avmeld" => await activity.Cancel(command, mine.Id, cancellation),
-            _ when it.Choices<AttendanceMode>("hvordan") is [var mode] => await activity.Choose(command, mine.Id, mode, cancellation),
+            _ when it.Choices<AttendanceMode>("hvordan") is [var mode] => await activity.Choose(
+                command,
+                mine.Id,
+                mode,
+                cancellation
+            ),
             _ => it.At.Words.UnknownButton,
         };
         return !changed.Succeeded ? await ShowOwn(it.With(changed.Refusal), cancellation)
@@ -251,7 +308,12 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     }
 
     /// <summary>Corrects the details, and the number of people if that changed.</summary>
-    private async Task<DeskResponse> Correct(DeskRequest request, ActivityId id, RegistrationView mine, CancellationToken cancellation)
+    private async Task<DeskResponse> Correct(
+        DeskRequest request,
+        ActivityId id,
+        RegistrationView mine,
+        CancellationToken cancellation
+    )
     {
         if (request.HasImpossibleEmail("epost"))
         {
@@ -259,13 +321,21 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
         }
 
         var command = request.Command() with { By = PrivateLink.Of(request.Values["kode"]) };
-        var corrected = await grains.Activity(id).CorrectParty(command, mine.Id, request.CorrectedRegistrant(), request.Party, cancellation);
-        return corrected.Succeeded ? await Saved(request, id, corrected.Value.PrivateCode, cancellation)
+        var corrected = await grains
+            .Activity(id)
+            .CorrectParty(command, mine.Id, request.CorrectedRegistrant(), request.Party, cancellation);
+        return corrected.Succeeded
+            ? await Saved(request, id, corrected.Value.PrivateCode, cancellation)
             : await ShowOwn(request.With(corrected.Refusal), cancellation);
     }
 
     /// <summary>Leads to the participant's page again, at its new link if the request made one.</summary>
-    private async Task<DeskResponse> Saved(DeskRequest request, ActivityId id, string? newCode, CancellationToken cancellation)
+    private async Task<DeskResponse> Saved(
+        DeskRequest request,
+        ActivityId id,
+        string? newCode,
+        CancellationToken cancellation
+    )
     {
         if (newCode is null)
         {
@@ -279,7 +349,8 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     private async Task<DeskResponse> ShowMinutes(DeskRequest it, CancellationToken cancellation)
     {
         var code = it.Values["kode"];
-        return await Find(it, cancellation) is { } activity
+        return
+            await Find(it, cancellation) is { } activity
             && (await grains.Proceedings(activity.Id).Minutes(PrivateLink.Of(code), cancellation)).Value is { } minutes
             ? await renderer.Desk<ReadMinutesPage>(it.At, new MinutesModel(activity, minutes, code))
             : LostLinkPages.ForEndedLink(it);
@@ -290,8 +361,12 @@ internal sealed class SignUpPages(IGrainFactory grains, PageRenderer renderer) :
     {
         var code = it.Values["kode"];
         var agreed = it.Id<ActivityId>() is { } id
-            ? await grains.Proceedings(id).Agree(it.Command() with { By = PrivateLink.Of(code) }, it.Line("lest", 64), cancellation) : null;
-        return agreed is { Succeeded: false } refused ? await ShowMinutes(it.With(refused.Refusal), cancellation)
+            ? await grains
+                .Proceedings(id)
+                .Agree(it.Command() with { By = PrivateLink.Of(code) }, it.Line("lest", 64), cancellation)
+            : null;
+        return agreed is { Succeeded: false } refused
+            ? await ShowMinutes(it.With(refused.Refusal), cancellation)
             : DeskResponse.To(it.At.Public(it.Path), "enig");
     }
 

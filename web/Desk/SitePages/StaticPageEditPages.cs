@@ -16,7 +16,8 @@ namespace NetworkBackend.Web.Desk.SitePages;
 /// <param name="Id">Its id; <c>ny</c> for a new page.</param>
 /// <param name="Others">The texts in other languages, which stay as they are.</param>
 /// <param name="Form">The form of the text in the language of the interface.</param>
-public sealed record StaticPageForm(string Id, ImmutableArray<UpdateText> Others, Form<UpdateText> Form) : IFormModel<UpdateText>;
+public sealed record StaticPageForm(string Id, ImmutableArray<UpdateText> Others, Form<UpdateText> Form)
+    : IFormModel<UpdateText>;
 
 /// <summary>The model of the list of static pages.</summary>
 /// <param name="Own">The centre's own pages.</param>
@@ -29,7 +30,8 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
     private const string New = "ny";
     private const int Most = 500;
 
-    public static DeskMenuEntry Menu { get; } = new(9, "/sider", at => at.Words.PagesOfTheSite) { Help = words => words.HelpWithPages, IsMore = true };
+    public static DeskMenuEntry Menu { get; } =
+        new(9, "/sider", at => at.Words.PagesOfTheSite) { Help = words => words.HelpWithPages, IsMore = true };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
@@ -41,13 +43,21 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
     ];
 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation) =>
-        await renderer.Desk<SitePagesPage>(it.At, new SitePageLists(
-            await grains.PageQueries.OfCentre(it.Organisation, Most, cancellation), await grains.PageQueries.OfCentre(null, Most, cancellation)));
+        await renderer.Desk<SitePagesPage>(
+            it.At,
+            new SitePageLists(
+                await grains.PageQueries.OfCentre(it.Organisation, Most, cancellation),
+                await grains.PageQueries.OfCentre(null, Most, cancellation)
+            )
+        );
 
     /// <summary>The page in the language of the interface; its text in another language, or the usual one, if there is none.</summary>
     private async Task<StaticPageForm?> Load(DeskRequest request, CancellationToken cancellation)
     {
-        var name = request.Values["side"] == New ? SiteLinks.Slug(request.Line("tittel-side", int.MaxValue)) : request.Values["side"];
+        var name =
+            request.Values["side"] == New
+                ? SiteLinks.Slug(request.Line("tittel-side", int.MaxValue))
+                : request.Values["side"];
         var (isNamed, words) = (PageId.TryFrom(name, out var id), request.At.Words);
         var page = isNamed ? (await grains.Page(id).Get(cancellation)).Value : null;
         var onlyLanguage = isNamed ? StaticPages.LanguageOf(id) : null;
@@ -64,9 +74,18 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
             Known = others.Select(PublicForm.TextOf),
             Files = page?.Files ?? [],
         };
-        return new(request.Values["side"], others, form
-            .Text(UpdateTextFields.Title, words.Title, "tittel-side")
-            .Text(UpdateTextFields.Body, words.Text, "tekst-side", it => it with { Type = InputType.Editor, Language = onlyLanguage ?? text?.Language }));
+        return new(
+            request.Values["side"],
+            others,
+            form.Text(UpdateTextFields.Title, words.Title, "tittel-side")
+                .Text(UpdateTextFields.Body, words.Text, "tekst-side", it =>
+                    it with
+                    {
+                        Type = InputType.Editor,
+                        Language = onlyLanguage ?? text?.Language,
+                    }
+                )
+        );
     }
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, StaticPageForm page, CancellationToken cancellation)
@@ -77,8 +96,17 @@ internal sealed class StaticPageEditPages(IGrainFactory grains, PageRenderer ren
             return DeskWords.Unreadable(request.At.Words.NameNeedsLetters);
         }
 
-        var saved = await grains.Page(id).Revise(
-            edit.Command, new([page.Form.Bind(request), .. page.Others], [.. edit.Files.Select(it => it.Id)], request.ErasesEarlier), cancellation);
+        var saved = await grains
+            .Page(id)
+            .Revise(
+                edit.Command,
+                new(
+                    [page.Form.Bind(request), .. page.Others],
+                    [.. edit.Files.Select(it => it.Id)],
+                    request.ErasesEarlier
+                ),
+                cancellation
+            );
         return saved.Select(_ => DeskResponse.To(request.At.Site.Links.Of(id)) with { HasSaved = true });
     }
 }

@@ -15,24 +15,48 @@ internal sealed class StaticPageVersions(IGrainFactory grains) : IWrittenTogethe
 
     public async Task<VersionedText?> Find(DeskRequest it, CancellationToken cancellation)
     {
-        if (!PageId.TryFrom(it.Values["id"], out var id) || grains.Page(id) is not { } page
+        if (
+            !PageId.TryFrom(it.Values["id"], out var id)
+            || grains.Page(id) is not { } page
             || !(await page.Versions(it.By, long.MaxValue, 1, cancellation)).Succeeded
-            || (await page.Get(cancellation)).Value is not { Texts.IsEmpty: false } view)
+            || (await page.Get(cancellation)).Value is not { Texts.IsEmpty: false } view
+        )
         {
             return null;
         }
 
-        UpdateText Shown(IEnumerable<UpdateText> texts) => texts.OrderBy(text => text.Language != it.At.Words.Language).First();
+        UpdateText Shown(IEnumerable<UpdateText> texts) =>
+            texts.OrderBy(text => text.Language != it.At.Words.Language).First();
         return new(Shown(view.Texts).Title, $"{it.At.Home}/sider/{id}", view.Version)
         {
             IsPublic = true,
             Before = async (before, limit) =>
-                (await page.Versions(it.By, before, limit, cancellation)).OrEmpty().Select(one => new VersionInList(one.Number, one.By, one.Texts.IsEmpty)),
-            Read = async number => (await page.Versions(it.By, number + 1, 1, cancellation)).First()?.Texts is not { IsEmpty: false } then ? null : new(
-                [Field.Line(it.At.Words.Title, "tittel", Shown(then).Title), Field.Text(it.At.Words.Text, "tekst", Shown(then).Body)],
-                async (command, expected) => (await page.Revise(
-                    command with { Expected = expected },
-                    new([Shown(then), .. view.Texts.Where(text => text.Language != Shown(then).Language)]), cancellation)).Refusal),
+                (await page.Versions(it.By, before, limit, cancellation))
+                    .OrEmpty()
+                    .Select(one => new VersionInList(one.Number, one.By, one.Texts.IsEmpty)),
+            Read = async number =>
+                (await page.Versions(it.By, number + 1, 1, cancellation)).First()?.Texts is not { IsEmpty: false } then
+                    ? null
+                    : new(
+                        [
+                            Field.Line(it.At.Words.Title, "tittel", Shown(then).Title),
+                            Field.Text(it.At.Words.Text, "tekst", Shown(then).Body),
+                        ],
+                        async (command, expected) =>
+                            (
+                                await page.Revise(
+                                    command with
+                                    {
+                                        Expected = expected,
+                                    },
+                                    new([
+                                        Shown(then),
+                                        .. view.Texts.Where(text => text.Language != Shown(then).Language),
+                                    ]),
+                                    cancellation
+                                )
+                            ).Refusal
+                    ),
         };
     }
 }

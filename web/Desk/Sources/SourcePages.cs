@@ -23,12 +23,14 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
     private const int ItemsEach = 3;
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("sourcesPage", "GET", "/desk/{organisation}/kilder", Role.Reader, List),
-        new("addSource", "POST", "/desk/{organisation}/kilder", Role.Editor, Add),
-        new("changeSource", "POST", "/desk/{organisation}/kilder/{id}", Role.Editor, With<SourceId>(Change))
-            { Buttons = ["les", "fjern", "stopp", "fortsett", "flytt"] },
-    ];
+        [
+            new("sourcesPage", "GET", "/desk/{organisation}/kilder", Role.Reader, List),
+            new("addSource", "POST", "/desk/{organisation}/kilder", Role.Editor, Add),
+            new("changeSource", "POST", "/desk/{organisation}/kilder/{id}", Role.Editor, With<SourceId>(Change))
+            {
+                Buttons = ["les", "fjern", "stopp", "fortsett", "flytt"],
+            },
+        ];
 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
     {
@@ -38,17 +40,37 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
             return await renderer.Desk<SourcesPage>(it.At.With(sources.Refusal), ImmutableArray<ShownSource>.Empty);
         }
 
-        var items = await grains.UpdateQueries.List(it.By, new(it.Organisation, null, null, null, null, null, null, null), null, LastItems, cancellation);
-        var shown = await Task.WhenAll(sources.Value.Select(async source => new ShownSource(
-            source, (await grains.Source(source.Id).Health(it.By, cancellation)).Value,
-            [.. items.Where(item => item.Update.Imported?.Source == source.Id).Take(ItemsEach)])));
+        var items = await grains.UpdateQueries.List(
+            it.By,
+            new(it.Organisation, null, null, null, null, null, null, null),
+            null,
+            LastItems,
+            cancellation
+        );
+        var shown = await Task.WhenAll(
+            sources.Value.Select(async source => new ShownSource(
+                source,
+                (await grains.Source(source.Id).Health(it.By, cancellation)).Value,
+                [.. items.Where(item => item.Update.Imported?.Source == source.Id).Take(ItemsEach)]
+            ))
+        );
         return await renderer.Desk<SourcesPage>(it.At, shown.ToImmutableArray());
     }
 
     private async Task<DeskResponse> Add(DeskRequest it, CancellationToken cancellation)
     {
-        SourceDraft draft = new(it.Organisation, it.Address("adresse") ?? "", it.Line("navn", 200), it.At.WrittenLanguage, it.Has("vent"));
-        return await Answer(it, (await grains.Source(it.Made<SourceId>("src")).Register(it.Command(), draft, cancellation)).Refusal, cancellation);
+        SourceDraft draft = new(
+            it.Organisation,
+            it.Address("adresse") ?? "",
+            it.Line("navn", 200),
+            it.At.WrittenLanguage,
+            it.Has("vent")
+        );
+        return await Answer(
+            it,
+            (await grains.Source(it.Made<SourceId>("src")).Register(it.Command(), draft, cancellation)).Refusal,
+            cancellation
+        );
     }
 
     private async Task<DeskResponse> Change(DeskRequest it, SourceId id, CancellationToken cancellation)
@@ -59,8 +81,19 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
         {
             "les" => (await source.Poll(it.By, cancellation)).Refusal,
             "fjern" => (await source.Remove(it.Command(), cancellation)).Refusal,
-            "flytt" => (await source.Change(it.Command(), unchanged with { Address = it.Address("ny-adresse") ?? "" }, cancellation)).Refusal,
-            "stopp" or "fortsett" => (await source.Change(it.Command(), unchanged with { IsStopped = it.Button == "stopp" }, cancellation)).Refusal,
+            "flytt" => (
+                await source.Change(
+                    it.Command(),
+                    unchanged with
+                    {
+                        Address = it.Address("ny-adresse") ?? "",
+                    },
+                    cancellation
+                )
+            ).Refusal,
+            "stopp" or "fortsett" => (
+                await source.Change(it.Command(), unchanged with { IsStopped = it.Button == "stopp" }, cancellation)
+            ).Refusal,
             _ => it.At.Words.UnknownButton,
         };
         if (refusal is null && it.Button == "fjern")
@@ -77,5 +110,7 @@ internal sealed class SourcePages(IGrainFactory grains, PageRenderer renderer) :
     }
 
     private async Task<DeskResponse> Answer(DeskRequest it, Refusal? refusal, CancellationToken cancellation) =>
-        refusal is null ? DeskResponse.To($"{it.At.Home}/kilder", "lagret") : await List(it.With(refusal), cancellation);
+        refusal is null
+            ? DeskResponse.To($"{it.At.Home}/kilder", "lagret")
+            : await List(it.With(refusal), cancellation);
 }

@@ -11,17 +11,27 @@ internal static class TaskOrder
         [.. tasks.OrderBy(Rank).ThenByDescending(it => it.UpdateTime)];
 
     /// <summary>True for a task that only tells of something, and needs no answer.</summary>
-    public static bool IsNotice(WaitingTask task) => task.Type
-        is WaitingTypes.Answered or WaitingTypes.Corrected or WaitingTypes.Reshaped or WaitingTypes.NetworkRemoved
-        or WaitingTypes.HouseNotNeeded or WaitingTypes.Sent or WaitingTypes.GivenUp
-        or WaitingTypes.Parties or WaitingTypes.Resumed or WaitingTypes.HearingMoved or WaitingTypes.HearingCancelled;
+    public static bool IsNotice(WaitingTask task) =>
+        task.Type
+            is WaitingTypes.Answered
+                or WaitingTypes.Corrected
+                or WaitingTypes.Reshaped
+                or WaitingTypes.NetworkRemoved
+                or WaitingTypes.HouseNotNeeded
+                or WaitingTypes.Sent
+                or WaitingTypes.GivenUp
+                or WaitingTypes.Parties
+                or WaitingTypes.Resumed
+                or WaitingTypes.HearingMoved
+                or WaitingTypes.HearingCancelled;
 
-    private static int Rank(WaitingTask task) => task.Type switch
-    {
-        WaitingTypes.Call or WaitingTypes.Unheard or WaitingTypes.Untold or WaitingTypes.RingFirst => 0,
-        WaitingTypes.Consent or WaitingTypes.Changed or WaitingTypes.Invitation or WaitingTypes.Membership => 1,
-        WaitingTypes.Application or WaitingTypes.NamedHost or WaitingTypes.NamedPartner => 1,
-        _ when IsNotice(task) => 3,
-        _ => 2,
-    };
+    private static int Rank(WaitingTask task) =>
+        task.Type switch
+        {
+            WaitingTypes.Call or WaitingTypes.Unheard or WaitingTypes.Untold or WaitingTypes.RingFirst => 0,
+            WaitingTypes.Consent or WaitingTypes.Changed or WaitingTypes.Invitation or WaitingTypes.Membership => 1,
+            WaitingTypes.Application or WaitingTypes.NamedHost or WaitingTypes.NamedPartner => 1,
+            _ when IsNotice(task) => 3,
+            _ => 2,
+        };
 }

@@ -42,10 +42,12 @@ public sealed record TaskListModel(ImmutableArray<WaitingTask> Tasks, ImmutableA
     public MailChoice? Mail { get; init; }
 
     /// <summary>The offerings that the centre is asked about, so that somebody can confirm them here.</summary>
-    public ImmutableDictionary<OfferingId, OfferingFacts> Offerings { get; init; } = ImmutableDictionary<OfferingId, OfferingFacts>.Empty;
+    public ImmutableDictionary<OfferingId, OfferingFacts> Offerings { get; init; } =
+        ImmutableDictionary<OfferingId, OfferingFacts>.Empty;
 
     /// <summary>The activities that another organiser has changed.</summary>
-    public ImmutableDictionary<ActivityId, ActivityView> Reshaped { get; init; } = ImmutableDictionary<ActivityId, ActivityView>.Empty;
+    public ImmutableDictionary<ActivityId, ActivityView> Reshaped { get; init; } =
+        ImmutableDictionary<ActivityId, ActivityView>.Empty;
 
     /// <summary>What the organisation is asked about as a partner or a host.</summary>
     public ImmutableArray<Mention> Mentions { get; init; } = [];
@@ -70,14 +72,18 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     /// <summary>The answers to further updates show on their own pages.</summary>
     private const int MostAnswered = 20;
 
-    public static DeskMenuEntry Menu { get; } = new(1, "", at => at.Words.Waiting) { Help = words => words.HelpWithTasks, IsFor = _ => true };
+    public static DeskMenuEntry Menu { get; } =
+        new(1, "", at => at.Words.Waiting) { Help = words => words.HelpWithTasks, IsFor = _ => true };
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("tasksPage", "GET", "/desk/{organisation}", Role.Reader, List),
-        new("answerActivity", "POST", "/desk/{organisation}/aktiviteter/{id}/svar", Role.Editor, AnswerActivity)
-            { ButtonName = "svar", Buttons = ["ja", "nei", "lest"] },
-    ];
+        [
+            new("tasksPage", "GET", "/desk/{organisation}", Role.Reader, List),
+            new("answerActivity", "POST", "/desk/{organisation}/aktiviteter/{id}/svar", Role.Editor, AnswerActivity)
+            {
+                ButtonName = "svar",
+                Buttons = ["ja", "nei", "lest"],
+            },
+        ];
 
     /// <summary>Leads back to the tasks, with a link to the update or activity that was accepted.</summary>
     public static DeskResponse AfterAccepting(DeskContext at, string id) =>
@@ -94,25 +100,35 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         // Invitations have no deadline, so the query has them last.
         ImmutableArray<WaitingTask> shown = [.. TaskOrder.Sort(tasks.Value).Take(Most)];
         var networks = await Networks(it, cancellation);
-        var unseen = await grains.Attention.See(it.By, it.Organisation, [.. shown.Select(task => task.Name)], cancellation);
+        var unseen = await grains.Attention.See(
+            it.By,
+            it.Organisation,
+            [.. shown.Select(task => task.Name)],
+            cancellation
+        );
         var mail = await grains.Attention.Mail(it.By, it.Organisation, cancellation);
-        return await renderer.Desk<TasksPage>(it.At, new TaskListModel(shown, unseen)
-        {
-            Mail = mail,
-            NextSignIn = await NextSignIn.Of(it, grains, cancellation),
-            Answers = await Answers(it, shown, cancellation), Offerings = await Offerings(it, shown, cancellation),
-            Further = tasks.Value.Length - shown.Length,
-            Networks = networks,
-            ForMembers = networks.IsEmpty ? [] : await ForMembers(it, networks, cancellation),
-            MayPostNews = it.At.IsCentre || await grains.NetworkQueries.OpenToNews(it.Organisation, cancellation) is not [],
-            Done = it.Query[DeskResponse.DoneParameter],
-            Accepted = await LinkToAccepted(it, cancellation),
-            FirstTasks = it.At is { MayLead: true, IsCentre: true } ? await FirstTasks(it.At, cancellation) : [],
-            Reshaped = await Reshaped(it, shown, cancellation),
-            Mentions = shown.Any(task => task.Mention is not null)
-                ? await grains.Mentions.List(it.By, it.Organisation, MentionState.Unanswered, cancellation)
-                : [],
-        });
+        return await renderer.Desk<TasksPage>(
+            it.At,
+            new TaskListModel(shown, unseen)
+            {
+                Mail = mail,
+                NextSignIn = await NextSignIn.Of(it, grains, cancellation),
+                Answers = await Answers(it, shown, cancellation),
+                Offerings = await Offerings(it, shown, cancellation),
+                Further = tasks.Value.Length - shown.Length,
+                Networks = networks,
+                ForMembers = networks.IsEmpty ? [] : await ForMembers(it, networks, cancellation),
+                MayPostNews =
+                    it.At.IsCentre || await grains.NetworkQueries.OpenToNews(it.Organisation, cancellation) is not [],
+                Done = it.Query[DeskResponse.DoneParameter],
+                Accepted = await LinkToAccepted(it, cancellation),
+                FirstTasks = it.At is { MayLead: true, IsCentre: true } ? await FirstTasks(it.At, cancellation) : [],
+                Reshaped = await Reshaped(it, shown, cancellation),
+                Mentions = shown.Any(task => task.Mention is not null)
+                    ? await grains.Mentions.List(it.By, it.Organisation, MentionState.Unanswered, cancellation)
+                    : [],
+            }
+        );
     }
 
     private async Task<(string, string)?> LinkToAccepted(DeskRequest request, CancellationToken cancellation)
@@ -142,7 +158,10 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
     }
 
     private async Task<ImmutableArray<UpdateSummary>> ForMembers(
-        DeskRequest request, ImmutableArray<NetworkView> networks, CancellationToken cancellation)
+        DeskRequest request,
+        ImmutableArray<NetworkView> networks,
+        CancellationToken cancellation
+    )
     {
         var filter = UpdateFilter.Published with
         {
@@ -160,35 +179,59 @@ internal sealed class TaskPages(IGrainFactory grains, PageRenderer renderer) : I
         var hours = (await grains.Hours(at.Organisation.Value).Get(cancellation)).Value?.Hours;
 
         // A centre that nobody can walk into may keep its address to itself.
-        var isReachable = contact?.Telephone is not null && (contact.Address is not null || hours is { Visits: not Visits.WalkIn });
+        var isReachable =
+            contact?.Telephone is not null && (contact.Address is not null || hours is { Visits: not Visits.WalkIn });
         ImmutableArray<(string, string)> tasks = isReachable ? [] : [(at.Words.GiveContact, "senteret")];
         return hours is null ? tasks.Add((at.Words.GiveHours, "apningstider")) : tasks;
     }
 
     private async Task<ImmutableDictionary<ActivityId, ActivityView>> Reshaped(
-        DeskRequest it, ImmutableArray<WaitingTask> tasks, CancellationToken cancellation)
+        DeskRequest it,
+        ImmutableArray<WaitingTask> tasks,
+        CancellationToken cancellation
+    )
     {
         var reshaped = await Task.WhenAll(
-            tasks.Where(task => task.Type == WaitingTypes.Reshaped).Select(task => grains.Activity(task.Activity!.Value).Get(it.By, cancellation)));
+            tasks
+                .Where(task => task.Type == WaitingTypes.Reshaped)
+                .Select(task => grains.Activity(task.Activity!.Value).Get(it.By, cancellation))
+        );
         return reshaped.Select(one => one.Value).OfType<ActivityView>().ToImmutableDictionary(one => one.Id);
     }
 
     private async Task<ImmutableDictionary<OfferingId, OfferingFacts>> Offerings(
-        DeskRequest it, ImmutableArray<WaitingTask> tasks, CancellationToken cancellation)
+        DeskRequest it,
+        ImmutableArray<WaitingTask> tasks,
+        CancellationToken cancellation
+    )
     {
         var ids = tasks.Select(task => task.Offering).OfType<OfferingId>().Distinct();
         var asked = await Task.WhenAll(ids.Select(id => grains.Offering(id).Get(it.By, cancellation)));
-        return asked.Select(one => one.Value).OfType<OfferingView>().ToImmutableDictionary(one => one.Id, one => one.Facts);
+        return asked
+            .Select(one => one.Value)
+            .OfType<OfferingView>()
+            .ToImmutableDictionary(one => one.Id, one => one.Facts);
     }
 
     private async Task<ImmutableDictionary<UpdateId, ImmutableArray<CentreConsent>>> Answers(
-        DeskRequest it, ImmutableArray<WaitingTask> tasks, CancellationToken cancellation)
+        DeskRequest it,
+        ImmutableArray<WaitingTask> tasks,
+        CancellationToken cancellation
+    )
     {
         var answered = await Task.WhenAll(
-            tasks.Where(task => task.Type == WaitingTypes.Answered).Take(MostAnswered)
-                .Select(task => grains.Update(task.Update!.Value).Get(it.By, cancellation)));
-        return answered.Select(one => one.Value).OfType<UpdateView>().ToImmutableDictionary(
-            one => one.Id, one => one.Centres.Where(centre => one.Answered.Contains(centre.Id)).ToImmutableArray());
+            tasks
+                .Where(task => task.Type == WaitingTypes.Answered)
+                .Take(MostAnswered)
+                .Select(task => grains.Update(task.Update!.Value).Get(it.By, cancellation))
+        );
+        return answered
+            .Select(one => one.Value)
+            .OfType<UpdateView>()
+            .ToImmutableDictionary(
+                one => one.Id,
+                one => one.Centres.Where(centre => one.Answered.Contains(centre.Id)).ToImmutableArray()
+            );
     }
 
     /// <summary>Accepts or declines to co-organise an activity, or says that a change of it was seen.</summary>

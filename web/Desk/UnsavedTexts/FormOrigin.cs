@@ -14,7 +14,13 @@ namespace NetworkBackend.Web.Desk.UnsavedTexts;
 internal sealed record FieldBefore(string Name, bool IsText, string Digest, bool IsChoice)
 {
     /// <summary>What stands between the name and the digest in the hidden field.</summary>
-    public char Separator => this switch { { IsText: true } => '=', { IsChoice: true } => '^', _ => '~' };
+    public char Separator =>
+        this switch
+        {
+            { IsText: true } => '=',
+            { IsChoice: true } => '^',
+            _ => '~',
+        };
 }
 
 /// <summary>
@@ -24,7 +30,12 @@ internal sealed record FieldBefore(string Name, bool IsText, string Digest, bool
 /// <param name="Form">What <see cref="Forms.DeskForm"/> calls the form.</param>
 /// <param name="Continued">The unsaved text that the page showed, if any.</param>
 /// <param name="Fields">Its fields.</param>
-internal sealed partial record FormOrigin(string Page, string Form, ContinuedText? Continued, ImmutableArray<FieldBefore> Fields)
+internal sealed partial record FormOrigin(
+    string Page,
+    string Form,
+    ContinuedText? Continued,
+    ImmutableArray<FieldBefore> Fields
+)
 {
     /// <summary>The name of the hidden field.</summary>
     public const string Name = "opphav";
@@ -37,12 +48,21 @@ internal sealed partial record FormOrigin(string Page, string Form, ContinuedTex
 
     /// <summary>The origin in a submitted form; null if it has none, or not one of ours.</summary>
     public static FormOrigin? In(DeskRequest it) =>
-        it.Form[Name].ToString() is { Length: > 0 and < Longest } text && text.Split(Between) is [var page, var form, var continued, .. var fields]
-            && IsOfTheDesk(page, it.At) && form.Length < 500
-            ? new(page, form, ReadContinued(continued), [.. fields.Select(Read).OfType<FieldBefore>().DistinctBy(field => field.Name)]) : null;
+        it.Form[Name].ToString() is { Length: > 0 and < Longest } text
+        && text.Split(Between) is [var page, var form, var continued, .. var fields]
+        && IsOfTheDesk(page, it.At)
+        && form.Length < 500
+            ? new(
+                page,
+                form,
+                ReadContinued(continued),
+                [.. fields.Select(Read).OfType<FieldBefore>().DistinctBy(field => field.Name)]
+            )
+            : null;
 
     /// <summary>True for a path of the same organisation, or of the installation.</summary>
-    public static bool IsOfTheDesk(string page, DeskContext at) => page.Length < 500
+    public static bool IsOfTheDesk(string page, DeskContext at) =>
+        page.Length < 500
         && !page.Any(it => char.IsControl(it) || it is '\\' or '?' or '#' or Between)
         && (page == at.Home || page.StartsWith($"{at.Home}/", StringComparison.Ordinal));
 
@@ -53,31 +73,62 @@ internal sealed partial record FormOrigin(string Page, string Form, ContinuedTex
     public static bool IsText(Field input) => input.Options.IsEmpty && input.Type != InputType.Hidden;
 
     /// <summary>What somebody wrote in the fields that they changed, without the ids of uploads.</summary>
-    public static IEnumerable<string> TextsIn(IEnumerable<TypedField> fields) => fields
-        .Where(it => IsChanged(it) && it.Name is not (PictureUploads.Id or PictureUploads.Removed or FileUploads.Ids or FileUploads.Removed))
-        .Where(it => it.Name is not (PictureOrder.Name or LogoForm.Id or LogoForm.Removed))
-        .SelectMany(it => it.Values).Where(it => it.Length > 0);
+    public static IEnumerable<string> TextsIn(IEnumerable<TypedField> fields) =>
+        fields
+            .Where(it =>
+                IsChanged(it)
+                && it.Name
+                    is not (PictureUploads.Id or PictureUploads.Removed or FileUploads.Ids or FileUploads.Removed)
+            )
+            .Where(it => it.Name is not (PictureOrder.Name or LogoForm.Id or LogoForm.Removed))
+            .SelectMany(it => it.Values)
+            .Where(it => it.Length > 0);
 
     /// <summary>The beginning of what was typed, for lists: the first field, which is the title of most forms, or the first text that was changed.</summary>
     public string TitleOf(ImmutableArray<TypedField> typed)
     {
         var texts = Fields.Zip(typed).Where(it => it.First.IsText).Select(it => it.Second).ToArray();
-        string[] named = [.. texts.Where((it, index) => index == 0 || IsChanged(it)).Select(it => string.Join(' ', it.Values).Trim())];
-        var text = named.FirstOrDefault(it => it.Any(char.IsLetter)) ?? named.FirstOrDefault(it => it.Length > 0) ?? "…";
-        var line = string.Join(' ', text[..Math.Min(text.Length, 400)].Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        string[] named =
+        [
+            .. texts.Where((it, index) => index == 0 || IsChanged(it)).Select(it => string.Join(' ', it.Values).Trim()),
+        ];
+        var text = named.FirstOrDefault(it => it.Any(char.IsLetter))
+            ?? named.FirstOrDefault(it => it.Length > 0)
+            ?? "…";
+        var line = string.Join(
+            ' ',
+            text[..Math.Min(text.Length, 400)].Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+        );
         return line.Length <= 80 ? line : $"{line[..(char.IsHighSurrogate(line[78]) ? 78 : 79)]}…";
     }
 
-    public override string ToString() => string.Join(
-        Between, [Page, Form, Continued is { } it ? string.Create(CultureInfo.InvariantCulture, $"{it.Number}.{it.Version}") : "",
-            .. Fields.Select(it => $"{it.Name}{it.Separator}{it.Digest}")]);
+    public override string ToString() =>
+        string.Join(
+            Between,
+            [
+                Page,
+                Form,
+                Continued is { } it ? string.Create(CultureInfo.InvariantCulture, $"{it.Number}.{it.Version}") : "",
+                .. Fields.Select(it => $"{it.Name}{it.Separator}{it.Digest}"),
+            ]
+        );
 
     /// <summary>
     /// True for a hidden field that says which version the form is based on. If that has changed, saving merges both or shows both, so the old value has to
     /// stay.
     /// </summary>
-    public static bool IsBase(string name) => name is "versjon" or "fra-versjon" or FormMerge.Base or FileUploads.Before or PictureOrder.Before
-        or "fra-nb" or "fra-nn" or "fra-nb-x-lettlest" or "fra-se" or "fra-en"; // of news, until 0.4
+    public static bool IsBase(string name) =>
+        name
+            is "versjon"
+                or "fra-versjon"
+                or FormMerge.Base
+                or FileUploads.Before
+                or PictureOrder.Before
+                or "fra-nb"
+                or "fra-nn"
+                or "fra-nb-x-lettlest"
+                or "fra-se"
+                or "fra-en"; // of news, until 0.4
 
     /// <summary>Unchanged fields are not stored: they are other people's text, which must be gone when they erase it.</summary>
     public static bool IsKept(TypedField it) => IsChanged(it) || IsBase(it.Name);
@@ -85,15 +136,29 @@ internal sealed partial record FormOrigin(string Page, string Form, ContinuedTex
     /// <summary>True if somebody changed the field.</summary>
     public static bool IsChanged(TypedField it) => !IsBase(it.Name) && it.Before != Digests.OfInput(it.Values);
 
-    private static IEnumerable<string> ValuesIn(IFormCollection form, string name) => form[name].Select(
-        value => name == FileUploads.Ids ? FileUploads.NewestOf(form, value ?? "") : (value ?? "").ReplaceLineEndings("\n"));
+    private static IEnumerable<string> ValuesIn(IFormCollection form, string name) =>
+        form[name]
+            .Select(value =>
+                name == FileUploads.Ids
+                    ? FileUploads.NewestOf(form, value ?? "")
+                    : (value ?? "").ReplaceLineEndings("\n")
+            );
 
-    private static FieldBefore? Read(string text) => FieldPattern().Match(text) is { Success: true } it
-        ? new(it.Groups[1].Value, it.Groups[2].Value == "=", it.Groups[3].Value, IsChoice: it.Groups[2].Value == "^") : null;
+    private static FieldBefore? Read(string text) =>
+        FieldPattern().Match(text) is { Success: true } it
+            ? new(
+                it.Groups[1].Value,
+                it.Groups[2].Value == "=",
+                it.Groups[3].Value,
+                IsChoice: it.Groups[2].Value == "^"
+            )
+            : null;
 
     private static ContinuedText? ReadContinued(string text) =>
-        text.Split('.') is [var number, var version] && long.TryParse(version, NumberStyles.None, CultureInfo.InvariantCulture, out var seen)
-            ? new(number, seen) : null;
+        text.Split('.') is [var number, var version]
+        && long.TryParse(version, NumberStyles.None, CultureInfo.InvariantCulture, out var seen)
+            ? new(number, seen)
+            : null;
 
     [GeneratedRegex(@"\A(.{1,100})([=~*!^])([0-9a-f]{8})\z", RegexOptions.CultureInvariant)]
     private static partial Regex FieldPattern();

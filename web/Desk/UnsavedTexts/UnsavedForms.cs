@@ -28,18 +28,25 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     public ImmutableArray<DeskPage> Pages => [.. At("", "/desk/{organisation}", Role.Reader), .. At("Everywhere", "/drift", Role.Operator)];
 
     private DeskPage[] At(string where, string home, Role least) =>
-    [
-        new($"keepText{where}", "POST", $"{home}/{Path}", least, TypeOrPutAside) { KeepsNothing = true },
-        new($"discardText{where}", "POST", $"{home}/{Path}/kast", least, Discard) { KeepsNothing = true, Buttons = ["hent", "slett"] },
-    ];
+        [
+            new($"keepText{where}", "POST", $"{home}/{Path}", least, TypeOrPutAside) { KeepsNothing = true },
+            new($"discardText{where}", "POST", $"{home}/{Path}/kast", least, Discard)
+            {
+                KeepsNothing = true,
+                Buttons = ["hent", "slett"],
+            },
+        ];
 
     /// <summary>The address of the page with a text in its form.</summary>
     public static string AddressOf(UnsavedText it) => $"{it.Page}?{Path}={it.Of.Number}";
 
     /// <summary>The request with a form's unsaved text as its fields, for pages whose inputs depend on what was typed.</summary>
     public static async Task<DeskRequest> WithText(DeskRequest request, string key) =>
-        await request.At.Forms.TextOf(key) is not { } text ? request
-            : request.WithFields(text.Fields.Where(FormOrigin.IsChanged).Select(it => (it.Name, new StringValues([.. it.Values]))));
+        await request.At.Forms.TextOf(key) is not { } text
+            ? request
+            : request.WithFields(
+                text.Fields.Where(FormOrigin.IsChanged).Select(it => (it.Name, new StringValues([.. it.Values])))
+            );
 
     /// <summary>Opens a page with the caller's unsaved text in its forms. A text whose form is gone gets a page of its own.</summary>
     public async Task<DeskResponse> Open(DeskRequest request, DeskHandler answer, CancellationToken cancellation)
@@ -54,15 +61,21 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         var shown = wanted.AddRange(all.Where(it => !it.IsInBin && !it.IsOlderThanFinished));
         PageForms forms = new()
         {
-            Path = request.Path, Page = request.Path, All = all, TextOf = key => Read(shown.FirstOrDefault(it => it.Of.Form == key)),
+            Path = request.Path,
+            Page = request.Path,
+            All = all,
+            TextOf = key => Read(shown.FirstOrDefault(it => it.Of.Form == key)),
         };
         request = request with { At = request.At with { Forms = forms, Path = request.Path } };
         var response = await answer(request, cancellation);
         return await Read(wanted.FirstOrDefault(it => !forms.Rendered.Contains(it.Of.Form))) is { } lost
-            ? await renderer.Desk<UnsavedTextPage>(request.At, lost) : response;
+            ? await renderer.Desk<UnsavedTextPage>(request.At, lost)
+            : response;
 
         async Task<UnsavedText?> Read(UnsavedText? text) =>
-            text is null ? null : await grains.UnsavedTexts.Read(request.By, request.At.Organisation, text.Of, cancellation);
+            text is null
+                ? null
+                : await grains.UnsavedTexts.Read(request.By, request.At.Organisation, text.Of, cancellation);
     }
 
     /// <summary>Opens the page of a submitted form again, with its text.</summary>
@@ -76,7 +89,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
                 Query = new QueryCollection(new Dictionary<string, StringValues> { [Path] = NumberIn(it) }),
                 At = it.At with { Form = FormCollection.Empty },
             },
-            answer, cancellation);
+            answer,
+            cancellation
+        );
     }
 
     /// <summary>Prepares a submitted form for being shown again. Its files have arrived, so they need not be chosen again.</summary>
@@ -85,7 +100,12 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     public static DeskRequest Receive(DeskRequest request, bool isPage)
     {
         var origin = FormOrigin.In(request);
-        PageForms forms = new() { Path = request.Path, Page = origin?.Page ?? (isPage ? request.Path : null), Sent = origin };
+        PageForms forms = new()
+        {
+            Path = request.Path,
+            Page = origin?.Page ?? (isPage ? request.Path : null),
+            Sent = origin,
+        };
         return (request with { At = request.At with { Forms = forms } }).WithFields((FormOrigin.ChosenFiles, default));
     }
 
@@ -106,7 +126,14 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         {
             // The page that follows has the text too, under a number of its own.
             await Keep(request, origin, request.At.FormNumber, AsSent, cancellation);
-            await grains.UnsavedTexts.End(request.By, request.At.Organisation, new(origin.Form, number), null, EndOfText.Moved, cancellation);
+            await grains.UnsavedTexts.End(
+                request.By,
+                request.At.Organisation,
+                new(origin.Form, number),
+                null,
+                EndOfText.Moved,
+                cancellation
+            );
         }
         else
         {
@@ -117,7 +144,8 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     /// <summary>Keeps the text of a submitted form that was not saved.</summary>
     public Task Keep(DeskRequest request, CancellationToken cancellation) =>
         TakesPart(request) && FormOrigin.In(request) is { } origin && NumberIn(request) is { } number
-            ? Keep(request, origin, number, long.MaxValue, cancellation) : Task.CompletedTask;
+            ? Keep(request, origin, number, long.MaxValue, cancellation)
+            : Task.CompletedTask;
 
     private Task<DeskResponse> TypeOrPutAside(DeskRequest request, CancellationToken cancellation) =>
         request.Has(Aside) ? PutAside(request, cancellation) : Type(request, cancellation);
@@ -134,18 +162,30 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
 
         // Forms show only texts that are newer than the last one that was finished.
         TypedForm later = new(origin.Form, request.At.FormNumber);
-        await grains.UnsavedTexts.End(request.By, request.At.Organisation, later, continued: null, EndOfText.Saved, cancellation);
+        await grains.UnsavedTexts.End(
+            request.By,
+            request.At.Organisation,
+            later,
+            continued: null,
+            EndOfText.Saved,
+            cancellation
+        );
         return DeskResponse.To(origin.Page);
     }
 
     /// <summary>Keeps what the browser sends while somebody types. The answer is <c>ulagret</c> if it is kept now, and not finished.</summary>
-    private async Task<DeskResponse> Type(DeskRequest it, CancellationToken cancellation) => new()
-    {
-        Page = FormOrigin.In(it) is { } origin && NumberIn(it) is { } number
-            && long.TryParse(it.Query["tur"], NumberStyles.None, CultureInfo.InvariantCulture, out var turn)
-            && await Keep(it, origin, number, AsSent + turn, cancellation) ? Path : "ferdig",
-        MediaType = "text/plain; charset=utf-8",
-    };
+    private async Task<DeskResponse> Type(DeskRequest it, CancellationToken cancellation) =>
+        new()
+        {
+            Page =
+                FormOrigin.In(it) is { } origin
+                && NumberIn(it) is { } number
+                && long.TryParse(it.Query["tur"], NumberStyles.None, CultureInfo.InvariantCulture, out var turn)
+                && await Keep(it, origin, number, AsSent + turn, cancellation)
+                    ? Path
+                    : "ferdig",
+            MediaType = "text/plain; charset=utf-8",
+        };
 
     /// <summary>Moves a text to the bin, brings it back, or erases it.</summary>
     private async Task<DeskResponse> Discard(DeskRequest request, CancellationToken cancellation)
@@ -156,7 +196,9 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
         switch (request.Button)
         {
             case "hent":
-                return DeskResponse.To(await texts.Restore(by, organisation, text, cancellation) is { } back ? AddressOf(back) : page);
+                return DeskResponse.To(
+                    await texts.Restore(by, organisation, text, cancellation) is { } back ? AddressOf(back) : page
+                );
             case "slett":
                 await texts.End(by, organisation, text, continued: null, EndOfText.Discarded, cancellation);
                 return DeskResponse.To(page, "slettet");
@@ -173,20 +215,40 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
     {
         if (origin is not null)
         {
-            await grains.UnsavedTexts.End(it.By, it.At.Organisation, new(origin.Form, number), origin.Continued, EndOfText.Saved, cancellation);
+            await grains.UnsavedTexts.End(
+                it.By,
+                it.At.Organisation,
+                new(origin.Form, number),
+                origin.Continued,
+                EndOfText.Saved,
+                cancellation
+            );
         }
 
-        foreach (var other in (await grains.UnsavedTexts.List(it.By, it.At.Organisation, cancellation)).Where(text => text.Of.Number == number))
+        foreach (
+            var other in (await grains.UnsavedTexts.List(it.By, it.At.Organisation, cancellation)).Where(text =>
+                text.Of.Number == number
+            )
+        )
         {
             var text = await grains.UnsavedTexts.Read(it.By, it.At.Organisation, other.Of, cancellation);
-            if (text?.Fields.Where(FormOrigin.IsChanged).All(field => Digests.OfInput(field.Values) == Digests.OfInput(it.Form[field.Name])) == true)
+            if (
+                text?.Fields.Where(FormOrigin.IsChanged)
+                    .All(field => Digests.OfInput(field.Values) == Digests.OfInput(it.Form[field.Name])) == true
+            )
             {
                 await grains.UnsavedTexts.End(it.By, it.At.Organisation, other.Of, null, EndOfText.Saved, cancellation);
             }
         }
     }
 
-    private async Task<bool> Keep(DeskRequest it, FormOrigin origin, string number, long version, CancellationToken cancellation)
+    private async Task<bool> Keep(
+        DeskRequest it,
+        FormOrigin origin,
+        string number,
+        long version,
+        CancellationToken cancellation
+    )
     {
         var typed = origin.Typed(it.Form);
         var isChanged = typed.Any(FormOrigin.IsChanged);
@@ -195,16 +257,25 @@ internal sealed class UnsavedForms(IGrainFactory grains, PageRenderer renderer) 
             return false;
         }
 
-        UnsavedText text = new(new(origin.Form, number), origin.Page, isChanged ? origin.TitleOf(typed) : "", version, default, [])
+        UnsavedText text = new(
+            new(origin.Form, number),
+            origin.Page,
+            isChanged ? origin.TitleOf(typed) : "",
+            version,
+            default,
+            []
+        )
         {
             Bases = SourceTexts.DigestsIn(it, origin),
         };
         text = isChanged ? text with { Fields = [.. typed.Where(FormOrigin.IsKept)] } : text;
-        return await grains.UnsavedTexts.Keep(it.By, it.At.Organisation, text, origin.Continued, cancellation) && isChanged;
+        return await grains.UnsavedTexts.Keep(it.By, it.At.Organisation, text, origin.Continued, cancellation)
+            && isChanged;
     }
 
     /// <summary>True for signed-in people at the desk. Forms for the public never take part.</summary>
     private static bool TakesPart(DeskRequest it) => it.By.Role != Role.None && FormOrigin.IsOfTheDesk(it.Path, it.At);
 
-    private static string? NumberIn(DeskRequest it) => it.HasFormNumber && it.Line("nr", 100) is { Length: > 0 } number ? number : null;
+    private static string? NumberIn(DeskRequest it) =>
+        it.HasFormNumber && it.Line("nr", 100) is { Length: > 0 } number ? number : null;
 }

@@ -12,9 +12,10 @@ public sealed record AnnouncementModel(UpdateView Update, Announced Source)
         Source.Activity is null ? $"{at.Home}/svar" : $"{at.Home}/aktiviteter";
 
     /// <summary>Its page at the desk, or on the site for an organisation that has no part in it.</summary>
-    internal string AddressOfSource(DeskContext at) => Update.Full
-        ? $"{SectionOfSource(at)}/{Source.Activity?.Value ?? Source.Consultation?.Value}"
-        : at.Site.Links.Of(Source);
+    internal string AddressOfSource(DeskContext at) =>
+        Update.Full
+            ? $"{SectionOfSource(at)}/{Source.Activity?.Value ?? Source.Consultation?.Value}"
+            : at.Site.Links.Of(Source);
 }
 
 /// <summary>Leads from an announcement to its source, because a change of the copy would not reach it.</summary>
@@ -42,8 +43,9 @@ internal static class AnnouncementPages
         return update.Succeeded ? new(update.Value, source) : null;
     }
 
-    public static DeskHandler UnlessAnnouncement(DeskHandler answer) => async (request, cancellation) =>
-        await AnnouncementIn(request, cancellation) is { } announcement
-            ? DeskResponse.To(announcement.AddressOfSource(request.At))
-            : await answer(request, cancellation);
+    public static DeskHandler UnlessAnnouncement(DeskHandler answer) =>
+        async (request, cancellation) =>
+            await AnnouncementIn(request, cancellation) is { } announcement
+                ? DeskResponse.To(announcement.AddressOfSource(request.At))
+                : await answer(request, cancellation);
 }

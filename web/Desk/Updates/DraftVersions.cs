@@ -19,42 +19,73 @@ internal sealed class DraftVersions(IGrainFactory grains) : IWrittenTogether
 
     public async Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation)
     {
-        if (request.Id<UpdateId>() is not { } id || (await grains.Update(id).Get(request.By, cancellation)).Value is not { } update
-            || update.Owner != request.Organisation)
+        if (
+            request.Id<UpdateId>() is not { } id
+            || (await grains.Update(id).Get(request.By, cancellation)).Value is not { } update
+            || update.Owner != request.Organisation
+        )
         {
             return null;
         }
 
-        var (grain, title, address) = (grains.Update(id), update.Content.Texts.FirstOrDefault()?.Title ?? "", $"{request.At.Home}/saker/{id}");
+        var (grain, title, address) = (
+            grains.Update(id),
+            update.Content.Texts.FirstOrDefault()?.Title ?? "",
+            $"{request.At.Home}/saker/{id}"
+        );
         if (request.Values["del"] == Published && update.State == UpdateState.Published)
         {
             return new(title, address, update.Revision)
             {
                 IsOpen = false,
                 Before = async (before, limit) =>
-                    from it in (await grain.Revisions(request.By, Math.Max(0, update.Revision - limit), limit, cancellation)).OrEmpty().Reverse()
+                    from it in (
+                        await grain.Revisions(request.By, Math.Max(0, update.Revision - limit), limit, cancellation)
+                    )
+                        .OrEmpty()
+                        .Reverse()
                     where it.Number < before
                     select new VersionInList(it.Number, new(it.At, it.Person, it.Organisation), it.Texts.IsEmpty),
-                Read = async number => Earlier((await grain.Revision(request.By, (int)number, cancellation)).Value?.Content.Texts ?? []),
+                Read = async number =>
+                    Earlier((await grain.Revision(request.By, (int)number, cancellation)).Value?.Content.Texts ?? []),
             };
         }
 
-        var last = update.State is UpdateState.Draft or UpdateState.Inviting ? (await Drafts(long.MaxValue, 1)).First() : null;
-        return last is null ? null : new(title, address, last.Number)
-        {
-            Expected = update.Version,
-            IsPublic = update.PublishAt is not null,
-            Before = async (before, limit) =>
-                (await Drafts(before, limit)).OrEmpty().Select(it => new VersionInList(it.Number, it.By, it.Texts.IsEmpty && it.IsErased)),
-            Read = async number => Earlier((await Drafts(number + 1, 1)).First()?.Texts ?? []),
-        };
+        var last = update.State is UpdateState.Draft or UpdateState.Inviting
+            ? (await Drafts(long.MaxValue, 1)).First()
+            : null;
+        return last is null
+            ? null
+            : new(title, address, last.Number)
+            {
+                Expected = update.Version,
+                IsPublic = update.PublishAt is not null,
+                Before = async (before, limit) =>
+                    (await Drafts(before, limit))
+                        .OrEmpty()
+                        .Select(it => new VersionInList(it.Number, it.By, it.Texts.IsEmpty && it.IsErased)),
+                Read = async number => Earlier((await Drafts(number + 1, 1)).First()?.Texts ?? []),
+            };
 
         Task<Outcome<ImmutableArray<TextVersion>>> Drafts(long before, int limit) =>
             grains.VersionQueries.OfDraft(request.By, id, before, limit, cancellation);
 
-        EarlierText? Earlier(ImmutableArray<UpdateText> texts) => texts.IsEmpty ? null : new(
-            [.. texts.SelectMany(it => UpdateForm.FieldsOf(it, request.At.Words, isOnly: false))],
-            async (command, expected) =>
-                (await grain.Revise(command with { Expected = expected }, new(texts, null, null, null, null), cancellation)).Refusal);
+        EarlierText? Earlier(ImmutableArray<UpdateText> texts) =>
+            texts.IsEmpty
+                ? null
+                : new(
+                    [.. texts.SelectMany(it => UpdateForm.FieldsOf(it, request.At.Words, isOnly: false))],
+                    async (command, expected) =>
+                        (
+                            await grain.Revise(
+                                command with
+                                {
+                                    Expected = expected,
+                                },
+                                new(texts, null, null, null, null),
+                                cancellation
+                            )
+                        ).Refusal
+                );
     }
 }

@@ -15,7 +15,10 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <summary>The model of the list of an update's earlier versions.</summary>
 /// <param name="Update">The update.</param>
 /// <param name="Versions">Its earlier versions with the names of their authors, newest first.</param>
-public sealed record EarlierVersionsModel(UpdateView Update, ImmutableArray<(RevisionSummary Version, string? Author)> Versions);
+public sealed record EarlierVersionsModel(
+    UpdateView Update,
+    ImmutableArray<(RevisionSummary Version, string? Author)> Versions
+);
 
 /// <summary>The model of an earlier version of an update.</summary>
 /// <param name="Update">The update.</param>
@@ -33,26 +36,64 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
     public const string Back = "tilbake";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("earlierVersionsPage", "GET", "/desk/{organisation}/saker/{id}/versjoner", Role.Editor,
-            UnlessAnnouncement(With(Own, List))),
-        new("eraseEarlierVersions", "POST", "/desk/{organisation}/saker/{id}/versjoner", Role.Editor,
-            UnlessAnnouncement(With(Own, EraseAll))),
-        new("earlierVersionPage", "GET", "/desk/{organisation}/saker/{id}/versjoner/{versjon}", Role.Editor,
-            UnlessAnnouncement(renderer.Shows<EarlierVersionPage, EarlierVersionModel>(Find))),
-        new("eraseEarlierVersion", "POST", "/desk/{organisation}/saker/{id}/versjoner/{versjon}", Role.Editor,
-            UnlessAnnouncement(With(Find, Change)))
-            { Publishes = Public, Buttons = [Back] },
-    ];
+        [
+            new(
+                "earlierVersionsPage",
+                "GET",
+                "/desk/{organisation}/saker/{id}/versjoner",
+                Role.Editor,
+                UnlessAnnouncement(With(Own, List))
+            ),
+            new(
+                "eraseEarlierVersions",
+                "POST",
+                "/desk/{organisation}/saker/{id}/versjoner",
+                Role.Editor,
+                UnlessAnnouncement(With(Own, EraseAll))
+            ),
+            new(
+                "earlierVersionPage",
+                "GET",
+                "/desk/{organisation}/saker/{id}/versjoner/{versjon}",
+                Role.Editor,
+                UnlessAnnouncement(renderer.Shows<EarlierVersionPage, EarlierVersionModel>(Find))
+            ),
+            new(
+                "eraseEarlierVersion",
+                "POST",
+                "/desk/{organisation}/saker/{id}/versjoner/{versjon}",
+                Role.Editor,
+                UnlessAnnouncement(With(Find, Change))
+            )
+            {
+                Publishes = Public,
+                Buttons = [Back],
+            },
+        ];
 
     private async Task<DeskResponse> List(DeskRequest it, UpdateView update, CancellationToken cancellation)
     {
-        var versions = await grains.Update(update.Id).Revisions(it.By, Math.Max(0, update.Revision - 1 - Most), Most, cancellation);
+        var versions = await grains
+            .Update(update.Id)
+            .Revisions(it.By, Math.Max(0, update.Revision - 1 - Most), Most, cancellation);
         var colleagues = await new Authors(grains).Of(it, cancellation);
-        return await renderer.Desk<EarlierVersionsPage>(it.At, new EarlierVersionsModel(update, versions.Succeeded
-            ? [.. versions.Value.Where(one => one.Number < update.Revision).Reverse()
-                .Select(one => (one, Authors.NameOf(new(one.At, one.Person, one.Organisation), colleagues, it.At)))]
-            : []));
+        return await renderer.Desk<EarlierVersionsPage>(
+            it.At,
+            new EarlierVersionsModel(
+                update,
+                versions.Succeeded
+                    ?
+                    [
+                        .. versions
+                            .Value.Where(one => one.Number < update.Revision)
+                            .Reverse()
+                            .Select(one =>
+                                (one, Authors.NameOf(new(one.At, one.Person, one.Organisation), colleagues, it.At))
+                            ),
+                    ]
+                    : []
+            )
+        );
     }
 
     /// <summary>Also erases the drafts, which the list does not show. It is no edit, so a source or a mirror can still correct the update.</summary>
@@ -76,50 +117,73 @@ internal sealed class EarlierVersionPages(IGrainFactory grains, PageRenderer ren
                 Pictures = await RemainingPictures(it, found.Version.Content, cancellation),
                 Byline = found.Version.Content.Byline ?? "",
             };
-            var taken = await grains.Update(found.Update.Id).Revise(it.Command(expected: found.Update.Version), change, cancellation);
-            return taken.Succeeded ? DeskResponse.To($"{it.At.Home}/saker/{found.Update.Id}", "lagret")
+            var taken = await grains
+                .Update(found.Update.Id)
+                .Revise(it.Command(expected: found.Update.Version), change, cancellation);
+            return taken.Succeeded
+                ? DeskResponse.To($"{it.At.Home}/saker/{found.Update.Id}", "lagret")
                 : await renderer.Desk<EarlierVersionPage>(it.At.With(taken.Refusal), found);
         }
 
-        var refusal = (await grains.Update(found.Update.Id).EraseEarlier(it.Command(), found.Version.Number, cancellation)).Refusal;
-        return refusal is null ? DeskResponse.To($"{it.At.Home}/saker/{found.Update.Id}/versjoner", "slettet")
+        var refusal = (
+            await grains.Update(found.Update.Id).EraseEarlier(it.Command(), found.Version.Number, cancellation)
+        ).Refusal;
+        return refusal is null
+            ? DeskResponse.To($"{it.At.Home}/saker/{found.Update.Id}/versjoner", "slettet")
             : await renderer.Desk<EarlierVersionPage>(it.At.With(refusal), found);
     }
 
     private async Task<EarlierVersionModel?> Find(DeskRequest it, CancellationToken cancellation)
     {
-        if (await Own(it, cancellation) is not { } update || it.NumberInPath("versjon") is not { } number || number >= update.Revision
-            || (await grains.Update(update.Id).Revision(it.By, number, cancellation)).Value is not { } version)
+        if (
+            await Own(it, cancellation) is not { } update
+            || it.NumberInPath("versjon") is not { } number
+            || number >= update.Revision
+            || (await grains.Update(update.Id).Revision(it.By, number, cancellation)).Value is not { } version
+        )
         {
             return null;
         }
 
         var (then, now) = (version.Content, update.Content);
-        var isCorrected = then.Texts.Any(old => !now.Texts.Any(text => (text.Title, text.Body) == (old.Title, old.Body)))
+        var isCorrected =
+            then.Texts.Any(old => !now.Texts.Any(text => (text.Title, text.Body) == (old.Title, old.Body)))
             || (then.Byline is not null && then.Byline != now.Byline)
-            || (await RemainingPictures(it, then, cancellation)).Any(old => !now.Pictures.Any(picture => Contains(picture, old)));
+            || (await RemainingPictures(it, then, cancellation)).Any(old =>
+                !now.Pictures.Any(picture => Contains(picture, old))
+            );
         return new(update, version, isCorrected);
     }
 
-    private static bool Contains(UpdatePicture current, UpdatePicture earlier) => current == earlier || earlier == new UpdatePicture(current.Id);
+    private static bool Contains(UpdatePicture current, UpdatePicture earlier) =>
+        current == earlier || earlier == new UpdatePicture(current.Id);
 
     private static async Task<ImmutableArray<UpdatePicture>> RemainingPictures(
-        DeskRequest request, UpdateContent content, CancellationToken cancellation)
+        DeskRequest request,
+        UpdateContent content,
+        CancellationToken cancellation
+    )
     {
         var figures = await PictureUploads.Figures(request.At, content, cancellation);
         return [.. figures.Select(it => new UpdatePicture(it.Picture.Id, it.Caption, it.Credit))];
     }
 
-    private static IEnumerable<string> TextsOf(UpdateContent? content) => content is null ? [] :
-    [
-        .. content.Texts.Select(PublicForm.TextOf),
-        .. content.Pictures.SelectMany(it => UpdatePictureFields.All.Values(it)),
-        .. UpdateContentFields.Byline.Values(content),
-    ];
+    private static IEnumerable<string> TextsOf(UpdateContent? content) =>
+        content is null
+            ? []
+            :
+            [
+                .. content.Texts.Select(PublicForm.TextOf),
+                .. content.Pictures.SelectMany(it => UpdatePictureFields.All.Values(it)),
+                .. UpdateContentFields.Byline.Values(content),
+            ];
 
     private async Task<UpdateView?> Own(DeskRequest it, CancellationToken cancellation) =>
-        it.Id<UpdateId>() is { } id && (await grains.Update(id).Get(it.By, cancellation)).Value is { State: UpdateState.Published } update
-            && update.Owner == it.Organisation ? update : null;
+        it.Id<UpdateId>() is { } id
+        && (await grains.Update(id).Get(it.By, cancellation)).Value is { State: UpdateState.Published } update
+        && update.Owner == it.Organisation
+            ? update
+            : null;
 
     /// <summary>An earlier text of a published item that becomes the current one: it may have been corrected for what it said about somebody.</summary>
     private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation)

@@ -14,7 +14,11 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <param name="Changes">The changes since then.</param>
 /// <param name="Announcement">The same update with its source, if it is an announcement.</param>
 public sealed record InvitationModel(
-    UpdateView Update, UpdateContent? Accepted, ImmutableArray<TextChange> Changes, AnnouncementModel? Announcement);
+    UpdateView Update,
+    UpdateContent? Accepted,
+    ImmutableArray<TextChange> Changes,
+    AnnouncementModel? Announcement
+);
 
 /// <summary>Records what centres say about each other's updates: questions, answers, and words that come with them.</summary>
 internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
@@ -26,10 +30,13 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
     public const string TakenBack = "tatt-tilbake";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("answerItem", "POST", "/desk/{organisation}/saker/{id}/svar", Role.Editor, With<UpdateId>(Answer))
-            { ButtonName = "svar", Buttons = ["ja", "nei", "trekk", "ta-tilbake", "igjen", "slett", "lest"] },
-    ];
+        [
+            new("answerItem", "POST", "/desk/{organisation}/saker/{id}/svar", Role.Editor, With<UpdateId>(Answer))
+            {
+                ButtonName = "svar",
+                Buttons = ["ja", "nei", "trekk", "ta-tilbake", "igjen", "slett", "lest"],
+            },
+        ];
 
     /// <summary>Handles the buttons below an item and in the list of tasks.</summary>
     private async Task<DeskResponse> Answer(DeskRequest it, UpdateId id, CancellationToken cancellation)
@@ -64,9 +71,24 @@ internal sealed class InvitationPages(IGrainFactory grains) : IDeskSection
 
     private async Task<DeskResponse> Answer(DeskRequest it, UpdateId id, string item, CancellationToken cancellation)
     {
-        var answer = it.Text("svar") switch { "ja" => ConsentAnswer.Accept, "trekk" => ConsentAnswer.Withdraw, _ => ConsentAnswer.Decline };
-        var outcome = await grains.Update(id).Answer(
-            it.Command(), new(it.Organisation, answer, it.TextOrNull("ord", InvitationAnswerLimits.Comment), it.Number("versjon")), cancellation);
+        var answer = it.Text("svar") switch
+        {
+            "ja" => ConsentAnswer.Accept,
+            "trekk" => ConsentAnswer.Withdraw,
+            _ => ConsentAnswer.Decline,
+        };
+        var outcome = await grains
+            .Update(id)
+            .Answer(
+                it.Command(),
+                new(
+                    it.Organisation,
+                    answer,
+                    it.TextOrNull("ord", InvitationAnswerLimits.Comment),
+                    it.Number("versjon")
+                ),
+                cancellation
+            );
         if (!outcome.Succeeded)
         {
             var isOvertaken = outcome.Refusal.Code == "consent.new_content";

@@ -16,7 +16,12 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <param name="Status">The chosen status; null for an overview.</param>
 /// <param name="Groups">The updates. A search gives one group, with updates of any status.</param>
 /// <param name="Older">The URL of the next page, if there is one.</param>
-public sealed record UpdateListModel(string Sought, UpdateStatus? Status, ImmutableArray<UpdateGroup> Groups, string? Older)
+public sealed record UpdateListModel(
+    string Sought,
+    UpdateStatus? Status,
+    ImmutableArray<UpdateGroup> Groups,
+    string? Older
+)
 {
     /// <summary>The owner of the sought update, if it is another centre's.</summary>
     public OrganisationId? Elsewhere { get; init; }
@@ -40,9 +45,15 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
 {
     private const int PageSize = 20;
 
-    public static DeskMenuEntry Menu { get; } = new(2, "/saker", at => at.Words.News) { Help = it => [.. it.HelpWithNews, .. it.HelpWithSources] };
+    public static DeskMenuEntry Menu { get; } =
+        new(2, "/saker", at => at.Words.News) { Help = it => [.. it.HelpWithNews, .. it.HelpWithSources] };
 
-    public static DeskMenuEntry MenuOfMembers { get; } = Menu with { Help = it => it.HelpWithNews, IsFor = at => at.IsMember };
+    public static DeskMenuEntry MenuOfMembers { get; } =
+        Menu with
+        {
+            Help = it => it.HelpWithNews,
+            IsFor = at => at.IsMember,
+        };
 
     // csharpier-ignore
     public ImmutableArray<DeskPage> Pages =>
@@ -54,70 +65,122 @@ internal sealed class ItemPages(IGrainFactory grains, PageRenderer renderer) : I
     /// <summary>The keys of the statuses in URLs.</summary>
     public static ImmutableArray<(string Key, UpdateStatus Status)> Statuses { get; } =
     [
-        ("planlagt", UpdateStatus.Planned), ("utkast", UpdateStatus.Draft), ("publisert", UpdateStatus.Published), ("trukket", UpdateStatus.Withdrawn),
+        ("planlagt", UpdateStatus.Planned),
+        ("utkast", UpdateStatus.Draft),
+        ("publisert", UpdateStatus.Published),
+        ("trukket", UpdateStatus.Withdrawn),
         ("slettet", UpdateStatus.Deleted),
     ];
 
     private async Task<DeskResponse> List(DeskRequest it, CancellationToken cancellation)
     {
         var sought = SearchForm.WordsIn(it);
-        var before = PageQuery.Position<UpdateId>(it.Query["eldre"]) is var (dated, last) ? new UpdateCursor(dated, last) : null;
+        var before = PageQuery.Position<UpdateId>(it.Query["eldre"]) is var (dated, last)
+            ? new UpdateCursor(dated, last)
+            : null;
         if (SourceId.TryParse(it.Query["kilde"].ToString(), provider: null, out var source))
         {
             return await renderer.Desk<ItemsPage>(it.At, await OfSource(it, source, before, cancellation));
         }
 
-        var chosen = Statuses.Where(status => status.Key == it.Query["vis"]).Select(status => (UpdateStatus?)status.Status).FirstOrDefault();
+        var chosen = Statuses
+            .Where(status => status.Key == it.Query["vis"])
+            .Select(status => (UpdateStatus?)status.Status)
+            .FirstOrDefault();
         return await renderer.Desk<ItemsPage>(
-            it.At, sought.Length > 0 ? await Found(it, sought, before, cancellation)
-                : chosen is not null || before is not null ? await Page(it, chosen ?? UpdateStatus.Published, before, cancellation)
-                : await Overview(it, cancellation));
+            it.At,
+            sought.Length > 0 ? await Found(it, sought, before, cancellation)
+                : chosen is not null || before is not null
+                    ? await Page(it, chosen ?? UpdateStatus.Published, before, cancellation)
+                : await Overview(it, cancellation)
+        );
     }
 
     /// <summary>What is planned, the newest drafts, and the newest published updates.</summary>
     private async Task<UpdateListModel> Overview(DeskRequest it, CancellationToken cancellation)
     {
-        var groups = await Task.WhenAll(new[] { UpdateStatus.Planned, UpdateStatus.Draft, UpdateStatus.Published }.Select(
-            status => Group(it, new(it.Organisation, status, null, null), null, cancellation)));
+        var groups = await Task.WhenAll(
+            new[] { UpdateStatus.Planned, UpdateStatus.Draft, UpdateStatus.Published }.Select(status =>
+                Group(it, new(it.Organisation, status, null, null), null, cancellation)
+            )
+        );
         return new("", null, [.. groups.Where(group => !group.Items.IsEmpty)], null);
     }
 
-    private async Task<UpdateListModel> Page(DeskRequest it, UpdateStatus status, UpdateCursor? before, CancellationToken cancellation)
+    private async Task<UpdateListModel> Page(
+        DeskRequest it,
+        UpdateStatus status,
+        UpdateCursor? before,
+        CancellationToken cancellation
+    )
     {
         var group = await Group(it, new(it.Organisation, status, null, null), before, cancellation);
-        return new("", status, [group], Older(it, group, $"vis={Statuses.First(known => known.Status == status).Key}&"));
+        return new(
+            "",
+            status,
+            [group],
+            Older(it, group, $"vis={Statuses.First(known => known.Status == status).Key}&")
+        );
     }
 
-    private async Task<UpdateListModel> OfSource(DeskRequest request, SourceId source, UpdateCursor? before, CancellationToken cancellation)
+    private async Task<UpdateListModel> OfSource(
+        DeskRequest request,
+        SourceId source,
+        UpdateCursor? before,
+        CancellationToken cancellation
+    )
     {
-        StaffUpdateFilter filter = new(request.Organisation, Status: null, Words: null, Update: null) { Source = source };
+        StaffUpdateFilter filter = new(request.Organisation, Status: null, Words: null, Update: null)
+        {
+            Source = source,
+        };
         var group = await Group(request, filter, before, cancellation);
         return new(Sought: "", Status: null, [group], Older(request, group, $"kilde={source}&")) { IsOfSource = true };
     }
 
     /// <summary>The updates with the words, or the one with the address.</summary>
-    private async Task<UpdateListModel> Found(DeskRequest it, string sought, UpdateCursor? before, CancellationToken cancellation)
+    private async Task<UpdateListModel> Found(
+        DeskRequest it,
+        string sought,
+        UpdateCursor? before,
+        CancellationToken cancellation
+    )
     {
         var address = await new UpdateAddresses(grains).Find(sought, cancellation);
         StaffUpdateFilter filter = new(it.Organisation, null, address is null ? sought : null, address);
         var group = await Group(it, filter, before, cancellation);
-        var other = address is { } id && group.Items.IsEmpty ? (await grains.Update(id).Get(it.By, cancellation)).Value : null;
+        var other =
+            address is { } id && group.Items.IsEmpty ? (await grains.Update(id).Get(it.By, cancellation)).Value : null;
         return new(sought, null, [group], Older(it, group, filter: ""))
         {
             Elsewhere = other?.Owner == it.Organisation ? null : other?.Owner,
         };
     }
 
-    private async Task<UpdateGroup> Group(DeskRequest it, StaffUpdateFilter filter, UpdateCursor? before, CancellationToken cancellation)
+    private async Task<UpdateGroup> Group(
+        DeskRequest it,
+        StaffUpdateFilter filter,
+        UpdateCursor? before,
+        CancellationToken cancellation
+    )
     {
         var found = await grains.StaffUpdateQueries.List(it.By, filter, before, PageSize + 1, cancellation);
         var shown = found[..Math.Min(PageSize, found.Length)];
-        return new(filter.Status, filter.Status == UpdateStatus.Planned ? [.. shown.OrderBy(item => item.At)] : shown, found.Length > PageSize)
+        return new(
+            filter.Status,
+            filter.Status == UpdateStatus.Planned ? [.. shown.OrderBy(item => item.At)] : shown,
+            found.Length > PageSize
+        )
         {
             Last = shown.IsEmpty ? null : shown[^1].Place,
         };
     }
 
-    private static string? Older(DeskRequest it, UpdateGroup group, string filter) => group is { HasMore: true, Last: { } last }
-        ? string.Create(CultureInfo.InvariantCulture, $"{it.At.Home}/saker?{filter}eldre={last.Dated.UtcTicks}_{last.Id}") : null;
+    private static string? Older(DeskRequest it, UpdateGroup group, string filter) =>
+        group is { HasMore: true, Last: { } last }
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{it.At.Home}/saker?{filter}eldre={last.Dated.UtcTicks}_{last.Id}"
+            )
+            : null;
 }

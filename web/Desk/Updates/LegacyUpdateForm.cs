@@ -31,13 +31,15 @@ internal static class LegacyUpdateForm
         return field.Name.Split('-', 2) switch
         {
             ["tittel" or "tekst", var language] => ReplacesText(language, form, request),
-            ["tema" or "nettverk"] => !field.In(request.Form).Values.ToHashSet()
+            ["tema" or "nettverk"] => !field
+                .In(request.Form)
+                .Values.ToHashSet()
                 .SetEquals(request.Text($"var-{field.Name}").Split(' ', StringSplitOptions.RemoveEmptyEntries)),
             ["bilde", "id"] => hasOtherPicture,
             // The description of the earlier picture must not end up under one that a colleague has chosen.
             ["alt"] => hasOtherPicture || !request.Has(PictureUploads.Id) || picture == form[PictureUploads.Id].Shown,
-            ["slag"] or ["for", "hvem"] or ["lenke", _] when request.Has("var-slag") =>
-                MaterialOf(form.Bind(request)) != request.Text("var-slag"),
+            ["slag"] or ["for", "hvem"] or ["lenke", _] when request.Has("var-slag") => MaterialOf(form.Bind(request))
+                != request.Text("var-slag"),
             ["nar"] => true,
             _ => null,
         };
@@ -60,8 +62,9 @@ internal static class LegacyUpdateForm
 
     private static string MaterialOf(UpdateContent content)
     {
-        var links = content.Media.Select(
-            it => string.Create(CultureInfo.InvariantCulture, $"{it.Kind} {it.Url} {it.Seconds} {it.HasCaptions}"));
+        var links = content.Media.Select(it =>
+            string.Create(CultureInfo.InvariantCulture, $"{it.Kind} {it.Url} {it.Seconds} {it.HasCaptions}")
+        );
         return $"{content.Material?.Kind}|{string.Join(' ', content.Material?.ForWhom ?? [])}|{string.Join(' ', links)}";
     }
 }

@@ -14,38 +14,44 @@ internal static class OriginalFields
 
     public static Form<UpdateContent> Original(this Form<UpdateContent> form, UpdateView? saved, DeskWords words)
     {
-        var date = saved?.Published is null ? Field.Date(words.OriginalDate, DateName, saved?.Content.OriginalDate) : null;
-        return form
-            .Folded(words.PublishedElsewhere)
+        var date = saved?.Published is null
+            ? Field.Date(words.OriginalDate, DateName, saved?.Content.OriginalDate)
+            : null;
+        return form.Folded(words.PublishedElsewhere)
             .Text(UpdateContentFields.OriginalUrl, words.OriginalUrl, "opprinnelig-adresse")
             .Add(date, (content, request) => content with { OriginalDate = DateIn(request) });
     }
 
     /// <summary>An unreadable date becomes one that the grain refuses, so that an old text is not published as today's.</summary>
-    private static DateTimeOffset? DateIn(DeskRequest request) => request.TextOrNull(DateName) switch
-    {
-        null => null,
-        var typed when HoursForm.Day(typed) is { Year: > 1 } day => NorwegianDates.Midnight(day.ToDateTime(default)).ToUniversalTime(),
-        _ => DateTimeOffset.UnixEpoch,
-    };
+    private static DateTimeOffset? DateIn(DeskRequest request) =>
+        request.TextOrNull(DateName) switch
+        {
+            null => null,
+            var typed when HoursForm.Day(typed) is { Year: > 1 } day => NorwegianDates
+                .Midnight(day.ToDateTime(default))
+                .ToUniversalTime(),
+            _ => DateTimeOffset.UnixEpoch,
+        };
 
     extension(DeskWords words)
     {
-        public string PublishedElsewhere => words[
-            "Først publisert et annet sted",
-            "Først publisert ein annan stad",
-            "First published elsewhere"];
+        public string PublishedElsewhere =>
+            words["Først publisert et annet sted", "Først publisert ein annan stad", "First published elsewhere"];
         public string OriginalUrl => words["Lenke til originalen", "Lenke til originalen", "Link to the original"];
-        public string OriginalDate => words[
-            "Opprinnelig dato (kan ikke endres etter publisering)",
-            "Opphavleg dato (kan ikkje endrast etter publisering)",
-            "Original date (cannot change after publication)"];
-        public string IsMirrored => words[
-            "Denne saken kom fra nettstedet deres. Dere kan endre emneord, tema og nettverk her. "
-                + "Når noen har endret noe annet, følger den ikke lenger rettinger der.",
-            "Denne saka kom frå nettstaden dykkar. De kan endre emneord, tema og nettverk her. "
-                + "Når nokon har endra noko anna, følgjer ho ikkje lenger rettingar der.",
-            "This update came from your website. You can change its tags, topics and networks here. "
-                + "Once someone has changed anything else, it no longer follows corrections there."];
+        public string OriginalDate =>
+            words[
+                "Opprinnelig dato (kan ikke endres etter publisering)",
+                "Opphavleg dato (kan ikkje endrast etter publisering)",
+                "Original date (cannot change after publication)"
+            ];
+        public string IsMirrored =>
+            words[
+                "Denne saken kom fra nettstedet deres. Dere kan endre emneord, tema og nettverk her. "
+                    + "Når noen har endret noe annet, følger den ikke lenger rettinger der.",
+                "Denne saka kom frå nettstaden dykkar. De kan endre emneord, tema og nettverk her. "
+                    + "Når nokon har endra noko anna, følgjer ho ikkje lenger rettingar der.",
+                "This update came from your website. You can change its tags, topics and networks here. "
+                    + "Once someone has changed anything else, it no longer follows corrections there."
+            ];
     }
 }

@@ -48,11 +48,17 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
 
         return erases && outcome.Value.Content.Texts.IsEmpty
             ? DeskResponse.To($"{it.At.Home}/saker", "sak-slettet")
-            : DeskResponse.To($"{it.At.Home}/saker/{update.Id}/fjernet") with { HasSaved = true }; // this page says what has happened
+            : DeskResponse.To($"{it.At.Home}/saker/{update.Id}/fjernet") with
+            {
+                HasSaved = true,
+            }; // this page says what has happened
     }
 
     private async Task<Outcome<UpdateView>> Withdraw(
-        DeskRequest request, UpdateView update, CancellationToken cancellation)
+        DeskRequest request,
+        UpdateView update,
+        CancellationToken cancellation
+    )
     {
         var grain = grains.Update(update.Id);
         return update.State switch
@@ -65,7 +71,10 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     }
 
     private async Task<Outcome<UpdateView>> Erase(
-        DeskRequest request, UpdateView update, CancellationToken cancellation)
+        DeskRequest request,
+        UpdateView update,
+        CancellationToken cancellation
+    )
     {
         var grain = grains.Update(update.Id);
         if (update.Published is null)
@@ -88,7 +97,10 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     private static string ReasonIn(DeskRequest request) => request.Line("grunn", CommandTextLimits.WithdrawalReason);
 
     private async Task<DeskResponse> EraseAnnouncement(
-        DeskRequest request, AnnouncementModel model, CancellationToken cancellation)
+        DeskRequest request,
+        AnnouncementModel model,
+        CancellationToken cancellation
+    )
     {
         if (!request.Has(OnlyAnnouncement))
         {
@@ -103,11 +115,18 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             : await renderer.Desk<AnnouncementPage>(request.At.With(erased.Refusal), model);
     }
 
-    private async Task<DeskResponse> CorrectReason(DeskRequest request, UpdateView update, CancellationToken cancellation)
+    private async Task<DeskResponse> CorrectReason(
+        DeskRequest request,
+        UpdateView update,
+        CancellationToken cancellation
+    )
     {
-        var corrected = update.State != UpdateState.Withdrawn ? update
-            : await grains.Update(update.Id).Withdraw(request.Command(), ReasonIn(request), cancellation);
-        return corrected.Succeeded ? DeskResponse.To($"{request.At.Home}/saker/{update.Id}/fjernet", "lagret")
+        var corrected =
+            update.State != UpdateState.Withdrawn
+                ? update
+                : await grains.Update(update.Id).Withdraw(request.Command(), ReasonIn(request), cancellation);
+        return corrected.Succeeded
+            ? DeskResponse.To($"{request.At.Home}/saker/{update.Id}/fjernet", "lagret")
             : await Removed(request.With(corrected.Refusal), update, cancellation);
     }
 
@@ -115,14 +134,17 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
     private async Task<DeskResponse> ShowRemoved(DeskRequest it, CancellationToken cancellation)
     {
         var update = await Own(it, cancellation);
-        return update is { State: UpdateState.Withdrawn or UpdateState.Deleted } ? await Removed(it, update, cancellation)
+        return update is { State: UpdateState.Withdrawn or UpdateState.Deleted }
+            ? await Removed(it, update, cancellation)
             : DeskResponse.To(update is null ? $"{it.At.Home}/saker" : $"{it.At.Home}/saker/{update.Id}");
     }
 
     private async Task<DeskResponse> Restore(DeskRequest it, UpdateView update, CancellationToken cancellation)
     {
         var restored = await grains.Update(update.Id).Restore(it.Command(), cancellation);
-        return restored.Succeeded ? DeskResponse.To($"{it.At.Home}/saker/{update.Id}") : await Removed(it.With(restored.Refusal), update, cancellation);
+        return restored.Succeeded
+            ? DeskResponse.To($"{it.At.Home}/saker/{update.Id}")
+            : await Removed(it.With(restored.Refusal), update, cancellation);
     }
 
     /// <summary>
@@ -139,7 +161,9 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         UpdateDraft copy = new(it.Organisation, new([], [], [], []), Invite: []) { CopyOf = update.Id };
         var id = it.Made<UpdateId>("upd");
         var drafted = await grains.Update(id).Draft(it.Command(), copy, cancellation);
-        return drafted.Succeeded ? DeskResponse.To($"{it.At.Home}/saker/{id}", "lagret") : await Removed(it.With(drafted.Refusal), update, cancellation);
+        return drafted.Succeeded
+            ? DeskResponse.To($"{it.At.Home}/saker/{id}", "lagret")
+            : await Removed(it.With(drafted.Refusal), update, cancellation);
     }
 
     private async Task<DeskResponse> Removed(DeskRequest it, UpdateView update, CancellationToken cancellation)
@@ -149,7 +173,10 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
             return await renderer.Desk<AnnouncementPage>(it.At, announcement);
         }
 
-        var deleted = update.State == UpdateState.Deleted ? (await grains.Update(update.Id).GetDeleted(it.By, cancellation)).Value : null;
+        var deleted =
+            update.State == UpdateState.Deleted
+                ? (await grains.Update(update.Id).GetDeleted(it.By, cancellation)).Value
+                : null;
         return await renderer.Desk<RemovedItemPage>(it.At, new RemovedItemModel(update, deleted?.ErasedAt));
     }
 
@@ -162,7 +189,8 @@ internal sealed class RemovalPages(IGrainFactory grains, PageRenderer renderer) 
         }
 
         var found = await grains.Update(id).Get(it.By, cancellation);
-        var update = found is { Succeeded: false, Refusal.Kind: RefusalKind.Gone } ? (await grains.Update(id).GetDeleted(it.By, cancellation)).Value?.Update
+        var update = found is { Succeeded: false, Refusal.Kind: RefusalKind.Gone }
+            ? (await grains.Update(id).GetDeleted(it.By, cancellation)).Value?.Update
             : found.Value;
         return update?.Owner == it.Organisation && update.State != UpdateState.Merged ? update : null;
     }

@@ -13,7 +13,8 @@ internal static class UnchangedTranslations
     /// <summary>Adds their languages to the address of that page. The original is the first text.</summary>
     public static string AddTo(string address, ImmutableArray<UpdateText> before, ImmutableArray<UpdateText> after)
     {
-        var isChanged = before is [var original, ..] && after.Any(it => it.Language == original.Language && it != original);
+        var isChanged =
+            before is [var original, ..] && after.Any(it => it.Language == original.Language && it != original);
         var unchanged = isChanged ? after.Intersect(before) : [];
         return unchanged.Aggregate(address, (url, text) => QueryHelpers.AddQueryString(url, Parameter, text.Language));
     }

@@ -13,12 +13,20 @@ internal sealed class UpdateAddresses(IGrainFactory grains)
 
     /// <summary>The update; null if the text is no such URL.</summary>
     public async Task<UpdateId?> Find(string typed, CancellationToken cancellation) =>
-        IdIn(typed) ?? (AddressOf(typed) is { } address
-            && await grains.PageQueries.MovedTo(PathOf(address), address.IdnHost, false, cancellation) is { } there ? IdIn(there) : null);
+        IdIn(typed)
+        ?? (
+            AddressOf(typed) is { } address
+            && await grains.PageQueries.MovedTo(PathOf(address), address.IdnHost, false, cancellation) is { } there
+                ? IdIn(there)
+                : null
+        );
 
     /// <summary>The id at the end of a part of the URL, because links are shared with parameters behind it.</summary>
     private static UpdateId? IdIn(string address) =>
-        address.Split(separators).Select(part => SiteLinks.IdIn<UpdateId>(part, "upd")).FirstOrDefault(id => id is not null);
+        address
+            .Split(separators)
+            .Select(part => SiteLinks.IdIn<UpdateId>(part, "upd"))
+            .FirstOrDefault(id => id is not null);
 
     /// <summary>The path on an earlier website, as <c>MovedTo</c> expects it.</summary>
     private static string PathOf(Uri address) =>
@@ -28,6 +36,13 @@ internal sealed class UpdateAddresses(IGrainFactory grains)
     /// <summary>The URL, also without its beginning; null for plain words.</summary>
     private static Uri? AddressOf(string typed) =>
         !typed.Contains('/', StringComparison.Ordinal) || typed.Any(char.IsWhiteSpace) ? null
-        : !Uri.TryCreate(typed.StartsWith('/') ? $"https://site{typed}" : typed.Contains("://", StringComparison.Ordinal) ? typed : $"https://{typed}",
-            UriKind.Absolute, out var address) ? null : address;
+        : !Uri.TryCreate(
+            typed.StartsWith('/') ? $"https://site{typed}"
+                : typed.Contains("://", StringComparison.Ordinal) ? typed
+                : $"https://{typed}",
+            UriKind.Absolute,
+            out var address
+        )
+            ? null
+        : address;
 }

@@ -14,7 +14,8 @@ namespace NetworkBackend.Web.Desk.Updates;
 internal static class UpdateForm
 {
     /// <summary>What the writer says about a change to something that other centres have their names on.</summary>
-    public const string Correction = "retting", NewContent = "nytt";
+    public const string Correction = "retting",
+        NewContent = "nytt";
 
     /// <summary>The box that keeps an update within its networks.</summary>
     public const string MembersOnly = "bare-medlemmer";
@@ -27,14 +28,21 @@ internal static class UpdateForm
     /// <param name="networks">The networks that the organisation is a member of.</param>
     public static Form<UpdateContent> Of(DeskRequest typed, UpdateView? saved, NetworkChoice networks)
     {
-        var (content, words, isOut) = (saved?.Content ?? new([], [], [], []), typed.At.Words, saved?.State == UpdateState.Published);
+        var (content, words, isOut) = (
+            saved?.Content ?? new([], [], [], []),
+            typed.At.Words,
+            saved?.State == UpdateState.Published
+        );
         Form<UpdateContent> form = new(content)
         {
             Version = saved?.Version ?? 0,
             Stream = ("update", $"{saved?.Id}"),
-            History = isOut ? new(DraftVersions.Name, $"{saved?.Id}", DraftVersions.Published) : new(DraftVersions.Name, $"{saved?.Id}"),
+            History = isOut
+                ? new(DraftVersions.Name, $"{saved?.Id}", DraftVersions.Published)
+                : new(DraftVersions.Name, $"{saved?.Id}"),
             IsPublic = isOut || saved?.PublishAt is not null,
-            Publishes = it => !OnlyShows(it) && (isOut || PublicationIn(it, saved) is { IsNow: true } or { At: not null }),
+            Publishes = it =>
+                !OnlyShows(it) && (isOut || PublicationIn(it, saved) is { IsNow: true } or { At: not null }),
             Files = content.Files,
         };
         if (saved is not null && !typed.Has(FormMerge.Base) && !typed.Has(form.VersionName))
@@ -42,21 +50,45 @@ internal static class UpdateForm
             form.LegacyBase = field => LegacyUpdateForm.BaseOf(field, form, typed);
         }
 
-        var added = AllLanguages.Where(it => typed.Has($"tittel-{it}") || typed.Has($"tekst-{it}") || typed.Text("sprak") == it);
+        var added = AllLanguages.Where(it =>
+            typed.Has($"tittel-{it}") || typed.Has($"tekst-{it}") || typed.Text("sprak") == it
+        );
         UpdateText[] texts =
-            [.. content.Texts.DefaultIfEmpty(Blank(typed.At.LanguageOfNewText)).UnionBy(added.Select(Blank), it => it.Language)];
+        [
+            .. content
+                .Texts.DefaultIfEmpty(Blank(typed.At.LanguageOfNewText))
+                .UnionBy(added.Select(Blank), it => it.Language),
+        ];
         var membersOnly = Field.Checkbox(words.OnlyForMembers, MembersOnly, content.Audience == Audience.Members);
-        var hasFixedAudience = isOut || saved?.Centres.Any(it => it.Consent is ConsentState.Invited or ConsentState.Accepted) is true;
-        return form
-            .AddEach(texts.SelectMany(it => FieldsOf(it, words, isOnly: texts.Length == 1)), (it, request) => it with { Texts = TextsIn(request, texts, form) })
+        var hasFixedAudience =
+            isOut || saved?.Centres.Any(it => it.Consent is ConsentState.Invited or ConsentState.Accepted) is true;
+        return form.AddEach(texts.SelectMany(it => FieldsOf(it, words, isOnly: texts.Length == 1)), (it, request) =>
+                it with
+                {
+                    Texts = TextsIn(request, texts, form),
+                }
+            )
             .Folded(words.LanguagesAndMore)
             .Text(UpdateContentFields.Byline, words.Byline, "skrevet-av")
             .Tags(UpdateContentFields.Tags, words)
             .Topics(typed.At, content.Topics, (it, topics) => it with { Topics = topics })
-            .Add(Field.Checkboxes(words.ForNetworks, NetworkChoice.Name, networks.Options, Ids(content)) with { Fold = Form.Unplaced },
-                (it, request) => it with { Networks = [.. Ticked(request, form["nettverk"], Ids(it)).Select(id => new NetworkId(id))] })
-            .Add(hasFixedAudience ? null : membersOnly with { Fold = Form.Unplaced },
-                (it, request) => it with { Audience = request.Has(MembersOnly) ? Audience.Members : Audience.Public })
+            .Add(
+                Field.Checkboxes(words.ForNetworks, NetworkChoice.Name, networks.Options, Ids(content)) with
+                {
+                    Fold = Form.Unplaced,
+                },
+                (it, request) =>
+                    it with
+                    {
+                        Networks = [.. Ticked(request, form["nettverk"], Ids(it)).Select(id => new NetworkId(id))],
+                    }
+            )
+            .Add(hasFixedAudience ? null : membersOnly with { Fold = Form.Unplaced }, (it, request) =>
+                it with
+                {
+                    Audience = request.Has(MembersOnly) ? Audience.Members : Audience.Public,
+                }
+            )
             .Add(isOut ? null : Field.DateTime(words.PublishLater, "nar", saved?.PublishAt))
             .Original(saved, words)
             .Folded(words.IsMaterial)
@@ -69,29 +101,52 @@ internal static class UpdateForm
 
     public static IEnumerable<Field> FieldsOf(UpdateText text, DeskWords words, bool isOnly)
     {
-        var (language, suffix) = (text.Language, isOnly && !words.IsEnglish ? "" : $" ({words.NameOfLanguage(text.Language)})");
+        var (language, suffix) = (
+            text.Language,
+            isOnly && !words.IsEnglish ? "" : $" ({words.NameOfLanguage(text.Language)})"
+        );
         var title = Field.For(UpdateTextFields.Title, words.Title + suffix, $"tittel-{language}", text.Title);
         var body = Field.For(UpdateTextFields.Body, words.Text + suffix, $"tekst-{language}", text.Body);
-        return [title with { IsRequired = isOnly, Language = language }, body with { Type = InputType.Editor, Language = language }];
+        return
+        [
+            title with
+            {
+                IsRequired = isOnly,
+                Language = language,
+            },
+            body with
+            {
+                Type = InputType.Editor,
+                Language = language,
+            },
+        ];
     }
 
     /// <summary>True for the buttons that save nothing: the preview, another language, and moving a picture.</summary>
-    public static bool OnlyShows(DeskRequest request) => request.Button == "vis" || request.Has("sprak") || request.Has(PictureOrder.Move);
+    public static bool OnlyShows(DeskRequest request) =>
+        request.Button == "vis" || request.Has("sprak") || request.Has(PictureOrder.Move);
 
     /// <summary>When the form publishes; null to leave that as it is. A plan stays when something is corrected, unless its time is removed.</summary>
-    public static Publication? PublicationIn(DeskRequest request, UpdateView? saved) => (request.Button, request.Time("nar")) switch
-    {
-        ("publiser", { } time) => new(time),
-        ("publiser" or "na", _) => Publication.Now,
-        _ when saved?.PublishAt is null => null,
-        (not "uten", { } time) => new(time),
-        _ => Publication.Unscheduled,
-    };
+    public static Publication? PublicationIn(DeskRequest request, UpdateView? saved) =>
+        (request.Button, request.Time("nar")) switch
+        {
+            ("publiser", { } time) => new(time),
+            ("publiser" or "na", _) => Publication.Now,
+            _ when saved?.PublishAt is null => null,
+            (not "uten", { } time) => new(time),
+            _ => Publication.Unscheduled,
+        };
 
     /// <summary>A language without title and text is none.</summary>
     private static ImmutableArray<UpdateText> TextsIn(DeskRequest request, UpdateText[] texts, Form form)
     {
-        var typed = texts.Select(it => it with { Title = Read($"tittel-{it.Language}"), Body = Read($"tekst-{it.Language}") });
+        var typed = texts.Select(it =>
+            it with
+            {
+                Title = Read($"tittel-{it.Language}"),
+                Body = Read($"tekst-{it.Language}"),
+            }
+        );
         return [.. typed.Where(it => it.Title.Length + it.Body.Length > 0)];
 
         string Read(string name) => form[name].IsChangedIn(request) ? form[name].Read(request) : form[name].Shown;

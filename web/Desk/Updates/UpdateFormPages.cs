@@ -24,8 +24,12 @@ namespace NetworkBackend.Web.Desk.Updates;
 /// <param name="Unattended">The centres for which nobody can answer at the desk.</param>
 /// <param name="Preview">What was typed, to show it as it will look; else null.</param>
 public sealed record UpdateFormModel(
-    UpdateId Id, UpdateView? Saved, Form<UpdateContent> Form, ImmutableArray<OrganisationId> Unattended, UpdateContent? Preview = null)
-    : IFormModel<UpdateContent>
+    UpdateId Id,
+    UpdateView? Saved,
+    Form<UpdateContent> Form,
+    ImmutableArray<OrganisationId> Unattended,
+    UpdateContent? Preview = null
+) : IFormModel<UpdateContent>
 {
     public required GalleryForm Gallery { get; init; }
 
@@ -49,12 +53,15 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     private const string Asked = "spurt";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("newItem", "GET", "/desk/{organisation}/saker/ny", Role.Editor, Begin),
-        new("itemPage", "GET", "/desk/{organisation}/saker/{id}", Role.Reader, With<UpdateId>(Show)),
-        new("saveItem", "POST", "/desk/{organisation}/saker/{id}", Role.Editor, Save)
-            { Buttons = ["publiser", "na", "uten", "vis"], TakesFiles = true },
-    ];
+        [
+            new("newItem", "GET", "/desk/{organisation}/saker/ny", Role.Editor, Begin),
+            new("itemPage", "GET", "/desk/{organisation}/saker/{id}", Role.Reader, With<UpdateId>(Show)),
+            new("saveItem", "POST", "/desk/{organisation}/saker/{id}", Role.Editor, Save)
+            {
+                Buttons = ["publiser", "na", "uten", "vis"],
+                TakesFiles = true,
+            },
+        ];
 
     /// <summary>Redirects to a new id, under which the input is kept until it is saved.</summary>
     private async Task<DeskResponse> Begin(DeskRequest request, CancellationToken cancellation)
@@ -77,7 +84,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return await renderer.Desk<AnnouncementPage>(it.At, announcement);
         }
 
-        if (found.Refusal?.Code == "update.deleted" || (found.Value is { State: UpdateState.Withdrawn } gone && gone.Owner == it.Organisation))
+        if (
+            found.Refusal?.Code == "update.deleted"
+            || (found.Value is { State: UpdateState.Withdrawn } gone && gone.Owner == it.Organisation)
+        )
         {
             return DeskResponse.To($"{it.At.Home}/saker/{id}/fjernet");
         }
@@ -87,9 +97,14 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return DeskResponse.To($"{it.At.Home}/saker");
         }
 
-        if (found.Succeeded && (found.Value.Owner != it.Organisation || !it.At.MayEdit || found.Value.State == UpdateState.Merged))
+        if (
+            found.Succeeded
+            && (found.Value.Owner != it.Organisation || !it.At.MayEdit || found.Value.State == UpdateState.Merged)
+        )
         {
-            return found.Value.Content.Texts.IsEmpty ? DeskResponse.To($"{it.At.Home}/saker") : await Shown(it, found.Value, cancellation);
+            return found.Value.Content.Texts.IsEmpty
+                ? DeskResponse.To($"{it.At.Home}/saker")
+                : await Shown(it, found.Value, cancellation);
         }
 
         await MarkRead(it, found.Value, cancellation);
@@ -119,10 +134,17 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     {
         var words = it.At.Words;
         ImmutableArray<OrganisationId> asked =
-            [.. (item?.Centres ?? []).Where(centre => centre.Consent == ConsentState.Invited).Select(centre => centre.Id)];
+        [
+            .. (item?.Centres ?? [])
+                .Where(centre => centre.Consent == ConsentState.Invited)
+                .Select(centre => centre.Id),
+        ];
         return it.Query.ContainsKey(InvitationPages.TakenBack) ? it.At with { Done = words.QuestionTakenBack }
             : it.At.Done is { } done && it.Query.ContainsKey(Asked) && !asked.IsEmpty
-                ? it.At with { Done = $"{done} {words.AreAsked(it.At.Site.Together(asked), asked.Length)}" }
+                ? it.At with
+                {
+                    Done = $"{done} {words.AreAsked(it.At.Site.Together(asked), asked.Length)}",
+                }
             : it.At;
     }
 
@@ -146,8 +168,14 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
         var saved = (await grains.Update(id).Get(request.By, cancellation)).Value;
         var open = await grains.NetworkQueries.OpenToNews(request.Organisation, cancellation);
         var networks = await NetworkChoice.Among(request, open, saved?.Content.Networks, cancellation);
-        var gallery = await GalleryForm.Load(request, $"{request.Path}#{id}", saved?.Content.Pictures ?? [], cancellation);
-        var form = UpdateForm.Of(await UnsavedForms.WithText(request, $"{request.Path}#{id}"), saved, networks)
+        var gallery = await GalleryForm.Load(
+            request,
+            $"{request.Path}#{id}",
+            saved?.Content.Pictures ?? [],
+            cancellation
+        );
+        var form = UpdateForm
+            .Of(await UnsavedForms.WithText(request, $"{request.Path}#{id}"), saved, networks)
             .AddEach(gallery.Fields);
         ImmutableArray<OrganisationId> named = [.. saved?.Centres.Select(it => it.Id) ?? []];
         return new(id, saved, form, await grains.UpdateQueries.Unattended(named, cancellation))
@@ -160,11 +188,21 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
 
     private async Task<Outcome<DeskResponse>> Write(Edit edit, UpdateFormModel model, CancellationToken cancellation)
     {
-        var (request, update, publishes) = (edit.Request, grains.Update(model.Id), edit.Request.Button is "publiser" or "na");
+        var (request, update, publishes) = (
+            edit.Request,
+            grains.Update(model.Id),
+            edit.Request.Button is "publiser" or "na"
+        );
         var content = model.Form.Bind(request).WithPictures(model.Gallery.Pictures(edit)) with { Files = edit.Files };
         if (UpdateForm.OnlyShows(request))
         {
-            return await renderer.Desk<UpdateFormPage>(request.At, model with { Preview = request.Button == "vis" ? content : null });
+            return await renderer.Desk<UpdateFormPage>(
+                request.At,
+                model with
+                {
+                    Preview = request.Button == "vis" ? content : null,
+                }
+            );
         }
 
         if (request.At.Conflicts.IsEmpty && model.Gallery.Undescribed(edit) is { } undescribed)
@@ -172,33 +210,62 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             return undescribed;
         }
 
-        var change = ChangeIn(request, content, model.Saved) with { AltTexts = model.Gallery.AltTexts(edit), RequiresBody = publishes };
+        var change = ChangeIn(request, content, model.Saved) with
+        {
+            AltTexts = model.Gallery.AltTexts(edit),
+            RequiresBody = publishes,
+        };
         var invited = change.InviteMembers.AddRange(change.Invite ?? []);
         if (content.Audience == Audience.Public && model.Networks.ForJoint(request, invited) is { } national)
         {
             content = content with { Networks = [.. content.Networks.Union([national])] };
         }
 
-        UpdateDraft draft = new(request.Organisation, content with { Files = [] }, change.Invite ?? [], PublishAt: change.Then?.At)
+        UpdateDraft draft = new(
+            request.Organisation,
+            content with
+            {
+                Files = [],
+            },
+            change.Invite ?? [],
+            PublishAt: change.Then?.At
+        )
         {
-            Publish = change.Then is { IsNow: true }, Files = change.Files ?? [],
-            InviteMembers = change.InviteMembers, AltTexts = change.AltTexts, RequiresBody = publishes,
+            Publish = change.Then is { IsNow: true },
+            Files = change.Files ?? [],
+            InviteMembers = change.InviteMembers,
+            AltTexts = change.AltTexts,
+            RequiresBody = publishes,
         };
-        var saved = request.Text("nar").Length > 0 && request.Time("nar") is null ? DeskWords.Unreadable(request.At.Words.GiveTime)
-            : await (model.Saved is null ? update.Draft(request.Command(), draft, cancellation) : update.Revise(edit.Command, change, cancellation));
-        var address = !invited.IsEmpty || request.Text("endring") == UpdateForm.NewContent ? $"{request.Path}?{Asked}=ja" : request.Path;
+        var saved =
+            request.Text("nar").Length > 0 && request.Time("nar") is null
+                ? DeskWords.Unreadable(request.At.Words.GiveTime)
+                : await (
+                    model.Saved is null
+                        ? update.Draft(request.Command(), draft, cancellation)
+                        : update.Revise(edit.Command, change, cancellation)
+                );
+        var address =
+            !invited.IsEmpty || request.Text("endring") == UpdateForm.NewContent
+                ? $"{request.Path}?{Asked}=ja"
+                : request.Path;
         address = UnchangedTranslations.AddTo(address, model.Saved?.Content.Texts ?? [], content.Texts);
         if (saved.Succeeded)
         {
             await model.Gallery.EraseDiscarded(edit, cancellation);
         }
 
-        return saved.Select(it => DeskResponse.To(address, it switch
-        {
-            { PublishAt: not null } => "planlagt",
-            _ when publishes => "publisert",
-            _ => request.Text("nar").Length > 0 ? "ikke-planlagt" : "lagret",
-        }));
+        return saved.Select(it =>
+            DeskResponse.To(
+                address,
+                it switch
+                {
+                    { PublishAt: not null } => "planlagt",
+                    _ when publishes => "publisert",
+                    _ => request.Text("nar").Length > 0 ? "ikke-planlagt" : "lagret",
+                }
+            )
+        );
     }
 
     /// <summary>What differs from the stored update. The rest is left out, so that it is not checked again.</summary>
@@ -206,7 +273,13 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
     {
         var stored = saved?.Content ?? new([], [], [], []);
         var asked = request.Centres("spor").Except([request.Organisation, .. saved?.Centres.Select(it => it.Id) ?? []]);
-        return new(Changed(it => it.Texts), Changed(it => it.Topics), Changed(it => it.Tags), Changed(it => it.Networks), asked.Any() ? [.. asked] : null)
+        return new(
+            Changed(it => it.Texts),
+            Changed(it => it.Topics),
+            Changed(it => it.Tags),
+            Changed(it => it.Networks),
+            asked.Any() ? [.. asked] : null
+        )
         {
             Pictures = Changed(it => it.Pictures),
             Byline = typed.Byline == stored.Byline ? null : typed.Byline ?? "",
@@ -217,7 +290,10 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             HasNoOriginalDate = typed.OriginalDate is null,
             Material = typed.Material == stored.Material ? null : typed.Material,
             IsNoMaterial = typed.Material is null && stored.Material is not null,
-            Kind = request.Text("endring") == UpdateForm.Correction ? UpdateChangeKind.Correction : UpdateChangeKind.NewContent,
+            Kind =
+                request.Text("endring") == UpdateForm.Correction
+                    ? UpdateChangeKind.Correction
+                    : UpdateChangeKind.NewContent,
             IsKindUndecided = !request.Has("endring"),
             Then = UpdateForm.PublicationIn(request, saved),
             ErasesEarlier = request.ErasesEarlier,
@@ -225,16 +301,25 @@ internal sealed class UpdateFormPages(IGrainFactory grains, PageRenderer rendere
             Audience = typed.Audience == stored.Audience ? null : typed.Audience,
         };
 
-        ImmutableArray<T>? Changed<T>(Func<UpdateContent, IEnumerable<T>> part) => part(typed).SequenceEqual(part(stored)) ? null : [.. part(typed)];
+        ImmutableArray<T>? Changed<T>(Func<UpdateContent, IEnumerable<T>> part) =>
+            part(typed).SequenceEqual(part(stored)) ? null : [.. part(typed)];
     }
 
     private async Task<DeskResponse> Shown(DeskRequest request, UpdateView update, CancellationToken cancellation)
     {
         await MarkRead(request, update, cancellation);
-        var (grain, hasChanged) = (grains.Update(update.Id), update.Unconfirmed.Any(it => it.Centre == request.Organisation));
-        var accepted = hasChanged ? (await grain.AcceptedBy(request.By, request.Organisation, cancellation)).Value : null;
-        var changes = await Task.WhenAll((await grain.ChangesFor(request.By, request.Organisation, cancellation)).OrEmpty()
-            .Select(async it => it with { Runs = await grains.VersionQueries.AsRead(it.Runs, cancellation) }));
+        var (grain, hasChanged) = (
+            grains.Update(update.Id),
+            update.Unconfirmed.Any(it => it.Centre == request.Organisation)
+        );
+        var accepted = hasChanged
+            ? (await grain.AcceptedBy(request.By, request.Organisation, cancellation)).Value
+            : null;
+        var changes = await Task.WhenAll(
+            (await grain.ChangesFor(request.By, request.Organisation, cancellation))
+                .OrEmpty()
+                .Select(async it => it with { Runs = await grains.VersionQueries.AsRead(it.Runs, cancellation) })
+        );
         var overtaken = request.Query.ContainsKey(InvitationPages.Overtaken) ? request.At.Words.HasNewContent : null;
         InvitationModel model = new(update, accepted, [.. changes], await AnnouncementIn(request, cancellation));
         return await renderer.Desk<InvitationPage>(request.At.With(overtaken), model);

@@ -13,16 +13,21 @@ internal sealed class Authors(IGrainFactory grains)
     /// <summary>The names of the caller's colleagues.</summary>
     public async Task<ImmutableDictionary<PersonId, string>> Of(DeskRequest it, CancellationToken cancellation)
     {
-        var staff = it.At.Organisation is { } own ? (await grains.PersonQueries.Staff(it.By, own, null, Most, cancellation)).Value : [];
-        return (staff.IsDefault ? [] : staff).Where(one => one.Details?.Name is { Length: > 0 })
+        var staff = it.At.Organisation is { } own
+            ? (await grains.PersonQueries.Staff(it.By, own, null, Most, cancellation)).Value
+            : [];
+        return (staff.IsDefault ? [] : staff)
+            .Where(one => one.Details?.Name is { Length: > 0 })
             .ToImmutableDictionary(one => one.Person, one => one.Details!.Name);
     }
 
     /// <summary>The name of an author; null for the operator and for programs.</summary>
     public static string? NameOf(Authorship author, ImmutableDictionary<PersonId, string> colleagues, DeskContext at) =>
         author.Person is { } person && colleagues.TryGetValue(person, out var name) ? name
-            : author.Organisation is { } organisation ? at.Site.NameOf(organisation) : null;
+        : author.Organisation is { } organisation ? at.Site.NameOf(organisation)
+        : null;
 
     /// <summary>True for what the caller wrote, perhaps in another tab.</summary>
-    public static bool IsOwn(Authorship author, DeskContext at) => author.Person is { } person && person == at.By.Person;
+    public static bool IsOwn(Authorship author, DeskContext at) =>
+        author.Person is { } person && person == at.By.Person;
 }

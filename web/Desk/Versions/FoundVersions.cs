@@ -7,14 +7,27 @@ namespace NetworkBackend.Web.Desk.Versions;
 internal static class FoundVersions
 {
     /// <summary>The first of the returned versions; null if there is none, or if the caller may not see them.</summary>
-    public static T? First<T>(this Outcome<ImmutableArray<T>> found) where T : class => found.Succeeded ? found.Value.FirstOrDefault() : null;
+    public static T? First<T>(this Outcome<ImmutableArray<T>> found)
+        where T : class => found.Succeeded ? found.Value.FirstOrDefault() : null;
 
     /// <summary>The returned list; empty if the caller may not see it.</summary>
-    public static ImmutableArray<T> OrEmpty<T>(this Outcome<ImmutableArray<T>> found) => found.Succeeded ? found.Value : [];
+    public static ImmutableArray<T> OrEmpty<T>(this Outcome<ImmutableArray<T>> found) =>
+        found.Succeeded ? found.Value : [];
 
     /// <summary>Finds the versions of something, for a caller who may write it.</summary>
     public static async Task<VersionedText?> Find(
-        this IEnumerable<IWrittenTogether> kinds, DeskRequest request, HistoryKey? key, CancellationToken cancellation) =>
-        key is null || kinds.FirstOrDefault(it => it.Kind == key.Kind) is not { } kind ? null
-            : await kind.Find(request with { Values = new Dictionary<string, string> { ["id"] = key.Id, ["del"] = key.Part } }, cancellation);
+        this IEnumerable<IWrittenTogether> kinds,
+        DeskRequest request,
+        HistoryKey? key,
+        CancellationToken cancellation
+    ) =>
+        key is null || kinds.FirstOrDefault(it => it.Kind == key.Kind) is not { } kind
+            ? null
+            : await kind.Find(
+                request with
+                {
+                    Values = new Dictionary<string, string> { ["id"] = key.Id, ["del"] = key.Part },
+                },
+                cancellation
+            );
 }

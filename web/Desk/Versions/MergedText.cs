@@ -9,13 +9,22 @@ namespace NetworkBackend.Web.Desk.Versions;
 /// <param name="Mine">The same with the caller's paragraphs alone.</param>
 /// <param name="Theirs">The same with the other's paragraphs alone.</param>
 /// <param name="Places">Those paragraphs.</param>
-internal sealed record MergedText(string Both, string Mine, string Theirs, ImmutableArray<(string Mine, string Theirs)> Places)
+internal sealed record MergedText(
+    string Both,
+    string Mine,
+    string Theirs,
+    ImmutableArray<(string Mine, string Theirs)> Places
+)
 {
     /// <summary>Merges a comparison. Words of two people in one sentence make no sense, so a conflict has whole paragraphs, as each wrote them.</summary>
     public static MergedText Of(ImmutableArray<DifferencePart> parts)
     {
-        StringBuilder both = new(), allMine = new(), allTheirs = new();
-        StringBuilder merged = new(), mine = new(), theirs = new();
+        StringBuilder both = new(),
+            allMine = new(),
+            allTheirs = new();
+        StringBuilder merged = new(),
+            mine = new(),
+            theirs = new();
         var isConflict = false;
         var places = ImmutableArray.CreateBuilder<(string, string)>();
         foreach (var part in parts)
@@ -23,7 +32,10 @@ internal sealed record MergedText(string Both, string Mine, string Theirs, Immut
             var rest = part;
 
             // A paragraph ends where both texts have the same line end.
-            while (rest.Kind is DifferenceKind.Unchanged or DifferenceKind.Same && rest.Yours.IndexOf('\n', StringComparison.Ordinal) is >= 0 and var end)
+            while (
+                rest.Kind is DifferenceKind.Unchanged or DifferenceKind.Same
+                && rest.Yours.IndexOf('\n', StringComparison.Ordinal) is >= 0 and var end
+            )
             {
                 Add(rest.Yours[..end], rest.Yours[..end], rest.Yours[..end]);
                 Finish("\n");
@@ -50,7 +62,10 @@ internal sealed record MergedText(string Both, string Mine, string Theirs, Immut
             if (isConflict)
             {
                 places.Add((one.Trim(), other.Trim()));
-                text = one.Trim().Length == 0 ? other : other.Trim().Length == 0 ? one : $"{one.TrimEnd()}\n\n{other.TrimStart()}";
+                text =
+                    one.Trim().Length == 0 ? other
+                    : other.Trim().Length == 0 ? one
+                    : $"{one.TrimEnd()}\n\n{other.TrimStart()}";
             }
 
             both.Append(text).Append(end);

@@ -13,17 +13,25 @@ internal static partial class ReadableChanges
     extension(IVersionQueries queries)
     {
         /// <summary>Returns the changes without the marks of Markdown. If only these changed, they stay.</summary>
-        public Task<ImmutableArray<DifferenceRun>> AsRead(ImmutableArray<DifferenceRun> changes, CancellationToken cancellation) =>
-            queries.CompareAsRead(Without(RunKind.Added, changes), Without(RunKind.Removed, changes), cancellation);
+        public Task<ImmutableArray<DifferenceRun>> AsRead(
+            ImmutableArray<DifferenceRun> changes,
+            CancellationToken cancellation
+        ) => queries.CompareAsRead(Without(RunKind.Added, changes), Without(RunKind.Removed, changes), cancellation);
 
         /// <summary>The same for two texts.</summary>
-        public Task<ImmutableArray<DifferenceRun>> CompareAsRead(string before, string after, CancellationToken cancellation) =>
+        public Task<ImmutableArray<DifferenceRun>> CompareAsRead(
+            string before,
+            string after,
+            CancellationToken cancellation
+        ) =>
             (Lines(before), Lines(after)) is var (was, now) && was != now
-                ? queries.Compare(was, now, cancellation) : queries.Compare(before, after, cancellation);
+                ? queries.Compare(was, now, cancellation)
+                : queries.Compare(before, after, cancellation);
     }
 
     /// <summary>The plain text. A row of a table is one line, because a changed figure means nothing without its row.</summary>
-    public static string Lines(string markdown) => PlainTextRenderer.Of(CellBorder().Replace(HtmlSanitizer.OfMarkdown(markdown), " | "));
+    public static string Lines(string markdown) =>
+        PlainTextRenderer.Of(CellBorder().Replace(HtmlSanitizer.OfMarkdown(markdown), " | "));
 
     private static string Without(RunKind kind, ImmutableArray<DifferenceRun> changes) =>
         string.Concat(changes.Where(it => it.Kind != kind).Select(it => it.Text));

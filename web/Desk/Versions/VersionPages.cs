@@ -21,7 +21,14 @@ public sealed record NamedVersion(VersionInList Version, string? Author);
 /// <param name="Now">The number of the current version.</param>
 /// <param name="Versions">The versions, newest first.</param>
 /// <param name="Older">The number before which the next page begins; null on the last.</param>
-public sealed record VersionListModel(string Title, string Address, string Here, long Now, ImmutableArray<NamedVersion> Versions, long? Older);
+public sealed record VersionListModel(
+    string Title,
+    string Address,
+    string Here,
+    long Now,
+    ImmutableArray<NamedVersion> Versions,
+    long? Older
+);
 
 /// <summary>The model of one version.</summary>
 /// <param name="Title">The title of what was written.</param>
@@ -31,10 +38,17 @@ public sealed record VersionListModel(string Title, string Address, string Here,
 /// <param name="Changes">Its fields, each with what changed since the version before.</param>
 /// <param name="MayTakeBack">True if it can become the current one again.</param>
 public sealed record VersionModel(
-    string Title, string Here, long Now, NamedVersion Version, ImmutableArray<(string Label, ImmutableArray<DifferenceRun> Runs)> Changes, bool MayTakeBack);
+    string Title,
+    string Here,
+    long Now,
+    NamedVersion Version,
+    ImmutableArray<(string Label, ImmutableArray<DifferenceRun> Runs)> Changes,
+    bool MayTakeBack
+);
 
 /// <summary>Shows the earlier versions of what several people write, and takes one back. Only for those who may write it.</summary>
-internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFactory grains, PageRenderer renderer) : IDeskSection
+internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFactory grains, PageRenderer renderer)
+    : IDeskSection
 {
     private const string Route = "/desk/{organisation}/versjoner/{slag}/{id}/{del}";
     private const int AtOnce = 50;
@@ -49,10 +63,24 @@ internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFa
 
     private async Task<DeskResponse> List(DeskRequest request, VersionedText text, CancellationToken cancellation)
     {
-        var before = long.TryParse(request.Query["for"], NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : long.MaxValue;
+        var before = long.TryParse(
+            request.Query["for"],
+            NumberStyles.None,
+            CultureInfo.InvariantCulture,
+            out var number
+        )
+            ? number
+            : long.MaxValue;
         var found = await Named(request, [.. await text.Before(before, AtOnce + 1)], cancellation);
         long? older = found.Length > AtOnce ? found[AtOnce - 1].Version.Number : null;
-        VersionListModel list = new(text.Title, text.Address, KeyIn(request).AddressAt(request.At), text.Now, [.. found.Take(AtOnce)], older);
+        VersionListModel list = new(
+            text.Title,
+            text.Address,
+            KeyIn(request).AddressAt(request.At),
+            text.Now,
+            [.. found.Take(AtOnce)],
+            older
+        );
         return await renderer.Desk<VersionListPage>(request.At, list);
     }
 
@@ -72,34 +100,63 @@ internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFa
         {
             // Without a text before it, nothing of it is marked as new.
             var old = before?.Fields.FirstOrDefault(it => it.Name == field.Name)?.Shown ?? field.Shown;
-            changes.Add((field.Label, old == field.Shown ? [new(RunKind.Kept, field.Shown)]
-                : await grains.VersionQueries.CompareAsRead(old, field.Shown, cancellation)));
+            changes.Add(
+                (
+                    field.Label,
+                    old == field.Shown
+                        ? [new(RunKind.Kept, field.Shown)]
+                        : await grains.VersionQueries.CompareAsRead(old, field.Shown, cancellation)
+                )
+            );
         }
 
         var mayTakeBack = text.IsOpen && number != text.Now && !fields.IsEmpty;
-        VersionModel model = new(text.Title, KeyIn(request).AddressAt(request.At), text.Now, found[0], [.. changes], mayTakeBack);
+        VersionModel model = new(
+            text.Title,
+            KeyIn(request).AddressAt(request.At),
+            text.Now,
+            found[0],
+            [.. changes],
+            mayTakeBack
+        );
         return await renderer.Desk<VersionPage>(request.At, model);
     }
 
     private async Task<DeskResponse> TakeBack(DeskRequest request, VersionedText text, CancellationToken cancellation)
     {
-        if (!text.IsOpen || request.NumberInPath("versjon") is not { } number || await text.Read(number) is not { } earlier)
+        if (
+            !text.IsOpen
+            || request.NumberInPath("versjon") is not { } number
+            || await text.Read(number) is not { } earlier
+        )
         {
             return await Show(request, text, cancellation);
         }
 
         // Somebody who has not seen the current text must not replace it. A repeated request gets its first answer all the same.
-        return await earlier.TakeBack(request.Command(), request.Number("versjon") == text.Now ? text.Expected : -1) switch
+        return await earlier.TakeBack(
+            request.Command(),
+            request.Number("versjon") == text.Now ? text.Expected : -1
+        ) switch
         {
             null => DeskResponse.To(text.Address, "lagret"),
-            { Kind: RefusalKind.Stale } => await Show(request.With(request.At.Words.ChangedSinceYouLooked), text, cancellation),
+            { Kind: RefusalKind.Stale } => await Show(
+                request.With(request.At.Words.ChangedSinceYouLooked),
+                text,
+                cancellation
+            ),
             var refusal => await Show(request.With(refusal), text, cancellation),
         };
     }
 
-    private Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation) => kinds.Find(request, KeyIn(request), cancellation);
+    private Task<VersionedText?> Find(DeskRequest request, CancellationToken cancellation) =>
+        kinds.Find(request, KeyIn(request), cancellation);
 
-    private async Task<ImmutableArray<NamedVersion>> Named(DeskRequest it, ImmutableArray<VersionInList> versions, CancellationToken cancellation)
+    private async Task<ImmutableArray<NamedVersion>> Named(
+        DeskRequest it,
+        ImmutableArray<VersionInList> versions,
+        CancellationToken cancellation
+    )
     {
         var colleagues = await new Authors(grains).Of(it, cancellation);
         return [.. versions.Select(one => new NamedVersion(one, Authors.NameOf(one.By, colleagues, it.At)))];
@@ -112,5 +169,7 @@ internal sealed class VersionPages(IEnumerable<IWrittenTogether> kinds, IGrainFa
         it.NumberInPath("versjon") is { } number && await Find(it, cancellation) is { IsPublic: true } text
             ? PublicForm.Of(
                 [.. (await text.Read(text.Now))?.Fields.Select(field => field.Shown) ?? []],
-                (await text.Read(number))?.Fields.Select(field => field.Shown) ?? []) : null;
+                (await text.Read(number))?.Fields.Select(field => field.Shown) ?? []
+            )
+            : null;
 }

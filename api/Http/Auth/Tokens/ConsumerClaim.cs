@@ -14,17 +14,23 @@ internal static class ConsumerClaim
 
     /// <summary>The organisation number, nine digits; null if there is none.</summary>
     public static string? NumberIn(JsonWebToken token) =>
-        token.TryGetPayloadValue<JsonElement>("consumer", out var consumer) && Named(consumer, "identifier") is var inner
-            && (inner ?? consumer) is var identifier
-        && Text(identifier, "authority") == Authority && Text(identifier, "id")?.Split(':') is ["0192" or "9908", { Length: 9 } number]
+        token.TryGetPayloadValue<JsonElement>("consumer", out var consumer)
+        && Named(consumer, "identifier") is var inner
+        && (inner ?? consumer) is var identifier
+        && Text(identifier, "authority") == Authority
+        && Text(identifier, "id")?.Split(':') is ["0192" or "9908", { Length: 9 } number]
         && number.All(char.IsAsciiDigit)
             ? number
             : null;
 
-    private static string? Text(JsonElement from, string name) => Named(from, name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
+    private static string? Text(JsonElement from, string name) =>
+        Named(from, name) is { ValueKind: JsonValueKind.String } value ? value.GetString() : null;
 
     /// <summary>The field with this name; null if there is none, or more than one.</summary>
     private static JsonElement? Named(JsonElement from, string name) =>
         from.ValueKind == JsonValueKind.Object
-            && from.EnumerateObject().Where(it => it.Name.Equals(name, StringComparison.OrdinalIgnoreCase)).ToArray() is [var only] ? only.Value : null;
+        && from.EnumerateObject().Where(it => it.Name.Equals(name, StringComparison.OrdinalIgnoreCase)).ToArray()
+            is [var only]
+            ? only.Value
+            : null;
 }

@@ -8,7 +8,8 @@ namespace NetworkBackend.Api.Http.Auth.Tokens;
 /// The public keys of an issuer. They are fetched again after ten minutes, and for an unknown key id, but at most every thirty seconds. While the issuer is
 /// unreachable, the last keys are used for up to a day.
 /// </summary>
-internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimeProvider clock, ILogger<SigningKeys> log) : IDisposable
+internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimeProvider clock, ILogger<SigningKeys> log)
+    : IDisposable
 {
     internal static readonly TimeSpan Fresh = TimeSpan.FromMinutes(10);
     internal static readonly TimeSpan Stalest = TimeSpan.FromDays(1);
@@ -38,7 +39,8 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
 
     public void Dispose() => asking.Dispose();
 
-    private static ImmutableArray<SecurityKey> Among(Held held, string? kid) => kid is null ? held.Keys : [.. held.Keys.Where(it => it.KeyId == kid)];
+    private static ImmutableArray<SecurityKey> Among(Held held, string? kid) =>
+        kid is null ? held.Keys : [.. held.Keys.Where(it => it.KeyId == kid)];
 
     private async Task AskAgain(DateTimeOffset now, CancellationToken cancellation)
     {
@@ -55,9 +57,16 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
             ending.CancelAfter(timeout);
             held = new(await Ask(ending.Token), now);
         }
-        catch (Exception e) when (
-            e is HttpRequestException or JsonException or KeyNotFoundException or OperationCanceledException or ArgumentException or InvalidOperationException
-                && !cancellation.IsCancellationRequested)
+        catch (Exception e)
+            when (e
+                    is HttpRequestException
+                        or JsonException
+                        or KeyNotFoundException
+                        or OperationCanceledException
+                        or ArgumentException
+                        or InvalidOperationException
+                && !cancellation.IsCancellationRequested
+            )
         {
             NotAsked(e, issuer.Name);
         }
@@ -72,7 +81,9 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
         using var metadata = JsonDocument.Parse(await http.GetByteArrayAsync(issuer.MetadataAddress, cancellation));
         if (metadata.RootElement.GetProperty("issuer").GetString() is var name && name != issuer.Address)
         {
-            throw new InvalidOperationException($"what is described at {issuer.MetadataAddress} is the issuer '{name}'");
+            throw new InvalidOperationException(
+                $"what is described at {issuer.MetadataAddress} is the issuer '{name}'"
+            );
         }
 
         var address = metadata.RootElement.GetProperty("jwks_uri").GetString() ?? "";
@@ -87,7 +98,9 @@ internal sealed partial class SigningKeys(Issuer issuer, HttpClient http, TimePr
 
     /// <summary>Accepts only asymmetric keys. With a symmetric one, an attacker could use a public key as the secret.</summary>
     private static bool IsForSigning(JsonWebKey key) =>
-        key.Kty is JsonWebAlgorithmsKeyTypes.RSA or JsonWebAlgorithmsKeyTypes.EllipticCurve && key.Use is null or "sig" && !key.HasPrivateKey;
+        key.Kty is JsonWebAlgorithmsKeyTypes.RSA or JsonWebAlgorithmsKeyTypes.EllipticCurve
+        && key.Use is null or "sig"
+        && !key.HasPrivateKey;
 
     private static IList<SecurityKey> AsKeys(JsonWebKey key)
     {

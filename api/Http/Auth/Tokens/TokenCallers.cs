@@ -12,16 +12,26 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
     private const string Reading = "read";
     private const string Writing = "write";
 
-    public static Problem NotLinked { get; } = new(
-        403, "auth.not_linked",
-        "The token is valid, but not linked to a person here. Link it with `POST /v1/persons/{id}/identities` and the key from your invitation.");
+    public static Problem NotLinked { get; } =
+        new(
+            403,
+            "auth.not_linked",
+            "The token is valid, but not linked to a person here. Link it with `POST /v1/persons/{id}/identities` and the key from your invitation."
+        );
 
-    public static Problem UnknownOrganisation { get; } = new(
-        403, "auth.unknown_organisation",
-        "The token is valid, but no organisation here has its organisation number. Ask the operator to add the number to a member.");
+    public static Problem UnknownOrganisation { get; } =
+        new(
+            403,
+            "auth.unknown_organisation",
+            "The token is valid, but no organisation here has its organisation number. Ask the operator to add the number to a member."
+        );
 
-    public static Problem NoScope { get; } = new(
-        403, "auth.no_scope", "The token has no scope for this installation. Ask the operator to grant your organisation one at the issuer.");
+    public static Problem NoScope { get; } =
+        new(
+            403,
+            "auth.no_scope",
+            "The token has no scope for this installation. Ask the operator to grant your organisation one at the issuer."
+        );
 
     public static Problem NotActingFor => Explanations.Problem("auth.not_acting_there");
 
@@ -29,10 +39,20 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
     /// <param name="presented">The claims of the token.</param>
     /// <param name="actingFor">The organisation in <c>Acting-For</c>, if any.</param>
     /// <param name="cancellation">Cancels the lookup.</param>
-    public Task<(Caller? Caller, Problem? Problem)> Acting(TokenClaims presented, OrganisationId? actingFor, CancellationToken cancellation) =>
-        presented.Issuer.About == IssuerKind.Persons ? Person(presented, actingFor, cancellation) : Organisation(presented, actingFor, cancellation);
+    public Task<(Caller? Caller, Problem? Problem)> Acting(
+        TokenClaims presented,
+        OrganisationId? actingFor,
+        CancellationToken cancellation
+    ) =>
+        presented.Issuer.About == IssuerKind.Persons
+            ? Person(presented, actingFor, cancellation)
+            : Organisation(presented, actingFor, cancellation);
 
-    private async Task<(Caller? Caller, Problem? Problem)> Person(TokenClaims presented, OrganisationId? actingFor, CancellationToken cancellation)
+    private async Task<(Caller? Caller, Problem? Problem)> Person(
+        TokenClaims presented,
+        OrganisationId? actingFor,
+        CancellationToken cancellation
+    )
     {
         if (await grains.PersonQueries.Linked(presented.Identity, cancellation) is not { } link)
         {
@@ -46,23 +66,52 @@ internal sealed class TokenCallers(IGrainFactory grains, ApiOperations operation
 
         var outcome = await grains.Person(link.Person).ActingFor(link.Organisation ?? actingFor, cancellation);
         return outcome.Succeeded
-            ? (new(link.Person, outcome.Value.Organisation, outcome.Value.Role, [], presented.Credential(outcome.Value.Organisation, link.Credential)), null)
+            ? (
+                new(
+                    link.Person,
+                    outcome.Value.Organisation,
+                    outcome.Value.Role,
+                    [],
+                    presented.Credential(outcome.Value.Organisation, link.Credential)
+                ),
+                null
+            )
             : (null, outcome.Refusal.ToProblem());
     }
 
-    private async Task<(Caller? Caller, Problem? Problem)> Organisation(TokenClaims presented, OrganisationId? actingFor, CancellationToken cancellation)
+    private async Task<(Caller? Caller, Problem? Problem)> Organisation(
+        TokenClaims presented,
+        OrganisationId? actingFor,
+        CancellationToken cancellation
+    )
     {
-        var ours = presented.Scopes.Select(it => it.Split(':')).Where(it => it.Length == 2 && it[0] == presented.Issuer.ScopePrefix).Select(it => it[1])
+        var ours = presented
+            .Scopes.Select(it => it.Split(':'))
+            .Where(it => it.Length == 2 && it[0] == presented.Issuer.ScopePrefix)
+            .Select(it => it[1])
             .ToArray();
         ImmutableArray<string> permissions = [.. ours.Where(operations.PermissionsOf(Role.Editor).Contains)];
-        var role = ours.Contains(Writing) || !permissions.IsEmpty ? Role.Editor : ours.Contains(Reading) ? Role.Reader : Role.None;
+        var role =
+            ours.Contains(Writing) || !permissions.IsEmpty ? Role.Editor
+            : ours.Contains(Reading) ? Role.Reader
+            : Role.None;
         if (role == Role.None)
         {
             return (null, NoScope);
         }
 
-        return await grains.MemberQueries.WithNumber(presented.Subject, cancellation) is not { } organisation ? (null, UnknownOrganisation)
+        return await grains.MemberQueries.WithNumber(presented.Subject, cancellation) is not { } organisation
+                ? (null, UnknownOrganisation)
             : actingFor is { } chosen && chosen != organisation ? (null, NotActingFor)
-            : (new(null, organisation, role, ours.Contains(Writing) ? [] : permissions, presented.Credential(organisation)), null);
+            : (
+                new(
+                    null,
+                    organisation,
+                    role,
+                    ours.Contains(Writing) ? [] : permissions,
+                    presented.Credential(organisation)
+                ),
+                null
+            );
     }
 }

@@ -8,16 +8,27 @@ using NetworkBackend.Api.Http.Problems;
 namespace NetworkBackend.Api.Http.Auth.Tokens;
 
 /// <summary>Validates signed tokens (RFC 7519, RFC 9068).</summary>
-internal sealed class TokenReader(ImmutableArray<Issuer> issuers, HttpClient http, TimeProvider clock, ILoggerFactory logs) : IDisposable
+internal sealed class TokenReader(
+    ImmutableArray<Issuer> issuers,
+    HttpClient http,
+    TimeProvider clock,
+    ILoggerFactory logs
+) : IDisposable
 {
     private static readonly TimeSpan skew = TimeSpan.FromSeconds(30);
 
     /// <summary>Asymmetric algorithms only: neither <c>none</c> nor shared secrets.</summary>
     private static readonly string[] algorithms =
     [
-        SecurityAlgorithms.RsaSha256, SecurityAlgorithms.RsaSha384, SecurityAlgorithms.RsaSha512,
-        SecurityAlgorithms.RsaSsaPssSha256, SecurityAlgorithms.RsaSsaPssSha384, SecurityAlgorithms.RsaSsaPssSha512,
-        SecurityAlgorithms.EcdsaSha256, SecurityAlgorithms.EcdsaSha384, SecurityAlgorithms.EcdsaSha512,
+        SecurityAlgorithms.RsaSha256,
+        SecurityAlgorithms.RsaSha384,
+        SecurityAlgorithms.RsaSha512,
+        SecurityAlgorithms.RsaSsaPssSha256,
+        SecurityAlgorithms.RsaSsaPssSha384,
+        SecurityAlgorithms.RsaSsaPssSha512,
+        SecurityAlgorithms.EcdsaSha256,
+        SecurityAlgorithms.EcdsaSha384,
+        SecurityAlgorithms.EcdsaSha512,
     ];
 
     /// <summary>The value that some issuers write into <c>aud</c> if the client requested no audience.</summary>
@@ -25,19 +36,38 @@ internal sealed class TokenReader(ImmutableArray<Issuer> issuers, HttpClient htt
 
     private static readonly string[] types = ["JWT", "at+jwt", "application/at+jwt"];
 
-    private static readonly JsonWebTokenHandler handler = new() { MapInboundClaims = false, MaximumTokenSizeInBytes = Credentials.Longest };
+    private static readonly JsonWebTokenHandler handler = new()
+    {
+        MapInboundClaims = false,
+        MaximumTokenSizeInBytes = Credentials.Longest,
+    };
 
-    private readonly Dictionary<string, (Issuer Issuer, SigningKeys Keys)> known =
-        issuers.ToDictionary(it => it.Address, it => (it, new SigningKeys(it, http, clock, logs.CreateLogger<SigningKeys>())), StringComparer.Ordinal);
+    private readonly Dictionary<string, (Issuer Issuer, SigningKeys Keys)> known = issuers.ToDictionary(
+        it => it.Address,
+        it => (it, new SigningKeys(it, http, clock, logs.CreateLogger<SigningKeys>())),
+        StringComparer.Ordinal
+    );
 
-    public static Problem Invalid { get; } = new(
-        401, "auth.invalid_token",
-        "The token is invalid; "
-        + "the response says why. Get a new one from its issuer, with this installation as the audience.") { Challenge = Challenges.Rejected };
+    public static Problem Invalid { get; } =
+        new(
+            401,
+            "auth.invalid_token",
+            "The token is invalid; "
+                + "the response says why. Get a new one from its issuer, with this installation as the audience."
+        )
+        {
+            Challenge = Challenges.Rejected,
+        };
 
-    public static Problem Unreachable { get; } = new(
-        503, "auth.issuer_unreachable",
-        "The keys of the token's issuer are unavailable, so the token cannot be verified. Try again after `Retry-After`.") { RetryAfterSeconds = 30 };
+    public static Problem Unreachable { get; } =
+        new(
+            503,
+            "auth.issuer_unreachable",
+            "The keys of the token's issuer are unavailable, so the token cannot be verified. Try again after `Retry-After`."
+        )
+        {
+            RetryAfterSeconds = 30,
+        };
 
     /// <summary>True for the format of signed tokens: three parts, separated by dots.</summary>
     public static bool IsToken(string text) => text.Count(it => it == '.') == 2;
@@ -71,15 +101,32 @@ internal sealed class TokenReader(ImmutableArray<Issuer> issuers, HttpClient htt
             return (null, Because(Reason(result.Exception)));
         }
 
-        if (from.Issuer.Acr is { } levels && !(token.TryGetPayloadValue<string>("acr", out var level) && levels.Contains(level, StringComparer.Ordinal)))
+        if (
+            from.Issuer.Acr is { } levels
+            && !(
+                token.TryGetPayloadValue<string>("acr", out var level) && levels.Contains(level, StringComparer.Ordinal)
+            )
+        )
         {
-            return (null,
-                Because($"acr must be {string.Join(" or ", levels)}, so sign in at that level") with { Challenge = Challenges.SignInAt(levels) });
+            return (
+                null,
+                Because($"acr must be {string.Join(" or ", levels)}, so sign in at that level") with
+                {
+                    Challenge = Challenges.SignInAt(levels),
+                }
+            );
         }
 
         var subject = from.Issuer.About == IssuerKind.Persons ? token.Subject : ConsumerClaim.NumberIn(token);
         return subject is not { Length: > 0 and <= 255 }
-            ? (null, Because(from.Issuer.About == IssuerKind.Persons ? "sub is missing" : "consumer is not a Norwegian organisation number"))
+            ? (
+                null,
+                Because(
+                    from.Issuer.About == IssuerKind.Persons
+                        ? "sub is missing"
+                        : "consumer is not a Norwegian organisation number"
+                )
+            )
             : (new(from.Issuer, subject, Scopes(token)), null);
     }
 
@@ -91,26 +138,31 @@ internal sealed class TokenReader(ImmutableArray<Issuer> issuers, HttpClient htt
         }
     }
 
-    private TokenValidationParameters Rules(Issuer issuer, ImmutableArray<SecurityKey> keys) => new()
-    {
-        ValidIssuer = issuer.Address,
-        IssuerSigningKeys = keys,
-        ValidAlgorithms = algorithms,
-        TypeValidator = (type, _, _) => IsAccessToken(type) ? type : throw new SecurityTokenInvalidTypeException(),
-        AudienceValidator = (audiences, _, _) => IsForUs(issuer, [.. audiences.Where(it => it != NoAudience)]),
-        RequireExpirationTime = true,
-        RequireSignedTokens = true,
-        LifetimeValidator = (from, until, _, _) => until > clock.GetUtcNow().UtcDateTime - skew && !(from > clock.GetUtcNow().UtcDateTime + skew),
-    };
+    private TokenValidationParameters Rules(Issuer issuer, ImmutableArray<SecurityKey> keys) =>
+        new()
+        {
+            ValidIssuer = issuer.Address,
+            IssuerSigningKeys = keys,
+            ValidAlgorithms = algorithms,
+            TypeValidator = (type, _, _) => IsAccessToken(type) ? type : throw new SecurityTokenInvalidTypeException(),
+            AudienceValidator = (audiences, _, _) => IsForUs(issuer, [.. audiences.Where(it => it != NoAudience)]),
+            RequireExpirationTime = true,
+            RequireSignedTokens = true,
+            LifetimeValidator = (from, until, _, _) =>
+                until > clock.GetUtcNow().UtcDateTime - skew && !(from > clock.GetUtcNow().UtcDateTime + skew),
+        };
 
     /// <summary>
     /// True for an access token. The type is optional (RFC 7519, 5.1), Digdir's access tokens have none, and its case does not matter (RFC 2045, 5.1).
     /// </summary>
-    private static bool IsAccessToken(string? type) => string.IsNullOrEmpty(type) || types.Contains(type, StringComparer.OrdinalIgnoreCase);
+    private static bool IsAccessToken(string? type) =>
+        string.IsNullOrEmpty(type) || types.Contains(type, StringComparer.OrdinalIgnoreCase);
 
-    private static bool IsForUs(Issuer issuer, string[] audiences) => issuer.Audience is { } ours
-        ? audiences.Contains(ours, StringComparer.Ordinal) || (issuer.About == IssuerKind.Organisations && audiences.Length == 0)
-        : audiences.Length == 0;
+    private static bool IsForUs(Issuer issuer, string[] audiences) =>
+        issuer.Audience is { } ours
+            ? audiences.Contains(ours, StringComparer.Ordinal)
+                || (issuer.About == IssuerKind.Organisations && audiences.Length == 0)
+            : audiences.Length == 0;
 
     private static bool TryParse(string text, [NotNullWhen(true)] out JsonWebToken? token)
     {
@@ -127,15 +179,20 @@ internal sealed class TokenReader(ImmutableArray<Issuer> issuers, HttpClient htt
     }
 
     private static string[] Scopes(JsonWebToken token) =>
-        token.TryGetPayloadValue<string>("scope", out var scope) ? scope.Split(' ', StringSplitOptions.RemoveEmptyEntries) : [];
+        token.TryGetPayloadValue<string>("scope", out var scope)
+            ? scope.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            : [];
 
-    private static string Reason(Exception failure) => failure switch
-    {
-        SecurityTokenInvalidLifetimeException or SecurityTokenNoExpirationException => "it has expired, is not valid yet, or has no expiry",
-        SecurityTokenInvalidAudienceException => "it has the wrong audience, or none; request it with this installation's URL as resource",
-        SecurityTokenInvalidTypeException => "it has the wrong type",
-        _ => "its signature is invalid",
-    };
+    private static string Reason(Exception failure) =>
+        failure switch
+        {
+            SecurityTokenInvalidLifetimeException or SecurityTokenNoExpirationException =>
+                "it has expired, is not valid yet, or has no expiry",
+            SecurityTokenInvalidAudienceException =>
+                "it has the wrong audience, or none; request it with this installation's URL as resource",
+            SecurityTokenInvalidTypeException => "it has the wrong type",
+            _ => "its signature is invalid",
+        };
 
     private static Problem Because(string reason) => Invalid with { Detail = $"The token is invalid: {reason}." };
 }

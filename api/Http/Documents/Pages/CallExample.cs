@@ -21,7 +21,8 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
         {
             ({ } body, _) => Block("response", CurlCommand.TextOf(body)),
             (_, []) => "<p>The response has no body.</p>\n",
-            _ => $"<p>The response is a file: {Layout.Marked(string.Join(", ", content.Select(it => $"`{it.Name}`")))}.</p>\n",
+            _ =>
+                $"<p>The response is a file: {Layout.Marked(string.Join(", ", content.Select(it => $"`{it.Name}`")))}.</p>\n",
         };
         return $"<h3>Example request</h3>\n{Block("request", CurlCommand.Of(operation, call))}<h3>Response {call.Status}</h3>\n{response}";
     }
@@ -37,7 +38,11 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
             switch (parameter.GetProperty("in").GetString())
             {
                 case "path":
-                    path = path.Replace($"{{{name}}}", Uri.EscapeDataString(ValueOf(parameter)), StringComparison.Ordinal);
+                    path = path.Replace(
+                        $"{{{name}}}",
+                        Uri.EscapeDataString(ValueOf(parameter)),
+                        StringComparison.Ordinal
+                    );
                     break;
                 case "query":
                     query = query.Add(name, ValueOf(parameter));
@@ -46,7 +51,12 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
         }
 
         var status = operation.Described.GetProperty("responses").EnumerateObject().First().Name;
-        return new($"{path}{query}", int.Parse(status, CultureInfo.InvariantCulture), ExampleOf(operation.Bodies), Response: null);
+        return new(
+            $"{path}{query}",
+            int.Parse(status, CultureInfo.InvariantCulture),
+            ExampleOf(operation.Bodies),
+            Response: null
+        );
     }
 
     private static string ValueOf(JsonElement parameter)
@@ -57,7 +67,9 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
         }
 
         // Only the kind of a feed has neither an example nor a list of values.
-        return parameter.GetProperty("schema").TryGetProperty("enum", out var values) ? values[0].ToString() : "centres";
+        return parameter.GetProperty("schema").TryGetProperty("enum", out var values)
+            ? values[0].ToString()
+            : "centres";
     }
 
     private JsonNode? ExampleOf(IReadOnlyList<JsonProperty> content)
@@ -72,7 +84,9 @@ internal sealed class CallExample(FieldTable fields, Examples examples)
             return example.Deserialize<JsonNode>();
         }
 
-        return media.TryGetProperty("schema", out var schema) && fields.Resolve(schema).TryGetProperty("examples", out var list)
+        return
+            media.TryGetProperty("schema", out var schema)
+            && fields.Resolve(schema).TryGetProperty("examples", out var list)
             ? list[0].Deserialize<JsonNode>()
             : null;
     }

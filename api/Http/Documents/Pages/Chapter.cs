@@ -16,10 +16,12 @@ internal sealed record Entry(string Method, string Path, JsonElement Described, 
     /// <summary>Markdown: a paragraph about who may call it, and then its rules.</summary>
     public string Description => Described.TryGetProperty("description", out var text) ? text.GetString()! : "";
 
-    public IEnumerable<JsonElement> Parameters => Described.TryGetProperty("parameters", out var list) ? list.EnumerateArray() : [];
+    public IEnumerable<JsonElement> Parameters =>
+        Described.TryGetProperty("parameters", out var list) ? list.EnumerateArray() : [];
 
     /// <summary>The media types that it accepts, each with its schema; none if it takes no body.</summary>
-    public IReadOnlyList<JsonProperty> Bodies => Described.TryGetProperty("requestBody", out var body) ? ContentOf(body) : [];
+    public IReadOnlyList<JsonProperty> Bodies =>
+        Described.TryGetProperty("requestBody", out var body) ? ContentOf(body) : [];
 
     /// <summary>The media types of a request body or a response.</summary>
     public static IReadOnlyList<JsonProperty> ContentOf(JsonElement message) =>
@@ -48,14 +50,17 @@ internal sealed record Chapter(string Group, string Name, string Says, IReadOnly
 
     public static IReadOnlyList<Chapter> All(JsonElement document)
     {
-        var entries = In(document.GetProperty("paths"), isWebhook: false).Concat(In(document.GetProperty("webhooks"), isWebhook: true))
+        var entries = In(document.GetProperty("paths"), isWebhook: false)
+            .Concat(In(document.GetProperty("webhooks"), isWebhook: true))
             .ToLookup(it => it.Described.GetProperty("tags")[0].GetString()!, StringComparer.Ordinal);
         return
         [
-            .. from tagGroup in document.GetProperty(TagGroup.Extension).Deserialize<TagGroup[]>(JsonSerializerOptions.Web)!
-               from name in tagGroup.Tags
-               join tag in document.GetProperty("tags").EnumerateArray() on name equals tag.GetProperty("name").GetString()
-               select new Chapter(tagGroup.Name, name, tag.GetProperty("description").GetString()!, [.. entries[name]]),
+            .. from tagGroup in document
+                .GetProperty(TagGroup.Extension)
+                .Deserialize<TagGroup[]>(JsonSerializerOptions.Web)!
+            from name in tagGroup.Tags
+            join tag in document.GetProperty("tags").EnumerateArray() on name equals tag.GetProperty("name").GetString()
+            select new Chapter(tagGroup.Name, name, tag.GetProperty("description").GetString()!, [.. entries[name]]),
         ];
     }
 

@@ -48,8 +48,9 @@ internal static class CurlCommand
         return (mediaType, call.Body) switch
         {
             (null, _) or ("application/json", null) => [],
-            ("application/x-www-form-urlencoded", JsonObject form) =>
-                form.Select(it => $"--data-urlencode {Quote($"{it.Key}={it.Value}")}"),
+            ("application/x-www-form-urlencoded", JsonObject form) => form.Select(it =>
+                $"--data-urlencode {Quote($"{it.Key}={it.Value}")}"
+            ),
             (_, JsonObject json) => [$"--json {Quote(TextOf(json).ReplaceLineEndings("\n  "))}"],
             _ => [$"-H 'Content-Type: {mediaType}'", "--data-binary @file"],
         };

@@ -22,7 +22,10 @@ internal static class DocsEndpoints
             return;
         }
 
-        if (await library.Find(http.Request.Path.Value!, http.Request.Query["q"].ToString(), http.RequestAborted) is not { } page)
+        if (
+            await library.Find(http.Request.Path.Value!, http.Request.Query["q"].ToString(), http.RequestAborted)
+            is not { } page
+        )
         {
             await GatewayProblems.RouteNotFound.ExecuteAsync(http);
             return;

@@ -7,8 +7,7 @@ namespace NetworkBackend.Api.Http.Documents.Pages;
 /// <summary>The front page: where each reader begins, the main jobs, and each operation in one line.</summary>
 internal static class DocsFrontPage
 {
-    private const string Introduction =
-        """
+    private const string Introduction = """
         <h1>Recovery network API</h1>
         <p class="lead">News, activities, networks and joint consultation responses of the user-run recovery centres.</p>
         <div class="cards">
@@ -24,7 +23,10 @@ internal static class DocsFrontPage
     /// <summary>The page with those operations that have every word of the filter.</summary>
     public static string Of(IReadOnlyList<Chapter> chapters, IReadOnlyList<MainJob> jobs, string filter)
     {
-        var words = filter.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().ToArray();
+        var words = filter
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Distinct()
+            .ToArray();
         var found = chapters.Select(it => it.Matching(words)).Where(it => it.Entries.Count > 0).ToArray();
         var total = chapters.Sum(it => it.Entries.Count);
         var count = words.Length == 0 ? $"All {total}" : $"{found.Sum(it => it.Entries.Count)} of {total}";
@@ -34,14 +36,17 @@ internal static class DocsFrontPage
             ListJobs(page, jobs, chapters);
         }
 
-        page.Append(CultureInfo.InvariantCulture, $"""
+        page.Append(
+            CultureInfo.InvariantCulture,
+            $"""
             <h2 id="operations">{count} operations</h2>
             <form action="/docs#operations" role="search">
             <label for="q">Filter by method, path or words</label>
             <input type="search" id="q" name="q" value="{WebUtility.HtmlEncode(filter)}">
             <button>Filter</button>
             </form>
-            """);
+            """
+        );
         if (words.Length > 0)
         {
             page.Append("<p><a href=\"/docs#operations\">Show all operations</a></p>\n");
@@ -70,10 +75,13 @@ internal static class DocsFrontPage
                 from entry in chapter.Entries
                 where entry.Name == operation.Name
                 select ListItem(chapter, entry);
-            page.Append(CultureInfo.InvariantCulture, $"""
+            page.Append(
+                CultureInfo.InvariantCulture,
+                $"""
                 <h3>{WebUtility.HtmlEncode(job.Name)} (<a href="{job.WalkThrough}">walk-through</a>)</h3>
                 <ul class="operations">{string.Concat(items)}</ul>
-                """);
+                """
+            );
         }
     }
 
@@ -82,7 +90,10 @@ internal static class DocsFrontPage
 
     private static void ListOperations(StringBuilder page, Chapter chapter)
     {
-        page.Append(CultureInfo.InvariantCulture, $"<h4><a href=\"{chapter.Address}\">{WebUtility.HtmlEncode(chapter.Name)}</a></h4>\n");
+        page.Append(
+            CultureInfo.InvariantCulture,
+            $"<h4><a href=\"{chapter.Address}\">{WebUtility.HtmlEncode(chapter.Name)}</a></h4>\n"
+        );
         page.Append(CultureInfo.InvariantCulture, $"<p>{Layout.Marked(chapter.Says)}</p>\n<ul class=\"operations\">\n");
         foreach (var entry in chapter.Entries)
         {

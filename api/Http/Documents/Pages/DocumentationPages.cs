@@ -8,11 +8,21 @@ using MenuGroup = (string Name, System.Collections.Generic.IReadOnlyList<(string
 namespace NetworkBackend.Api.Http.Documents.Pages;
 
 /// <summary>All pages under <c>/docs</c>, rendered once from the OpenAPI document and the manual.</summary>
-internal sealed class DocumentationPages(DocumentEndpoint description, Examples examples, ReferenceTexts texts) : ISingleton
+internal sealed class DocumentationPages(DocumentEndpoint description, Examples examples, ReferenceTexts texts)
+    : ISingleton
 {
     private const string FrontPage = "/docs";
 
-    private static readonly string[] readers = ["Everybody", "Coordinators", "Partners", "Integrators", "Operators", "Privacy", "Contributors"];
+    private static readonly string[] readers =
+    [
+        "Everybody",
+        "Coordinators",
+        "Partners",
+        "Integrators",
+        "Operators",
+        "Privacy",
+        "Contributors",
+    ];
 
     private readonly SharedResult<Rendered> rendering = new();
 
@@ -35,7 +45,10 @@ internal sealed class DocumentationPages(DocumentEndpoint description, Examples 
             ["/docs/style.css"] = Of(Resource("style.css"), "text/css; charset=utf-8"),
         };
         OperationLinks links = new(chapters);
-        MenuGroup[] manualMenu = [.. readers.Select(it => (it, Manual.PagesFor(it).Select(page => (page.Address, page.Title)).ToArray()))];
+        MenuGroup[] manualMenu =
+        [
+            .. readers.Select(it => (it, Manual.PagesFor(it).Select(page => (page.Address, page.Title)).ToArray())),
+        ];
         foreach (var (address, title, html) in Manual.Pages.Values)
         {
             pages[address] = Page(address, title, $"<div class=\"guide\">{links.AddTo(html)}</div>", manualMenu);

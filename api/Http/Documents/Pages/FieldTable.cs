@@ -10,13 +10,18 @@ internal sealed class FieldTable(JsonElement document)
 {
     private static readonly (string Rule, string Says)[] limits =
     [
-        ("minLength", "minimum length {0}"), ("maxLength", "maximum length {0}"), ("minimum", "from {0}"), ("maximum", "to {0}"),
+        ("minLength", "minimum length {0}"),
+        ("maxLength", "maximum length {0}"),
+        ("minimum", "from {0}"),
+        ("maximum", "to {0}"),
         ("pattern", "{0}"),
     ];
 
     /// <summary>Resolves a reference; any other schema is returned unchanged.</summary>
     public JsonElement Resolve(JsonElement it) =>
-        it.TryGetProperty("$ref", out var reference) ? reference.GetString()![2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part)) : it;
+        it.TryGetProperty("$ref", out var reference)
+            ? reference.GetString()![2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part))
+            : it;
 
     public static bool IsRequired(JsonElement parameter) =>
         parameter.TryGetProperty("required", out var required) && required.GetBoolean();
@@ -26,7 +31,14 @@ internal sealed class FieldTable(JsonElement document)
         StringBuilder rows = new();
         foreach (var it in parameters)
         {
-            Row(rows, it.GetProperty("name").GetString()!, it.GetProperty("in").GetString()!, IsRequired(it), it.GetProperty("schema"), it);
+            Row(
+                rows,
+                it.GetProperty("name").GetString()!,
+                it.GetProperty("in").GetString()!,
+                IsRequired(it),
+                it.GetProperty("schema"),
+                it
+            );
         }
 
         return Table(rows);
@@ -49,7 +61,9 @@ internal sealed class FieldTable(JsonElement document)
             return;
         }
 
-        var needed = schema.TryGetProperty("required", out var required) ? required.EnumerateArray().Select(it => it.GetString()).ToHashSet() : [];
+        var needed = schema.TryGetProperty("required", out var required)
+            ? required.EnumerateArray().Select(it => it.GetString()).ToHashSet()
+            : [];
         foreach (var member in properties.EnumerateObject().OrderByDescending(it => needed.Contains(it.Name)))
         {
             var (name, list) = ($"{within}{member.Name}", ItemsOf(member.Value));
@@ -63,20 +77,38 @@ internal sealed class FieldTable(JsonElement document)
             }
 
             StringBuilder nested = new();
-            Members(nested, Plain(inner), $"{name}{(list is null ? "" : "[]")}.", NameOf(inner) is { Length: > 0 } of ? [.. open, of] : open);
+            Members(
+                nested,
+                Plain(inner),
+                $"{name}{(list is null ? "" : "[]")}.",
+                NameOf(inner) is { Length: > 0 } of ? [.. open, of] : open
+            );
             if (nested.Length > 0)
             {
-                rows.Append("<tr class=\"nested\"><td colspan=\"3\">").Append(Layout.Folded($"Fields of {name}", Table(nested))).Append("</td></tr>\n");
+                rows.Append("<tr class=\"nested\"><td colspan=\"3\">")
+                    .Append(Layout.Folded($"Fields of {name}", Table(nested)))
+                    .Append("</td></tr>\n");
             }
         }
     }
 
-    private void Row(StringBuilder rows, string name, string? place, bool isNeeded, JsonElement schema, JsonElement described)
+    private void Row(
+        StringBuilder rows,
+        string name,
+        string? place,
+        bool isNeeded,
+        JsonElement schema,
+        JsonElement described
+    )
     {
-        var text = described.TryGetProperty("description", out var own) ? own.GetString()! : Plain(schema).TryGetProperty("description", out var inherited)
-            ? inherited.GetString()! : "";
-        rows.Append(CultureInfo.InvariantCulture,
-            $"<tr><th scope=\"row\"><code>{WebUtility.HtmlEncode(name)}</code>{(isNeeded ? " <em>required</em>" : "")}</th><td>{(place is null ? "" : $"{place}, ")}{TypeOf(schema)}</td><td>{Layout.Marked(text)}{Limits(schema)}</td></tr>\n");
+        var text =
+            described.TryGetProperty("description", out var own) ? own.GetString()!
+            : Plain(schema).TryGetProperty("description", out var inherited) ? inherited.GetString()!
+            : "";
+        rows.Append(
+            CultureInfo.InvariantCulture,
+            $"<tr><th scope=\"row\"><code>{WebUtility.HtmlEncode(name)}</code>{(isNeeded ? " <em>required</em>" : "")}</th><td>{(place is null ? "" : $"{place}, ")}{TypeOf(schema)}</td><td>{Layout.Marked(text)}{Limits(schema)}</td></tr>\n"
+        );
     }
 
     private string TypeOf(JsonElement schema)
@@ -87,20 +119,31 @@ internal sealed class FieldTable(JsonElement document)
         }
 
         var plain = Plain(schema);
-        var type = plain.TryGetProperty("type", out var types) ? types.ValueKind == JsonValueKind.Array
-            ? string.Join(" or ", types.EnumerateArray().Select(it => it.GetString()).OrderBy(it => it == "null")) : types.GetString()!
+        var type = plain.TryGetProperty("type", out var types)
+            ? types.ValueKind == JsonValueKind.Array
+                ? string.Join(" or ", types.EnumerateArray().Select(it => it.GetString()).OrderBy(it => it == "null"))
+                : types.GetString()!
             : "anything";
-        var format = plain.TryGetProperty("format", out var form) && form.GetString() is "date" or "date-time" ? $", {form}" : "";
+        var format =
+            plain.TryGetProperty("format", out var form) && form.GetString() is "date" or "date-time"
+                ? $", {form}"
+                : "";
         return $"{type}{(schema.TryGetProperty("oneOf", out _) ? " or null" : "")}{format}";
     }
 
     private string Limits(JsonElement schema)
     {
         var plain = Plain(ItemsOf(schema) ?? schema);
-        var said = limits.Where(it => plain.TryGetProperty(it.Rule, out var limit) && !(it.Rule == "minLength" && limit.GetInt32() == 0))
-            .Select(it => it.Rule == "pattern"
-            ? $"<code>{WebUtility.HtmlEncode(plain.GetProperty(it.Rule).GetString())}</code>"
-            : string.Format(CultureInfo.InvariantCulture, it.Says, plain.GetProperty(it.Rule))).ToList();
+        var said = limits
+            .Where(it =>
+                plain.TryGetProperty(it.Rule, out var limit) && !(it.Rule == "minLength" && limit.GetInt32() == 0)
+            )
+            .Select(it =>
+                it.Rule == "pattern"
+                    ? $"<code>{WebUtility.HtmlEncode(plain.GetProperty(it.Rule).GetString())}</code>"
+                    : string.Format(CultureInfo.InvariantCulture, it.Says, plain.GetProperty(it.Rule))
+            )
+            .ToList();
         if (Plain(schema).TryGetProperty("maxItems", out var mostItems))
         {
             said.Add($"up to {mostItems} items");
@@ -108,18 +151,26 @@ internal sealed class FieldTable(JsonElement document)
 
         if (plain.TryGetProperty("enum", out var words))
         {
-            said.Add(string.Join(" ", words.EnumerateArray().Select(it => $"<code>{WebUtility.HtmlEncode(it.ToString())}</code>")));
+            said.Add(
+                string.Join(
+                    " ",
+                    words.EnumerateArray().Select(it => $"<code>{WebUtility.HtmlEncode(it.ToString())}</code>")
+                )
+            );
         }
 
         return said.Count == 0 ? "" : $"<small>{string.Join(", ", said)}</small>";
     }
 
-    private JsonElement? ItemsOf(JsonElement schema) => Plain(schema).TryGetProperty("items", out var items) ? items : null;
+    private JsonElement? ItemsOf(JsonElement schema) =>
+        Plain(schema).TryGetProperty("items", out var items) ? items : null;
 
     /// <summary>The schema without null, and without references.</summary>
-    private JsonElement Plain(JsonElement schema) => schema.TryGetProperty("oneOf", out var one) ? Resolve(one.EnumerateArray().Last()) : Resolve(schema);
+    private JsonElement Plain(JsonElement schema) =>
+        schema.TryGetProperty("oneOf", out var one) ? Resolve(one.EnumerateArray().Last()) : Resolve(schema);
 
     private static string NameOf(JsonElement schema) =>
-        schema.TryGetProperty("$ref", out var reference) ? reference.GetString()! : schema.TryGetProperty("oneOf", out var one)
-        ? NameOf(one.EnumerateArray().Last()) : "";
+        schema.TryGetProperty("$ref", out var reference) ? reference.GetString()!
+        : schema.TryGetProperty("oneOf", out var one) ? NameOf(one.EnumerateArray().Last())
+        : "";
 }

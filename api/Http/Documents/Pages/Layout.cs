@@ -15,7 +15,12 @@ internal static class Layout
     /// <param name="main">The content, as HTML.</param>
     /// <param name="address">The path of the page.</param>
     /// <param name="ways">The links of the menu, in groups.</param>
-    public static string Page(string title, string main, string address, IReadOnlyList<(string Group, IReadOnlyList<(string Address, string Name)> Pages)> ways)
+    public static string Page(
+        string title,
+        string main,
+        string address,
+        IReadOnlyList<(string Group, IReadOnlyList<(string Address, string Name)> Pages)> ways
+    )
     {
         StringBuilder links = new();
         foreach (var (group, pages) in ways)
@@ -23,7 +28,11 @@ internal static class Layout
             links.Append("<h2>").Append(group).Append("</h2><ul>");
             foreach (var (to, name) in pages)
             {
-                links.Append("<li><a href=\"").Append(to).Append(to == address ? "\" aria-current=\"page\">" : "\">").Append(WebUtility.HtmlEncode(name))
+                links
+                    .Append("<li><a href=\"")
+                    .Append(to)
+                    .Append(to == address ? "\" aria-current=\"page\">" : "\">")
+                    .Append(WebUtility.HtmlEncode(name))
                     .Append("</a></li>");
             }
 
@@ -65,5 +74,7 @@ internal static class Layout
 
     /// <summary>Text as HTML, with backticks as code.</summary>
     public static string Marked(string text) =>
-        string.Concat(WebUtility.HtmlEncode(text).Split('`').Select((part, i) => i % 2 == 0 ? part : $"<code>{part}</code>"));
+        string.Concat(
+            WebUtility.HtmlEncode(text).Split('`').Select((part, i) => i % 2 == 0 ? part : $"<code>{part}</code>")
+        );
 }

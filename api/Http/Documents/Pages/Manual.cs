@@ -18,11 +18,16 @@ internal static partial class Manual
     private const string Folder = "docs/";
 
     /// <summary>The same anchors as in the repository.</summary>
-    private static readonly MarkdownPipeline pipeline =
-        new MarkdownPipelineBuilder().UseAutoIdentifiers(AutoIdentifierOptions.GitHub).UsePipeTables().Build();
+    private static readonly MarkdownPipeline pipeline = new MarkdownPipelineBuilder()
+        .UseAutoIdentifiers(AutoIdentifierOptions.GitHub)
+        .UsePipeTables()
+        .Build();
 
     private static readonly Lazy<SortedDictionary<string, ManualPage>> embedded = new(() =>
-        Read(typeof(Manual).Assembly.GetManifestResourceNames(), it => typeof(Manual).Assembly.GetManifestResourceStream(it)!));
+        Read(typeof(Manual).Assembly.GetManifestResourceNames(), it =>
+            typeof(Manual).Assembly.GetManifestResourceStream(it)!
+        )
+    );
 
     /// <summary>All pages by the names of their files, such as <c>docs/api/updates.md</c>.</summary>
     public static IReadOnlyDictionary<string, ManualPage> Pages => embedded.Value;
@@ -38,7 +43,8 @@ internal static partial class Manual
     /// <summary>Renders those resources that are pages. A build on Windows has backslashes in their names.</summary>
     public static SortedDictionary<string, ManualPage> Read(IEnumerable<string> resources, Func<string, Stream> open)
     {
-        var resourceByFile = resources.Where(it => it.StartsWith(Folder, StringComparison.Ordinal))
+        var resourceByFile = resources
+            .Where(it => it.StartsWith(Folder, StringComparison.Ordinal))
             .ToDictionary(it => it.Replace('\\', '/'));
         var files = resourceByFile.Keys.ToHashSet();
         SortedDictionary<string, ManualPage> pages = new(StringComparer.Ordinal);
@@ -47,7 +53,9 @@ internal static partial class Manual
             using StreamReader reader = new(open(resource));
             var text = reader.ReadToEnd().ReplaceLineEndings("\n");
             var document = Markdown.Parse(text, pipeline);
-            foreach (var link in document.Descendants<LinkInline>().Where(it => Relative().IsMatch(it.Url ?? "")).ToArray())
+            foreach (
+                var link in document.Descendants<LinkInline>().Where(it => Relative().IsMatch(it.Url ?? "")).ToArray()
+            )
             {
                 Lead(link, file, files);
             }

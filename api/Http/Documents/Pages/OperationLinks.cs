@@ -8,8 +8,8 @@ internal sealed partial class OperationLinks(IReadOnlyList<Chapter> chapters)
     private readonly (string Method, string Path, string Address)[] operations =
     [
         .. from chapter in chapters
-           from entry in chapter.Entries
-           select (entry.Method, Placeholder().Replace(entry.Path, "{}"), $"{chapter.Address}#{entry.Name}"),
+        from entry in chapter.Entries
+        select (entry.Method, Placeholder().Replace(entry.Path, "{}"), $"{chapter.Address}#{entry.Name}"),
     ];
 
     public string AddTo(string html) => Request().Replace(html, Link);
@@ -19,7 +19,9 @@ internal sealed partial class OperationLinks(IReadOnlyList<Chapter> chapters)
     {
         var path = Placeholder().Replace(request.Groups["path"].Value, "{}");
         var candidates = operations
-            .Where(it => it.Method == request.Groups["method"].Value && it.Path.EndsWith(path, StringComparison.Ordinal))
+            .Where(it =>
+                it.Method == request.Groups["method"].Value && it.Path.EndsWith(path, StringComparison.Ordinal)
+            )
             .ToArray();
         return candidates is [var operation] ? $"<a href=\"{operation.Address}\">{request.Value}</a>" : request.Value;
     }

@@ -9,23 +9,30 @@ namespace NetworkBackend.Api.Http.Documents.Pages;
 /// <summary>The reference page for the operations of one tag.</summary>
 internal sealed class ReferencePage(JsonElement document, Examples examples)
 {
-    private const string AboutExamples =
-        """
+    private const string AboutExamples = """
         <p>In the examples, <code>$api</code> is the server's address, <code>$key</code> your API key, and <code>$etag</code> the
         <code>ETag</code> of your last read. Replace the ids with your own. Long lists in responses are shortened.</p>
         """;
 
-    private static readonly MarkdownPipeline markdown = new MarkdownPipelineBuilder().UsePipeTables().DisableHtml().Build();
+    private static readonly MarkdownPipeline markdown = new MarkdownPipelineBuilder()
+        .UsePipeTables()
+        .DisableHtml()
+        .Build();
     private readonly FieldTable members = new(document);
 
     public string Of(Chapter chapter)
     {
         StringBuilder page = new();
-        page.Append(CultureInfo.InvariantCulture,
-            $"<h1>{WebUtility.HtmlEncode(chapter.Name)}</h1>\n<p class=\"lead\">{Layout.Marked(chapter.Says)}</p>\n<ul class=\"operations\">\n");
+        page.Append(
+            CultureInfo.InvariantCulture,
+            $"<h1>{WebUtility.HtmlEncode(chapter.Name)}</h1>\n<p class=\"lead\">{Layout.Marked(chapter.Says)}</p>\n<ul class=\"operations\">\n"
+        );
         foreach (var it in chapter.Entries)
         {
-            page.Append(CultureInfo.InvariantCulture, $"<li><a href=\"#{it.Name}\">{Line(it)}</a> <span>{Layout.Marked(it.Summary)}</span></li>\n");
+            page.Append(
+                CultureInfo.InvariantCulture,
+                $"<li><a href=\"#{it.Name}\">{Line(it)}</a> <span>{Layout.Marked(it.Summary)}</span></li>\n"
+            );
         }
 
         page.Append("</ul>\n").Append(AboutExamples);
@@ -46,17 +53,24 @@ internal sealed class ReferencePage(JsonElement document, Examples examples)
         var description = operation.Description.Split("\n\n", 2);
         page.Append(CultureInfo.InvariantCulture, $"<section id=\"{operation.Name}\">\n");
         page.Append(CultureInfo.InvariantCulture, $"<h2><a href=\"#{operation.Name}\">{Line(operation)}</a></h2>\n");
-        page.Append(CultureInfo.InvariantCulture, $"<div>\n<p><b>{Layout.Marked(operation.Summary)}</b> {Layout.Marked(description[0])}</p>\n");
+        page.Append(
+            CultureInfo.InvariantCulture,
+            $"<div>\n<p><b>{Layout.Marked(operation.Summary)}</b> {Layout.Marked(description[0])}</p>\n"
+        );
         if (operation.Described.TryGetProperty("deprecated", out var deprecated) && deprecated.GetBoolean())
         {
             page.Append("<p class=\"deprecated\">Deprecated.</p>\n");
         }
 
         WriteRequest(page, operation);
-        page.Append("</div>\n<div class=\"example\">\n").Append(new CallExample(members, examples).Of(operation)).Append("</div>\n<div>\n");
+        page.Append("</div>\n<div class=\"example\">\n")
+            .Append(new CallExample(members, examples).Of(operation))
+            .Append("</div>\n<div>\n");
         if (description is [_, var rules])
         {
-            page.Append("<h3>Rules</h3>\n<div class=\"rules\">").Append(Markdown.ToHtml(rules, markdown)).Append("</div>\n");
+            page.Append("<h3>Rules</h3>\n<div class=\"rules\">")
+                .Append(Markdown.ToHtml(rules, markdown))
+                .Append("</div>\n");
         }
 
         var responses = operation.Described.GetProperty("responses");
@@ -73,7 +87,9 @@ internal sealed class ReferencePage(JsonElement document, Examples examples)
             page.Append("<h3>Body</h3>\n").Append(FieldsOf(operation.Bodies));
         }
 
-        var isFolded = operation.Parameters.ToLookup(it => it.GetProperty("in").ValueEquals("header") && !FieldTable.IsRequired(it));
+        var isFolded = operation.Parameters.ToLookup(it =>
+            it.GetProperty("in").ValueEquals("header") && !FieldTable.IsRequired(it)
+        );
         if (isFolded.Contains(false))
         {
             page.Append("<h3>Parameters</h3>\n").Append(members.OfParameters(isFolded[false]));
@@ -117,10 +133,19 @@ internal sealed class ReferencePage(JsonElement document, Examples examples)
 
     private void Problems(StringBuilder page, JsonElement responses)
     {
-        var codes = responses.EnumerateObject().Where(it => it.Name[0] is '4' or '5').Select(it => (it.Name, Response: members.Resolve(it.Value))).Where(
-            it => it.Response.TryGetProperty("content", out _))
-            .SelectMany(it => it.Response.GetProperty("content").GetProperty("application/problem+json").GetProperty("examples").EnumerateObject().Select(
-                code => (Status: it.Name, Code: code.Name))).ToArray();
+        var codes = responses
+            .EnumerateObject()
+            .Where(it => it.Name[0] is '4' or '5')
+            .Select(it => (it.Name, Response: members.Resolve(it.Value)))
+            .Where(it => it.Response.TryGetProperty("content", out _))
+            .SelectMany(it =>
+                it.Response.GetProperty("content")
+                    .GetProperty("application/problem+json")
+                    .GetProperty("examples")
+                    .EnumerateObject()
+                    .Select(code => (Status: it.Name, Code: code.Name))
+            )
+            .ToArray();
         if (codes.Length == 0)
         {
             return;
@@ -129,8 +154,16 @@ internal sealed class ReferencePage(JsonElement document, Examples examples)
         page.Append(CultureInfo.InvariantCulture, $"<details><summary>{codes.Length} error codes</summary>\n<dl>\n");
         foreach (var (status, code) in codes)
         {
-            var known = document.GetProperty("components").GetProperty("examples").GetProperty(code).GetProperty("summary").GetString()!;
-            page.Append(CultureInfo.InvariantCulture, $"<dt>{status} <a href=\"/problems/{code}\">{code}</a></dt><dd>{Layout.Marked(known)}</dd>\n");
+            var known = document
+                .GetProperty("components")
+                .GetProperty("examples")
+                .GetProperty(code)
+                .GetProperty("summary")
+                .GetString()!;
+            page.Append(
+                CultureInfo.InvariantCulture,
+                $"<dt>{status} <a href=\"/problems/{code}\">{code}</a></dt><dd>{Layout.Marked(known)}</dd>\n"
+            );
         }
 
         page.Append("</dl></details>\n");

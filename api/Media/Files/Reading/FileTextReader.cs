@@ -24,10 +24,16 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
 
     /// <inheritdoc cref="FileTextReading"/>
     public async Task<FileText> Read(
-        string mediaType, long length, Func<Stream, CancellationToken, Task> send, ReadingTime time, CancellationToken cancellation)
+        string mediaType,
+        long length,
+        Func<Stream, CancellationToken, Task> send,
+        ReadingTime time,
+        CancellationToken cancellation
+    )
     {
         var began = clock.GetTimestamp();
-        using CancellationTokenSource late = new(time.Left, clock), over = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellation);
+        using CancellationTokenSource late = new(time.Left, clock),
+            over = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellation);
         try
         {
             await turn.WaitAsync(over.Token);
@@ -60,7 +66,12 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
 
     /// <summary>When the time is over, the process is ended. What it has written until then counts.</summary>
     private async Task<FileText> ReadAlone(
-        string mediaType, long length, Func<Stream, CancellationToken, Task> send, CancellationTokenSource over, CancellationToken cancellation)
+        string mediaType,
+        long length,
+        Func<Stream, CancellationToken, Task> send,
+        CancellationTokenSource over,
+        CancellationToken cancellation
+    )
     {
         using var process = Process.Start(Program(mediaType, length))!;
         GiveWay(process);
@@ -113,7 +124,8 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
                 }
             }
         }
-        catch (Exception error) when (error is OperationCanceledException or InvalidOperationException or Win32Exception)
+        catch (Exception error)
+            when (error is OperationCanceledException or InvalidOperationException or Win32Exception)
         {
             // The time is over, or the process has ended.
         }
@@ -122,7 +134,11 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
     }
 
     /// <summary>A process that has failed takes no more of the file.</summary>
-    private static async Task Send(Process process, Func<Stream, CancellationToken, Task> send, CancellationToken cancellation)
+    private static async Task Send(
+        Process process,
+        Func<Stream, CancellationToken, Task> send,
+        CancellationToken cancellation
+    )
     {
         try
         {
@@ -140,7 +156,10 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         var buffer = ArrayPool<char>.Shared.Rent(FileTextOutput.Longest);
         try
         {
-            var count = await process.StandardOutput.ReadBlockAsync(buffer.AsMemory(..FileTextOutput.Longest), cancellation);
+            var count = await process.StandardOutput.ReadBlockAsync(
+                buffer.AsMemory(..FileTextOutput.Longest),
+                cancellation
+            );
             return new string(buffer, 0, count);
         }
         finally
@@ -160,13 +179,22 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
             RedirectStandardError = true,
             StandardOutputEncoding = Encoding.UTF8,
         };
-        foreach (var argument in (string[])[.. Path.GetFileNameWithoutExtension(own) == "dotnet" ? [library] : Array.Empty<string>(),
-            FileTextProgram.Name, mediaType, length.ToString(CultureInfo.InvariantCulture)])
+        foreach (
+            var argument in (string[])
+                [
+                    .. Path.GetFileNameWithoutExtension(own) == "dotnet" ? [library] : Array.Empty<string>(),
+                    FileTextProgram.Name,
+                    mediaType,
+                    length.ToString(CultureInfo.InvariantCulture),
+                ]
+        )
         {
             start.ArgumentList.Add(argument);
         }
 
-        foreach (var name in start.Environment.Keys.Where(it => it is not ("PATH" or "HOME" or "DOTNET_ROOT")).ToArray())
+        foreach (
+            var name in start.Environment.Keys.Where(it => it is not ("PATH" or "HOME" or "DOTNET_ROOT")).ToArray()
+        )
         {
             start.Environment.Remove(name);
         }
@@ -177,12 +205,18 @@ internal sealed partial class FileTextReader(TimeProvider clock, ILogger<FileTex
         return start;
     }
 
-    [LoggerMessage(LogLevel.Warning, "The text of a file could not be read, because the program for that did not start. It is not searched")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The text of a file could not be read, because the program for that did not start. It is not searched"
+    )]
     private partial void NotStarted(Exception error);
 
     [LoggerMessage(LogLevel.Warning, "Reading the text of a file took too long. What was not read is not searched")]
     private partial void TookTooLong();
 
-    [LoggerMessage(LogLevel.Warning, "The text of a file was not read, because other files took all the time. It is stored, and marked as unread")]
+    [LoggerMessage(
+        LogLevel.Warning,
+        "The text of a file was not read, because other files took all the time. It is stored, and marked as unread"
+    )]
     private partial void NoReaderFree();
 }

@@ -15,7 +15,11 @@ internal static class AtomFeed
     {
         using FeedXmlWriter xml = new();
         var request = output.Request;
-        (string, string)[] spaces = [.. output.Archive is null ? [] : new[] { history }, .. output.Gone.IsEmpty ? [] : new[] { tombstones }];
+        (string, string)[] spaces =
+        [
+            .. output.Archive is null ? [] : new[] { history },
+            .. output.Gone.IsEmpty ? [] : new[] { tombstones },
+        ];
         xml.OpenRoot("feed", "http://www.w3.org/2005/Atom", spaces, ("xml:lang", output.Words.Language));
         xml.Add("id", FeedAddresses.IdOf($"feeds/{request.List.Name}{request.Page.Query}"));
         Text("title", output.Title, xml);
@@ -67,7 +71,11 @@ internal static class AtomFeed
         var first = request.FirstPage(FeedFormat.Atom);
         if (output.Archive is { } archive)
         {
-            var following = request.Addresses.OfArchive(request.List.Feed!.Value, archive.Number + 1, request.Page.Query);
+            var following = request.Addresses.OfArchive(
+                request.List.Feed!.Value,
+                archive.Number + 1,
+                request.Page.Query
+            );
             xml.Add("fh:archive", null);
             Link("current", first, FeedFormat.Atom, xml);
             Link("next-archive", following, FeedFormat.Atom, xml);
@@ -137,7 +145,14 @@ internal static class AtomFeed
     private static void Links(FeedOutputEntry entry, FeedXmlWriter xml)
     {
         // Only one link, in the entry's language, because readers use the first or the last of several. The page links to the other languages.
-        xml.Add("link", null, ("rel", "alternate"), ("type", FeedFormat.Html.Type), ("hreflang", entry.Language), ("href", entry.Url));
+        xml.Add(
+            "link",
+            null,
+            ("rel", "alternate"),
+            ("type", FeedFormat.Html.Type),
+            ("hreflang", entry.Language),
+            ("href", entry.Url)
+        );
         if (entry.News?.Via is { } via)
         {
             xml.Add("link", null, ("rel", "via"), ("href", via));
@@ -151,7 +166,14 @@ internal static class AtomFeed
         foreach (var file in entry.Enclosures)
         {
             var length = file.Length is null ? null : file.LengthOrZero;
-            xml.Add("link", null, ("rel", "enclosure"), ("type", file.MediaType), ("length", length), ("href", file.Url));
+            xml.Add(
+                "link",
+                null,
+                ("rel", "enclosure"),
+                ("type", file.MediaType),
+                ("length", length),
+                ("href", file.Url)
+            );
         }
     }
 
@@ -196,7 +218,8 @@ internal static class AtomFeed
         var origin = owner.Feed;
         if (origin != request.List.Feed)
         {
-            Text("title", owner.Name, xml.Open("source").Add("id", FeedAddresses.IdOf(origin))).Add("updated", FeedXmlWriter.Time(updated));
+            Text("title", owner.Name, xml.Open("source").Add("id", FeedAddresses.IdOf(origin)))
+                .Add("updated", FeedXmlWriter.Time(updated));
             Link("self", request.Addresses.Of(origin, FeedFormat.Atom), FeedFormat.Atom, xml);
             xml.Close();
         }
@@ -204,7 +227,9 @@ internal static class AtomFeed
 
     /// <summary>Plain text. If it contains characters of HTML, it is written as escaped HTML, because many readers ignore the declared type.</summary>
     private static FeedXmlWriter Text(string name, string text, FeedXmlWriter xml) =>
-        text.AsSpan().ContainsAny('<', '&') ? xml.Add(name, FeedXmlWriter.AsHtml(text), ("type", "html")) : xml.Add(name, text);
+        text.AsSpan().ContainsAny('<', '&')
+            ? xml.Add(name, FeedXmlWriter.AsHtml(text), ("type", "html"))
+            : xml.Add(name, text);
 
     private static void Link(string relation, string address, FeedFormat format, FeedXmlWriter xml) =>
         xml.Add("link", null, ("rel", relation), ("type", format.Type), ("href", address));

@@ -24,10 +24,14 @@ internal static class EntryHtml
         var picture = figure.Picture;
         var credit = figure.Credit is null ? "" : $" <small>{Escaped(words.CreditOf(figure.Credit))}</small>";
         var caption = figure.HasText ? $"<figcaption>{Escaped(figure.Caption ?? "")}{credit}</figcaption>" : "";
-        var size = string.Create(CultureInfo.InvariantCulture, $"width=\"{picture.Width}\" height=\"{picture.Height}\"");
+        var size = string.Create(
+            CultureInfo.InvariantCulture,
+            $"width=\"{picture.Width}\" height=\"{picture.Height}\""
+        );
         var address = Escaped(site + PictureUrls.Of(picture));
         return $"<figure><img src=\"{address}\" alt=\"{Escaped(picture.Caption.Alt)}\" {size} loading=\"lazy\">{caption}</figure>";
     }
 
-    private static string Escaped(string text) => FeedXmlWriter.AsHtml(text).Replace("\"", "&quot;", StringComparison.Ordinal);
+    private static string Escaped(string text) =>
+        FeedXmlWriter.AsHtml(text).Replace("\"", "&quot;", StringComparison.Ordinal);
 }

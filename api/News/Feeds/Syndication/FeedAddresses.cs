@@ -37,12 +37,15 @@ internal sealed record FeedAddresses(string Site)
     /// <param name="feed">The feed.</param>
     /// <param name="format">The format.</param>
     /// <param name="query">The filter, including the question mark; empty for none.</param>
-    public string Of(FeedId feed, FeedFormat format, string query = "") => $"{Site}/feeds/{feed}.{format.Extension}{query}";
+    public string Of(FeedId feed, FeedFormat format, string query = "") =>
+        $"{Site}/feeds/{feed}.{format.Extension}{query}";
 
-    public string Of(FeedId feed, ArchiveLink archive, string query = "") => $"{Site}/feeds/{feed}/archives/{archive.Number}-{archive.Cleared}.atom{query}";
+    public string Of(FeedId feed, ArchiveLink archive, string query = "") =>
+        $"{Site}/feeds/{feed}/archives/{archive.Number}-{archive.Cleared}.atom{query}";
 
     /// <summary>The stable URL of an archive, which redirects to its current version. Valid before the archive exists.</summary>
-    public string OfArchive(FeedId feed, long number, string query = "") => $"{Site}/feeds/{feed}/archives/{number}.atom{query}";
+    public string OfArchive(FeedId feed, long number, string query = "") =>
+        $"{Site}/feeds/{feed}/archives/{number}.atom{query}";
 
     /// <summary>The URL of an update's page on the site, optionally in a given language.</summary>
     public string Of(UpdateId update, string? language = null) =>
@@ -52,5 +55,6 @@ internal sealed record FeedAddresses(string Site)
     public string? OfSource(Announced? source) => source is null ? null : Site + new SiteLinks(Prefix).Of(source);
 
     /// <summary>The URL of a centre's or member's page on the site.</summary>
-    public string Of(SyndicatedParty party) => Site + (party.IsMember ? new SiteLinks(Prefix).OfMember(party.Id) : new SiteLinks(Prefix).Of(party.Id));
+    public string Of(SyndicatedParty party) =>
+        Site + (party.IsMember ? new SiteLinks(Prefix).OfMember(party.Id) : new SiteLinks(Prefix).Of(party.Id));
 }

@@ -7,7 +7,8 @@ using NetworkBackend.Web.Layout;
 namespace NetworkBackend.Api.Feeds.Syndication;
 
 /// <summary>Makes the document of any list in any format: it checks the request, runs the list's query, and calls the writer.</summary>
-internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContexts contexts, IGrainFactory grains) : ISingleton
+internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContexts contexts, IGrainFactory grains)
+    : ISingleton
 {
     /// <summary>A <see cref="PreparedResponse"/>, or a problem.</summary>
     public async Task<IResult> Get(FeedRequest request, Caller caller, CancellationToken cancellation)
@@ -41,26 +42,36 @@ internal sealed class FeedFiles(NewsFeeds news, ListFeeds lists, SelectionContex
             return path is null ? SyndicationEndpoints.NoSuchArchive : new RedirectResult(path);
         }
 
-        if (ArchiveName.Read(name) is not { } link || await news.Archive(request, link.Number, cancellation) is not { } archive)
+        if (
+            ArchiveName.Read(name) is not { } link
+            || await news.Archive(request, link.Number, cancellation) is not { } archive
+        )
         {
             return SyndicationEndpoints.NoSuchArchive;
         }
 
-        return archive.Archive == link ? Write(archive) with { IsArchive = true, Links = null } : SyndicationEndpoints.Cleared;
+        return archive.Archive == link
+            ? Write(archive) with
+            {
+                IsArchive = true,
+                Links = null,
+            }
+            : SyndicationEndpoints.Cleared;
     }
 
     /// <summary>False if the list does not exist, or is hidden from the caller.</summary>
     public async Task<bool> MayRead(FeedRequest request, Caller caller, CancellationToken cancellation) =>
         request.List.Feed is not { } feed || await grains.FeedQueries.MayRead(caller, feed, cancellation);
 
-    private Task<FeedOutput> Read(FeedRequest request, SiteContext at, CancellationToken cancellation) => request.List switch
-    {
-        { Feed: not null } => news.Read(request, at, cancellation),
-        var list when list == PublicList.Agenda => lists.Agenda(request, at, cancellation),
-        var list when list == PublicList.Responses => lists.Responses(request, at, cancellation),
-        var list when list == PublicList.Consultations => lists.Consultations(request, at, cancellation),
-        var list => throw new InvalidOperationException($"no query for the list {list.Name}"),
-    };
+    private Task<FeedOutput> Read(FeedRequest request, SiteContext at, CancellationToken cancellation) =>
+        request.List switch
+        {
+            { Feed: not null } => news.Read(request, at, cancellation),
+            var list when list == PublicList.Agenda => lists.Agenda(request, at, cancellation),
+            var list when list == PublicList.Responses => lists.Responses(request, at, cancellation),
+            var list when list == PublicList.Consultations => lists.Consultations(request, at, cancellation),
+            var list => throw new InvalidOperationException($"no query for the list {list.Name}"),
+        };
 
     private static PreparedResponse Write(FeedOutput output)
     {

@@ -14,7 +14,11 @@ internal static class FeedNotices
             return output;
         }
 
-        foreach (var centre in at.ClosedCentres.Where(it => it.Id == request.List.Feed?.Centre || request.Selection.Centres.Contains(it.Id)))
+        foreach (
+            var centre in at.ClosedCentres.Where(it =>
+                it.Id == request.List.Feed?.Centre || request.Selection.Centres.Contains(it.Id)
+            )
+        )
         {
             var notice = FeedOutputEntry.Of(ListNotices.Closed(centre, at), request);
             var newer = output.Entries.TakeWhile(it => it.Appeared > notice.Appeared).Count();
@@ -25,7 +29,13 @@ internal static class FeedNotices
             };
         }
 
-        var needsPlaceholder = output.Entries.IsEmpty && request.Selection.WithPlaceholder && request.Format != FeedFormat.Html;
-        return needsPlaceholder ? output with { Entries = [FeedOutputEntry.Of(ListNotices.Placeholder(at), request)] } : output;
+        var needsPlaceholder =
+            output.Entries.IsEmpty && request.Selection.WithPlaceholder && request.Format != FeedFormat.Html;
+        return needsPlaceholder
+            ? output with
+            {
+                Entries = [FeedOutputEntry.Of(ListNotices.Placeholder(at), request)],
+            }
+            : output;
     }
 }

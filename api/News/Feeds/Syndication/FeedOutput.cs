@@ -9,7 +9,12 @@ namespace NetworkBackend.Api.Feeds.Syndication;
 /// <param name="Title">Plain text, which names the selection.</param>
 /// <param name="Entries">The entries, in order.</param>
 /// <param name="NextPath">The path of the next page; null on the last.</param>
-internal sealed record FeedOutput(FeedRequest Request, string Title, ImmutableArray<FeedOutputEntry> Entries, string? NextPath)
+internal sealed record FeedOutput(
+    FeedRequest Request,
+    string Title,
+    ImmutableArray<FeedOutputEntry> Entries,
+    string? NextPath
+)
 {
     /// <summary>The URL of its page for people.</summary>
     public string Home { get; init; } = Request.FirstPage(FeedFormat.Html);

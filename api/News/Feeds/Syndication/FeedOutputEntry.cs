@@ -59,7 +59,13 @@ internal sealed record FeedOutputEntry(string Id, string Title, string Summary, 
 
         // An entry that has returned is later than its tombstone, or readers would ignore it (RFC 6721, section 3).
         var updated = new[] { appeared, entry.Revised ?? default, entry.Returned ?? default }.Max();
-        return new(FeedAddresses.IdOf(entry.Update), text.Title, text.Summary, addresses.Of(entry.Update, text.Language), updated)
+        return new(
+            FeedAddresses.IdOf(entry.Update),
+            text.Title,
+            text.Summary,
+            addresses.Of(entry.Update, text.Language),
+            updated
+        )
         {
             Html = RenderedTexts.Html(text.Body) + EntryHtml.AfterText(entry, text.Language, request.Site),
             Language = text.Language,

@@ -12,7 +12,16 @@ internal sealed class FeedXmlWriter : IDisposable
     private readonly MemoryStream written = new();
     private readonly XmlWriter xml;
 
-    public FeedXmlWriter() => xml = XmlWriter.Create(written, new() { Encoding = new UTF8Encoding(false), Indent = true, NewLineChars = "\n" });
+    public FeedXmlWriter() =>
+        xml = XmlWriter.Create(
+            written,
+            new()
+            {
+                Encoding = new UTF8Encoding(false),
+                Indent = true,
+                NewLineChars = "\n",
+            }
+        );
 
     /// <summary>Starts an element in the default namespace or with a declared prefix.</summary>
     public FeedXmlWriter Open(string name, params (string Name, string? Value)[] attributes)
@@ -27,7 +36,12 @@ internal sealed class FeedXmlWriter : IDisposable
     }
 
     /// <summary>Starts the root element and declares the namespaces.</summary>
-    public FeedXmlWriter OpenRoot(string name, string? space, (string Prefix, string Space)[] prefixes, params (string Name, string? Value)[] attributes)
+    public FeedXmlWriter OpenRoot(
+        string name,
+        string? space,
+        (string Prefix, string Space)[] prefixes,
+        params (string Name, string? Value)[] attributes
+    )
     {
         foreach (var (prefix, of) in prefixes)
         {
@@ -61,13 +75,19 @@ internal sealed class FeedXmlWriter : IDisposable
         return Close();
     }
 
-    public FeedXmlWriter AddIfAny(string name, string? text) => string.IsNullOrWhiteSpace(text) ? this : Add(name, text);
+    public FeedXmlWriter AddIfAny(string name, string? text) =>
+        string.IsNullOrWhiteSpace(text) ? this : Add(name, text);
 
     /// <summary>Writes a picture as Media RSS, which readers of both RSS and Atom support.</summary>
     public FeedXmlWriter AddPicture(Figure figure, string site)
     {
         spaces.TryAdd("media", "http://search.yahoo.com/mrss/");
-        Open("media:content", ("url", site + PictureUrls.Of(figure.Picture)), ("type", "image/jpeg"), ("medium", "image"));
+        Open(
+            "media:content",
+            ("url", site + PictureUrls.Of(figure.Picture)),
+            ("type", "image/jpeg"),
+            ("medium", "image")
+        );
         AddIfAny("media:credit", figure.Credit);
         return AddIfAny("media:description", figure.Picture.Caption.Alt).Close();
     }
@@ -96,17 +116,25 @@ internal sealed class FeedXmlWriter : IDisposable
 
     /// <summary>Escapes plain text as HTML.</summary>
     public static string AsHtml(string text) =>
-        text.Replace("&", "&amp;", StringComparison.Ordinal).Replace("<", "&lt;", StringComparison.Ordinal).Replace(">", "&gt;", StringComparison.Ordinal);
+        text.Replace("&", "&amp;", StringComparison.Ordinal)
+            .Replace("<", "&lt;", StringComparison.Ordinal)
+            .Replace(">", "&gt;", StringComparison.Ordinal);
 
     /// <summary>A time as RFC 3339 in UTC, with microseconds, so that two changes within a second differ.</summary>
-    public static string Time(DateTimeOffset at) => at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFF'Z'", CultureInfo.InvariantCulture);
+    public static string Time(DateTimeOffset at) =>
+        at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFF'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>A time as RFC 822, with a four-digit year and a numeric time zone.</summary>
-    public static string OldTime(DateTimeOffset at) => at.UtcDateTime.ToString("ddd, dd MMM yyyy HH:mm:ss '+0000'", CultureInfo.InvariantCulture);
+    public static string OldTime(DateTimeOffset at) =>
+        at.UtcDateTime.ToString("ddd, dd MMM yyyy HH:mm:ss '+0000'", CultureInfo.InvariantCulture);
 
-    private readonly Dictionary<string, string> spaces = new(StringComparer.Ordinal) { ["xml"] = "http://www.w3.org/XML/1998/namespace" };
+    private readonly Dictionary<string, string> spaces = new(StringComparer.Ordinal)
+    {
+        ["xml"] = "http://www.w3.org/XML/1998/namespace",
+    };
 
-    private static (string Prefix, string Name) Split(string name) => name.Split(':') is [var prefix, var local] ? (prefix, local) : ("", name);
+    private static (string Prefix, string Name) Split(string name) =>
+        name.Split(':') is [var prefix, var local] ? (prefix, local) : ("", name);
 
     private static string Clean(string text)
     {
@@ -116,7 +144,10 @@ internal sealed class FeedXmlWriter : IDisposable
         }
 
         StringBuilder clean = new(text.Length);
-        foreach (var rune in text.EnumerateRunes().Where(it => it.Value > 0xffff || (it != Rune.ReplacementChar && XmlConvert.IsXmlChar((char)it.Value))))
+        foreach (
+            var rune in text.EnumerateRunes()
+                .Where(it => it.Value > 0xffff || (it != Rune.ReplacementChar && XmlConvert.IsXmlChar((char)it.Value)))
+        )
         {
             clean.Append(rune);
         }

@@ -24,13 +24,15 @@ internal static class HtmlPages
             main.Append(entry.Listed is { } item ? Card(item, words) : Article(entry, output.Words));
         }
 
-        main.Append(output switch
-        {
-            { IsNews: true, Next: { } next } => NextLink(next, output.Words.Older),
-            { NextPath: { } next } => NextLink(next, words.MoreOfTheList),
-            { IsNews: false, Entries: [] } => $"<p>{words.NothingSelected}</p>\n",
-            _ => "",
-        });
+        main.Append(
+            output switch
+            {
+                { IsNews: true, Next: { } next } => NextLink(next, output.Words.Older),
+                { NextPath: { } next } => NextLink(next, words.MoreOfTheList),
+                { IsNews: false, Entries: [] } => $"<p>{words.NothingSelected}</p>\n",
+                _ => "",
+            }
+        );
         main.Append(OtherFormats(output.Request.FirstPage));
         return Page(words.Language, output.Title, Alternates(output.Title, output.Request.FirstPage), main.ToString());
     }
@@ -47,8 +49,17 @@ internal static class HtmlPages
         var address = HtmlEncode(addresses.Of(NetworkBackend.Feeds.FeedId.All, FeedFormat.Rss) + links.LanguageQuery);
         var centres = List(says.Centres, feeds.Where(it => it.Feed.Centre is not null), addresses, words);
         var networks = List(says.Networks, feeds.Where(it => it.Feed.Network is not null), addresses, words);
-        var topics = List(says.Topics, feeds.Where(it => it.Feed.Centre is null && it.Feed.Network is null), addresses, words);
-        return Page(words.Language, says.Title, alternates, $"""
+        var topics = List(
+            says.Topics,
+            feeds.Where(it => it.Feed.Centre is null && it.Feed.Network is null),
+            addresses,
+            words
+        );
+        return Page(
+            words.Language,
+            says.Title,
+            alternates,
+            $"""
             <h1>{says.Title}</h1>
             <p>{says.Lead}</p>
             <h2>{says.Reader}</h2>
@@ -67,36 +78,57 @@ internal static class HtmlPages
             <h2>{says.Email}</h2>
             <p>{says.EmailText} <a href="{links.Centres}">{says.EmailLink}</a></p>
             <details><summary>{says.Less}</summary>
-            {centres}{topics}{networks}<p><a type="text/x-opml" href="{HtmlEncode(addresses.Site)}/feeds.opml">{says.AllInOneFile}</a></p>
+            {centres}{topics}{networks}<p><a type="text/x-opml" href="{HtmlEncode(
+                addresses.Site
+            )}/feeds.opml">{says.AllInOneFile}</a></p>
             </details>
 
-            """);
+            """
+        );
     }
 
     /// <summary>Links to the pages of feeds, below a heading.</summary>
     private static string List(string title, IEnumerable<NamedFeed> feeds, FeedAddresses addresses, FeedWords words)
     {
         var query = new SiteLinks(SiteWords.In(words.Language).Prefix).LanguageQuery;
-        var items = string.Concat(feeds.Select(
-            it => $"<li><a href=\"{HtmlEncode(addresses.Of(it.Feed, FeedFormat.Html))}{query}\">{HtmlEncode(NameOf(it, words))}</a></li>\n"));
+        var items = string.Concat(
+            feeds.Select(it =>
+                $"<li><a href=\"{HtmlEncode(addresses.Of(it.Feed, FeedFormat.Html))}{query}\">{HtmlEncode(NameOf(it, words))}</a></li>\n"
+            )
+        );
         return items.Length == 0 ? "" : $"<h3>{title}</h3>\n<ul>\n{items}</ul>\n";
     }
 
     /// <summary>The name of a feed as the site says it. In feed readers it has its own, shorter title.</summary>
     private static string NameOf(NamedFeed feed, FeedWords words) =>
-        feed.Feed == NetworkBackend.Feeds.FeedId.Joint ? SiteWords.In(words.Language).JointNews
+        feed.Feed == NetworkBackend.Feeds.FeedId.Joint
+            ? SiteWords.In(words.Language).JointNews
             : NorwegianDates.Capital(words.TitleOf(feed));
 
-    private static string NameOf(FeedFormat format) => format == FeedFormat.Rss ? "RSS" : format == FeedFormat.Atom ? "Atom" : "JSON Feed";
+    private static string NameOf(FeedFormat format) =>
+        format == FeedFormat.Rss ? "RSS"
+        : format == FeedFormat.Atom ? "Atom"
+        : "JSON Feed";
 
-    private static StringBuilder OtherFormats(Func<FeedFormat, string> self) => new StringBuilder("<p>")
-        .AppendJoin(" · ", FeedFormat.Subscribable.Select(it => $"<a type=\"{it.Type}\" href=\"{HtmlEncode(self(it))}\">{NameOf(it)}</a>"))
-        .Append("</p>\n");
+    private static StringBuilder OtherFormats(Func<FeedFormat, string> self) =>
+        new StringBuilder("<p>")
+            .AppendJoin(
+                " · ",
+                FeedFormat.Subscribable.Select(it =>
+                    $"<a type=\"{it.Type}\" href=\"{HtmlEncode(self(it))}\">{NameOf(it)}</a>"
+                )
+            )
+            .Append("</p>\n");
 
-    private static string Alternates(string title, Func<FeedFormat, string> self) => string.Concat(FeedFormat.Subscribable.Select(
-        it => $"<link rel=\"alternate\" type=\"{it.Type}\" title=\"{HtmlEncode(title)} ({NameOf(it)})\" href=\"{HtmlEncode(self(it))}\">\n"));
+    private static string Alternates(string title, Func<FeedFormat, string> self) =>
+        string.Concat(
+            FeedFormat.Subscribable.Select(it =>
+                $"<link rel=\"alternate\" type=\"{it.Type}\" title=\"{HtmlEncode(title)} ({NameOf(it)})\" href=\"{HtmlEncode(self(it))}\">\n"
+            )
+        );
 
-    private static string NextLink(string address, string text) => $"<p><a rel=\"next\" href=\"{HtmlEncode(address)}\">{text}</a></p>\n";
+    private static string NextLink(string address, string text) =>
+        $"<p><a rel=\"next\" href=\"{HtmlEncode(address)}\">{text}</a></p>\n";
 
     private static string Card(ListedItem item, SiteWords words)
     {
@@ -110,16 +142,19 @@ internal static class HtmlPages
             """;
     }
 
-    private static string Article(FeedOutputEntry entry, FeedWords words) => $"""
-        <article>
-        <h2 lang="{entry.Language}"><a href="{HtmlEncode(entry.Url)}">{HtmlEncode(entry.Title)}</a></h2>
-        {Byline(entry.News!, words)}<p lang="{entry.Language}">{HtmlEncode(entry.Summary)}</p>
-        {Gallery(entry, words)}</article>
+    private static string Article(FeedOutputEntry entry, FeedWords words) =>
+        $"""
+            <article>
+            <h2 lang="{entry.Language}"><a href="{HtmlEncode(entry.Url)}">{HtmlEncode(entry.Title)}</a></h2>
+            {Byline(entry.News!, words)}<p lang="{entry.Language}">{HtmlEncode(entry.Summary)}</p>
+            {Gallery(entry, words)}</article>
 
-        """;
+            """;
 
-    private static string Gallery(FeedOutputEntry entry, FeedWords words) => entry.Figures.IsEmpty ? ""
-        : $"<div class=\"gallery\" lang=\"no\">{EntryHtml.Of(entry.Figures, site: "", SiteWords.In(words.Language))}</div>\n";
+    private static string Gallery(FeedOutputEntry entry, FeedWords words) =>
+        entry.Figures.IsEmpty
+            ? ""
+            : $"<div class=\"gallery\" lang=\"no\">{EntryHtml.Of(entry.Figures, site: "", SiteWords.In(words.Language))}</div>\n";
 
     private static string Byline(SyndicatedEntry entry, FeedWords words)
     {
@@ -129,8 +164,10 @@ internal static class HtmlPages
     }
 
     /// <summary>Marks an imported update, with a link to the original.</summary>
-    private static string Origin(SyndicatedEntry entry, FeedWords words) => !entry.IsImported ? ""
-        : Uri.TryCreate(entry.Via, UriKind.Absolute, out var via) && (via.Scheme == Uri.UriSchemeHttp || via.Scheme == Uri.UriSchemeHttps)
+    private static string Origin(SyndicatedEntry entry, FeedWords words) =>
+        !entry.IsImported ? ""
+        : Uri.TryCreate(entry.Via, UriKind.Absolute, out var via)
+        && (via.Scheme == Uri.UriSchemeHttp || via.Scheme == Uri.UriSchemeHttps)
             ? $" · {words.Imported}: <a rel=\"external\" href=\"{HtmlEncode(entry.Via)}\">{HtmlEncode(via.IdnHost)}</a>"
         : $" · {words.Imported}";
 
@@ -153,10 +190,12 @@ internal static class HtmlPages
         var words = SiteWords.In(language);
         return Encoding.UTF8.GetBytes(
             $"<!doctype html>\n<html lang=\"{words.Language}\">\n<head>\n<meta charset=\"utf-8\">\n"
-            + $"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>{HtmlEncode(title)}</title>\n"
-            + $"<link rel=\"icon\" type=\"image/svg+xml\" href=\"/site/icon.svg\">\n<link rel=\"stylesheet\" href=\"{SiteFiles.Style}\">\n{head}</head>\n<body>\n"
-            + PageFrame.Top(words, words.SiteName, "", IndexIn)
-            + $"<main id=\"innhold\" lang=\"{language}\"><div class=\"plain wrap text\">\n{main}</div></main>\n"
-            + PageFrame.Bottom(words, IndexIn) + "</body>\n</html>\n");
+                + $"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>{HtmlEncode(title)}</title>\n"
+                + $"<link rel=\"icon\" type=\"image/svg+xml\" href=\"/site/icon.svg\">\n<link rel=\"stylesheet\" href=\"{SiteFiles.Style}\">\n{head}</head>\n<body>\n"
+                + PageFrame.Top(words, words.SiteName, "", IndexIn)
+                + $"<main id=\"innhold\" lang=\"{language}\"><div class=\"plain wrap text\">\n{main}</div></main>\n"
+                + PageFrame.Bottom(words, IndexIn)
+                + "</body>\n</html>\n"
+        );
     }
 }

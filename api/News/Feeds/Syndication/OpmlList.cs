@@ -15,8 +15,16 @@ internal static class OpmlList
         {
             var title = words.TitleOf(feed);
             xml.Add(
-                "outline", null, ("type", "rss"), ("text", title), ("title", title), ("language", words.Language), ("version", "RSS"),
-                ("xmlUrl", addresses.Of(feed.Feed, FeedFormat.Rss)), ("htmlUrl", addresses.Of(feed.Feed, FeedFormat.Html)));
+                "outline",
+                null,
+                ("type", "rss"),
+                ("text", title),
+                ("title", title),
+                ("language", words.Language),
+                ("version", "RSS"),
+                ("xmlUrl", addresses.Of(feed.Feed, FeedFormat.Rss)),
+                ("htmlUrl", addresses.Of(feed.Feed, FeedFormat.Html))
+            );
         }
 
         return xml.Close().Close().ToArray();

@@ -89,7 +89,13 @@ internal static class RssFeed
         // Most readers know one only: the sound of a podcast.
         if (entry.Enclosures is [var enclosure, ..])
         {
-            xml.Add("enclosure", null, ("url", enclosure.Url), ("length", enclosure.LengthOrZero), ("type", enclosure.MediaType));
+            xml.Add(
+                "enclosure",
+                null,
+                ("url", enclosure.Url),
+                ("length", enclosure.LengthOrZero),
+                ("type", enclosure.MediaType)
+            );
             xml.AddDuration(enclosure.Seconds);
         }
 

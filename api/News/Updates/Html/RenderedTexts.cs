@@ -13,7 +13,9 @@ internal static class RenderedTexts
 {
     private const long MostCharacters = 16_000_000;
     private static readonly TimeSpan idle = TimeSpan.FromMinutes(2);
-    private static readonly MemoryCache kept = new(new MemoryCacheOptions { SizeLimit = MostCharacters, ExpirationScanFrequency = TimeSpan.FromMinutes(1) });
+    private static readonly MemoryCache kept = new(
+        new MemoryCacheOptions { SizeLimit = MostCharacters, ExpirationScanFrequency = TimeSpan.FromMinutes(1) }
+    );
 
     public static string Html(string markdown)
     {

@@ -17,44 +17,62 @@ public interface ISyndicationQueries : IGrainWithStringKey
 
     /// <summary>Returns a page of a feed, whole or selected.</summary>
     /// <remarks>It includes what <c>Page</c>, <c>Select</c>, <c>Changes</c> and <c>Changed</c> return. They stay for existing programs.</remarks>
-    [Alias("read")] Task<SyndicatedPage> Read(FeedQuery query, FeedExtras extras, CancellationToken cancellation);
+    [Alias("read")]
+    Task<SyndicatedPage> Read(FeedQuery query, FeedExtras extras, CancellationToken cancellation);
 
     /// <summary>Returns the time of the last event of a feed or of the last public change, whichever is later.</summary>
-    [Alias("last-modified")] Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation);
+    [Alias("last-modified")]
+    Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation);
 
     /// <summary>Returns the subscription document: the newest entries, and all changes since the newest archive page.</summary>
-    [Alias("document")] Task<FeedDocument> Document(FeedId feed, int newest, CancellationToken cancellation);
+    [Alias("document")]
+    Task<FeedDocument> Document(FeedId feed, int newest, CancellationToken cancellation);
 
     /// <summary>Returns the current state of an archive page; null if it does not exist, or not yet.</summary>
-    [Alias("archive")] Task<FeedArchive?> Archive(FeedId feed, long number, CancellationToken cancellation);
+    [Alias("archive")]
+    Task<FeedArchive?> Archive(FeedId feed, long number, CancellationToken cancellation);
 
     /// <summary>Returns a public update; null if there is none, or if it has not reached the feed of all updates yet.</summary>
-    [Alias("entry")] Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation);
+    [Alias("entry")]
+    Task<SyndicatedEntry?> Entry(UpdateId update, CancellationToken cancellation);
 
     /// <summary>Like <see cref="Entry"/>, with what the update's own page needs besides.</summary>
-    [Alias("public-update")] Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation);
+    [Alias("public-update")]
+    Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation);
 
     /// <summary>Returns the entries of a whole feed below a place, newest first.</summary>
-    [Alias("page")] Task<ImmutableArray<SyndicatedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation);
+    [Alias("page")]
+    Task<ImmutableArray<SyndicatedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation);
 
     /// <summary>Returns the same page as <see cref="IFeedQueries.Select"/>, with whole texts.</summary>
     [Alias("select")]
-    Task<SelectedDocument> Select(FeedId feed, Selection selection, UpdateCursor? before, int limit, CancellationToken cancellation);
+    Task<SelectedDocument> Select(
+        FeedId feed,
+        Selection selection,
+        UpdateCursor? before,
+        int limit,
+        CancellationToken cancellation
+    );
 
     /// <summary>Returns what has left a selection lately and, if asked for, what has changed in it.</summary>
-    [Alias("changes")] Task<SelectedChanges> Changes(FeedId feed, Selection selection, bool withChanged, CancellationToken cancellation);
+    [Alias("changes")]
+    Task<SelectedChanges> Changes(FeedId feed, Selection selection, bool withChanged, CancellationToken cancellation);
 
     /// <summary>Returns when a feed last changed; null if it never did.</summary>
-    [Alias("changed")] Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation);
+    [Alias("changed")]
+    Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation);
 
     /// <summary>Returns the feeds of centres by id, then those of networks by id, after a cursor.</summary>
-    [Alias("named")] Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation);
+    [Alias("named")]
+    Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation);
 
     /// <summary>Returns when a centre or network was last added or changed, as an upper bound for <see cref="Named"/>; null if there are none.</summary>
-    [Alias("named-changed")] Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation);
+    [Alias("named-changed")]
+    Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation);
 
     /// <summary>Returns the display name of a feed.</summary>
-    [Alias("name-of")] Task<NamedFeed> NameOf(FeedId feed, CancellationToken cancellation);
+    [Alias("name-of")]
+    Task<NamedFeed> NameOf(FeedId feed, CancellationToken cancellation);
 }
 
 /// <summary>A published update for everybody, from the read model.</summary>
@@ -64,4 +82,8 @@ public interface ISyndicationQueries : IGrainWithStringKey
 /// <param name="IsAnnouncement">True if an activity or a joint text made it.</param>
 [GenerateSerializer, Immutable, Alias("public-update")]
 public sealed partial record PublicUpdate(
-    SyndicatedEntry Entry, ImmutableArray<NetworkId> Networks, bool IsMaterial, bool IsAnnouncement);
+    SyndicatedEntry Entry,
+    ImmutableArray<NetworkId> Networks,
+    bool IsMaterial,
+    bool IsAnnouncement
+);

@@ -58,7 +58,8 @@ public sealed partial record SyndicatedEntry(
     string? Via,
     long Stands = 0,
     ShownPicture? Picture = null,
-    DateTimeOffset? Returned = null)
+    DateTimeOffset? Returned = null
+)
 {
     /// <summary>Its pictures; empty if it has only a lead picture without caption and credit.</summary>
     [Id(30)]
@@ -94,7 +95,12 @@ public sealed partial record SyndicatedEntry(
 /// <param name="Into">The update that it was merged into; null if it was withdrawn.</param>
 /// <param name="Owner">The owner of the update.</param>
 [GenerateSerializer, Immutable, Alias("syndicated-tombstone")]
-public sealed partial record Tombstone(UpdateId Update, DateTimeOffset When, UpdateId? Into = null, SyndicatedParty? Owner = null);
+public sealed partial record Tombstone(
+    UpdateId Update,
+    DateTimeOffset When,
+    UpdateId? Into = null,
+    SyndicatedParty? Owner = null
+);
 
 /// <summary>The address of an archive page.</summary>
 /// <param name="Number">Counts from 1, oldest first.</param>
@@ -112,7 +118,13 @@ public sealed partial record ArchiveLink(long Number, long Cleared);
 /// <param name="Previous">The newest archive page, if there is one.</param>
 [GenerateSerializer, Immutable, Alias("feed-document")]
 public sealed partial record FeedDocument(
-    long Version, DateTimeOffset? Changed, ImmutableArray<SyndicatedEntry> Entries, ImmutableArray<Tombstone> Gone, long? Older, ArchiveLink? Previous);
+    long Version,
+    DateTimeOffset? Changed,
+    ImmutableArray<SyndicatedEntry> Entries,
+    ImmutableArray<Tombstone> Gone,
+    long? Older,
+    ArchiveLink? Previous
+);
 
 /// <summary>An archive page: a completed part of a feed's history, with the last state in it of each update that changed.</summary>
 /// <param name="Link">Its address.</param>
@@ -122,7 +134,12 @@ public sealed partial record FeedDocument(
 /// <param name="Previous">The previous archive page, if there is one.</param>
 [GenerateSerializer, Immutable, Alias("feed-archive")]
 public sealed partial record FeedArchive(
-    ArchiveLink Link, DateTimeOffset Changed, ImmutableArray<SyndicatedEntry> Entries, ImmutableArray<Tombstone> Gone, ArchiveLink? Previous);
+    ArchiveLink Link,
+    DateTimeOffset Changed,
+    ImmutableArray<SyndicatedEntry> Entries,
+    ImmutableArray<Tombstone> Gone,
+    ArchiveLink? Previous
+);
 
 /// <summary>A page of a selection of news.</summary>
 /// <param name="Entries">The entries, by when they entered the selection, latest first.</param>

@@ -12,7 +12,8 @@ internal static class ContactRemovals
     private const string LinksEnded = "links-ended";
     private const string SeatLinkEnded = "seat-link-ended";
 
-    public static Removal OfLinks(RegistrationId id, bool isSeatOnly) => new(isSeatOnly ? SeatLinkEnded : LinksEnded, id.Value);
+    public static Removal OfLinks(RegistrationId id, bool isSeatOnly) =>
+        new(isSeatOnly ? SeatLinkEnded : LinksEnded, id.Value);
 
     /// <summary>The steps of a correction that has ended the links.</summary>
     public static IEnumerable<Removal> OfCorrection(RegistrationId id, RegistrantDetails was, RegistrantDetails now)
@@ -32,13 +33,18 @@ internal static class ContactRemovals
 
     public static Decision<ActivityEvent> Repeat(Activity activity, Removal removal, RemovalContext context)
     {
-        if (StatementOf(removal, context.Now) is not { } statement || activity.Seats.Find(new(removal.Subject)) is not { } seat)
+        if (
+            StatementOf(removal, context.Now) is not { } statement
+            || activity.Seats.Find(new(removal.Subject)) is not { } seat
+        )
         {
             return Decision.AlreadySo;
         }
 
         var told = seat.IsActive ? activity.Organisers : [];
-        var tasks = told.Select(it => RemovalRows.AddTask(it, RestoreTaskTypes.Contacts, context.Stream, removal.Subject));
+        var tasks = told.Select(it =>
+            RemovalRows.AddTask(it, RestoreTaskTypes.Contacts, context.Stream, removal.Subject)
+        );
         Decision<ActivityEvent> replaced = new PrivateLinkReplaced(seat.Id);
         return replaced with { Personal = [statement with { Erases = true }, .. tasks] };
     }
@@ -50,12 +56,20 @@ internal static class ContactRemovals
         var salt = $"restored {now:O}";
         return removal.Kind switch
         {
-            EmailCorrected => Statement.Of($"UPDATE registrant SET email = NULL, email_digest = NULL WHERE registration = {id}"),
-            PhoneCorrected => Statement.Of($"UPDATE registrant SET phone = NULL, phone_digest = NULL WHERE registration = {id}"),
-            SeatLinkEnded => Statement.Of($"UPDATE registrant SET seat_link = NULL, seat_salt = {salt} WHERE registration = {id}"),
-            LinksEnded => Statement.Of($"""
+            EmailCorrected => Statement.Of(
+                $"UPDATE registrant SET email = NULL, email_digest = NULL WHERE registration = {id}"
+            ),
+            PhoneCorrected => Statement.Of(
+                $"UPDATE registrant SET phone = NULL, phone_digest = NULL WHERE registration = {id}"
+            ),
+            SeatLinkEnded => Statement.Of(
+                $"UPDATE registrant SET seat_link = NULL, seat_salt = {salt} WHERE registration = {id}"
+            ),
+            LinksEnded => Statement.Of(
+                $"""
                 UPDATE registrant SET link = NULL, link_salt = {salt}, seat_link = NULL, seat_salt = {salt} WHERE registration = {id}
-                """),
+                """
+            ),
             _ => null,
         };
     }

@@ -114,7 +114,11 @@ internal readonly struct ParticipantAccess(Activity activity, Caller by)
 
     /// <summary>A registration with nothing about the person but <paramref name="sent"/>.</summary>
     public RegistrationView WithOnly(RegistrantDetails? sent, RegistrationView view) =>
-        view with { Details = sent, Organisation = by.MayReadRegistrations() ? view.Organisation : null };
+        view with
+        {
+            Details = sent,
+            Organisation = by.MayReadRegistrations() ? view.Organisation : null,
+        };
 
     private bool IsSender(CallerRelation relation) => relation.IsSentByCaller && activity.IsCoOrganiser(by);
 

@@ -46,7 +46,8 @@ internal sealed class PrivateLinks(Func<string, string> digest)
     public string NewCode(RegistrationId id, LinkKind kind, Command command) => Code(id, kind, SaltOf(command));
 
     /// <summary>The links of a new registration.</summary>
-    public StoredLinks First(RegistrationId id) => new(Stored(id, LinkKind.Own, ""), Stored(id, LinkKind.Seat, ""), LinkKind.Own);
+    public StoredLinks First(RegistrationId id) =>
+        new(Stored(id, LinkKind.Own, ""), Stored(id, LinkKind.Seat, ""), LinkKind.Own);
 
     /// <summary>The link that a command makes.</summary>
     public StoredLink New(RegistrationId id, LinkKind kind, Command command) => Stored(id, kind, SaltOf(command));
@@ -64,20 +65,33 @@ internal sealed class PrivateLinks(Func<string, string> digest)
         }
 
         return kind == LinkKind.Own
-            ? [Statement.Of($"UPDATE registrant SET link = {link.Person?.Value} WHERE registration = {id} AND link_salt = {link.Salt}")]
-            : [Statement.Of($"UPDATE registrant SET seat_link = {link.Person?.Value} WHERE registration = {id} AND seat_salt = {link.Salt}")];
+            ?
+            [
+                Statement.Of(
+                    $"UPDATE registrant SET link = {link.Person?.Value} WHERE registration = {id} AND link_salt = {link.Salt}"
+                ),
+            ]
+            :
+            [
+                Statement.Of(
+                    $"UPDATE registrant SET seat_link = {link.Person?.Value} WHERE registration = {id} AND seat_salt = {link.Salt}"
+                ),
+            ];
     }
 
     /// <summary>Stores other links. Fails if they were replaced since <paramref name="who"/> was read: the caller may have lost its access.</summary>
-    public static Statement Replace(Registrant who, StoredLinks to) => Statement.Of(
-        $"""
-        UPDATE registrant SET link = {to.Own.Person?.Value}, link_salt = {to.Own.Salt}, seat_link = {to.Seat.Person?.Value}, seat_salt = {to.Seat.Salt},
-          mails_seat_link = {to.Mailed == LinkKind.Seat}
-        WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.Own.Salt} AND seat_salt = {who.Links.Seat.Salt}
-        """,
-        ActivityRefusals.ComingMeanwhile.Code);
+    public static Statement Replace(Registrant who, StoredLinks to) =>
+        Statement.Of(
+            $"""
+            UPDATE registrant SET link = {to.Own.Person?.Value}, link_salt = {to.Own.Salt}, seat_link = {to.Seat.Person?.Value}, seat_salt = {to.Seat.Salt},
+              mails_seat_link = {to.Mailed == LinkKind.Seat}
+            WHERE registration = {who.Registration.Value} AND link_salt = {who.Links.Own.Salt} AND seat_salt = {who.Links.Seat.Salt}
+            """,
+            ActivityRefusals.ComingMeanwhile.Code
+        );
 
-    private StoredLink Stored(RegistrationId id, LinkKind kind, string salt) => new(PrivateLink.PersonOf(Code(id, kind, salt)), salt);
+    private StoredLink Stored(RegistrationId id, LinkKind kind, string salt) =>
+        new(PrivateLink.PersonOf(Code(id, kind, salt)), salt);
 
     private string Code(RegistrationId id, LinkKind kind, string salt)
     {

@@ -11,7 +11,12 @@ namespace NetworkBackend.Activities.Certificates;
 /// <param name="Registration">The mode of attendance and the size of the party.</param>
 /// <param name="Person">The person's name.</param>
 /// <param name="Organisers">The organisers' names, the owner's first.</param>
-internal sealed record Certificate(ActivityFacts Facts, Registration Registration, string Person, ImmutableArray<string> Organisers)
+internal sealed record Certificate(
+    ActivityFacts Facts,
+    Registration Registration,
+    string Person,
+    ImmutableArray<string> Organisers
+)
 {
     /// <summary>A course on Tuesdays without a programme is not on all days from the first to the last.</summary>
     private const int MostDays = 31;
@@ -23,34 +28,50 @@ internal sealed record Certificate(ActivityFacts Facts, Registration Registratio
 
     private Wording Dates => new(Language ?? Facts.Profile.Language);
 
-    public DocumentModel Sheet => DocumentModel.Of(
-        Dates,
-        Wording.Title,
-        Organisers[0],
-        Facts.Times.Ends ?? ActivityRows.Dated(Facts.Times),
-        [
-            (Wording.Participant, Who),
-            (Wording.Activity, Facts.Profile.Title),
-            (Wording.Date, Days),
-            (Wording.Attendance, There),
-            (Wording.Place, Registration.Mode == AttendanceMode.Digital ? Wording.Digital : Facts.Profile.Place ?? ""),
-            (Wording.Duration, Length is { } length ? Wording.Length((int)length.TotalHours, length.Minutes) : ""),
-            (Organisers.Length == 1 ? Wording.Organiser : Wording.Organisers, Dates.Enumerate([.. Organisers.Select(PlainText.OfName)])),
-        ],
-        [new Paragraph([new Words(Wording.TookPart(Who, PlainText.OfName(Facts.Profile.Title)))])]);
+    public DocumentModel Sheet =>
+        DocumentModel.Of(
+            Dates,
+            Wording.Title,
+            Organisers[0],
+            Facts.Times.Ends ?? ActivityRows.Dated(Facts.Times),
+            [
+                (Wording.Participant, Who),
+                (Wording.Activity, Facts.Profile.Title),
+                (Wording.Date, Days),
+                (Wording.Attendance, There),
+                (
+                    Wording.Place,
+                    Registration.Mode == AttendanceMode.Digital ? Wording.Digital : Facts.Profile.Place ?? ""
+                ),
+                (Wording.Duration, Length is { } length ? Wording.Length((int)length.TotalHours, length.Minutes) : ""),
+                (
+                    Organisers.Length == 1 ? Wording.Organiser : Wording.Organisers,
+                    Dates.Enumerate([.. Organisers.Select(PlainText.OfName)])
+                ),
+            ],
+            [new Paragraph([new Words(Wording.TookPart(Who, PlainText.OfName(Facts.Profile.Title)))])]
+        );
 
-    private string Who => Registration.Party == 1 ? PlainText.OfName(Person) : $"{PlainText.OfName(Person)} {Wording.Others(Registration.Party - 1)}";
+    private string Who =>
+        Registration.Party == 1
+            ? PlainText.OfName(Person)
+            : $"{PlainText.OfName(Person)} {Wording.Others(Registration.Party - 1)}";
 
-    private string Days => Facts.Times is not { Starts: { } starts, Ends: { } ends } ? Facts.Times.Period ?? ""
+    private string Days =>
+        Facts.Times is not { Starts: { } starts, Ends: { } ends } ? Facts.Times.Period ?? ""
         : (Oslo.DayOf(starts), Oslo.DayOf(ends)) is var (first, last) && first == last ? Dates.Day(first)
         : $"{Dates.Day(first)} – {Dates.Day(last)}";
 
     /// <summary>On how many days the person was there, of an activity over several. Attendance without days, from earlier releases, says nothing.</summary>
-    private string There => Registration.Days is not { IsEmpty: false } days || PlannedDays.Of(Facts.Times, Facts.Programme) is not { IsEmpty: false } all ? ""
-        : Wording.DaysOf(days.Length, all.Length <= MostDays ? all.Length : null);
+    private string There =>
+        Registration.Days is not { IsEmpty: false } days
+        || PlannedDays.Of(Facts.Times, Facts.Programme) is not { IsEmpty: false } all
+            ? ""
+            : Wording.DaysOf(days.Length, all.Length <= MostDays ? all.Length : null);
 
     /// <summary>The duration of a one-day activity; for several days, the time covered by the programme.</summary>
-    private TimeSpan? Length => Facts.Times is { Starts: { } starts, Ends: { } ends } && Oslo.DayOf(starts) == Oslo.DayOf(ends) ? ends - starts
+    private TimeSpan? Length =>
+        Facts.Times is { Starts: { } starts, Ends: { } ends } && Oslo.DayOf(starts) == Oslo.DayOf(ends) ? ends - starts
         : Facts.Programme.IsEmpty ? null
         : Filled(Facts.Programme);
 
@@ -58,7 +79,8 @@ internal sealed record Certificate(ActivityFacts Facts, Registration Registratio
     private TimeSpan Filled(ImmutableArray<ShownSession> programme)
     {
         var (filled, until) = (TimeSpan.Zero, DateTimeOffset.MinValue);
-        var attended = Registration.Days is not { IsEmpty: false } days ? programme
+        var attended = Registration.Days is not { IsEmpty: false } days
+            ? programme
             : programme.Where(it => days.Contains(PlannedDays.Of(it.Starts, Facts.Times.Starts!.Value)));
         foreach (var it in attended.OrderBy(it => it.Starts).Where(it => it.Ends > it.Starts))
         {

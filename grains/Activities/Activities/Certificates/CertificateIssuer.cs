@@ -7,10 +7,19 @@ namespace NetworkBackend.Activities.Certificates;
 
 /// <summary>Issues certificates of attendance, to a registrant or to a companion in their group.</summary>
 internal sealed class CertificateIssuer(
-    ActivityRecorder activity, Registrants registrants, ParticipantLookup lookup, IGrainFactory grains)
+    ActivityRecorder activity,
+    Registrants registrants,
+    ParticipantLookup lookup,
+    IGrainFactory grains
+)
 {
     public async Task<Outcome<ActivityFile>> IssueToCompanion(
-        Caller by, RegistrationId id, string name, ActivityFileFormat format, CancellationToken cancellation)
+        Caller by,
+        RegistrationId id,
+        string name,
+        ActivityFileFormat format,
+        CancellationToken cancellation
+    )
     {
         if (string.IsNullOrWhiteSpace(name))
         {
@@ -21,7 +30,12 @@ internal sealed class CertificateIssuer(
     }
 
     public async Task<Outcome<ActivityFile>> Issue(
-        Caller by, RegistrationId id, string? companion, ActivityFileFormat format, CancellationToken cancellation)
+        Caller by,
+        RegistrationId id,
+        string? companion,
+        ActivityFileFormat format,
+        CancellationToken cancellation
+    )
     {
         var (who, hidden) = await lookup.ForSeat(by, id, cancellation);
         var state = activity.State;

@@ -19,21 +19,32 @@ internal sealed class CertificateWording(string language)
     public string Organisers => _say["Arrangører", "Arrangørar", "Organisers"];
 
     /// <summary>The number of guests, placed after the name.</summary>
-    public string Others(int number) => number == 1 ? _say["og 1 annen", "og 1 annan", "and 1 other"] : _say[$"og {number} andre", $"and {number} others"];
+    public string Others(int number) =>
+        number == 1
+            ? _say["og 1 annen", "og 1 annan", "and 1 other"]
+            : _say[$"og {number} andre", $"and {number} others"];
 
     /// <summary>A number of days, out of all if their number is known.</summary>
-    public string DaysOf(int there, int? all) => all is { } days
-        ? _say[$"{there} av {days} dager", $"{there} av {days} dagar", $"{there} of {days} days"]
-        : there == 1 ? _say["1 dag", "1 day"] : _say[$"{there} dager", $"{there} dagar", $"{there} days"];
+    public string DaysOf(int there, int? all) =>
+        all is { } days ? _say[$"{there} av {days} dager", $"{there} av {days} dagar", $"{there} of {days} days"]
+        : there == 1 ? _say["1 dag", "1 day"]
+        : _say[$"{there} dager", $"{there} dagar", $"{there} days"];
 
     /// <summary>A duration in hours and minutes.</summary>
     public string Length(int hours, int minutes)
     {
-        var wholeHours = hours == 1 ? _say["1 time", "1 hour"] : _say[$"{hours} timer", $"{hours} timar", $"{hours} hours"];
-        var moreMinutes = minutes == 1 ? _say["1 minutt", "1 minute"] : _say[$"{minutes} minutter", $"{minutes} minutt", $"{minutes} minutes"];
-        return minutes == 0 ? wholeHours : hours == 0 ? moreMinutes : $"{wholeHours} {_say["og", "and"]} {moreMinutes}";
+        var wholeHours =
+            hours == 1 ? _say["1 time", "1 hour"] : _say[$"{hours} timer", $"{hours} timar", $"{hours} hours"];
+        var moreMinutes =
+            minutes == 1
+                ? _say["1 minutt", "1 minute"]
+                : _say[$"{minutes} minutter", $"{minutes} minutt", $"{minutes} minutes"];
+        return minutes == 0 ? wholeHours
+            : hours == 0 ? moreMinutes
+            : $"{wholeHours} {_say["og", "and"]} {moreMinutes}";
     }
 
     /// <summary>The sentence that confirms attendance, from the person and the activity's title.</summary>
-    public string TookPart(string who, string what) => _say[$"{who} deltok på «{what}».", $"{who} took part in “{what}”."];
+    public string TookPart(string who, string what) =>
+        _say[$"{who} deltok på «{what}».", $"{who} took part in “{what}”."];
 }

@@ -11,15 +11,23 @@ namespace NetworkBackend.Activities.Entering;
 /// partner.
 /// </summary>
 internal sealed class FirstEntries(
-    ActivityRecorder activity, Registrants registrants, ParticipantLookup lookup, Registrar registrar,
-    ParticipantLinks links)
+    ActivityRecorder activity,
+    Registrants registrants,
+    ParticipantLookup lookup,
+    Registrar registrar,
+    ParticipantLinks links
+)
 {
     /// <summary>
     /// Somebody who has a seat already keeps that one. A caller who may not know of it makes a registration like any
     /// other. One who may, and has an external id of its own, makes a repeat, which takes no seat.
     /// </summary>
     public Task<Outcome<RegistrationView>> Enter(
-        Command command, PersonId person, NewRegistration sent, CancellationToken cancellation)
+        Command command,
+        PersonId person,
+        NewRegistration sent,
+        CancellationToken cancellation
+    )
     {
         if (sent.Details is { Email: null, Phone: null })
         {
@@ -65,7 +73,12 @@ internal sealed class FirstEntries(
 
     /// <summary>The same person's registration that an organiser sees; null if there is none.</summary>
     private async Task<Outcome<RegistrationView>?> KnownToOrganiser(
-        Command command, PersonId person, NewRegistration sent, Registrant[] same, CancellationToken cancellation)
+        Command command,
+        PersonId person,
+        NewRegistration sent,
+        Registrant[] same,
+        CancellationToken cancellation
+    )
     {
         if (same.Length == 0 || !activity.AccessOf(command.By).IsOrganiser)
         {
@@ -79,10 +92,10 @@ internal sealed class FirstEntries(
         Registrant[] seen =
         [
             .. from who in same
-               let registration = seats.Find(who.Registration)
-               where registration is not null && !hidden.Contains(registration.Id)
-               where !seesRepeats || registration.RepeatOf is null
-               select who,
+            let registration = seats.Find(who.Registration)
+            where registration is not null && !hidden.Contains(registration.Id)
+            where !seesRepeats || registration.RepeatOf is null
+            select who,
         ];
         if (sent.Details!.ExternalId is not null)
         {
@@ -106,7 +119,12 @@ internal sealed class FirstEntries(
 
     /// <summary>Gives an external id to somebody who has none. What they wrote stays.</summary>
     private async Task<Outcome<RegistrationView>> Identify(
-        Command command, Registrant who, PersonId person, NewRegistration sent, CancellationToken cancellation)
+        Command command,
+        Registrant who,
+        PersonId person,
+        NewRegistration sent,
+        CancellationToken cancellation
+    )
     {
         var registration = activity.State.Seats.Find(who.Registration)!;
         if (sent.IdsMoved)

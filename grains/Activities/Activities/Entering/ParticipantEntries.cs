@@ -8,11 +8,19 @@ namespace NetworkBackend.Activities.Entering;
 
 /// <summary>Registers people by name, for organisers and for partners that co-organise.</summary>
 internal sealed class ParticipantEntries(
-    ActivityRecorder activity, Registrants registrants, Registrar registrar, FirstEntries first, ResentEntries resent,
-    ParticipantViews views)
+    ActivityRecorder activity,
+    Registrants registrants,
+    Registrar registrar,
+    FirstEntries first,
+    ResentEntries resent,
+    ParticipantViews views
+)
 {
     public async Task<Outcome<RegistrationView>> Enter(
-        Command command, NewRegistration registration, CancellationToken cancellation)
+        Command command,
+        NewRegistration registration,
+        CancellationToken cancellation
+    )
     {
         var access = activity.AccessOf(command.By);
         if (access.ForEntering is { } refusal)
@@ -37,14 +45,20 @@ internal sealed class ParticipantEntries(
         var outcome = await registrar.OneAtATime(person, async () =>
             await resent.Replay(command, cancellation)
             ?? await resent.Match(command, person, sent, cancellation)
-            ?? await first.Enter(command, person, withoutEmpty, cancellation));
+            ?? await first.Enter(command, person, withoutEmpty, cancellation)
+        );
         return await views.OfEntry(command.By, sent, outcome, cancellation);
     }
 
     /// <inheritdoc cref="IActivityGrain.Admit"/>
     public async Task<Outcome<RegistrationView>> Admit(
-        Command command, OrganisationId centre, RegistrantDetails details, int party, DateOnly? day,
-        CancellationToken cancellation)
+        Command command,
+        OrganisationId centre,
+        RegistrantDetails details,
+        int party,
+        DateOnly? day,
+        CancellationToken cancellation
+    )
     {
         var entered = await Enter(command, activity.State.AdmissionFor(centre, details, party), cancellation);
         if (!entered.Succeeded || activity.State.Schedule.IsBetweenDays(activity.Now))
@@ -56,7 +70,11 @@ internal sealed class ParticipantEntries(
         var id = entered.Value.Id;
         var step = registrants.WithoutNames(command).Step("attend");
         var attended = await activity.Record(
-            step, it => it.Attend(command.By, id, activity.Now, day), AppendExtras.None, CancellationToken.None);
+            step,
+            it => it.Attend(command.By, id, activity.Now, day),
+            AppendExtras.None,
+            CancellationToken.None
+        );
         return attended.Succeeded ? attended.Select(it => it.View(id)) : entered;
     }
 
@@ -70,7 +88,11 @@ internal sealed class ParticipantEntries(
 
         var extras = AppendExtras.None with { NeedsNoHistory = true };
         var outcome = await activity.Record(
-            registrants.WithoutNames(command), _ => Decision.AlreadySo, extras, cancellation);
+            registrants.WithoutNames(command),
+            _ => Decision.AlreadySo,
+            extras,
+            cancellation
+        );
         return outcome.Select(_ => true);
     }
 }

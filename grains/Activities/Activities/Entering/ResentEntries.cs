@@ -13,8 +13,12 @@ namespace NetworkBackend.Activities.Entering;
 /// are, and the name proves it: the private link of a registration must never reach somebody else.
 /// </summary>
 internal sealed class ResentEntries(
-    ActivityRecorder activity, Registrants registrants, ParticipantLookup lookup, ParticipantLinks links,
-    IEventStore store)
+    ActivityRecorder activity,
+    Registrants registrants,
+    ParticipantLookup lookup,
+    ParticipantLinks links,
+    IEventStore store
+)
 {
     /// <summary>The answer to a request that was carried out before; null if it was not.</summary>
     public async Task<Outcome<RegistrationView>?> Replay(Command command, CancellationToken cancellation)
@@ -44,7 +48,11 @@ internal sealed class ResentEntries(
 
     /// <summary>The registration with the same external id, corrected if necessary; null if there is none.</summary>
     public async Task<Outcome<RegistrationView>?> Match(
-        Command command, PersonId person, NewRegistration sent, CancellationToken cancellation)
+        Command command,
+        PersonId person,
+        NewRegistration sent,
+        CancellationToken cancellation
+    )
     {
         if (sent.Details!.ExternalId is null)
         {
@@ -57,9 +65,11 @@ internal sealed class ResentEntries(
         var earlier = known.Keys.Select(seats.Find).OfType<Registration>().OrderByDescending(it => it.Order).ToArray();
 
         // A key that only writes can have used the same id again, because it must not learn of the first use.
-        var active = earlier.Where(it => it.State != RegistrationState.Cancelled)
+        var active = earlier
+            .Where(it => it.State != RegistrationState.Cancelled)
             .OrderByDescending(it => IsSame(known[it.Id], sent))
-            .ThenBy(it => it.RepeatOf is not null).ThenBy(it => it.DuplicateOf is not null)
+            .ThenBy(it => it.RepeatOf is not null)
+            .ThenBy(it => it.DuplicateOf is not null)
             .FirstOrDefault();
         if (active is null && sent.Again)
         {
@@ -83,7 +93,12 @@ internal sealed class ResentEntries(
     }
 
     private async Task<Outcome<RegistrationView>?> MatchErased(
-        Caller by, PersonId person, NewRegistration sent, Seats seats, CancellationToken cancellation)
+        Caller by,
+        PersonId person,
+        NewRegistration sent,
+        Seats seats,
+        CancellationToken cancellation
+    )
     {
         var all = await registrants.Left(activity.Id, person, cancellation);
         var visible = await lookup.WithinScopes(by, all.Select(it => it.Registration), cancellation);
@@ -116,8 +131,12 @@ internal sealed class ResentEntries(
 
     /// <summary>Corrects what the organisation changed since it last sent this participant.</summary>
     private async Task<Outcome<RegistrationView>> Correct(
-        Command command, Registration registration, Registrant who, NewRegistration sent,
-        CancellationToken cancellation)
+        Command command,
+        Registration registration,
+        Registrant who,
+        NewRegistration sent,
+        CancellationToken cancellation
+    )
     {
         var before = who.Sent;
         var now = registrants.Sent(sent).After(before, sent);
@@ -149,8 +168,13 @@ internal sealed class ResentEntries(
     }
 
     private async Task<Refusal?> CorrectSeat(
-        Command command, Registration registration, SentParticipant? before, SentParticipant now, NewRegistration sent,
-        CancellationToken cancellation)
+        Command command,
+        Registration registration,
+        SentParticipant? before,
+        SentParticipant now,
+        NewRegistration sent,
+        CancellationToken cancellation
+    )
     {
         // Registrations of earlier releases do not know what was sent. Their seats stay as they are.
         if (before is null)

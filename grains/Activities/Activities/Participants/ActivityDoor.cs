@@ -9,7 +9,11 @@ namespace NetworkBackend.Activities.Participants;
 
 /// <summary>The link for volunteers at the door. Its code is checked each time, and opens nothing else.</summary>
 internal sealed class ActivityDoor(
-    ActivityRecorder activity, Registrants registrants, ParticipantViews views, IGrainFactory grains)
+    ActivityRecorder activity,
+    Registrants registrants,
+    ParticipantViews views,
+    IGrainFactory grains
+)
 {
     private const int PageSize = 1000;
 
@@ -17,14 +21,22 @@ internal sealed class ActivityDoor(
     {
         var id = RandomNumberGenerator.GetString("abcdefghijklmnopqrstuvwxyz234567", 16);
         var outcome = await activity.Record(
-            command, it => it.MakeDoorLink(command.By, id, activity.Now), AppendExtras.None, cancellation);
+            command,
+            it => it.MakeDoorLink(command.By, id, activity.Now),
+            AppendExtras.None,
+            cancellation
+        );
         return outcome.Select(it => LinkWith(it.State.Door!));
     }
 
     public async Task<Refusal?> WithdrawLink(Command command, CancellationToken cancellation)
     {
         var outcome = await activity.Record(
-            command, it => it.WithdrawDoorLink(command.By), AppendExtras.None, cancellation);
+            command,
+            it => it.WithdrawDoorLink(command.By),
+            AppendExtras.None,
+            cancellation
+        );
         return outcome.Refusal;
     }
 
@@ -51,7 +63,12 @@ internal sealed class ActivityDoor(
     }
 
     public async Task<Refusal?> TickOff(
-        Command command, string code, RegistrationId id, bool isHere, CancellationToken cancellation)
+        Command command,
+        string code,
+        RegistrationId id,
+        bool isHere,
+        CancellationToken cancellation
+    )
     {
         if (await KeyWith(code, cancellation) is not { } door)
         {
@@ -60,7 +77,11 @@ internal sealed class ActivityDoor(
 
         var anonymous = command with { By = Caller.Public };
         var outcome = await activity.Record(
-            anonymous, it => it.TickOff(door, id, isHere, activity.Now), AppendExtras.None, cancellation);
+            anonymous,
+            it => it.TickOff(door, id, isHere, activity.Now),
+            AppendExtras.None,
+            cancellation
+        );
         return outcome.Refusal;
     }
 
@@ -99,15 +120,14 @@ internal sealed class ActivityDoor(
             var next = await views.List(organiser, state: null, all.LastOrDefault()?.Id, PageSize, cancellation);
             page = next.Succeeded ? next.Value : [];
             all.AddRange(page);
-        }
-        while (page.Length == PageSize);
+        } while (page.Length == PageSize);
 
         var isOnline = activity.State.Format == ActivityFormat.Digital;
         return
         [
             .. from who in all
-               where who.State != RegistrationState.Cancelled && (isOnline || who.Mode == AttendanceMode.Physical)
-               select new DoorPerson(who.Id, who.Details?.Name, who.Party, who.State),
+            where who.State != RegistrationState.Cancelled && (isOnline || who.Mode == AttendanceMode.Physical)
+            select new DoorPerson(who.Id, who.Details?.Name, who.Party, who.State),
         ];
     }
 }

@@ -8,8 +8,12 @@ namespace NetworkBackend.Activities.Participants;
 internal sealed class ActivityParticipants
 {
     public ActivityParticipants(
-        ActivityRecorder activity, Registrants registrants, FollowUpRows followUps, IEventStore store,
-        IGrainFactory grains)
+        ActivityRecorder activity,
+        Registrants registrants,
+        FollowUpRows followUps,
+        IEventStore store,
+        IGrainFactory grains
+    )
     {
         ParticipantLookup lookup = new(activity, registrants, grains);
         Views = new(activity, registrants, lookup);

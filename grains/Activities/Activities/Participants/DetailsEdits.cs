@@ -14,18 +14,20 @@ internal static class DetailsEdits
         new(Name: null, Email: null, Phone: null, Note: null, ExternalId: null);
 
     /// <summary>True with a plausible e-mail address, or without one with a telephone number.</summary>
-    public static bool IsReachable(RegistrantDetails details) => details.Email is { } email
-        ? EmailAddress.IsPossible(email)
-        : details.Phone?.Count(char.IsAsciiDigit) >= ShortestNumber;
+    public static bool IsReachable(RegistrantDetails details) =>
+        details.Email is { } email
+            ? EmailAddress.IsPossible(email)
+            : details.Phone?.Count(char.IsAsciiDigit) >= ShortestNumber;
 
-    public static RegistrantDetails Apply(RegistrantDetails stored, RegistrantDetails sent) => stored with
-    {
-        Name = sent.Name ?? stored.Name,
-        Email = Apply(stored.Email, sent.Email),
-        Phone = Apply(stored.Phone, sent.Phone),
-        Note = Apply(stored.Note, sent.Note),
-        Answers = Apply(stored.Answers, sent.Answers),
-    };
+    public static RegistrantDetails Apply(RegistrantDetails stored, RegistrantDetails sent) =>
+        stored with
+        {
+            Name = sent.Name ?? stored.Name,
+            Email = Apply(stored.Email, sent.Email),
+            Phone = Apply(stored.Phone, sent.Phone),
+            Note = Apply(stored.Note, sent.Note),
+            Answers = Apply(stored.Answers, sent.Answers),
+        };
 
     /// <summary>Why a correction is refused; null if it is not. Only staff can make somebody unreachable.</summary>
     public static Refusal? Check(RegistrantDetails stored, RegistrantDetails corrected, bool isOwn)
@@ -54,11 +56,13 @@ internal static class DetailsEdits
         {
             Phone = Changed(sent.Phone, shown.Phone),
             Note = Changed(sent.Note, shown.Note),
-            Answers = sent.Answers is not { } answers ? null : answers with
-            {
-                Food = Changed(answers.Food, shown.Answers?.Food),
-                Transport = Changed(answers.Transport, shown.Answers?.Transport),
-            },
+            Answers = sent.Answers is not { } answers
+                ? null
+                : answers with
+                {
+                    Food = Changed(answers.Food, shown.Answers?.Food),
+                    Transport = Changed(answers.Transport, shown.Answers?.Transport),
+                },
         };
 
         static string? Changed(string? sent, string? shown) => sent is "" && shown is null ? null : sent;
@@ -78,23 +82,33 @@ internal static class DetailsEdits
             Email = IfChanged(it => it.Email, sent.Email),
             Phone = IfChanged(it => it.Phone, sent.Phone),
             Note = IfChanged(it => it.Note, sent.Note),
-            Answers = sent.Answers is not { } answers ? null : new(
-                IfChanged(it => it.Food, answers.Food),
-                IfChanged(it => it.Overnight, answers.Overnight),
-                IfChanged(it => it.Transport, answers.Transport)),
+            Answers = sent.Answers is not { } answers
+                ? null
+                : new(
+                    IfChanged(it => it.Food, answers.Food),
+                    IfChanged(it => it.Overnight, answers.Overnight),
+                    IfChanged(it => it.Transport, answers.Transport)
+                ),
         };
 
         T? IfChanged<T>(Func<SentParticipant, string> digest, T value) =>
             digest(before) == digest(now) ? default : value;
     }
 
-    private static string? Apply(string? stored, string? sent) => sent switch
-    {
-        null => stored,
-        "" => null,
-        _ => sent,
-    };
+    private static string? Apply(string? stored, string? sent) =>
+        sent switch
+        {
+            null => stored,
+            "" => null,
+            _ => sent,
+        };
 
-    private static SignUpAnswers? Apply(SignUpAnswers? stored, SignUpAnswers? sent) => sent is null ? stored : new(
-        Apply(stored?.Food, sent.Food), sent.Overnight ?? stored?.Overnight, Apply(stored?.Transport, sent.Transport));
+    private static SignUpAnswers? Apply(SignUpAnswers? stored, SignUpAnswers? sent) =>
+        sent is null
+            ? stored
+            : new(
+                Apply(stored?.Food, sent.Food),
+                sent.Overnight ?? stored?.Overnight,
+                Apply(stored?.Transport, sent.Transport)
+            );
 }

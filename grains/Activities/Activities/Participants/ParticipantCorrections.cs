@@ -7,11 +7,20 @@ namespace NetworkBackend.Activities.Participants;
 
 /// <summary>Corrects and erases a participant's details, for the person or for staff.</summary>
 internal sealed class ParticipantCorrections(
-    ActivityRecorder activity, Registrants registrants, ParticipantLookup lookup, ParticipantLinks links,
-    IEventStore store)
+    ActivityRecorder activity,
+    Registrants registrants,
+    ParticipantLookup lookup,
+    ParticipantLinks links,
+    IEventStore store
+)
 {
     public async Task<Outcome<RegistrationView>> Correct(
-        Command command, RegistrationId id, RegistrantDetails sent, int? party, CancellationToken cancellation)
+        Command command,
+        RegistrationId id,
+        RegistrantDetails sent,
+        int? party,
+        CancellationToken cancellation
+    )
     {
         var (who, isOwn, refusal) = await lookup.ForDetails(command.By, id, cancellation);
         if (who is not { IsEntered: true })
@@ -41,7 +50,10 @@ internal sealed class ParticipantCorrections(
     }
 
     public async Task<Outcome<RegistrationView>> Erase(
-        Command command, RegistrationId id, CancellationToken cancellation)
+        Command command,
+        RegistrationId id,
+        CancellationToken cancellation
+    )
     {
         var (who, isOwn, refusal) = await lookup.ForDetails(command.By, id, cancellation);
         if (refusal is not null || (!isOwn && who is { IsEntered: false }))
@@ -56,7 +68,11 @@ internal sealed class ParticipantCorrections(
         var forget = Registrants.Forget([id, .. repeats.Select(it => it.Id)]);
         var recorded = isOwn ? registrants.Nobodys(command) : command;
         var cancelled = await activity.Record(
-            recorded, it => it.Cancel(id, isOwn, activity.Now), new([], forget), cancellation);
+            recorded,
+            it => it.Cancel(id, isOwn, activity.Now),
+            new([], forget),
+            cancellation
+        );
         if (cancelled.Refusal == ActivityRefusals.CountsStay)
         {
             // Attendance stays in the counts, anonymously.

@@ -21,7 +21,11 @@ internal sealed class ParticipantFollowUps(ActivityRecorder activity, Participan
     }
 
     public async Task<Refusal?> Complete(
-        Command command, ParticipantFollowUp followUp, int changesSeen, CancellationToken cancellation)
+        Command command,
+        ParticipantFollowUp followUp,
+        int changesSeen,
+        CancellationToken cancellation
+    )
     {
         var (_, _, refusal) = await lookup.ForDetails(command.By, followUp.Id, cancellation);
         if (refusal is not null)
@@ -30,7 +34,11 @@ internal sealed class ParticipantFollowUps(ActivityRecorder activity, Participan
         }
 
         var outcome = await activity.Record(
-            command, it => it.CompleteFollowUp(command.By, followUp, changesSeen), AppendExtras.None, cancellation);
+            command,
+            it => it.CompleteFollowUp(command.By, followUp, changesSeen),
+            AppendExtras.None,
+            cancellation
+        );
         return outcome.Refusal;
     }
 }

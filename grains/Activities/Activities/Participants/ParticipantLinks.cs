@@ -13,11 +13,19 @@ namespace NetworkBackend.Activities.Participants;
 /// <param name="Statements">Further statements for the same transaction.</param>
 /// <param name="Party">The number of people, for the same transaction; null to keep it.</param>
 internal sealed record RegistrantCorrection(
-    Registrant Stored, Registrant Corrected, ImmutableArray<Statement> Statements, int? Party = null);
+    Registrant Stored,
+    Registrant Corrected,
+    ImmutableArray<Statement> Statements,
+    int? Party = null
+);
 
 /// <summary>Who gets which private link, and what ends it (docs/design/access.md#private-links).</summary>
 internal sealed class ParticipantLinks(
-    ActivityRecorder activity, Registrants registrants, ParticipantLookup lookup, IEventStore store)
+    ActivityRecorder activity,
+    Registrants registrants,
+    ParticipantLookup lookup,
+    IEventStore store
+)
 {
     private PrivateLinks Codes => registrants.Links;
 
@@ -35,7 +43,10 @@ internal sealed class ParticipantLinks(
     }
 
     public async Task<Outcome<RegistrationView>> Replace(
-        Command command, RegistrationId id, CancellationToken cancellation)
+        Command command,
+        RegistrationId id,
+        CancellationToken cancellation
+    )
     {
         var (who, isOwn, refusal) = await lookup.ForDetails(command.By, id, cancellation);
         if (who is null)
@@ -53,7 +64,11 @@ internal sealed class ParticipantLinks(
 
         var mail = links[links.Mailed] == who.Links[links.Mailed] ? [] : Mail(id, who.Details, ParticipantMail.NewLink);
         ImmutableArray<Statement> statements =
-            [PrivateLinks.Replace(who, links), Logged(ContactRemovals.OfLinks(id, isSeatOnly)), .. mail];
+        [
+            PrivateLinks.Replace(who, links),
+            Logged(ContactRemovals.OfLinks(id, isSeatOnly)),
+            .. mail,
+        ];
         var replaced = await RecordStep(command, isOwn, _ => new PrivateLinkReplaced(id), statements, cancellation);
         var code = Codes.NewCode(id, isOwn && !isSeatOnly ? LinkKind.Own : LinkKind.Seat, command);
         return replaced.Select(it => it.View(id) with { PrivateCode = code });
@@ -77,10 +92,10 @@ internal sealed class ParticipantLinks(
         RegistrationId[] signUps =
         [
             .. from who in found
-               let registration = activity.State.Seats.Find(who.Registration)
-               where registration is { GetsNotices: true }
-               orderby registration.TakesPart descending, registration.Order
-               select registration.Id,
+            let registration = activity.State.Seats.Find(who.Registration)
+            where registration is { GetsNotices: true }
+            orderby registration.TakesPart descending, registration.Order
+            select registration.Id,
         ];
         if (signUps.Length > 0)
         {
@@ -90,7 +105,10 @@ internal sealed class ParticipantLinks(
 
     /// <summary>Stores a correction. Another address or number ends the links, which a stranger may have.</summary>
     public async Task<Outcome<RegistrationView>> Store(
-        Command command, RegistrantCorrection correction, CancellationToken cancellation)
+        Command command,
+        RegistrantCorrection correction,
+        CancellationToken cancellation
+    )
     {
         var (who, corrected, further, party) = correction;
         var id = who.Registration;
@@ -104,7 +122,12 @@ internal sealed class ParticipantLinks(
             var removals = ContactRemovals.OfCorrection(id, before, after).Select(Logged);
             statements = [.. statements, .. ForNewContact(command, who, after), .. removals];
             var replaced = await RecordStep(
-                command, isOwn, it => Resize(it).Then(_ => new PrivateLinkReplaced(id)), statements, cancellation);
+                command,
+                isOwn,
+                it => Resize(it).Then(_ => new PrivateLinkReplaced(id)),
+                statements,
+                cancellation
+            );
             return replaced.Select(it => it.View(id, corrected) with { PrivateCode = code });
         }
 
@@ -155,16 +178,21 @@ internal sealed class ParticipantLinks(
 
     private Statement Logged(Removal removal) => RemovalRows.Log(activity.Stream, removal, activity.Now);
 
-    private StoredLinks NewLinks(Command command, Registrant who) => who.Links with
-    {
-        Own = Codes.New(who.Registration, LinkKind.Own, command),
-        Seat = Codes.New(who.Registration, LinkKind.Seat, command),
-    };
+    private StoredLinks NewLinks(Command command, Registrant who) =>
+        who.Links with
+        {
+            Own = Codes.New(who.Registration, LinkKind.Own, command),
+            Seat = Codes.New(who.Registration, LinkKind.Seat, command),
+        };
 
     /// <summary>Records a decision together with changes to a registrant, without a trace of who that is.</summary>
     private async Task<Outcome<Versioned<Activity>>> RecordStep(
-        Command command, bool isOwn, Func<Activity, Decision<ActivityEvent>> decide,
-        ImmutableArray<Statement> statements, CancellationToken cancellation)
+        Command command,
+        bool isOwn,
+        Func<Activity, Decision<ActivityEvent>> decide,
+        ImmutableArray<Statement> statements,
+        CancellationToken cancellation
+    )
     {
         var step = registrants.WithoutNames(command) with { Id = $"{command.Id}/link", Expected = null };
         AppendExtras extras = new([], statements) { NeedsNoHistory = true };

@@ -18,7 +18,10 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
     /// exist, after a look-up of their own registrations, so that the duration reveals nothing either.
     /// </summary>
     public async Task<(Registrant? Who, Refusal? Refusal)> ForSeat(
-        Caller by, RegistrationId id, CancellationToken cancellation)
+        Caller by,
+        RegistrationId id,
+        CancellationToken cancellation
+    )
     {
         if (activity.AccessOf(by).ForNames is { } hidden)
         {
@@ -38,7 +41,10 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
 
     /// <summary>The registrant, for the person and for others who may correct and erase the details.</summary>
     public async Task<(Registrant? Who, bool IsOwn, Refusal? Refusal)> ForDetails(
-        Caller by, RegistrationId id, CancellationToken cancellation)
+        Caller by,
+        RegistrationId id,
+        CancellationToken cancellation
+    )
     {
         if (activity.AccessOf(by).ForNames is { } hidden)
         {
@@ -58,19 +64,27 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
     }
 
     public async Task<CallerRelation> RelationOf(
-        Caller by, RegistrationId id, Registrant? who, CancellationToken cancellation)
+        Caller by,
+        RegistrationId id,
+        Registrant? who,
+        CancellationToken cancellation
+    )
     {
         var visible = await WithinScopes(by, [id], cancellation);
         var earlier = activity.AccessOf(by).IsOrganiser ? await BeforeJoining(by, cancellation) : [];
         return new(
             IsWithinScopes: !visible.IsEmpty,
             IsSentByCaller: who is not null && registrants.IsBy(by, who),
-            IsFromBefore: earlier.Contains(id));
+            IsFromBefore: earlier.Contains(id)
+        );
     }
 
     /// <summary>All of the registrations, or for a key that may not read them, those that it made.</summary>
     public async Task<ImmutableArray<RegistrationId>> WithinScopes(
-        Caller by, IEnumerable<RegistrationId> ids, CancellationToken cancellation)
+        Caller by,
+        IEnumerable<RegistrationId> ids,
+        CancellationToken cancellation
+    )
     {
         if (by.MayReadRegistrations())
         {
@@ -101,17 +115,21 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
 
     /// <summary>The registration with the seat, given those of one person; null if all have ended.</summary>
     public async Task<FirstRegistration?> FirstAmong(
-        IEnumerable<RegistrationId> ofPerson, Caller by, CancellationToken cancellation)
+        IEnumerable<RegistrationId> ofPerson,
+        Caller by,
+        CancellationToken cancellation
+    )
     {
-        var first = ofPerson.Select(activity.State.Seats.First)
+        var first = ofPerson
+            .Select(activity.State.Seats.First)
             .FirstOrDefault(it => it is { State: not RegistrationState.Cancelled });
         if (first is null)
         {
             return null;
         }
 
-        var isKnown = activity.AccessOf(by).ReadsParticipants
-            && !(await BeforeJoining(by, cancellation)).Contains(first.Id);
+        var isKnown =
+            activity.AccessOf(by).ReadsParticipants && !(await BeforeJoining(by, cancellation)).Contains(first.Id);
         return new(first.Id, isKnown);
     }
 
@@ -120,7 +138,10 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
     /// leaders of the caller's organisation may read anyway.
     /// </summary>
     public async Task<ImmutableDictionary<RegistrationId, Registrant>> WithNames(
-        Caller by, ImmutableDictionary<RegistrationId, Registrant> known, CancellationToken cancellation)
+        Caller by,
+        ImmutableDictionary<RegistrationId, Registrant> known,
+        CancellationToken cancellation
+    )
     {
         known = await registrants.WithNames(known, cancellation);
         var leader = by.IsOperator ? by : new Caller(Person: null, by.Organisation, Role.Leader, Scopes: [], Key: null);
@@ -145,5 +166,7 @@ internal sealed class ParticipantLookup(ActivityRecorder activity, Registrants r
 
     /// <summary>The registrations from before a centre joined, and the organisers for which they were read.</summary>
     private sealed record EarlierRegistrations(
-        ImmutableArray<CentreConsent> Organisers, ImmutableHashSet<RegistrationId> Registrations);
+        ImmutableArray<CentreConsent> Organisers,
+        ImmutableHashSet<RegistrationId> Registrations
+    );
 }

@@ -40,7 +40,12 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
 
     /// <inheritdoc cref="IActivityGrain.Registrations"/>
     public async Task<Outcome<ImmutableArray<RegistrationView>>> List(
-        Caller by, RegistrationState? state, RegistrationId? after, int limit, CancellationToken cancellation)
+        Caller by,
+        RegistrationState? state,
+        RegistrationId? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var durable = activity.Durable;
         var access = activity.AccessOf(by);
@@ -49,8 +54,11 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
             return refusal;
         }
 
-        var page = durable.State.Seats.After(OrderOf(after))
-            .Where(it => it.RepeatOf is null && (state is null || it.State == state)).Take(limit).ToArray();
+        var page = durable
+            .State.Seats.After(OrderOf(after))
+            .Where(it => it.RepeatOf is null && (state is null || it.State == state))
+            .Take(limit)
+            .ToArray();
         RegistrationId[] ids = [.. page.Select(it => it.Id)];
         var known = await lookup.WithNames(by, await registrants.Of(ids, cancellation), cancellation);
         var earlier = await lookup.BeforeJoining(by, cancellation);
@@ -68,7 +76,12 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
 
     /// <inheritdoc cref="IActivityGrain.VisibleRegistrations"/>
     public async Task<Outcome<ImmutableArray<RegistrationView>>> ListVisible(
-        Caller by, RegistrationState? state, RegistrationId? after, int limit, CancellationToken cancellation)
+        Caller by,
+        RegistrationState? state,
+        RegistrationId? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         if (!activity.AccessOf(by).ListsOnlySent)
         {
@@ -79,10 +92,14 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         var last = OrderOf(after);
         var entered = await registrants.Entered(activity.Id, cancellation);
         var sent = entered.Where(it => registrants.IsBy(by, it)).ToDictionary(it => it.Registration);
-        return sent.Keys.Select(durable.State.Seats.Find).OfType<Registration>()
+        return sent
+            .Keys.Select(durable.State.Seats.Find)
+            .OfType<Registration>()
             .Where(it => it.Order > last && (state is null || it.State == state))
-            .OrderBy(it => it.Order).Take(limit)
-            .Select(it => View(durable, it, sent[it.Id], VisibleDetails.AsSent)).ToImmutableArray();
+            .OrderBy(it => it.Order)
+            .Take(limit)
+            .Select(it => View(durable, it, sent[it.Id], VisibleDetails.AsSent))
+            .ToImmutableArray();
     }
 
     public async Task<Outcome<ImmutableArray<RegistrationView>>> ListOwn(Caller by, CancellationToken cancellation)
@@ -123,7 +140,12 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
     }
 
     public async Task<Outcome<ImmutableArray<RegistrationNotice>>> Notices(
-        Caller by, RegistrationId id, long after, int limit, CancellationToken cancellation)
+        Caller by,
+        RegistrationId id,
+        long after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         var (_, refusal) = await lookup.ForSeat(by, id, cancellation);
         if (refusal is not null || activity.State.Seats.Find(id) is null)
@@ -146,12 +168,14 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         return origins
             .Select(it => (it.Organisation, Who: seats.Find(it.Registration)!))
             .Where(it => it.Who is { TakesPart: true })
-            .GroupBy(it => it.Organisation, it => it.Who).OrderBy(it => it.Key?.Value, StringComparer.Ordinal)
+            .GroupBy(it => it.Organisation, it => it.Who)
+            .OrderBy(it => it.Key?.Value, StringComparer.Ordinal)
             .Select(it => new OriginCount(
                 it.Key,
                 People(it, RegistrationState.Registered, RegistrationState.Attended),
                 People(it, RegistrationState.Waitlisted, RegistrationState.Offered),
-                People(it, RegistrationState.Attended)))
+                People(it, RegistrationState.Attended)
+            ))
             .ToImmutableArray();
 
         static int People(IEnumerable<Registration> all, params RegistrationState[] states) =>
@@ -160,7 +184,11 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
 
     /// <summary>The result of entering somebody. Organisers see the first registration, which has the seat.</summary>
     public async Task<Outcome<RegistrationView>> OfEntry(
-        Caller by, NewRegistration sent, Outcome<RegistrationView> outcome, CancellationToken cancellation)
+        Caller by,
+        NewRegistration sent,
+        Outcome<RegistrationView> outcome,
+        CancellationToken cancellation
+    )
     {
         if (outcome.Value is not { } entered)
         {
@@ -174,8 +202,12 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         }
 
         var first = activity.State.Seats.First(entered.Id);
-        if (!outcome.Succeeded || first is not { State: not RegistrationState.Cancelled } || first.Id == entered.Id
-            || (await lookup.BeforeJoining(by, cancellation)).Contains(first.Id))
+        if (
+            !outcome.Succeeded
+            || first is not { State: not RegistrationState.Cancelled }
+            || first.Id == entered.Id
+            || (await lookup.BeforeJoining(by, cancellation)).Contains(first.Id)
+        )
         {
             return outcome;
         }
@@ -186,7 +218,11 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
     }
 
     private async Task<RegistrantDetails?> KnownToSender(
-        Caller by, NewRegistration sent, Outcome<RegistrationView> outcome, CancellationToken cancellation)
+        Caller by,
+        NewRegistration sent,
+        Outcome<RegistrationView> outcome,
+        CancellationToken cancellation
+    )
     {
         if (outcome.Value is not { Details: not null } entered)
         {
@@ -204,13 +240,19 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
     private long OrderOf(RegistrationId? cursor) => cursor is { } id ? activity.State.Seats.Find(id)?.Order ?? 0 : 0;
 
     private RegistrationView View(
-        Versioned<Activity> durable, Registration registration, Registrant? who, VisibleDetails visible) =>
+        Versioned<Activity> durable,
+        Registration registration,
+        Registrant? who,
+        VisibleDetails visible
+    ) =>
         visible switch
         {
             VisibleDetails.All => durable.View(registration, who),
             VisibleDetails.AsSent => durable.View(registration) with { Details = AsSent(who) },
-            VisibleDetails.Name when who?.Details?.Name is { } name =>
-                durable.View(registration) with { Details = DetailsEdits.Empty with { Name = name } },
+            VisibleDetails.Name when who?.Details?.Name is { } name => durable.View(registration) with
+            {
+                Details = DetailsEdits.Empty with { Name = name },
+            },
             _ => durable.View(registration),
         };
 
@@ -222,26 +264,41 @@ internal sealed class ParticipantViews(ActivityRecorder activity, Registrants re
         }
 
         NewRegistration current = new(
-            Mode: default, Party: 1, ShareOf: null, Organisation: null, Person: null, details);
+            Mode: default,
+            Party: 1,
+            ShareOf: null,
+            Organisation: null,
+            Person: null,
+            details
+        );
         return who.Sent?.Unchanged(details, registrants.Sent(current))
-            ?? DetailsEdits.Empty with { ExternalId = details.ExternalId };
+            ?? DetailsEdits.Empty with
+            {
+                ExternalId = details.ExternalId,
+            };
     }
 
     /// <summary>A centre that joined later does not see what people wrote before.</summary>
     private static RegistrationView WithRepeats(
-        RegistrationView first, ILookup<RegistrationId, RepeatedSignUp> repeats) =>
-        first.IsFromBefore ? first : first with { Repeats = [.. repeats[first.Id]] };
+        RegistrationView first,
+        ILookup<RegistrationId, RepeatedSignUp> repeats
+    ) => first.IsFromBefore ? first : first with { Repeats = [.. repeats[first.Id]] };
 
     /// <summary>What people sent who signed up again, by their first registration. For organisers.</summary>
     private async Task<ILookup<RegistrationId, RepeatedSignUp>> Repeats(
-        Caller by, RegistrationId[] firsts, CancellationToken cancellation)
+        Caller by,
+        RegistrationId[] firsts,
+        CancellationToken cancellation
+    )
     {
         var seats = activity.State.Seats;
         var hidden = await lookup.BeforeJoining(by, cancellation);
         var again = firsts.SelectMany(seats.LaterSignUps).Where(it => !hidden.Contains(it.Id)).ToArray();
         var known = await registrants.Of([.. again.Select(it => it.Id)], cancellation);
         return again.ToLookup(
-            it => First(it).Id, it => Repeated(it, First(it), known.GetValueOrDefault(it.Id)?.Details));
+            it => First(it).Id,
+            it => Repeated(it, First(it), known.GetValueOrDefault(it.Id)?.Details)
+        );
 
         Registration First(Registration later) => seats.Find((later.RepeatOf ?? later.DuplicateOf)!.Value)!;
     }

@@ -14,20 +14,32 @@ namespace NetworkBackend.Activities.Participants;
 /// <param name="First">The registration that the same person has already.</param>
 /// <param name="GetsMail">True if the private link is sent by e-mail.</param>
 internal sealed record NewParticipant(
-    PersonId Person, NewRegistration Registration, bool IsForOther, FirstRegistration? First, bool GetsMail);
+    PersonId Person,
+    NewRegistration Registration,
+    bool IsForOther,
+    FirstRegistration? First,
+    bool GetsMail
+);
 
 /// <summary>
 /// Makes registrations, and changes their seats. What people do with their own is recorded anonymously: only a table
 /// outside the event log links a registration to a person.
 /// </summary>
 internal sealed class Registrar(
-    ActivityRecorder activity, Registrants registrants, ParticipantLookup lookup, IGrainFactory grains)
+    ActivityRecorder activity,
+    Registrants registrants,
+    ParticipantLookup lookup,
+    IGrainFactory grains
+)
 {
     private readonly Dictionary<PersonId, Task> _inProgress = [];
 
     /// <inheritdoc cref="IActivityGrain.Register"/>
     public async Task<Outcome<RegistrationView>> Register(
-        Command command, NewRegistration registration, CancellationToken cancellation)
+        Command command,
+        NewRegistration registration,
+        CancellationToken cancellation
+    )
     {
         var by = command.By;
         if ((registration.Person ?? by.Person) is not { } person)
@@ -60,7 +72,10 @@ internal sealed class Registrar(
     /// and only organisers learn that two seem to be one person's.
     /// </summary>
     public async Task<Outcome<RegistrationView>> SignUp(
-        Command command, NewRegistration registration, CancellationToken cancellation)
+        Command command,
+        NewRegistration registration,
+        CancellationToken cancellation
+    )
     {
         var details = registration.Details;
         if (details is null || string.IsNullOrWhiteSpace(details.Name) || !DetailsEdits.IsReachable(details))
@@ -79,7 +94,12 @@ internal sealed class Registrar(
             var same = reached.Where(it => it.Registration != id && Contact.IsSamePerson(it.Details!, details));
             var first = await lookup.FirstAmong(same.Select(it => it.Registration), Caller.Public, cancellation);
             NewParticipant participant = new(
-                PrivateLink.PersonOf(code), sent, IsForOther: false, first, GetsMail: details.Email is not null);
+                PrivateLink.PersonOf(code),
+                sent,
+                IsForOther: false,
+                first,
+                GetsMail: details.Email is not null
+            );
             return await Add(command with { By = PrivateLink.Of(code) }, participant, cancellation);
         });
         return outcome.Select(it => it with { Details = null });
@@ -92,16 +112,24 @@ internal sealed class Registrar(
     }
 
     public Task<Outcome<RegistrationView>> AcceptOffer(
-        Command command, RegistrationId id, CancellationToken cancellation) =>
-        ChangeSeat(command, id, (it, _) => it.AcceptOffer(id, activity.Now), AppendExtras.None, cancellation);
+        Command command,
+        RegistrationId id,
+        CancellationToken cancellation
+    ) => ChangeSeat(command, id, (it, _) => it.AcceptOffer(id, activity.Now), AppendExtras.None, cancellation);
 
     public Task<Outcome<RegistrationView>> Choose(
-        Command command, RegistrationId id, AttendanceMode mode, CancellationToken cancellation) =>
-        ChangeSeat(command, id, (it, _) => it.Choose(id, mode, activity.Now), AppendExtras.None, cancellation);
+        Command command,
+        RegistrationId id,
+        AttendanceMode mode,
+        CancellationToken cancellation
+    ) => ChangeSeat(command, id, (it, _) => it.Choose(id, mode, activity.Now), AppendExtras.None, cancellation);
 
     /// <summary>Records a registration together with its registrant. Call it within <see cref="OneAtATime"/>.</summary>
     public async Task<Outcome<RegistrationView>> Add(
-        Command command, NewParticipant participant, CancellationToken cancellation)
+        Command command,
+        NewParticipant participant,
+        CancellationToken cancellation
+    )
     {
         var (person, registration, isForOther, first, getsMail) = participant;
         var id = registrants.Made(command);
@@ -123,7 +151,8 @@ internal sealed class Registrar(
                 Anonymised(command, participant),
                 it => it.Register(command.By, id, requested, earlier, activity.Now, first).Unless(tooLong),
                 new([], [Registrants.Remember(activity.Id, who, all.Length), .. mail]) { NeedsNoHistory = true },
-                cancellation);
+                cancellation
+            );
 
             // Another activation may have registered the same person after the look-up.
             return outcome.OutdatedIf(ActivityRefusals.ComingMeanwhile);
@@ -136,7 +165,9 @@ internal sealed class Registrar(
     /// conflict would fail other writes of the batch.
     /// </summary>
     public async Task<Outcome<RegistrationView>> OneAtATime(
-        PersonId person, Func<Task<Outcome<RegistrationView>>> register)
+        PersonId person,
+        Func<Task<Outcome<RegistrationView>>> register
+    )
     {
         while (_inProgress.TryGetValue(person, out var other))
         {
@@ -156,18 +187,21 @@ internal sealed class Registrar(
         }
     }
 
-    private Command Anonymised(Command command, NewParticipant participant) => participant switch
-    {
-        { IsForOther: false } => registrants.Nobodys(command),
-        { Registration.Details: not null } => registrants.WithoutNames(command),
-        _ => command,
-    };
+    private Command Anonymised(Command command, NewParticipant participant) =>
+        participant switch
+        {
+            { IsForOther: false } => registrants.Nobodys(command),
+            { Registration.Details: not null } => registrants.WithoutNames(command),
+            _ => command,
+        };
 
     private Registrant RegistrantOf(Caller by, RegistrationId id, NewParticipant participant)
     {
         var registration = participant.Registration;
         var details = registration.Details;
-        var remembersSent = participant.IsForOther && details is not null
+        var remembersSent =
+            participant.IsForOther
+            && details is not null
             && (details.ExternalId is not null || !activity.AccessOf(by).ReadsParticipants);
         return new(id, participant.Person, registration.Organisation ?? (details is null ? by.Organisation : null))
         {
@@ -181,8 +215,12 @@ internal sealed class Registrar(
     }
 
     private async Task<Outcome<RegistrationView>> ChangeSeat(
-        Command command, RegistrationId id, Func<Activity, bool, Decision<ActivityEvent>> decide, AppendExtras extras,
-        CancellationToken cancellation)
+        Command command,
+        RegistrationId id,
+        Func<Activity, bool, Decision<ActivityEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         var (who, refusal) = await lookup.ForSeat(command.By, id, cancellation);
         if (refusal is not null)

@@ -10,15 +10,20 @@ internal static class RegistrationViews
     extension(Versioned<Activity> activity)
     {
         public RegistrationView View(Registration registration, Registrant? who = null) =>
-            ActivityViews.Of(activity, registration, who)
-                with { DetailsUntil = activity.State.ForgetsAt(registration) };
+            ActivityViews.Of(activity, registration, who) with
+            {
+                DetailsUntil = activity.State.ForgetsAt(registration),
+            };
 
         public RegistrationView View(RegistrationId id, Registrant? who = null) =>
             activity.View(activity.State.Seats.Find(id)!, who);
 
         /// <summary>The answer to entering somebody who is registered already.</summary>
         public Outcome<RegistrationView> AlreadyThere(Registration registration, Registrant? who) =>
-            activity.View(registration, who) with { WasThere = true };
+            activity.View(registration, who) with
+            {
+                WasThere = true,
+            };
 
         /// <summary>A refused entry, with the registration that stands in its way.</summary>
         public Outcome<RegistrationView> Refused(Refusal refusal, Registration registration, Registrant? who)

@@ -14,7 +14,11 @@ internal sealed class WaitlistHistory(ActivityRecorder activity, IEventStore sto
     private Seats Seats => activity.State.Seats;
 
     public async Task<Outcome<ImmutableArray<SeatEntry>>> Read(
-        Caller by, SeatCursor? after, int limit, CancellationToken cancellation)
+        Caller by,
+        SeatCursor? after,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         if (activity.AccessOf(by).ForWaitlistHistory is { } refusal)
         {
@@ -46,24 +50,26 @@ internal sealed class WaitlistHistory(ActivityRecorder activity, IEventStore sto
         return EventJson<ActivityEvent>.Read(recorded.Type, recorded.Payload) switch
         {
             Registered { RepeatOf: null } it => [Entry(0, it.Registration, StateOf(it), it.Mode, it.Party)],
-            RepeatsConverted it =>
-                from repeat in it.Repeats.Index()
-                let who = Seats.Find(repeat.Item.Registration)!
-                select Entry(repeat.Index, who.Id, repeat.Item.State, who.Mode, who.Party),
+            RepeatsConverted it => from repeat in it.Repeats.Index()
+            let who = Seats.Find(repeat.Item.Registration)!
+            select Entry(repeat.Index, who.Id, repeat.Item.State, who.Mode, who.Party),
 
             // A further day of attendance is no decision about seats.
-            SeatsChanged it =>
-                from change in it.Changes.Index()
-                let who = Seats.Find(change.Item.Registration)!
-                where change.Item.Days is not { Length: > 1 } && who.RepeatOf is null
-                select Entry(change.Index, who.Id, change.Item.State, change.Item.Mode, who.Party, change.Item.Cause),
+            SeatsChanged it => from change in it.Changes.Index()
+            let who = Seats.Find(change.Item.Registration)!
+            where change.Item.Days is not { Length: > 1 } && who.RepeatOf is null
+            select Entry(change.Index, who.Id, change.Item.State, change.Item.Mode, who.Party, change.Item.Cause),
             _ => [],
         };
 
         SeatEntry Entry(
-            int index, RegistrationId id, RegistrationState state, AttendanceMode mode, int party,
-            SeatCause cause = SeatCause.Free) =>
-            new(recorded.Version, index, recorded.At, id, state, mode, party, cause);
+            int index,
+            RegistrationId id,
+            RegistrationState state,
+            AttendanceMode mode,
+            int party,
+            SeatCause cause = SeatCause.Free
+        ) => new(recorded.Version, index, recorded.At, id, state, mode, party, cause);
     }
 
     private static RegistrationState StateOf(Registered registered) =>

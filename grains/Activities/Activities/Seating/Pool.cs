@@ -13,7 +13,10 @@ internal sealed record Pool
     private const string Everybody = "";
 
     private Pool(PoolPlan plan) =>
-        (Plan, Kept) = (plan, plan.Shares.ToImmutableSortedDictionary(it => it.Centre.Value, it => it.Seats, StringComparer.Ordinal));
+        (Plan, Kept) = (
+            plan,
+            plan.Shares.ToImmutableSortedDictionary(it => it.Centre.Value, it => it.Seats, StringComparer.Ordinal)
+        );
 
     public PoolPlan Plan { get; }
 
@@ -33,8 +36,10 @@ internal sealed record Pool
     public int Reserved => Kept.Sum(it => Math.Max(0, it.Value - Held.GetValueOrDefault(it.Key)));
 
     private ImmutableSortedDictionary<string, int> Kept { get; }
-    private ImmutableSortedDictionary<string, int> Held { get; init; } = ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
-    private ImmutableSortedDictionary<Queue, ImmutableSortedSet<long>> Queues { get; init; } = ImmutableSortedDictionary<Queue, ImmutableSortedSet<long>>.Empty;
+    private ImmutableSortedDictionary<string, int> Held { get; init; } =
+        ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
+    private ImmutableSortedDictionary<Queue, ImmutableSortedSet<long>> Queues { get; init; } =
+        ImmutableSortedDictionary<Queue, ImmutableSortedSet<long>>.Empty;
     private ImmutableSortedSet<long> Line { get; init; } = [];
 
     /// <summary>By share: the registrations that were seated before an earlier one whose party did not fit. Kept only while the skipped one waits.</summary>
@@ -45,18 +50,26 @@ internal sealed record Pool
     public static Pool Of(PoolPlan plan, IEnumerable<Registration> registrations, IEnumerable<SkippedShare> passes)
     {
         var filled = registrations.Aggregate(new Pool(plan), (pool, it) => pool.Enter(it));
-        return (filled with
-        {
-            Passes = passes.GroupBy(it => filled.Kept.ContainsKey(it.Share) ? it.Share : Everybody)
-                .ToImmutableSortedDictionary(it => it.Key, it => it.SelectMany(of => of.Orders).ToImmutableSortedSet(), StringComparer.Ordinal),
-        }).ForgetPasses();
+        return (
+            filled with
+            {
+                Passes = passes
+                    .GroupBy(it => filled.Kept.ContainsKey(it.Share) ? it.Share : Everybody)
+                    .ToImmutableSortedDictionary(
+                        it => it.Key,
+                        it => it.SelectMany(of => of.Orders).ToImmutableSortedSet(),
+                        StringComparer.Ordinal
+                    ),
+            }
+        ).ForgetPasses();
     }
 
     /// <summary>The recorded skips, by share.</summary>
     public ImmutableArray<SkippedShare> AllPasses => [.. Passes.Select(it => new SkippedShare(it.Key, [.. it.Value]))];
 
     /// <summary>The position on the waiting list, starting at 1. For a registration that is not in it, the position that it would have.</summary>
-    public int PlaceOf(long order) => (Line.IndexOf(order) is >= 0 and var index ? index : Line.Count(it => it < order)) + 1;
+    public int PlaceOf(long order) =>
+        (Line.IndexOf(order) is >= 0 and var index ? index : Line.Count(it => it < order)) + 1;
 
     /// <summary>The number of seats available to a registration. Less than zero if the pool is overbooked.</summary>
     public int FreeFor(Registration who) => Free(ShareOf(who));
@@ -65,7 +78,8 @@ internal sealed record Pool
     public bool IsOverfull => Free(Everybody) < 0;
 
     /// <summary>True if the registration holds common seats, so that taking them back makes room for others.</summary>
-    public bool TakesFromAll(Registration who) => ShareOf(who) is var share && Held.GetValueOrDefault(share) > Kept.GetValueOrDefault(share);
+    public bool TakesFromAll(Registration who) =>
+        ShareOf(who) is var share && Held.GetValueOrDefault(share) > Kept.GetValueOrDefault(share);
 
     /// <summary>Adds a registration that waits or holds seats. Others do not change the pool.</summary>
     public Pool Enter(Registration who)
@@ -105,21 +119,37 @@ internal sealed record Pool
         var queue = QueueOf(who);
         var rest = Queues[queue].Remove(who.Order);
         var queues = rest.IsEmpty ? Queues.Remove(queue) : Queues.SetItem(queue, rest);
-        return (this with { Waiting = Waiting - who.Party, Line = Line.Remove(who.Order), Queues = queues }).ForgetPasses();
+        return (
+            this with
+            {
+                Waiting = Waiting - who.Party,
+                Line = Line.Remove(who.Order),
+                Queues = queues,
+            }
+        ).ForgetPasses();
     }
 
     /// <summary>Records which waiting registrations were skipped when this one was given seats. <paramref name="before"/> is the pool before that.</summary>
-    public Pool Passed(Registration who, Pool before) => this with
-    {
-        Passes = before.ReducedBy(who)
-            .Where(share => FirstOf(share) < who.Order)
-            .Aggregate(Passes, (passes, share) => passes.SetItem(share, (passes.GetValueOrDefault(share) ?? []).Add(who.Order))),
-    };
+    public Pool Passed(Registration who, Pool before) =>
+        this with
+        {
+            Passes = before
+                .ReducedBy(who)
+                .Where(share => FirstOf(share) < who.Order)
+                .Aggregate(Passes, (passes, share) =>
+                    passes.SetItem(share, (passes.GetValueOrDefault(share) ?? []).Add(who.Order))
+                ),
+        };
 
     /// <summary>The first registration on the waiting list that fits and may skip the larger parties before it; null if there is none.</summary>
     public long? Next(int mostPasses)
     {
-        foreach (var order in Queues.Where(it => it.Key.Party <= Free(it.Key.Share)).OrderBy(it => it.Value[0]).Select(it => (it.Key, First: it.Value[0])))
+        foreach (
+            var order in Queues
+                .Where(it => it.Key.Party <= Free(it.Key.Share))
+                .OrderBy(it => it.Value[0])
+                .Select(it => (it.Key, First: it.Value[0]))
+        )
         {
             if (MaySkip(order.Key.Share, order.Key.Party, order.First, mostPasses))
             {
@@ -131,19 +161,24 @@ internal sealed record Pool
     }
 
     /// <summary>True if a new registration gets seats immediately.</summary>
-    public bool HasRoomFor(Registration who, int mostPasses) => who.Party <= FreeFor(who) && MaySkip(ShareOf(who), who.Party, who.Order, mostPasses);
+    public bool HasRoomFor(Registration who, int mostPasses) =>
+        who.Party <= FreeFor(who) && MaySkip(ShareOf(who), who.Party, who.Order, mostPasses);
 
     /// <summary>True if the pool, when empty, has enough seats for the party.</summary>
     public bool CanEverFit(Registration who) => who.Party <= MostFor(ShareOf(who));
 
     private bool MaySkip(string share, int party, long order, int mostPasses) =>
-        Reduced(share, party).All(it => FirstOf(it) is not { } first || first >= order || PassesOf(it, first) < mostPasses);
+        Reduced(share, party)
+            .All(it => FirstOf(it) is not { } first || first >= order || PassesOf(it, first) < mostPasses);
 
     private int PassesOf(string share, long first) => Passes.GetValueOrDefault(share)?.Count(it => it > first) ?? 0;
 
     /// <summary>The first registration of a share on the waiting list that could ever fit. Those that never can do not block others.</summary>
     private long? FirstOf(string share) =>
-        Queues.Where(it => it.Key.Share == share && it.Key.Party <= MostFor(share)).Select(it => (long?)it.Value[0]).Min();
+        Queues
+            .Where(it => it.Key.Share == share && it.Key.Party <= MostFor(share))
+            .Select(it => (long?)it.Value[0])
+            .Min();
 
     private IEnumerable<string> ReducedBy(Registration who) => Reduced(ShareOf(who), who.Party);
 
@@ -162,35 +197,55 @@ internal sealed record Pool
         }
 
         var beyond = Held.Sum(it => Math.Max(0, it.Value - Kept.GetValueOrDefault(it.Key)));
-        return capacity - Kept.Values.Sum() - beyond + Math.Max(0, Kept.GetValueOrDefault(share) - Held.GetValueOrDefault(share));
+        return capacity
+            - Kept.Values.Sum()
+            - beyond
+            + Math.Max(0, Kept.GetValueOrDefault(share) - Held.GetValueOrDefault(share));
     }
 
-    private int MostFor(string share) => Plan.Capacity is { } capacity ? capacity - Kept.Values.Sum() + Kept.GetValueOrDefault(share) : int.MaxValue;
+    private int MostFor(string share) =>
+        Plan.Capacity is { } capacity ? capacity - Kept.Values.Sum() + Kept.GetValueOrDefault(share) : int.MaxValue;
 
-    private Pool Hold(Registration who, int seats) => this with
-    {
-        Held = Held.SetItem(ShareOf(who), Held.GetValueOrDefault(ShareOf(who)) + seats),
-        Taken = who.State == RegistrationState.Offered ? Taken : Taken + seats,
-        Offered = who.State == RegistrationState.Offered ? Offered + seats : Offered,
-        Attended = who.State == RegistrationState.Attended ? Attended + seats : Attended,
-    };
+    private Pool Hold(Registration who, int seats) =>
+        this with
+        {
+            Held = Held.SetItem(ShareOf(who), Held.GetValueOrDefault(ShareOf(who)) + seats),
+            Taken = who.State == RegistrationState.Offered ? Taken : Taken + seats,
+            Offered = who.State == RegistrationState.Offered ? Offered + seats : Offered,
+            Attended = who.State == RegistrationState.Attended ? Attended + seats : Attended,
+        };
 
     /// <summary>Drops the skips that no longer matter: those by registrations that arrived before the first one waiting.</summary>
     private Pool ForgetPasses()
     {
-        var left = Passes.Select(it => (it.Key, Of: FirstOf(it.Key) is { } first ? it.Value.Where(order => order > first).ToImmutableSortedSet() : []))
+        var left = Passes
+            .Select(it =>
+                (
+                    it.Key,
+                    Of: FirstOf(it.Key) is { } first
+                        ? it.Value.Where(order => order > first).ToImmutableSortedSet()
+                        : []
+                )
+            )
             .Where(it => !it.Of.IsEmpty);
-        return Passes.IsEmpty ? this : this with { Passes = left.ToImmutableSortedDictionary(it => it.Key, it => it.Of, StringComparer.Ordinal) };
+        return Passes.IsEmpty
+            ? this
+            : this with
+            {
+                Passes = left.ToImmutableSortedDictionary(it => it.Key, it => it.Of, StringComparer.Ordinal),
+            };
     }
 
     private Queue QueueOf(Registration who) => new(ShareOf(who), who.Party);
 
     /// <summary>A share that does not exist, or no longer does, counts as none.</summary>
-    private string ShareOf(Registration who) => who.ShareOf is { } centre && Kept.ContainsKey(centre.Value) ? centre.Value : Everybody;
+    private string ShareOf(Registration who) =>
+        who.ShareOf is { } centre && Kept.ContainsKey(centre.Value) ? centre.Value : Everybody;
 
     private readonly record struct Queue(string Share, int Party) : IComparable<Queue>
     {
-        public int CompareTo(Queue other) => string.CompareOrdinal(Share, other.Share) is not 0 and var order ? order : Party.CompareTo(other.Party);
+        public int CompareTo(Queue other) =>
+            string.CompareOrdinal(Share, other.Share) is not 0 and var order ? order : Party.CompareTo(other.Party);
     }
 }
 

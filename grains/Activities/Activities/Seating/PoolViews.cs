@@ -15,7 +15,14 @@ internal static class PoolViews
     {
         var counted = mode == AttendanceMode.Physical ? of.Counted?.Physical : of.Counted?.Digital;
         return new(
-            Mode: mode, Capacity: pool.Plan.Capacity, Taken: pool.Taken, Offered: pool.Offered, Waiting: pool.Waiting, Shares: pool.Plan.Shares,
-            Attended: Math.Max(pool.Attended, counted ?? 0), Held: pool.Reserved);
+            Mode: mode,
+            Capacity: pool.Plan.Capacity,
+            Taken: pool.Taken,
+            Offered: pool.Offered,
+            Waiting: pool.Waiting,
+            Shares: pool.Plan.Shares,
+            Attended: Math.Max(pool.Attended, counted ?? 0),
+            Held: pool.Reserved
+        );
     }
 }

@@ -16,7 +16,14 @@ namespace NetworkBackend.Activities.Seating;
 /// <param name="State">The state.</param>
 /// <param name="Cause">The cause of the last change of state.</param>
 internal sealed record Registration(
-    RegistrationId Id, long Order, AttendanceMode Mode, int Party, OrganisationId? ShareOf, RegistrationState State, SeatCause Cause)
+    RegistrationId Id,
+    long Order,
+    AttendanceMode Mode,
+    int Party,
+    OrganisationId? ShareOf,
+    RegistrationState State,
+    SeatCause Cause
+)
 {
     /// <summary>When the offer of its seats expires.</summary>
     public DateTimeOffset? OfferUntil { get; init; }
@@ -62,7 +69,8 @@ internal sealed record Registration(
 
     /// <summary>True if the registrant is told that there are seats.</summary>
     [JsonIgnore]
-    public bool HasSeats => State is RegistrationState.Registered or RegistrationState.Offered or RegistrationState.Attended;
+    public bool HasSeats =>
+        State is RegistrationState.Registered or RegistrationState.Offered or RegistrationState.Attended;
 
     /// <summary>True if it is in the order of the waiting list.</summary>
     [JsonIgnore]
@@ -81,7 +89,8 @@ internal sealed record Registration(
     public bool TakesPart => RepeatOf is null && State != RegistrationState.Cancelled;
 
     [JsonIgnore]
-    public bool LeftAfterAttending => RepeatOf is null && State == RegistrationState.Cancelled && Days is { IsEmpty: false };
+    public bool LeftAfterAttending =>
+        RepeatOf is null && State == RegistrationState.Cancelled && Days is { IsEmpty: false };
 
     /// <summary>The first registration that seems to be the same person's. Only organisers learn of it, and it decides nothing.</summary>
     public RegistrationId? DuplicateOf { get; init; }

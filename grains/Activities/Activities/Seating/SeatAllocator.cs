@@ -29,7 +29,13 @@ internal sealed record SeatAllocator(int MostPasses, DateTimeOffset? OfferUntil)
     {
         given = FillFreeSeats(given, who.Mode, who.Cause, who.Order);
         return given.Put(
-            who with { State = given.Seats.Of(who.Mode)!.HasRoomFor(who, MostPasses) ? RegistrationState.Registered : RegistrationState.Waitlisted });
+            who with
+            {
+                State = given.Seats.Of(who.Mode)!.HasRoomFor(who, MostPasses)
+                    ? RegistrationState.Registered
+                    : RegistrationState.Waitlisted,
+            }
+        );
     }
 
     /// <summary>Takes back seats while the pool is overbooked, from the last to arrive. They keep their position on the waiting list.</summary>
@@ -40,7 +46,11 @@ internal sealed record SeatAllocator(int MostPasses, DateTimeOffset? OfferUntil)
             return given;
         }
 
-        foreach (var who in given.Seats.All.Values.Reverse().Where(it => it.Mode == mode && it is { HoldsSeats: true, IsActive: true }))
+        foreach (
+            var who in given
+                .Seats.All.Values.Reverse()
+                .Where(it => it.Mode == mode && it is { HoldsSeats: true, IsActive: true })
+        )
         {
             var pool = given.Seats.Of(mode)!;
             if (!pool.IsOverfull)
@@ -57,7 +67,12 @@ internal sealed record SeatAllocator(int MostPasses, DateTimeOffset? OfferUntil)
         return given;
     }
 
-    private SeatAllocation FillFreeSeats(SeatAllocation given, AttendanceMode mode, SeatCause cause, long before = long.MaxValue)
+    private SeatAllocation FillFreeSeats(
+        SeatAllocation given,
+        AttendanceMode mode,
+        SeatCause cause,
+        long before = long.MaxValue
+    )
     {
         while (given.Seats.Of(mode)?.Next(MostPasses) is { } order && order < before)
         {

@@ -7,9 +7,7 @@ namespace NetworkBackend.Activities.Seating;
 [JsonConverter(typeof(SeatsJson))]
 internal sealed record Seats
 {
-    private Seats()
-    {
-    }
+    private Seats() { }
 
     public static Seats None { get; } = new();
 
@@ -18,12 +16,14 @@ internal sealed record Seats
     public Pool? Digital { get; private init; }
 
     /// <summary>All registrations, by their position in the order of arrival.</summary>
-    public ImmutableSortedDictionary<long, Registration> All { get; private init; } = ImmutableSortedDictionary<long, Registration>.Empty;
+    public ImmutableSortedDictionary<long, Registration> All { get; private init; } =
+        ImmutableSortedDictionary<long, Registration>.Empty;
 
     /// <summary>The position of the next registration.</summary>
     public long NextOrder { get; private init; } = 1;
 
-    private ImmutableDictionary<RegistrationId, long> Orders { get; init; } = ImmutableDictionary<RegistrationId, long>.Empty;
+    private ImmutableDictionary<RegistrationId, long> Orders { get; init; } =
+        ImmutableDictionary<RegistrationId, long>.Empty;
 
     /// <summary>The offers and choices that expire.</summary>
     private ImmutableSortedSet<(DateTimeOffset At, long Order)> Ending { get; init; } = [];
@@ -57,32 +57,39 @@ internal sealed record Seats
     public Pool? Of(AttendanceMode mode) => mode == AttendanceMode.Physical ? Physical : Digital;
 
     /// <summary>The position on the waiting list, starting at 1; null if the registration does not wait.</summary>
-    public int? PlaceOf(Registration who) => who.State == RegistrationState.Waitlisted ? Of(who.Mode)?.PlaceOf(who.Order) : null;
+    public int? PlaceOf(Registration who) =>
+        who.State == RegistrationState.Waitlisted ? Of(who.Mode)?.PlaceOf(who.Order) : null;
 
     /// <summary>The later sign-ups that are the same person's or seem to be, with or without seats.</summary>
     public IEnumerable<Registration> LaterSignUps(RegistrationId first) =>
         Repeats.Select(it => All[it]).Where(it => (it.RepeatOf ?? it.DuplicateOf) == first);
 
     /// <summary>The later registrations of the same person.</summary>
-    public IEnumerable<Registration> RepeatsOf(RegistrationId first) => Repeats.Select(it => All[it]).Where(it => it.RepeatOf == first);
+    public IEnumerable<Registration> RepeatsOf(RegistrationId first) =>
+        Repeats.Select(it => All[it]).Where(it => it.RepeatOf == first);
 
     /// <summary>All registrations of the person who has this one, the first one first.</summary>
-    public IEnumerable<Registration> OfSamePerson(RegistrationId id) => First(id) is { } first ? RepeatsOf(first.Id).Prepend(first) : [];
+    public IEnumerable<Registration> OfSamePerson(RegistrationId id) =>
+        First(id) is { } first ? RepeatsOf(first.Id).Prepend(first) : [];
 
     /// <summary>The registration of a person who has several: the first one, with the seat.</summary>
     public Registration? First(RegistrationId id) => Find(id) is { RepeatOf: { } first } ? Find(first) : Find(id);
 
     /// <summary>The registrations whose offer or choice expired by the given time, earliest first.</summary>
-    public IEnumerable<Registration> EndedBy(DateTimeOffset time) => Ending.TakeWhile(it => it.At <= time).Select(it => All[it.Order]);
+    public IEnumerable<Registration> EndedBy(DateTimeOffset time) =>
+        Ending.TakeWhile(it => it.At <= time).Select(it => All[it.Order]);
 
     /// <summary>The cancelled registrations whose registrants are to be erased by the given time, earliest first.</summary>
-    public IEnumerable<Registration> ForgottenBy(DateTimeOffset time) => Forgetting.TakeWhile(it => it.At <= time).Select(it => All[it.Order]);
+    public IEnumerable<Registration> ForgottenBy(DateTimeOffset time) =>
+        Forgetting.TakeWhile(it => it.At <= time).Select(it => All[it.Order]);
 
     /// <summary>Replaces the pools and keeps the registrations. A registration in a mode that no longer exists keeps its mode and has no seat.</summary>
-    public Seats Planned(PoolPlan? physical, PoolPlan? digital) => this with
-    {
-        Physical = Filled(physical, AttendanceMode.Physical), Digital = Filled(digital, AttendanceMode.Digital),
-    };
+    public Seats Planned(PoolPlan? physical, PoolPlan? digital) =>
+        this with
+        {
+            Physical = Filled(physical, AttendanceMode.Physical),
+            Digital = Filled(digital, AttendanceMode.Digital),
+        };
 
     /// <summary>Adds or replaces a registration.</summary>
     public Seats Put(Registration now)
@@ -91,10 +98,15 @@ internal sealed record Seats
         var without = before is null ? this : this with { Ending = Without(before), Forgetting = Remembered(before) };
         return (IsWhereItWas(before, now) ? without : without.Seated(before, now)) with
         {
-            All = (before is null || before.Order == now.Order ? All : All.Remove(before.Order)).SetItem(now.Order, now),
+            All = (before is null || before.Order == now.Order ? All : All.Remove(before.Order)).SetItem(
+                now.Order,
+                now
+            ),
             Orders = Orders.SetItem(now.Id, now.Order),
             NextOrder = Math.Max(NextOrder, now.Order + 1),
-            Repeats = (now.RepeatOf ?? now.DuplicateOf) is null ? Repeats : (before is null ? Repeats : Repeats.Remove(before.Order)).Add(now.Order),
+            Repeats = (now.RepeatOf ?? now.DuplicateOf) is null
+                ? Repeats
+                : (before is null ? Repeats : Repeats.Remove(before.Order)).Add(now.Order),
             Ending = EndOf(now) is { } at ? without.Ending.Add((at, now.Order)) : without.Ending,
             Forgetting = now.ForgetAt is { } last ? without.Forgetting.Add((last, now.Order)) : without.Forgetting,
         };
@@ -111,19 +123,27 @@ internal sealed record Seats
             NextOrder = all.IsEmpty ? 1 : all.Keys.Last() + 1,
             Repeats = [.. all.Values.Where(it => (it.RepeatOf ?? it.DuplicateOf) is not null).Select(it => it.Order)],
             Ending = [.. all.Values.Where(it => EndOf(it) is not null).Select(it => (EndOf(it)!.Value, it.Order))],
-            Forgetting = [.. all.Values.Where(it => it.ForgetAt is not null).Select(it => (it.ForgetAt!.Value, it.Order))],
+            Forgetting =
+            [
+                .. all.Values.Where(it => it.ForgetAt is not null).Select(it => (it.ForgetAt!.Value, it.Order)),
+            ],
         };
         return seats with
         {
-            Physical = plan.Physical is { } physical ? Pool.Of(physical.Plan, seats.In(AttendanceMode.Physical), physical.Passes) : null,
-            Digital = plan.Digital is { } digital ? Pool.Of(digital.Plan, seats.In(AttendanceMode.Digital), digital.Passes) : null,
+            Physical = plan.Physical is { } physical
+                ? Pool.Of(physical.Plan, seats.In(AttendanceMode.Physical), physical.Passes)
+                : null,
+            Digital = plan.Digital is { } digital
+                ? Pool.Of(digital.Plan, seats.In(AttendanceMode.Digital), digital.Passes)
+                : null,
         };
     }
 
     /// <summary>True if no pool changes. Such a registration keeps its position on the waiting list, and the number of times that it was skipped.</summary>
     private static bool IsWhereItWas(Registration? before, Registration now) =>
-        before is not null && (before.Mode, before.Order, before.State, before.Party, before.ShareOf, before.RepeatOf) == (
-            now.Mode, now.Order, now.State, now.Party, now.ShareOf, now.RepeatOf);
+        before is not null
+        && (before.Mode, before.Order, before.State, before.Party, before.ShareOf, before.RepeatOf)
+            == (now.Mode, now.Order, now.State, now.Party, now.ShareOf, now.RepeatOf);
 
     /// <summary>Moves a registration between the pools, or within one.</summary>
     private Seats Seated(Registration? before, Registration now)
@@ -134,27 +154,42 @@ internal sealed record Seats
     }
 
     /// <summary>True if the registration had no seat in this mode before.</summary>
-    private static bool Takes(Registration? before, Registration now) => now.HoldsSeats && !(before is { HoldsSeats: true } && before.Mode == now.Mode);
+    private static bool Takes(Registration? before, Registration now) =>
+        now.HoldsSeats && !(before is { HoldsSeats: true } && before.Mode == now.Mode);
 
-    private static DateTimeOffset? EndOf(Registration it) => it switch
-    {
-        { State: RegistrationState.Offered } => it.OfferUntil,
-        { IsActive: true } => it.ChooseUntil,
-        _ => null,
-    };
+    private static DateTimeOffset? EndOf(Registration it) =>
+        it switch
+        {
+            { State: RegistrationState.Offered } => it.OfferUntil,
+            { IsActive: true } => it.ChooseUntil,
+            _ => null,
+        };
 
-    private ImmutableSortedSet<(DateTimeOffset At, long Order)> Without(Registration it) => EndOf(it) is { } at ? Ending.Remove((at, it.Order)) : Ending;
+    private ImmutableSortedSet<(DateTimeOffset At, long Order)> Without(Registration it) =>
+        EndOf(it) is { } at ? Ending.Remove((at, it.Order)) : Ending;
 
     private ImmutableSortedSet<(DateTimeOffset At, long Order)> Remembered(Registration it) =>
         it.ForgetAt is { } at ? Forgetting.Remove((at, it.Order)) : Forgetting;
 
-    private Seats In(AttendanceMode mode, Func<Pool, Pool> change) => mode == AttendanceMode.Physical
-        ? Physical is { } physical ? this with { Physical = change(physical) } : this
-        : Digital is { } digital ? this with { Digital = change(digital) } : this;
+    private Seats In(AttendanceMode mode, Func<Pool, Pool> change) =>
+        mode == AttendanceMode.Physical
+            ? Physical is { } physical
+                ? this with
+                {
+                    Physical = change(physical),
+                }
+                : this
+            : Digital is { } digital
+                ? this with
+                {
+                    Digital = change(digital),
+                }
+                : this;
 
     private IEnumerable<Registration> In(AttendanceMode mode) => All.Values.Where(it => it.Mode == mode);
 
-    private Pool? Filled(PoolPlan? plan, AttendanceMode mode) => plan is null ? null : Pool.Of(plan, In(mode), Of(mode)?.AllPasses ?? []);
+    private Pool? Filled(PoolPlan? plan, AttendanceMode mode) =>
+        plan is null ? null : Pool.Of(plan, In(mode), Of(mode)?.AllPasses ?? []);
 }
 
 /// <summary>The pools as stored in a snapshot. Everything else is derived from the registrations.</summary>

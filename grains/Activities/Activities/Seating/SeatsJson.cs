@@ -9,12 +9,17 @@ internal sealed class SeatsJson : JsonConverter<Seats>
 {
     public override Seats Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
-        var kept = JsonSerializer.Deserialize<Kept>(ref reader, options) ?? throw new JsonException("no seats in the JSON");
+        var kept = JsonSerializer.Deserialize<Kept>(ref reader, options)
+            ?? throw new JsonException("no seats in the JSON");
         return Seats.Of(kept.Plan, kept.Registrations);
     }
 
     public override void Write(Utf8JsonWriter writer, Seats value, JsonSerializerOptions options) =>
-        JsonSerializer.Serialize(writer, new Kept(new(Of(value.Physical), Of(value.Digital)), [.. value.All.Values]), options);
+        JsonSerializer.Serialize(
+            writer,
+            new Kept(new(Of(value.Physical), Of(value.Digital)), [.. value.All.Values]),
+            options
+        );
 
     private static PoolSnapshot? Of(Pool? pool) => pool is null ? null : new(pool.Plan, pool.AllPasses);
 

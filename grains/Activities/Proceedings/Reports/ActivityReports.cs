@@ -13,7 +13,13 @@ namespace NetworkBackend.Proceedings.Reports;
 internal sealed class ActivityReports(IGrainFactory grains, PartHistory history) : ISingleton
 {
     public async Task<Outcome<ActivityFile>> Of(
-        ActivityId id, Caller by, string stream, ActivityProceedings of, ActivityFileFormat format, CancellationToken cancellation)
+        ActivityId id,
+        Caller by,
+        string stream,
+        ActivityProceedings of,
+        ActivityFileFormat format,
+        CancellationToken cancellation
+    )
     {
         var account = await grains.Activity(id).Account(by, cancellation);
         if (!account.Succeeded)
@@ -23,15 +29,29 @@ internal sealed class ActivityReports(IGrainFactory grains, PartHistory history)
 
         var activity = account.Value.Activity;
         var results = await grains.Evaluation(id).Results(by, cancellation);
-        var texts = of.Parts.IsEmpty ? ImmutableDictionary<string, StoredText>.Empty : await history.Texts(stream, of.Parts, cancellation);
+        var texts = of.Parts.IsEmpty
+            ? ImmutableDictionary<string, StoredText>.Empty
+            : await history.Texts(stream, of.Parts, cancellation);
         OrganisationId[] organisers = [activity.Owner, .. activity.Organisers.Accepted];
         ActivityReport report = new(
-            activity, account.Value.Shapes,
-            [.. of.Parts.Select(it => Written(it, texts.GetValueOrDefault(it.Stored)))], of.Agreed, results.Value, organisers,
-            await grains.NamesOfAny([
-                .. organisers, .. activity.Profile.Partners.Select(it => it.Id),
-                .. activity.Programme.SelectMany(it => it.Speakers).Select(it => it.Organisation).OfType<OrganisationId>(),
-            ], cancellation));
+            activity,
+            account.Value.Shapes,
+            [.. of.Parts.Select(it => Written(it, texts.GetValueOrDefault(it.Stored)))],
+            of.Agreed,
+            results.Value,
+            organisers,
+            await grains.NamesOfAny(
+                [
+                    .. organisers,
+                    .. activity.Profile.Partners.Select(it => it.Id),
+                    .. activity
+                        .Programme.SelectMany(it => it.Speakers)
+                        .Select(it => it.Organisation)
+                        .OfType<OrganisationId>(),
+                ],
+                cancellation
+            )
+        );
         return await ActivityFiles.Of(report.Sheet, format, cancellation);
     }
 

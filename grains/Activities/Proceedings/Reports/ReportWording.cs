@@ -34,66 +34,82 @@ internal sealed class ReportWording(string language)
     public string Spread => _say["Fordeling", "Spread"];
 
     /// <summary>The number of participants who agree to the minutes.</summary>
-    public string AgreedBy(int number) => number == 1
-        ? _say[
-            "Én som deltok, slutter seg til referatet.", "Éin som deltok, sluttar seg til referatet.",
-            "One of those who took part agrees to the minutes."]
-        : _say[
-            $"{number} som deltok, slutter seg til referatet.", $"{number} som deltok, sluttar seg til referatet.",
-            $"{number} of those who took part agree to the minutes."];
+    public string AgreedBy(int number) =>
+        number == 1
+            ? _say[
+                "Én som deltok, slutter seg til referatet.",
+                "Éin som deltok, sluttar seg til referatet.",
+                "One of those who took part agrees to the minutes."
+            ]
+            : _say[
+                $"{number} som deltok, slutter seg til referatet.",
+                $"{number} som deltok, sluttar seg til referatet.",
+                $"{number} of those who took part agree to the minutes."
+            ];
 
     /// <summary>The number of people who answered.</summary>
     public string AnsweredBy(int number) => _say[$"{number} svarte.", $"{number} svara.", $"{number} answered."];
 
     /// <summary>The notice that fewer people answered than the given number.</summary>
-    public string TooFew(int number) => _say[
-        $"Vises ikke: færre enn {number} svarte.", $"Vert ikkje vist: færre enn {number} svara.", $"Not shown: fewer than {number} answered."];
+    public string TooFew(int number) =>
+        _say[
+            $"Vises ikke: færre enn {number} svarte.",
+            $"Vert ikkje vist: færre enn {number} svara.",
+            $"Not shown: fewer than {number} answered."
+        ];
 
     /// <summary>A mean with one or two decimals, independent of the cultures installed on the server.</summary>
-    public string Decimals(double mean) => mean.ToString("0.0#", new NumberFormatInfo { NumberDecimalSeparator = _say[",", "."] });
+    public string Decimals(double mean) =>
+        mean.ToString("0.0#", new NumberFormatInfo { NumberDecimalSeparator = _say[",", "."] });
 
-    public string KindOf(ActivityKind kind) => kind switch
-    {
-        ActivityKind.Gathering => _say["Samling", "Gathering"],
-        ActivityKind.Conference => _say["Konferanse", "Conference"],
-        ActivityKind.Course => _say["Kurs", "Course"],
-        ActivityKind.Seminar => _say["Fagdag", "Seminar"],
-        ActivityKind.Dialogue => _say["Dialogmøte", "Dialogue"],
-        _ => _say["Debatt", "Debate"],
-    };
+    public string KindOf(ActivityKind kind) =>
+        kind switch
+        {
+            ActivityKind.Gathering => _say["Samling", "Gathering"],
+            ActivityKind.Conference => _say["Konferanse", "Conference"],
+            ActivityKind.Course => _say["Kurs", "Course"],
+            ActivityKind.Seminar => _say["Fagdag", "Seminar"],
+            ActivityKind.Dialogue => _say["Dialogmøte", "Dialogue"],
+            _ => _say["Debatt", "Debate"],
+        };
 
-    public string FormatOf(ActivityFormat format) => format switch
-    {
-        ActivityFormat.Physical => _say["Fysisk", "In person"],
-        ActivityFormat.Digital => _say["Digitalt", "Online"],
-        _ => _say["Fysisk og digitalt", "In person and online"],
-    };
+    public string FormatOf(ActivityFormat format) =>
+        format switch
+        {
+            ActivityFormat.Physical => _say["Fysisk", "In person"],
+            ActivityFormat.Digital => _say["Digitalt", "Online"],
+            _ => _say["Fysisk og digitalt", "In person and online"],
+        };
 
-    public string ModeOf(AttendanceMode mode) => FormatOf(mode == AttendanceMode.Physical ? ActivityFormat.Physical : ActivityFormat.Digital);
+    public string ModeOf(AttendanceMode mode) =>
+        FormatOf(mode == AttendanceMode.Physical ? ActivityFormat.Physical : ActivityFormat.Digital);
 
-    public string RoleOf(PartnerRole role) => role switch
-    {
-        PartnerRole.CoOrganiser => _say["medarrangør", "co-organiser"],
-        PartnerRole.Funder => _say["bidrar med midler", "funder"],
-        PartnerRole.Speaker => _say["innleder", "speaker"],
-        PartnerRole.Commissioner => _say["ba om dette", "bad om dette", "asked for it"],
-        _ => _say["støtter", "supporter"],
-    };
+    public string RoleOf(PartnerRole role) =>
+        role switch
+        {
+            PartnerRole.CoOrganiser => _say["medarrangør", "co-organiser"],
+            PartnerRole.Funder => _say["bidrar med midler", "funder"],
+            PartnerRole.Speaker => _say["innleder", "speaker"],
+            PartnerRole.Commissioner => _say["ba om dette", "bad om dette", "asked for it"],
+            _ => _say["støtter", "supporter"],
+        };
 
-    public string FundingOf(FundingStatus funding) => funding switch
-    {
-        FundingStatus.NotNeeded => "",
-        FundingStatus.Applied => _say["Søkt om", "Applied for"],
-        FundingStatus.Secured => _say["På plass", "Secured"],
-        _ => _say["Kom ikke på plass", "Kom ikkje på plass", "Not granted"],
-    };
+    public string FundingOf(FundingStatus funding) =>
+        funding switch
+        {
+            FundingStatus.NotNeeded => "",
+            FundingStatus.Applied => _say["Søkt om", "Applied for"],
+            FundingStatus.Secured => _say["På plass", "Secured"],
+            _ => _say["Kom ikke på plass", "Kom ikkje på plass", "Not granted"],
+        };
 
-    public string ShapeOf(ActivityShape shape) => shape switch
-    {
-        ActivityShape.Physical => FormatOf(ActivityFormat.Physical),
-        ActivityShape.Digital => _say["Gjort digitalt", "Made an online event"],
-        ActivityShape.Hybrid => FormatOf(ActivityFormat.Hybrid),
-        ActivityShape.Postponed => _say["Utsatt", "Utsett", "Postponed"],
-        _ => _say["Avlyst", "Cancelled"],
-    };
+    public string ShapeOf(ActivityShape shape) =>
+        shape switch
+        {
+            ActivityShape.Physical => FormatOf(ActivityFormat.Physical),
+            ActivityShape.Digital => _say["Gjort digitalt", "Made an online event"],
+            ActivityShape.Hybrid => FormatOf(ActivityFormat.Hybrid),
+            ActivityShape.Postponed => _say["Utsatt", "Utsett", "Postponed"],
+            _ => _say["Avlyst", "Cancelled"],
+        };
 }

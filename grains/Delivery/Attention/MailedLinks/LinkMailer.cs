@@ -33,17 +33,24 @@ internal sealed class LinkMailer(StaffMailboxes mailboxes, IMailSender post, Tim
         var limits = say[
             "Lenken virker én gang, i 15 minutter, og bare i nettleseren der du ba om den.",
             "Lenka verkar éin gong, i 15 minutt, og berre i nettlesaren der du bad om henne.",
-            "The link works once, for 15 minutes, and only in the browser where you asked for it."];
+            "The link works once, for 15 minutes, and only in the browser where you asked for it."
+        ];
         var warning = say[
             "Har du ikke bedt om den? Da skal du ikke sende den videre til noen.",
             "Har du ikkje bede om henne? Då skal du ikkje sende henne vidare til nokon.",
-            "If you did not ask for it, do not pass it on to anybody."];
+            "If you did not ask for it, do not pass it on to anybody."
+        ];
         return $"{subject}:\n{url}\n\n{limits}\n{warning}\n";
     }
 
-    private static string SubjectOf(MailedLinkPurpose purpose, Phrases say) => purpose switch
-    {
-        MailedLinkPurpose.Answer => say["Bekreft at det er deg", "Stadfest at det er deg", "Confirm that it is you"],
-        _ => say["Bekreft e-postadressen din", "Stadfest e-postadressa di", "Confirm your e-mail address"],
-    };
+    private static string SubjectOf(MailedLinkPurpose purpose, Phrases say) =>
+        purpose switch
+        {
+            MailedLinkPurpose.Answer => say[
+                "Bekreft at det er deg",
+                "Stadfest at det er deg",
+                "Confirm that it is you"
+            ],
+            _ => say["Bekreft e-postadressen din", "Stadfest e-postadressa di", "Confirm your e-mail address"],
+        };
 }

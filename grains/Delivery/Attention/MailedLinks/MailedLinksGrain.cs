@@ -10,13 +10,17 @@ namespace NetworkBackend.Attention.MailedLinks;
 
 [GrainType("mailed-links"), StatelessWorker, Reentrant]
 internal sealed class MailedLinksGrain(StaffMailboxes mailboxes, IMailSender post, TimeProvider clock)
-    : Grain, IMailedLinks
+    : Grain,
+        IMailedLinks
 {
     private const int Attempts = 3;
     private const int SaltLength = 32;
 
     public async Task<Outcome<MailedLinkTarget>> Send(
-        Caller by, MailedLinkTarget target, CancellationToken cancellation)
+        Caller by,
+        MailedLinkTarget target,
+        CancellationToken cancellation
+    )
     {
         if (!post.IsOpen || by.Key is not { } key)
         {
@@ -61,7 +65,10 @@ internal sealed class MailedLinksGrain(StaffMailboxes mailboxes, IMailSender pos
     }
 
     private async Task<Outcome<MailedLinkTarget>> Record(
-        Caller by, Func<StaffMailbox, Outcome<StaffMailbox>> decide, CancellationToken cancellation)
+        Caller by,
+        Func<StaffMailbox, Outcome<StaffMailbox>> decide,
+        CancellationToken cancellation
+    )
     {
         if (by is not { Organisation: { } organisation, Person: { } person })
         {

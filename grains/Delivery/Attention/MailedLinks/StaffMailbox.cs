@@ -47,18 +47,22 @@ internal sealed record StaffMailbox(string? Address, string Language, bool IsCon
             return this with { Link = earlier with { Target = link.Target } };
         }
 
-        return this with { Link = link };
+        return this with
+        {
+            Link = link,
+        };
     }
 
     /// <summary>What the link is for, if the caller can use it now.</summary>
-    public Outcome<MailedLinkTarget> Target(Caller by, bool hasCode, DateTimeOffset now) => Link switch
-    {
-        null => MailedLinkRefusals.Ended,
-        _ when !hasCode || !Link.IsUsable(now) => MailedLinkRefusals.Ended,
-        _ when Link.Session != by.Key => MailedLinkRefusals.OtherSession,
-        _ when Check(by, Link.Target.Purpose) is { } refusal => refusal,
-        _ => Link.Target,
-    };
+    public Outcome<MailedLinkTarget> Target(Caller by, bool hasCode, DateTimeOffset now) =>
+        Link switch
+        {
+            null => MailedLinkRefusals.Ended,
+            _ when !hasCode || !Link.IsUsable(now) => MailedLinkRefusals.Ended,
+            _ when Link.Session != by.Key => MailedLinkRefusals.OtherSession,
+            _ when Check(by, Link.Target.Purpose) is { } refusal => refusal,
+            _ => Link.Target,
+        };
 
     public Outcome<StaffMailbox> Use(Command command, bool hasCode, DateTimeOffset now)
     {
@@ -67,11 +71,8 @@ internal sealed record StaffMailbox(string? Address, string Language, bool IsCon
             return this;
         }
 
-        return Target(command.By, hasCode, now).Select(_ => this with
-        {
-            IsConfirmed = true,
-            Link = Link! with { Used = now, UsedBy = command.Id },
-        });
+        return Target(command.By, hasCode, now)
+            .Select(_ => this with { IsConfirmed = true, Link = Link! with { Used = now, UsedBy = command.Id } });
     }
 
     private static bool IsRepetition(MailedLink earlier, MailedLink link) =>
@@ -79,12 +80,13 @@ internal sealed record StaffMailbox(string? Address, string Language, bool IsCon
         && earlier.Target.Purpose == link.Target.Purpose
         && (link.Sent - earlier.Sent).Duration() < ResendInterval;
 
-    private Refusal? Check(Caller by, MailedLinkPurpose purpose) => purpose switch
-    {
-        _ when by.Role != Role.Leader => MailedLinkRefusals.Unavailable,
-        MailedLinkPurpose.ConfirmAddress when by.IsOldSession => MailedLinkRefusals.OldSession,
-        MailedLinkPurpose.Answer when !IsConfirmed => MailedLinkRefusals.Unconfirmed,
-        _ when !EmailAddress.IsPossible(Address) => AttentionRefusals.NoAddress,
-        _ => null,
-    };
+    private Refusal? Check(Caller by, MailedLinkPurpose purpose) =>
+        purpose switch
+        {
+            _ when by.Role != Role.Leader => MailedLinkRefusals.Unavailable,
+            MailedLinkPurpose.ConfirmAddress when by.IsOldSession => MailedLinkRefusals.OldSession,
+            MailedLinkPurpose.Answer when !IsConfirmed => MailedLinkRefusals.Unconfirmed,
+            _ when !EmailAddress.IsPossible(Address) => AttentionRefusals.NoAddress,
+            _ => null,
+        };
 }

@@ -18,21 +18,30 @@ internal sealed class StaffMailboxes(IReadModel readModel, IEventStore store, IK
     : ISingleton
 {
     public async Task<StoredMailbox> Read(
-        OrganisationId? organisation, PersonId? person, CancellationToken cancellation)
+        OrganisationId? organisation,
+        PersonId? person,
+        CancellationToken cancellation
+    )
     {
         var rows = await readModel.Query(
             $"""
             SELECT address, language, confirmed, link FROM attention
             WHERE person = {person?.Value ?? ""} AND organisation = {organisation?.Value ?? ""}
             """,
-            View, cancellation);
+            View,
+            cancellation
+        );
         return rows.SingleOrDefault() ?? new(StaffMailbox.None, "");
     }
 
     /// <summary>Also queues the e-mail for a new link. False if the address or the link changed meanwhile.</summary>
     public Task<bool> TryReplace(
-        OrganisationId organisation, PersonId person, StoredMailbox before, StaffMailbox after,
-        CancellationToken cancellation)
+        OrganisationId organisation,
+        PersonId person,
+        StoredMailbox before,
+        StaffMailbox after,
+        CancellationToken cancellation
+    )
     {
         var link = after.Link!;
         var update = Statement.Of(
@@ -41,7 +50,8 @@ internal sealed class StaffMailboxes(IReadModel readModel, IEventStore store, IK
             WHERE person = {person.Value} AND organisation = {organisation.Value} AND link = {before.LinkColumn}
               AND address = {before.Mailbox.Address} AND confirmed = {before.Mailbox.IsConfirmed}
             """,
-            "mail.link_changed");
+            "mail.link_changed"
+        );
         ImmutableArray<Statement> rows = [update];
         if (link.Salt != before.Mailbox.Link?.Salt)
         {
@@ -54,7 +64,8 @@ internal sealed class StaffMailboxes(IReadModel readModel, IEventStore store, IK
     /// <summary>160 bits, which are not in the database.</summary>
     public string CodeOf(MailedLink link) => secrets.For(link.Session, $"mailed-link:{link.Salt}").Split('_')[^1];
 
-    public bool IsCodeOf(MailedLink? link, string code) => link is not null
+    public bool IsCodeOf(MailedLink? link, string code) =>
+        link is not null
         && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(CodeOf(link)), Encoding.UTF8.GetBytes(code));
 
     private static StoredMailbox View(IRow row)

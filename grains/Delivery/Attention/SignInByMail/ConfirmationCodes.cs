@@ -11,5 +11,8 @@ internal static class ConfirmationCodes
         secrets.For(mailbox.Session, $"sign-in-address:{mailbox.Id}").Split('_')[^1];
 
     public static bool IsCodeFor(this IKeySecrets secrets, SignInMailbox mailbox, string code) =>
-        CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(secrets.CodeFor(mailbox)), Encoding.UTF8.GetBytes(code));
+        CryptographicOperations.FixedTimeEquals(
+            Encoding.UTF8.GetBytes(secrets.CodeFor(mailbox)),
+            Encoding.UTF8.GetBytes(code)
+        );
 }

@@ -18,7 +18,10 @@ internal sealed record LinkRequest(string? Page, bool IsFromSession, DateTimeOff
     private static readonly TimeSpan day = TimeSpan.FromHours(24);
 
     /// <summary>Returns the mailboxes in the same order. Each has a working link: its earlier one, or one with its new key.</summary>
-    public Outcome<ImmutableArray<SignInMailbox>> Decide(ImmutableArray<SignInMailbox> mailboxes, ImmutableArray<KeyId> newKeys)
+    public Outcome<ImmutableArray<SignInMailbox>> Decide(
+        ImmutableArray<SignInMailbox> mailboxes,
+        ImmutableArray<KeyId> newKeys
+    )
     {
         if (mailboxes.IsEmpty)
         {

@@ -7,7 +7,11 @@ namespace NetworkBackend.Attention.SignInByMail;
 
 /// <summary>Says whether the installation mails sign-in links, and which addresses get them.</summary>
 internal sealed partial class MailSignInPolicy(
-    MailSignInOption option, IMailSender post, SignInMailboxes mailboxes, IGrainFactory grains) : ISingleton
+    MailSignInOption option,
+    IMailSender post,
+    SignInMailboxes mailboxes,
+    IGrainFactory grains
+) : ISingleton
 {
     public bool IsOffered => post.IsOpen && option.IsOn;
 
@@ -39,7 +43,8 @@ internal sealed partial class MailSignInPolicy(
         return [.. recipients];
     }
 
-    private static ImmutableArray<string> AddressesIn(string? text) => [.. Address().Matches(text ?? "").Select(it => it.Value)];
+    private static ImmutableArray<string> AddressesIn(string? text) =>
+        [.. Address().Matches(text ?? "").Select(it => it.Value)];
 
     [GeneratedRegex(@"[\w.+&'-]{1,64}@[\w.-]+", RegexOptions.CultureInvariant)]
     private static partial Regex Address();

@@ -13,7 +13,11 @@ namespace NetworkBackend.Attention.SignInByMail;
 
 [GrainType("sign-in-addresses"), StatelessWorker, Reentrant]
 internal sealed class SignInAddressesGrain(
-    SignInMailboxes mailboxes, MailSignInPolicy policy, IKeySecrets secrets, TimeProvider clock) : Grain, ISignInAddresses
+    SignInMailboxes mailboxes,
+    MailSignInPolicy policy,
+    IKeySecrets secrets,
+    TimeProvider clock
+) : Grain, ISignInAddresses
 {
     private const int IdLength = 24;
 
@@ -28,7 +32,9 @@ internal sealed class SignInAddressesGrain(
         SignInAddressId id = new($"adr-{RandomNumberGenerator.GetHexString(IdLength, lowercase: true)}");
         SignInMailbox pending = new(id, person, organisation, SignInMailbox.Normalised(proposed.Address))
         {
-            Language = proposed.Language, Session = session.Id, At = clock.Now(),
+            Language = proposed.Language,
+            Session = session.Id,
+            At = clock.Now(),
         };
         if (await Check(by, pending, cancellation) is { } refusal)
         {
@@ -64,7 +70,9 @@ internal sealed class SignInAddressesGrain(
             return refusal;
         }
 
-        var confirmed = await GrainFactory.Person(mailbox.Person).ConfirmSignInAddress(command, mailbox.Id, cancellation);
+        var confirmed = await GrainFactory
+            .Person(mailbox.Person)
+            .ConfirmSignInAddress(command, mailbox.Id, cancellation);
         await GrainFactory.Mailer.LookNow(cancellation);
         return confirmed.Select(_ => mailbox.Address);
     }
@@ -96,10 +104,15 @@ internal sealed class SignInAddressesGrain(
             IsOffered: policy.IsOffered && session?.Request is { Person: not null, Organisation: not null },
             Current: current?.View(published),
             Pending: own.FirstOrDefault(it => it.AwaitsConfirmation(clock.Now()))?.Address,
-            RecentUntil: session?.Issued + ApiKey.RecentSession);
+            RecentUntil: session?.Issued + ApiKey.RecentSession
+        );
     }
 
-    public async Task<ImmutableArray<SignInAddressView>> List(Caller by, OrganisationId organisation, CancellationToken cancellation)
+    public async Task<ImmutableArray<SignInAddressView>> List(
+        Caller by,
+        OrganisationId organisation,
+        CancellationToken cancellation
+    )
     {
         if (!by.MayReadFor(organisation))
         {
@@ -132,7 +145,9 @@ internal sealed class SignInAddressesGrain(
         }
 
         var own = await OwnMailboxes(by, cancellation);
-        return own.FirstOrDefault(it => secrets.IsCodeFor(it, code)) is { } mailbox ? mailbox : MailedLinkRefusals.Ended;
+        return own.FirstOrDefault(it => secrets.IsCodeFor(it, code)) is { } mailbox
+            ? mailbox
+            : MailedLinkRefusals.Ended;
     }
 
     private async Task<Refusal?> Check(Caller by, SignInMailbox pending, CancellationToken cancellation)

@@ -10,7 +10,9 @@ using Orleans.Concurrency;
 namespace NetworkBackend.Attention.SignInByMail;
 
 [GrainType("sign-in-mail"), StatelessWorker, Reentrant]
-internal sealed class SignInMailGrain(SignInMailboxes mailboxes, MailSignInPolicy policy, TimeProvider clock) : Grain, ISignInMail
+internal sealed class SignInMailGrain(SignInMailboxes mailboxes, MailSignInPolicy policy, TimeProvider clock)
+    : Grain,
+        ISignInMail
 {
     private const int Attempts = 3;
     private const int IdLength = 24;

@@ -14,7 +14,11 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
     public MailMessage Confirmation(SignInMailbox mailbox)
     {
         Phrases say = new(mailbox.Language);
-        var subject = say["Bekreft innloggingsadressen din", "Stadfest innloggingsadressa di", "Confirm your sign-in address"];
+        var subject = say[
+            "Bekreft innloggingsadressen din",
+            "Stadfest innloggingsadressa di",
+            "Confirm your sign-in address"
+        ];
         var url = $"{post.Site}/desk/{mailbox.Organisation}/innlogging/bekreft?kode={secrets.CodeFor(mailbox)}";
         return new($"{mailbox.Id}/confirmation", mailbox.Address, subject, LinkMailer.TextOf(subject, url, say));
     }
@@ -29,15 +33,18 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
         var limits = say[
             "En lenke virker én gang, i 15 minutter fra du ba om den. Åpne den på enheten du vil bruke.",
             "Ei lenke verkar éin gong, i 15 minutt frå du bad om henne. Opne henne på eininga du vil bruke.",
-            "A link works once, for 15 minutes from when you asked for it. Open it on the device that you want to use."];
+            "A link works once, for 15 minutes from when you asked for it. Open it on the device that you want to use."
+        ];
         var warning = say[
             "Ikke send denne e-posten videre. Den som har lenken, kan logge inn som deg.",
             "Ikkje send denne e-posten vidare. Den som har lenka, kan logge inn som deg.",
-            "Do not forward this e-mail. Anybody who has the link can sign in as you."];
+            "Do not forward this e-mail. Anybody who has the link can sign in as you."
+        ];
         var unasked = say[
             "Har du ikke bedt om en lenke? Da kan du slette e-posten.",
             "Har du ikkje bede om ei lenke? Då kan du slette e-posten.",
-            "If you did not ask for a link, you can delete this e-mail."];
+            "If you did not ask for a link, you can delete this e-mail."
+        ];
         var id = string.Join('/', links.Select(it => it.Key.Id));
         return new(id, mailbox.Address, subject, $"{list}{limits}\n{warning}\n{unasked}\n");
     }
@@ -46,15 +53,21 @@ internal sealed class SignInMailTexts(IMailSender post, IKeySecrets secrets) : I
     public MailMessage Replacement(SignInMailbox mailbox, string organisation)
     {
         Phrases say = new(mailbox.Language);
-        var subject = say["Innloggingsadressen din er byttet", "Innloggingsadressa di er bytt", "Your sign-in address was replaced"];
+        var subject = say[
+            "Innloggingsadressen din er byttet",
+            "Innloggingsadressa di er bytt",
+            "Your sign-in address was replaced"
+        ];
         var fact = say[
             $"Du kan ikke lenger logge inn hos {organisation} med denne adressen, fordi en annen adresse er bekreftet.",
             $"Du kan ikkje lenger logge inn hos {organisation} med denne adressa, fordi ei anna adresse er stadfesta.",
-            $"You can no longer sign in at {organisation} with this address, because another address has been confirmed."];
+            $"You can no longer sign in at {organisation} with this address, because another address has been confirmed."
+        ];
         var advice = say[
             "Var det ikke deg? Be straks en leder eller den som drifter nettstedet, om å fjerne den nye adressen her:",
             "Var det ikkje deg? Be straks ein leiar eller den som driftar nettstaden, om å fjerne den nye adressa her:",
-            "If that was not you, ask a leader or the site’s operator at once to remove the new address here:"];
+            "If that was not you, ask a leader or the site’s operator at once to remove the new address here:"
+        ];
         var url = $"{post.Site}/desk/{mailbox.Organisation}/kolleger";
         return new($"{mailbox.Id}/replacement", mailbox.Address, subject, $"{fact}\n\n{advice}\n{url}\n");
     }

@@ -54,7 +54,8 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
 
     public static string Normalised(string address) => EmailAddress.Clean(address).ToLowerInvariant();
 
-    public bool AwaitsConfirmation(DateTimeOffset now) => State == SignInAddressState.Pending && MailedLink.IsRecent(At, now);
+    public bool AwaitsConfirmation(DateTimeOffset now) =>
+        State == SignInAddressState.Pending && MailedLink.IsRecent(At, now);
 
     public bool Repeats(SignInMailbox earlier) =>
         earlier.State == SignInAddressState.Pending
@@ -63,10 +64,16 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
         && (At - earlier.At).Duration() < StaffMailbox.ResendInterval;
 
     /// <summary>True if one of the addresses leads to the same mailbox, as <c>post+kari@</c> and <c>post@</c> do.</summary>
-    public bool SharesMailboxWith(IEnumerable<string> addresses) => addresses.Any(it => WithoutTag(it) == WithoutTag(Address));
+    public bool SharesMailboxWith(IEnumerable<string> addresses) =>
+        addresses.Any(it => WithoutTag(it) == WithoutTag(Address));
 
     /// <summary>Why the caller cannot have this pending address. Checked when it is proposed, and again when it is confirmed.</summary>
-    public Refusal? Check(Caller by, IEnumerable<SignInMailbox> ofOrganisation, IEnumerable<string> published, DateTimeOffset now)
+    public Refusal? Check(
+        Caller by,
+        IEnumerable<SignInMailbox> ofOrganisation,
+        IEnumerable<string> published,
+        DateTimeOffset now
+    )
     {
         var confirmed = ofOrganisation.Where(it => it.IsConfirmed).ToArray();
         var own = confirmed.FirstOrDefault(it => it.Person == Person);
@@ -84,7 +91,8 @@ internal sealed record SignInMailbox(SignInAddressId Id, PersonId Person, Organi
         };
     }
 
-    public SignInAddressView View(IEnumerable<string> published) => new(Person, Address, At, IsPublic: SharesMailboxWith(published));
+    public SignInAddressView View(IEnumerable<string> published) =>
+        new(Person, Address, At, IsPublic: SharesMailboxWith(published));
 
     private static string WithoutTag(string address)
     {

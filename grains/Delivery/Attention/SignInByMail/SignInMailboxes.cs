@@ -41,21 +41,26 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         var person = pending.Person.Value;
         var organisation = pending.Organisation.Value;
         var withdraw = Statement.Of(
-            $"DELETE FROM sign_in_address WHERE organisation = {organisation} AND person = {person} AND state = 'pending'");
+            $"DELETE FROM sign_in_address WHERE organisation = {organisation} AND person = {person} AND state = 'pending'"
+        );
         var insert = Statement.Of(
             $"""
             INSERT INTO sign_in_address (id, person, organisation, address, state, language, session, at)
             SELECT {pending.Id.Value}, person, organisation, {pending.Address}, 'pending', {pending.Language}, {pending.Session.Value}, {pending.At}
             FROM authority_row WHERE organisation = {organisation} AND person = {person}
             """,
-            Changed);
+            Changed
+        );
         var mail = MailQueue.Add(pending.Id.Value, SignInMailer.Confirmation, pending.At);
         return store.TryWrite([withdraw with { Erases = true }, insert, mail], pending.At, cancellation);
     }
 
     /// <summary>Stores the links of one address, and queues one e-mail if any is new. False if another request came first.</summary>
     public async Task<bool> TryReplace(
-        ImmutableArray<SignInMailbox> before, ImmutableArray<SignInMailbox> after, CancellationToken cancellation)
+        ImmutableArray<SignInMailbox> before,
+        ImmutableArray<SignInMailbox> after,
+        CancellationToken cancellation
+    )
     {
         var links = before.Zip(after, (earlier, later) => (Before: earlier.Link, After: later.Link)).ToArray();
         if (links.All(it => it.Before == it.After))
@@ -82,23 +87,34 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
         var now = clock.Now();
         foreach (var mailbox in await Read(Due, [now - MailedLink.Lifetime, SignInMailer.Replacement], cancellation))
         {
-            var step = mailbox.State == SignInAddressState.Replaced
-                ? MailQueue.Add(mailbox.Id.Value, SignInMailer.Replacement, now)
-                : Statement.Of($"DELETE FROM sign_in_address WHERE id = {mailbox.Id.Value} AND state = 'pending'") with { Erases = true };
+            var step =
+                mailbox.State == SignInAddressState.Replaced
+                    ? MailQueue.Add(mailbox.Id.Value, SignInMailer.Replacement, now)
+                    : Statement.Of(
+                        $"DELETE FROM sign_in_address WHERE id = {mailbox.Id.Value} AND state = 'pending'"
+                    ) with
+                    {
+                        Erases = true,
+                    };
             await store.Write([step], now, cancellation);
         }
     }
 
-    private Task<ImmutableArray<SignInMailbox>> Read(string condition, ImmutableArray<object?> values, CancellationToken cancellation) =>
-        readModel.Query(new Statement($"{Select} WHERE {condition} ORDER BY s.at, s.id", values), View, cancellation);
+    private Task<ImmutableArray<SignInMailbox>> Read(
+        string condition,
+        ImmutableArray<object?> values,
+        CancellationToken cancellation
+    ) => readModel.Query(new Statement($"{Select} WHERE {condition} ORDER BY s.at, s.id", values), View, cancellation);
 
-    private static Statement Update(SignInMailbox before, SignInMailbox after) => Statement.Of(
-        $"""
-        UPDATE sign_in_address SET link = {after.Link!.Key.Value}, link_requested = {after.Link.Requested},
-          link_page = {after.Link.Page}, mails = {JournalJson.Write(after.Mails)}
-        WHERE id = {before.Id.Value} AND state = 'confirmed' AND COALESCE(link, '') = {before.Link?.Key.Value ?? ""}
-        """,
-        Changed);
+    private static Statement Update(SignInMailbox before, SignInMailbox after) =>
+        Statement.Of(
+            $"""
+            UPDATE sign_in_address SET link = {after.Link!.Key.Value}, link_requested = {after.Link.Requested},
+              link_page = {after.Link.Page}, mails = {JournalJson.Write(after.Mails)}
+            WHERE id = {before.Id.Value} AND state = 'confirmed' AND COALESCE(link, '') = {before.Link?.Key.Value ?? ""}
+            """,
+            Changed
+        );
 
     private static SignInMailbox View(IRow row) =>
         new(new(row.Text("id")), new(row.Text("person")), new(row.Text("organisation")), row.Text("address"))
@@ -111,7 +127,13 @@ internal sealed class SignInMailboxes(IReadModel readModel, IEventStore store, T
             Mails = JournalJson.Read<ImmutableArray<CountedMail>>(row.Text("mails")),
         };
 
-    private static RequestedLink? LinkIn(IRow row) => row.IdOrNull<KeyId>("link") is { } key
-        ? new(key, row.Time("link_requested"), row.TextOrNull("link_page"), IsSpent: row.TimeOrNull("link_spent") is not null)
-        : null;
+    private static RequestedLink? LinkIn(IRow row) =>
+        row.IdOrNull<KeyId>("link") is { } key
+            ? new(
+                key,
+                row.Time("link_requested"),
+                row.TextOrNull("link_page"),
+                IsSpent: row.TimeOrNull("link_spent") is not null
+            )
+            : null;
 }

@@ -9,7 +9,12 @@ namespace NetworkBackend.Attention.SignInByMail;
 
 /// <summary>Writes the queued e-mails to sign-in addresses, and issues the keys of their links.</summary>
 internal sealed class SignInMailer(
-    SignInMailboxes mailboxes, MailSignInPolicy policy, SignInMailTexts texts, IGrainFactory grains, TimeProvider clock) : ISingleton
+    SignInMailboxes mailboxes,
+    MailSignInPolicy policy,
+    SignInMailTexts texts,
+    IGrainFactory grains,
+    TimeProvider clock
+) : ISingleton
 {
     public const string Confirmation = "sign_in.confirmation";
     public const string Links = "sign_in.links";
@@ -26,9 +31,15 @@ internal sealed class SignInMailer(
 
         return mail.Type switch
         {
-            Confirmation when policy.IsOffered && mailbox.AwaitsConfirmation(clock.Now()) => new(texts.Confirmation(mailbox), []),
+            Confirmation when policy.IsOffered && mailbox.AwaitsConfirmation(clock.Now()) => new(
+                texts.Confirmation(mailbox),
+                []
+            ),
             Links => await WriteLinks(mailbox, cancellation),
-            Replacement => new(texts.Replacement(mailbox, await NameOf(mailbox, cancellation)), [SignInAddressRows.Delete(mailbox.Id)]),
+            Replacement => new(
+                texts.Replacement(mailbox, await NameOf(mailbox, cancellation)),
+                [SignInAddressRows.Delete(mailbox.Id)]
+            ),
             _ => WrittenMail.Unneeded,
         };
     }
@@ -57,7 +68,14 @@ internal sealed class SignInMailer(
 
         var role = await grains.Person(mailbox.Person).RoleFor(mailbox.Organisation, cancellation);
         var expires = link.Requested + MailedLink.Lifetime;
-        KeyRequest request = new(SignInMailTexts.KeyLabel(mailbox), mailbox.Organisation, role, mailbox.Person, Scopes: [], expires)
+        KeyRequest request = new(
+            SignInMailTexts.KeyLabel(mailbox),
+            mailbox.Organisation,
+            role,
+            mailbox.Person,
+            Scopes: [],
+            expires
+        )
         {
             Purpose = KeyPurpose.SignInLink,
             SignInAddress = mailbox.Id,

@@ -9,13 +9,20 @@ namespace NetworkBackend.Feeds.Syndication;
 /// Shows updates as they were when they changed in a feed, so that an archive document never changes. Their earlier texts are computed from their own events.
 /// Entries that have left the feed since, redacted texts, and revisions that are no longer public are not shown.
 /// </summary>
-internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, IAggregateDefinition<Update, UpdateEvent> concept, SyndicatedEntries entries)
-    : ISingleton
+internal sealed class ArchivedEntries(
+    IEventStore store,
+    IReadModel readModel,
+    IAggregateDefinition<Update, UpdateEvent> concept,
+    SyndicatedEntries entries
+) : ISingleton
 {
     private const int Page = 200;
 
     public async Task<(ImmutableArray<SyndicatedEntry> Entries, ImmutableArray<Tombstone> Gone)> Show(
-        FeedId feed, ImmutableArray<EntryChange> changes, CancellationToken cancellation)
+        FeedId feed,
+        ImmutableArray<EntryChange> changes,
+        CancellationToken cancellation
+    )
     {
         var now = await Now(feed, changes, cancellation);
         var shown = ImmutableArray.CreateBuilder<SyndicatedEntry>();
@@ -30,7 +37,13 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
             else if (await AsOf(change, row, cancellation) is { } entry)
             {
                 var joined = row.At <= change.At ? row.At : null;
-                shown.Add(entry with { Returned = row.HasReturned ? joined : null, Joined = row.IsOld ? null : joined });
+                shown.Add(
+                    entry with
+                    {
+                        Returned = row.HasReturned ? joined : null,
+                        Joined = row.IsOld ? null : joined,
+                    }
+                );
             }
         }
 
@@ -39,7 +52,10 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
 
     /// <summary>The current state of each changed update in the feed.</summary>
     private async Task<Dictionary<UpdateId, CurrentEntry>> Now(
-        FeedId feed, ImmutableArray<EntryChange> changes, CancellationToken cancellation)
+        FeedId feed,
+        ImmutableArray<EntryChange> changes,
+        CancellationToken cancellation
+    )
     {
         var rows = await readModel.Query(
             Statements.In(
@@ -51,9 +67,11 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
                 """,
                 changes.Select(it => it.Update.Value),
                 feed.Value,
-                FeedEntries.Stream(feed)),
+                FeedEntries.Stream(feed)
+            ),
             row => KeyValuePair.Create(new UpdateId(row.Text("update_id")), CurrentEntry.Of(row)),
-            cancellation);
+            cancellation
+        );
         return rows.ToDictionary();
     }
 
@@ -69,13 +87,16 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
         }
 
         var texts = await store.ReadTexts(
-            stream, [.. state.Said.Texts.Select(it => it.Hash), .. new[] { state.Imported?.LinkHash }.OfType<string>()], cancellation);
+            stream,
+            [.. state.Said.Texts.Select(it => it.Hash), .. new[] { state.Imported?.LinkHash }.OfType<string>()],
+            cancellation
+        );
         ImmutableArray<SyndicatedText> said =
         [
             .. from it in state.Said.Texts
-               where texts.ContainsKey(it.Hash)
-               let text = texts[it.Hash]
-               select new SyndicatedText(it.Language, text.Title, text.Summary, text.Body),
+            where texts.ContainsKey(it.Hash)
+            let text = texts[it.Hash]
+            select new SyndicatedText(it.Language, text.Title, text.Summary, text.Body),
         ];
         if (said.IsEmpty || state.Published is not { } published)
         {
@@ -90,11 +111,17 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
             Texts: said,
             Published: published,
             Revised: state.Revised,
-            Centres: [.. state.Accepted.Prepend(state.Owner).Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value)))],
+            Centres:
+            [
+                .. state
+                    .Accepted.Prepend(state.Owner)
+                    .Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value))),
+            ],
             Topics: state.Said.Topics,
             Tags: state.Said.Tags,
             IsImported: state.Imported is not null,
-            Via: state.Imported?.LinkHash is { } link ? texts.GetValueOrDefault(link)?.Body : null);
+            Via: state.Imported?.LinkHash is { } link ? texts.GetValueOrDefault(link)?.Body : null
+        );
     }
 
     private async Task<Update> StateAt(string stream, long version, CancellationToken cancellation)
@@ -108,7 +135,9 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
                 break;
             }
 
-            state = events.Aggregate(state, (it, recorded) => concept.With(it, EventJson<UpdateEvent>.Read(recorded.Type, recorded.Payload)));
+            state = events.Aggregate(state, (it, recorded) =>
+                concept.With(it, EventJson<UpdateEvent>.Read(recorded.Type, recorded.Payload))
+            );
             known = events[^1].Version;
         }
 
@@ -116,15 +145,25 @@ internal sealed class ArchivedEntries(IEventStore store, IReadModel readModel, I
     }
 
     /// <summary>An entry as it is now. <c>At</c> is when it left, or else when it last joined.</summary>
-    private readonly record struct CurrentEntry(bool IsThere, bool IsGone, bool HasReturned, bool IsOld, DateTimeOffset? At, long Version, long Revision)
+    private readonly record struct CurrentEntry(
+        bool IsThere,
+        bool IsGone,
+        bool HasReturned,
+        bool IsOld,
+        DateTimeOffset? At,
+        long Version,
+        long Revision
+    )
     {
-        public static CurrentEntry Of(IRow row) => new(
-            IsThere: !row.Bool("gone") && row.Text("state") == "published",
-            IsGone: row.Bool("gone"),
-            HasReturned: row.Bool("returned"),
-            IsOld: Standing.IsOld(row.Long("stands"), row.Long("place")),
-            At: row.Time("at"),
-            Version: row.Long("version"),
-            Revision: row.Long("revision"));
+        public static CurrentEntry Of(IRow row) =>
+            new(
+                IsThere: !row.Bool("gone") && row.Text("state") == "published",
+                IsGone: row.Bool("gone"),
+                HasReturned: row.Bool("returned"),
+                IsOld: Standing.IsOld(row.Long("stands"), row.Long("place")),
+                At: row.Time("at"),
+                Version: row.Long("version"),
+                Revision: row.Long("revision")
+            );
     }
 }

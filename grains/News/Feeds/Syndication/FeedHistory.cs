@@ -23,15 +23,30 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     /// The part after the given number of parts: the last change of each update in it, newest first, the number of its events, and the time of the last one.
     /// Null if it has no events.
     /// </summary>
-    public async Task<(ImmutableArray<EntryChange> Changes, int Events, DateTimeOffset At)?> PartAfter(FeedId feed, long parts, CancellationToken cancellation)
+    public async Task<(ImmutableArray<EntryChange> Changes, int Events, DateTimeOffset At)?> PartAfter(
+        FeedId feed,
+        long parts,
+        CancellationToken cancellation
+    )
     {
-        var events = await store.Read(FeedEntries.Stream(feed), parts * ISyndicationQueries.ArchiveSize, ISyndicationQueries.ArchiveSize, cancellation);
+        var events = await store.Read(
+            FeedEntries.Stream(feed),
+            parts * ISyndicationQueries.ArchiveSize,
+            ISyndicationQueries.ArchiveSize,
+            cancellation
+        );
         return events.IsEmpty ? null : (LastOfEach(events), events.Length, events[^1].At);
     }
 
     /// <summary>The version of the feed.</summary>
     public async Task<long> Version(FeedId feed, CancellationToken cancellation) =>
-        (await readModel.Query($"SELECT version FROM feed_row WHERE id = {feed.Value}", row => row.Long("version"), cancellation)).FirstOrDefault();
+        (
+            await readModel.Query(
+                $"SELECT version FROM feed_row WHERE id = {feed.Value}",
+                row => row.Long("version"),
+                cancellation
+            )
+        ).FirstOrDefault();
 
     /// <summary>
     /// The version at which an entry of the first parts left the feed after these were complete; 0 for never. These parts no longer show that entry, so
@@ -40,15 +55,24 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     public async Task<long> Cleared(FeedId feed, long parts, CancellationToken cancellation)
     {
         var end = parts * ISyndicationQueries.ArchiveSize;
-        return (await readModel.Query(
-            $"SELECT seq FROM feed_entry WHERE feed = {feed.Value} AND gone AND seq > {end} AND place <= {end} ORDER BY seq DESC LIMIT 1",
-            row => row.Long("seq"), cancellation)).FirstOrDefault();
+        return (
+            await readModel.Query(
+                $"SELECT seq FROM feed_entry WHERE feed = {feed.Value} AND gone AND seq > {end} AND place <= {end} ORDER BY seq DESC LIMIT 1",
+                row => row.Long("seq"),
+                cancellation
+            )
+        ).FirstOrDefault();
     }
 
     /// <summary>The time of the last change in a feed; null if there was none.</summary>
-    public async Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation) => (await readModel.Query(
-        $"SELECT at FROM journal WHERE stream = {FeedEntries.Stream(feed)} ORDER BY version DESC LIMIT 1",
-        row => row.TimeOrNull("at"), cancellation)).FirstOrDefault();
+    public async Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation) =>
+        (
+            await readModel.Query(
+                $"SELECT at FROM journal WHERE stream = {FeedEntries.Stream(feed)} ORDER BY version DESC LIMIT 1",
+                row => row.TimeOrNull("at"),
+                cancellation
+            )
+        ).FirstOrDefault();
 
     /// <inheritdoc cref="ISyndicationQueries.LastModified"/>
     public async Task<DateTimeOffset?> LastModified(FeedId feed, CancellationToken cancellation)
@@ -56,10 +80,14 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
         // Concurrent changes get their times before they commit, so the last one need not have the latest time.
         var times = await readModel.Query(
             $"""
-            SELECT at FROM (SELECT at FROM journal WHERE stream = {FeedEntries.Stream(feed)} ORDER BY version DESC LIMIT 1) own
+            SELECT at FROM (SELECT at FROM journal WHERE stream = {FeedEntries.Stream(
+                feed
+            )} ORDER BY version DESC LIMIT 1) own
             UNION ALL SELECT MAX(at) FROM (SELECT at FROM change ORDER BY seq DESC LIMIT {ConcurrentChanges}) latest
             """,
-            row => row.TimeOrNull("at"), cancellation);
+            row => row.TimeOrNull("at"),
+            cancellation
+        );
         return times.Max();
     }
 
@@ -68,7 +96,8 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
         HashSet<UpdateId> seen = [];
         return
         [
-            .. events.Reverse()
+            .. events
+                .Reverse()
                 .Select(recorded => ChangeOf(EventJson<FeedEvent>.Read(recorded.Type, recorded.Payload), recorded.At))
                 .OfType<EntryChange>()
                 .Where(change => seen.Add(change.Update)),
@@ -76,11 +105,12 @@ internal sealed class FeedHistory(IEventStore store, IReadModel readModel) : ISi
     }
 
     /// <summary>The change of an entry; null for pins, which feed documents do not show.</summary>
-    private static EntryChange? ChangeOf(FeedEvent change, DateTimeOffset at) => change switch
-    {
-        EntryJoined it => new(it.Update, it.Source, false, at),
-        EntryChanged it => new(it.Update, it.Source, false, at),
-        EntryLeft it => new(it.Update, it.Source, true, at),
-        _ => null,
-    };
+    private static EntryChange? ChangeOf(FeedEvent change, DateTimeOffset at) =>
+        change switch
+        {
+            EntryJoined it => new(it.Update, it.Source, false, at),
+            EntryChanged it => new(it.Update, it.Source, false, at),
+            EntryLeft it => new(it.Update, it.Source, true, at),
+            _ => null,
+        };
 }

@@ -31,9 +31,10 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             return null;
         }
 
-        var names = row.Entry.Centres is [var owner] && details.CentreName is { } name
-            ? ImmutableDictionary<OrganisationId, string>.Empty.Add(owner, name)
-            : await Names(row.Entry.Centres, cancellation);
+        var names =
+            row.Entry.Centres is [var owner] && details.CentreName is { } name
+                ? ImmutableDictionary<OrganisationId, string>.Empty.Add(owner, name)
+                : await Names(row.Entry.Centres, cancellation);
         var isAnnouncement = row.Entry.Announces is not null;
         return new(Of(row, names), details.Networks, details.IsMaterial, isAnnouncement);
     }
@@ -46,40 +47,69 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     }
 
     /// <summary>Describes updates that were removed: the owner, and the update that each was merged into.</summary>
-    public async Task<ImmutableArray<Tombstone>> Tombstones(IReadOnlyCollection<(UpdateId Update, DateTimeOffset When)> gone, CancellationToken cancellation)
+    public async Task<ImmutableArray<Tombstone>> Tombstones(
+        IReadOnlyCollection<(UpdateId Update, DateTimeOffset When)> gone,
+        CancellationToken cancellation
+    )
     {
         if (gone.Count == 0)
         {
             return [];
         }
 
-        var rows = (await readModel.Query(
-            Statements.In(
-                "SELECT id, owner, merged_into, (SELECT m.id FROM member_row m WHERE m.id = owner) AS member FROM update_row WHERE id IN",
-                gone.Select(it => it.Update.Value)),
-            row => (Id: new UpdateId(row.Text("id")), Owner: new OrganisationId(row.Text("owner")), Into: row.TextOrNull("merged_into"),
-                IsOfMember: row.TextOrNull("member") is not null),
-            cancellation)).ToDictionary(it => it.Id);
+        var rows = (
+            await readModel.Query(
+                Statements.In(
+                    "SELECT id, owner, merged_into, (SELECT m.id FROM member_row m WHERE m.id = owner) AS member FROM update_row WHERE id IN",
+                    gone.Select(it => it.Update.Value)
+                ),
+                row =>
+                    (
+                        Id: new UpdateId(row.Text("id")),
+                        Owner: new OrganisationId(row.Text("owner")),
+                        Into: row.TextOrNull("merged_into"),
+                        IsOfMember: row.TextOrNull("member") is not null
+                    ),
+                cancellation
+            )
+        ).ToDictionary(it => it.Id);
         var names = await Names(rows.Values.Select(it => it.Owner), cancellation);
         return
         [
-            .. gone.Select(it => rows.TryGetValue(it.Update, out var row)
-                ? new Tombstone(
-                    it.Update, it.When, row.Into is { } into ? new(into) : null,
-                    new(row.Owner, names.GetValueOrDefault(row.Owner, row.Owner.Value)) { IsMember = row.IsOfMember })
-                : new(it.Update, it.When)),
+            .. gone.Select(it =>
+                rows.TryGetValue(it.Update, out var row)
+                    ? new Tombstone(
+                        it.Update,
+                        it.When,
+                        row.Into is { } into ? new(into) : null,
+                        new(row.Owner, names.GetValueOrDefault(row.Owner, row.Owner.Value))
+                        {
+                            IsMember = row.IsOfMember,
+                        }
+                    )
+                    : new(it.Update, it.When)
+            ),
         ];
     }
 
     /// <summary>The names of organisations. An unknown organisation is represented by its id.</summary>
-    public async Task<ImmutableDictionary<OrganisationId, string>> Names(IEnumerable<OrganisationId> ids, CancellationToken cancellation)
+    public async Task<ImmutableDictionary<OrganisationId, string>> Names(
+        IEnumerable<OrganisationId> ids,
+        CancellationToken cancellation
+    )
     {
         string[] wanted = [.. ids.Select(it => it.Value).Distinct()];
-        var names = wanted.Length == 0 ? [] : await readModel.Query(
-            Statements.In("SELECT id, profile FROM (SELECT id, profile FROM centre_row UNION ALL SELECT id, profile FROM member_row) party WHERE id IN",
-                wanted),
-            row => (Id: row.Text("id"), JournalJson.Read<ProfileName>(row.Text("profile")).Name),
-            cancellation);
+        var names =
+            wanted.Length == 0
+                ? []
+                : await readModel.Query(
+                    Statements.In(
+                        "SELECT id, profile FROM (SELECT id, profile FROM centre_row UNION ALL SELECT id, profile FROM member_row) party WHERE id IN",
+                        wanted
+                    ),
+                    row => (Id: row.Text("id"), JournalJson.Read<ProfileName>(row.Text("profile")).Name),
+                    cancellation
+                );
         return names.ToImmutableDictionary(it => new OrganisationId(it.Id), it => it.Name);
     }
 
@@ -87,45 +117,63 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     public async Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation)
     {
         var centres = after?.Network is null ? await Centres(after?.Centre?.Value ?? "", limit, cancellation) : [];
-        return centres.Length == limit ? centres : [.. centres, .. await Networks(after?.Network?.Value ?? "", limit - centres.Length, cancellation)];
+        return centres.Length == limit
+            ? centres
+            : [.. centres, .. await Networks(after?.Network?.Value ?? "", limit - centres.Length, cancellation)];
     }
 
     /// <summary>When a centre or network was last created or changed. Uses the last change of each type.</summary>
-    public async Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation) => (await readModel.Query(
-        $"""
-        SELECT at FROM change WHERE seq IN (
-          SELECT MAX(seq) FROM change WHERE type = 'centre.created' UNION ALL SELECT MAX(seq) FROM change WHERE type = 'centre.changed'
-          UNION ALL SELECT MAX(seq) FROM change WHERE type = 'network.created' UNION ALL SELECT MAX(seq) FROM change WHERE type = 'network.changed')
-        ORDER BY seq DESC LIMIT 1
-        """,
-        row => (DateTimeOffset?)row.Time("at"), cancellation)).SingleOrDefault();
+    public async Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation) =>
+        (
+            await readModel.Query(
+                $"""
+                SELECT at FROM change WHERE seq IN (
+                  SELECT MAX(seq) FROM change WHERE type = 'centre.created' UNION ALL SELECT MAX(seq) FROM change WHERE type = 'centre.changed'
+                  UNION ALL SELECT MAX(seq) FROM change WHERE type = 'network.created' UNION ALL SELECT MAX(seq) FROM change WHERE type = 'network.changed')
+                ORDER BY seq DESC LIMIT 1
+                """,
+                row => (DateTimeOffset?)row.Time("at"),
+                cancellation
+            )
+        ).SingleOrDefault();
 
     /// <summary>The name of a feed's centre or network.</summary>
     public async Task<NamedFeed> Named(FeedId feed, CancellationToken cancellation)
     {
         var named = (feed.Centre, feed.Network) switch
         {
-            ({ } centre, _) =>
-                await readModel.Query($"SELECT profile FROM centre_row WHERE id = {centre.Value}",
-                row => Of(feed, JournalJson.Read<CentreProfile>(row.Text("profile"))), cancellation),
-            (_, { } network) =>
-                await readModel.Query($"SELECT profile FROM network_row WHERE id = {network.Value}",
-                row => Of(feed, JournalJson.Read<NetworkProfile>(row.Text("profile"))), cancellation),
-            _ when feed.Member is { } member => [new(feed, (await Names([member], cancellation)).GetValueOrDefault(member))],
+            ({ } centre, _) => await readModel.Query(
+                $"SELECT profile FROM centre_row WHERE id = {centre.Value}",
+                row => Of(feed, JournalJson.Read<CentreProfile>(row.Text("profile"))),
+                cancellation
+            ),
+            (_, { } network) => await readModel.Query(
+                $"SELECT profile FROM network_row WHERE id = {network.Value}",
+                row => Of(feed, JournalJson.Read<NetworkProfile>(row.Text("profile"))),
+                cancellation
+            ),
+            _ when feed.Member is { } member =>
+            [
+                new(feed, (await Names([member], cancellation)).GetValueOrDefault(member)),
+            ],
             _ => [],
         };
         return named.FirstOrDefault() ?? new(feed, null);
     }
 
-    private Task<ImmutableArray<NamedFeed>> Centres(string after, long limit, CancellationToken cancellation) => readModel.Query(
-        $"SELECT id, profile FROM centre_row WHERE id > {after} ORDER BY id LIMIT {limit}",
-        row => Of(FeedId.OfCentre(new(row.Text("id"))), JournalJson.Read<CentreProfile>(row.Text("profile"))),
-        cancellation);
+    private Task<ImmutableArray<NamedFeed>> Centres(string after, long limit, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT id, profile FROM centre_row WHERE id > {after} ORDER BY id LIMIT {limit}",
+            row => Of(FeedId.OfCentre(new(row.Text("id"))), JournalJson.Read<CentreProfile>(row.Text("profile"))),
+            cancellation
+        );
 
-    private Task<ImmutableArray<NamedFeed>> Networks(string after, long limit, CancellationToken cancellation) => readModel.Query(
-        $"SELECT id, profile FROM network_row WHERE id > {after} ORDER BY id LIMIT {limit}",
-        row => Of(FeedId.OfNetwork(new(row.Text("id"))), JournalJson.Read<NetworkProfile>(row.Text("profile"))),
-        cancellation);
+    private Task<ImmutableArray<NamedFeed>> Networks(string after, long limit, CancellationToken cancellation) =>
+        readModel.Query(
+            $"SELECT id, profile FROM network_row WHERE id > {after} ORDER BY id LIMIT {limit}",
+            row => Of(FeedId.OfNetwork(new(row.Text("id"))), JournalJson.Read<NetworkProfile>(row.Text("profile"))),
+            cancellation
+        );
 
     private static NamedFeed Of(FeedId feed, CentreProfile profile) => new(feed, profile.Name);
 
@@ -135,7 +183,9 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
     {
         var entry = row.Entry;
         var body = row.Body!;
-        var texts = entry.Texts.Zip(body.Texts, (text, whole) => new SyndicatedText(text.Language, text.Title, text.Summary, whole));
+        var texts = entry.Texts.Zip(body.Texts, (text, whole) =>
+            new SyndicatedText(text.Language, text.Title, text.Summary, whole)
+        );
         return new(
             Place: entry.Place,
             Update: entry.Update,
@@ -143,14 +193,21 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
             Texts: [.. texts],
             Published: entry.Published,
             Revised: entry.Revised,
-            Centres: [.. entry.Centres.Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value)) { IsMember = entry.Members.Contains(it) })],
+            Centres:
+            [
+                .. entry.Centres.Select(it => new SyndicatedParty(it, names.GetValueOrDefault(it, it.Value))
+                {
+                    IsMember = entry.Members.Contains(it),
+                }),
+            ],
             Topics: entry.Topics,
             Tags: entry.Tags,
             IsImported: entry.IsImported,
             Via: body.Attached.OriginalUrl ?? body.Via,
             Stands: entry.Stands,
             Picture: entry.Picture,
-            Returned: body.HasReturned ? body.Joined : null)
+            Returned: body.HasReturned ? body.Joined : null
+        )
         {
             Joined = row.Arrived ?? (Standing.IsOld(entry.Stands, entry.Place) ? null : body.Joined),
             Announces = entry.Announces,
@@ -166,9 +223,13 @@ internal sealed class SyndicatedEntries(IReadModel readModel, FeedEntries stored
 
     private sealed record UpdateDetails(ImmutableArray<NetworkId> Networks, bool IsMaterial, string? CentreName)
     {
-        public static UpdateDetails From(IRow row) => new(
-            Networks: JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
-            IsMaterial: row.TextOrNull("material") is not null,
-            CentreName: row.TextOrNull("profile") is { } profile ? JournalJson.Read<ProfileName>(profile).Name : null);
+        public static UpdateDetails From(IRow row) =>
+            new(
+                Networks: JournalJson.Read<ImmutableArray<NetworkId>>(row.Text("networks")),
+                IsMaterial: row.TextOrNull("material") is not null,
+                CentreName: row.TextOrNull("profile") is { } profile
+                    ? JournalJson.Read<ProfileName>(profile).Name
+                    : null
+            );
     }
 }

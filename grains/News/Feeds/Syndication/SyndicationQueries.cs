@@ -8,8 +8,13 @@ namespace NetworkBackend.Feeds.Syndication;
 
 [GrainType("syndication-queries"), StatelessWorker, Reentrant]
 internal sealed class SyndicationQueries(
-    FeedHistory history, FeedEntries stored, FeedPager pager, SyndicatedEntries entries, ArchivedEntries archived, NewsSelector news)
-    : Grain, ISyndicationQueries
+    FeedHistory history,
+    FeedEntries stored,
+    FeedPager pager,
+    SyndicatedEntries entries,
+    ArchivedEntries archived,
+    NewsSelector news
+) : Grain, ISyndicationQueries
 {
     private const int MostChanges = 100;
 
@@ -57,28 +62,47 @@ internal sealed class SyndicationQueries(
     public Task<PublicUpdate?> PublicUpdate(UpdateId update, CancellationToken cancellation) =>
         entries.PublicUpdate(update, cancellation);
 
-    public async Task<ImmutableArray<SyndicatedEntry>> Page(FeedId feed, long before, int limit, CancellationToken cancellation) =>
+    public async Task<ImmutableArray<SyndicatedEntry>> Page(
+        FeedId feed,
+        long before,
+        int limit,
+        CancellationToken cancellation
+    ) =>
         await entries.Of(
             await stored.Below(new(feed, Selection.All, new(before), limit), withBodies: true, cancellation),
-            cancellation);
+            cancellation
+        );
 
-    public async Task<SelectedDocument> Select(FeedId feed, Selection selection, UpdateCursor? before, int limit, CancellationToken cancellation)
+    public async Task<SelectedDocument> Select(
+        FeedId feed,
+        Selection selection,
+        UpdateCursor? before,
+        int limit,
+        CancellationToken cancellation
+    )
     {
         FeedQuery query = new(feed, selection, new(Arrival: before), limit);
         var (rows, next) = await pager.ByArrival(query, withBodies: true, cancellation);
         return new(await entries.Of(rows, cancellation), next?.Arrival);
     }
 
-    public async Task<SelectedChanges> Changes(FeedId feed, Selection selection, bool withChanged, CancellationToken cancellation)
+    public async Task<SelectedChanges> Changes(
+        FeedId feed,
+        Selection selection,
+        bool withChanged,
+        CancellationToken cancellation
+    )
     {
         var extras = withChanged ? FeedExtras.ChangedInSelection : FeedExtras.Tombstones;
         var recent = await InSelection(feed, selection, extras, cancellation);
         return new(await entries.Of(recent.Rows, cancellation), recent.Gone);
     }
 
-    public Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation) => history.Changed(feed, cancellation);
+    public Task<DateTimeOffset?> Changed(FeedId feed, CancellationToken cancellation) =>
+        history.Changed(feed, cancellation);
 
-    public Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation) => entries.Named(after, limit, cancellation);
+    public Task<ImmutableArray<NamedFeed>> Named(FeedId? after, int limit, CancellationToken cancellation) =>
+        entries.Named(after, limit, cancellation);
 
     public Task<DateTimeOffset?> NamedChanged(CancellationToken cancellation) => entries.NamedChanged(cancellation);
 
@@ -99,13 +123,20 @@ internal sealed class SyndicationQueries(
         return recent with
         {
             Rows = [.. rows.OrderByDescending(it => (it.Entry.Stands, it.Entry.Place))],
-            Gone = await entries.Tombstones([.. changes.Where(it => it.IsGone).Select(it => (it.Update, it.At))], cancellation),
+            Gone = await entries.Tombstones(
+                [.. changes.Where(it => it.IsGone).Select(it => (it.Update, it.At))],
+                cancellation
+            ),
             Archive = await Link(feed, parts, cancellation),
         };
     }
 
     private async Task<RecentChanges> InSelection(
-        FeedId feed, Selection selection, FeedExtras extras, CancellationToken cancellation)
+        FeedId feed,
+        Selection selection,
+        FeedExtras extras,
+        CancellationToken cancellation
+    )
     {
         if (extras == FeedExtras.None)
         {
@@ -117,7 +148,8 @@ internal sealed class SyndicationQueries(
         var changed = extras.HasFlag(FeedExtras.ChangedInSelection) ? inside.Where(it => it.Item.Changed > it.At) : [];
         return new(
             await pager.RowsOf(feed, [.. changed.Take(MostChanges)], withBodies: true, cancellation),
-            await entries.Tombstones([.. left.Take(MostChanges).Select(it => (it.Id, it.Changed!.Value))], cancellation));
+            await entries.Tombstones([.. left.Take(MostChanges).Select(it => (it.Id, it.Changed!.Value))], cancellation)
+        );
     }
 
     private async Task<ArchiveLink?> Link(FeedId feed, long number, CancellationToken cancellation) =>
@@ -125,7 +157,11 @@ internal sealed class SyndicationQueries(
 
     /// <summary>What a first page says besides its newest entries.</summary>
     private sealed record RecentChanges(
-        ImmutableArray<EntryRow> Rows, ImmutableArray<Tombstone> Gone, DateTimeOffset? At = null, ArchiveLink? Archive = null)
+        ImmutableArray<EntryRow> Rows,
+        ImmutableArray<Tombstone> Gone,
+        DateTimeOffset? At = null,
+        ArchiveLink? Archive = null
+    )
     {
         public static RecentChanges None { get; } = new([], []);
     }

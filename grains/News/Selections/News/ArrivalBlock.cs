@@ -20,12 +20,19 @@ internal sealed class ArrivalBlock
     public ArrivalBlock(Arrival[] arrivals)
     {
         Arrivals = [.. arrivals];
-        (firstPublished, lastPublished) = (arrivals.Min(it => it.Item.Published), arrivals.Max(it => it.Item.Published));
+        (firstPublished, lastPublished) = (
+            arrivals.Min(it => it.Item.Published),
+            arrivals.Max(it => it.Item.Published)
+        );
         foreach (var (number, arrival) in arrivals.Index())
         {
             foreach (var (label, _) in arrival.Item.Labels.Where(it => it.Since <= arrival.Ticks))
             {
-                ref var bitmap = ref CollectionsMarshal.GetValueRefOrAddDefault(bitmaps, (label.Kind, label.Value), out _);
+                ref var bitmap = ref CollectionsMarshal.GetValueRefOrAddDefault(
+                    bitmaps,
+                    (label.Kind, label.Value),
+                    out _
+                );
                 (bitmap ??= new ulong[Words])[number / WordBits] |= 1UL << (number % WordBits);
             }
         }

@@ -21,7 +21,8 @@ internal sealed record NewsIndex
     public long MembersVersion { get; init; }
 
     /// <summary>All updates, also those that have left.</summary>
-    public ImmutableDictionary<UpdateId, NewsItem> Items { get; private init; } = ImmutableDictionary<UpdateId, NewsItem>.Empty;
+    public ImmutableDictionary<UpdateId, NewsItem> Items { get; private init; } =
+        ImmutableDictionary<UpdateId, NewsItem>.Empty;
 
     /// <summary>The last updates that changed or left, latest first.</summary>
     public ImmutableArray<NewsItem> Recent { get; private init; } = [];
@@ -33,11 +34,17 @@ internal sealed record NewsIndex
     private ImmutableArray<ArrivalBlock> Blocks { get; init; } = [];
 
     /// <summary>The updates that meet the criteria and were published in the period, each where it entered, latest first.</summary>
-    public IEnumerable<Arrival> Find(ImmutableArray<Criterion> criteria, Selection period, (long Ticks, long Place) before) =>
+    public IEnumerable<Arrival> Find(
+        ImmutableArray<Criterion> criteria,
+        Selection period,
+        (long Ticks, long Place) before
+    ) =>
         from block in Blocks
         where block.Arrivals[0].SortKey.CompareTo(before) < 0 && block.Touches(period)
         from arrival in block.Meeting(criteria)
-        where arrival.SortKey.CompareTo(before) < 0 && period.Covers(arrival.Item.Published)
+        where
+            arrival.SortKey.CompareTo(before) < 0
+            && period.Covers(arrival.Item.Published)
             && arrival.Item.ArrivalIn(criteria)?.Ticks == arrival.Ticks
         select arrival;
 
@@ -47,7 +54,10 @@ internal sealed record NewsIndex
     {
         var ids = changed.Select(it => it.Id).ToHashSet();
         NewsItem[] replaced = [.. ids.Select(it => Items.GetValueOrDefault(it)).OfType<NewsItem>()];
-        var recent = changed.Reverse().Where(it => it.Changed is not null).Concat(Recent.Where(it => !ids.Contains(it.Id)));
+        var recent = changed
+            .Reverse()
+            .Where(it => it.Changed is not null)
+            .Concat(Recent.Where(it => !ids.Contains(it.Id)));
         return this with
         {
             Version = version,
@@ -58,7 +68,11 @@ internal sealed record NewsIndex
         };
     }
 
-    private IEnumerable<ArrivalBlock> BlocksWith(ImmutableArray<NewsItem> changed, NewsItem[] replaced, HashSet<UpdateId> ids)
+    private IEnumerable<ArrivalBlock> BlocksWith(
+        ImmutableArray<NewsItem> changed,
+        NewsItem[] replaced,
+        HashSet<UpdateId> ids
+    )
     {
         if (Blocks.IsEmpty)
         {
@@ -67,9 +81,11 @@ internal sealed record NewsIndex
 
         var added = changed.SelectMany(it => it.Arrivals).ToLookup(BlockOf);
         var outdated = replaced.SelectMany(it => it.Arrivals).Select(BlockOf).ToHashSet();
-        return Blocks.SelectMany(block => added.Contains(block) || outdated.Contains(block)
-            ? Split([.. block.Arrivals.Where(it => !ids.Contains(it.Item.Id)), .. added[block]])
-            : [block]);
+        return Blocks.SelectMany(block =>
+            added.Contains(block) || outdated.Contains(block)
+                ? Split([.. block.Arrivals.Where(it => !ids.Contains(it.Item.Id)), .. added[block]])
+                : [block]
+        );
     }
 
     private ArrivalBlock BlockOf(Arrival arrival) =>
@@ -82,9 +98,16 @@ internal sealed record NewsIndex
         return arrivals.OrderBy(it => it.SortKey).Chunk(size).Select(it => new ArrivalBlock(it)).Reverse();
     }
 
-    private static ImmutableDictionary<string, int> Counted(ImmutableDictionary<string, int> tags, IEnumerable<NewsItem> items, int sign)
+    private static ImmutableDictionary<string, int> Counted(
+        ImmutableDictionary<string, int> tags,
+        IEnumerable<NewsItem> items,
+        int sign
+    )
     {
-        var labels = items.Where(it => !it.IsGone).SelectMany(it => it.Labels).Where(it => it.Label.Kind == Criterion.Tag);
+        var labels = items
+            .Where(it => !it.IsGone)
+            .SelectMany(it => it.Labels)
+            .Where(it => it.Label.Kind == Criterion.Tag);
         foreach (var (tag, number) in labels.CountBy(it => it.Label.Value))
         {
             var count = tags.GetValueOrDefault(tag) + (sign * number);

@@ -42,7 +42,8 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         var versions = await readModel.Query(
             $"SELECT id, version FROM feed_row WHERE id IN ({indexed.Value}, {second.Value})",
             row => (Feed: new FeedId(row.Text("id")), Version: row.Long("version")),
-            cancellation);
+            cancellation
+        );
         foreach (var (source, needed) in versions)
         {
             await CatchUp(indexed, source, needed, cancellation);
@@ -61,7 +62,8 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
             try
             {
                 var known = Known(indexed);
-                indexes[indexed] = VersionOf(known, source) < needed ? await Advanced(known, source, needed, cancellation) : known;
+                indexes[indexed] =
+                    VersionOf(known, source) < needed ? await Advanced(known, source, needed, cancellation) : known;
             }
             finally
             {
@@ -79,8 +81,18 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
     {
         Dictionary<NewsLabel, NewsLabel> shared = [];
         var rows = await readModel.Query(
-            new Statement(Query, [feed.Value, FeedEntries.Stream(feed), VersionOf(known, feed), EntriesAtOnce, Separator]),
-            row => (Version: row.Long("seq"), IsOfMember: row.TextOrNull("member") is not null, Item: ItemOf(row, shared).WithAnyCentre()), cancellation);
+            new Statement(
+                Query,
+                [feed.Value, FeedEntries.Stream(feed), VersionOf(known, feed), EntriesAtOnce, Separator]
+            ),
+            row =>
+                (
+                    Version: row.Long("seq"),
+                    IsOfMember: row.TextOrNull("member") is not null,
+                    Item: ItemOf(row, shared).WithAnyCentre()
+                ),
+            cancellation
+        );
         var version = rows.IsEmpty ? needed : rows[^1].Version;
         if (feed == FeedId.OwnedByMembers)
         {
@@ -97,7 +109,8 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
         var (place, published) = (row.Long("place"), row.Time("published"));
         var isOld = Standing.IsOld(row.Long("stands"), place);
         var joined = isOld ? published.UtcTicks : Math.Max(published.UtcTicks, row.Time("joined").UtcTicks);
-        var labels = (row.TextOrNull("labels")?.Split(Separator) ?? []).Chunk(3)
+        var labels = (row.TextOrNull("labels")?.Split(Separator) ?? [])
+            .Chunk(3)
             .ToLookup(it => it[0].StartsWith(UpdateLabels.Former, StringComparison.Ordinal));
         HeldLabel[] ofNews = row.TextOrNull("activity") is null ? [new(NewsLabel.NoActivity, joined)] : [];
         return new(new(row.Text("id")), place, published, joined)
@@ -105,9 +118,9 @@ internal sealed class NewsIndexes(IReadModel readModel) : ISingleton, IDisposabl
             Labels =
             [
                 .. from parts in labels[false]
-                   where UpdateLabels.IsSelectable(parts[0])
-                   let since = isOld ? 0 : long.Parse(parts[2], CultureInfo.InvariantCulture)
-                   select new HeldLabel(Shared(new(parts[0], parts[1])), Math.Max(joined, since)),
+                where UpdateLabels.IsSelectable(parts[0])
+                let since = isOld ? 0 : long.Parse(parts[2], CultureInfo.InvariantCulture)
+                select new HeldLabel(Shared(new(parts[0], parts[1])), Math.Max(joined, since)),
                 .. ofNews,
             ],
             Former = [.. labels[true].Select(it => Shared(new(it[0][UpdateLabels.Former.Length..], it[1])))],

@@ -83,7 +83,12 @@ internal sealed record NewsItem(UpdateId Id, long Place, DateTimeOffset Publishe
             return this with { Labels = Labels.Add(new(NewsLabel.AnyCentre, since.Value)) };
         }
 
-        return Former.Any(it => it.Kind == Criterion.Centre) ? this with { Former = Former.Add(NewsLabel.AnyCentre) } : this;
+        return Former.Any(it => it.Kind == Criterion.Centre)
+            ? this with
+            {
+                Former = Former.Add(NewsLabel.AnyCentre),
+            }
+            : this;
     }
 }
 

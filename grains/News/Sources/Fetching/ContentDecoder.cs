@@ -7,13 +7,14 @@ internal static class ContentDecoder
 {
     /// <summary>The stream without its last content coding.</summary>
     /// <exception cref="InvalidDataException">The coding is not supported.</exception>
-    public static Stream Decoded(Stream received, string? coding) => coding?.Trim().ToLowerInvariant() switch
-    {
-        null or "" or "identity" => received,
-        "gzip" or "x-gzip" => new GZipStream(received, CompressionMode.Decompress),
-        "br" => new BrotliStream(received, CompressionMode.Decompress),
-        _ => throw new InvalidDataException("a coding that was not asked for"),
-    };
+    public static Stream Decoded(Stream received, string? coding) =>
+        coding?.Trim().ToLowerInvariant() switch
+        {
+            null or "" or "identity" => received,
+            "gzip" or "x-gzip" => new GZipStream(received, CompressionMode.Decompress),
+            "br" => new BrotliStream(received, CompressionMode.Decompress),
+            _ => throw new InvalidDataException("a coding that was not asked for"),
+        };
 
     /// <summary>The whole content; null if it is larger than the limit.</summary>
     public static async Task<byte[]?> ReadAll(Stream stream, long largest, CancellationToken cancellation)

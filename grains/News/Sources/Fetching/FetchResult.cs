@@ -28,9 +28,15 @@ internal abstract record FetchResult(Uri? MovedTo, TimeSpan? MayRest)
     /// <param name="MovedTo">The new URL, if it has moved permanently.</param>
     /// <param name="MayRest">How long the response is fresh.</param>
     internal sealed record Content(
-        ReadOnlyMemory<byte> Body, string? ContentType, string? ETag, string? LastModified, Uri At, ImmutableArray<(string Relation, string Address)> Links,
-        Uri? MovedTo, TimeSpan? MayRest)
-        : FetchResult(MovedTo, MayRest);
+        ReadOnlyMemory<byte> Body,
+        string? ContentType,
+        string? ETag,
+        string? LastModified,
+        Uri At,
+        ImmutableArray<(string Relation, string Address)> Links,
+        Uri? MovedTo,
+        TimeSpan? MayRest
+    ) : FetchResult(MovedTo, MayRest);
 
     /// <summary>The content has not changed.</summary>
     internal sealed record NotModified(Uri? MovedTo, TimeSpan? MayRest) : FetchResult(MovedTo, MayRest);
@@ -47,33 +53,51 @@ internal abstract record FetchResult(Uri? MovedTo, TimeSpan? MayRest)
 /// <summary>Why a request failed. The codes are public and never change. The details repeat nothing that the other server sent.</summary>
 internal sealed record FetchFailure(string Code, string Detail)
 {
-    public static FetchFailure NotPublic { get; } = new(
-        "source.address_not_public", "The URL leads to a private network. Use a public one.");
-    public static FetchFailure Offline { get; } = new(
-        "source.offline", "This server was started with `--offline` and calls no other servers.");
-    public static FetchFailure NotHttp { get; } = new("source.not_http", "The URL, or one that it redirects to, does not use http or https.");
-    public static FetchFailure PortRefused { get; } = new(
-        "source.port_refused", "The port is not allowed. Use 80, 443, or one from 1024.");
-    public static FetchFailure NameNotFound { get; } = new(
-        "source.name_not_found", "The server's name does not exist. Check the spelling of the URL.");
+    public static FetchFailure NotPublic { get; } =
+        new("source.address_not_public", "The URL leads to a private network. Use a public one.");
+    public static FetchFailure Offline { get; } =
+        new("source.offline", "This server was started with `--offline` and calls no other servers.");
+    public static FetchFailure NotHttp { get; } =
+        new("source.not_http", "The URL, or one that it redirects to, does not use http or https.");
+    public static FetchFailure PortRefused { get; } =
+        new("source.port_refused", "The port is not allowed. Use 80, 443, or one from 1024.");
+    public static FetchFailure NameNotFound { get; } =
+        new("source.name_not_found", "The server's name does not exist. Check the spelling of the URL.");
     public static FetchFailure NotConnected { get; } = new("source.connection_failed", "The server is unreachable.");
-    public static FetchFailure NotSecure { get; } = new(
-        "source.tls_failed", "The TLS connection failed. The server needs a trusted certificate and a current TLS version.");
+    public static FetchFailure NotSecure { get; } =
+        new(
+            "source.tls_failed",
+            "The TLS connection failed. The server needs a trusted certificate and a current TLS version."
+        );
     public static FetchFailure TimedOut { get; } = new("source.timed_out", "The server took too long to respond.");
-    public static FetchFailure Busy { get; } = new("source.host_busy", "Too many requests to the same server are running. The next attempt follows later.");
-    public static FetchFailure TooLarge { get; } = new("source.too_large", "The feed is too large. Reduce its number of items.");
-    public static FetchFailure TooManyRedirects { get; } = new(
-        "source.too_many_redirects", "The server redirects too many times. Use the final URL.");
-    public static FetchFailure Broken { get; } = new("source.answer_broken", "The response is incomplete, or not valid HTTP.");
-    public static FetchFailure NotFound { get; } = new("source.not_found_there", "The server has no feed at this URL. Find its new URL.");
-    public static FetchFailure Denied { get; } = new(
-        "source.access_denied", "The server denies access to the feed. Ask its operator to allow feed readers.");
-    public static FetchFailure Challenged { get; } = new(
-        "source.challenged", "The server requires a browser challenge (CAPTCHA). Ask its operator to allow feed readers.");
-    public static FetchFailure RateLimited { get; } = new("source.rate_limited", "The server's rate limit is exceeded. The next attempt follows later.");
-    public static FetchFailure Unavailable { get; } = new("source.unavailable", "The server is temporarily unavailable. The next attempt follows later.");
+    public static FetchFailure Busy { get; } =
+        new("source.host_busy", "Too many requests to the same server are running. The next attempt follows later.");
+    public static FetchFailure TooLarge { get; } =
+        new("source.too_large", "The feed is too large. Reduce its number of items.");
+    public static FetchFailure TooManyRedirects { get; } =
+        new("source.too_many_redirects", "The server redirects too many times. Use the final URL.");
+    public static FetchFailure Broken { get; } =
+        new("source.answer_broken", "The response is incomplete, or not valid HTTP.");
+    public static FetchFailure NotFound { get; } =
+        new("source.not_found_there", "The server has no feed at this URL. Find its new URL.");
+    public static FetchFailure Denied { get; } =
+        new("source.access_denied", "The server denies access to the feed. Ask its operator to allow feed readers.");
+    public static FetchFailure Challenged { get; } =
+        new(
+            "source.challenged",
+            "The server requires a browser challenge (CAPTCHA). Ask its operator to allow feed readers."
+        );
+    public static FetchFailure RateLimited { get; } =
+        new("source.rate_limited", "The server's rate limit is exceeded. The next attempt follows later.");
+    public static FetchFailure Unavailable { get; } =
+        new("source.unavailable", "The server is temporarily unavailable. The next attempt follows later.");
 
     public static FetchFailure Unexpected(int status) =>
-        new("source.unexpected_status",
-        string.Create(System.Globalization.CultureInfo.InvariantCulture, $"The server returned the unexpected status {status}."));
+        new(
+            "source.unexpected_status",
+            string.Create(
+                System.Globalization.CultureInfo.InvariantCulture,
+                $"The server returned the unexpected status {status}."
+            )
+        );
 }

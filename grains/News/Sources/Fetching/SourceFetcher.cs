@@ -11,8 +11,12 @@ namespace NetworkBackend.Sources.Fetching;
 /// Fetches URLs that users have entered, with conditional requests (RFC 9110, 13). Destination, duration and size are limited. Errors of the other side are
 /// results, not exceptions. One instance for each process.
 /// </summary>
-internal sealed partial class SourceFetcher(OutboundOptions options, CheckedConnections connections, HostLimiter gate, TimeProvider clock)
-    : IDisposable, ISingleton
+internal sealed partial class SourceFetcher(
+    OutboundOptions options,
+    CheckedConnections connections,
+    HostLimiter gate,
+    TimeProvider clock
+) : IDisposable, ISingleton
 {
     private static readonly TimeSpan queueTimeout = TimeSpan.FromMinutes(5);
 
@@ -59,7 +63,11 @@ internal sealed partial class SourceFetcher(OutboundOptions options, CheckedConn
             isIn = true;
             timeout.CancelAfter(options.Timeout);
             using var message = Message(request);
-            using var response = await _client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, timeout.Token);
+            using var response = await _client.SendAsync(
+                message,
+                HttpCompletionOption.ResponseHeadersRead,
+                timeout.Token
+            );
             return await Answer(request, response, timeout.Token);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
@@ -100,7 +108,11 @@ internal sealed partial class SourceFetcher(OutboundOptions options, CheckedConn
             ? new(null, next, isForGood)
             : Failed(FetchFailure.Broken);
 
-    private async Task<FetchResult> Read(FetchRequest request, HttpResponseMessage response, CancellationToken cancellation)
+    private async Task<FetchResult> Read(
+        FetchRequest request,
+        HttpResponseMessage response,
+        CancellationToken cancellation
+    )
     {
         var (at, largest) = (request.Address, request.Largest ?? options.Largest);
         if (response.Content.Headers.ContentLength > largest)
@@ -109,7 +121,10 @@ internal sealed partial class SourceFetcher(OutboundOptions options, CheckedConn
         }
 
         await using var received = await response.Content.ReadAsStreamAsync(cancellation);
-        await using var stream = ContentDecoder.Decoded(received, response.Content.Headers.ContentEncoding.LastOrDefault());
+        await using var stream = ContentDecoder.Decoded(
+            received,
+            response.Content.Headers.ContentEncoding.LastOrDefault()
+        );
         if (await ContentDecoder.ReadAll(stream, largest, cancellation) is not { } body)
         {
             return new FetchResult.Failed(FetchFailure.TooLarge);
@@ -117,8 +132,15 @@ internal sealed partial class SourceFetcher(OutboundOptions options, CheckedConn
 
         var isKept = response.Headers.CacheControl?.NoStore != true; // an expired response can still be validated (RFC 9111, 5.3)
         return new FetchResult.Content(
-            body, Header(response, "Content-Type"), isKept ? Header(response, "ETag") : null, isKept ? Header(response, "Last-Modified") : null, at,
-            Links(at, response), null, MayRest(response));
+            body,
+            Header(response, "Content-Type"),
+            isKept ? Header(response, "ETag") : null,
+            isKept ? Header(response, "Last-Modified") : null,
+            at,
+            Links(at, response),
+            null,
+            MayRest(response)
+        );
     }
 
     private HttpRequestMessage Message(FetchRequest request)
@@ -146,50 +168,64 @@ internal sealed partial class SourceFetcher(OutboundOptions options, CheckedConn
         : !PublicAddresses.IsOfAWebServer(address) ? FetchFailure.PortRefused
         : null;
 
-    private static FetchFailure Why(HttpRequestException e) => (e.HttpRequestError, e.GetBaseException()) switch
-    {
-        (_, AddressRefusedException { IsOffline: true }) => FetchFailure.Offline,
-        (_, AddressRefusedException) => FetchFailure.NotPublic,
-        (HttpRequestError.NameResolutionError, _) or (
-            _, SocketException { SocketErrorCode: SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain }) => FetchFailure.NameNotFound,
-        (HttpRequestError.SecureConnectionError, _) => FetchFailure.NotSecure,
-        (HttpRequestError.ConnectionError, TimeoutException or OperationCanceledException) => FetchFailure.TimedOut,
-        (HttpRequestError.ConnectionError, _) => FetchFailure.NotConnected,
-        (HttpRequestError.ConfigurationLimitExceeded, _) => FetchFailure.TooLarge,
-        _ => FetchFailure.Broken,
-    };
+    private static FetchFailure Why(HttpRequestException e) =>
+        (e.HttpRequestError, e.GetBaseException()) switch
+        {
+            (_, AddressRefusedException { IsOffline: true }) => FetchFailure.Offline,
+            (_, AddressRefusedException) => FetchFailure.NotPublic,
+            (HttpRequestError.NameResolutionError, _)
+            or (
+                _,
+                SocketException
+                {
+                    SocketErrorCode: SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain
+                }
+            ) => FetchFailure.NameNotFound,
+            (HttpRequestError.SecureConnectionError, _) => FetchFailure.NotSecure,
+            (HttpRequestError.ConnectionError, TimeoutException or OperationCanceledException) => FetchFailure.TimedOut,
+            (HttpRequestError.ConnectionError, _) => FetchFailure.NotConnected,
+            (HttpRequestError.ConfigurationLimitExceeded, _) => FetchFailure.TooLarge,
+            _ => FetchFailure.Broken,
+        };
 
-    private static FetchFailure Why(HttpResponseMessage response) => response.StatusCode switch
-    {
-        _ when Header(response, "cf-mitigated") == "challenge" => FetchFailure.Challenged,
-        HttpStatusCode.NotFound => FetchFailure.NotFound,
-        HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden or HttpStatusCode.UnavailableForLegalReasons => FetchFailure.Denied,
-        HttpStatusCode.TooManyRequests => FetchFailure.RateLimited,
-        >= HttpStatusCode.InternalServerError => FetchFailure.Unavailable,
-        var other => FetchFailure.Unexpected((int)other),
-    };
+    private static FetchFailure Why(HttpResponseMessage response) =>
+        response.StatusCode switch
+        {
+            _ when Header(response, "cf-mitigated") == "challenge" => FetchFailure.Challenged,
+            HttpStatusCode.NotFound => FetchFailure.NotFound,
+            HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden or HttpStatusCode.UnavailableForLegalReasons =>
+                FetchFailure.Denied,
+            HttpStatusCode.TooManyRequests => FetchFailure.RateLimited,
+            >= HttpStatusCode.InternalServerError => FetchFailure.Unavailable,
+            var other => FetchFailure.Unexpected((int)other),
+        };
 
     /// <summary>The freshness lifetime minus the response's age (RFC 9111, 4.2); null if it is already stale.</summary>
     private static TimeSpan? MayRest(HttpResponseMessage response)
     {
         var age = response.Headers.Age is { } spent && spent > TimeSpan.Zero ? spent : TimeSpan.Zero;
         return response.Headers.CacheControl?.MaxAge is { } fresh ? HttpStatusMeaning.Bounded(fresh - age)
-            : response.Content.Headers.Expires is { } expires && response.Headers.Date is { } date ? HttpStatusMeaning.Bounded(expires - date - age)
+            : response.Content.Headers.Expires is { } expires && response.Headers.Date is { } date
+                ? HttpStatusMeaning.Bounded(expires - date - age)
             : null;
     }
 
     private static string? Header(HttpResponseMessage response, string name) =>
-        response.Headers.NonValidated.TryGetValues(name, out var values) || response.Content.Headers.NonValidated.TryGetValues(name, out values)
-            ? values.ToString() : null;
+        response.Headers.NonValidated.TryGetValues(name, out var values)
+        || response.Content.Headers.NonValidated.TryGetValues(name, out values)
+            ? values.ToString()
+            : null;
 
     private static ImmutableArray<(string Relation, string Address)> Links(Uri at, HttpResponseMessage response) =>
-    [
-        .. from match in LinkValue().Matches(Header(response, "Link") ?? "").Take(20)
-           from relation in match.Groups[2].Value.Split(' ')
-           let address = Uri.TryCreate(at, match.Groups[1].Value, out var whole) && Addresses.IsOnTheWeb(whole) ? whole.AbsoluteUri : null
-           where address is not null
-           select (relation.ToLowerInvariant(), address),
-    ];
+        [
+            .. from match in LinkValue().Matches(Header(response, "Link") ?? "").Take(20)
+            from relation in match.Groups[2].Value.Split(' ')
+            let address = Uri.TryCreate(at, match.Groups[1].Value, out var whole) && Addresses.IsOnTheWeb(whole)
+                ? whole.AbsoluteUri
+                : null
+            where address is not null
+            select (relation.ToLowerInvariant(), address),
+        ];
 
     private static Step Failed(FetchFailure failure) => new(new FetchResult.Failed(failure));
 

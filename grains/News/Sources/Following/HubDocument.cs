@@ -6,7 +6,12 @@ namespace NetworkBackend.Sources.Following;
 internal static class HubDocument
 {
     /// <summary>The document; null if its signature is invalid or it cannot be read. Hubs sign either the compressed or the original document.</summary>
-    public static async Task<ReadOnlyMemory<byte>?> Open(HubDelivery delivery, string secret, long largest, CancellationToken cancellation)
+    public static async Task<ReadOnlyMemory<byte>?> Open(
+        HubDelivery delivery,
+        string secret,
+        long largest,
+        CancellationToken cancellation
+    )
     {
         var isSigned = PushSignature.Holds(delivery.Signature, secret, delivery.Body.AsSpan());
         if (string.IsNullOrEmpty(delivery.Coding))
@@ -18,8 +23,11 @@ internal static class HubDocument
         {
             using MemoryStream sent = new([.. delivery.Body]);
             await using var decoded = ContentDecoder.Decoded(sent, delivery.Coding);
-            return await ContentDecoder.ReadAll(decoded, largest, cancellation) is { } document
-                && (isSigned || PushSignature.Holds(delivery.Signature, secret, document)) ? document : null;
+            return
+                await ContentDecoder.ReadAll(decoded, largest, cancellation) is { } document
+                && (isSigned || PushSignature.Holds(delivery.Signature, secret, document))
+                ? document
+                : null;
         }
         catch (InvalidDataException)
         {

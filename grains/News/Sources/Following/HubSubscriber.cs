@@ -24,8 +24,12 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
         try
         {
             using var response = await Post(new(offer.Hub), offer, callback, secret, within.Token);
-            if (response.StatusCode is HttpStatusCode.TemporaryRedirect or HttpStatusCode.PermanentRedirect && response.Headers.Location is { } there
-                && new Uri(new(offer.Hub), there) is var hub && PublicAddresses.IsOfAWebServer(hub))
+            if (
+                response.StatusCode is HttpStatusCode.TemporaryRedirect or HttpStatusCode.PermanentRedirect
+                && response.Headers.Location is { } there
+                && new Uri(new(offer.Hub), there) is var hub
+                && PublicAddresses.IsOfAWebServer(hub)
+            )
             {
                 using var moved = await Post(hub, offer, callback, secret, within.Token);
             }
@@ -38,12 +42,22 @@ internal sealed class HubSubscriber(OutboundOptions options, CheckedConnections 
 
     public void Dispose() => _client.Dispose();
 
-    private async Task<HttpResponseMessage> Post(Uri hub, PushOffer offer, string callback, string secret, CancellationToken cancellation)
+    private async Task<HttpResponseMessage> Post(
+        Uri hub,
+        PushOffer offer,
+        string callback,
+        string secret,
+        CancellationToken cancellation
+    )
     {
         using HttpRequestMessage message = new(HttpMethod.Post, hub);
         message.Headers.TryAddWithoutValidation("User-Agent", options.UserAgent);
-        message.Content = new FormUrlEncodedContent(
-            [new("hub.mode", "subscribe"), new("hub.topic", offer.Topic), new("hub.callback", callback), new("hub.secret", secret)]);
+        message.Content = new FormUrlEncodedContent([
+            new("hub.mode", "subscribe"),
+            new("hub.topic", offer.Topic),
+            new("hub.callback", callback),
+            new("hub.secret", secret),
+        ]);
         return await _client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, cancellation);
     }
 }

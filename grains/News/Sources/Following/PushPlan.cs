@@ -38,20 +38,36 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
         var isFromWrongClock = before.Asked > now + ClockWatch.Tolerance;
         if (before.Again <= now || isFromWrongClock)
         {
-            return before with { Asked = now, Again = now + betweenAttempts, Until = before.Until > now ? before.Until : null };
+            return before with
+            {
+                Asked = now,
+                Again = now + betweenAttempts,
+                Until = before.Until > now ? before.Until : null,
+            };
         }
 
         return before;
 
-        bool CanUnseal(PushRecord record) => SecretOf(source, record) is not null && TokenOf(source, record) is not null;
+        bool CanUnseal(PushRecord record) =>
+            SecretOf(source, record) is not null && TokenOf(source, record) is not null;
     }
 
     /// <summary>The record after the hub has confirmed the subscription.</summary>
     public static PushRecord Confirmed(PushRecord it, TimeSpan lease, DateTimeOffset now) =>
-        it with { Until = now + lease, Again = now + (lease > shortestLease ? lease * ShareOfLease : shortestLease) };
+        it with
+        {
+            Until = now + lease,
+            Again = now + (lease > shortestLease ? lease * ShareOfLease : shortestLease),
+        };
 
     /// <summary>The record after the hub has denied the subscription.</summary>
-    public static PushRecord Denied(PushRecord it, DateTimeOffset now) => it with { Until = null, Again = now + afterRefusal, IsProven = false };
+    public static PushRecord Denied(PushRecord it, DateTimeOffset now) =>
+        it with
+        {
+            Until = null,
+            Again = now + afterRefusal,
+            IsProven = false,
+        };
 
     /// <summary>The time of the next poll: rarely if the hub has delivered before, and early enough to renew the subscription.</summary>
     /// <param name="usual">The time without a hub.</param>
@@ -65,7 +81,11 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
         }
 
         var seldom = now + Seldom > next ? now + Seldom : next;
-        return push.Again is { } again && again < seldom ? again > now ? again : next : seldom;
+        return push.Again is { } again && again < seldom
+            ? again > now
+                ? again
+                : next
+            : seldom;
     }
 
     /// <summary>The callback URL for a source's hub.</summary>
@@ -76,22 +96,31 @@ internal sealed class PushPlan(SealedSecrets secrets, OutboundOptions options) :
     public string? SecretOf(SourceId source, PushRecord push) => secrets.TryOpen(push.Secret, PurposeOf(source));
 
     /// <summary>The delivered document; null if its signature is invalid or it cannot be read.</summary>
-    public async Task<ReadOnlyMemory<byte>?> Open(SourceId source, PushRecord push, HubDelivery delivery, CancellationToken cancellation) =>
-        SecretOf(source, push) is { } secret ? await HubDocument.Open(delivery, secret, options.Largest, cancellation) : null;
+    public async Task<ReadOnlyMemory<byte>?> Open(
+        SourceId source,
+        PushRecord push,
+        HubDelivery delivery,
+        CancellationToken cancellation
+    ) =>
+        SecretOf(source, push) is { } secret
+            ? await HubDocument.Open(delivery, secret, options.Largest, cancellation)
+            : null;
 
     /// <summary>The record after a request of the hub; null if this server did not subscribe.</summary>
     public PushRecord? Answered(SourceId source, PushRecord? push, HubQuestion question, DateTimeOffset now) =>
-        push is null || !IsOurs(source, push, question.Token) || push.Offer.Topic != question.Topic ? null
-        : question.Mode switch
-        {
-            "subscribe" => Confirmed(push, question.Lease, now),
-            "denied" => Denied(push, now),
-            _ => null,
-        };
+        push is null || !IsOurs(source, push, question.Token) || push.Offer.Topic != question.Topic
+            ? null
+            : question.Mode switch
+            {
+                "subscribe" => Confirmed(push, question.Lease, now),
+                "denied" => Denied(push, now),
+                _ => null,
+            };
 
     /// <summary>True if the token is that of the subscription, compared in constant time.</summary>
     public bool IsOurs(SourceId source, PushRecord push, string token) =>
-        TokenOf(source, push) is { } own && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(own), Encoding.UTF8.GetBytes(token));
+        TokenOf(source, push) is { } own
+        && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(own), Encoding.UTF8.GetBytes(token));
 
     /// <summary>The secret part of the callback URL; null if it cannot be decrypted any more.</summary>
     private string? TokenOf(SourceId source, PushRecord push) => secrets.TryOpen(push.Token, AddressOf(source));

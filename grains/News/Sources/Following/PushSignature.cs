@@ -25,7 +25,10 @@ internal static class PushSignature
 #pragma warning restore CA5350
             _ => [],
         };
-        return right.Length > 0 && CryptographicOperations.FixedTimeEquals(
-            Encoding.ASCII.GetBytes(Convert.ToHexStringLower(right)), Encoding.UTF8.GetBytes(given.ToLowerInvariant()));
+        return right.Length > 0
+            && CryptographicOperations.FixedTimeEquals(
+                Encoding.ASCII.GetBytes(Convert.ToHexStringLower(right)),
+                Encoding.UTF8.GetBytes(given.ToLowerInvariant())
+            );
     }
 }

@@ -46,7 +46,12 @@ internal static partial class DuplicateRules
     /// <param name="item">The keys of the item. None of its stronger keys belongs to the update.</param>
     /// <param name="from">The source of the update; null if it was written here.</param>
     /// <param name="update">The keys of the update.</param>
-    public static bool AreTwo(SourceId source, ImmutableArray<string> item, SourceId? from, ImmutableArray<string> update)
+    public static bool AreTwo(
+        SourceId source,
+        ImmutableArray<string> item,
+        SourceId? from,
+        ImmutableArray<string> update
+    )
     {
         var ids = KeyNames.IdsOf(source);
         var areTwoPosts = Has(item, KeyNames.Post) && Has(update, KeyNames.Post);
@@ -55,15 +60,18 @@ internal static partial class DuplicateRules
         var hasLegacyId = from == source && Has(update, KeyNames.Guid) && !Has(update, KeyNames.Id);
         var haveTwoIds = Has(item, ids) && (Has(update, ids) || hasLegacyId);
 
-        var shareAddress = item.Any(it => it.StartsWith(KeyNames.Address, StringComparison.Ordinal) && update.Contains(it));
+        var shareAddress = item.Any(it =>
+            it.StartsWith(KeyNames.Address, StringComparison.Ordinal) && update.Contains(it)
+        );
         var haveTwoAddresses = Has(item, KeyNames.Address) && Has(update, KeyNames.Address) && !shareAddress;
         return areTwoPosts || haveTwoIds || (from == source && haveTwoAddresses);
     }
 
     /// <summary>True if two texts with their titles are the same news.</summary>
     public static bool SayTheSame(NewsText one, NewsText other) =>
-        TextSimilarity.When(one.Whole).SetEquals(TextSimilarity.When(other.Whole)) && TextSimilarity.Of(one.Text, other.Text) >= TextSimilarity.Same
-            && TitlesAgree(one, other);
+        TextSimilarity.When(one.Whole).SetEquals(TextSimilarity.When(other.Whole))
+        && TextSimilarity.Of(one.Text, other.Text) >= TextSimilarity.Same
+        && TitlesAgree(one, other);
 
     /// <summary>True if two equal texts are close enough in time to be the same news.</summary>
     /// <param name="text">The text.</param>
@@ -71,7 +79,8 @@ internal static partial class DuplicateRules
     /// <param name="known">When the other was published.</param>
     /// <param name="isOfOneSource">True if both are from one source, which only repeats an item when its URL changes each time.</param>
     public static bool AreNear(NewsText text, DateTimeOffset? published, DateTimeOffset known, bool isOfOneSource) =>
-        published is not { } at || (at - known).Duration() <= (isOfOneSource || SaysToday().IsMatch(text.Whole) ? sameDay : Near);
+        published is not { } at
+        || (at - known).Duration() <= (isOfOneSource || SaysToday().IsMatch(text.Whole) ? sameDay : Near);
 
     /// <summary>True unless two dates tell posts apart. One may lack its time of day, or its time zone.</summary>
     public static bool HaveOneDate(DateTimeOffset? published, DateTimeOffset known) =>
@@ -79,7 +88,9 @@ internal static partial class DuplicateRules
 
     /// <summary>True if a page without ids has a new item, such as next week's programme: another title, published days later.</summary>
     public static bool IsNextOnPage(string title, DateTimeOffset? published, string knownTitle, DateTimeOffset known) =>
-        published is { } at && (at - known).Duration() > Near && Fingerprint.Normal(title) != Fingerprint.Normal(knownTitle);
+        published is { } at
+        && (at - known).Duration() > Near
+        && Fingerprint.Normal(title) != Fingerprint.Normal(knownTitle);
 
     /// <summary>
     /// True if neither title adds anything that the other item does not contain. A title that is only the beginning of its own text was generated. It cannot be
@@ -89,7 +100,8 @@ internal static partial class DuplicateRules
         ((IsBeginning(one) || IsBeginning(other)) && Fingerprint.Normal(one.Text).Length >= LongEnough)
         || (IsSaidBy(one.Title, other) && IsSaidBy(other.Title, one));
 
-    private static bool IsBeginning(NewsText it) => Fingerprint.Normal(it.Text).StartsWith(Fingerprint.Normal(it.Title), StringComparison.Ordinal);
+    private static bool IsBeginning(NewsText it) =>
+        Fingerprint.Normal(it.Text).StartsWith(Fingerprint.Normal(it.Title), StringComparison.Ordinal);
 
     private static bool IsSaidBy(string title, NewsText other)
     {
@@ -99,9 +111,12 @@ internal static partial class DuplicateRules
         return (saying.Length > 0 ? saying : words).All(said.Contains);
     }
 
-    private static bool Has(ImmutableArray<string> keys, string beginning) => keys.Any(it => it.StartsWith(beginning, StringComparison.Ordinal));
+    private static bool Has(ImmutableArray<string> keys, string beginning) =>
+        keys.Any(it => it.StartsWith(beginning, StringComparison.Ordinal));
 
-    [GeneratedRegex(@"\b(?:i\s+(?:dag|kveld|morgen|morgon|natt|ettermiddag)|today|tonight|tomorrow|odne|ihttin)\b",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"\b(?:i\s+(?:dag|kveld|morgen|morgon|natt|ettermiddag)|today|tonight|tomorrow|odne|ihttin)\b",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex SaysToday();
 }

@@ -50,18 +50,36 @@ internal static partial class ItemKeys
     /// <param name="scope">The scope of the feed's ids, which stays the same if its URL changes.</param>
     public static ImmutableArray<ImmutableArray<ItemKey>> Of(ImmutableArray<CleanItem> items, string scope)
     {
-        var twice = items.GroupBy(it => it.Id).Where(it => it.Select(one => one.Link ?? one.Title).Distinct().Count() > 1).Select(it => it.Key).OfType<string>()
+        var twice = items
+            .GroupBy(it => it.Id)
+            .Where(it => it.Select(one => one.Link ?? one.Title).Distinct().Count() > 1)
+            .Select(it => it.Key)
+            .OfType<string>()
             .ToHashSet();
         var shared = Shared(items);
-        return [.. items.Select(it => Of(
-            it, scope, it.Id is { } id && !twice.Contains(id), AddressOf(it.Link) is { } address && !shared.Contains(address) ? address : null))];
+        return
+        [
+            .. items.Select(it =>
+                Of(
+                    it,
+                    scope,
+                    it.Id is { } id && !twice.Contains(id),
+                    AddressOf(it.Link) is { } address && !shared.Contains(address) ? address : null
+                )
+            ),
+        ];
     }
 
     /// <summary>The digest of the URL that each item shares with others; null for an item with its own.</summary>
     public static ImmutableArray<string?> Pages(ImmutableArray<CleanItem> items)
     {
         var shared = Shared(items);
-        return [.. items.Select(it => AddressOf(it.Link) is { } address && shared.Contains(address) ? Digest.Of(address, 32) : null)];
+        return
+        [
+            .. items.Select(it =>
+                AddressOf(it.Link) is { } address && shared.Contains(address) ? Digest.Of(address, 32) : null
+            ),
+        ];
     }
 
     /// <summary>The digest that an item with this URL has in its key; null if the URL identifies nothing.</summary>
@@ -69,8 +87,13 @@ internal static partial class ItemKeys
         AddressOf(Links.Clean(link)) is { } address ? Digest.Of(address, 32) : null;
 
     private static HashSet<string> Shared(ImmutableArray<CleanItem> items) =>
-        [.. items.GroupBy(it => AddressOf(it.Link)).Where(it => it.Select(one => one.Id ?? $"{one.Title}\n{Said(one)}").Distinct().Count() > 1)
-            .Select(it => it.Key).OfType<string>()];
+        [
+            .. items
+                .GroupBy(it => AddressOf(it.Link))
+                .Where(it => it.Select(one => one.Id ?? $"{one.Title}\n{Said(one)}").Distinct().Count() > 1)
+                .Select(it => it.Key)
+                .OfType<string>(),
+        ];
 
     private static ImmutableArray<ItemKey> Of(CleanItem item, string scope, bool hasId, string? address)
     {
@@ -78,20 +101,29 @@ internal static partial class ItemKeys
         var said = Said(item);
         var guid = hasId && !IsMinted(item.Id!) ? $"{scope}\n{item.Id}" : null;
         var isNamed = guid is not null && !IsMinted(item.Link ?? ""); // a program that invents URLs derives ids from them
-        var text = said.Length >= ShortestText ? said
-            : post is null && guid is null && address is null ? $"{said}\n{item.Published:O}\n{string.Join('\n', item.Pictures)}"
+        var text =
+            said.Length >= ShortestText ? said
+            : post is null && guid is null && address is null
+                ? $"{said}\n{item.Published:O}\n{string.Join('\n', item.Pictures)}"
             : null;
         return
         [
-            .. Key(KeyKind.Post, post), .. Key(KeyKind.Guid, guid), .. Key(KeyKind.Id, isNamed ? guid : null), .. Key(KeyKind.Address, address),
-            .. Key(KeyKind.Said, isNamed || said.Length == 0 ? null : $"{Fingerprint.Normal(item.Title)}\n{said}\n{item.Published:O}"),
+            .. Key(KeyKind.Post, post),
+            .. Key(KeyKind.Guid, guid),
+            .. Key(KeyKind.Id, isNamed ? guid : null),
+            .. Key(KeyKind.Address, address),
+            .. Key(
+                KeyKind.Said,
+                isNamed || said.Length == 0 ? null : $"{Fingerprint.Normal(item.Title)}\n{said}\n{item.Published:O}"
+            ),
             .. Key(KeyKind.Text, text),
         ];
     }
 
     private static string Said(CleanItem item) => Fingerprint.Normal(item.Plain.Length == 0 ? item.Title : item.Plain);
 
-    private static ImmutableArray<ItemKey> Key(KeyKind kind, string? name) => name is null ? [] : [new(kind, Digest.Of(name, 32))];
+    private static ImmutableArray<ItemKey> Key(KeyKind kind, string? name) =>
+        name is null ? [] : [new(kind, Digest.Of(name, 32))];
 
     /// <summary>The number of a Facebook post, from any of its URLs.</summary>
     private static string? PostOf(string? address)
@@ -101,7 +133,9 @@ internal static partial class ItemKeys
             return null;
         }
 
-        var number = numbers.Select(it => Links.Parameter(uri, it)).FirstOrDefault(it => it is not null && Number().IsMatch(it))
+        var number = numbers
+            .Select(it => Links.Parameter(uri, it))
+            .FirstOrDefault(it => it is not null && Number().IsMatch(it))
             ?? (PostPath().Match(uri.AbsolutePath) is { Success: true } match ? match.Groups[1].Value : null);
         return number is null ? null : $"facebook:{number.TrimStart('0')}";
     }
@@ -132,11 +166,17 @@ internal static partial class ItemKeys
 
     private static bool IsFacebook(string? address, out Uri uri) =>
         Uri.TryCreate(address, UriKind.Absolute, out uri!)
-            && (uri.Host == "facebook.com" || uri.Host.EndsWith(".facebook.com", StringComparison.Ordinal) || uri.Host is "fb.com" or "fb.watch");
+        && (
+            uri.Host == "facebook.com"
+            || uri.Host.EndsWith(".facebook.com", StringComparison.Ordinal)
+            || uri.Host is "fb.com" or "fb.watch"
+        );
 
     [GeneratedRegex(@"^\d{1,25}$")]
     private static partial Regex Number();
 
-    [GeneratedRegex(@"/(?:posts|videos|reel|reels|events|photos(?:/[^/]+)?|permalink|notes)/(?:[^/]*?[-/])??(\d{1,25})/?$")]
+    [GeneratedRegex(
+        @"/(?:posts|videos|reel|reels|events|photos(?:/[^/]+)?|permalink|notes)/(?:[^/]*?[-/])??(\d{1,25})/?$"
+    )]
     private static partial Regex PostPath();
 }

@@ -40,10 +40,10 @@ internal static class KeyNames
     /// <param name="keys">Its keys.</param>
     /// <param name="page">The digest of a URL that it shares with other items.</param>
     public static ImmutableArray<string> Of(SourceId source, ImmutableArray<ItemKey> keys, string? page) =>
-    [
-        .. keys.Select(it => it.Kind == KeyKind.Id ? $"{IdsOf(source)}{it.Value}" : $"{it.Kind.Word()}:{it.Value}"),
-        .. page is null ? [] : new[] { Page + page },
-    ];
+        [
+            .. keys.Select(it => it.Kind == KeyKind.Id ? $"{IdsOf(source)}{it.Value}" : $"{it.Kind.Word()}:{it.Value}"),
+            .. page is null ? [] : new[] { Page + page },
+        ];
 
     public static string IdsOf(SourceId source) => $"{Id}{source}:";
 }

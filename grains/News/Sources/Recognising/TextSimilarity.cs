@@ -72,10 +72,12 @@ internal static class TextSimilarity
     }
 
     /// <summary>The numbers, days and months in a text.</summary>
-    public static HashSet<string> When(string text) => [.. Fingerprint.Words(text).Where(it => char.IsDigit(it[0]) || times.Contains(it))];
+    public static HashSet<string> When(string text) =>
+        [.. Fingerprint.Words(text).Where(it => char.IsDigit(it[0]) || times.Contains(it))];
 
     private static HashSet<string> Rare(string text) =>
         [.. Fingerprint.Words(text).Where(it => it.Length > 3 && !char.IsDigit(it[0]) && !everywhere.Contains(it))];
 
-    private static HashSet<(char, char, char)> Runs(string text) => [.. Enumerable.Range(0, text.Length - 2).Select(i => (text[i], text[i + 1], text[i + 2]))];
+    private static HashSet<(char, char, char)> Runs(string text) =>
+        [.. Enumerable.Range(0, text.Length - 2).Select(i => (text[i], text[i + 1], text[i + 2]))];
 }

@@ -11,7 +11,14 @@ namespace NetworkBackend.Sources.Scheduling;
 /// <param name="MayRest">How long the last response is fresh.</param>
 /// <param name="Rhythm">How often the feed may be polled.</param>
 /// <param name="Usual">The usual interval between items.</param>
-internal sealed record PollContext(string Source, int Failures, TimeSpan? RetryAfter, TimeSpan? MayRest, FeedRhythm Rhythm, TimeSpan? Usual);
+internal sealed record PollContext(
+    string Source,
+    int Failures,
+    TimeSpan? RetryAfter,
+    TimeSpan? MayRest,
+    FeedRhythm Rhythm,
+    TimeSpan? Usual
+);
 
 /// <summary>Computes the time of the next poll. Pure: the same facts give the same time.</summary>
 internal static class PollSchedule
@@ -37,13 +44,17 @@ internal static class PollSchedule
     /// </summary>
     public static DateTimeOffset Next(PollContext facts, DateTimeOffset now)
     {
-        var wait = facts.Failures > 0 ? AfterFailure(facts.Failures) : Max(facts.Usual / AsksPerItem ?? ordinary, Max(facts.MayRest, facts.Rhythm.AtMostEvery));
+        var wait =
+            facts.Failures > 0
+                ? AfterFailure(facts.Failures)
+                : Max(facts.Usual / AsksPerItem ?? ordinary, Max(facts.MayRest, facts.Rhythm.AtMostEvery));
         var retryAfter = facts.RetryAfter is { } retry && retry > TimeSpan.Zero ? Min(retry, Longest) : TimeSpan.Zero;
         var spread = Min(Max(wait, Shortest), Longest) * (1 - (0.1 * Share(facts.Source, now.UtcTicks)));
         return Allowed(now + Min(Max(Max(spread, Shortest), retryAfter), Longest), facts.Rhythm, now);
     }
 
-    private static TimeSpan AfterFailure(int failures) => failures > 12 ? Longest : Min(Shortest * Math.Pow(2, failures - 1), Longest);
+    private static TimeSpan AfterFailure(int failures) =>
+        failures > 12 ? Longest : Min(Shortest * Math.Pow(2, failures - 1), Longest);
 
     /// <summary>The next hour in which the feed changes, if there is one within a day.</summary>
     private static DateTimeOffset Allowed(DateTimeOffset next, FeedRhythm rhythm, DateTimeOffset now)
@@ -62,12 +73,20 @@ internal static class PollSchedule
 
     /// <summary>A pseudo-random number from 0 to 1, which is the same for the same arguments.</summary>
     private static double Share(string source, long at) =>
-        BitConverter.ToUInt32(SHA256.HashData(
-            Encoding.UTF8.GetBytes(string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{source}\n{at}")))) / (double)uint.MaxValue;
+        BitConverter.ToUInt32(
+            SHA256.HashData(
+                Encoding.UTF8.GetBytes(
+                    string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{source}\n{at}")
+                )
+            )
+        ) / (double)uint.MaxValue;
 
     private static TimeSpan Max(TimeSpan one, TimeSpan? other) => other > one ? other.Value : one;
 
-    private static TimeSpan? Max(TimeSpan? one, TimeSpan? other) => one is null ? other : other is null ? one : Max(one.Value, other);
+    private static TimeSpan? Max(TimeSpan? one, TimeSpan? other) =>
+        one is null ? other
+        : other is null ? one
+        : Max(one.Value, other);
 
     private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
 }

@@ -25,13 +25,19 @@ internal static class UsualInterval
 
     /// <summary>True if nothing was published for more than three usual intervals and a week, without the holidays.</summary>
     public static bool IsSilent(DateTimeOffset last, TimeSpan? usual, DateTimeOffset now) =>
-        usual is { } interval && Working(last, now) > Max(shortestSilence, interval < TimeSpan.FromDays(365) ? interval * TimesTheUsual : TimeSpan.MaxValue);
+        usual is { } interval
+        && Working(last, now)
+            > Max(shortestSilence, interval < TimeSpan.FromDays(365) ? interval * TimesTheUsual : TimeSpan.MaxValue);
 
     /// <summary>The time between, without July and the days from 22 December to 2 January.</summary>
     private static TimeSpan Working(DateTimeOffset from, DateTimeOffset to)
     {
         var time = to - from;
-        for (var day = from.UtcDateTime.Date.AddDays(1); day < to.UtcDateTime.Date && time > TimeSpan.Zero; day = day.AddDays(1))
+        for (
+            var day = from.UtcDateTime.Date.AddDays(1);
+            day < to.UtcDateTime.Date && time > TimeSpan.Zero;
+            day = day.AddDays(1)
+        )
         {
             time -= IsHoliday(day) ? TimeSpan.FromDays(1) : TimeSpan.Zero;
         }
@@ -39,7 +45,8 @@ internal static class UsualInterval
         return time;
     }
 
-    private static bool IsHoliday(DateTime day) => day is { Month: 7 } or { Month: 12, Day: >= 22 } or { Month: 1, Day: <= 2 };
+    private static bool IsHoliday(DateTime day) =>
+        day is { Month: 7 } or { Month: 12, Day: >= 22 } or { Month: 1, Day: <= 2 };
 
     private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
 }

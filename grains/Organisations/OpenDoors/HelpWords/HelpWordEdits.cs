@@ -17,14 +17,22 @@ internal sealed class HelpWordEdits : IEditedTexts<HelpWordList, HelpWordsEvent>
 
     public IEnumerable<string> Hashes(HelpWordList state) => state.Hash is { } hash ? [hash] : [];
 
-    public IEnumerable<FieldText> Fields(HelpWordList state, ImmutableDictionary<string, StoredText> texts, DateOnly today) =>
+    public IEnumerable<FieldText> Fields(
+        HelpWordList state,
+        ImmutableDictionary<string, StoredText> texts,
+        DateOnly today
+    ) =>
         from hash in Hashes(state).Where(texts.ContainsKey)
         from entry in JournalJson.Read<ImmutableArray<HelpEntry>>(texts[hash].Body)
         from text in HelpEntryFields.All.Values(entry)
         select new FieldText(Entries, text);
 
     public (HelpWordsEvent Change, ImmutableArray<StoredText> Texts) Empty(
-        HelpWordList state, ImmutableDictionary<string, StoredText> texts, string field, DateTimeOffset now)
+        HelpWordList state,
+        ImmutableDictionary<string, StoredText> texts,
+        string field,
+        DateTimeOffset now
+    )
     {
         var list = JournalJson.Write(DefaultHelpWords.All);
         StoredText text = new(WrittenText.Hash("", list), Title: "", Summary: "", list);

@@ -30,7 +30,12 @@ internal sealed record HelpWordList
     /// <param name="hash">Its hash.</param>
     /// <param name="now">The current time.</param>
     public Decision<HelpWordsEvent> Write(
-        Caller by, bool editsForCentre, ImmutableArray<HelpEntry> entries, string hash, DateTimeOffset now)
+        Caller by,
+        bool editsForCentre,
+        ImmutableArray<HelpEntry> entries,
+        string hash,
+        DateTimeOffset now
+    )
     {
         if (!by.IsOperator && !editsForCentre)
         {
@@ -46,13 +51,19 @@ internal sealed record HelpWordList
     }
 
     /// <summary>True for a number that can be dialled, and an address that is no code.</summary>
-    private static bool LeadsSomewhere(HelpTarget it) => it.Kind switch
-    {
-        HelpKind.Telephone => it.Target.Any(char.IsAsciiDigit) && it.Target.All(sign => char.IsAsciiDigit(sign) || sign is ' ' or '+'),
-        HelpKind.Page => (it.Target.StartsWith('/') && !it.Target.StartsWith("//", StringComparison.Ordinal))
-            || (Uri.TryCreate(it.Target, UriKind.Absolute, out var uri) && (uri.Scheme == Uri.UriSchemeHttps || uri.Scheme == Uri.UriSchemeHttp)),
-        _ => true,
-    };
+    private static bool LeadsSomewhere(HelpTarget it) =>
+        it.Kind switch
+        {
+            HelpKind.Telephone => it.Target.Any(char.IsAsciiDigit)
+                && it.Target.All(sign => char.IsAsciiDigit(sign) || sign is ' ' or '+'),
+            HelpKind.Page => (it.Target.StartsWith('/') && !it.Target.StartsWith("//", StringComparison.Ordinal))
+                || (
+                    Uri.TryCreate(it.Target, UriKind.Absolute, out var uri)
+                    && (uri.Scheme == Uri.UriSchemeHttps || uri.Scheme == Uri.UriSchemeHttp)
+                ),
+            _ => true,
+        };
 
-    public HelpWordList With(HelpWordsEvent change) => change is HelpWordsWritten it ? this with { Hash = it.Hash, Changed = it.At } : this;
+    public HelpWordList With(HelpWordsEvent change) =>
+        change is HelpWordsWritten it ? this with { Hash = it.Hash, Changed = it.At } : this;
 }

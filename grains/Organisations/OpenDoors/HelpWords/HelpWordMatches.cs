@@ -23,11 +23,19 @@ internal static class HelpWordMatches
     public static ImmutableArray<HelpTarget> Of(string typed, ImmutableArray<HelpEntry> entries)
     {
         FoundWord[] found = [.. SearchWords.Of(typed).Take(MostWords)];
-        var words = found.Select(it => it.Word).Append(string.Concat(found.Where(it => WordForms.IsNumber(it.Word)).Select(it => it.Word)))
-            .Where(it => it.Length > 0).Distinct().Select(it => new TypedWord(it, [.. WordForms.OfText(it)])).ToArray();
+        var words = found
+            .Select(it => it.Word)
+            .Append(string.Concat(found.Where(it => WordForms.IsNumber(it.Word)).Select(it => it.Word)))
+            .Where(it => it.Length > 0)
+            .Distinct()
+            .Select(it => new TypedWord(it, [.. WordForms.OfText(it)]))
+            .ToArray();
         return
         [
-            .. entries.Prepend(DefaultHelpWords.Crisis).Where(entry => entry.Words.Any(it => Has(words, it))).SelectMany(it => it.LeadsTo)
+            .. entries
+                .Prepend(DefaultHelpWords.Crisis)
+                .Where(entry => entry.Words.Any(it => Has(words, it)))
+                .SelectMany(it => it.LeadsTo)
                 .DistinctBy(it => (it.Kind, it.Target)),
         ];
     }
@@ -35,14 +43,20 @@ internal static class HelpWordMatches
     /// <summary>True if all words of a phrase were typed, in any order.</summary>
     private static bool Has(TypedWord[] typed, string phrase)
     {
-        var wanted = phrases.GetValue(phrase, text => [.. SearchWords.Of(text).Select(it => new HelpWord(it.Word, [.. WordForms.OfQuery(it.Word)]))]);
+        var wanted = phrases.GetValue(phrase, text =>
+            [.. SearchWords.Of(text).Select(it => new HelpWord(it.Word, [.. WordForms.OfQuery(it.Word)]))]
+        );
         return wanted.Length > 0 && Array.TrueForAll(wanted, word => Array.Exists(typed, it => Means(it, word)));
     }
 
     private static bool Means(TypedWord typed, HelpWord help) =>
-        typed.Word == help.Word || help.Forms.Any(typed.Forms.Contains)
-        || (help.Word.Length >= ShortestWithTypo && !WordForms.IsNumber(help.Word)
-            && (typed.Word.StartsWith(help.Word, StringComparison.Ordinal) || IsTypo(typed.Word, help.Word)));
+        typed.Word == help.Word
+        || help.Forms.Any(typed.Forms.Contains)
+        || (
+            help.Word.Length >= ShortestWithTypo
+            && !WordForms.IsNumber(help.Word)
+            && (typed.Word.StartsWith(help.Word, StringComparison.Ordinal) || IsTypo(typed.Word, help.Word))
+        );
 
     /// <summary>True if one letter is wrong, missing, too many, or swapped with the next one.</summary>
     private static bool IsTypo(string typed, string word)
@@ -52,8 +66,11 @@ internal static class HelpWordMatches
         var meant = word.AsSpan(same);
         return (typed.Length - word.Length) switch
         {
-            0 => rest.IsEmpty || rest[1..].SequenceEqual(meant[1..])
-                || (rest.Length > 1 && rest[0] == meant[1] && rest[1] == meant[0] && rest[2..].SequenceEqual(meant[2..])),
+            0 => rest.IsEmpty
+                || rest[1..].SequenceEqual(meant[1..])
+                || (
+                    rest.Length > 1 && rest[0] == meant[1] && rest[1] == meant[0] && rest[2..].SequenceEqual(meant[2..])
+                ),
             1 => rest[1..].SequenceEqual(meant),
             -1 => rest.SequenceEqual(meant[1..]),
             _ => false,

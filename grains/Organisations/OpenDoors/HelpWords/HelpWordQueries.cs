@@ -11,12 +11,15 @@ internal sealed class HelpWordQueries : Grain, IHelpWordQueries
     {
         var entries = (await GrainFactory.HelpWords.Get(cancellation)).Value?.Entries ?? DefaultHelpWords.All;
         List<FoundHelp> help = [];
-        foreach (var it in HelpWordMatches.Of(typed, language == "en" ? entries.AddRange(DefaultHelpWords.English) : entries))
+        foreach (
+            var it in HelpWordMatches.Of(typed, language == "en" ? entries.AddRange(DefaultHelpWords.English) : entries)
+        )
         {
             var (title, text, written) = TextsOf(DefaultHelpWords.Translated(it), language);
             if (title.Length == 0 && it.Kind == HelpKind.Centre)
             {
-                title = (await GrainFactory.Centre(new OrganisationId(it.Target)).Get(cancellation)).Value?.Profile.Name ?? it.Target;
+                title = (await GrainFactory.Centre(new OrganisationId(it.Target)).Get(cancellation)).Value?.Profile.Name
+                    ?? it.Target;
             }
 
             help.Add(new(it.Kind, it.Target, title.Length > 0 ? title : it.Target, text, written));
@@ -25,11 +28,12 @@ internal sealed class HelpWordQueries : Grain, IHelpWordQueries
         return [.. help];
     }
 
-    private static (string Title, string Text, string? Language) TextsOf(HelpTarget target, string language) => language switch
-    {
-        "nn" => (target.TitleInNynorsk ?? target.Title, target.TextInNynorsk ?? target.Text, null),
-        "en" when target.TitleInEnglish is { } title => (title, target.TextInEnglish ?? "", null),
-        "en" => (target.Title, target.Text, "nb"),
-        _ => (target.Title, target.Text, null),
-    };
+    private static (string Title, string Text, string? Language) TextsOf(HelpTarget target, string language) =>
+        language switch
+        {
+            "nn" => (target.TitleInNynorsk ?? target.Title, target.TextInNynorsk ?? target.Text, null),
+            "en" when target.TitleInEnglish is { } title => (title, target.TextInEnglish ?? "", null),
+            "en" => (target.Title, target.Text, "nb"),
+            _ => (target.Title, target.Text, null),
+        };
 }

@@ -9,12 +9,23 @@ using NetworkBackend.Shared.Texts;
 namespace NetworkBackend.OpenDoors.HelpWords;
 
 [GrainType("help-words")]
-internal sealed class HelpWordsGrain(IJournal<HelpWordList, HelpWordsEvent> journal, IEventStore store, TimeProvider clock)
-    : EventSourcedGrain<HelpWordList, HelpWordsEvent>(journal), IHelpWordsGrain
+internal sealed class HelpWordsGrain(
+    IJournal<HelpWordList, HelpWordsEvent> journal,
+    IEventStore store,
+    TimeProvider clock
+) : EventSourcedGrain<HelpWordList, HelpWordsEvent>(journal), IHelpWordsGrain
 {
-    public async Task<Outcome<HelpWordsView>> Write(Command command, ImmutableArray<HelpEntry> entries, CancellationToken cancellation)
+    public async Task<Outcome<HelpWordsView>> Write(
+        Command command,
+        ImmutableArray<HelpEntry> entries,
+        CancellationToken cancellation
+    )
     {
-        var centres = entries.SelectMany(it => it.LeadsTo).Where(it => it.Kind == HelpKind.Centre).Select(it => new OrganisationId(it.Target)).Distinct();
+        var centres = entries
+            .SelectMany(it => it.LeadsTo)
+            .Where(it => it.Kind == HelpKind.Centre)
+            .Select(it => new OrganisationId(it.Target))
+            .Distinct();
         if (!(await GrainFactory.CentreQueries.Missing([.. centres], cancellation)).IsEmpty)
         {
             return HelpWordRefusals.NoSuchCentre;
@@ -25,9 +36,16 @@ internal sealed class HelpWordsGrain(IJournal<HelpWordList, HelpWordsEvent> jour
         var editsForCentre = await EditsForCentre(command.By, cancellation);
         var outcome = await Record(
             command,
-            it => it.Write(command.By, editsForCentre, entries, text.Hash, clock.GetUtcNow())
-                .Unless(HelpEntryFields.All.CheckEach(entries, [])),
-            AppendExtras.None with { Texts = [text], Personal = [ErasedTexts.EraseOthers(Journal.Stream, [text.Hash])] }, cancellation);
+            it =>
+                it.Write(command.By, editsForCentre, entries, text.Hash, clock.GetUtcNow())
+                    .Unless(HelpEntryFields.All.CheckEach(entries, [])),
+            AppendExtras.None with
+            {
+                Texts = [text],
+                Personal = [ErasedTexts.EraseOthers(Journal.Stream, [text.Hash])],
+            },
+            cancellation
+        );
         return outcome.Select(it => new HelpWordsView(it.Version, entries, it.State.Changed));
     }
 
@@ -40,7 +58,9 @@ internal sealed class HelpWordsGrain(IJournal<HelpWordList, HelpWordsEvent> jour
         }
 
         var texts = await store.ReadTexts(Journal.Stream, [hash], cancellation);
-        var entries = texts.TryGetValue(hash, out var text) ? JournalJson.Read<ImmutableArray<HelpEntry>>(text.Body) : DefaultHelpWords.All;
+        var entries = texts.TryGetValue(hash, out var text)
+            ? JournalJson.Read<ImmutableArray<HelpEntry>>(text.Body)
+            : DefaultHelpWords.All;
         return new HelpWordsView(of.Version, entries, of.State.Changed);
     }
 

@@ -7,7 +7,8 @@ namespace NetworkBackend.Shared.Exports.Markup;
 /// <summary>Renders blocks as lines of Markdown.</summary>
 internal static class MarkdownBlocks
 {
-    public static string Of(ImmutableArray<Block> blocks) => string.Concat(Lines(blocks, apart: true).Select(it => it + "\n"));
+    public static string Of(ImmutableArray<Block> blocks) =>
+        string.Concat(Lines(blocks, apart: true).Select(it => it + "\n"));
 
     private static IEnumerable<string> Lines(ImmutableArray<Block> blocks, bool apart)
     {
@@ -31,36 +32,47 @@ internal static class MarkdownBlocks
     }
 
     /// <summary>True if two blocks need an empty line between them even in a tight list.</summary>
-    private static bool WouldRunTogether(Block first, Block second) => (first, second) switch
-    {
-        // An empty list item cannot interrupt a paragraph (CommonMark 5.2).
-        (Paragraph, Listing { Items: [{ IsEmpty: true }, ..] }) => true,
-        (Grid, _) or (_, Grid) => true,
-        _ => false,
-    };
+    private static bool WouldRunTogether(Block first, Block second) =>
+        (first, second) switch
+        {
+            // An empty list item cannot interrupt a paragraph (CommonMark 5.2).
+            (Paragraph, Listing { Items: [{ IsEmpty: true }, ..] }) => true,
+            (Grid, _) or (_, Grid) => true,
+            _ => false,
+        };
 
-    private static IEnumerable<string> Lines(Block block, bool other) => block switch
-    {
-        Heading it => [$"{new string('#', it.Level)} {MarkdownInlines.OnOneLine(it.Words)}"],
-        Paragraph it => MarkdownInlines.Lines(it.Words),
-        Quote it => Lines(it.Blocks, apart: true).Select(line => line.Length == 0 ? ">" : $"> {line}"),
-        Listing it => Items(it, other),
-        CodeBlock it => Fenced(it.Text),
-        Grid it => Table(it),
-        _ => ["___"],
-    };
+    private static IEnumerable<string> Lines(Block block, bool other) =>
+        block switch
+        {
+            Heading it => [$"{new string('#', it.Level)} {MarkdownInlines.OnOneLine(it.Words)}"],
+            Paragraph it => MarkdownInlines.Lines(it.Words),
+            Quote it => Lines(it.Blocks, apart: true).Select(line => line.Length == 0 ? ">" : $"> {line}"),
+            Listing it => Items(it, other),
+            CodeBlock it => Fenced(it.Text),
+            Grid it => Table(it),
+            _ => ["___"],
+        };
 
-    private static IEnumerable<string> Items(Listing list, bool other) => list.Items.SelectMany((item, index) =>
-    {
-        var marker = list.Ordered
-            ? string.Create(CultureInfo.InvariantCulture, $"{list.Start + index}{(other ? ')' : '.')}")
-            : other ? "*" : "-";
-        var lines = Lines(item, list.Loose).DefaultIfEmpty("").Select((line, number) => Placed(line, marker, number == 0));
-        return list.Loose && index < list.Items.Length - 1 ? lines.Append("") : lines;
-    });
+    private static IEnumerable<string> Items(Listing list, bool other) =>
+        list.Items.SelectMany(
+            (item, index) =>
+            {
+                var marker =
+                    list.Ordered
+                        ? string.Create(CultureInfo.InvariantCulture, $"{list.Start + index}{(other ? ')' : '.')}")
+                    : other ? "*"
+                    : "-";
+                var lines = Lines(item, list.Loose)
+                    .DefaultIfEmpty("")
+                    .Select((line, number) => Placed(line, marker, number == 0));
+                return list.Loose && index < list.Items.Length - 1 ? lines.Append("") : lines;
+            }
+        );
 
     private static string Placed(string line, string marker, bool first) =>
-        first ? $"{marker} {line}".TrimEnd(' ') : line.Length == 0 ? "" : new string(' ', marker.Length + 1) + line;
+        first ? $"{marker} {line}".TrimEnd(' ')
+        : line.Length == 0 ? ""
+        : new string(' ', marker.Length + 1) + line;
 
     private static IEnumerable<string> Fenced(string text)
     {
@@ -69,11 +81,11 @@ internal static class MarkdownBlocks
     }
 
     private static IEnumerable<string> Table(Grid grid) =>
-    [
-        Row(grid.Rows[0].Select(it => grid.HasHeader ? MarkdownInlines.InACell(it) : "")),
-        Row(grid.Rows[0].Select(_ => "---")),
-        .. grid.Body.Select(row => Row(row.Select(MarkdownInlines.InACell))),
-    ];
+        [
+            Row(grid.Rows[0].Select(it => grid.HasHeader ? MarkdownInlines.InACell(it) : "")),
+            Row(grid.Rows[0].Select(_ => "---")),
+            .. grid.Body.Select(row => Row(row.Select(MarkdownInlines.InACell))),
+        ];
 
     private static string Row(IEnumerable<string> cells) => $"| {string.Join(" | ", cells)} |";
 }

@@ -22,22 +22,25 @@ internal static partial class MarkdownEscapes
         return Addresses().Replace(escaped.ToString(), @"${before}\${mark}");
     }
 
-    private static bool Means(string text, int at) => text[at] switch
-    {
-        '\\' or '`' or '*' or '[' or ']' or '<' or '|' or '~' or '^' => true,
-        '_' => !(IsLetter(text, at - 1) && IsLetter(text, at + 1)),
-        '+' or '=' => Is(text, at - 1, text[at]) || Is(text, at + 1, text[at]) || at == 0 || at == text.Length - 1,
-        '#' => !IsLetter(text, at - 1),
-        '&' => at + 1 < text.Length && (char.IsAsciiLetter(text[at + 1]) || text[at + 1] == '#'),
-        _ => false,
-    };
+    private static bool Means(string text, int at) =>
+        text[at] switch
+        {
+            '\\' or '`' or '*' or '[' or ']' or '<' or '|' or '~' or '^' => true,
+            '_' => !(IsLetter(text, at - 1) && IsLetter(text, at + 1)),
+            '+' or '=' => Is(text, at - 1, text[at]) || Is(text, at + 1, text[at]) || at == 0 || at == text.Length - 1,
+            '#' => !IsLetter(text, at - 1),
+            '&' => at + 1 < text.Length && (char.IsAsciiLetter(text[at + 1]) || text[at + 1] == '#'),
+            _ => false,
+        };
 
     private static bool Is(string text, int at, char letter) => at >= 0 && at < text.Length && text[at] == letter;
 
     private static bool IsLetter(string text, int at) => at >= 0 && at < text.Length && char.IsLetterOrDigit(text[at]);
 
     /// <summary>The beginnings of URLs that renderers turn into links automatically.</summary>
-    [GeneratedRegex(@"(?<before>https?|ftp|mailto|tel)(?<mark>:)|(?<before>www)(?<mark>\.)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"(?<before>https?|ftp|mailto|tel)(?<mark>:)|(?<before>www)(?<mark>\.)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Addresses();
 }

@@ -13,11 +13,13 @@ internal static partial class MarkdownInlines
     public static IEnumerable<string> Lines(ImmutableArray<Inline> words) => Apart(Faithful(words));
 
     /// <summary>Removes line breaks before the round-trip check, because emphasis can be valid next to a line break but not next to a space.</summary>
-    public static string OnOneLine(ImmutableArray<Inline> words) => Faithful(WithoutBreaks(words)).Replace('\n', ' ').Trim(' ', '\t');
+    public static string OnOneLine(ImmutableArray<Inline> words) =>
+        Faithful(WithoutBreaks(words)).Replace('\n', ' ').Trim(' ', '\t');
 
     public static string InACell(ImmutableArray<Inline> words) => OnOneLine(WithoutPipesInCode(words));
 
-    public static int LongestRunOfTicks(string text) => Ticks().Matches(text).Select(it => it.Length).DefaultIfEmpty(0).Max();
+    public static int LongestRunOfTicks(string text) =>
+        Ticks().Matches(text).Select(it => it.Length).DefaultIfEmpty(0).Max();
 
     /// <summary>
     /// Checks by a round trip that emphasis is parsed correctly. Some combinations of markers and letters are not; then the text is written without emphasis.
@@ -25,36 +27,46 @@ internal static partial class MarkdownInlines
     private static string Faithful(ImmutableArray<Inline> words)
     {
         var written = Written(words);
-        return !words.Any(PlainInlines.HasMarks) || ReadsBack(written, words) ? written : Written(Line.Trimmed(PlainInlines.Of(words)));
+        return !words.Any(PlainInlines.HasMarks) || ReadsBack(written, words)
+            ? written
+            : Written(Line.Trimmed(PlainInlines.Of(words)));
     }
 
     private static bool ReadsBack(string written, ImmutableArray<Inline> words) =>
-        Passage.Of(string.Join('\n', Apart(written)), 2, "") is [Paragraph read] && PlainText.Of(read.Words) == PlainText.Of(words);
+        Passage.Of(string.Join('\n', Apart(written)), 2, "") is [Paragraph read]
+        && PlainText.Of(read.Words) == PlainText.Of(words);
 
     private static IEnumerable<string> Apart(string written) =>
-        written.Split('\n').Select(it => it.Trim(' ', '\t')).Where(it => it.Length > 0).Select(it => Beginning().Replace(it, @"${before}\${mark}", 1));
+        written
+            .Split('\n')
+            .Select(it => it.Trim(' ', '\t'))
+            .Where(it => it.Length > 0)
+            .Select(it => Beginning().Replace(it, @"${before}\${mark}", 1));
 
     private static string Written(ImmutableArray<Inline> words) =>
         string.Concat(words.Select((it, index) => Written(it, index < words.Length - 1 ? words[index + 1] : null)));
 
-    private static string Written(Inline inline, Inline? next) => inline switch
-    {
-        Words it when next is Link && it.Text.EndsWith('!') => $@"{MarkdownEscapes.Of(it.Text[..^1])}\!",
+    private static string Written(Inline inline, Inline? next) =>
+        inline switch
+        {
+            Words it when next is Link && it.Text.EndsWith('!') => $@"{MarkdownEscapes.Of(it.Text[..^1])}\!",
 
-        // A backtick directly before code would count as part of its opening run, even if it is escaped.
-        Words it when next is Code && it.Text.EndsWith('`') => $"{MarkdownEscapes.Of(it.Text[..^1])}&#96;",
-        Code it when next is Code => Written(new Words(it.Text), next),
-        Words it => MarkdownEscapes.Of(it.Text),
-        Code it => Ticked(it.Text),
-        Link it =>
-            it.Words is [Words { Text: var text }] && (text == it.Address || IsMailbox(text, it.Address)) ? $"<{text}>"
-            : $"[{Written(it.Words)}]({Address(it.Address)})",
-        Marked it => Marked(it),
-        _ => "\\\n",
-    };
+            // A backtick directly before code would count as part of its opening run, even if it is escaped.
+            Words it when next is Code && it.Text.EndsWith('`') => $"{MarkdownEscapes.Of(it.Text[..^1])}&#96;",
+            Code it when next is Code => Written(new Words(it.Text), next),
+            Words it => MarkdownEscapes.Of(it.Text),
+            Code it => Ticked(it.Text),
+            Link it => it.Words is [Words { Text: var text }] && (text == it.Address || IsMailbox(text, it.Address))
+                ? $"<{text}>"
+                : $"[{Written(it.Words)}]({Address(it.Address)})",
+            Marked it => Marked(it),
+            _ => "\\\n",
+        };
 
     private static bool IsMailbox(string text, string address) =>
-        address == $"mailto:{text}" && Ascii.IsValid(text) && EmailAddressFinder.In(text).SequenceEqual([(0, text.Length)]);
+        address == $"mailto:{text}"
+        && Ascii.IsValid(text)
+        && EmailAddressFinder.In(text).SequenceEqual([(0, text.Length)]);
 
     private static string Marked(Marked marked)
     {
@@ -75,36 +87,55 @@ internal static partial class MarkdownInlines
     private static string Ticked(string text)
     {
         var fence = new string('`', LongestRunOfTicks(text) + 1);
-        var room = text.StartsWith('`') || text.EndsWith('`') || (text.StartsWith(' ') && text.EndsWith(' ') && text.Trim(' ').Length > 0) ? " " : "";
+        var room =
+            text.StartsWith('`')
+            || text.EndsWith('`')
+            || (text.StartsWith(' ') && text.EndsWith(' ') && text.Trim(' ').Length > 0)
+                ? " "
+                : "";
         return $"{fence}{room}{text}{room}{fence}";
     }
 
     private static string Address(string address)
     {
-        var safe = address.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("&", "&amp;", StringComparison.Ordinal);
+        var safe = address
+            .Replace(@"\", @"\\", StringComparison.Ordinal)
+            .Replace("&", "&amp;", StringComparison.Ordinal);
         return safe.AsSpan().ContainsAny("() ") ? $"<{safe}>" : safe;
     }
 
-    private static ImmutableArray<Inline> WithoutBreaks(ImmutableArray<Inline> words) => [.. words.Select(it => it switch
-    {
-        LineBreak => new Words(" "),
-        Marked marked => marked with { Words = WithoutBreaks(marked.Words) },
-        Link link => link with { Words = WithoutBreaks(link.Words) },
-        _ => it,
-    })];
+    private static ImmutableArray<Inline> WithoutBreaks(ImmutableArray<Inline> words) =>
+        [
+            .. words.Select(it =>
+                it switch
+                {
+                    LineBreak => new Words(" "),
+                    Marked marked => marked with { Words = WithoutBreaks(marked.Words) },
+                    Link link => link with { Words = WithoutBreaks(link.Words) },
+                    _ => it,
+                }
+            ),
+        ];
 
     /// <summary>A pipe ends a table cell even within code, where it cannot be escaped. Such code becomes plain text.</summary>
-    private static ImmutableArray<Inline> WithoutPipesInCode(ImmutableArray<Inline> words) => [.. words.Select(it => it switch
-    {
-        Code { Text: var text } when text.Contains('|', StringComparison.Ordinal) => new Words(text),
-        Marked marked => marked with { Words = WithoutPipesInCode(marked.Words) },
-        Link link => link with { Words = WithoutPipesInCode(link.Words) },
-        _ => it,
-    })];
+    private static ImmutableArray<Inline> WithoutPipesInCode(ImmutableArray<Inline> words) =>
+        [
+            .. words.Select(it =>
+                it switch
+                {
+                    Code { Text: var text } when text.Contains('|', StringComparison.Ordinal) => new Words(text),
+                    Marked marked => marked with { Words = WithoutPipesInCode(marked.Words) },
+                    Link link => link with { Words = WithoutPipesInCode(link.Words) },
+                    _ => it,
+                }
+            ),
+        ];
 
     /// <summary>Characters that would start a heading, a list item or a quotation, or turn the line before into a heading.</summary>
-    [GeneratedRegex(@"^(?<before>\s*)(?<mark>#{1,6}(?=\s|$)|[-+](?=\s|$)|-[- \t]*$|=+[ \t]*$|>)|^(?<before>\s*[0-9]{1,9})(?<mark>[.)])(?=\s|$)",
-        RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^(?<before>\s*)(?<mark>#{1,6}(?=\s|$)|[-+](?=\s|$)|-[- \t]*$|=+[ \t]*$|>)|^(?<before>\s*[0-9]{1,9})(?<mark>[.)])(?=\s|$)",
+        RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Beginning();
 
     [GeneratedRegex("`+")]

@@ -26,10 +26,11 @@ internal static class PlainInlines
         return [.. unmarked];
     }
 
-    private static IEnumerable<Inline> Parts(Inline inline) => inline switch
-    {
-        Marked marked => marked.Words.SelectMany(Parts),
-        Link link => [link with { Words = Of(link.Words) }],
-        _ => [inline],
-    };
+    private static IEnumerable<Inline> Parts(Inline inline) =>
+        inline switch
+        {
+            Marked marked => marked.Words.SelectMany(Parts),
+            Link link => [link with { Words = Of(link.Words) }],
+            _ => [inline],
+        };
 }

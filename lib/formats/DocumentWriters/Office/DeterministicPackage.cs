@@ -14,8 +14,12 @@ internal static class DeterministicPackage
     {
         package.Position = 0;
         using ZipArchive archive = new(package, ZipArchiveMode.Read);
-        return StoredZip.Of(archive.Entries.OrderBy(it => it.FullName != Types).ThenBy(it => it.FullName, StringComparer.Ordinal)
-            .Select(it => (it.FullName, Content(it))));
+        return StoredZip.Of(
+            archive
+                .Entries.OrderBy(it => it.FullName != Types)
+                .ThenBy(it => it.FullName, StringComparer.Ordinal)
+                .Select(it => (it.FullName, Content(it)))
+        );
     }
 
     private static byte[] Content(ZipArchiveEntry entry)

@@ -36,23 +36,32 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
         }
     }
 
-    private IEnumerable<OpenXmlElement> Of(Block block, BlockLayout layout) => block switch
-    {
-        Heading it => [Headed(it, layout)],
-        Passages.Paragraph it => [new Paragraph([ParagraphFormatter.Properties(layout, null), .. _words.Of(it.Words)])],
-        Quote it => Of(it.Blocks, layout.InQuote()),
-        Listing it => Items(it, layout),
-        CodeBlock it => [new Paragraph([ParagraphFormatter.Properties(layout, "CodeBlock"), .. Lines(it.Text)])],
-        Grid it => new OfficeTable(_words).Of(it, layout),
-        _ => [new Paragraph(ParagraphFormatter.Properties(layout, "Rule"))],
-    };
+    private IEnumerable<OpenXmlElement> Of(Block block, BlockLayout layout) =>
+        block switch
+        {
+            Heading it => [Headed(it, layout)],
+            Passages.Paragraph it =>
+            [
+                new Paragraph([ParagraphFormatter.Properties(layout, null), .. _words.Of(it.Words)]),
+            ],
+            Quote it => Of(it.Blocks, layout.InQuote()),
+            Listing it => Items(it, layout),
+            CodeBlock it => [new Paragraph([ParagraphFormatter.Properties(layout, "CodeBlock"), .. Lines(it.Text)])],
+            Grid it => new OfficeTable(_words).Of(it, layout),
+            _ => [new Paragraph(ParagraphFormatter.Properties(layout, "Rule"))],
+        };
 
     private Paragraph Headed(Heading heading, BlockLayout layout)
     {
         var number = (++_bookmarks).ToString(CultureInfo.InvariantCulture);
-        return new(
-        [
-            ParagraphFormatter.Properties(layout with { Number = null }, string.Create(CultureInfo.InvariantCulture, $"Heading{heading.Level - 1}")),
+        return new([
+            ParagraphFormatter.Properties(
+                layout with
+                {
+                    Number = null,
+                },
+                string.Create(CultureInfo.InvariantCulture, $"Heading{heading.Level - 1}")
+            ),
             new BookmarkStart { Id = number, Name = OfficeContents.BookmarkOf(heading) },
             .. _words.Of(heading.Words),
             new BookmarkEnd { Id = number },
@@ -71,7 +80,12 @@ internal sealed class OfficeBlocks(OfficeLists lists, OfficeLinks links)
         return list.Items.SelectMany(it => Of(it, inside));
     }
 
-    private static IEnumerable<OpenXmlElement> Lines(string text) => text.Split('\n').SelectMany((line, index) => index == 0
-        ? new OpenXmlElement[] { OfficeParagraphs.Run(line.Replace('\t', ' ')) }
-        : [new Run(new Break()), OfficeParagraphs.Run(line.Replace('\t', ' '))]);
+    private static IEnumerable<OpenXmlElement> Lines(string text) =>
+        text.Split('\n')
+            .SelectMany(
+                (line, index) =>
+                    index == 0
+                        ? new OpenXmlElement[] { OfficeParagraphs.Run(line.Replace('\t', ' ')) }
+                        : [new Run(new Break()), OfficeParagraphs.Run(line.Replace('\t', ' '))]
+            );
 }

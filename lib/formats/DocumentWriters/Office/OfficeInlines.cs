@@ -13,16 +13,24 @@ internal sealed class OfficeInlines(OfficeLinks links)
 
     public IEnumerable<OpenXmlElement> Of(ImmutableArray<Inline> words) => words.SelectMany(it => Of(it, []));
 
-    private IEnumerable<OpenXmlElement> Of(Inline inline, ImmutableHashSet<Mark> marks, string? style = null) => inline switch
-    {
-        Words it => [Run(OfficeParagraphs.TextOf(it.Text.Replace('\n', ' ').Replace('\t', ' ')), marks, style)],
-        Code it => [Run(OfficeParagraphs.TextOf(it.Text.Replace('\t', ' ')), marks, "Code")],
-        LineBreak => [Run(new Break(), marks, style)],
-        Marked it => it.Words.SelectMany(word => Of(word, marks.Add(it.Mark), style)),
-        Link { Address.Length: > LongestAddress } it => it.Words.SelectMany(word => Of(word, marks, style)),
-        Link it => [new Hyperlink(it.Words.SelectMany(word => Of(word, marks, "Hyperlink"))) { Id = links.NameOf(it.Address), History = true }],
-        _ => [],
-    };
+    private IEnumerable<OpenXmlElement> Of(Inline inline, ImmutableHashSet<Mark> marks, string? style = null) =>
+        inline switch
+        {
+            Words it => [Run(OfficeParagraphs.TextOf(it.Text.Replace('\n', ' ').Replace('\t', ' ')), marks, style)],
+            Code it => [Run(OfficeParagraphs.TextOf(it.Text.Replace('\t', ' ')), marks, "Code")],
+            LineBreak => [Run(new Break(), marks, style)],
+            Marked it => it.Words.SelectMany(word => Of(word, marks.Add(it.Mark), style)),
+            Link { Address.Length: > LongestAddress } it => it.Words.SelectMany(word => Of(word, marks, style)),
+            Link it =>
+            [
+                new Hyperlink(it.Words.SelectMany(word => Of(word, marks, "Hyperlink")))
+                {
+                    Id = links.NameOf(it.Address),
+                    History = true,
+                },
+            ],
+            _ => [],
+        };
 
     private static Run Run(OpenXmlElement what, ImmutableHashSet<Mark> marks, string? style) =>
         style is null && marks.IsEmpty ? new Run(what) : new Run(Properties(marks, style), what);
@@ -38,8 +46,9 @@ internal sealed class OfficeInlines(OfficeLinks links)
             marks.Contains(Mark.Deleted) ? new Strike() : null,
             marks.Contains(Mark.Highlighted) ? new Highlight { Val = HighlightColorValues.Yellow } : null,
             marks.Contains(Mark.Inserted) ? new Underline { Val = UnderlineValues.Single } : null,
-            marks.Contains(Mark.Subscript) ? new VerticalTextAlignment { Val = VerticalPositionValues.Subscript } :
-                marks.Contains(Mark.Superscript) ? new VerticalTextAlignment { Val = VerticalPositionValues.Superscript } : null,
+            marks.Contains(Mark.Subscript) ? new VerticalTextAlignment { Val = VerticalPositionValues.Subscript }
+            : marks.Contains(Mark.Superscript) ? new VerticalTextAlignment { Val = VerticalPositionValues.Superscript }
+            : null,
         ];
         return new RunProperties(properties.OfType<OpenXmlElement>());
     }

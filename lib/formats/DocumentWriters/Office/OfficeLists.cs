@@ -25,35 +25,50 @@ internal sealed class OfficeLists
         new(new AbstractNumId { Val = Numbers }) { NumberID = OfficeStyles.NumberList },
     ];
 
-    public Numbering Definitions => new(
-    [
-        Kind(Bullets, level => Level(level, NumberFormatValues.Bullet, level % 2 == 0 ? "•" : "–", "ListBullet")),
-        Kind(Numbers, level => Level(level, NumberFormatValues.Decimal, $"%{Text(level + 1)}.", "ListNumber")),
-        .. _instances,
-    ]);
+    public Numbering Definitions =>
+        new([
+            Kind(Bullets, level => Level(level, NumberFormatValues.Bullet, level % 2 == 0 ? "•" : "–", "ListBullet")),
+            Kind(Numbers, level => Level(level, NumberFormatValues.Decimal, $"%{Text(level + 1)}.", "ListNumber")),
+            .. _instances,
+        ]);
 
     /// <summary>Adds a list and returns its number.</summary>
     public int Add(bool ordered, int start, int level)
     {
         var number = _instances.Count + 1;
-        _instances.Add(new NumberingInstance(
-            new AbstractNumId { Val = ordered ? Numbers : Bullets },
-            new LevelOverride(new StartOverrideNumberingValue { Val = ordered ? start : 1 }) { LevelIndex = level }) { NumberID = number });
+        _instances.Add(
+            new NumberingInstance(
+                new AbstractNumId { Val = ordered ? Numbers : Bullets },
+                new LevelOverride(new StartOverrideNumberingValue { Val = ordered ? start : 1 }) { LevelIndex = level }
+            )
+            {
+                NumberID = number,
+            }
+        );
         return number;
     }
 
     private static AbstractNum Kind(int kind, Func<int, Level> level) =>
-        new([new MultiLevelType { Val = MultiLevelValues.HybridMultilevel }, .. Enumerable.Range(0, Deepest + 1).Select(level)]) { AbstractNumberId = kind };
+        new([
+            new MultiLevelType { Val = MultiLevelValues.HybridMultilevel },
+            .. Enumerable.Range(0, Deepest + 1).Select(level),
+        ])
+        {
+            AbstractNumberId = kind,
+        };
 
-    private static Level Level(int level, NumberFormatValues format, string text, string style) => new(
-    [
-        new StartNumberingValue { Val = 1 },
-        new NumberingFormat { Val = format },
-        .. level == 0 ? new OpenXmlElement[] { new ParagraphStyleIdInLevel { Val = style } } : [],
-        new LevelText { Val = text },
-        new LevelJustification { Val = LevelJustificationValues.Left },
-        new PreviousParagraphProperties(new Indentation { Left = Text(Step * (level + 1)), Hanging = Text(Step) }),
-    ]) { LevelIndex = level };
+    private static Level Level(int level, NumberFormatValues format, string text, string style) =>
+        new([
+            new StartNumberingValue { Val = 1 },
+            new NumberingFormat { Val = format },
+            .. level == 0 ? new OpenXmlElement[] { new ParagraphStyleIdInLevel { Val = style } } : [],
+            new LevelText { Val = text },
+            new LevelJustification { Val = LevelJustificationValues.Left },
+            new PreviousParagraphProperties(new Indentation { Left = Text(Step * (level + 1)), Hanging = Text(Step) }),
+        ])
+        {
+            LevelIndex = level,
+        };
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -23,8 +23,7 @@ internal sealed class OfficeTable(OfficeInlines words)
         var widths = Widths(grid.Caption is not null, columns, TextWidth - layout.Right);
         return
         [
-            new Table(
-            [
+            new Table([
                 Properties(grid.Caption, grid.HasHeader, layout.Right, widths.Sum()),
                 new TableGrid(widths.Select(it => new GridColumn { Width = Text(it) })),
                 .. grid.Rows.Select((row, index) => Row(Fitted(row), widths, grid.HasHeader && index == 0)),
@@ -35,30 +34,61 @@ internal sealed class OfficeTable(OfficeInlines words)
 
     /// <summary>In tables of verdicts, names and positions are wider than the date, which just fits on one line.</summary>
     private static ImmutableArray<int> Widths(bool named, int columns, int all) =>
-        named && columns == 3 ? [all * 40 / 100, all * 32 / 100, all * 28 / 100] : [.. Enumerable.Repeat(all / columns, columns)];
+        named && columns == 3
+            ? [all * 40 / 100, all * 32 / 100, all * 28 / 100]
+            : [.. Enumerable.Repeat(all / columns, columns)];
 
-    private static ImmutableArray<ImmutableArray<Inline>> Fitted(ImmutableArray<ImmutableArray<Inline>> row) => row.Length <= MostColumns
-        ? row
-        : [.. row.Take(MostColumns - 1), [.. row.Skip(MostColumns - 1).SelectMany(it => it.Add(new Words(" ")))]];
+    private static ImmutableArray<ImmutableArray<Inline>> Fitted(ImmutableArray<ImmutableArray<Inline>> row) =>
+        row.Length <= MostColumns
+            ? row
+            : [.. row.Take(MostColumns - 1), [.. row.Skip(MostColumns - 1).SelectMany(it => it.Add(new Words(" ")))]];
 
-    private static TableProperties Properties(string? caption, bool hasHeader, int right, int width) => new(new OpenXmlElement?[]
-    {
-        new TableStyle { Val = "ResponseTable" },
-        new TableWidth { Width = Text(width), Type = TableWidthUnitValues.Dxa },
-        right > 0 ? new TableIndentation { Width = right, Type = TableWidthUnitValues.Dxa } : null,
-        new TableLayout { Type = TableLayoutValues.Fixed },
-        new TableLook { Val = hasHeader ? "0020" : "0000", FirstRow = hasHeader, LastRow = false, FirstColumn = caption is not null,
-            LastColumn = false, NoHorizontalBand = true, NoVerticalBand = true },
-        caption is null ? null : new TableCaption { Val = caption },
-    }.OfType<OpenXmlElement>());
+    private static TableProperties Properties(string? caption, bool hasHeader, int right, int width) =>
+        new(
+            new OpenXmlElement?[]
+            {
+                new TableStyle { Val = "ResponseTable" },
+                new TableWidth { Width = Text(width), Type = TableWidthUnitValues.Dxa },
+                right > 0
+                    ? new TableIndentation { Width = right, Type = TableWidthUnitValues.Dxa }
+                    : null,
+                new TableLayout { Type = TableLayoutValues.Fixed },
+                new TableLook
+                {
+                    Val = hasHeader ? "0020" : "0000",
+                    FirstRow = hasHeader,
+                    LastRow = false,
+                    FirstColumn = caption is not null,
+                    LastColumn = false,
+                    NoHorizontalBand = true,
+                    NoVerticalBand = true,
+                },
+                caption is null
+                    ? null
+                    : new TableCaption { Val = caption },
+            }.OfType<OpenXmlElement>()
+        );
 
-    private TableRow Row(ImmutableArray<ImmutableArray<Inline>> cells, ImmutableArray<int> widths, bool header) => new(
-    [
-        header ? new TableRowProperties(new CantSplit(), new TableHeader()) : new TableRowProperties(new CantSplit()),
-        .. cells.Select((cell, column) => new TableCell(
-            new TableCellProperties(new TableCellWidth { Width = Text(widths[column]), Type = TableWidthUnitValues.Dxa }),
-            new Paragraph([new ParagraphProperties(new ParagraphStyleId { Val = header ? "TableHeading" : "TableText" }), .. words.Of(cell)]))),
-    ]);
+    private TableRow Row(ImmutableArray<ImmutableArray<Inline>> cells, ImmutableArray<int> widths, bool header) =>
+        new([
+            header
+                ? new TableRowProperties(new CantSplit(), new TableHeader())
+                : new TableRowProperties(new CantSplit()),
+            .. cells.Select(
+                (cell, column) =>
+                    new TableCell(
+                        new TableCellProperties(
+                            new TableCellWidth { Width = Text(widths[column]), Type = TableWidthUnitValues.Dxa }
+                        ),
+                        new Paragraph([
+                            new ParagraphProperties(
+                                new ParagraphStyleId { Val = header ? "TableHeading" : "TableText" }
+                            ),
+                            .. words.Of(cell),
+                        ])
+                    )
+            ),
+        ]);
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -14,7 +14,10 @@ internal static class ParagraphFormatter
             new ParagraphStyleId { Val = style ?? StyleOf(layout) },
             layout.Number is { } number
                 ? new NumberingProperties(
-                new NumberingLevelReference { Val = Math.Min(layout.Depth - 1, OfficeLists.Deepest) }, new NumberingId { Val = number }) : null,
+                    new NumberingLevelReference { Val = Math.Min(layout.Depth - 1, OfficeLists.Deepest) },
+                    new NumberingId { Val = number }
+                )
+                : null,
             layout.Quoted is { } quotation && style != "Rule" ? new ParagraphBorders(Bar(layout, quotation)) : null,
             layout.Right > 0 ? Indented(layout) : null,
             layout.Tight && style is null ? new ContextualSpacing() : null,
@@ -34,20 +37,23 @@ internal static class ParagraphFormatter
     }
 
     /// <summary>The bar beside a quotation. It stays in line for indented content, up to the format's maximum of 31 points.</summary>
-    private static LeftBorder Bar(BlockLayout layout, int quotation) => new()
-    {
-        Val = BorderValues.Single,
-        Size = 18,
-        Color = "52606D",
-        Space = (uint)Math.Min(31, 10 + ((layout.Right - (layout.Number is null ? 0 : OfficeLists.Step) - quotation) / 20)),
-    };
+    private static LeftBorder Bar(BlockLayout layout, int quotation) =>
+        new()
+        {
+            Val = BorderValues.Single,
+            Size = 18,
+            Color = "52606D",
+            Space = (uint)
+                Math.Min(31, 10 + ((layout.Right - (layout.Number is null ? 0 : OfficeLists.Step) - quotation) / 20)),
+        };
 
-    private static string StyleOf(BlockLayout layout) => layout switch
-    {
-        { Number: not null, Ordered: true } => "ListNumber",
-        { Number: not null } => "ListBullet",
-        { Quoted: not null } => "Quote",
-        { Depth: > 0 } => "ListContinue",
-        _ => "BodyText",
-    };
+    private static string StyleOf(BlockLayout layout) =>
+        layout switch
+        {
+            { Number: not null, Ordered: true } => "ListNumber",
+            { Number: not null } => "ListBullet",
+            { Quoted: not null } => "Quote",
+            { Depth: > 0 } => "ListContinue",
+            _ => "BodyText",
+        };
 }

@@ -13,16 +13,21 @@ internal static class StoredZip
     /// <summary>1 January 1980, the earliest date in a ZIP file.</summary>
     private const ushort FirstDay = 0x0021;
 
-    private static readonly uint[] table = [.. Enumerable.Range(0, 256).Select(start =>
-    {
-        var value = (uint)start;
-        for (var bit = 0; bit < 8; bit++)
-        {
-            value = (value & 1) == 1 ? 0xEDB88320u ^ (value >> 1) : value >> 1;
-        }
+    private static readonly uint[] table =
+    [
+        .. Enumerable
+            .Range(0, 256)
+            .Select(start =>
+            {
+                var value = (uint)start;
+                for (var bit = 0; bit < 8; bit++)
+                {
+                    value = (value & 1) == 1 ? 0xEDB88320u ^ (value >> 1) : value >> 1;
+                }
 
-        return value;
-    })];
+                return value;
+            }),
+    ];
 
     public static byte[] Of(IEnumerable<(string Name, byte[] Content)> entries)
     {

@@ -53,7 +53,12 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
     private void Write(Listing list)
     {
         var name = list.Ordered ? "ol" : "ul";
-        page.Open(name, list is { Ordered: true, Start: not 1 } ? [("start", list.Start.ToString(CultureInfo.InvariantCulture))] : none);
+        page.Open(
+            name,
+            list is { Ordered: true, Start: not 1 }
+                ? [("start", list.Start.ToString(CultureInfo.InvariantCulture))]
+                : none
+        );
         page.Text("\n");
         foreach (var item in list.Items)
         {
@@ -110,7 +115,11 @@ internal sealed class HtmlBlocks(SanitizedHtmlWriter page)
             page.Open("tbody", none);
             foreach (var row in grid.Body)
             {
-                Row(row.Select((it, column) => grid.Caption is not null && column == 0 ? ("th", "row", it) : ("td", "", it)));
+                Row(
+                    row.Select(
+                        (it, column) => grid.Caption is not null && column == 0 ? ("th", "row", it) : ("td", "", it)
+                    )
+                );
             }
 
             page.Close("tbody");

@@ -44,14 +44,15 @@ internal sealed class HtmlInlines(SanitizedHtmlWriter page)
         page.Close(name);
     }
 
-    private static string NameOf(Mark mark) => mark switch
-    {
-        Mark.Emphasis => "em",
-        Mark.Strong => "strong",
-        Mark.Deleted => "del",
-        Mark.Inserted => "ins",
-        Mark.Highlighted => "mark",
-        Mark.Subscript => "sub",
-        _ => "sup",
-    };
+    private static string NameOf(Mark mark) =>
+        mark switch
+        {
+            Mark.Emphasis => "em",
+            Mark.Strong => "strong",
+            Mark.Deleted => "del",
+            Mark.Inserted => "ins",
+            Mark.Highlighted => "mark",
+            Mark.Subscript => "sub",
+            _ => "sup",
+        };
 }

@@ -13,7 +13,8 @@ internal sealed record Heading(int Level, string Anchor, ImmutableArray<Inline> 
 internal sealed record Quote(ImmutableArray<Block> Blocks) : Block;
 
 /// <summary>A list. A loose one has space between its paragraphs.</summary>
-internal sealed record Listing(bool Ordered, int Start, bool Loose, ImmutableArray<ImmutableArray<Block>> Items) : Block;
+internal sealed record Listing(bool Ordered, int Start, bool Loose, ImmutableArray<ImmutableArray<Block>> Items)
+    : Block;
 
 internal sealed record CodeBlock(string Text) : Block;
 

@@ -9,10 +9,13 @@ internal static class ContentsList
     public static Listing? Of(ImmutableArray<Heading> headings, Func<Heading, ImmutableArray<Inline>> entry)
     {
         var items = ImmutableArray.CreateBuilder<ImmutableArray<Block>>();
-        for (var i = 0; i < headings.Length;)
+        for (var i = 0; i < headings.Length; )
         {
             var below = headings.Skip(i + 1).TakeWhile(it => it.Level > headings[i].Level).ToImmutableArray();
-            items.Add([new Paragraph(entry(headings[i])), .. Of(below, entry) is { } list ? [list] : ImmutableArray<Block>.Empty]);
+            items.Add([
+                new Paragraph(entry(headings[i])),
+                .. Of(below, entry) is { } list ? [list] : ImmutableArray<Block>.Empty,
+            ]);
             i += 1 + below.Length;
         }
 

@@ -57,33 +57,62 @@ internal sealed class Passage(int above, string anchor)
     }
 
     private static bool IsBlock(IElement element) =>
-        element.LocalName is "p" or "blockquote" or "ul" or "ol" or "pre" or "table" or "hr" or "h1" or "h2" or "h3" or "h4" or "h5" or "h6" or "dl" or "dt"
-            or "dd";
+        element.LocalName
+            is "p"
+                or "blockquote"
+                or "ul"
+                or "ol"
+                or "pre"
+                or "table"
+                or "hr"
+                or "h1"
+                or "h2"
+                or "h3"
+                or "h4"
+                or "h5"
+                or "h6"
+                or "dl"
+                or "dt"
+                or "dd";
 
-    private IEnumerable<Block> Block(IElement element) => element.LocalName switch
-    {
-        "p" => Line.Of(element.ChildNodes) is { Length: > 0 } words ? [new Paragraph(words)] : [],
-        "blockquote" => Blocks(element.ChildNodes) is { Length: > 0 } blocks ? [new Quote(blocks)] : [],
-        "ul" => List(element, 1),
-        "ol" => List(element, int.TryParse(element.GetAttribute("start"), out var start) ? start : 1),
-        "pre" => [new CodeBlock(element.TextContent.TrimEnd('\n'))],
-        "table" => Table(element),
-        "hr" => [new Rule()],
-        ['h', var level] => Heading(element, level - '0'),
-        _ => Blocks(element.ChildNodes),
-    };
+    private IEnumerable<Block> Block(IElement element) =>
+        element.LocalName switch
+        {
+            "p" => Line.Of(element.ChildNodes) is { Length: > 0 } words ? [new Paragraph(words)] : [],
+            "blockquote" => Blocks(element.ChildNodes) is { Length: > 0 } blocks ? [new Quote(blocks)] : [],
+            "ul" => List(element, 1),
+            "ol" => List(element, int.TryParse(element.GetAttribute("start"), out var start) ? start : 1),
+            "pre" => [new CodeBlock(element.TextContent.TrimEnd('\n'))],
+            "table" => Table(element),
+            "hr" => [new Rule()],
+            ['h', var level] => Heading(element, level - '0'),
+            _ => Blocks(element.ChildNodes),
+        };
 
     private IEnumerable<Block> List(IElement list, int start)
     {
         var items = list.Children.Where(it => it.LocalName == "li").ToArray();
-        return items.Length == 0 ? [] : [new Listing(list.LocalName == "ol", start, items.Any(IsLoose), [.. items.Select(it => Blocks(it.ChildNodes))])];
+        return items.Length == 0
+            ? []
+            :
+            [
+                new Listing(
+                    list.LocalName == "ol",
+                    start,
+                    items.Any(IsLoose),
+                    [.. items.Select(it => Blocks(it.ChildNodes))]
+                ),
+            ];
     }
 
     private static bool IsLoose(IElement item) => item.Children.Any(it => it.LocalName == "p");
 
     private static IEnumerable<Block> Table(IElement table)
     {
-        var rows = table.QuerySelectorAll("tr").Select(row => row.Children.Select(it => Line.Of(it.ChildNodes)).ToImmutableArray()).Where(it => it.Length > 0)
+        var rows = table
+            .QuerySelectorAll("tr")
+            .Select(row => row.Children.Select(it => Line.Of(it.ChildNodes)).ToImmutableArray())
+            .Where(it => it.Length > 0)
             .ToArray();
         if (rows.Length == 0)
         {
@@ -95,8 +124,10 @@ internal sealed class Passage(int above, string anchor)
         return [new Grid(Caption: null, [.. rows.Select(row => Filled(row, columns))]) { HasHeader = hasHeader }];
     }
 
-    private static ImmutableArray<ImmutableArray<Inline>> Filled(ImmutableArray<ImmutableArray<Inline>> row, int columns) =>
-        [.. row, .. Enumerable.Repeat(ImmutableArray<Inline>.Empty, columns - row.Length)];
+    private static ImmutableArray<ImmutableArray<Inline>> Filled(
+        ImmutableArray<ImmutableArray<Inline>> row,
+        int columns
+    ) => [.. row, .. Enumerable.Repeat(ImmutableArray<Inline>.Empty, columns - row.Length)];
 
     /// <summary>Adjusts the heading's level so that it lies below the heading above the text, without skipping a level.</summary>
     private IEnumerable<Block> Heading(IElement element, int level)
@@ -113,6 +144,10 @@ internal sealed class Passage(int above, string anchor)
 
         _levels.Push(level);
         _headings++;
-        yield return new Heading(Math.Min(above + _levels.Count, Deepest), $"{anchor}-{_headings}", Line.Of(element.ChildNodes));
+        yield return new Heading(
+            Math.Min(above + _levels.Count, Deepest),
+            $"{anchor}-{_headings}",
+            Line.Of(element.ChildNodes)
+        );
     }
 }

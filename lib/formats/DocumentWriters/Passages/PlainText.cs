@@ -41,17 +41,20 @@ internal static class PlainText
 
     public static string Of(ImmutableArray<Inline> words) => string.Concat(words.Select(Of));
 
-    private static string Of(Inline inline) => inline switch
-    {
-        Words it => it.Text.Replace('\n', ' '),
-        Code it => it.Text,
-        Marked it => Of(it.Words),
-        Link it => Of(it.Words),
-        _ => " ",
-    };
+    private static string Of(Inline inline) =>
+        inline switch
+        {
+            Words it => it.Text.Replace('\n', ' '),
+            Code it => it.Text,
+            Marked it => Of(it.Words),
+            Link it => Of(it.Words),
+            _ => " ",
+        };
 
     /// <summary>True if XML 1.0 allows the character. Unpaired surrogates arrive as U+FFFD, which is allowed.</summary>
-    private static bool IsWritable(Rune rune) => rune.Value is '\t' or '\n' or (>= 0x20 and not (>= 0x7F and <= 0x9F) and not (0xFFFE or 0xFFFF));
+    private static bool IsWritable(Rune rune) =>
+        rune.Value is '\t' or '\n' or (>= 0x20 and not (>= 0x7F and <= 0x9F) and not (0xFFFE or 0xFFFF));
 
-    private static bool TurnsDirection(Rune rune) => rune.Value is (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069) or 0x200E or 0x200F;
+    private static bool TurnsDirection(Rune rune) =>
+        rune.Value is (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069) or 0x200E or 0x200F;
 }

@@ -21,7 +21,8 @@ internal static partial class Boilerplate
     /// <summary>Removes FetchRSS's footer: a text in brackets, in any language, with a link to FetchRSS.</summary>
     public static void RemoveFooter(INode body)
     {
-        var footer = body.Descendants<IElement>().LastOrDefault(it => it.LocalName == "a" && IsOfFetchRss(it.GetAttribute("href")));
+        var footer = body.Descendants<IElement>()
+            .LastOrDefault(it => it.LocalName == "a" && IsOfFetchRss(it.GetAttribute("href")));
         if (footer is null)
         {
             return;
@@ -29,7 +30,12 @@ internal static partial class Boilerplate
 
         var after = TextAfter(footer, body).Trim();
         var before = footer.PreviousSibling as IText;
-        if (!AfterLink().IsMatch(after) || before is null || before.Data.LastIndexOf('(') is not (>= 0 and var open) || before.Data.IndexOf(')', open) >= 0)
+        if (
+            !AfterLink().IsMatch(after)
+            || before is null
+            || before.Data.LastIndexOf('(') is not (>= 0 and var open)
+            || before.Data.IndexOf(')', open) >= 0
+        )
         {
             return;
         }
@@ -48,15 +54,26 @@ internal static partial class Boilerplate
     /// <param name="item">The URL of the whole text. Links to other URLs were written by people and stay.</param>
     public static void RemoveEnd(INode body, string? item)
     {
-        for (var i = 0; i < MostEnds && body.Descendants<IText>().LastOrDefault(it => !string.IsNullOrWhiteSpace(it.Data)) is { } last; i++)
+        for (
+            var i = 0;
+            i < MostEnds
+                && body.Descendants<IText>().LastOrDefault(it => !string.IsNullOrWhiteSpace(it.Data)) is { } last;
+            i++
+        )
         {
             var link = last.Ancestors<IElement>().FirstOrDefault(it => it.LocalName == "a");
             if (FirstOn(last, item) is { } whole)
             {
                 whole.Remove();
             }
-            else if (link is not null && IsOf(link, item)
-                && (WithTitle().IsMatch(link.TextContent) || (Shortly().IsMatch(link.TextContent) && BeginsSentence(link, body))))
+            else if (
+                link is not null
+                && IsOf(link, item)
+                && (
+                    WithTitle().IsMatch(link.TextContent)
+                    || (Shortly().IsMatch(link.TextContent) && BeginsSentence(link, body))
+                )
+            )
             {
                 link.Remove();
             }
@@ -75,9 +92,11 @@ internal static partial class Boilerplate
     public static bool IsPlaceholder(string plain) => plain.Length < LongestPlaceholder && Placeholder().IsMatch(plain);
 
     private static bool IsOfFetchRss(string? href) =>
-        Uri.TryCreate(href, UriKind.Absolute, out var uri) && (uri.Host == "fetchrss.com" || uri.Host.EndsWith(".fetchrss.com", StringComparison.Ordinal));
+        Uri.TryCreate(href, UriKind.Absolute, out var uri)
+        && (uri.Host == "fetchrss.com" || uri.Host.EndsWith(".fetchrss.com", StringComparison.Ordinal));
 
-    private static string TextAfter(INode node, INode body) => string.Concat(Following(node, body).OfType<IText>().Select(it => it.Data));
+    private static string TextAfter(INode node, INode body) =>
+        string.Concat(Following(node, body).OfType<IText>().Select(it => it.Data));
 
     /// <summary>All nodes after a node and outside of it.</summary>
     private static IEnumerable<INode> Following(INode node, INode body)
@@ -99,7 +118,11 @@ internal static partial class Boilerplate
     private static IElement? FirstOn(IText last, string? item)
     {
         var paragraph = last.Ancestors<IElement>().FirstOrDefault(it => it.LocalName is "p" or "div");
-        return paragraph is not null && FirstAppeared().IsMatch(paragraph.TextContent) && paragraph.QuerySelectorAll("a").Any(it => IsOf(it, item)) ? paragraph
+        return
+            paragraph is not null
+            && FirstAppeared().IsMatch(paragraph.TextContent)
+            && paragraph.QuerySelectorAll("a").Any(it => IsOf(it, item))
+            ? paragraph
             : null;
     }
 
@@ -113,18 +136,28 @@ internal static partial class Boilerplate
             return from + alone.Index;
         }
 
-        return Shortly().Match(end) is { Success: true } words
-            && (EndsSentence().IsMatch(end[..words.Index]) || (words.Index == 0 && from == 0 && BeginsSentence(last, body))) ? from + words.Index : null;
+        return
+            Shortly().Match(end) is { Success: true } words
+            && (
+                EndsSentence().IsMatch(end[..words.Index])
+                || (words.Index == 0 && from == 0 && BeginsSentence(last, body))
+            )
+            ? from + words.Index
+            : null;
     }
 
     /// <summary>True for a link to the item itself, or without a valid target.</summary>
     private static bool IsOf(IElement link, string? item) =>
-        item is not null && Links.Target(link.GetAttribute("href"), new(item)) is var target
-            && (target is null || SamePage(target) == SamePage(Links.Clean(item)));
+        item is not null
+        && Links.Target(link.GetAttribute("href"), new(item)) is var target
+        && (target is null || SamePage(target) == SamePage(Links.Clean(item)));
 
     private static string? SamePage(string? address) =>
-        address?.Split('#')[0].TrimEnd('/').Replace("://www.", "://", StringComparison.OrdinalIgnoreCase).Replace(
-        "http://", "https://", StringComparison.OrdinalIgnoreCase);
+        address
+            ?.Split('#')[0]
+            .TrimEnd('/')
+            .Replace("://www.", "://", StringComparison.OrdinalIgnoreCase)
+            .Replace("http://", "https://", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>True at the beginning of a line or sentence. Within a sentence, the same words were written by a person.</summary>
     private static bool BeginsSentence(INode node, INode body)
@@ -133,8 +166,26 @@ internal static partial class Boilerplate
         {
             for (var before = it.PreviousSibling; before is not null; before = before.PreviousSibling)
             {
-                if (before is IElement { LocalName: "br" or "p" or "div" or "ul" or "ol" or "table" or "blockquote" or "h1" or "h2" or "h3" or "h4" or "h5"
-                    or "h6" or "hr" or "figure" })
+                if (
+                    before is IElement
+                    {
+                        LocalName: "br"
+                            or "p"
+                            or "div"
+                            or "ul"
+                            or "ol"
+                            or "table"
+                            or "blockquote"
+                            or "h1"
+                            or "h2"
+                            or "h3"
+                            or "h4"
+                            or "h5"
+                            or "h6"
+                            or "hr"
+                            or "figure"
+                    }
+                )
                 {
                     return true;
                 }
@@ -159,30 +210,46 @@ internal static partial class Boilerplate
     private static partial Regex AfterLink();
 
     /// <summary>Phrases that only programs write.</summary>
-    [GeneratedRegex("""
-        (?:^|(?<=\s))(?:\(\s*(?:Feed|RSS)\s+generated\s+with\s+FetchRSS\s*\)\.?|The\s+post\s[^\n]{1,300}\sappeared\s+first\s+on\s[^\n]{1,200})\s*$
-        | \s*\[(?:…|\.\.\.)\]\s*$
-        """, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace, 1000)]
+    [GeneratedRegex(
+        """
+            (?:^|(?<=\s))(?:\(\s*(?:Feed|RSS)\s+generated\s+with\s+FetchRSS\s*\)\.?|The\s+post\s[^\n]{1,300}\sappeared\s+first\s+on\s[^\n]{1,200})\s*$
+            | \s*\[(?:…|\.\.\.)\]\s*$
+            """,
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace,
+        1000
+    )]
     private static partial Regex Alone();
 
     /// <summary>Phrases that lead to the whole text, but can also end a person's sentence.</summary>
     [GeneratedRegex(
-        @"(?:^|(?<=\s))(?:Les\s+mer|Les\s+meir|Read\s+more|See\s+more|Se\s+mer|Sjå\s+meir|Continue\s+reading|Fortsett\s+å\s+lese|Hald\s+fram\s+å\s+lese)\s*(?:…|\.\.\.|»|>>|→)?\s*$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, 1000)]
+        @"(?:^|(?<=\s))(?:Les\s+mer|Les\s+meir|Read\s+more|See\s+more|Se\s+mer|Sjå\s+meir|Continue\s+reading|Fortsett\s+å\s+lese|Hald\s+fram\s+å\s+lese)\s*(?:…|\.\.\.|»|>>|→)?\s*$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
+        1000
+    )]
     private static partial Regex Shortly();
 
     /// <summary>The text of a link that may contain the item's title.</summary>
-    [GeneratedRegex(@"^\s*(?:Continue\s+reading|Fortsett\s+å\s+lese|Hald\s+fram\s+å\s+lese)\b[^\n]{0,300}$",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex(
+        @"^\s*(?:Continue\s+reading|Fortsett\s+å\s+lese|Hald\s+fram\s+å\s+lese)\b[^\n]{0,300}$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
+        1000
+    )]
     private static partial Regex WithTitle();
 
     [GeneratedRegex(
-        @"^\s*(?:The\s+post|Innlegget)\s.{1,400}\s(?:appeared\s+first\s+on|dukket\s+først\s+opp\s+på|ble\s+først\s+publisert\s+på|dukka\s+først\s+opp\s+på)\s.{1,200}$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline, 1000)]
+        @"^\s*(?:The\s+post|Innlegget)\s.{1,400}\s(?:appeared\s+first\s+on|dukket\s+først\s+opp\s+på|ble\s+først\s+publisert\s+på|dukka\s+først\s+opp\s+på)\s.{1,200}$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline,
+        1000
+    )]
     private static partial Regex FirstAppeared();
 
     [GeneratedRegex(@"(?:^|[.!?…:;»""”)\]\uD800-\uDFFF]|\.\.\.)\s*$")]
     private static partial Regex EndsSentence();
 
     [GeneratedRegex(
-        "it's\\s+usually\\s+because\\s+the\\s+owner\\s+only\\s+shared\\s+it\\s+with\\s+a\\s+small\\s+group|^(?:This\\s+content\\s+isn't\\s+available|Dette\\s+innholdet\\s+er\\s+ikke\\s+tilgjengelig|Dette\\s+innhaldet\\s+er\\s+ikkje\\s+tilgjengeleg)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, 1000)]
+        "it's\\s+usually\\s+because\\s+the\\s+owner\\s+only\\s+shared\\s+it\\s+with\\s+a\\s+small\\s+group|^(?:This\\s+content\\s+isn't\\s+available|Dette\\s+innholdet\\s+er\\s+ikke\\s+tilgjengelig|Dette\\s+innhaldet\\s+er\\s+ikkje\\s+tilgjengeleg)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant,
+        1000
+    )]
     private static partial Regex Placeholder();
 }

@@ -15,9 +15,17 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <param name="Pictures">The URLs of its pictures. The text contains none.</param>
 /// <param name="Digest">A digest of the original item, which changes with any part of it.</param>
 internal sealed record CleanItem(
-    string? Id, string Title, string Body, string Plain, string? Link, DateTimeOffset? Published, string? Language, ImmutableArray<string> Authors,
+    string? Id,
+    string Title,
+    string Body,
+    string Plain,
+    string? Link,
+    DateTimeOffset? Published,
+    string? Language,
+    ImmutableArray<string> Authors,
     ImmutableArray<string> Pictures,
-    string Digest = "")
+    string Digest = ""
+)
 {
     /// <summary>Its sound and films, as in podcasts.</summary>
     public ImmutableArray<MediaLink> Media { get; init; } = [];

@@ -13,7 +13,12 @@ namespace NetworkBackend.Sources.Cleaning;
 /// <param name="Plain">The text for comparisons.</param>
 /// <param name="Pictures">The URLs of its pictures.</param>
 /// <param name="Descriptions">The alternative texts of its pictures, which are in neither of the other texts.</param>
-internal sealed record CleanText(string Markdown, string Plain, ImmutableArray<string> Pictures, ImmutableArray<TextBlock> Descriptions)
+internal sealed record CleanText(
+    string Markdown,
+    string Plain,
+    ImmutableArray<string> Pictures,
+    ImmutableArray<TextBlock> Descriptions
+)
 {
     private static readonly CleanText nothing = new("", "", [], []);
 
@@ -51,14 +56,19 @@ internal sealed record CleanText(string Markdown, string Plain, ImmutableArray<s
         markdown.Write(body);
         var blocks = markdown.Blocks;
         var text = string.Join("\n\n", blocks.Select(it => it.Markdown));
-        var clean = text.Length <= LongestBody
-            ? new(text, string.Join('\n', blocks.Select(it => it.Plain)), markdown.Pictures, markdown.Descriptions) { IsCut = html.Length > Longest }
-            : Cut(blocks, markdown);
+        var clean =
+            text.Length <= LongestBody
+                ? new(text, string.Join('\n', blocks.Select(it => it.Plain)), markdown.Pictures, markdown.Descriptions)
+                {
+                    IsCut = html.Length > Longest,
+                }
+                : Cut(blocks, markdown);
         return clean with { Players = players };
     }
 
     /// <summary>True if another text is part of this one.</summary>
-    public bool Has(CleanText other) => Fingerprint.Normal(Plain).Contains(Fingerprint.Normal(other.Plain), StringComparison.Ordinal);
+    public bool Has(CleanText other) =>
+        Fingerprint.Normal(Plain).Contains(Fingerprint.Normal(other.Plain), StringComparison.Ordinal);
 
     /// <summary>The text with the alternative texts of its pictures, except those that repeat the title or the text.</summary>
     public string WithDescriptions(string title)
@@ -68,7 +78,10 @@ internal sealed record CleanText(string Markdown, string Plain, ImmutableArray<s
         foreach (var it in Descriptions)
         {
             var normal = Fingerprint.Normal(it.Plain);
-            if (!said.Contains(normal, StringComparison.Ordinal) && all.Sum(text => text.Length + 2) + it.Markdown.Length <= LongestBody)
+            if (
+                !said.Contains(normal, StringComparison.Ordinal)
+                && all.Sum(text => text.Length + 2) + it.Markdown.Length <= LongestBody
+            )
             {
                 all.Add(it.Markdown);
             }
@@ -105,7 +118,14 @@ internal sealed record CleanText(string Markdown, string Plain, ImmutableArray<s
             kept++;
         }
 
-        return new($"{string.Join("\n\n", blocks.Take(kept).Select(it => it.Markdown))}\n\n…", string.Join('\n', blocks.Take(kept).Select(it => it.Plain)),
-            markdown.Pictures, markdown.Descriptions) { IsCut = true };
+        return new(
+            $"{string.Join("\n\n", blocks.Take(kept).Select(it => it.Markdown))}\n\n…",
+            string.Join('\n', blocks.Take(kept).Select(it => it.Plain)),
+            markdown.Pictures,
+            markdown.Descriptions
+        )
+        {
+            IsCut = true,
+        };
     }
 }

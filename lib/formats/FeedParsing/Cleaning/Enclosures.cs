@@ -17,17 +17,23 @@ internal static partial class Enclosures
 
     /// <summary>The sound and films that play within a text. Other frames are advertisements and trackers as often as not.</summary>
     public static ImmutableArray<FeedMedia> PlayersIn(INode body, Uri? at) =>
-    [
-        .. from player in ((IParentNode)body).QuerySelectorAll("audio, video, iframe").Take(MostPlayers)
-           where !player.GetInclusiveAncestors().OfType<IElement>().Any(HtmlStyle.IsHidden)
-           let source = player.GetAttribute("data-src") ?? player.GetAttribute("src") ?? player.QuerySelector("source")?.GetAttribute("src")
-           let address = !string.IsNullOrWhiteSpace(source) && Uri.TryCreate(at, source, out var whole) ? whole : null
-           where address is not null && Links.IsOnTheWeb(address)
-           where player.LocalName != "iframe" || PlayerHost().IsMatch(address.Host)
-           select new FeedMedia(
-               YouTubePlayer().Replace(address.AbsoluteUri, "https://www.youtube.com/watch?v=$1"),
-               Type: null, Length: null, IsImage: false, Title: null),
-    ];
+        [
+            .. from player in ((IParentNode)body).QuerySelectorAll("audio, video, iframe").Take(MostPlayers)
+            where !player.GetInclusiveAncestors().OfType<IElement>().Any(HtmlStyle.IsHidden)
+            let source = player.GetAttribute("data-src")
+                ?? player.GetAttribute("src")
+                ?? player.QuerySelector("source")?.GetAttribute("src")
+            let address = !string.IsNullOrWhiteSpace(source) && Uri.TryCreate(at, source, out var whole) ? whole : null
+            where address is not null && Links.IsOnTheWeb(address)
+            where player.LocalName != "iframe" || PlayerHost().IsMatch(address.Host)
+            select new FeedMedia(
+                YouTubePlayer().Replace(address.AbsoluteUri, "https://www.youtube.com/watch?v=$1"),
+                Type: null,
+                Length: null,
+                IsImage: false,
+                Title: null
+            ),
+        ];
 
     /// <summary>Adds a link below a text for each file that it does not link to yet, as far as there is room.</summary>
     public static string AppendLinks(string markdown, IEnumerable<FeedMedia> files)
@@ -35,7 +41,10 @@ internal static partial class Enclosures
         // YouTube's feeds name a player that no browser has any more.
         foreach (var file in files.Where(it => !IsPicture(it) && it.Type != "application/x-shockwave-flash"))
         {
-            if (Links.Clean(file.Address) is not { } address || markdown.Contains($"<{address}>", StringComparison.Ordinal))
+            if (
+                Links.Clean(file.Address) is not { } address
+                || markdown.Contains($"<{address}>", StringComparison.Ordinal)
+            )
             {
                 continue;
             }
@@ -53,7 +62,9 @@ internal static partial class Enclosures
 
     private static string NameOf(string address)
     {
-        var name = Uri.TryCreate(address, UriKind.Absolute, out var whole) ? Uri.UnescapeDataString(whole.Segments[^1]) : "";
+        var name = Uri.TryCreate(address, UriKind.Absolute, out var whole)
+            ? Uri.UnescapeDataString(whole.Segments[^1])
+            : "";
         return Path.HasExtension(name) && !name.Any(char.IsControl) ? name : address;
     }
 

@@ -21,14 +21,22 @@ internal static partial class FeedCleaner
         // Atom requires only the time of the last change
         feed = feed with { Items = [.. feed.Items.Select(it => it with { Published = it.Published ?? it.Updated })] };
         var shared = HasSharedDates(feed);
-        var cleaned = feed.Items.Select(it => Clean(shared ? it with { Published = null } : it, centre, language)).ToImmutableArray();
-        return new([.. cleaned.Select(it => it.Item).OfType<CleanItem>()], [.. cleaned.Select(it => it.Dropped).OfType<Dropped>()], shared);
+        var cleaned = feed
+            .Items.Select(it => Clean(shared ? it with { Published = null } : it, centre, language))
+            .ToImmutableArray();
+        return new(
+            [.. cleaned.Select(it => it.Item).OfType<CleanItem>()],
+            [.. cleaned.Select(it => it.Dropped).OfType<Dropped>()],
+            shared
+        );
     }
 
     private static bool HasSharedDates(ParsedFeed feed)
     {
         DateTimeOffset[] dates = [.. feed.Items.Select(it => it.Published?.Instant).OfType<DateTimeOffset>()];
-        return dates.Length > 1 && dates.Distinct().Count() == 1 && (dates.Length >= TooManyAtOnce || dates[0] == feed.Written);
+        return dates.Length > 1
+            && dates.Distinct().Count() == 1
+            && (dates.Length >= TooManyAtOnce || dates[0] == feed.Written);
     }
 
     private static (CleanItem? Item, Dropped? Dropped) Clean(FeedItem item, string centre, string language)
@@ -46,7 +54,10 @@ internal static partial class FeedCleaner
             };
         }
 
-        var pictures = text.Pictures.Concat(item.Media.Where(Enclosures.IsPicture).Select(it => it.Address)).Distinct().ToImmutableArray();
+        var pictures = text
+            .Pictures.Concat(item.Media.Where(Enclosures.IsPicture).Select(it => it.Address))
+            .Distinct()
+            .ToImmutableArray();
         var link = Links.Clean(item.Address);
         if (Boilerplate.IsPlaceholder(text.Plain))
         {
@@ -55,40 +66,66 @@ internal static partial class FeedCleaner
 
         var said = text.IsEmpty ? string.Join('\n', text.Descriptions.Select(it => it.Plain)) : text.Plain;
         var title = Titles.Of(item.Title, said, HasMadeTitle(item))
-            ?? (pictures.IsEmpty ? null : Titles.OfPictures(centre, item.Published?.Instant, item.Language ?? language));
+            ?? (
+                pictures.IsEmpty ? null : Titles.OfPictures(centre, item.Published?.Instant, item.Language ?? language)
+            );
         var media = Media(item);
         var files = item.Media.Concat(text.Players).ExceptBy(media.Select(it => it.Url), it => it.Address);
         return title is null
             ? (null, new(link, DropCodes.Empty))
-            : (new(
-                Id: item.Id,
-                Title: title,
-                Body: Enclosures.AppendLinks(text.WithDescriptions(title), files),
-                Plain: text.Plain,
-                Link: link,
-                Published: item.Published?.Instant,
-                Language: item.Language,
-                Authors: item.Authors,
-                Pictures: pictures,
-                Digest: ReadItems.DigestOf(item)) { Media = media }, null);
+            : (
+                new(
+                    Id: item.Id,
+                    Title: title,
+                    Body: Enclosures.AppendLinks(text.WithDescriptions(title), files),
+                    Plain: text.Plain,
+                    Link: link,
+                    Published: item.Published?.Instant,
+                    Language: item.Language,
+                    Authors: item.Authors,
+                    Pictures: pictures,
+                    Digest: ReadItems.DigestOf(item)
+                )
+                {
+                    Media = media,
+                },
+                null
+            );
     }
 
     /// <summary>The sound and films of a podcast, at most as many as an update can have.</summary>
     private static ImmutableArray<MediaLink> Media(FeedItem item) =>
-    [
-        .. (from it in item.Media
-            let kind = it.Type?.Split('/')[0].ToLowerInvariant()
-            where kind is "audio" or "video" && it.Address.Length <= MediaLink.LongestUrl && it.Type!.Length <= MediaLink.LongestType
-            select new MediaLink(
-                kind == "audio" ? MediaKind.Sound : MediaKind.Film, it.Address, it.Seconds, null, it.Type, it.Length is > 0 ? it.Length : null))
-            .Take(MediaLink.Most),
-    ];
+        [
+            .. (
+                from it in item.Media
+                let kind = it.Type?.Split('/')[0].ToLowerInvariant()
+                where
+                    kind is "audio" or "video"
+                    && it.Address.Length <= MediaLink.LongestUrl
+                    && it.Type!.Length <= MediaLink.LongestType
+                select new MediaLink(
+                    kind == "audio" ? MediaKind.Sound : MediaKind.Film,
+                    it.Address,
+                    it.Seconds,
+                    null,
+                    it.Type,
+                    it.Length is > 0 ? it.Length : null
+                )
+            ).Take(MediaLink.Most),
+        ];
 
     /// <summary>True if a program generated the title: posts in social media have none. Elsewhere people write titles.</summary>
     private static bool HasMadeTitle(FeedItem item) =>
-        new[] { item.Address, item.Id }.Any(it => Uri.TryCreate(it, UriKind.Absolute, out var uri) && PostsWithoutTitles().IsMatch(uri.Host))
-        || new[] { item.Content, item.Summary }.Any(it => it?.Contains("fetchrss", StringComparison.OrdinalIgnoreCase) == true);
+        new[] { item.Address, item.Id }.Any(it =>
+            Uri.TryCreate(it, UriKind.Absolute, out var uri) && PostsWithoutTitles().IsMatch(uri.Host)
+        )
+        || new[] { item.Content, item.Summary }.Any(it =>
+            it?.Contains("fetchrss", StringComparison.OrdinalIgnoreCase) == true
+        );
 
-    [GeneratedRegex(@"(?:^|\.)(?:facebook\.com|fb\.(?:com|me|watch)|instagram\.com|threads\.(?:net|com)|fetchrss\.[a-z]+)$", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(
+        @"(?:^|\.)(?:facebook\.com|fb\.(?:com|me|watch)|instagram\.com|threads\.(?:net|com)|fetchrss\.[a-z]+)$",
+        RegexOptions.IgnoreCase
+    )]
     private static partial Regex PostsWithoutTitles();
 }

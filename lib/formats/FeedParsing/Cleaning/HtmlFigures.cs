@@ -43,7 +43,8 @@ internal static class HtmlFigures
     /// <summary>The words that readers see; empty if the HTML is too deep to tell.</summary>
     public static string VisibleText(string html) => Nesting.IsDeep(html) ? "" : TextOf(Parse(html)) ?? "";
 
-    private static IElement Parse(string html) => new HtmlParser().ParseDocument($"<body>{html}").QuerySelector("body")!;
+    private static IElement Parse(string html) =>
+        new HtmlParser().ParseDocument($"<body>{html}").QuerySelector("body")!;
 
     private static IEnumerable<(HtmlFigure Figure, IElement? Caption)> Find(IElement body, Uri? at)
     {

@@ -20,7 +20,11 @@ internal static partial class Titles
     public static string? Of(string? given, string text, bool isMade)
     {
         var title = Line(given);
-        var isSaying = title.Length > 0 && !IsNone().IsMatch(title) && !(isMade && SaysNothing().IsMatch(title)) && !IsStem(title, text, isMade);
+        var isSaying =
+            title.Length > 0
+            && !IsNone().IsMatch(title)
+            && !(isMade && SaysNothing().IsMatch(title))
+            && !IsStem(title, text, isMade);
         return isSaying && title.Length <= LongestGiven ? title
             : text.Length > 0 ? Sentence(text, Longest)
             : isSaying ? Cut(title, LongestGiven)
@@ -45,17 +49,29 @@ internal static partial class Titles
     /// <summary>True if the title is only the truncated beginning of the text. People do not cut words in the middle.</summary>
     private static bool IsStem(string title, string text, bool isMade)
     {
-        var stem = Line(title.EndsWith('…') ? title[..^1] : title.EndsWith("...", StringComparison.Ordinal) ? title[..^3] : title.Length > Longest ? title
-            : null);
+        var stem = Line(
+            title.EndsWith('…') ? title[..^1]
+            : title.EndsWith("...", StringComparison.Ordinal) ? title[..^3]
+            : title.Length > Longest ? title
+            : null
+        );
         var beginning = Line(text.Length > 2 * LongestGiven ? text[..(2 * LongestGiven)] : text);
-        return stem.Length > 0 && beginning.StartsWith(stem, StringComparison.OrdinalIgnoreCase)
-            && (isMade || (beginning.Length > stem.Length && char.IsLetter(stem[^1]) && char.IsLetter(beginning[stem.Length])));
+        return stem.Length > 0
+            && beginning.StartsWith(stem, StringComparison.OrdinalIgnoreCase)
+            && (
+                isMade
+                || (beginning.Length > stem.Length && char.IsLetter(stem[^1]) && char.IsLetter(beginning[stem.Length]))
+            );
     }
 
     /// <summary>The first sentence, shortened if necessary.</summary>
     private static string Sentence(string text, int longest)
     {
-        var first = Line(text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).FirstOrDefault(HasWords) ?? text);
+        var first = Line(
+            text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+                .FirstOrDefault(HasWords)
+                ?? text
+        );
         foreach (Match end in SentenceEnd().Matches(first))
         {
             var sentence = first[..(end.Index + end.Length)];
@@ -90,33 +106,42 @@ internal static partial class Titles
 
     private static string Line(string? text) => White().Replace(text ?? "", " ").Trim();
 
-    [GeneratedRegex("""
-        ^(?:
-          (?:(?:Photos?|Videos?|Reels?|Cover\s+photos?)\ from\ [^:]+|.+'s\ (?:post|photos?|videos?|reel|cover\ photo|profile\ picture|status))
-        | An?\ (?:post|photo|video|reel|link)\ (?:from|by)\ .+
-        | .+\ (?:was|is)\ live\.?
-        | .+\ (?:added|posted|uploaded)\ (?:an?|\d+)\ (?:new\ )?(?:photos?|videos?|reels?)\.?.*
-        | .+\ updated\ (?:their|his|her|its)\ (?:cover\ photo|profile\ picture|status)\.?
-        | .+\ shared\ (?:an?|their|\d+)\ (?:post|link|photo|video|event|reel|memory|memories)\.?
-        | Timeline\ photos|Mobile\ uploads
-        | (?:Bilder|Bilde|Bilete|Foto|Video|Videoer)\ (?:fra|frå)\ .+\ sitt\ innlegg\.?
-        | (?:Et|Eit)\ (?:innlegg|bilde|bilete)\ (?:fra|frå|av)\ .+|En\ video\ (?:fra|frå|av)\ .+
-        | .+\ (?:la\ (?:til|ut)|publiserte|lastet\ opp|lasta\ opp)\ (?:et|eit|ett|en|ein|\d+)\ (?:nytt\ |nye?\ )?(?:bilder?|bilete|foto|videoer|video)\.?.*
-        | .+\ (?:sendte|sende|er|var)\ (?:direkte|live)\.?
-        | .+\ (?:oppdaterte|har\ oppdatert)\ (?:forsidebildet|forsidebiletet|profilbildet|profilbiletet)(?:\ sitt)?\.?
-        | .+\ (?:delte|har\ delt)\ (?:et|eit|en|ein|sitt)\ (?:innlegg|bilde|bilete|lenke|lenkje|video|arrangement|minne)\.?
-        )$
-        """, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace, 1000)]
+    [GeneratedRegex(
+        """
+            ^(?:
+              (?:(?:Photos?|Videos?|Reels?|Cover\s+photos?)\ from\ [^:]+|.+'s\ (?:post|photos?|videos?|reel|cover\ photo|profile\ picture|status))
+            | An?\ (?:post|photo|video|reel|link)\ (?:from|by)\ .+
+            | .+\ (?:was|is)\ live\.?
+            | .+\ (?:added|posted|uploaded)\ (?:an?|\d+)\ (?:new\ )?(?:photos?|videos?|reels?)\.?.*
+            | .+\ updated\ (?:their|his|her|its)\ (?:cover\ photo|profile\ picture|status)\.?
+            | .+\ shared\ (?:an?|their|\d+)\ (?:post|link|photo|video|event|reel|memory|memories)\.?
+            | Timeline\ photos|Mobile\ uploads
+            | (?:Bilder|Bilde|Bilete|Foto|Video|Videoer)\ (?:fra|frå)\ .+\ sitt\ innlegg\.?
+            | (?:Et|Eit)\ (?:innlegg|bilde|bilete)\ (?:fra|frå|av)\ .+|En\ video\ (?:fra|frå|av)\ .+
+            | .+\ (?:la\ (?:til|ut)|publiserte|lastet\ opp|lasta\ opp)\ (?:et|eit|ett|en|ein|\d+)\ (?:nytt\ |nye?\ )?(?:bilder?|bilete|foto|videoer|video)\.?.*
+            | .+\ (?:sendte|sende|er|var)\ (?:direkte|live)\.?
+            | .+\ (?:oppdaterte|har\ oppdatert)\ (?:forsidebildet|forsidebiletet|profilbildet|profilbiletet)(?:\ sitt)?\.?
+            | .+\ (?:delte|har\ delt)\ (?:et|eit|en|ein|sitt)\ (?:innlegg|bilde|bilete|lenke|lenkje|video|arrangement|minne)\.?
+            )$
+            """,
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace,
+        1000
+    )]
     private static partial Regex SaysNothing();
 
-    [GeneratedRegex(@"^\(?(?:No title|Untitled|Uten tittel|Utan tittel)\)?$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^\(?(?:No title|Untitled|Uten tittel|Utan tittel)\)?$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex IsNone();
 
     [GeneratedRegex(@"[.!?…]+[""»”)]*(?=\s+[^\s\p{Ll}]|\s*$)", RegexOptions.CultureInvariant)]
     private static partial Regex SentenceEnd();
 
     [GeneratedRegex(
-        @"(?:\b(?:kl|nr|ca|dr|st|ev|evt|bl\.a|f\.eks|t\.d|m\.m|mfl|m\.fl|osv|pga|tlf|jf|adm|dir|mr|mrs|ms|prof|red|forts|inkl|ekskl|jan|feb|mar|apr|jun|jul|aug|sept?|okt|nov|des)\.|(?<!\d)\d{1,2}\.|\b\p{L}\.)$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+        @"(?:\b(?:kl|nr|ca|dr|st|ev|evt|bl\.a|f\.eks|t\.d|m\.m|mfl|m\.fl|osv|pga|tlf|jf|adm|dir|mr|mrs|ms|prof|red|forts|inkl|ekskl|jan|feb|mar|apr|jun|jul|aug|sept?|okt|nov|des)\.|(?<!\d)\d{1,2}\.|\b\p{L}\.)$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Abbreviation();
 
     [GeneratedRegex(@"\s+")]

@@ -28,7 +28,9 @@ internal static class Addresses
 
     /// <summary>The base URL of an element, from its own reference or the outer one.</summary>
     public static Uri Base(string? reference, Uri outer) =>
-        !string.IsNullOrWhiteSpace(reference) && Uri.TryCreate(outer, reference.Trim(), out var at) && IsOnTheWeb(at) ? at : outer;
+        !string.IsNullOrWhiteSpace(reference) && Uri.TryCreate(outer, reference.Trim(), out var at) && IsOnTheWeb(at)
+            ? at
+            : outer;
 
     /// <summary>
     /// The base URL of relative links in an item's text. A feed can lie on another server than the site that it is about, for example at FeedBurner. Relative
@@ -42,7 +44,9 @@ internal static class Addresses
     {
         var site = home is null ? feed : new Uri(home);
         var page = item is null ? site : new Uri(item);
-        return at != feed || site.Host == feed.Host || page.Host == feed.Host ? at : page.Host == site.Host ? page : site;
+        return at != feed || site.Host == feed.Host || page.Host == feed.Host ? at
+            : page.Host == site.Host ? page
+            : site;
     }
 
     public static bool IsOnTheWeb(Uri address) => Links.IsOnTheWeb(address);

@@ -50,7 +50,14 @@ internal sealed record FeedDate(DateTimeOffset Instant, bool IsDay);
 /// <param name="IsImage">True if the feed describes it as an image.</param>
 /// <param name="Title">Plain text.</param>
 /// <param name="Seconds">The length of sound or film.</param>
-internal sealed record FeedMedia(string Address, string? Type, long? Length, bool IsImage, string? Title, int? Seconds = null);
+internal sealed record FeedMedia(
+    string Address,
+    string? Type,
+    long? Length,
+    bool IsImage,
+    string? Title,
+    int? Seconds = null
+);
 
 /// <summary>The feed that an item was copied from.</summary>
 internal sealed record FeedOrigin(string? Id, string? Title, string? Address);

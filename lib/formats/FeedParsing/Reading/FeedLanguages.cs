@@ -4,16 +4,17 @@ namespace NetworkBackend.Sources.Reading;
 internal static class FeedLanguages
 {
     /// <summary>The primary subtag in lower case, with Bokmål for unspecified Norwegian; null if it is missing.</summary>
-    public static string? Of(string? tag) => tag?.Trim().ToLowerInvariant().Split('-', '_')[0] switch
-    {
-        null or "" => null,
-        "no" or "nob" or "nor" => "nb",
-        "nno" => "nn",
-        "sme" => "se",
-        "eng" => "en",
-        { Length: 2 or 3 } it when it.All(char.IsAsciiLetter) => it,
-        _ => null,
-    };
+    public static string? Of(string? tag) =>
+        tag?.Trim().ToLowerInvariant().Split('-', '_')[0] switch
+        {
+            null or "" => null,
+            "no" or "nob" or "nor" => "nb",
+            "nno" => "nn",
+            "sme" => "se",
+            "eng" => "en",
+            { Length: 2 or 3 } it when it.All(char.IsAsciiLetter) => it,
+            _ => null,
+        };
 
     /// <summary>True for Norway's languages, whose writers use Norwegian local time.</summary>
     public static bool IsOfNorway(string? language) => language is "nb" or "nn" or "se";

@@ -19,7 +19,13 @@ internal static class FeedReader
     /// <param name="address">The URL of the feed.</param>
     /// <param name="now">The current time. Later dates are ignored.</param>
     /// <param name="language">The configured language of the source.</param>
-    public static ParsedFeed Read(ReadOnlyMemory<byte> content, string? contentType, Uri address, DateTimeOffset now, string? language = null)
+    public static ParsedFeed Read(
+        ReadOnlyMemory<byte> content,
+        string? contentType,
+        Uri address,
+        DateTimeOffset now,
+        string? language = null
+    )
     {
         FlawList flaws = new();
         var text = FeedText.Of(content.Span, contentType, flaws).TrimStart('\uFEFF');
@@ -76,7 +82,9 @@ internal static class FeedReader
 
     /// <summary>The top-level elements, and those of an element that wraps the feed.</summary>
     private static IEnumerable<Element> Candidates(Element root) =>
-        root.Children.Concat(root.Children.SelectMany(it => it.Children).Where(it => it.Name is "rss" or "rdf" or "feed"));
+        root.Children.Concat(
+            root.Children.SelectMany(it => it.Children).Where(it => it.Name is "rss" or "rdf" or "feed")
+        );
 
     private static ParsedFeed Begun(string text, Reading reading, ParsedFeed document)
     {

@@ -12,7 +12,12 @@ internal sealed class FlawList
     private readonly Dictionary<string, Flaw> _flaws = new(StringComparer.Ordinal);
 
     public void Add(string code, string detail) =>
-        _flaws[code] = _flaws.TryGetValue(code, out var known) ? known with { Count = known.Count + 1 } : new(code, detail, 1);
+        _flaws[code] = _flaws.TryGetValue(code, out var known)
+            ? known with
+            {
+                Count = known.Count + 1,
+            }
+            : new(code, detail, 1);
 
     public bool Has(string code) => _flaws.ContainsKey(code);
 

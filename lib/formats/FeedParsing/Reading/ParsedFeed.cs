@@ -63,7 +63,11 @@ internal sealed record ParsedFeed
 /// <param name="AtMostEvery">The shortest interval, from <c>ttl</c> or the syndication module.</param>
 /// <param name="SkipHours">Hours in UTC, 0 to 23, in which it does not change.</param>
 /// <param name="SkipDays">Days on which it does not change.</param>
-internal sealed record FeedRhythm(TimeSpan? AtMostEvery, ImmutableArray<int> SkipHours, ImmutableArray<DayOfWeek> SkipDays)
+internal sealed record FeedRhythm(
+    TimeSpan? AtMostEvery,
+    ImmutableArray<int> SkipHours,
+    ImmutableArray<DayOfWeek> SkipDays
+)
 {
     public static FeedRhythm None { get; } = new(null, [], []);
 }

@@ -24,7 +24,8 @@ internal static partial class Fingerprint
 
     /// <summary>The words in order: sequences of letters, and sequences of digits.</summary>
     public static IEnumerable<string> Words(string text) =>
-        Word().Matches(Address().Replace(text, " ").NormalizeLeniently(NormalizationForm.FormKC).ToLowerInvariant())
+        Word()
+            .Matches(Address().Replace(text, " ").NormalizeLeniently(NormalizationForm.FormKC).ToLowerInvariant())
             .Select(it => it.Value);
 
     [GeneratedRegex(@"(?:https?://|www\.)\S+", RegexOptions.IgnoreCase)]

@@ -16,12 +16,16 @@ internal static partial class ReadItems
 
     /// <summary>The digest of the original item. Picture URLs are left out, because many change with each request.</summary>
     public static string DigestOf(FeedItem item) =>
-        Digest.Of(string.Join('\u0001', item.Title, item.Address, item.Language, Stable(item.Content), Stable(item.Summary)), DigestLength);
+        Digest.Of(
+            string.Join('\u0001', item.Title, item.Address, item.Language, Stable(item.Content), Stable(item.Summary)),
+            DigestLength
+        );
 
     /// <summary>The stored digests of an item.</summary>
     /// <param name="item">The item.</param>
     /// <param name="language">The language of items that do not name theirs.</param>
-    public static string Of(CleanItem item, string language) => Digest.Of($"{item.Digest}\n{language}", DigestLength) + SaidBy(item);
+    public static string Of(CleanItem item, string language) =>
+        Digest.Of($"{item.Digest}\n{language}", DigestLength) + SaidBy(item);
 
     /// <summary>True if the item is the same as at the last poll.</summary>
     public static bool IsAsBefore(string? before, string now) =>
@@ -33,18 +37,29 @@ internal static partial class ReadItems
     /// </summary>
     /// <param name="before">The digests of the last poll.</param>
     /// <param name="items">The current items, by first key.</param>
-    public static ImmutableDictionary<string, string> Renamed(ImmutableDictionary<string, string> before, IReadOnlyDictionary<string, CleanItem> items)
+    public static ImmutableDictionary<string, string> Renamed(
+        ImmutableDictionary<string, string> before,
+        IReadOnlyDictionary<string, CleanItem> items
+    )
     {
         var areAllOthers = items.Count > 1 && !items.Keys.Any(before.ContainsKey);
-        var gone = before.Where(it => !items.ContainsKey(it.Key)).GroupBy(it => it.Value[DigestLength..]).Where(it => it.Count() == 1)
+        var gone = before
+            .Where(it => !items.ContainsKey(it.Key))
+            .GroupBy(it => it.Value[DigestLength..])
+            .Where(it => it.Count() == 1)
             .ToDictionary(it => it.Key, it => it.Single().Key);
-        return items.Where(it => !before.ContainsKey(it.Key) && (it.Value.Published is not null || areAllOthers))
-            .GroupBy(it => SaidBy(it.Value)).Where(it => it.Count() == 1 && gone.ContainsKey(it.Key))
+        return items
+            .Where(it => !before.ContainsKey(it.Key) && (it.Value.Published is not null || areAllOthers))
+            .GroupBy(it => SaidBy(it.Value))
+            .Where(it => it.Count() == 1 && gone.ContainsKey(it.Key))
             .ToImmutableDictionary(it => it.Single().Key, it => gone[it.Key]);
     }
 
     private static string SaidBy(CleanItem item) =>
-        Digest.Of($"{Fingerprint.Normal(item.Title)}\n{Fingerprint.Normal(item.Plain)}\n{item.Published:O}", DigestLength);
+        Digest.Of(
+            $"{Fingerprint.Normal(item.Title)}\n{Fingerprint.Normal(item.Plain)}\n{item.Published:O}",
+            DigestLength
+        );
 
     private static string? Stable(string? html) => html is null ? null : PictureUrls().Replace(html, "");
 

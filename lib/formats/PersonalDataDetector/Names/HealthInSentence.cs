@@ -18,12 +18,17 @@ internal sealed class HealthInSentence(Sentence sentence, string known, bool isN
         var (before, after) = (places.AsSpan().BinarySearch(name.First), places.AsSpan().BinarySearch(name.Last + 1));
         before = (before < 0 ? ~before : before) - 1;
         after = after < 0 ? ~after : after;
-        Word? left = before >= 0 ? words[places[before]] : null, right = after < places.Length ? words[places[after]] : null;
+        Word? left = before >= 0 ? words[places[before]] : null,
+            right = after < places.Length ? words[places[after]] : null;
         return left is null || right is null ? left ?? right
             : words[name.First].From - left.Value.To <= right.Value.From - words[name.Last].To ? left
             : right;
     }
 
     private static int[] Where(Sentence sentence, Func<Word, bool> holds, bool isNews) =>
-        [.. Enumerable.Range(0, sentence.Words.Count).Where(it => holds(sentence.Words[it]) && (!isNews || HealthTopics.IsOfAPerson(sentence, it)))];
+        [
+            .. Enumerable
+                .Range(0, sentence.Words.Count)
+                .Where(it => holds(sentence.Words[it]) && (!isNews || HealthTopics.IsOfAPerson(sentence, it))),
+        ];
 }

@@ -15,8 +15,18 @@ internal readonly record struct HealthStatement(PossibleFinding Statement, Immut
 /// </summary>
 internal static class HealthOfPersons
 {
-    private static readonly HashSet<string> pronouns =
-        new(StringComparer.OrdinalIgnoreCase) { "hun", "han", "ho", "hen", "hennes", "hans", "hennar", "vedkommende", "vedkomande" };
+    private static readonly HashSet<string> pronouns = new(StringComparer.OrdinalIgnoreCase)
+    {
+        "hun",
+        "han",
+        "ho",
+        "hen",
+        "hennes",
+        "hans",
+        "hennar",
+        "vedkommende",
+        "vedkomande",
+    };
 
     /// <summary>Statements that overlap are joined, for example two names with one illness.</summary>
     /// <param name="text">The text.</param>
@@ -28,10 +38,18 @@ internal static class HealthOfPersons
         {
             if (open is { } before && before.Statement.Overlaps(it))
             {
-                var known = before.Statement.Known == it.Known ? it.Known : HashOf($"{before.Statement.Known}{it.Known}");
+                var known =
+                    before.Statement.Known == it.Known ? it.Known : HashOf($"{before.Statement.Known}{it.Known}");
                 before.Names.Add(name);
-                open = (before.Statement with { From = Math.Min(before.Statement.From, it.From), To = Math.Max(before.Statement.To, it.To), Known = known },
-                    before.Names);
+                open = (
+                    before.Statement with
+                    {
+                        From = Math.Min(before.Statement.From, it.From),
+                        To = Math.Max(before.Statement.To, it.To),
+                        Known = known,
+                    },
+                    before.Names
+                );
                 continue;
             }
 
@@ -56,16 +74,29 @@ internal static class HealthOfPersons
         (Word Name, Sentence In)? named = null;
         foreach (var sentence in Sentences.In(text))
         {
-            if (named is { } before && pronouns.Contains(sentence.Words[0].Text) && sentence.Words.FirstOrDefault(HealthWords.IsOwn) is { Text: not null } own)
+            if (
+                named is { } before
+                && pronouns.Contains(sentence.Words[0].Text)
+                && sentence.Words.FirstOrDefault(HealthWords.IsOwn) is { Text: not null } own
+            )
             {
-                yield return Stated(text, before.Name, own, HashOf(text[before.In.Words[0].From..sentence.Words[^1].To]));
+                yield return Stated(
+                    text,
+                    before.Name,
+                    own,
+                    HashOf(text[before.In.Words[0].From..sentence.Words[^1].To])
+                );
             }
 
             Word? last = null;
             HealthInSentence? health = null;
             foreach (var it in PersonNames.In(text, sentence))
             {
-                Word name = new(sentence.Words[it.First].From, sentence.Words[it.Last].To, text[sentence.Words[it.First].From..sentence.Words[it.Last].To]);
+                Word name = new(
+                    sentence.Words[it.First].From,
+                    sentence.Words[it.Last].To,
+                    text[sentence.Words[it.First].From..sentence.Words[it.Last].To]
+                );
                 last = name;
                 health ??= new(sentence, HashOf(text[sentence.Words[0].From..sentence.Words[^1].To]), isNews);
                 if (health.Nearest(it) is { } nearest)
@@ -79,12 +110,25 @@ internal static class HealthOfPersons
         }
     }
 
-    private static (PossibleFinding Statement, PossibleFinding Name) Stated(string text, Word name, Word health, string known)
+    private static (PossibleFinding Statement, PossibleFinding Name) Stated(
+        string text,
+        Word name,
+        Word health,
+        string known
+    )
     {
-        var reason = $"“{text[name.From..name.To].ReplaceLineEndings(" ")}” looks like a person's name and stands beside “{health.Text}”, a word of health.";
+        var reason =
+            $"“{text[name.From..name.To].ReplaceLineEndings(" ")}” looks like a person's name and stands beside “{health.Text}”, a word of health.";
         return (
-            new(FindingKind.HealthOfAPerson, Math.Min(name.From, health.From), Math.Max(name.To, health.To), reason, known),
-            new(FindingKind.HealthOfAPerson, name.From, name.To, reason, $"{HashOf(name.Text)} {known}"));
+            new(
+                FindingKind.HealthOfAPerson,
+                Math.Min(name.From, health.From),
+                Math.Max(name.To, health.To),
+                reason,
+                known
+            ),
+            new(FindingKind.HealthOfAPerson, name.From, name.To, reason, $"{HashOf(name.Text)} {known}")
+        );
     }
 
     /// <summary>Ignores differences in white space and line breaks.</summary>

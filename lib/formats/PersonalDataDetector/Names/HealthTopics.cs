@@ -76,8 +76,13 @@ internal static class HealthTopics
     }
 
     /// <summary>True for a name with such a verb: “Kari fikk”, “Kari Nordmann, som har”. Others have something, too: “Vi har kurs”, “Tirsdag er det”.</summary>
-    private static bool SaysWhatSomebodyIs(IReadOnlyList<Word> words) => Enumerable.Range(1, Math.Max(0, words.Count - 1)).Any(
-        it => states.Contains(words[it].Text) && (IsName(words, it - 1) || (words[it - 1].Text == "som" && IsName(words, it - 2))));
+    private static bool SaysWhatSomebodyIs(IReadOnlyList<Word> words) =>
+        Enumerable
+            .Range(1, Math.Max(0, words.Count - 1))
+            .Any(it =>
+                states.Contains(words[it].Text)
+                && (IsName(words, it - 1) || (words[it - 1].Text == "som" && IsName(words, it - 2)))
+            );
 
     private static bool IsName(IReadOnlyList<Word> words, int at) =>
         at >= 0 && words[at].IsCapital && !words[at].IsAcronym && (at > 0 || NameWords.Given.Contains(words[at].Text));

@@ -20,8 +20,21 @@ internal static class HealthWords
 
     // Words that are also used in general statements.
     private static readonly SearchValues<string> topics = SearchValues.Create(
-        ["tvang", "behandl", "medisin", "psykisk", "psykiatri", "helsehjelp", "isoler", "isolasjon", "skjerm", "terapi", "vedtak"],
-        StringComparison.OrdinalIgnoreCase);
+        [
+            "tvang",
+            "behandl",
+            "medisin",
+            "psykisk",
+            "psykiatri",
+            "helsehjelp",
+            "isoler",
+            "isolasjon",
+            "skjerm",
+            "terapi",
+            "vedtak",
+        ],
+        StringComparison.OrdinalIgnoreCase
+    );
 
     // csharpier-ignore
     private static readonly HashSet<string> whole = new(StringComparer.OrdinalIgnoreCase)
@@ -31,13 +44,19 @@ internal static class HealthWords
     };
 
     /// <summary>True if the word describes somebody's own health.</summary>
-    public static bool IsOwn(Word word) => whole.Contains(word.Text) ? !IsAmbiguous(word) : word.Text.AsSpan().ContainsAny(own);
+    public static bool IsOwn(Word word) =>
+        whole.Contains(word.Text) ? !IsAmbiguous(word) : word.Text.AsSpan().ContainsAny(own);
 
     /// <summary>True if the word is related to health.</summary>
-    public static bool IsAny(Word word) => IsOwn(word) || word.Text.AsSpan().ContainsAny(topics)
-        || (word.Text.StartsWith("rus", StringComparison.OrdinalIgnoreCase)
-        && !word.Text.StartsWith("russ", StringComparison.OrdinalIgnoreCase));
+    public static bool IsAny(Word word) =>
+        IsOwn(word)
+        || word.Text.AsSpan().ContainsAny(topics)
+        || (
+            word.Text.StartsWith("rus", StringComparison.OrdinalIgnoreCase)
+            && !word.Text.StartsWith("russ", StringComparison.OrdinalIgnoreCase)
+        );
 
     /// <summary>Abbreviations are recognised in capitals only. “lei” also means sorry; “led” and “me” are other words as well.</summary>
-    private static bool IsAmbiguous(Word word) => word.Text is "me" or "Me" or "ms" or "lar" or "Lar" or "lei" or "led" or "Led" or "Lei";
+    private static bool IsAmbiguous(Word word) =>
+        word.Text is "me" or "Me" or "ms" or "lar" or "Lar" or "lei" or "led" or "Led" or "Lei";
 }

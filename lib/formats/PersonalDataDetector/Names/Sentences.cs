@@ -6,6 +6,7 @@ namespace NetworkBackend.Shared.PersonalData.Names;
 internal static class Sentences
 {
     private static readonly SearchValues<char> beginnings = SearchValues.Create("#-*|>•");
+
     // csharpier-ignore
     private static readonly HashSet<string> shortened =
         new(StringComparer.OrdinalIgnoreCase) { "dr", "prof", "st", "jf", "nr", "kap", "bl", "ca", "pkt", "f", "a", "d", "mfl", "tlf", "fru", "hr" };
@@ -56,5 +57,6 @@ internal static class Sentences
     }
 
     private static bool IsInside(string text, int at) =>
-        char.IsLetter(text[at]) || (text[at] is '-' or '\u2011' or '\'' or '’' && at + 1 < text.Length && char.IsLetter(text[at + 1]));
+        char.IsLetter(text[at])
+        || (text[at] is '-' or '\u2011' or '\'' or '’' && at + 1 < text.Length && char.IsLetter(text[at + 1]));
 }

@@ -53,29 +53,50 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
             throw new ListFileException(ListFileError.TooLargeUnpacked);
         }
 
-        return (style.IsStruck ? text.InStruckCell ?? CellMarks.Struck(text.Plain) : text.Plain,
-            style.Numbers.ShowsNothing || (style.IsWhiteOnWhite && !hasOtherColours));
+        return (
+            style.IsStruck ? text.InStruckCell ?? CellMarks.Struck(text.Plain) : text.Plain,
+            style.Numbers.ShowsNothing || (style.IsWhiteOnWhite && !hasOtherColours)
+        );
     }
 
-    private ExcelText Shown(string? type, string value, ExcelFormat format) => type switch
-    {
-        _ when value.Length == 0 => new(""),
-        "s" => int.TryParse(value, CultureInfo.InvariantCulture, out var index) && index >= 0 && index < shared.Count ? shared[index]
-            : throw new ListFileException(ListFileError.NoTable),
-        "b" => new(value is "1" or "true" ? "ja" : "nei"),
-        "d" when TimeOnly.TryParseExact(value.Split('.')[0], "HH:mm:ss", CultureInfo.InvariantCulture, DateTimeStyles.None, out var time) =>
-            new(format.Show(time.ToTimeSpan().TotalDays, 0)),
-        "d" when DateTime.TryParse(value, CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind, out var moment) && moment.Year > 100 =>
-            new(format.Show(moment.ToOADate(), 0)),
-        null or "n" when double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) =>
-            new(format.Show(number, isFrom1904 ? DaysUntil1904 : 0)),
-        _ => new(Unescaped(value)),
-    };
+    private ExcelText Shown(string? type, string value, ExcelFormat format) =>
+        type switch
+        {
+            _ when value.Length == 0 => new(""),
+            "s" => int.TryParse(value, CultureInfo.InvariantCulture, out var index)
+            && index >= 0
+            && index < shared.Count
+                ? shared[index]
+                : throw new ListFileException(ListFileError.NoTable),
+            "b" => new(value is "1" or "true" ? "ja" : "nei"),
+            "d"
+                when TimeOnly.TryParseExact(
+                    value.Split('.')[0],
+                    "HH:mm:ss",
+                    CultureInfo.InvariantCulture,
+                    DateTimeStyles.None,
+                    out var time
+                ) => new(format.Show(time.ToTimeSpan().TotalDays, 0)),
+            "d"
+                when DateTime.TryParse(
+                    value,
+                    CultureInfo.InvariantCulture,
+                    DateTimeStyles.RoundtripKind,
+                    out var moment
+                )
+                    && moment.Year > 100 => new(format.Show(moment.ToOADate(), 0)),
+            null
+            or "n"
+                when double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+                    && double.IsFinite(number) => new(format.Show(number, isFrom1904 ? DaysUntil1904 : 0)),
+            _ => new(Unescaped(value)),
+        };
 
     /// <summary>Reads a text, without the pronunciation that Japanese versions add.</summary>
     private static ExcelText TextOf(XmlReader xml)
     {
-        StringBuilder plain = new(), inStruckCell = new();
+        StringBuilder plain = new(),
+            inStruckCell = new();
         var hasParts = false;
         foreach (var element in xml.Children().Where(it => it is "t" or "r"))
         {
@@ -85,7 +106,8 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
             inStruckCell.Append(isStruck == false ? text : CellMarks.Struck(text));
         }
 
-        return plain.Length > Longest * 2 ? throw new ListFileException(ListFileError.TooMuchText)
+        return plain.Length > Longest * 2
+            ? throw new ListFileException(ListFileError.TooMuchText)
             : new(Unescaped(plain.ToString()), hasParts ? Unescaped(inStruckCell.ToString()) : null);
     }
 
@@ -102,7 +124,10 @@ internal sealed partial class ExcelCells(List<ExcelText> shared, ExcelStyles sty
     }
 
     private static string Unescaped(string text) =>
-        Escape().Replace(text, it => $"{(char)int.Parse(it.Groups[1].ValueSpan, NumberStyles.HexNumber, CultureInfo.InvariantCulture)}");
+        Escape()
+            .Replace(text, it =>
+                $"{(char)int.Parse(it.Groups[1].ValueSpan, NumberStyles.HexNumber, CultureInfo.InvariantCulture)}"
+            );
 
     /// <summary>Excel writes control characters like <c>_x000D_</c>.</summary>
     [GeneratedRegex("_x(00[0-9A-Fa-f]{2})_", RegexOptions.CultureInvariant)]

@@ -19,7 +19,11 @@ internal sealed class ExcelSheet(SeenTable table, SheetLayout layout, ExcelCells
     {
         using var xml = part;
         var number = 0;
-        foreach (var _ in xml.Children("sheetData").SelectMany(_ => xml.Children("row")).TakeWhile(_ => table.Exceeded is null))
+        foreach (
+            var _ in xml.Children("sheetData")
+                .SelectMany(_ => xml.Children("row"))
+                .TakeWhile(_ => table.Exceeded is null)
+        )
         {
             number = xml.Number("r") ?? number + 1;
             var isHidden = xml.Flag("hidden") || xml.IsZero("ht");

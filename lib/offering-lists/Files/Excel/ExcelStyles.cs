@@ -74,8 +74,16 @@ internal sealed class ExcelStyles
                 fonts.Add(FontOf(xml));
                 break;
             case "fills":
-                isBlank.Add(xml.Children().All(it => it == "patternFill"
-                    && (xml.Attribute("patternType") is null or "none" || xml.Children("fgColor").Any(_ => IsWhite(xml)))));
+                isBlank.Add(
+                    xml.Children()
+                        .All(it =>
+                            it == "patternFill"
+                            && (
+                                xml.Attribute("patternType") is null or "none"
+                                || xml.Children("fgColor").Any(_ => IsWhite(xml))
+                            )
+                        )
+                );
                 break;
             case "cellXfs":
                 cells.Add((xml.Number("numFmtId") ?? 0, xml.Number("fontId") ?? 0, xml.Number("fillId") ?? 0));
@@ -87,6 +95,11 @@ internal sealed class ExcelStyles
     }
 
     /// <summary>The first colour of a theme is its background.</summary>
-    private static bool IsWhite(XmlReader xml) => (xml.Attribute("tint") is null || xml.IsZero("tint"))
-        && (xml.Number("theme") is { } theme ? theme == 0 : xml.Attribute("rgb")?.EndsWith("FFFFFF", StringComparison.OrdinalIgnoreCase) == true);
+    private static bool IsWhite(XmlReader xml) =>
+        (xml.Attribute("tint") is null || xml.IsZero("tint"))
+        && (
+            xml.Number("theme") is { } theme
+                ? theme == 0
+                : xml.Attribute("rgb")?.EndsWith("FFFFFF", StringComparison.OrdinalIgnoreCase) == true
+        );
 }

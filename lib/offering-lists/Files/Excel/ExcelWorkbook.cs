@@ -9,21 +9,35 @@ internal static class ExcelWorkbook
         var relations = package.RelationsOf(main);
         var (sheets, open, isFrom1904) = Contents(package, main);
         var styles = ExcelStyles.Read(package.OpenRelated(relations, "styles"));
-        ExcelCells cells = new(ExcelCells.SharedTexts(package.OpenRelated(relations, "sharedStrings")), styles, isFrom1904);
+        ExcelCells cells = new(
+            ExcelCells.SharedTexts(package.OpenRelated(relations, "sharedStrings")),
+            styles,
+            isFrom1904
+        );
         HashSet<string> read = new(StringComparer.OrdinalIgnoreCase);
         foreach (var (index, sheet) in sheets.Index().Where(it => it.Item.IsVisible))
         {
-            if (relations.FirstOrDefault(it => it.Id == sheet.Id && it.Kind == "worksheet") is { } part && read.Add(part.Path))
+            if (
+                relations.FirstOrDefault(it => it.Id == sheet.Id && it.Kind == "worksheet") is { } part
+                && read.Add(part.Path)
+            )
             {
                 var layout = SheetLayout.Read(package.Open(part.Path));
-                SeenTable table = new(sheet.Name) { IsOpen = index == open, HasRules = layout.Rules.Overlaps(styles.StrikingRules) };
+                SeenTable table = new(sheet.Name)
+                {
+                    IsOpen = index == open,
+                    HasRules = layout.Rules.Overlaps(styles.StrikingRules),
+                };
                 new ExcelSheet(table, layout, cells).Read(package.Open(part.Path));
                 yield return table;
             }
         }
     }
 
-    private static (List<(string Name, string? Id, bool IsVisible)> Sheets, int Open, bool IsFrom1904) Contents(OfficePackage package, string main)
+    private static (List<(string Name, string? Id, bool IsVisible)> Sheets, int Open, bool IsFrom1904) Contents(
+        OfficePackage package,
+        string main
+    )
     {
         List<(string, string?, bool)> sheets = [];
         var (open, isFrom1904) = (0, false);
@@ -39,12 +53,23 @@ internal static class ExcelWorkbook
                     open = xml.Children().Select(_ => xml.Number("activeTab")).FirstOrDefault() ?? 0;
                     break;
                 case "sheets":
-                    sheets.AddRange(xml.Children("sheet").Take(ListFiles.MostTables + 1)
-                        .Select(_ => (xml.Attribute("name") ?? "", xml.Attribute("id"), xml.Attribute("state") is null or "visible")));
+                    sheets.AddRange(
+                        xml.Children("sheet")
+                            .Take(ListFiles.MostTables + 1)
+                            .Select(_ =>
+                                (
+                                    xml.Attribute("name") ?? "",
+                                    xml.Attribute("id"),
+                                    xml.Attribute("state") is null or "visible"
+                                )
+                            )
+                    );
                     break;
             }
         }
 
-        return sheets.Count > ListFiles.MostTables ? throw new ListFileException(ListFileError.TooManyTables) : (sheets, open, isFrom1904);
+        return sheets.Count > ListFiles.MostTables
+            ? throw new ListFileException(ListFileError.TooManyTables)
+            : (sheets, open, isFrom1904);
     }
 }

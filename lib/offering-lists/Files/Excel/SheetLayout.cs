@@ -29,14 +29,17 @@ internal sealed class SheetLayout
         using var xml = part;
         foreach (var element in xml.Children())
         {
-            layout.HasOtherColours |= element is "conditionalFormatting" or "picture" || (element == "tableParts" && !xml.IsEmptyElement);
+            layout.HasOtherColours |=
+                element is "conditionalFormatting" or "picture" || (element == "tableParts" && !xml.IsEmptyElement);
             switch (element)
             {
                 case "cols":
                     layout.ReadColumns(xml);
                     break;
                 case "mergeCells":
-                    layout.Merged.AddRange(xml.Children().Select(_ => AreaOf(xml.Attribute("ref") ?? "")).OfType<MergedArea>());
+                    layout.Merged.AddRange(
+                        xml.Children().Select(_ => AreaOf(xml.Attribute("ref") ?? "")).OfType<MergedArea>()
+                    );
                     break;
                 case "conditionalFormatting":
                     layout.Rules.UnionWith(xml.Children().Select(_ => xml.Number("dxfId")).OfType<int>());
@@ -51,8 +54,13 @@ internal sealed class SheetLayout
     public bool Hides(int column) => column < Columns && hidden[column];
 
     /// <summary>The column of a reference such as <c>C7</c>, from 0; null if it has none.</summary>
-    public static int? ColumnOf(string? reference) => reference is [var first, ..] && char.IsAsciiLetter(first)
-        ? reference.TakeWhile(char.IsAsciiLetter).Take(3).Aggregate(0, (sum, it) => (sum * 26) + char.ToUpperInvariant(it) - 'A' + 1) - 1 : null;
+    public static int? ColumnOf(string? reference) =>
+        reference is [var first, ..] && char.IsAsciiLetter(first)
+            ? reference
+                .TakeWhile(char.IsAsciiLetter)
+                .Take(3)
+                .Aggregate(0, (sum, it) => (sum * 26) + char.ToUpperInvariant(it) - 'A' + 1) - 1
+            : null;
 
     private void ReadColumns(XmlReader xml)
     {
@@ -64,9 +72,13 @@ internal sealed class SheetLayout
     }
 
     private static MergedArea? AreaOf(string area) =>
-        area.Split(':') is [var from, var to] && (RowOf(from), ColumnOf(from), RowOf(to), ColumnOf(to)) is ({ } top, { } left, { } bottom, { } right)
-            ? new(top, left, bottom, right) : null;
+        area.Split(':') is [var from, var to]
+        && (RowOf(from), ColumnOf(from), RowOf(to), ColumnOf(to)) is ({ } top, { } left, { } bottom, { } right)
+            ? new(top, left, bottom, right)
+            : null;
 
     private static int? RowOf(string reference) =>
-        int.TryParse(string.Concat(reference.SkipWhile(char.IsAsciiLetter)), CultureInfo.InvariantCulture, out var row) ? row : null;
+        int.TryParse(string.Concat(reference.SkipWhile(char.IsAsciiLetter)), CultureInfo.InvariantCulture, out var row)
+            ? row
+            : null;
 }

@@ -21,12 +21,20 @@ internal sealed class WordGrid(WordCell[] widest)
             return [.. row.Select(it => it.Text)];
         }
 
-        var cells = widest.Select(column => row.Where(it => Shared(it, column) > 0).DefaultIfEmpty(new("", 0, 0)).MaxBy(it => Shared(it, column))).ToArray();
-        var texts = cells.Select((cell, column) => column > 0 && cell == cells[column - 1] && cell.Text.Length > 0 ? CellMarks.Merged : cell.Text);
+        var cells = widest
+            .Select(column =>
+                row.Where(it => Shared(it, column) > 0).DefaultIfEmpty(new("", 0, 0)).MaxBy(it => Shared(it, column))
+            )
+            .ToArray();
+        var texts = cells.Select(
+            (cell, column) =>
+                column > 0 && cell == cells[column - 1] && cell.Text.Length > 0 ? CellMarks.Merged : cell.Text
+        );
 
         // A cell under no column is not lost: the preview says that it stands outside them.
         return [.. texts, .. row.Except(cells).Select(it => it.Text)];
     }
 
-    private static int Shared(WordCell cell, WordCell column) => Math.Min(cell.End, column.End) - Math.Max(cell.Start, column.Start);
+    private static int Shared(WordCell cell, WordCell column) =>
+        Math.Min(cell.End, column.End) - Math.Max(cell.Start, column.Start);
 }

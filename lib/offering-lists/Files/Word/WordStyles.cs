@@ -49,7 +49,8 @@ internal sealed class WordStyles
     /// <summary>Reads the properties of a run of text.</summary>
     public TextLook LookOf(XmlReader xml)
     {
-        TextLook own = default, style = default;
+        TextLook own = default,
+            style = default;
         foreach (var element in xml.Children())
         {
             style = element == "rStyle" ? Named(xml.Attribute("val")) : style;

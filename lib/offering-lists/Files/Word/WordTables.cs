@@ -37,8 +37,18 @@ internal sealed class WordTables(WordStyles styles)
             document.ReadBlocks(xml);
         }
 
-        return document.tables.Index().GroupBy(it => string.Join('\t', it.Item.Rows[0].Cells.Select(cell => cell.Text)), StringComparer.OrdinalIgnoreCase)
-            .Select(same => document.Joined(string.Create(CultureInfo.InvariantCulture, $"tabell {same.First().Index + 1}"), same.Select(it => it.Item)));
+        return document
+            .tables.Index()
+            .GroupBy(
+                it => string.Join('\t', it.Item.Rows[0].Cells.Select(cell => cell.Text)),
+                StringComparer.OrdinalIgnoreCase
+            )
+            .Select(same =>
+                document.Joined(
+                    string.Create(CultureInfo.InvariantCulture, $"tabell {same.First().Index + 1}"),
+                    same.Select(it => it.Item)
+                )
+            );
     }
 
     private SeenTable Joined(string name, IEnumerable<Table> parts)
@@ -50,7 +60,11 @@ internal sealed class WordTables(WordStyles styles)
         {
             // With a table for each day, the day stands above it. So does "Partallsuker", which the preview then shows.
             var isFirst = above == 0;
-            foreach (var caption in table.Captions.Where((it, index) => IsAboutRows(it) || (!isFirst && index == table.Captions.Length - 1)))
+            foreach (
+                var caption in table.Captions.Where(
+                    (it, index) => IsAboutRows(it) || (!isFirst && index == table.Captions.Length - 1)
+                )
+            )
             {
                 seen.Add(++above, [caption]);
                 taken.Add(caption);
@@ -75,12 +89,20 @@ internal sealed class WordTables(WordStyles styles)
             above += table.Rows[^1].Number;
         }
 
-        seen.Around = [.. paragraphs.Except(taken).Select(it => ListText.Tidy(CellMarks.WithoutStruck(it))).Where(it => it.Any(char.IsLetterOrDigit))];
+        seen.Around =
+        [
+            .. paragraphs
+                .Except(taken)
+                .Select(it => ListText.Tidy(CellMarks.WithoutStruck(it)))
+                .Where(it => it.Any(char.IsLetterOrDigit)),
+        ];
         return seen;
     }
 
     private static bool IsAboutRows(string caption) =>
-        WhenInWords.IsAboutRowsBelow(caption) || CellWords.CalledOffInHeading(caption) is not null || CellWords.PriceIn(caption) is not null
+        WhenInWords.IsAboutRowsBelow(caption)
+        || CellWords.CalledOffInHeading(caption) is not null
+        || CellWords.PriceIn(caption) is not null
         || CellWords.NamesIn(caption, hasFirst: false).Any();
 
     private void Keep(string paragraph)
@@ -129,12 +151,19 @@ internal sealed class WordTables(WordStyles styles)
 
         if (table.Rows.Count > 0)
         {
-            tables.Add(tables.Count < ListFiles.MostTables ? table : throw new ListFileException(ListFileError.TooManyTables));
+            tables.Add(
+                tables.Count < ListFiles.MostTables ? table : throw new ListFileException(ListFileError.TooManyTables)
+            );
         }
 
         // A larger one is a list of its own, and the table around it only lays out the page.
-        return table.Rows.Count > MostRowsInCell || (table.Rows.Count > 1 && table.Rows.Exists(it => it.Cells.Length > 2)) ? ""
-            : string.Join('\n', table.Rows.Where(it => !it.IsHidden).Select(row => string.Join(' ', row.Cells.Select(it => it.Text))));
+        return
+            table.Rows.Count > MostRowsInCell || (table.Rows.Count > 1 && table.Rows.Exists(it => it.Cells.Length > 2))
+            ? ""
+            : string.Join(
+                '\n',
+                table.Rows.Where(it => !it.IsHidden).Select(row => string.Join(' ', row.Cells.Select(it => it.Text)))
+            );
     }
 
     /// <summary>Reads a row; null if it has no text of its own, or was deleted with tracked changes.</summary>
@@ -149,7 +178,10 @@ internal sealed class WordTables(WordStyles styles)
                 foreach (var property in xml.Children())
                 {
                     column = property == "gridBefore" ? Math.Clamp(xml.Number("val") ?? 0, 0, WidestCell) : column;
-                    (isDeleted, isHidden) = (isDeleted || property == "del", isHidden || (property == "hidden" && xml.IsOn()));
+                    (isDeleted, isHidden) = (
+                        isDeleted || property == "del",
+                        isHidden || (property == "hidden" && xml.IsOn())
+                    );
                 }
 
                 continue;
@@ -158,19 +190,32 @@ internal sealed class WordTables(WordStyles styles)
             var (text, span, from) = ReadCell(xml);
             var (start, own) = (column, text.ToString());
             column += span;
-            (hasText, hasHiddenText) = (hasText || (from is null && own.Length > 0), hasHiddenText || text.HasHiddenText);
+            (hasText, hasHiddenText) = (
+                hasText || (from is null && own.Length > 0),
+                hasHiddenText || text.HasHiddenText
+            );
             if (from == "hMerge" && cells.Count > 0)
             {
                 cells[^1] = cells[^1] with { End = column };
             }
             else
             {
-                cells.Add(new(from == "vMerge" ? above.FirstOrDefault(it => it.Start <= start && start < it.End).Text ?? "" : own, start, column));
+                cells.Add(
+                    new(
+                        from == "vMerge"
+                            ? above.FirstOrDefault(it => it.Start <= start && start < it.End).Text ?? ""
+                            : own,
+                        start,
+                        column
+                    )
+                );
             }
         }
 
         above = [.. cells];
-        return isDeleted || !(hasText || hasHiddenText) ? null : new(number, above, isHidden || !hasText, hasHiddenText);
+        return isDeleted || !(hasText || hasHiddenText)
+            ? null
+            : new(number, above, isHidden || !hasText, hasHiddenText);
     }
 
     /// <summary>Reads a cell: its text, its width in columns, and the property by which it goes on from another cell.</summary>
@@ -198,7 +243,12 @@ internal sealed class WordTables(WordStyles styles)
 
     /// <summary>The children with these names. Rows and cells can also stand in the fields of a form.</summary>
     private static IEnumerable<string> Within(XmlReader xml, params string[] names) =>
-        xml.Children().SelectMany(it => names.Contains(it) ? [it] : it is "sdt" or "sdtContent" or "customXml" ? Within(xml, names) : []);
+        xml.Children()
+            .SelectMany(it =>
+                names.Contains(it) ? [it]
+                : it is "sdt" or "sdtContent" or "customXml" ? Within(xml, names)
+                : []
+            );
 
     private sealed record Row(int Number, WordCell[] Cells, bool IsHidden, bool HasHiddenText);
 

@@ -86,12 +86,13 @@ internal sealed class WordText(WordStyles styles, Func<XmlReader, string> readTa
     }
 
     /// <summary>Ticks, dashes and arrows from the fonts with symbols; other symbols are decoration.</summary>
-    private static string SymbolOf(XmlReader xml) => xml.Attribute("char")?.ToUpperInvariant() switch
-    {
-        "F0FC" or "F0FE" => "✓",
-        "F02D" or "F0BE" or "F0E0" or "F0E8" or "F0AE" => "–",
-        _ => " ",
-    };
+    private static string SymbolOf(XmlReader xml) =>
+        xml.Attribute("char")?.ToUpperInvariant() switch
+        {
+            "F0FC" or "F0FE" => "✓",
+            "F02D" or "F0BE" or "F0E0" or "F0E8" or "F0AE" => "–",
+            _ => " ",
+        };
 
     private void Add(string part, TextLook look)
     {

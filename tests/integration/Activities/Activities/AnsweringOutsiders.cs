@@ -20,12 +20,18 @@ public class AnsweringOutsiders(RunningGateway gateway)
         {
             foreach (var what in new[] { "", "/notices", "/certificate.md", "/certificate.html", "/certificate.docx" })
             {
-                Same(await by.Get($"{there}/registrations/{hers}{what}"), await by.Get($"{there}/registrations/{nobodys}{what}"));
+                Same(
+                    await by.Get($"{there}/registrations/{hers}{what}"),
+                    await by.Get($"{there}/registrations/{nobodys}{what}")
+                );
             }
 
             foreach (var what in new[] { "cancel", "accept", "attend" })
             {
-                Same(await by.Post($"{there}/registrations/{hers}/{what}", null), await by.Post($"{there}/registrations/{nobodys}/{what}", null));
+                Same(
+                    await by.Post($"{there}/registrations/{hers}/{what}", null),
+                    await by.Post($"{there}/registrations/{nobodys}/{what}", null)
+                );
             }
         }
     }
@@ -36,7 +42,12 @@ public class AnsweringOutsiders(RunningGateway gateway)
         var (there, owner) = await Open();
         var asks = await gateway.PersonFor(owner, "reader");
         var (registered, not) = (await Person(), await Person());
-        Assert.Equal(201, (await gateway.Operator.Post($"{there}/registrations", new { mode = "physical", person = registered })).Status);
+        Assert.Equal(
+            201,
+            (
+                await gateway.Operator.Post($"{there}/registrations", new { mode = "physical", person = registered })
+            ).Status
+        );
         var nobody = $"per-{new string('a', registered.Length - "per-".Length)}";
         Task<Reply> Ask(string person) => asks.Post($"{there}/registrations", new { mode = "physical", person });
         Same(await Ask(registered), await Ask(not));
@@ -51,17 +62,30 @@ public class AnsweringOutsiders(RunningGateway gateway)
     }
 
     private static IEnumerable<string> Fields(Reply of) =>
-        of.Headers.Where(it => !ofTheMoment.Contains(it.Key, StringComparer.OrdinalIgnoreCase)).Select(it => $"{it.Key}: {it.Value}")
+        of
+            .Headers.Where(it => !ofTheMoment.Contains(it.Key, StringComparer.OrdinalIgnoreCase))
+            .Select(it => $"{it.Key}: {it.Value}")
             .Order(StringComparer.Ordinal);
 
-    private async Task<string> Person() => (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Person") })).Text("id");
+    private async Task<string> Person() =>
+        (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Person") })).Text("id");
 
     private async Task<(string There, string Owner)> Open()
     {
         var (owner, starts) = (await gateway.Centre(), TestClock.Now.AddDays(30));
         var activity = await gateway.Operator.Post(
-            "/v1/activities", new { owner, kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(3),
-                pools = new { physical = new { capacity = 9 } } });
+            "/v1/activities",
+            new
+            {
+                owner,
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts,
+                ends = starts.AddHours(3),
+                pools = new { physical = new { capacity = 9 } },
+            }
+        );
         var there = $"/v1/activities/{activity.Text("id")}";
         foreach (var step in new[] { "confirm", "open" })
         {

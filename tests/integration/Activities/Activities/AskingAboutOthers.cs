@@ -29,7 +29,9 @@ public class AskingAboutOthers
         RegistrationId nobodys = new($"reg-{new string('a', 32)}");
 
         Task<string[]> Asked(RegistrationId which) =>
-            reads.During(async () => Assert.Equal("registration.not_found", (await there.Registration(Person(2), which, none)).Refusal?.Code));
+            reads.During(async () =>
+                Assert.Equal("registration.not_found", (await there.Registration(Person(2), which, none)).Refusal?.Code)
+            );
         Assert.Equal(await Asked(nobodys), await Asked(hers));
     }
 
@@ -43,22 +45,45 @@ public class AskingAboutOthers
         foreach (var person in new[] { 1, 3 })
         {
             Assert.True(
-                (await silo.Grains.Person(Person(person).Person!.Value).Register(
-                    new(Caller.System, $"person-{person}", ""), new("Kari", null), none)).Succeeded);
+                (
+                    await silo
+                        .Grains.Person(Person(person).Person!.Value)
+                        .Register(new(Caller.System, $"person-{person}", ""), new("Kari", null), none)
+                ).Succeeded
+            );
         }
 
         Assert.True((await there.Register(new(Person(1), "register", ""), Come(), none)).Succeeded);
 
-        Task<string[]> Asked(int person) => reads.During(async () => Assert.Equal(
-            "registration.for_others",
-            (await there.Register(new(Person(2), $"ask-{person}", ""), Come() with { Person = Person(person).Person }, none)).Refusal?.Code));
+        Task<string[]> Asked(int person) =>
+            reads.During(async () =>
+                Assert.Equal(
+                    "registration.for_others",
+                    (
+                        await there.Register(
+                            new(Person(2), $"ask-{person}", ""),
+                            Come() with
+                            {
+                                Person = Person(person).Person,
+                            },
+                            none
+                        )
+                    )
+                        .Refusal
+                        ?.Code
+                )
+            );
         Assert.Equal(await Asked(3), await Asked(1));
     }
 
     private static async Task<IActivityGrain> Begin(SiloHost silo)
     {
         var (there, starts) = (silo.Grains.Activity(id), TestClock.Now.AddDays(100));
-        NewActivity activity = Conference with { Time = new(new(starts, null), new(starts.AddHours(7), null), null), Organisers = [] };
+        NewActivity activity = Conference with
+        {
+            Time = new(new(starts, null), new(starts.AddHours(7), null), null),
+            Organisers = [],
+        };
         Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none)).Succeeded);
         Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);
         Assert.True((await there.Open(new(Editor(Sagatun), "open", ""), null, none)).Succeeded);
@@ -74,11 +99,13 @@ public class AskingAboutOthers
         public void StandBefore(IServiceCollection services)
         {
             var usual = services.Single(it => it.ServiceType == typeof(IReadModel)).ImplementationType!;
-            services.Replace(ServiceDescriptor.Singleton<IReadModel>(it =>
-            {
-                _behind = (IReadModel)ActivatorUtilities.CreateInstance(it, usual);
-                return this;
-            }));
+            services.Replace(
+                ServiceDescriptor.Singleton<IReadModel>(it =>
+                {
+                    _behind = (IReadModel)ActivatorUtilities.CreateInstance(it, usual);
+                    return this;
+                })
+            );
         }
 
         /// <summary>What is read of registrations and persons while something is done, without background work.</summary>
@@ -93,12 +120,21 @@ public class AskingAboutOthers
             await act();
             lock (_sent)
             {
-                return [.. _sent.Where(it => it.Contains("regist", StringComparison.Ordinal) || it.Contains("person", StringComparison.Ordinal))];
+                return
+                [
+                    .. _sent.Where(it =>
+                        it.Contains("regist", StringComparison.Ordinal)
+                        || it.Contains("person", StringComparison.Ordinal)
+                    ),
+                ];
             }
         }
 
-        public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
-            Query(Statement.Of(sql), view, cancellation);
+        public Task<ImmutableArray<T>> Query<T>(
+            FormattableString sql,
+            Func<IRow, T> view,
+            CancellationToken cancellation
+        ) => Query(Statement.Of(sql), view, cancellation);
 
         public Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation)
         {

@@ -18,14 +18,31 @@ public class AskingQuestions(RunningGateway gateway)
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         Assert.Empty(Questions(await gateway.Public.Get(there)));
         Task<Reply> Change(object profile) => editor.Patch(there, new { profile }, ("If-Match", "*"));
-        Assert.Equal(["food", "overnight"], Questions(await Change(new { kind = "course", title = "Kurs", questions = new[] { "overnight", "food" } })));
+        Assert.Equal(
+            ["food", "overnight"],
+            Questions(
+                await Change(
+                    new
+                    {
+                        kind = "course",
+                        title = "Kurs",
+                        questions = new[] { "overnight", "food" },
+                    }
+                )
+            )
+        );
 
         Assert.Equal(["food", "overnight"], Questions(await Change(new { kind = "course", title = "Samling" })));
         Assert.Equal(["food", "overnight"], Questions(await gateway.Public.Get(there)));
 
-        Assert.Equal(["transport"], Questions(await editor.Patch(there, new { questions = new[] { "transport" } }, ("If-Match", "*"))));
+        Assert.Equal(
+            ["transport"],
+            Questions(await editor.Patch(there, new { questions = new[] { "transport" } }, ("If-Match", "*")))
+        );
         Assert.Equal(["transport"], Questions(await editor.Patch(there, new { place = "Hamar" }, ("If-Match", "*"))));
-        Assert.Empty(Questions(await editor.Patch(there, new { questions = Array.Empty<string>() }, ("If-Match", "*"))));
+        Assert.Empty(
+            Questions(await editor.Patch(there, new { questions = Array.Empty<string>() }, ("If-Match", "*")))
+        );
     }
 
     [Fact]
@@ -33,22 +50,44 @@ public class AskingQuestions(RunningGateway gateway)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var (food, ride) = (gateway.Name("Glutenfritt"), gateway.Name("Toget"));
-        var made = await editor.Post($"{there}/registrations", new { mode = "physical", name = "Kari", food, overnight = true, transport = ride });
+        var made = await editor.Post(
+            $"{there}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Kari",
+                food,
+                overnight = true,
+                transport = ride,
+            }
+        );
         var place = $"{there}/registrations/{made.IsStatus(201).Text("id")}";
-        Assert.Equal(["registrant"], await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), food, ride));
-        Assert.Contains($",\"{food}\",\"yes\",\"{ride}\"", System.Text.Encoding.UTF8.GetString((await editor.Get($"{there}/registrations.csv")).Body),
-            StringComparison.Ordinal);
+        Assert.Equal(
+            ["registrant"],
+            await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), food, ride)
+        );
+        Assert.Contains(
+            $",\"{food}\",\"yes\",\"{ride}\"",
+            System.Text.Encoding.UTF8.GetString((await editor.Get($"{there}/registrations.csv")).Body),
+            StringComparison.Ordinal
+        );
 
         var before = (await editor.Get(place)).Tag;
         var corrected = await editor.Patch(place, new { overnight = false, transport = "" });
-        Assert.Equal((food, false), (corrected.IsStatus(200).Text("food"), corrected.Json.GetProperty("overnight").GetBoolean()));
+        Assert.Equal(
+            (food, false),
+            (corrected.IsStatus(200).Text("food"), corrected.Json.GetProperty("overnight").GetBoolean())
+        );
         Assert.False(corrected.Json.TryGetProperty("transport", out _));
         Assert.NotEqual(before, (await editor.Get(place)).Tag);
 
         (await editor.Post($"{place}/cancel", null)).IsStatus(200);
         var cancelled = (await editor.Get(place)).IsStatus(200);
         Assert.Equal("Kari", cancelled.Text("name"));
-        Assert.False(cancelled.Json.TryGetProperty("food", out _) || cancelled.Json.TryGetProperty("overnight", out _), cancelled.Json.ToString());
+        Assert.False(
+            cancelled.Json.TryGetProperty("food", out _) || cancelled.Json.TryGetProperty("overnight", out _),
+            cancelled.Json.ToString()
+        );
         Assert.Empty(await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), food, ride));
     }
 
@@ -57,13 +96,34 @@ public class AskingQuestions(RunningGateway gateway)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         async Task<string> Send(object row) =>
-            (await editor.Post($"{there}/registrations/list", new { registrations = new[] { row } })).IsStatus(200).Items.Single()
-                .GetProperty("registration").GetProperty("id").GetString()!;
-        var place = $"{there}/registrations/{await Send(new { mode = "physical", name = "Kari", externalId = "1", food = "Vegetar", overnight = true })}";
+            (await editor.Post($"{there}/registrations/list", new { registrations = new[] { row } }))
+                .IsStatus(200)
+                .Items.Single()
+                .GetProperty("registration")
+                .GetProperty("id")
+                .GetString()!;
+        var place =
+            $"{there}/registrations/{await Send(new { mode = "physical", name = "Kari", externalId = "1", food = "Vegetar", overnight = true })}";
         (await editor.Patch(place, new { food = "Vegan" })).IsStatus(200);
 
-        await Send(new { mode = "physical", name = "Kari", externalId = "1", food = "Vegetar", overnight = false });
-        await Send(new { mode = "physical", name = "Kari", externalId = "1" });
+        await Send(
+            new
+            {
+                mode = "physical",
+                name = "Kari",
+                externalId = "1",
+                food = "Vegetar",
+                overnight = false,
+            }
+        );
+        await Send(
+            new
+            {
+                mode = "physical",
+                name = "Kari",
+                externalId = "1",
+            }
+        );
 
         var now = await editor.Get(place);
         Assert.Equal(("Vegan", false), (now.Text("food"), now.Json.GetProperty("overnight").GetBoolean()));
@@ -75,14 +135,23 @@ public class AskingQuestions(RunningGateway gateway)
         var partner = await gateway.Member();
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
         var municipality = await gateway.KeyFor(partner, "editor");
-        var row = new { mode = "physical", name = "Bjørn", externalId = "1", overnight = true };
-        var place = $"{there}/registrations/{(await municipality.Post($"{there}/registrations", row)).IsStatus(201).Text("id")}";
+        var row = new
+        {
+            mode = "physical",
+            name = "Bjørn",
+            externalId = "1",
+            overnight = true,
+        };
+        var place =
+            $"{there}/registrations/{(await municipality.Post($"{there}/registrations", row)).IsStatus(201).Text("id")}";
         (await editor.Patch(place, new { food = "Nøtteallergi" })).IsStatus(200);
 
         var again = (await municipality.Post($"{there}/registrations", row)).IsStatus(200);
         Assert.True(again.Json.GetProperty("overnight").GetBoolean());
-        Assert.All(new[] { again, await municipality.Patch(place, new { transport = "Tog" }), await municipality.Get(place) },
-            it => Assert.False(it.IsStatus(200).Json.TryGetProperty("food", out _)));
+        Assert.All(
+            new[] { again, await municipality.Patch(place, new { transport = "Tog" }), await municipality.Get(place) },
+            it => Assert.False(it.IsStatus(200).Json.TryGetProperty("food", out _))
+        );
         Assert.Equal("Nøtteallergi", (await editor.Get(place)).Text("food"));
     }
 }

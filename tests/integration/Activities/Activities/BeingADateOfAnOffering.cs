@@ -14,14 +14,48 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var (weekly, once) = (gateway.Name("Kafé"), gateway.Name("Julegrøt"));
-        var offering = (await gateway.Operator.Post("/v1/offerings", new
-        {
-            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true, holidays = "open", from = "2099-03-02", until = "2099-03-03",
-            texts = new[] { new { language = "nb", title = weekly, body = "" } },
-            times = new[] { new { days = everyDay, starts = "10:00", ends = "12:00" } },
-        })).IsStatus(201).Text("id");
+        var offering = (
+            await gateway.Operator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner = centre,
+                    kind = "drop-in",
+                    access = "walk-in",
+                    town = "Hamar",
+                    publish = true,
+                    holidays = "open",
+                    from = "2099-03-02",
+                    until = "2099-03-03",
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = weekly,
+                            body = "",
+                        },
+                    },
+                    times = new[]
+                    {
+                        new
+                        {
+                            days = everyDay,
+                            starts = "10:00",
+                            ends = "12:00",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
         var activity = (await gateway.Operator.Post("/v1/activities", Plan(centre, offering, once))).IsStatus(201);
-        (await gateway.Operator.Post($"/v1/activities/{activity.Text("id")}/confirm", new { }, ("If-Match", activity.Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Post(
+                $"/v1/activities/{activity.Text("id")}/confirm",
+                new { },
+                ("If-Match", activity.Tag!)
+            )
+        ).IsStatus(200);
 
         var reply = await gateway.Public.Get($"/tilbud?uke=2099-W10&q={weekly}", ("Accept", "text/html"));
         var week = Encoding.UTF8.GetString(reply.IsStatus(200).Body);
@@ -31,11 +65,20 @@ public class BeingADateOfAnOffering(RunningGateway gateway)
 
     [Fact]
     public async Task is_refused_for_an_offering_that_does_not_exist() =>
-        (await gateway.Operator.Post("/v1/activities", Plan(await gateway.Centre(), "off-aaaaaaaaaaaa", "Kafé"))).IsProblem(422, "activity.no_such_offering");
+        (
+            await gateway.Operator.Post("/v1/activities", Plan(await gateway.Centre(), "off-aaaaaaaaaaaa", "Kafé"))
+        ).IsProblem(422, "activity.no_such_offering");
 
-    private static object Plan(string owner, string offering, string title) => new
-    {
-        owner, kind = "gathering", title, format = "physical", starts = "2099-03-02T10:00", ends = "2099-03-02T12:00",
-        pools = new { physical = new { capacity = 8 } }, offering,
-    };
+    private static object Plan(string owner, string offering, string title) =>
+        new
+        {
+            owner,
+            kind = "gathering",
+            title,
+            format = "physical",
+            starts = "2099-03-02T10:00",
+            ends = "2099-03-02T12:00",
+            pools = new { physical = new { capacity = 8 } },
+            offering,
+        };
 }

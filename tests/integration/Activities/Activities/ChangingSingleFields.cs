@@ -7,30 +7,59 @@ namespace NetworkBackend.Tests.Activities;
 [Collection("site")]
 public class ChangingSingleFields(RunningGateway gateway)
 {
-    private static bool Has(Reply reply, string field) => reply.Json.TryGetProperty(field, out var it) && it.ValueKind != JsonValueKind.Null;
+    private static bool Has(Reply reply, string field) =>
+        reply.Json.TryGetProperty(field, out var it) && it.ValueKind != JsonValueKind.Null;
 
     [Fact]
     public async Task leaves_the_others_as_they_are()
     {
         var (centre, partner) = (await gateway.Centre(), await gateway.Member());
         var editor = await gateway.KeyFor(centre, "editor");
-        var proposed = (await editor.Post("/v1/activities", new
-        {
-            owner = centre, kind = "seminar", title = "Om håp", summary = "En dag.", place = "Hamar", topics = new[] { "hope" }, format = "hybrid",
-            partners = new[] { new { id = partner, role = "co-organiser" } }, starts = "2030-05-06T10:00", ends = "2030-05-06T15:00",
-            pools = new
-            {
-                physical = new { capacity = 20, shares = new[] { new { centre, seats = 4 } } }, digital = new { capacity = 100 },
-                sharesUntil = "2030-05-01T10:00",
-            },
-            rules = new { offerHours = 12, retentionDays = 14, largestParty = 3 },
-        })).IsStatus(201);
+        var proposed = (
+            await editor.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "seminar",
+                    title = "Om håp",
+                    summary = "En dag.",
+                    place = "Hamar",
+                    topics = new[] { "hope" },
+                    format = "hybrid",
+                    partners = new[] { new { id = partner, role = "co-organiser" } },
+                    starts = "2030-05-06T10:00",
+                    ends = "2030-05-06T15:00",
+                    pools = new
+                    {
+                        physical = new { capacity = 20, shares = new[] { new { centre, seats = 4 } } },
+                        digital = new { capacity = 100 },
+                        sharesUntil = "2030-05-01T10:00",
+                    },
+                    rules = new
+                    {
+                        offerHours = 12,
+                        retentionDays = 14,
+                        largestParty = 3,
+                    },
+                }
+            )
+        ).IsStatus(201);
         var there = $"/v1/activities/{proposed.Text("id")}";
 
-        var changed = (await editor.Patch(there, new
-        {
-            title = "Om håp og mot", summary = "", rules = new { offerHours = 24 }, pools = new { physical = new { capacity = 25 } },
-        }, ("If-Match", "*"))).IsStatus(200);
+        var changed = (
+            await editor.Patch(
+                there,
+                new
+                {
+                    title = "Om håp og mot",
+                    summary = "",
+                    rules = new { offerHours = 24 },
+                    pools = new { physical = new { capacity = 25 } },
+                },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
 
         Assert.Equal(("Om håp og mot", "Hamar"), (changed.Text("title"), changed.Text("place")));
         Assert.False(Has(changed, "summary"));
@@ -39,8 +68,14 @@ public class ChangingSingleFields(RunningGateway gateway)
         var rules = changed.Json.GetProperty("rules");
         int Rule(string name) => rules.GetProperty(name).GetInt32();
         Assert.Equal((24, 14, 3), (Rule("offerHours"), Rule("retentionDays"), Rule("largestParty")));
-        var (physical, digital) = (changed.Json.GetProperty("pools").GetProperty("physical"), changed.Json.GetProperty("pools").GetProperty("digital"));
-        Assert.Equal((25, 100), (physical.GetProperty("capacity").GetInt32(), digital.GetProperty("capacity").GetInt32()));
+        var (physical, digital) = (
+            changed.Json.GetProperty("pools").GetProperty("physical"),
+            changed.Json.GetProperty("pools").GetProperty("digital")
+        );
+        Assert.Equal(
+            (25, 100),
+            (physical.GetProperty("capacity").GetInt32(), digital.GetProperty("capacity").GetInt32())
+        );
         Assert.Equal(4, physical.GetProperty("shares")[0].GetProperty("seats").GetInt32());
     }
 
@@ -49,13 +84,30 @@ public class ChangingSingleFields(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
-        var proposed = (await editor.Post("/v1/activities", new
-        {
-            owner = centre, kind = "seminar", title = "Om håp", place = "Hamar", format = "physical", period = "2030-05", pools = new { physical = new { } },
-        })).IsStatus(201);
+        var proposed = (
+            await editor.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "seminar",
+                    title = "Om håp",
+                    place = "Hamar",
+                    format = "physical",
+                    period = "2030-05",
+                    pools = new { physical = new { } },
+                }
+            )
+        ).IsStatus(201);
         var there = $"/v1/activities/{proposed.Text("id")}";
 
-        var changed = (await editor.Patch(there, new { profile = new { kind = "seminar", title = "Uten sted" } }, ("If-Match", "*"))).IsStatus(200);
+        var changed = (
+            await editor.Patch(
+                there,
+                new { profile = new { kind = "seminar", title = "Uten sted" } },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
         Assert.False(Has(changed, "place"));
     }
 }

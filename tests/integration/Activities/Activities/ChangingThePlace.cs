@@ -32,7 +32,11 @@ public class ChangingThePlace(RunningGateway gateway)
 
         Assert.Contains("Sted: Skoleveien 9, Elverum", (await gateway.Mail(hers, 2)).Text, StringComparison.Ordinal);
         Assert.Contains("Endret etter påmeldingen: sted.", await gateway.Behind(ola.Link()), StringComparison.Ordinal);
-        Assert.Contains("Ola", Assert.Single(organiser.Page.QuerySelectorAll("#kontakt li")).TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "Ola",
+            Assert.Single(organiser.Page.QuerySelectorAll("#kontakt li")).TextContent,
+            StringComparison.Ordinal
+        );
         await organiser.Press("Har fått beskjed");
         Assert.Null(organiser.Page.QuerySelector("#kontakt"));
     }
@@ -42,12 +46,28 @@ public class ChangingThePlace(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
-        var created = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "course", title = "Kurs", format = "physical", place = "Hamar",
-            starts = "2099-01-19T18:00", ends = "2099-01-21T20:00", pools = new { physical = new { } },
-            programme = Enumerable.Range(19, 3).Select(day => new { title = "Kveld", starts = $"2099-01-{day}T18:00", ends = $"2099-01-{day}T20:00" }),
-        });
+        var created = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner = centre,
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                place = "Hamar",
+                starts = "2099-01-19T18:00",
+                ends = "2099-01-21T20:00",
+                pools = new { physical = new { } },
+                programme = Enumerable
+                    .Range(19, 3)
+                    .Select(day => new
+                    {
+                        title = "Kveld",
+                        starts = $"2099-01-{day}T18:00",
+                        ends = $"2099-01-{day}T20:00",
+                    }),
+            }
+        );
         var id = created.IsStatus(201).Text("id");
         (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
 
@@ -58,7 +78,10 @@ public class ChangingThePlace(RunningGateway gateway)
 
         var saved = await gateway.Public.Get($"/v1/activities/{id}");
         Assert.Equal("Elverum", saved.Text("place"));
-        Assert.Equal(["2099-01-19", "2099-01-28"], saved.Json.GetProperty("days").EnumerateArray().Select(it => it.GetString()));
+        Assert.Equal(
+            ["2099-01-19", "2099-01-28"],
+            saved.Json.GetProperty("days").EnumerateArray().Select(it => it.GetString())
+        );
     }
 
     [Fact]
@@ -67,12 +90,24 @@ public class ChangingThePlace(RunningGateway gateway)
         const string Question = "Si hvor det er, og hvem som kan komme";
         var centre = await gateway.Centre();
         using var organiser = await Visitor.For(gateway, centre);
-        var created = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "debate", title = "Høring", format = "physical", pools = new { physical = new { } },
-            starts = "2099-01-19T18:00", ends = "2099-01-19T20:00", signUpUntil = "2099-01-10", price = "50 kroner",
-            place = "Biblioteket", location = new { kind = "elsewhere" }, access = "sign-up",
-        });
+        var created = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner = centre,
+                kind = "debate",
+                title = "Høring",
+                format = "physical",
+                pools = new { physical = new { } },
+                starts = "2099-01-19T18:00",
+                ends = "2099-01-19T20:00",
+                signUpUntil = "2099-01-10",
+                price = "50 kroner",
+                place = "Biblioteket",
+                location = new { kind = "elsewhere" },
+                access = "sign-up",
+            }
+        );
         var there = $"/v1/activities/{created.IsStatus(201).Text("id")}";
         (await gateway.Operator.Post($"{there}/confirm", null, anyVersion)).IsStatus(200);
 
@@ -94,14 +129,27 @@ public class ChangingThePlace(RunningGateway gateway)
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
         Task<Reply> Patch(object change) => editor.Patch(there, change, anyVersion);
-        (await Patch(new { location = new { kind = "house", centre }, access = "sign-up", price = "50 kr", signUpUrl = "https://kurs.example/" }))
-            .IsStatus(200);
+        (
+            await Patch(
+                new
+                {
+                    location = new { kind = "house", centre },
+                    access = "sign-up",
+                    price = "50 kr",
+                    signUpUrl = "https://kurs.example/",
+                }
+            )
+        ).IsStatus(200);
 
         var kept = (await Patch(new { profile = new { kind = "course", title = "Ny" } })).IsStatus(200);
 
         Assert.Equal(("sign-up", "50 kr"), (kept.Text("access"), kept.Text("price")));
         Assert.Equal(centre, kept.Json.GetProperty("location").GetProperty("centre").GetString());
-        Assert.Contains("Meld deg på hos kurs.example", await gateway.Behind($"/pamelding/{there.Split('/')[^1]}"), StringComparison.Ordinal);
+        Assert.Contains(
+            "Meld deg på hos kurs.example",
+            await gateway.Behind($"/pamelding/{there.Split('/')[^1]}"),
+            StringComparison.Ordinal
+        );
         Assert.Equal("activity.no_such_house", (await Patch(new { location = new { kind = "house" } })).Code);
         Assert.Equal("activity.sign_up_url", (await Patch(new { signUpUrl = "javascript:alert(1)" })).Code);
         Assert.InRange((await Patch(new { signUpUntil = "2099-02-31" })).Status, 400, 422);

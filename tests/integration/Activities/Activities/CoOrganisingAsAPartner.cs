@@ -16,23 +16,63 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9, new { id = partner, role = "co-organiser" });
         var municipality = await gateway.KeyFor(partner, "editor");
         var address = gateway.Mailbox("gro");
-        object Gro(string name) => new { mode = "physical", name, email = address, externalId = "K-1" };
+        object Gro(string name) =>
+            new
+            {
+                mode = "physical",
+                name,
+                email = address,
+                externalId = "K-1",
+            };
         var made = (await municipality.Post($"{there}/registrations", Gro("Gro Hansen"))).IsStatus(201);
-        (await editor.Post($"{there}/registrations", new { mode = "physical", name = "Anne Berg", externalId = "K-1" })).IsStatus(201);
+        (
+            await editor.Post(
+                $"{there}/registrations",
+                new
+                {
+                    mode = "physical",
+                    name = "Anne Berg",
+                    externalId = "K-1",
+                }
+            )
+        ).IsStatus(201);
         var place = $"{there}/registrations/{made.Text("id")}";
-        Assert.Equal(("Gro Hansen", "K-1"), ((await municipality.Get(place)).Text("name"), (await municipality.Get(place)).Text("externalId")));
-        Assert.Equal("Gro Hansen", Assert.Single((await municipality.Get($"{there}/registrations")).Items).GetProperty("name").GetString());
+        Assert.Equal(
+            ("Gro Hansen", "K-1"),
+            ((await municipality.Get(place)).Text("name"), (await municipality.Get(place)).Text("externalId"))
+        );
+        Assert.Equal(
+            "Gro Hansen",
+            Assert.Single((await municipality.Get($"{there}/registrations")).Items).GetProperty("name").GetString()
+        );
 
         // On her private page.
         var link = PrivateLink.Of((await gateway.MailedLink(address)).Split('/')[^1]);
         RegistrantDetails corrected = new("Gro Hemmeligsen", null, "40000000", "Hemmelig adresse", null);
-        Assert.True((await SendingPeopleWhoSignedUp.Grain(gateway, there).Correct(
-            new(link, gateway.Name("correct"), ""), new(made.Text("id")), corrected, default)).Succeeded);
+        Assert.True(
+            (
+                await SendingPeopleWhoSignedUp
+                    .Grain(gateway, there)
+                    .Correct(new(link, gateway.Name("correct"), ""), new(made.Text("id")), corrected, default)
+            ).Succeeded
+        );
 
-        var refused = (await municipality.Post($"{there}/registrations/list", new { registrations = new[] { Gro("Noen Andre") } })).IsStatus(200);
+        var refused = (
+            await municipality.Post($"{there}/registrations/list", new { registrations = new[] { Gro("Noen Andre") } })
+        ).IsStatus(200);
         Assert.Equal("registration.other_name", Assert.Single(refused.Items).GetProperty("code").GetString());
-        var same = (await municipality.Post($"{there}/registrations/list", new { registrations = new[] { Gro("Gro Hansen") } })).IsStatus(200);
-        foreach (var reply in new[] { refused, same, await municipality.Get(place), await municipality.Get($"{there}/registrations") })
+        var same = (
+            await municipality.Post($"{there}/registrations/list", new { registrations = new[] { Gro("Gro Hansen") } })
+        ).IsStatus(200);
+        foreach (
+            var reply in new[]
+            {
+                refused,
+                same,
+                await municipality.Get(place),
+                await municipality.Get($"{there}/registrations"),
+            }
+        )
         {
             var text = Encoding.UTF8.GetString(reply.Body);
             Assert.Contains("K-1", text, StringComparison.Ordinal);
@@ -41,6 +81,9 @@ public class CoOrganisingAsAPartner(RunningGateway gateway)
         }
 
         (await municipality.Get($"{there}/registrations.csv")).IsProblem(403, "registration.not_organiser");
-        (await (await gateway.KeyFor(partner, "reader")).Get($"{there}/registrations")).IsProblem(403, "registration.not_organiser");
+        (await (await gateway.KeyFor(partner, "reader")).Get($"{there}/registrations")).IsProblem(
+            403,
+            "registration.not_organiser"
+        );
     }
 }

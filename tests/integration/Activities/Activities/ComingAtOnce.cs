@@ -30,7 +30,9 @@ public class ComingAtOnce
         await Begin(silo.Grains, Trials.Size(100, 200, 550));
         var answers = new ConcurrentBag<Answered>();
         var began = TestClock.Provider.GetTimestamp();
-        await Task.WhenAll(Enumerable.Range(0, Callers).Select(caller => Act(silo.Grains, caller, commands / Callers, answers)));
+        await Task.WhenAll(
+            Enumerable.Range(0, Callers).Select(caller => Act(silo.Grains, caller, commands / Callers, answers))
+        );
         var took = TestClock.Provider.GetElapsedTime(began);
 
         var history = await History(silo.Get<IEventStore>());
@@ -39,9 +41,12 @@ public class ComingAtOnce
         Assert.Empty(Misled(history, answers));
         var view = (await silo.Grains.Activity(id).Get(Caller.System, none)).Value!;
         Assert.All(view.Pools, it => Assert.True(it.Taken + it.Offered <= it.Capacity));
-        Trials.Note(string.Create(
-            CultureInfo.InvariantCulture,
-            $"seats of many at once on {kind}: {commands} commands of {Callers} callers from seed {Trials.Seed} in {took.TotalSeconds:f1} s, {answers.Count} done, {history.Count} events"));
+        Trials.Note(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"seats of many at once on {kind}: {commands} commands of {Callers} callers from seed {Trials.Seed} in {took.TotalSeconds:f1} s, {answers.Count} done, {history.Count} events"
+            )
+        );
     }
 
     [Theory, OnDatabases]
@@ -53,9 +58,16 @@ public class ComingAtOnce
         for (var person = 1; person <= 20; person++)
         {
             var outcomes = await Task.WhenAll(
-                Enumerable.Range(0, 8).Select(i => silo.Grains.Activity(id).Register(new(Person(person, Kbt), $"{person}-{i}", ""), Come(), none)));
+                Enumerable
+                    .Range(0, 8)
+                    .Select(i =>
+                        silo.Grains.Activity(id).Register(new(Person(person, Kbt), $"{person}-{i}", ""), Come(), none)
+                    )
+            );
             Assert.Single(outcomes, it => it.Succeeded);
-            Assert.All(outcomes.Where(it => !it.Succeeded), it => Assert.Equal("registration.exists", it.Refusal!.Code));
+            Assert.All(outcomes.Where(it => !it.Succeeded), it =>
+                Assert.Equal("registration.exists", it.Refusal!.Code)
+            );
         }
 
         Assert.Equal(20, (await silo.Grains.Activity(id).Get(Caller.System, none)).Value!.Pools[0].Taken);
@@ -66,8 +78,18 @@ public class ComingAtOnce
         var there = grains.Activity(id);
         var starts = TestClock.Now.AddDays(100);
         NewActivity activity = new(
-            Sagatun, Profile, ActivityFormat.Hybrid, new(new(starts, null), new(starts.AddHours(7), null), null), [], [],
-            new(new(seats, []), new(seats / 2, []), null), SeatRules.Usual with { LargestParty = 4 });
+            Sagatun,
+            Profile,
+            ActivityFormat.Hybrid,
+            new(new(starts, null), new(starts.AddHours(7), null), null),
+            [],
+            [],
+            new(new(seats, []), new(seats / 2, []), null),
+            SeatRules.Usual with
+            {
+                LargestParty = 4,
+            }
+        );
         Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none)).Succeeded);
         Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);
         Assert.True((await there.Open(new(Editor(Sagatun), "open", ""), null, none)).Succeeded);
@@ -90,7 +112,10 @@ public class ComingAtOnce
                 (2, > 0) => await there.AcceptOffer(As(by), registration, none),
                 (3, > 0) => await there.Choose(As(by), registration, (AttendanceMode)random.Next(2), none),
                 _ => await there.Register(
-                    As(by = Person((caller * commands) + i, Kbt)), Come((AttendanceMode)random.Next(2), random.Next(6) == 0 ? random.Next(1, 5) : 1), none),
+                    As(by = Person((caller * commands) + i, Kbt)),
+                    Come((AttendanceMode)random.Next(2), random.Next(6) == 0 ? random.Next(1, 5) : 1),
+                    none
+                ),
             };
             if (outcome.Succeeded)
             {
@@ -125,28 +150,46 @@ public class ComingAtOnce
             switch (change)
             {
                 case ActivityProposed it:
-                    (seats[AttendanceMode.Physical], seats[AttendanceMode.Digital]) = (it.Seats.Physical!.Capacity!.Value, it.Seats.Digital!.Capacity!.Value);
+                    (seats[AttendanceMode.Physical], seats[AttendanceMode.Digital]) = (
+                        it.Seats.Physical!.Capacity!.Value,
+                        it.Seats.Digital!.Capacity!.Value
+                    );
                     break;
                 case Registered it:
-                    book.Add(it.Registration, (it.Mode, it.Party, it.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered));
+                    book.Add(
+                        it.Registration,
+                        (it.Mode, it.Party, it.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered)
+                    );
                     break;
                 case SeatsChanged it:
-                    it.Changes.ToList().ForEach(one => book[one.Registration] = (one.Mode, book[one.Registration].Party, one.State));
+                    it.Changes.ToList()
+                        .ForEach(one => book[one.Registration] = (one.Mode, book[one.Registration].Party, one.State));
                     break;
             }
 
             foreach (var (mode, capacity) in seats)
             {
-                var held = book.Values.Where(it => it.Mode == mode && it.State is RegistrationState.Registered or RegistrationState.Offered)
-                    .Where(it => it.Mode == mode).Sum(it => it.Party);
+                var held = book
+                    .Values.Where(it =>
+                        it.Mode == mode && it.State is RegistrationState.Registered or RegistrationState.Offered
+                    )
+                    .Where(it => it.Mode == mode)
+                    .Sum(it => it.Party);
                 if (held > capacity)
                 {
                     yield return $"{version}: {held} {mode} seats of {capacity}";
                 }
 
                 // Whoever waits alone is let in at once, unless seats are kept for a larger party that came before.
-                var waits = book.Values.Where(it => it.Mode == mode && it.State == RegistrationState.Waitlisted).ToArray();
-                if (waits.Length > 0 && waits.Min(it => it.Party) is var smallest && smallest == waits.Max(it => it.Party) && smallest <= capacity - held)
+                var waits = book
+                    .Values.Where(it => it.Mode == mode && it.State == RegistrationState.Waitlisted)
+                    .ToArray();
+                if (
+                    waits.Length > 0
+                    && waits.Min(it => it.Party) is var smallest
+                    && smallest == waits.Max(it => it.Party)
+                    && smallest <= capacity - held
+                )
                 {
                     yield return $"{version}: {capacity - held} {mode} seats are free while {waits.Length} wait";
                 }
@@ -174,9 +217,15 @@ public class ComingAtOnce
     }
 
     /// <summary>Everybody was told what the journal says of that moment.</summary>
-    private static IEnumerable<string> Misled(List<(long Version, ActivityEvent Change)> history, IEnumerable<Answered> answers)
+    private static IEnumerable<string> Misled(
+        List<(long Version, ActivityEvent Change)> history,
+        IEnumerable<Answered> answers
+    )
     {
-        var told = answers.OrderBy(it => it.View.Version).GroupBy(it => it.View.Version).ToDictionary(it => it.Key, it => it.ToArray());
+        var told = answers
+            .OrderBy(it => it.View.Version)
+            .GroupBy(it => it.View.Version)
+            .ToDictionary(it => it.Key, it => it.ToArray());
         var state = Activity.None;
         foreach (var (version, change) in history)
         {

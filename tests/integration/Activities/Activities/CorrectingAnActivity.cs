@@ -19,13 +19,20 @@ public class CorrectingAnActivity(RunningGateway gateway)
     public async Task takes_a_name_out_of_its_reason_and_its_announcement()
     {
         var (path, id) = await Confirmed(inHours: 100);
-        (await gateway.Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Kari er innlagt" }, any)).IsStatus(200);
+        (
+            await gateway.Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Kari er innlagt" }, any)
+        ).IsStatus(200);
         (await gateway.Operator.Post($"{path}/shape", new { to = "cancelled", reason = "Sykdom" }, any)).IsStatus(200);
         var erased = (await gateway.Operator.Post($"{path}/redactions", new { reason = "Et navn" })).IsStatus(200);
         Assert.Equal(("Sykdom", 1), (erased.Text("reason"), erased.Json.GetProperty("sequence").GetInt32()));
         var announcement = await Announcement(id);
         Assert.Contains("Sykdom", announcement.Content.Texts[0].Body, StringComparison.Ordinal);
-        Assert.Empty((await Grains.Update(announcement.Id).Revision(Caller.Public, announcement.Revision - 1, default)).Value!.Content.Texts);
+        Assert.Empty(
+            (await Grains.Update(announcement.Id).Revision(Caller.Public, announcement.Revision - 1, default))
+                .Value!
+                .Content
+                .Texts
+        );
         var again = (await gateway.Operator.Post($"{path}/redactions", new { reason = "Igjen" })).IsStatus(200);
         Assert.Equal(erased.Header("X-Position"), again.Header("X-Position"));
     }
@@ -34,18 +41,37 @@ public class CorrectingAnActivity(RunningGateway gateway)
     public async Task lets_the_announcement_return_to_what_was_erased_and_follow_the_tags()
     {
         var (path, id) = await Confirmed(inHours: 100);
-        (await gateway.Operator.Patch(path, new { title = "Annen kveld", eraseEarlier = true, tags = new[] { "a", "b" } }, any)).IsStatus(200);
+        (
+            await gateway.Operator.Patch(
+                path,
+                new
+                {
+                    title = "Annen kveld",
+                    eraseEarlier = true,
+                    tags = new[] { "a", "b" },
+                },
+                any
+            )
+        ).IsStatus(200);
         (await gateway.Operator.Patch(path, new { tags = new[] { "b" } }, any)).IsStatus(200);
-        (await gateway.Operator.Patch(path, new { profile = new { kind = "gathering", title = "Kveld" } }, any)).IsStatus(200);
+        (
+            await gateway.Operator.Patch(path, new { profile = new { kind = "gathering", title = "Kveld" } }, any)
+        ).IsStatus(200);
         var content = (await Announcement(id)).Content;
         Assert.Equal(("Kveld", "b"), (content.Texts.Single().Title, content.Tags.Single()));
     }
 
     [Theory, InlineData(true, 3, 200), InlineData(true, 2, 404), InlineData(false, 3, 404)]
-    public async Task opens_an_evaluation_only_on_request_and_for_enough_people(bool askParticipants, int physical, int status)
+    public async Task opens_an_evaluation_only_on_request_and_for_enough_people(
+        bool askParticipants,
+        int physical,
+        int status
+    )
     {
         var (path, id) = await Confirmed(inHours: -5);
-        (await gateway.Operator.Post($"{path}/hold", new { askParticipants, attended = new { physical } }, any)).IsStatus(200);
+        (
+            await gateway.Operator.Post($"{path}/hold", new { askParticipants, attended = new { physical } }, any)
+        ).IsStatus(200);
         await Waiting.Until(() => Grains.Activity(id).Tell(default));
         (await gateway.Operator.Get($"{path}/evaluation")).IsStatus(status);
     }
@@ -57,8 +83,15 @@ public class CorrectingAnActivity(RunningGateway gateway)
         (await gateway.Operator.Post($"{path}/hold", null, any)).IsStatus(200);
         (await gateway.Operator.Patch(path, new { title = "Rettet" }, any)).IsStatus(409);
         (await gateway.Operator.Patch(path, new { kind = "course", eraseEarlier = true }, any)).IsStatus(409);
-        (await gateway.Operator.Patch(path, new { rules = new { retentionDays = 700 }, eraseEarlier = true }, any)).IsStatus(409);
-        Assert.Equal("Rettet", (await gateway.Operator.Patch(path, new { title = "Rettet", eraseEarlier = true }, any)).IsStatus(200).Text("title"));
+        (
+            await gateway.Operator.Patch(path, new { rules = new { retentionDays = 700 }, eraseEarlier = true }, any)
+        ).IsStatus(409);
+        Assert.Equal(
+            "Rettet",
+            (await gateway.Operator.Patch(path, new { title = "Rettet", eraseEarlier = true }, any))
+                .IsStatus(200)
+                .Text("title")
+        );
     }
 
     [Fact]
@@ -66,7 +99,11 @@ public class CorrectingAnActivity(RunningGateway gateway)
     {
         var (path, id) = await Confirmed(inHours: 100);
         (await gateway.Operator.Post($"{path}/open", null, any)).IsStatus(200);
-        RegistrationId who = new((await gateway.Operator.Post($"{path}/registrations", new { mode = "physical", name = "Per" })).IsStatus(201).Text("id"));
+        RegistrationId who = new(
+            (await gateway.Operator.Post($"{path}/registrations", new { mode = "physical", name = "Per" }))
+                .IsStatus(201)
+                .Text("id")
+        );
         var (activity, old) = (Grains.Activity(id), Caller.System with { IsOldSession = true });
         Command command = new(old, gateway.Name("old"), "");
         Refusal?[] refusals =
@@ -90,11 +127,21 @@ public class CorrectingAnActivity(RunningGateway gateway)
 
     private async Task<(string Path, ActivityId Id)> Confirmed(int inHours)
     {
-        var id = (await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = await gateway.Centre(), kind = "gathering", title = "Kveld", format = "physical", pools = new { physical = new { } },
-            starts = TestClock.Now.AddHours(inHours), ends = TestClock.Now.AddHours(inHours + 2),
-        })).IsStatus(201).Text("id");
+        var id = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = await gateway.Centre(),
+                    kind = "gathering",
+                    title = "Kveld",
+                    format = "physical",
+                    pools = new { physical = new { } },
+                    starts = TestClock.Now.AddHours(inHours),
+                    ends = TestClock.Now.AddHours(inHours + 2),
+                }
+            )
+        ).IsStatus(201).Text("id");
         (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, any)).IsStatus(200);
         return ($"/v1/activities/{id}", new(id));
     }

@@ -20,8 +20,13 @@ public class FindingActivitiesByPlace(RunningGateway gateway)
         string[] all = ["Huskurs", "Bykurs", "Hotellkurs"];
         (string Typed, string[] Found)[] searches =
         [
-            ("Hamar", all[..2]), ("hamar", all[..2]), ("2317", all[..2]), ("Stange", all[..2]),
-            ("Trondheim", all[2..]), ("Alta", []), ("Xyzzyqq", all),
+            ("Hamar", all[..2]),
+            ("hamar", all[..2]),
+            ("2317", all[..2]),
+            ("Stange", all[..2]),
+            ("Trondheim", all[2..]),
+            ("Alta", []),
+            ("Xyzzyqq", all),
         ];
 
         foreach (var (typed, found) in searches)
@@ -34,11 +39,21 @@ public class FindingActivitiesByPlace(RunningGateway gateway)
 
     private async Task Publish(string owner, string title, string? place, object location)
     {
-        var proposed = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner, kind = "course", title, format = "physical", place, location,
-            starts = "2099-09-15T17:00", ends = "2099-09-15T19:00", pools = new { physical = new { } },
-        });
+        var proposed = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner,
+                kind = "course",
+                title,
+                format = "physical",
+                place,
+                location,
+                starts = "2099-09-15T17:00",
+                ends = "2099-09-15T19:00",
+                pools = new { physical = new { } },
+            }
+        );
         var id = proposed.IsStatus(201).Text("id");
         (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, anyVersion)).IsStatus(200);
     }

@@ -14,20 +14,40 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     [Fact]
     public async Task is_in_nothing_that_lists_activities()
     {
-        var (centre, shown, hidden) = (await gateway.Centre(), gateway.Name("Dialogcafé"), gateway.Name("Gruppeintervju"));
+        var (centre, shown, hidden) = (
+            await gateway.Centre(),
+            gateway.Name("Dialogcafé"),
+            gateway.Name("Gruppeintervju")
+        );
         var since = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
         string[] ids = [await Publish(centre, shown, listed: null), await Publish(centre, hidden, listed: false)];
         await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Any());
-        foreach (var path in new[]
-        {
-            $"/v1/activities?centre={centre}", $"/aktiviteter?senter={centre}", $"/sentre/{centre}", "/tilbud?uke=2099-W41", $"/calendars/centres/{centre}.ics",
-            "/calendars/all.ics", $"/feeds/activities.rss?centre={centre}", $"/v1/updates?centre={centre}", "/v1/search?q=Interessant", "/sok?q=Interessant",
-            since,
-        })
+        foreach (
+            var path in new[]
+            {
+                $"/v1/activities?centre={centre}",
+                $"/aktiviteter?senter={centre}",
+                $"/sentre/{centre}",
+                "/tilbud?uke=2099-W41",
+                $"/calendars/centres/{centre}.ics",
+                "/calendars/all.ics",
+                $"/feeds/activities.rss?centre={centre}",
+                $"/v1/updates?centre={centre}",
+                "/v1/search?q=Interessant",
+                "/sok?q=Interessant",
+                since,
+            }
+        )
         {
             var text = Encoding.UTF8.GetString((await gateway.Public.Get(path)).IsStatus(200).Body);
-            Assert.True(text.Contains(ids[0], StringComparison.Ordinal) || text.Contains(shown, StringComparison.Ordinal), path);
-            Assert.False(text.Contains(ids[1], StringComparison.Ordinal) || text.Contains(hidden, StringComparison.Ordinal), path);
+            Assert.True(
+                text.Contains(ids[0], StringComparison.Ordinal) || text.Contains(shown, StringComparison.Ordinal),
+                path
+            );
+            Assert.False(
+                text.Contains(ids[1], StringComparison.Ordinal) || text.Contains(hidden, StringComparison.Ordinal),
+                path
+            );
         }
     }
 
@@ -40,12 +60,24 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         Assert.Contains("<meta name=\"robots\" content=\"noindex\">", page, StringComparison.Ordinal);
         Assert.Contains($"href=\"/pamelding/{id}?", page, StringComparison.Ordinal);
         Assert.DoesNotContain("application/ld+json", page, StringComparison.Ordinal);
-        Assert.Contains("Gruppeintervju", await gateway.Public.Http.GetStringAsync(new Uri(gateway.Public.Http.BaseAddress!, $"/pamelding/{id}")));
+        Assert.Contains(
+            "Gruppeintervju",
+            await gateway.Public.Http.GetStringAsync(new Uri(gateway.Public.Http.BaseAddress!, $"/pamelding/{id}"))
+        );
         (await gateway.Public.Get($"/calendars/appointments/{id}.ics")).IsStatus(200);
 
-        (await gateway.Operator.Patch(
-            $"/v1/activities/{id}", new { profile = new { kind = "dialogue", title = "Ny tittel" } }, ("If-Match", "*"))).IsStatus(200);
-        Assert.Contains("Ny tittel", Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{id}")).Body), StringComparison.Ordinal);
+        (
+            await gateway.Operator.Patch(
+                $"/v1/activities/{id}",
+                new { profile = new { kind = "dialogue", title = "Ny tittel" } },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
+        Assert.Contains(
+            "Ny tittel",
+            Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{id}")).Body),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -68,7 +100,12 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, ("If-Match", "*"))).IsStatus(200);
         Assert.Empty((await gateway.Public.Get($"/v1/activities?centre={centre}")).Items);
         await Waiting.Until(async () => !(await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Any());
-        Assert.True((await gateway.Public.Get(since)).Items.Single(it => it.GetProperty("id").GetString() == id).GetProperty("deleted").GetBoolean());
+        Assert.True(
+            (await gateway.Public.Get(since))
+                .Items.Single(it => it.GetProperty("id").GetString() == id)
+                .GetProperty("deleted")
+                .GetBoolean()
+        );
 
         (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, ("If-Match", "*"))).IsStatus(200);
         Assert.Single((await gateway.Public.Get($"/v1/activities?centre={centre}")).Items);
@@ -80,16 +117,28 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
         var centre = await gateway.Centre();
         var id = await Publish(centre, "Dialogcafé", listed: null);
         async Task<string?[]> Announcements() =>
-            [.. (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Select(it => it.GetProperty("id").GetString())];
+            [
+                .. (await gateway.Public.Get($"/v1/updates?centre={centre}")).Items.Select(it =>
+                    it.GetProperty("id").GetString()
+                ),
+            ];
         List<string?> earlier = [];
         for (var time = 0; time < 3; time++)
         {
             await Waiting.Until(async () => await Announcements() is [var it] && !earlier.Contains(it));
             earlier.AddRange(await Announcements());
-            Assert.Contains(id, Encoding.UTF8.GetString((await gateway.Public.Get($"/nyheter/{earlier[^1]}")).Body), StringComparison.Ordinal);
-            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, ("If-Match", "*"))).IsStatus(200);
+            Assert.Contains(
+                id,
+                Encoding.UTF8.GetString((await gateway.Public.Get($"/nyheter/{earlier[^1]}")).Body),
+                StringComparison.Ordinal
+            );
+            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = false }, ("If-Match", "*"))).IsStatus(
+                200
+            );
             await Waiting.Until(async () => (await gateway.Public.Get($"/v1/updates/{earlier[^1]}")).Status == 410);
-            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, ("If-Match", "*"))).IsStatus(200);
+            (await gateway.Operator.Patch($"/v1/activities/{id}", new { listed = true }, ("If-Match", "*"))).IsStatus(
+                200
+            );
         }
     }
 
@@ -109,10 +158,18 @@ public class FindingItOnlyWithTheLink(RunningGateway gateway)
     {
         object plan = new
         {
-            owner, kind = "dialogue", title, summary = "Interessant for alle", format = "physical", starts, ends = starts.AddHours(2),
+            owner,
+            kind = "dialogue",
+            title,
+            summary = "Interessant for alle",
+            format = "physical",
+            starts,
+            ends = starts.AddHours(2),
             pools = new { physical = new { capacity = 8 } },
         };
-        var id = (await gateway.Operator.Post("/v1/activities", listed is null ? plan : With(plan, listed.Value))).IsStatus(201).Text("id");
+        var id = (await gateway.Operator.Post("/v1/activities", listed is null ? plan : With(plan, listed.Value)))
+            .IsStatus(201)
+            .Text("id");
         (await gateway.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
         return id;
     }

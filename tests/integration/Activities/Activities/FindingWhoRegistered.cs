@@ -19,22 +19,35 @@ public class FindingWhoRegistered
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
-        await Remember(storage, [.. Enumerable.Range(1, 2000).Select(it => new Registrant(Id(it), Person(it).Person!.Value, null) { Details = Details(it) })]);
+        await Remember(
+            storage,
+            [
+                .. Enumerable
+                    .Range(1, 2000)
+                    .Select(it => new Registrant(Id(it), Person(it).Person!.Value, null) { Details = Details(it) }),
+            ]
+        );
         AskedOfReadModel notes = new();
         Registrants registrants = new(notes, new Key());
-        foreach (var query in await notes.Of(async () =>
+        foreach (
+            var query in await notes.Of(async () =>
+            {
+                await registrants.Of(id, Person(7).Person!.Value, none);
+                await registrants.Of(Id(7), none);
+                await registrants.Named(id, "Navn 7", none);
+                await registrants.ReachedBy(id, Details(7), none);
+                await registrants.ReachedBy(id, Details(7) with { Email = null }, none);
+                await Registrants.Of(notes, Person(7).Person!.Value, none);
+                await registrants.MadeBy(id, Person(7), none);
+                await registrants.MadeBy(id, Person(7) with { Key = new("key-aaaaaaaaaaaa") }, none);
+            })
+        )
         {
-            await registrants.Of(id, Person(7).Person!.Value, none);
-            await registrants.Of(Id(7), none);
-            await registrants.Named(id, "Navn 7", none);
-            await registrants.ReachedBy(id, Details(7), none);
-            await registrants.ReachedBy(id, Details(7) with { Email = null }, none);
-            await Registrants.Of(notes, Person(7).Person!.Value, none);
-            await registrants.MadeBy(id, Person(7), none);
-            await registrants.MadeBy(id, Person(7) with { Key = new("key-aaaaaaaaaaaa") }, none);
-        }))
-        {
-            Assert.Empty(kind == DatabaseKind.Sqlite ? await NotByThePerson(storage, query) : await PostgresPlan.TooMuch(storage.Database, query, enough: 1));
+            Assert.Empty(
+                kind == DatabaseKind.Sqlite
+                    ? await NotByThePerson(storage, query)
+                    : await PostgresPlan.TooMuch(storage.Database, query, enough: 1)
+            );
         }
     }
 
@@ -48,13 +61,24 @@ public class FindingWhoRegistered
         var person = Person(7).Person!.Value;
         Statement[] statements =
         [
-            .. await notes.Of(() => new Registrants(notes, new Key()).Of(id, person, none)), Registrants.Remember(id, new(Id(999), person, null), 1),
+            .. await notes.Of(() => new Registrants(notes, new Key()).Of(id, person, none)),
+            Registrants.Remember(id, new(Id(999), person, null), 1),
         ];
         for (var count = 0; count < 200; count += 20)
         {
-            await Remember(storage, [.. Enumerable.Range(count + 1, 20).Select(it => new Registrant(Id(it), Person(it).Person!.Value, null))]);
-            var plans = await storage.Database.Write(
-                session => session.Query([.. statements.Select(it => it with { Sql = "EXPLAIN " + it.Sql })], row => row.Text("QUERY PLAN")));
+            await Remember(
+                storage,
+                [
+                    .. Enumerable
+                        .Range(count + 1, 20)
+                        .Select(it => new Registrant(Id(it), Person(it).Person!.Value, null)),
+                ]
+            );
+            var plans = await storage.Database.Write(session =>
+                session.Query([.. statements.Select(it => it with { Sql = "EXPLAIN " + it.Sql })], row =>
+                    row.Text("QUERY PLAN")
+                )
+            );
 
             Assert.DoesNotContain(plans, it => it.Contains("registrant_activity", StringComparison.Ordinal));
         }
@@ -67,41 +91,82 @@ public class FindingWhoRegistered
         await using var storage = await OpenStorage.Open(database);
         Registrants registrants = new(storage.Rows, new Key());
         RegistrantDetails typed = new("Åse Berg-Øye", "ÅSE@Example.org", "(+47) 912 34 567", null, null);
-        Registrant renamed = new(Id(3), Person(3).Person!.Value, null) { Details = typed, Sent = registrants.Sent(new(default, 1, null, null, null, typed)) };
-        await Remember(storage, [.. Enumerable.Range(1, 2).Select(it => new Registrant(Id(it), Person(it).Person!.Value, null) { Details = typed }), renamed]);
+        Registrant renamed = new(Id(3), Person(3).Person!.Value, null)
+        {
+            Details = typed,
+            Sent = registrants.Sent(new(default, 1, null, null, null, typed)),
+        };
+        await Remember(
+            storage,
+            [
+                .. Enumerable
+                    .Range(1, 2)
+                    .Select(it => new Registrant(Id(it), Person(it).Person!.Value, null) { Details = typed }),
+                renamed,
+            ]
+        );
         await Remember(storage, [new(Id(4), Person(4).Person!.Value, null) { Details = Details(4) }]);
         await storage.Database.Write(async session =>
         {
             await session.Execute([Registrants.Correct(renamed, Details(3))]);
 
             // As the migration leaves the rows of an earlier release.
-            await session.Execute([Statements.In(
-                "UPDATE registrant SET name_digest = activity, email_digest = activity, phone_digest = activity WHERE registration IN",
-                [Id(2).Value, Id(4).Value])]);
+            await session.Execute([
+                Statements.In(
+                    "UPDATE registrant SET name_digest = activity, email_digest = activity, phone_digest = activity WHERE registration IN",
+                    [Id(2).Value, Id(4).Value]
+                ),
+            ]);
             await session.Commit();
             return true;
         });
 
-        Assert.Equal([Id(1), Id(2), Id(3)], (await registrants.Named(id, "åse  berg øye", none)).Select(it => it.Registration));
+        Assert.Equal(
+            [Id(1), Id(2), Id(3)],
+            (await registrants.Named(id, "åse  berg øye", none)).Select(it => it.Registration)
+        );
         Assert.Equal([Id(3)], (await registrants.Named(id, "NAVN 3", none)).Select(it => it.Registration));
-        Assert.Equal([Id(1), Id(2)], (await registrants.ReachedBy(id, new("Å", "åse@example.org", null, null, null), none)).Select(it => it.Registration));
-        Assert.Equal([Id(1), Id(2)], (await registrants.ReachedBy(id, new("Å", null, "91234567", null, null), none)).Select(it => it.Registration));
+        Assert.Equal(
+            [Id(1), Id(2)],
+            (await registrants.ReachedBy(id, new("Å", "åse@example.org", null, null, null), none)).Select(it =>
+                it.Registration
+            )
+        );
+        Assert.Equal(
+            [Id(1), Id(2)],
+            (await registrants.ReachedBy(id, new("Å", null, "91234567", null, null), none)).Select(it =>
+                it.Registration
+            )
+        );
         Assert.Equal([Id(3)], (await registrants.ReachedBy(id, Details(3), none)).Select(it => it.Registration));
         Assert.Empty(await registrants.Named(new("act-bbbbbbbbbbbb"), typed.Name!, none));
     }
 
-    private static RegistrantDetails Details(int number) => new($"Navn {number}", $"navn{number}@example.org", $"{40_000_000 + number}", null, null);
+    private static RegistrantDetails Details(int number) =>
+        new($"Navn {number}", $"navn{number}@example.org", $"{40_000_000 + number}", null, null);
 
-    private static Task<bool> Remember(OpenStorage storage, Registrant[] people) => storage.Database.Write(async session =>
-    {
-        await session.Execute([.. people.Select(it => Registrants.Remember(id, it, 0))]);
-        await session.Commit();
-        return true;
-    });
+    private static Task<bool> Remember(OpenStorage storage, Registrant[] people) =>
+        storage.Database.Write(async session =>
+        {
+            await session.Execute([.. people.Select(it => Registrants.Remember(id, it, 0))]);
+            await session.Commit();
+            return true;
+        });
 
     private static async Task<IEnumerable<string>> NotByThePerson(OpenStorage storage, Statement query) =>
-        (await storage.Database.Read(query with { Sql = "EXPLAIN QUERY PLAN " + query.Sql }, row => row.Text("detail"), none))
-            .Where(it => it.Contains("registrant_activity", StringComparison.Ordinal) || it.Contains("SCAN", StringComparison.Ordinal));
+        (
+            await storage.Database.Read(
+                query with
+                {
+                    Sql = "EXPLAIN QUERY PLAN " + query.Sql,
+                },
+                row => row.Text("detail"),
+                none
+            )
+        ).Where(it =>
+            it.Contains("registrant_activity", StringComparison.Ordinal)
+            || it.Contains("SCAN", StringComparison.Ordinal)
+        );
 
     private sealed class Key : IRegistrationsKey
     {

@@ -47,7 +47,11 @@ public class InCalendars(RunningGateway gateway)
         await Done($"{there}/confirm");
         await Done($"{there}/open");
         var before = await gateway.Public.Get($"/calendars/activities/{Id(there)}.ics", ("Accept", "text/calendar"));
-        await Done($"{there}/registrations", new { mode = "physical" }, await gateway.PersonFor(await Centre(), "reader"));
+        await Done(
+            $"{there}/registrations",
+            new { mode = "physical" },
+            await gateway.PersonFor(await Centre(), "reader")
+        );
         var after = await gateway.Public.Get($"/calendars/activities/{Id(there)}.ics", ("If-None-Match", before.Tag!));
         Assert.Equal((200, 304), (before.Status, after.Status));
     }
@@ -64,7 +68,10 @@ public class InCalendars(RunningGateway gateway)
         Assert.Equal($"/aktiviteter/{Id(there)}", path);
         var calendar = (await Calendar($"activities/{Id(there)}")).Replace("\r\n ", "", StringComparison.Ordinal);
         Assert.Contains($"URL:{new Uri(gateway.Public.Http.BaseAddress!, path)}\r\n", calendar);
-        Assert.Equal(url is not null, calendar.Contains($"DESCRIPTION;LANGUAGE=nb:{url}\r\n", StringComparison.Ordinal));
+        Assert.Equal(
+            url is not null,
+            calendar.Contains($"DESCRIPTION;LANGUAGE=nb:{url}\r\n", StringComparison.Ordinal)
+        );
         var page = await gateway.Public.Get(path);
         Assert.Equal((200, "text/html; charset=utf-8"), (page.Status, page.Header("Content-Type")));
         Assert.Equal(page.Body, (await gateway.Public.Get($"/activities/{Id(there)}.html")).Body);
@@ -86,18 +93,28 @@ public class InCalendars(RunningGateway gateway)
         Assert.Contains("SUMMARY;LANGUAGE=nb:Avtale\r\n", calendar);
         Assert.Contains("LOCATION;LANGUAGE=nb:Hamar\r\n", calendar);
         Assert.Contains("avtale.ics", file.Header("Content-Disposition"));
-        Assert.All(new[] { "Fagdag", "SEMINAR", "\r\nURL", "DESCRIPTION" }, it => Assert.DoesNotContain(it, calendar, StringComparison.Ordinal));
+        Assert.All(new[] { "Fagdag", "SEMINAR", "\r\nURL", "DESCRIPTION" }, it =>
+            Assert.DoesNotContain(it, calendar, StringComparison.Ordinal)
+        );
         var page = Encoding.UTF8.GetString((await gateway.Public.Get($"/aktiviteter/{Id(there)}")).Body);
         Assert.Contains($"/calendars/appointments/{Id(there)}.ics", page);
     }
 
     [Fact]
     public async Task has_no_page_before_it_is_confirmed() =>
-        (await gateway.Public.Get($"/activities/{Id(await Propose(await Centre()))}.html")).IsProblem(404, "activity.not_found");
+        (await gateway.Public.Get($"/activities/{Id(await Propose(await Centre()))}.html")).IsProblem(
+            404,
+            "activity.not_found"
+        );
 
-    [Theory, InlineData("centres/nobody", "centre.not_found"), InlineData("networks/nobody", "network.not_found"),
-        InlineData("activities/act-aaaaaaaaaaaa", "activity.not_found")]
-    public async Task is_nothing_for_what_there_is_not(string of, string code) => (await gateway.Public.Get($"/calendars/{of}.ics")).IsProblem(404, code);
+    [
+        Theory,
+        InlineData("centres/nobody", "centre.not_found"),
+        InlineData("networks/nobody", "network.not_found"),
+        InlineData("activities/act-aaaaaaaaaaaa", "activity.not_found")
+    ]
+    public async Task is_nothing_for_what_there_is_not(string of, string code) =>
+        (await gateway.Public.Get($"/calendars/{of}.ics")).IsProblem(404, code);
 
     private static string Id(string there) => there["/v1/activities/".Length..];
 
@@ -116,8 +133,20 @@ public class InCalendars(RunningGateway gateway)
     {
         var answer = await gateway.Operator.Post(
             "/v1/activities",
-            new { owner, kind = "seminar", title = "Fagdag", format = "physical", place = "Hamar", starts, ends = starts.AddHours(7), url, organisers,
-                pools = new { physical = new { capacity = 10 } } });
+            new
+            {
+                owner,
+                kind = "seminar",
+                title = "Fagdag",
+                format = "physical",
+                place = "Hamar",
+                starts,
+                ends = starts.AddHours(7),
+                url,
+                organisers,
+                pools = new { physical = new { capacity = 10 } },
+            }
+        );
         Assert.Equal(201, answer.Status);
         return $"/v1/activities/{answer.Text("id")}";
     }

@@ -23,8 +23,11 @@ public class InFeeds
     private static readonly NetworkId network = new("hverdag");
     private static readonly UpdateId told = ActivityAnnouncement.IdFor(id);
     private static readonly DateTimeOffset starts = TestClock.Now.AddDays(100);
-    private static readonly NewActivity conference =
-        Conference with { Organisers = [Kbt, Varres, Bikuben], Time = new(new(starts, null), new(starts.AddHours(7), null), null) };
+    private static readonly NewActivity conference = Conference with
+    {
+        Organisers = [Kbt, Varres, Bikuben],
+        Time = new(new(starts, null), new(starts.AddHours(7), null), null),
+    };
 
     [Theory, OnDatabases]
     public async Task stands_once_with_those_who_arrange_it(DatabaseKind kind)
@@ -34,8 +37,15 @@ public class InFeeds
         await Arranged(silo, conference);
         await IsWith(silo, Sagatun, Kbt);
         var update = await Update(silo);
-        Assert.Equal((Sagatun, "Ingenting om oss uten oss", 1), (update.Owner, update.Content.Texts.Single().Title, update.Revision));
-        Assert.Contains("Arrangører: Senteret sagatun og Senteret kbt.", update.Content.Texts.Single().Body, StringComparison.Ordinal);
+        Assert.Equal(
+            (Sagatun, "Ingenting om oss uten oss", 1),
+            (update.Owner, update.Content.Texts.Single().Title, update.Revision)
+        );
+        Assert.Contains(
+            "Arrangører: Senteret sagatun og Senteret kbt.",
+            update.Content.Texts.Single().Body,
+            StringComparison.Ordinal
+        );
         Assert.Equal("hope", Assert.Single(update.Content.Topics));
         Assert.Equal(1, await Times(silo, FeedId.OfTopic("hope")));
     }
@@ -62,7 +72,9 @@ public class InFeeds
         Assert.True((await There(silo).Open(Does(Kbt), null, none)).Succeeded);
         for (var person = 1; person <= 3; person++)
         {
-            Assert.True((await There(silo).Register(new(Person(person), $"come-{person}", ""), Come(), none)).Succeeded);
+            Assert.True(
+                (await There(silo).Register(new(Person(person), $"come-{person}", ""), Come(), none)).Succeeded
+            );
         }
 
         Assert.Equal(2, (await Update(silo)).Revision);
@@ -71,9 +83,16 @@ public class InFeeds
         Assert.Equal(3, digital.Revision);
         Assert.Empty(digital.Unconfirmed); // its organisers know, so nobody asks them about the text
         Assert.Empty(digital.Unread);
-        Assert.StartsWith("Det er nå digitalt.\n\nGrunn: Finansieringen kom ikke på plass.", digital.Content.Texts.Single().Body, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Det er nå digitalt.\n\nGrunn: Finansieringen kom ikke på plass.",
+            digital.Content.Texts.Single().Body,
+            StringComparison.Ordinal
+        );
         Assert.True((await There(silo).Reshape(Does(Kbt), null, To(ActivityShape.Cancelled), false, none)).Succeeded);
-        Assert.Equal((4, "Avlyst: Ingenting om oss uten oss"), ((await Update(silo)).Revision, (await Update(silo)).Content.Texts.Single().Title));
+        Assert.Equal(
+            (4, "Avlyst: Ingenting om oss uten oss"),
+            ((await Update(silo)).Revision, (await Update(silo)).Content.Texts.Single().Title)
+        );
         await IsWith(silo, Sagatun, Kbt);
     }
 
@@ -87,8 +106,14 @@ public class InFeeds
         await IsWith(silo, Sagatun, Kbt, Varres);
         Assert.True((await There(silo).Leave(Does(Kbt), Kbt, none)).Succeeded);
         await IsWith(silo, Sagatun, Varres);
-        Assert.Contains("Arrangører: Senteret sagatun og Senteret varres.", (await Update(silo)).Content.Texts.Single().Body, StringComparison.Ordinal);
-        Assert.True((await There(silo).Change(Does(Sagatun), null, new(null, null, null, [Kbt], null, null), none)).Succeeded);
+        Assert.Contains(
+            "Arrangører: Senteret sagatun og Senteret varres.",
+            (await Update(silo)).Content.Texts.Single().Body,
+            StringComparison.Ordinal
+        );
+        Assert.True(
+            (await There(silo).Change(Does(Sagatun), null, new(null, null, null, [Kbt], null, null), none)).Succeeded
+        );
         Assert.True((await There(silo).Accept(Does(Kbt), Kbt, none)).Succeeded);
         await IsWith(silo, Sagatun, Kbt, Varres);
     }
@@ -106,11 +131,23 @@ public class InFeeds
         await using (var storage = await OpenStorage.Open(database))
         {
             Journal<Activity, ActivityEvent> journal = new(
-                $"activity/a:{id}", storage.Events, new ActivityDefinition(), new KeptSnapshot(), new(TestClock.Provider, NullLoggerFactory.Instance, new()));
+                $"activity/a:{id}",
+                storage.Events,
+                new ActivityDefinition(),
+                new KeptSnapshot(),
+                new(TestClock.Provider, NullLoggerFactory.Instance, new())
+            );
             await journal.Load(none);
             Assert.True(
-                (await journal.Record(Does(Sagatun), it => it.Confirm(Editor(Sagatun), null, TestClock.Now), AppendExtras.None,
-                    none)).Succeeded);
+                (
+                    await journal.Record(
+                        Does(Sagatun),
+                        it => it.Confirm(Editor(Sagatun), null, TestClock.Now),
+                        AppendExtras.None,
+                        none
+                    )
+                ).Succeeded
+            );
         }
 
         await using var next = await SiloHost.Start(database);
@@ -164,7 +201,13 @@ public class InFeeds
         {
             foreach (var isUnlisted in new[] { true, false })
             {
-                var changed = await There(silo).Change(Does(Sagatun), null, new(null, null, null, null, null, null) { IsUnlisted = isUnlisted }, none);
+                var changed = await There(silo)
+                    .Change(
+                        Does(Sagatun),
+                        null,
+                        new(null, null, null, null, null, null) { IsUnlisted = isUnlisted },
+                        none
+                    );
                 Assert.True(changed.Succeeded);
             }
 
@@ -172,7 +215,9 @@ public class InFeeds
             return (await silo.Grains.Update(ActivityAnnouncement.IdFor(id, time)).Get(Caller.System, none)).Value;
         }
 
-        Assert.True((await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none)).Succeeded);
+        Assert.True(
+            (await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none)).Succeeded
+        );
         var second = (await ListedAgain(1))!;
         Assert.Equal(UpdateState.Published, second.State);
         Assert.DoesNotContain(second.Centres, it => it.Id == Kbt);
@@ -187,7 +232,9 @@ public class InFeeds
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        Assert.True((await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none)).Succeeded);
+        Assert.True(
+            (await silo.Grains.Update(told).Answer(Does(Kbt), new(Kbt, ConsentAnswer.Withdraw), none)).Succeeded
+        );
         Assert.True((await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Digital), false, none)).Succeeded);
         await IsWith(silo, Sagatun);
     }
@@ -198,13 +245,33 @@ public class InFeeds
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
         await Arranged(silo, conference);
-        Assert.True((await silo.Grains.Update(told).Revise(Does(Sagatun), new([new("nb", "Kom!", "Velkommen.")], null, ["2026"], null, null), none)).Succeeded);
         Assert.True(
-            (await There(silo).Change(Does(Sagatun), null, new(null, null, null, null, null, SeatRules.Usual with { LargestParty = 3 }), none)).Succeeded);
+            (
+                await silo
+                    .Grains.Update(told)
+                    .Revise(Does(Sagatun), new([new("nb", "Kom!", "Velkommen.")], null, ["2026"], null, null), none)
+            ).Succeeded
+        );
+        Assert.True(
+            (
+                await There(silo)
+                    .Change(
+                        Does(Sagatun),
+                        null,
+                        new(null, null, null, null, null, SeatRules.Usual with { LargestParty = 3 }),
+                        none
+                    )
+            ).Succeeded
+        );
         Assert.Equal("Kom!", (await Update(silo)).Content.Texts.Single().Title);
-        Assert.True((await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Cancelled), false, none)).Succeeded);
+        Assert.True(
+            (await There(silo).Reshape(Does(Sagatun), null, To(ActivityShape.Cancelled), false, none)).Succeeded
+        );
         var update = await Update(silo);
-        Assert.Equal(("Avlyst: Ingenting om oss uten oss", "2026"), (update.Content.Texts.Single().Title, update.Content.Tags.Single()));
+        Assert.Equal(
+            ("Avlyst: Ingenting om oss uten oss", "2026"),
+            (update.Content.Texts.Single().Title, update.Content.Tags.Single())
+        );
     }
 
     [Theory]
@@ -214,11 +281,19 @@ public class InFeeds
     {
         await using var database = await Databases.Fresh(DatabaseKind.Sqlite);
         await using var silo = await SiloHost.Start(database);
-        Assert.True((await silo.Grains.Network(network).Put(ByOperator(), new(NetworkKind.Regional, "Hverdag", [], null, null), none)).Succeeded);
+        Assert.True(
+            (
+                await silo
+                    .Grains.Network(network)
+                    .Put(ByOperator(), new(NetworkKind.Regional, "Hverdag", [], null, null), none)
+            ).Succeeded
+        );
         await Centres(silo);
         if (isMember)
         {
-            Assert.True((await silo.Grains.Membership(network, Sagatun).Invite(ByOperator(), "member", none)).Succeeded);
+            Assert.True(
+                (await silo.Grains.Membership(network, Sagatun).Invite(ByOperator(), "member", none)).Succeeded
+            );
             Assert.True((await silo.Grains.Membership(network, Sagatun).Accept(ByOperator(), null, none)).Succeeded);
         }
 
@@ -232,7 +307,8 @@ public class InFeeds
     private static IActivityGrain There(SiloHost silo) => silo.Grains.Activity(id);
 
     /// <summary>A command waits only two seconds for its announcement, which is too little on a busy machine.</summary>
-    private static Task Delivered(SiloHost silo) => Waiting.Until(() => silo.Grains.Teller($"activity/a:{id}").Tell(none));
+    private static Task Delivered(SiloHost silo) =>
+        Waiting.Until(() => silo.Grains.Teller($"activity/a:{id}").Tell(none));
 
     private static async Task<UpdateView> Update(SiloHost silo)
     {
@@ -276,9 +352,16 @@ public class InFeeds
         foreach (var centre in new[] { Sagatun, Kbt, Varres, Bikuben })
         {
             Assert.True(
-                (await silo.Grains.Centre(centre)
-                    .Put(new(Caller.System, $"centre-{centre}", ""), new(CentreKind.Regional, $"Senteret {centre}", null, null, null, null, [], [], null),
-                    none)).Succeeded);
+                (
+                    await silo
+                        .Grains.Centre(centre)
+                        .Put(
+                            new(Caller.System, $"centre-{centre}", ""),
+                            new(CentreKind.Regional, $"Senteret {centre}", null, null, null, null, [], [], null),
+                            none
+                        )
+                ).Succeeded
+            );
         }
     }
 

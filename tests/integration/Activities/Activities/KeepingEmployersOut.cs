@@ -14,23 +14,39 @@ public class KeepingEmployersOut(RunningGateway gateway)
         var centre = await gateway.Centre();
         var starts = TestClock.Now.AddDays(1);
         var activity = await gateway.Operator.Post(
-            "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
-                pools = new { physical = new { } } });
+            "/v1/activities",
+            new
+            {
+                owner = centre,
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts,
+                ends = starts.AddHours(1),
+                pools = new { physical = new { } },
+            }
+        );
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
         (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
         (await gateway.Operator.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
         return there;
     }
 
-    private static async Task<int> Own(Client by, string there) => (await by.Get($"{there}/registrations/own")).IsStatus(200).Items.Count();
+    private static async Task<int> Own(Client by, string there) =>
+        (await by.Get($"{there}/registrations/own")).IsStatus(200).Items.Count();
 
     /// <summary>Makes a registration like those of earlier releases, which recorded no key.</summary>
-    private Task<bool> ForgetKey(string registration) => gateway.Services.GetRequiredService<IDatabase>().Write(async session =>
-    {
-        await session.Execute($"UPDATE registrant SET made_with = NULL, link = NULL WHERE registration = {registration}");
-        await session.Commit();
-        return true;
-    });
+    private Task<bool> ForgetKey(string registration) =>
+        gateway
+            .Services.GetRequiredService<IDatabase>()
+            .Write(async session =>
+            {
+                await session.Execute(
+                    $"UPDATE registrant SET made_with = NULL, link = NULL WHERE registration = {registration}"
+                );
+                await session.Commit();
+                return true;
+            });
 
     [Fact]
     public async Task shows_a_registration_of_an_earlier_release_to_keys_that_are_older()
@@ -38,10 +54,22 @@ public class KeepingEmployersOut(RunningGateway gateway)
         var (there, employer) = (await Open(), await gateway.Centre());
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
         (await gateway.Operator.Put($"/v1/centres/{employer}/staff/{person}", new { role = "reader" })).IsStatus(200);
-        async Task<Client> Key() => gateway.Public.With(
-            (await gateway.Operator.Post("/v1/keys", new { label = "test", organisation = employer, role = "reader", person })).IsStatus(201).Text("key"));
+        async Task<Client> Key() => gateway.Public.With((
+                    await gateway.Operator.Post(
+                        "/v1/keys",
+                        new
+                        {
+                            label = "test",
+                            organisation = employer,
+                            role = "reader",
+                            person,
+                        }
+                    )
+                ).IsStatus(201).Text("key"));
         var (first, second) = (await Key(), await Key());
-        await ForgetKey((await first.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201).Text("id"));
+        await ForgetKey(
+            (await first.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201).Text("id")
+        );
         Assert.Equal((1, 1, 0), (await Own(first, there), await Own(second, there), await Own(await Key(), there)));
     }
 
@@ -53,13 +81,36 @@ public class KeepingEmployersOut(RunningGateway gateway)
         var leader = await gateway.KeyFor(employer, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Kari" })).Text("id");
         (await leader.Put($"/v1/centres/{employer}/staff/{person}", new { role = "leader" })).IsStatus(200);
-        async Task<Reply> Key() => (await leader.Post("/v1/keys", new { label = "test", organisation = employer, role = "leader", person })).IsStatus(201);
+        async Task<Reply> Key() =>
+            (
+                await leader.Post(
+                    "/v1/keys",
+                    new
+                    {
+                        label = "test",
+                        organisation = employer,
+                        role = "leader",
+                        person,
+                    }
+                )
+            ).IsStatus(201);
         var (own, made) = (await Key(), await Key());
-        (await gateway.Public.With(own.Text("key")).Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201);
+        (await gateway.Public.With(own.Text("key")).Post($"{there}/registrations", new { mode = "physical" })).IsStatus(
+            201
+        );
 
-        (await gateway.Public.With(made.Text("key")).Post($"/v1/keys/{own.Text("id")}/rotate", null)).IsProblem(403, "key.not_itself");
+        (await gateway.Public.With(made.Text("key")).Post($"/v1/keys/{own.Text("id")}/rotate", null)).IsProblem(
+            403,
+            "key.not_itself"
+        );
         var replaced = (await leader.Post($"/v1/keys/{own.Text("id")}/rotate", null)).IsStatus(201);
-        Assert.Equal((1, 0), (await Own(gateway.Public.With(own.Text("key")), there), await Own(gateway.Public.With(replaced.Text("key")), there)));
+        Assert.Equal(
+            (1, 0),
+            (
+                await Own(gateway.Public.With(own.Text("key")), there),
+                await Own(gateway.Public.With(replaced.Text("key")), there)
+            )
+        );
     }
 
     [Fact]
@@ -69,7 +120,18 @@ public class KeepingEmployersOut(RunningGateway gateway)
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
         (await gateway.Operator.Put($"/v1/centres/{employer}/staff/{person}", new { role = "reader" })).IsStatus(200);
         async Task<Reply> Key() =>
-            (await gateway.Operator.Post("/v1/keys", new { label = "test", organisation = employer, role = "reader", person })).IsStatus(201);
+            (
+                await gateway.Operator.Post(
+                    "/v1/keys",
+                    new
+                    {
+                        label = "test",
+                        organisation = employer,
+                        role = "reader",
+                        person,
+                    }
+                )
+            ).IsStatus(201);
         var key = await Key();
         var kari = gateway.Public.With(key.Text("key"));
         var registered = (await kari.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201);
@@ -78,11 +140,18 @@ public class KeepingEmployersOut(RunningGateway gateway)
         var other = gateway.Public.With((await Key()).Text("key"));
         Assert.Equal(0, await Own(other, there));
         (await other.Get($"{there}/registrations/{registered.Text("id")}")).IsProblem(404, "registration.not_found");
-        Assert.Equal("registered", (await other.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201).Text("state"));
+        Assert.Equal(
+            "registered",
+            (await other.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201).Text("state")
+        );
 
-        var next = gateway.Public.With((await kari.Post($"/v1/keys/{key.Text("id")}/rotate", null)).IsStatus(201).Text("key"));
+        var next = gateway.Public.With(
+            (await kari.Post($"/v1/keys/{key.Text("id")}/rotate", null)).IsStatus(201).Text("key")
+        );
         Assert.Equal(1, await Own(next, there));
-        var replaced = (await gateway.Operator.Post($"/v1/keys/{(await next.Get("/v1/keys/current")).Text("id")}/rotate", null)).IsStatus(201);
+        var replaced = (
+            await gateway.Operator.Post($"/v1/keys/{(await next.Get("/v1/keys/current")).Text("id")}/rotate", null)
+        ).IsStatus(201);
         Assert.Equal(0, await Own(gateway.Public.With(replaced.Text("key")), there));
 
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);

@@ -16,8 +16,18 @@ public class KeepingWhoTakesPartPrivate
 {
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly ActivityId id = new("act-aaaaaaaaaaaa");
-    private static readonly Caller kari = new(new PersonId("per-kkkkkkkkkkkk"), Bikuben, Role.Reader, [], new("key-kkkkkkkkkkkk"));
-    private static readonly Caller per = kari with { Person = new PersonId("per-pppppppppppp"), Key = new("key-pppppppppppp") };
+    private static readonly Caller kari = new(
+        new PersonId("per-kkkkkkkkkkkk"),
+        Bikuben,
+        Role.Reader,
+        [],
+        new("key-kkkkkkkkkkkk")
+    );
+    private static readonly Caller per = kari with
+    {
+        Person = new PersonId("per-pppppppppppp"),
+        Key = new("key-pppppppppppp"),
+    };
 
     [Theory, OnDatabases, Trait("Size", "rest")]
     public async Task leaves_the_person_and_their_key_in_one_table_alone(DatabaseKind kind)
@@ -43,14 +53,26 @@ public class KeepingWhoTakesPartPrivate
         RegistrationId nobodys = new("reg-nnnnnnnnnnnn");
         foreach (var by in new[] { per, Caller.Public, Editor(Bikuben), Reader(Sagatun) })
         {
-            Assert.Equal((await there.Registration(by, nobodys, none)).Refusal, (await there.Registration(by, hers, none)).Refusal);
-            Assert.Equal((await there.Notices(by, nobodys, 0, 10, none)).Refusal, (await there.Notices(by, hers, 0, 10, none)).Refusal);
-            Assert.Equal((await there.Cancel(new(by, $"{by}-1", ""), nobodys, none)).Refusal, (await there.Cancel(new(by, $"{by}-2", ""), hers, none)).Refusal);
+            Assert.Equal(
+                (await there.Registration(by, nobodys, none)).Refusal,
+                (await there.Registration(by, hers, none)).Refusal
+            );
+            Assert.Equal(
+                (await there.Notices(by, nobodys, 0, 10, none)).Refusal,
+                (await there.Notices(by, hers, 0, 10, none)).Refusal
+            );
+            Assert.Equal(
+                (await there.Cancel(new(by, $"{by}-1", ""), nobodys, none)).Refusal,
+                (await there.Cancel(new(by, $"{by}-2", ""), hers, none)).Refusal
+            );
             var reason = by == Reader(Sagatun) ? "role.editor_required" : "registration.not_organiser";
             Assert.Equal(reason, (await there.Registrations(by, null, null, 10, none)).Refusal?.Code);
         }
 
-        Assert.Equal(kari.Person, Assert.Single((await there.Registrations(Editor(Sagatun), null, null, 10, none)).Value).Person);
+        Assert.Equal(
+            kari.Person,
+            Assert.Single((await there.Registrations(Editor(Sagatun), null, null, 10, none)).Value).Person
+        );
         Assert.Null((await there.Registration(kari, hers, none)).Value!.Person);
     }
 
@@ -84,21 +106,34 @@ public class KeepingWhoTakesPartPrivate
         {
             await Begin(silo);
             var there = silo.Grains.Activity(id);
-            NewRegistration eva = Come() with { Details = new("Eva Sykmeldt", "eva@example.org", null, "Bruker rullestol", null) };
+            NewRegistration eva = Come() with
+            {
+                Details = new("Eva Sykmeldt", "eva@example.org", null, "Bruker rullestol", null),
+            };
             var signedUp = (await there.SignUp(new(Caller.Public, "sign-up", "s"), eva, none)).Value!;
             var link = PrivateLink.Of(signedUp.PrivateCode!);
-            Assert.Equal("Bruker rullestol", Assert.Single((await there.OwnRegistrations(link, none)).Value).Details?.Note);
+            Assert.Equal(
+                "Bruker rullestol",
+                Assert.Single((await there.OwnRegistrations(link, none)).Value).Details?.Note
+            );
 
             Assert.True((await there.Cancel(new(link, "cancel", "c"), signedUp.Id, none)).Succeeded);
             Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "rullestol"));
-            Assert.Equal("Eva Sykmeldt", Assert.Single((await there.Registrations(Editor(Sagatun), null, null, 10, none)).Value).Details?.Name);
+            Assert.Equal(
+                "Eva Sykmeldt",
+                Assert.Single((await there.Registrations(Editor(Sagatun), null, null, 10, none)).Value).Details?.Name
+            );
         }
 
         clock.Now = Noon.AddDays(7).AddMinutes(1);
         await using var later = await SiloHost.Start(database, with: clock.Set);
         await later.Grains.Activity(id).Act(none);
         Assert.Empty(await EveryTable.With(later.Get<IDatabase>(), "Sykmeldt"));
-        Assert.Null(Assert.Single((await later.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value).Details);
+        Assert.Null(
+            Assert
+                .Single((await later.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value)
+                .Details
+        );
     }
 
     [Theory, OnDatabases, Trait("Size", "rest")]
@@ -109,7 +144,11 @@ public class KeepingWhoTakesPartPrivate
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         await Begin(silo);
         var there = silo.Grains.Activity(id);
-        NewRegistration Somebody(string name) => Come() with { Details = new(name, $"{name}@example.org", null, "Allergi", null) };
+        NewRegistration Somebody(string name) =>
+            Come() with
+            {
+                Details = new(name, $"{name}@example.org", null, "Allergi", null),
+            };
         Assert.True((await there.SignUp(new(Caller.Public, "before", "s"), Somebody("eva"), none)).Succeeded);
         ActivityChange invite = new(null, null, null, [Kbt], null, null);
         Assert.True((await there.Change(new(Editor(Sagatun), "invite", "i"), null, invite, none)).Succeeded);
@@ -121,9 +160,15 @@ public class KeepingWhoTakesPartPrivate
         Assert.Equal(["eva", "ola"], (await Seen(Sagatun)).Select(it => it?.Name));
         Assert.Equal([null, "Allergi"], (await Seen(Kbt)).Select(it => it?.Note));
         var eva = (await there.Registrations(Editor(Kbt), null, null, 1, none)).Value[0];
-        Assert.Equal((true, null, null), (eva.IsFromBefore, eva.Details, (await there.Registration(Editor(Kbt), eva.Id, none)).Value!.Details));
+        Assert.Equal(
+            (true, null, null),
+            (eva.IsFromBefore, eva.Details, (await there.Registration(Editor(Kbt), eva.Id, none)).Value!.Details)
+        );
         RegistrantDetails other = new("x", null, null, null, null);
-        Assert.Equal("registration.from_before", (await there.Correct(new(Editor(Kbt), "c", ""), eva.Id, other, none)).Refusal?.Code);
+        Assert.Equal(
+            "registration.from_before",
+            (await there.Correct(new(Editor(Kbt), "c", ""), eva.Id, other, none)).Refusal?.Code
+        );
 
         clock.Now = Starts.AddHours(-3);
         Assert.Equal(new RegistrantDetails("eva", null, null, null, null), (await Seen(Kbt))[0]);
@@ -135,7 +180,9 @@ public class KeepingWhoTakesPartPrivate
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
         var (there, person) = (silo.Grains.Activity(id), silo.Grains.Person(kari.Person!.Value));
-        Assert.True((await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded);
+        Assert.True(
+            (await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded
+        );
         var hers = (await there.Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
         var his = (await there.Register(new(per, "register-2", "r"), Come(), none)).Value!.Id;
         Assert.True((await person.Erase(new(kari, "erase", "e"), none)).Succeeded);
@@ -143,7 +190,10 @@ public class KeepingWhoTakesPartPrivate
         await there.Act(none);
         await there.Act(none);
 
-        var seats = (await there.Registrations(Editor(Sagatun), null, null, 10, none)).Value.ToDictionary(it => it.Id, it => it.State);
+        var seats = (await there.Registrations(Editor(Sagatun), null, null, 10, none)).Value.ToDictionary(
+            it => it.Id,
+            it => it.State
+        );
         Assert.Equal((RegistrationState.Cancelled, RegistrationState.Registered), (seats[hers], seats[his]));
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
     }
@@ -154,12 +204,21 @@ public class KeepingWhoTakesPartPrivate
         await using var database = await DemoDatabase.Fresh(kind);
         await using var silo = await Begin(database);
         var person = silo.Grains.Person(kari.Person!.Value);
-        Assert.True((await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded);
+        Assert.True(
+            (await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded
+        );
         var hers = (await silo.Grains.Activity(id).Register(new(kari, "register", "r"), Come(), none)).Value!.Id;
-        Assert.Equal(new PersonRegistration(id, hers, Bikuben), Assert.Single((await person.Export(kari, long.MaxValue, 10, none)).Value!.Registrations));
+        Assert.Equal(
+            new PersonRegistration(id, hers, Bikuben),
+            Assert.Single((await person.Export(kari, long.MaxValue, 10, none)).Value!.Registrations)
+        );
 
         Assert.True((await person.Erase(new(kari, "erase", "e"), none)).Succeeded);
-        Assert.Null(Assert.Single((await silo.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value).Person);
+        Assert.Null(
+            Assert
+                .Single((await silo.Grains.Activity(id).Registrations(Editor(Sagatun), null, null, 10, none)).Value)
+                .Person
+        );
         Assert.DoesNotContain("registrant", await EveryTable.With(silo.Get<IDatabase>(), kari.Person!.Value.Value));
     }
 
@@ -178,7 +237,10 @@ public class KeepingWhoTakesPartPrivate
         var (starts, ends) = isSet ? (Starts, Ends) : (Starts.AddYears(50), Ends.AddYears(50));
         NewActivity activity = Conference with
         {
-            Organisers = [], Format = ActivityFormat.Hybrid, Pools = new(new(10, []), new(10, []), null), Time = new(new(starts, null), new(ends, null), null),
+            Organisers = [],
+            Format = ActivityFormat.Hybrid,
+            Pools = new(new(10, []), new(10, []), null),
+            Time = new(new(starts, null), new(ends, null), null),
         };
         Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none)).Succeeded);
         Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);

@@ -9,10 +9,26 @@ public class ListingWhatComesNext(RunningGateway gateway)
     {
         var starts = TestClock.Now.AddDays(inDays);
         var activity = await gateway.Operator.Post(
-            "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "digital", starts, ends = starts.AddHours(1),
-                pools = new { digital = new { } } });
+            "/v1/activities",
+            new
+            {
+                owner = centre,
+                kind = "course",
+                title = "Kurs",
+                format = "digital",
+                starts,
+                ends = starts.AddHours(1),
+                pools = new { digital = new { } },
+            }
+        );
         var id = activity.IsStatus(201).Text("id");
-        (await (by ?? gateway.Operator).Post($"/v1/activities/{id}/confirm", announce ? null : new { announce }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await (by ?? gateway.Operator).Post(
+                $"/v1/activities/{id}/confirm",
+                announce ? null : new { announce },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
         return id;
     }
 
@@ -23,7 +39,13 @@ public class ListingWhatComesNext(RunningGateway gateway)
     public async Task has_the_soonest_first_page_by_page()
     {
         var centre = await gateway.Centre();
-        string[] ids = [await Confirmed(centre, 3), await Confirmed(centre, 1), await Confirmed(centre, 2), await Confirmed(centre, -3)];
+        string[] ids =
+        [
+            await Confirmed(centre, 3),
+            await Confirmed(centre, 1),
+            await Confirmed(centre, 2),
+            await Confirmed(centre, -3),
+        ];
         Assert.Equal([ids[0], ids[2], ids[1], ids[3]], await Ids($"/v1/activities?centre={centre}"));
         Assert.Equal([ids[1], ids[2], ids[0]], await Ids($"/v1/activities?centre={centre}&order=soonest"));
         var first = await gateway.Public.Get($"/v1/activities?centre={centre}&order=soonest&limit=2");
@@ -36,8 +58,17 @@ public class ListingWhatComesNext(RunningGateway gateway)
         var centre = await gateway.Centre();
         string[] ids = [await Confirmed(centre, 1), await Confirmed(centre, 2), await Confirmed(centre, 3)];
         (await gateway.Operator.Post($"/v1/activities/{ids[1]}/open", null, ("If-Match", "*"))).IsStatus(200);
-        (await gateway.Operator.Post($"/v1/activities/{ids[2]}/shape", new { to = "cancelled", reason = "Syk" }, ("If-Match", "*"))).IsStatus(200);
-        Assert.Equal([ids[0], ids[1]], await Ids($"/v1/activities?centre={centre}&order=soonest&states=confirmed,open,full"));
+        (
+            await gateway.Operator.Post(
+                $"/v1/activities/{ids[2]}/shape",
+                new { to = "cancelled", reason = "Syk" },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
+        Assert.Equal(
+            [ids[0], ids[1]],
+            await Ids($"/v1/activities?centre={centre}&order=soonest&states=confirmed,open,full")
+        );
         Assert.Equal([ids[1]], await Ids($"/v1/activities?centre={centre}&states=open"));
         (await gateway.Public.Get("/v1/activities?states=open,closed")).IsProblem(400, "query.invalid");
     }

@@ -21,11 +21,20 @@ public class NamingACoOrganisersNetwork(RunningGateway gateway)
         var membership = gateway.Services.GetRequiredService<IGrainFactory>().Membership(new(network), new(member));
         await membership.Invite(new(Caller.System, $"{network}:invite", ""), "member", default);
         Assert.True((await membership.Accept(new(Caller.System, $"{network}:accept", ""), null, default)).Succeeded);
-        var created = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner, organisers = new[] { coordinator, member }, kind = "seminar", title = "Fagdag", format = "physical",
-            starts = "2099-03-03T12:00", ends = "2099-03-03T14:00", pools = new { physical = new { } },
-        });
+        var created = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner,
+                organisers = new[] { coordinator, member },
+                kind = "seminar",
+                title = "Fagdag",
+                format = "physical",
+                starts = "2099-03-03T12:00",
+                ends = "2099-03-03T14:00",
+                pools = new { physical = new { } },
+            }
+        );
         var path = $"/v1/activities/{created.IsStatus(201).Text("id")}";
         foreach (var step in new[] { $"organisers/{coordinator}/accept", $"organisers/{member}/accept", "confirm" })
         {

@@ -23,15 +23,28 @@ public class OnOtherWebsites(RunningGateway gateway)
 
         var both = string.Join(',', new[] { one, two }.Order(StringComparer.Ordinal));
         var items = await Items($"centre={both}");
-        Assert.Equal(["Tirsdag 15. september 2099 kl. 18.30–20.30: Kafé & prat", "Onsdag 16. september 2099 kl. 18–20: Kurs"],
-            items.Select(it => it.Element("title")!.Value));
-        Assert.Equal([$"{Site}/aktiviteter/kafe-prat-{soon}", $"{Site}/aktiviteter/kurs-{late}"], items.Select(it => it.Element("link")!.Value));
+        Assert.Equal(
+            ["Tirsdag 15. september 2099 kl. 18.30–20.30: Kafé & prat", "Onsdag 16. september 2099 kl. 18–20: Kurs"],
+            items.Select(it => it.Element("title")!.Value)
+        );
+        Assert.Equal(
+            [$"{Site}/aktiviteter/kafe-prat-{soon}", $"{Site}/aktiviteter/kurs-{late}"],
+            items.Select(it => it.Element("link")!.Value)
+        );
         Assert.All(items, it => Assert.Null(it.Element("pubDate"))); // websites would sort by it
         Assert.Single(await Items($"centre={both}&limit=1"));
 
-        (await gateway.Operator.Post($"/v1/activities/{soon}/shape", new { to = "cancelled", reason = "Syk" }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await gateway.Operator.Post(
+                $"/v1/activities/{soon}/shape",
+                new { to = "cancelled", reason = "Syk" },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
         await Waiting.Until(async () =>
-            (await Items($"centre={two}")).Single().Element("title")!.Value == "Avlyst: tirsdag 15. september 2099 kl. 18.30–20.30: Kafé & prat");
+            (await Items($"centre={two}")).Single().Element("title")!.Value
+            == "Avlyst: tirsdag 15. september 2099 kl. 18.30–20.30: Kafé & prat"
+        );
 
         // WordPress shows an empty feed as an error.
         Assert.Equal([$"{Site}/tilbud"], (await Items($"network={network}")).Select(it => it.Element("link")!.Value));
@@ -48,7 +61,9 @@ public class OnOtherWebsites(RunningGateway gateway)
 
         foreach (var format in new[] { "rss", "atom", "json", "html" })
         {
-            var feed = await gateway.Public.Http.GetStringAsync($"/feeds/activities.{format}?centre={centre}&lang={language}");
+            var feed = await gateway.Public.Http.GetStringAsync(
+                $"/feeds/activities.{format}?centre={centre}&lang={language}"
+            );
             Assert.Contains($"{expected}: ", WebUtility.HtmlDecode(feed), StringComparison.Ordinal);
         }
     }
@@ -64,18 +79,33 @@ public class OnOtherWebsites(RunningGateway gateway)
     private async Task<XElement[]> Items(string query)
     {
         var feed = await gateway.Public.Get($"/feeds/activities.rss?{query}");
-        Assert.Empty(BrokenByRss(feed.IsStatus(200).Body, $"{Site}/feeds/activities.rss?{query}", feed.Header("Content-Type")));
+        Assert.Empty(
+            BrokenByRss(feed.IsStatus(200).Body, $"{Site}/feeds/activities.rss?{query}", feed.Header("Content-Type"))
+        );
         return [.. Parse(feed.Body).Descendants("item")];
     }
 
     private async Task<string> Open(string owner, string title, DateTimeOffset starts, int hours = 2)
     {
         var activity = await gateway.Operator.Post(
-            "/v1/activities", new { owner, kind = "course", title, format = "physical", place = "Hamar", starts, ends = starts.AddHours(hours),
-                pools = new { physical = new { capacity = 10 } } });
+            "/v1/activities",
+            new
+            {
+                owner,
+                kind = "course",
+                title,
+                format = "physical",
+                place = "Hamar",
+                starts,
+                ends = starts.AddHours(hours),
+                pools = new { physical = new { capacity = 10 } },
+            }
+        );
         foreach (var step in new[] { "confirm", "open" })
         {
-            (await gateway.Operator.Post($"/v1/activities/{activity.Text("id")}/{step}", null, ("If-Match", "*"))).IsStatus(200);
+            (
+                await gateway.Operator.Post($"/v1/activities/{activity.Text("id")}/{step}", null, ("If-Match", "*"))
+            ).IsStatus(200);
         }
 
         return activity.Text("id");

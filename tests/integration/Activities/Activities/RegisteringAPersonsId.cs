@@ -20,8 +20,18 @@ public class RegisteringAPersonsId(RunningGateway gateway)
         var leader = await gateway.KeyFor(centre, "leader");
         var starts = TestClock.Now.AddDays(1);
         var activity = await leader.Post(
-            "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
-                pools = new { physical = new { } } });
+            "/v1/activities",
+            new
+            {
+                owner = centre,
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts,
+                ends = starts.AddHours(1),
+                pools = new { physical = new { } },
+            }
+        );
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
         (await leader.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
         (await leader.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
@@ -68,7 +78,11 @@ public class RegisteringAPersonsId(RunningGateway gateway)
         await gateway.Begin(there);
         (await leader.Post($"{place}/attend", null)).IsStatus(200);
         (await leader.Get($"{place}/certificate.md")).IsProblem(410, "certificate.erased");
-        Assert.Contains(Name, Encoding.UTF8.GetString((await gateway.Operator.Get($"{place}/certificate.md")).IsStatus(200).Body), StringComparison.Ordinal);
+        Assert.Contains(
+            Name,
+            Encoding.UTF8.GetString((await gateway.Operator.Get($"{place}/certificate.md")).IsStatus(200).Body),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -79,7 +93,10 @@ public class RegisteringAPersonsId(RunningGateway gateway)
         (await leader.Post($"{there}/registrations", new { mode = "physical", person })).IsStatus(201);
 
         var listed = Assert.Single((await leader.Get($"{there}/registrations")).Items);
-        Assert.Equal((Name, Address), (listed.GetProperty("name").GetString(), listed.GetProperty("email").GetString()));
+        Assert.Equal(
+            (Name, Address),
+            (listed.GetProperty("name").GetString(), listed.GetProperty("email").GetString())
+        );
     }
 
     /// <summary>Earlier releases did not store with which key somebody registered.</summary>
@@ -89,15 +106,32 @@ public class RegisteringAPersonsId(RunningGateway gateway)
         var (_, leader, there) = await Open();
         var elsewhere = await gateway.Centre();
         var (one, other) = (await Colleague(elsewhere), await Colleague(elsewhere));
-        var key = await gateway.Operator.Post("/v1/keys", new { label = "l", organisation = elsewhere, role = "reader", person = one });
-        var own = (await gateway.Public.With(key.Text("key")).Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201).Text("id");
-        var made = (await leader.Post($"{there}/registrations", new { mode = "physical", person = other })).IsStatus(201).Text("id");
-        await gateway.Services.GetRequiredService<IDatabase>().Write(async session =>
-        {
-            await session.Execute($"UPDATE registrant SET made_with = NULL, link = NULL WHERE registration IN ({own}, {made})");
-            await session.Commit();
-            return true;
-        });
+        var key = await gateway.Operator.Post(
+            "/v1/keys",
+            new
+            {
+                label = "l",
+                organisation = elsewhere,
+                role = "reader",
+                person = one,
+            }
+        );
+        var own = (await gateway.Public.With(key.Text("key")).Post($"{there}/registrations", new { mode = "physical" }))
+            .IsStatus(201)
+            .Text("id");
+        var made = (await leader.Post($"{there}/registrations", new { mode = "physical", person = other }))
+            .IsStatus(201)
+            .Text("id");
+        await gateway
+            .Services.GetRequiredService<IDatabase>()
+            .Write(async session =>
+            {
+                await session.Execute(
+                    $"UPDATE registrant SET made_with = NULL, link = NULL WHERE registration IN ({own}, {made})"
+                );
+                await session.Commit();
+                return true;
+            });
 
         Assert.Equal(Name, (await leader.Get($"{there}/registrations/{own}")).Text("name"));
         SaysNothing((await leader.Get($"{there}/registrations/{made}")).IsStatus(200));

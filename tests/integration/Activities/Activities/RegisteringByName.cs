@@ -11,19 +11,40 @@ namespace NetworkBackend.Tests.Activities;
 [Collection("site")]
 public class RegisteringByName(RunningGateway gateway)
 {
-    private static object Row(string name, string id) => new { mode = "physical", name, externalId = id };
+    private static object Row(string name, string id) =>
+        new
+        {
+            mode = "physical",
+            name,
+            externalId = id,
+        };
 
     private Task<(Client Editor, string Centre, string There)> Open(int seats) => Open(gateway, seats);
 
     /// <summary>An open activity of a new centre, and its editor.</summary>
-    internal static async Task<(Client Editor, string Centre, string There)> Open(RunningGateway gateway, int seats, params object[] partners)
+    internal static async Task<(Client Editor, string Centre, string There)> Open(
+        RunningGateway gateway,
+        int seats,
+        params object[] partners
+    )
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
         var tomorrow = TestClock.Now.AddDays(1);
         var activity = await editor.Post(
-            "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "physical", starts = tomorrow, ends = tomorrow.AddHours(1),
-                pools = new { physical = new { capacity = seats } }, partners });
+            "/v1/activities",
+            new
+            {
+                owner = centre,
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts = tomorrow,
+                ends = tomorrow.AddHours(1),
+                pools = new { physical = new { capacity = seats } },
+                partners,
+            }
+        );
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
         (await editor.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
         (await editor.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
@@ -34,30 +55,66 @@ public class RegisteringByName(RunningGateway gateway)
     public async Task gives_one_seat_however_often_the_same_person_is_sent()
     {
         var (editor, _, there) = await Open(5);
-        var kari = new { mode = "physical", name = "Kari Nordmann", email = "kari@example.org", note = "Rullestol", externalId = "row-1" };
+        var kari = new
+        {
+            mode = "physical",
+            name = "Kari Nordmann",
+            email = "kari@example.org",
+            note = "Rullestol",
+            externalId = "row-1",
+        };
         var first = (await editor.Post($"{there}/registrations", kari)).IsStatus(201);
-        Assert.Equal(("Kari Nordmann", "Rullestol", "row-1"), (first.Text("name"), first.Text("note"), first.Text("externalId")));
+        Assert.Equal(
+            ("Kari Nordmann", "Rullestol", "row-1"),
+            (first.Text("name"), first.Text("note"), first.Text("externalId"))
+        );
         var again = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => editor.Post($"{there}/registrations", kari)));
         Assert.All(again, it => Assert.Equal(first.Text("id"), it.IsStatus(200).Text("id")));
-        Assert.Equal(1, (await gateway.Public.Get(there)).Json.GetProperty("pools").GetProperty("physical").GetProperty("taken").GetInt32());
+        Assert.Equal(
+            1,
+            (await gateway.Public.Get(there))
+                .Json.GetProperty("pools")
+                .GetProperty("physical")
+                .GetProperty("taken")
+                .GetInt32()
+        );
 
         // The same number of somebody else's is somebody else.
         var other = await Open(5);
-        Assert.NotEqual(first.Text("id"), (await other.Editor.Post($"{other.There}/registrations", kari)).IsStatus(201).Text("id"));
+        Assert.NotEqual(
+            first.Text("id"),
+            (await other.Editor.Post($"{other.There}/registrations", kari)).IsStatus(201).Text("id")
+        );
     }
 
     [Fact]
     public async Task takes_a_list_and_says_of_each_row_what_became_of_it()
     {
         var (editor, _, there) = await Open(2);
-        object[] rows = [Row("En", "1"), Row("To", "2"), Row("En", "1"), new { mode = "digital", name = "Tre" },
-            new { mode = "physical", email = "fire@example.org" }, Row("Fem", "5")];
-        var items = (await editor.Post($"{there}/registrations/list", new { registrations = rows })).IsStatus(200).Items.ToArray();
+        object[] rows =
+        [
+            Row("En", "1"),
+            Row("To", "2"),
+            Row("En", "1"),
+            new { mode = "digital", name = "Tre" },
+            new { mode = "physical", email = "fire@example.org" },
+            Row("Fem", "5"),
+        ];
+        var items = (await editor.Post($"{there}/registrations/list", new { registrations = rows }))
+            .IsStatus(200)
+            .Items.ToArray();
         Assert.Equal([201, 201, 200, 422, 422, 201], items.Select(it => it.GetProperty("status").GetInt32()));
-        Assert.Equal(["registration.no_such_mode", "registration.no_name"], items.Select(it => it.GetProperty("code").GetString()).OfType<string>());
-        string Registration(int row, string member) => items[row].GetProperty("registration").GetProperty(member).GetString()!;
+        Assert.Equal(
+            ["registration.no_such_mode", "registration.no_name"],
+            items.Select(it => it.GetProperty("code").GetString()).OfType<string>()
+        );
+        string Registration(int row, string member) =>
+            items[row].GetProperty("registration").GetProperty(member).GetString()!;
         Assert.Equal(Registration(0, "id"), Registration(2, "id"));
-        Assert.Equal(["registered", "registered", "waitlisted"], new[] { 0, 1, 5 }.Select(row => Registration(row, "state")));
+        Assert.Equal(
+            ["registered", "registered", "waitlisted"],
+            new[] { 0, 1, 5 }.Select(row => Registration(row, "state"))
+        );
     }
 
     [Fact]
@@ -75,23 +132,45 @@ public class RegisteringByName(RunningGateway gateway)
     public async Task shows_the_organisers_who_comes_also_in_a_file_for_the_door()
     {
         var (editor, centre, there) = await Open(5);
-        (await editor.Post($"{there}/registrations", new { mode = "physical", name = "Ola", phone = "+47 22334455", party = 2, organisation = centre }))
-            .IsStatus(201);
+        (
+            await editor.Post(
+                $"{there}/registrations",
+                new
+                {
+                    mode = "physical",
+                    name = "Ola",
+                    phone = "+47 22334455",
+                    party = 2,
+                    organisation = centre,
+                }
+            )
+        ).IsStatus(201);
         var person = await gateway.PersonFor(centre, "reader");
         (await person.Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201);
 
-        var names = (await editor.Get($"{there}/registrations")).Items.Select(it => it.GetProperty("name").GetString()!).ToArray();
+        var names = (await editor.Get($"{there}/registrations"))
+            .Items.Select(it => it.GetProperty("name").GetString()!)
+            .ToArray();
         Assert.Equal(2, names.Length);
         Assert.StartsWith("Person", names[1], StringComparison.Ordinal);
-        var lines = Encoding.UTF8.GetString((await editor.Get($"{there}/registrations.csv")).IsStatus(200).Body).Split("\r\n");
+        var lines = Encoding
+            .UTF8.GetString((await editor.Get($"{there}/registrations.csv")).IsStatus(200).Body)
+            .Split("\r\n");
         Assert.StartsWith("\"Ola\",2,\"registered\",\"physical\"", lines[1], StringComparison.Ordinal);
         Assert.Contains(",\"+47 22334455\",", lines[1], StringComparison.Ordinal);
         Assert.StartsWith($"\"{names[1]}\",1,", lines[2], StringComparison.Ordinal);
         var excel = (await editor.Get($"{there}/registrations.csv?for=excel")).IsStatus(200).Body;
         Assert.Equal(Encoding.UTF8.GetPreamble(), excel[..3]);
-        Assert.StartsWith("\"Ola\";2;\"Har plass\";\"i salen\";", Encoding.UTF8.GetString(excel).Split("\r\n")[1], StringComparison.Ordinal);
+        Assert.StartsWith(
+            "\"Ola\";2;\"Har plass\";\"i salen\";",
+            Encoding.UTF8.GetString(excel).Split("\r\n")[1],
+            StringComparison.Ordinal
+        );
         var origin = Assert.Single((await editor.Get($"{there}/registrations/organisations")).Items);
-        Assert.Equal((centre, 3), (origin.GetProperty("organisation").GetString(), origin.GetProperty("seated").GetInt32()));
+        Assert.Equal(
+            (centre, 3),
+            (origin.GetProperty("organisation").GetString(), origin.GetProperty("seated").GetInt32())
+        );
         Assert.False((await person.Get($"{there}/registrations/own")).Items.Single().TryGetProperty("name", out _));
     }
 
@@ -100,7 +179,17 @@ public class RegisteringByName(RunningGateway gateway)
     {
         var (editor, _, there) = await Open(1);
         var (wrong, right) = (gateway.Name("Feilskrevet"), gateway.Name("Riktigskrevet"));
-        var made = (await editor.Post($"{there}/registrations", new { mode = "physical", name = wrong, phone = "22334455" })).IsStatus(201);
+        var made = (
+            await editor.Post(
+                $"{there}/registrations",
+                new
+                {
+                    mode = "physical",
+                    name = wrong,
+                    phone = "22334455",
+                }
+            )
+        ).IsStatus(201);
         var place = $"{there}/registrations/{made.Text("id")}";
         Assert.Equal(["registrant"], await EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), wrong));
 
@@ -123,8 +212,15 @@ public class RegisteringByName(RunningGateway gateway)
     public async Task does_not_touch_a_person_who_registered_themself()
     {
         var (editor, centre, there) = await Open(1);
-        var seat = (await (await gateway.PersonFor(centre, "reader")).Post($"{there}/registrations", new { mode = "physical" })).IsStatus(201).Text("id");
-        (await editor.Patch($"{there}/registrations/{seat}", new { name = "En annen" })).IsProblem(409, "registration.not_entered");
+        var seat = (
+            await (await gateway.PersonFor(centre, "reader")).Post($"{there}/registrations", new { mode = "physical" })
+        )
+            .IsStatus(201)
+            .Text("id");
+        (await editor.Patch($"{there}/registrations/{seat}", new { name = "En annen" })).IsProblem(
+            409,
+            "registration.not_entered"
+        );
         (await editor.Delete($"{there}/registrations/{seat}")).IsProblem(409, "registration.not_entered");
     }
 
@@ -133,20 +229,39 @@ public class RegisteringByName(RunningGateway gateway)
     {
         await using var receiver = await Receiver.Start();
         var (editor, _, there) = await Open(1);
-        (await editor.Post("/v1/webhooks", new { url = receiver.Address(), types = new[] { "registration.offered" } })).IsStatus(201);
+        (
+            await editor.Post(
+                "/v1/webhooks",
+                new { url = receiver.Address(), types = new[] { "registration.offered" } }
+            )
+        ).IsStatus(201);
         var stranger = await gateway.KeyFor(await gateway.Centre(), "editor");
-        (await stranger.Post("/v1/webhooks", new { url = receiver.Address(), types = new[] { "registration.offered", "centre.changed" } })).IsStatus(201);
+        (
+            await stranger.Post(
+                "/v1/webhooks",
+                new { url = receiver.Address(), types = new[] { "registration.offered", "centre.changed" } }
+            )
+        ).IsStatus(201);
         var seat = (await editor.Post($"{there}/registrations", Row("En", "1"))).IsStatus(201).Text("id");
         var next = (await editor.Post($"{there}/registrations", Row("To", "2"))).IsStatus(201).Text("id");
         (await editor.Post($"{there}/registrations/{seat}/cancel", null)).IsStatus(200);
 
         await Waiting.Until(() => !receiver.Told.IsEmpty);
         var told = Assert.Single(receiver.Told);
-        Assert.Equal(("registration.offered", $"{there}/registrations/{next}"),
-            (told.Data.GetProperty("type").GetString(), told.Data.GetProperty("url").GetString()));
+        Assert.Equal(
+            ("registration.offered", $"{there}/registrations/{next}"),
+            (told.Data.GetProperty("type").GetString(), told.Data.GetProperty("url").GetString())
+        );
         Assert.Equal("offered", (await editor.Get(told.Data.GetProperty("url").GetString()!)).Text("state"));
-        var described = gateway.Description.Document.GetProperty("webhooks").GetProperty("seat").GetProperty("post").GetProperty("requestBody")
-            .GetProperty("content").EnumerateObject().Single().Value;
+        var described = gateway
+            .Description.Document.GetProperty("webhooks")
+            .GetProperty("seat")
+            .GetProperty("post")
+            .GetProperty("requestBody")
+            .GetProperty("content")
+            .EnumerateObject()
+            .Single()
+            .Value;
         Assert.Empty(gateway.Description.Errors(told.Event, described.GetProperty("schema")));
     }
 }

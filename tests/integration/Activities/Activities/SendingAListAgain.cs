@@ -7,19 +7,32 @@ namespace NetworkBackend.Tests.Activities;
 [Collection("site")]
 public class SendingAListAgain(RunningGateway gateway)
 {
-    private static object Row(string id, string name) => new { mode = "physical", name, externalId = id };
+    private static object Row(string id, string name) =>
+        new
+        {
+            mode = "physical",
+            name,
+            externalId = id,
+        };
 
     private static async Task<JsonElement[]> Send(Client by, string there, params object[] registrations) =>
         [.. (await by.Post($"{there}/registrations/list", new { registrations })).IsStatus(200).Items];
 
-    private static IEnumerable<int> Statuses(JsonElement[] items) => items.Select(it => it.GetProperty("status").GetInt32());
+    private static IEnumerable<int> Statuses(JsonElement[] items) =>
+        items.Select(it => it.GetProperty("status").GetInt32());
 
-    private static IEnumerable<string?> Codes(JsonElement[] items) => items.Select(it => it.GetProperty("code").GetString());
+    private static IEnumerable<string?> Codes(JsonElement[] items) =>
+        items.Select(it => it.GetProperty("code").GetString());
 
-    private static string Of(JsonElement item, string member) => item.GetProperty("registration").GetProperty(member).GetString()!;
+    private static string Of(JsonElement item, string member) =>
+        item.GetProperty("registration").GetProperty(member).GetString()!;
 
     private async Task<int> Taken(string there) =>
-        (await gateway.Public.Get(there)).Json.GetProperty("pools").GetProperty("physical").GetProperty("taken").GetInt32();
+        (await gateway.Public.Get(there))
+            .Json.GetProperty("pools")
+            .GetProperty("physical")
+            .GetProperty("taken")
+            .GetInt32();
 
     [Fact]
     public async Task changes_nothing_if_it_is_the_same()
@@ -41,9 +54,22 @@ public class SendingAListAgain(RunningGateway gateway)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9);
         await Send(editor, there, Row("1", "Anne"), Row("2", "Bjørn"), Row("3", "Cecilie"));
-        object[] moved = [Row("1", "Ny øverst"), Row("2", "Anne"), Row("3", "Bjørn"), Row("4", "Cecilie"), Row("5", "Dina")];
+        object[] moved =
+        [
+            Row("1", "Ny øverst"),
+            Row("2", "Anne"),
+            Row("3", "Bjørn"),
+            Row("4", "Cecilie"),
+            Row("5", "Dina"),
+        ];
         var items = await Send(editor, there, moved);
-        string[] expected = ["registration.other_name", "registration.other_name", "registration.other_name", "registration.other_id"];
+        string[] expected =
+        [
+            "registration.other_name",
+            "registration.other_name",
+            "registration.other_name",
+            "registration.other_id",
+        ];
         Assert.Equal([409, 409, 409, 409, 201], Statuses(items));
         Assert.Equal(expected, Codes(items).Take(4));
         Assert.Equal(["Anne", "Bjørn", "Cecilie", "Cecilie", "Dina"], items.Select(it => Of(it, "name")));
@@ -51,9 +77,37 @@ public class SendingAListAgain(RunningGateway gateway)
 
         var alone = (await editor.Post($"{there}/registrations", moved[0])).IsProblem(409, "registration.other_name");
         Assert.Contains(Of(items[0], "id"), alone.Json.GetProperty("errors").ToString(), StringComparison.Ordinal);
-        var namesake = await Send(editor, there, moved[0], new { mode = "physical", name = "Cecilie", externalId = "4", namesake = true });
+        var namesake = await Send(
+            editor,
+            there,
+            moved[0],
+            new
+            {
+                mode = "physical",
+                name = "Cecilie",
+                externalId = "4",
+                namesake = true,
+            }
+        );
         Assert.Equal([409, 201], Statuses(namesake));
-        Assert.Equal([409], Statuses(await Send(editor, there, new { mode = "physical", name = "Dina", phone = "1", externalId = "5" }, moved[0])).Skip(1));
+        Assert.Equal(
+            [409],
+            Statuses(
+                    await Send(
+                        editor,
+                        there,
+                        new
+                        {
+                            mode = "physical",
+                            name = "Dina",
+                            phone = "1",
+                            externalId = "5",
+                        },
+                        moved[0]
+                    )
+                )
+                .Skip(1)
+        );
     }
 
     [Fact]
@@ -62,21 +116,58 @@ public class SendingAListAgain(RunningGateway gateway)
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 3);
         var (old, id) = ("gammel@example.org", "m-1");
         var first = await Send(
-            editor, there, new { mode = "physical", name = "Anne Berg", phone = "22334455", email = old, note = "Rullestol", externalId = id });
+            editor,
+            there,
+            new
+            {
+                mode = "physical",
+                name = "Anne Berg",
+                phone = "22334455",
+                email = old,
+                note = "Rullestol",
+                externalId = id,
+            }
+        );
         var place = $"{there}/registrations/{Of(first[0], "id")}";
         (await editor.Patch(place, new { email = "ny@example.org" })).IsStatus(200);
 
         var corrected = await Send(
-            editor, there,
-            new { mode = "physical", name = "ANNE  BERG", phone = "99887766", email = old, note = "", party = 2, externalId = id, organisation = centre });
+            editor,
+            there,
+            new
+            {
+                mode = "physical",
+                name = "ANNE  BERG",
+                phone = "99887766",
+                email = old,
+                note = "",
+                party = 2,
+                externalId = id,
+                organisation = centre,
+            }
+        );
         Assert.Equal([200], Statuses(corrected));
         var now = await editor.Get(place);
-        Assert.Equal(("99887766", "ny@example.org", centre), (now.Text("phone"), now.Text("email"), now.Text("organisation")));
+        Assert.Equal(
+            ("99887766", "ny@example.org", centre),
+            (now.Text("phone"), now.Text("email"), now.Text("organisation"))
+        );
         Assert.Equal((2, false), (now.Json.GetProperty("party").GetInt32(), now.Json.TryGetProperty("note", out _)));
 
         // A group that does not fit is refused with the registration as it is.
         var larger = await Send(
-            editor, there, Row("m-2", "Bjørn Dahl"), new { mode = "physical", name = "Anne Berg", phone = "11223344", party = 3, externalId = "m-1" });
+            editor,
+            there,
+            Row("m-2", "Bjørn Dahl"),
+            new
+            {
+                mode = "physical",
+                name = "Anne Berg",
+                phone = "11223344",
+                party = 3,
+                externalId = "m-1",
+            }
+        );
         Assert.Equal("registration.group_full", Codes(larger).Last());
         Assert.Equal(2, larger[1].GetProperty("registration").GetProperty("party").GetInt32());
         Assert.Equal("99887766", (await editor.Get(place)).Text("phone"));
@@ -97,8 +188,23 @@ public class SendingAListAgain(RunningGateway gateway)
         Assert.Equal(1, await Taken(there));
         Assert.Equal(["registration.other_name"], Codes(await Send(editor, there, Row("m-2", "Dina Foss"))));
 
-        object[] asked = [new { mode = "physical", name = "Anne Berg", externalId = "m-1", again = true },
-            new { mode = "physical", name = "Bjørn Dahl", externalId = "m-2", again = true }];
+        object[] asked =
+        [
+            new
+            {
+                mode = "physical",
+                name = "Anne Berg",
+                externalId = "m-1",
+                again = true,
+            },
+            new
+            {
+                mode = "physical",
+                name = "Bjørn Dahl",
+                externalId = "m-2",
+                again = true,
+            },
+        ];
         Assert.Equal([201, 201], Statuses(await Send(editor, there, asked)));
         Assert.Equal([200, 200], Statuses(await Send(editor, there, asked)));
         Assert.Equal(3, await Taken(there));
@@ -115,7 +221,10 @@ public class SendingAListAgain(RunningGateway gateway)
         var repeated = (await editor.Post($"{there}/registrations/list", body, key)).Items.ToArray();
         Assert.Equal([201, 201], Statuses(repeated));
         Assert.Equal(first.Select(it => Of(it, "privateLink")), repeated.Select(it => Of(it, "privateLink")));
-        Assert.Equal("true", (await editor.Post($"{there}/registrations/list", body, key)).Header("Idempotency-Replayed"));
+        Assert.Equal(
+            "true",
+            (await editor.Post($"{there}/registrations/list", body, key)).Header("Idempotency-Replayed")
+        );
         object[] longer = [Row("m-1", "Anne Berg"), Row("m-2", "Bjørn Dahl"), Row("m-3", "Cecilie Eng")];
         (await editor.Post($"{there}/registrations/list", Body(longer), key)).IsProblem(422, "idempotency.mismatch");
         Assert.Equal(2, await Taken(there));
@@ -127,17 +236,45 @@ public class SendingAListAgain(RunningGateway gateway)
     public async Task keeps_what_a_person_corrected_if_the_sheet_only_looks_different()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        object Anne(string? phone, string email, string? note) => new { mode = "physical", name = "Anne Berg", phone, email, note, externalId = "m-1" };
-        var place = $"{there}/registrations/{Of((await Send(editor, there, Anne("961 19 093", "Anne@Example.org", null)))[0], "id")}";
-        (await editor.Patch(place, new { phone = "400 00 000", email = "ny@example.org", note = "Rullestol" })).IsStatus(200);
-        object[] same = [Anne("96119093", "anne@example.org", ""), Anne(null, "anne@example.org", null), Anne("+47 961 19 093", "anne@example.org", " ")];
+        object Anne(string? phone, string email, string? note) =>
+            new
+            {
+                mode = "physical",
+                name = "Anne Berg",
+                phone,
+                email,
+                note,
+                externalId = "m-1",
+            };
+        var place =
+            $"{there}/registrations/{Of((await Send(editor, there, Anne("961 19 093", "Anne@Example.org", null)))[0], "id")}";
+        (
+            await editor.Patch(
+                place,
+                new
+                {
+                    phone = "400 00 000",
+                    email = "ny@example.org",
+                    note = "Rullestol",
+                }
+            )
+        ).IsStatus(200);
+        object[] same =
+        [
+            Anne("96119093", "anne@example.org", ""),
+            Anne(null, "anne@example.org", null),
+            Anne("+47 961 19 093", "anne@example.org", " "),
+        ];
         foreach (var row in same)
         {
             Assert.Equal([200], Statuses(await Send(editor, there, row)));
         }
 
         var now = await editor.Get(place);
-        Assert.Equal(("400 00 000", "ny@example.org", "Rullestol"), (now.Text("phone"), now.Text("email"), now.Text("note")));
+        Assert.Equal(
+            ("400 00 000", "ny@example.org", "Rullestol"),
+            (now.Text("phone"), now.Text("email"), now.Text("note"))
+        );
     }
 
     /// <summary>Couples share an address, and then only the id tells them apart.</summary>
@@ -145,12 +282,24 @@ public class SendingAListAgain(RunningGateway gateway)
     public async Task corrects_the_spelling_of_a_name_and_gives_the_registration_to_nobody_else()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        object Named(string name, string id = "m-1", string email = "hansen@example.org") => new { mode = "physical", name, email, externalId = id };
+        object Named(string name, string id = "m-1", string email = "hansen@example.org") =>
+            new
+            {
+                mode = "physical",
+                name,
+                email,
+                externalId = id,
+            };
         await Send(editor, there, Named("Tor Hansen"), Named("Bjørn Dahl", "m-2", "b@example.org"));
         var corrected = await Send(editor, there, Named("Thor Hansen"), Named("Bjørn Dahl", "m-2", "ny@example.org"));
         Assert.Equal([200, 200], Statuses(corrected));
         Assert.Equal(["Thor Hansen", "Bjørn Dahl"], corrected.Select(it => Of(it, "name")));
-        object[] others = [Named("Kari Hansen"), Named("Tora Hansen"), Named("Tor Hanssen", email: "annen@example.org")];
+        object[] others =
+        [
+            Named("Kari Hansen"),
+            Named("Tora Hansen"),
+            Named("Tor Hanssen", email: "annen@example.org"),
+        ];
         foreach (var other in others)
         {
             Assert.Equal(["registration.other_name"], Codes(await Send(editor, there, other)));
@@ -162,7 +311,19 @@ public class SendingAListAgain(RunningGateway gateway)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         await Send(editor, there, Row("m-1", "Anne Berg"));
-        object[] rows = [Row("m-1", "Noen Andre"), new { mode = "physical", name = "Bjørn Dahl", email = "", phone = "", note = "", externalId = "m-2" }];
+        object[] rows =
+        [
+            Row("m-1", "Noen Andre"),
+            new
+            {
+                mode = "physical",
+                name = "Bjørn Dahl",
+                email = "",
+                phone = "",
+                note = "",
+                externalId = "m-2",
+            },
+        ];
         Assert.Equal([409, 201], Statuses(await Send(editor, there, rows)));
         Assert.Equal([409, 200], Statuses(await Send(editor, there, rows)));
     }
@@ -171,22 +332,73 @@ public class SendingAListAgain(RunningGateway gateway)
     public async Task refuses_only_the_row_with_a_wrong_cell()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        object[] registrations = [
-            Row("m-1", ""), new { mode = "physical", name = "Anne", organisation = "Trondheim kommune", externalId = "m-2" },
-            new { mode = "physical", name = "Bjørn", party = "to" }, new { mode = "physical", name = "Cecilie", email = "@" }, "Dina", Row("m-6", "Erik")];
+        object[] registrations =
+        [
+            Row("m-1", ""),
+            new
+            {
+                mode = "physical",
+                name = "Anne",
+                organisation = "Trondheim kommune",
+                externalId = "m-2",
+            },
+            new
+            {
+                mode = "physical",
+                name = "Bjørn",
+                party = "to",
+            },
+            new
+            {
+                mode = "physical",
+                name = "Cecilie",
+                email = "@",
+            },
+            "Dina",
+            Row("m-6", "Erik"),
+        ];
 
         // As bytes, because the client fails if a request that does not match the description is accepted.
         static ByteArrayContent Bytes(object[] registrations) =>
-            new(JsonSerializer.SerializeToUtf8Bytes(new { registrations })) { Headers = { ContentType = new("application/json") } };
+            new(JsonSerializer.SerializeToUtf8Bytes(new { registrations }))
+            {
+                Headers = { ContentType = new("application/json") },
+            };
         using var body = Bytes(registrations);
         var items = (await editor.Send("POST", $"{there}/registrations/list", body)).IsStatus(200).Items.ToArray();
         Assert.Equal([422, 400, 400, 422, 400, 201], Statuses(items));
-        Assert.Equal(["m-1", "m-2", null, null, null, "m-6"], items.Select(it => it.GetProperty("externalId").GetString()));
-        Assert.StartsWith("`organisation` must be an id", items[1].GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Equal(
+            ["m-1", "m-2", null, null, null, "m-6"],
+            items.Select(it => it.GetProperty("externalId").GetString())
+        );
+        Assert.StartsWith(
+            "`organisation` must be an id",
+            items[1].GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
 
-        object[] odd = [
-            new { mode = "physical", name = "", email = "", externalId = "" }, new { mode = "physical", name = "Anne", phone = "9,61E+07" },
-            new { mode = "physical", name = "Bjørn", externalId = "9.61E+07" }];
+        object[] odd =
+        [
+            new
+            {
+                mode = "physical",
+                name = "",
+                email = "",
+                externalId = "",
+            },
+            new
+            {
+                mode = "physical",
+                name = "Anne",
+                phone = "9,61E+07",
+            },
+            new
+            {
+                mode = "physical",
+                name = "Bjørn",
+                externalId = "9.61E+07",
+            },
+        ];
         using var more = Bytes(odd);
         items = [.. (await editor.Send("POST", $"{there}/registrations/list", more)).IsStatus(200).Items];
         Assert.Equal("This row is empty. Leave it out.", items[0].GetProperty("detail").GetString());
@@ -199,27 +411,44 @@ public class SendingAListAgain(RunningGateway gateway)
     {
         var (partner, other) = (await gateway.Member(), await gateway.Member());
         var (editor, _, there) = await RegisteringByName.Open(
-            gateway, 5, new { id = partner, role = "co-organiser" }, new { id = other, role = "speaker" });
+            gateway,
+            5,
+            new { id = partner, role = "co-organiser" },
+            new { id = other, role = "speaker" }
+        );
         await Send(editor, there, Row("1", "Anne Berg"));
         var municipality = await gateway.KeyFor(partner, "editor");
         Assert.Equal([201], Statuses(await Send(municipality, there, Row("1", "Bjørn Dahl"))));
         Assert.Equal([200], Statuses(await Send(municipality, there, Row("1", "Bjørn Dahl"))));
-        Assert.Equal("Bjørn Dahl", Assert.Single((await municipality.Get($"{there}/registrations")).Items).GetProperty("name").GetString());
+        Assert.Equal(
+            "Bjørn Dahl",
+            Assert.Single((await municipality.Get($"{there}/registrations")).Items).GetProperty("name").GetString()
+        );
 
         // What a person or the centre adds is not for the municipality, but it can correct and remove its own people.
-        var bjorn = (await editor.Get($"{there}/registrations")).Items.Single(it => it.GetProperty("name").GetString() == "Bjørn Dahl");
+        var bjorn = (await editor.Get($"{there}/registrations")).Items.Single(it =>
+            it.GetProperty("name").GetString() == "Bjørn Dahl"
+        );
         var place = $"{there}/registrations/{bjorn.GetProperty("id").GetString()}";
         (await editor.Patch(place, new { note = "Bare til senteret", phone = "22334455" })).IsStatus(200);
         var again = (await Send(municipality, there, Row("1 ", "Bjørn Dahl"))).Single().GetProperty("registration");
         Assert.False(again.TryGetProperty("note", out _) || again.TryGetProperty("phone", out _), again.ToString());
-        Assert.False((await municipality.Patch(place, new { name = "Bjørn Dal" })).IsStatus(200).Json.TryGetProperty("note", out _));
+        Assert.False(
+            (await municipality.Patch(place, new { name = "Bjørn Dal" }))
+                .IsStatus(200)
+                .Json.TryGetProperty("note", out _)
+        );
         Assert.False((await municipality.Get(place)).IsStatus(200).Json.TryGetProperty("name", out _));
         (await municipality.Post($"{place}/cancel", null)).IsStatus(200);
         (await municipality.Delete(place)).IsStatus(204);
         var annes = (await editor.Get($"{there}/registrations")).Items.First().GetProperty("id").GetString();
         (await municipality.Delete($"{there}/registrations/{annes}")).IsProblem(403, "registration.for_others");
-        (await (await gateway.KeyFor(other, "editor")).Post($"{there}/registrations/list", new { registrations = new[] { Row("1", "Erik") } }))
-            .IsProblem(403, "registration.for_others");
+        (
+            await (await gateway.KeyFor(other, "editor")).Post(
+                $"{there}/registrations/list",
+                new { registrations = new[] { Row("1", "Erik") } }
+            )
+        ).IsProblem(403, "registration.for_others");
         Assert.Equal(1, await Taken(there));
     }
 
@@ -227,10 +456,41 @@ public class SendingAListAgain(RunningGateway gateway)
     public async Task knows_a_person_by_name_and_contact_without_an_id_and_under_another()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        object Anne(string? externalId) => new { mode = "physical", name = "Anne Berg", email = "anne@example.org", externalId };
+        object Anne(string? externalId) =>
+            new
+            {
+                mode = "physical",
+                name = "Anne Berg",
+                email = "anne@example.org",
+                externalId,
+            };
         Assert.Equal([201, 200], Statuses(await Send(editor, there, Anne(null), Anne(null))));
-        Assert.Equal([201], Statuses(await Send(editor, there, new { mode = "physical", name = "Bjørn", phone = "22 33 44 55", externalId = "001" })));
-        object[] other = [new { mode = "physical", name = "Bjørn", phone = "+47 22334455", externalId = "1" }];
+        Assert.Equal(
+            [201],
+            Statuses(
+                await Send(
+                    editor,
+                    there,
+                    new
+                    {
+                        mode = "physical",
+                        name = "Bjørn",
+                        phone = "22 33 44 55",
+                        externalId = "001",
+                    }
+                )
+            )
+        );
+        object[] other =
+        [
+            new
+            {
+                mode = "physical",
+                name = "Bjørn",
+                phone = "+47 22334455",
+                externalId = "1",
+            },
+        ];
         Assert.Equal(["registration.other_id"], Codes(await Send(editor, there, other)));
         Assert.Equal(2, await Taken(there));
     }
@@ -239,12 +499,35 @@ public class SendingAListAgain(RunningGateway gateway)
     public async Task brings_nobody_back_whose_id_is_written_differently()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        object Finn(string externalId, bool again) => new { mode = "physical", name = "Finn", email = "finn@example.org", externalId, again };
+        object Finn(string externalId, bool again) =>
+            new
+            {
+                mode = "physical",
+                name = "Finn",
+                email = "finn@example.org",
+                externalId,
+                again,
+            };
         var sent = await Send(editor, there, Finn("012", false));
         (await editor.Post($"{there}/registrations/{Of(sent[0], "id")}/cancel", null)).IsStatus(200);
 
         Assert.Equal(["registration.other_id"], Codes(await Send(editor, there, Finn("12", false))));
-        Assert.Equal(["registration.other_id"], Codes(await Send(editor, there, new { mode = "physical", name = "Finn", phone = "912 34 567", externalId = "0012" })));
+        Assert.Equal(
+            ["registration.other_id"],
+            Codes(
+                await Send(
+                    editor,
+                    there,
+                    new
+                    {
+                        mode = "physical",
+                        name = "Finn",
+                        phone = "912 34 567",
+                        externalId = "0012",
+                    }
+                )
+            )
+        );
         Assert.Equal(0, await Taken(there));
         Assert.Equal([201], Statuses(await Send(editor, there, Finn("12", true))));
     }
@@ -253,10 +536,27 @@ public class SendingAListAgain(RunningGateway gateway)
     public async Task corrects_nobody_after_ids_have_moved()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        object Ola(string externalId, string email) => new { mode = "physical", name = "Ola Olsen", email, externalId };
+        object Ola(string externalId, string email) =>
+            new
+            {
+                mode = "physical",
+                name = "Ola Olsen",
+                email,
+                externalId,
+            };
         await Send(editor, there, Row("1", "Kari"), Ola("2", "a@example.org"), Ola("3", "b@example.org"));
-        var moved = await Send(editor, there, Row("1", "Ny"), Row("2", "Kari"), Ola("3", "a@example.org"), Ola("4", "b@example.org"));
-        Assert.Equal(["registration.other_name", "registration.other_name", "registration.ids_moved", "registration.other_id"], Codes(moved));
+        var moved = await Send(
+            editor,
+            there,
+            Row("1", "Ny"),
+            Row("2", "Kari"),
+            Ola("3", "a@example.org"),
+            Ola("4", "b@example.org")
+        );
+        Assert.Equal(
+            ["registration.other_name", "registration.other_name", "registration.ids_moved", "registration.other_id"],
+            Codes(moved)
+        );
         var now = (await editor.Get($"{there}/registrations")).Items.Skip(1);
         Assert.Equal(["a@example.org", "b@example.org"], now.Select(it => it.GetProperty("email").GetString()));
     }
@@ -266,11 +566,28 @@ public class SendingAListAgain(RunningGateway gateway)
     [InlineData("Kari Lund", null, null, 409)]
     [InlineData("Kari Lund", "kari@example.org", "lund@example.org", 409)]
     [InlineData("Per Berg", "berg@example.org", "berg@example.org", 409)]
-    public async Task corrects_the_rows_below_somebody_who_only_has_a_new_surname(string name, string? emailBefore, string? email, int below)
+    public async Task corrects_the_rows_below_somebody_who_only_has_a_new_surname(
+        string name,
+        string? emailBefore,
+        string? email,
+        int below
+    )
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        static object Person(string externalId, string name, string? email) => new { mode = "physical", name, email, externalId };
-        var first = await Send(editor, there, Person("1", "Kari Berg", emailBefore), Person("2", "Ola Olsen", "a@example.org"));
+        static object Person(string externalId, string name, string? email) =>
+            new
+            {
+                mode = "physical",
+                name,
+                email,
+                externalId,
+            };
+        var first = await Send(
+            editor,
+            there,
+            Person("1", "Kari Berg", emailBefore),
+            Person("2", "Ola Olsen", "a@example.org")
+        );
         object[] rows = [Person("1", name, email), Person("2", "Ola Olsen", "b@example.org")];
 
         Assert.Equal([409, below], Statuses(await Send(editor, there, rows)));
@@ -285,12 +602,36 @@ public class SendingAListAgain(RunningGateway gateway)
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
         var municipality = await gateway.KeyFor(partner, "editor");
         var sent = await Send(
-            municipality, there, new { mode = "physical", name = "Anne", email = "a@example.org", phone = "22 33 44 55", note = "Tolk", externalId = "1" });
+            municipality,
+            there,
+            new
+            {
+                mode = "physical",
+                name = "Anne",
+                email = "a@example.org",
+                phone = "22 33 44 55",
+                note = "Tolk",
+                externalId = "1",
+            }
+        );
         var place = $"{there}/registrations/{Of(sent[0], "id")}";
         var read = await municipality.Get(place);
-        Assert.Equal(("a@example.org", "22 33 44 55", "Tolk"), (read.Text("email"), read.Text("phone"), read.Text("note")));
+        Assert.Equal(
+            ("a@example.org", "22 33 44 55", "Tolk"),
+            (read.Text("email"), read.Text("phone"), read.Text("note"))
+        );
 
-        (await editor.Patch(place, new { email = "privat@example.org", note = "Epilepsi", food = "Uten gluten" })).IsStatus(200);
+        (
+            await editor.Patch(
+                place,
+                new
+                {
+                    email = "privat@example.org",
+                    note = "Epilepsi",
+                    food = "Uten gluten",
+                }
+            )
+        ).IsStatus(200);
 
         var listed = Assert.Single((await municipality.Get($"{there}/registrations")).Items);
         Assert.Equal("22 33 44 55", listed.GetProperty("phone").GetString());
@@ -306,7 +647,9 @@ public class SendingAListAgain(RunningGateway gateway)
         (await editor.Patch($"{there}/registrations/{Of(first[0], "id")}", new { note = "Rullestol" })).IsStatus(200);
 
         var rows = await Send(writer, there, Row("1", "Eva Dahl"), Row("1", "Feil Navn"));
-        var corrected = (await writer.Patch($"{there}/registrations/{Of(first[0], "id")}", new { phone = "22334455" })).IsStatus(200);
+        var corrected = (
+            await writer.Patch($"{there}/registrations/{Of(first[0], "id")}", new { phone = "22334455" })
+        ).IsStatus(200);
 
         Assert.Equal([200, 409], Statuses(rows));
         Assert.Equal(("Eva Dahl", "22334455"), (Of(rows[0], "name"), corrected.Text("phone")));
@@ -318,10 +661,26 @@ public class SendingAListAgain(RunningGateway gateway)
     public async Task keeps_a_number_when_the_spreadsheet_has_damaged_its_cell()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        static object Anne(string phone) => new { mode = "physical", name = "Anne", phone, externalId = "#12" };
+        static object Anne(string phone) =>
+            new
+            {
+                mode = "physical",
+                name = "Anne",
+                phone,
+                externalId = "#12",
+            };
         var place = $"{there}/registrations/{Of((await Send(editor, there, Anne("91234507")))[0], "id")}";
 
-        var rows = await Send(editor, there, Anne("#N/A"), Anne("#VERDI!"), Anne("########"), Anne("91234507.0"), Row("#I/T", "Bjørn"), Row("2", "#REF!"));
+        var rows = await Send(
+            editor,
+            there,
+            Anne("#N/A"),
+            Anne("#VERDI!"),
+            Anne("########"),
+            Anne("91234507.0"),
+            Row("#I/T", "Bjørn"),
+            Row("2", "#REF!")
+        );
 
         Assert.Equal(Enumerable.Repeat("registration.damaged_cell", 6), Codes(rows));
         (await editor.Patch(place, new { phone = "#I/T" })).IsProblem(422, "registration.damaged_cell");
@@ -347,7 +706,16 @@ public class SendingAListAgain(RunningGateway gateway)
         var partner = await gateway.Member();
         var (_, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
 
-        var rows = await Send(await gateway.KeyFor(partner, "editor"), there, new { mode = "physical", name = "Anne", phone = "91234507" });
+        var rows = await Send(
+            await gateway.KeyFor(partner, "editor"),
+            there,
+            new
+            {
+                mode = "physical",
+                name = "Anne",
+                phone = "91234507",
+            }
+        );
 
         Assert.Equal(["registration.no_external_id"], Codes(rows));
         Assert.Equal(0, await Taken(there));
@@ -358,7 +726,9 @@ public class SendingAListAgain(RunningGateway gateway)
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         var reader = await gateway.KeyFor(centre, "reader");
-        (await reader.Post($"{there}/registrations/list", new { registrations = new[] { Row("1", "Anne") } })).IsProblem(403, "role.editor_required");
+        (
+            await reader.Post($"{there}/registrations/list", new { registrations = new[] { Row("1", "Anne") } })
+        ).IsProblem(403, "role.editor_required");
         (await reader.Get($"{there}/registrations")).IsProblem(403, "role.editor_required");
         (await reader.Get($"{there}/registrations.csv")).IsProblem(403, "role.editor_required");
     }

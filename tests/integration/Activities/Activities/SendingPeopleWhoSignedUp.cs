@@ -11,18 +11,36 @@ namespace NetworkBackend.Tests.Activities;
 [Collection("site")]
 public class SendingPeopleWhoSignedUp(RunningGateway gateway)
 {
-    private static readonly object bea = new { mode = "physical", name = "Bea Berg", email = "bea@example.org", externalId = "m-1" };
+    private static readonly object bea = new
+    {
+        mode = "physical",
+        name = "Bea Berg",
+        email = "bea@example.org",
+        externalId = "m-1",
+    };
 
     internal static IActivityGrain Grain(RunningGateway gateway, string there) =>
         gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(there.Split('/')[^1]));
 
     /// <summary>Signs somebody up as the form of the site does, and returns the caller that their private link stands for.</summary>
     internal static async Task<(RegistrationId Id, Caller Link)> SignUp(
-        RunningGateway gateway, string there, string name, string email, int party = 1, string? note = null)
+        RunningGateway gateway,
+        string there,
+        string name,
+        string email,
+        int party = 1,
+        string? note = null
+    )
     {
         RegistrantDetails details = new(name, email, null, note, null);
-        var made = (await Grain(gateway, there).SignUp(
-            new(Caller.Public, gateway.Name("sign-up"), ""), new(AttendanceMode.Physical, party, null, null, null, details), default)).Value!;
+        var made = (
+            await Grain(gateway, there)
+                .SignUp(
+                    new(Caller.Public, gateway.Name("sign-up"), ""),
+                    new(AttendanceMode.Physical, party, null, null, null, details),
+                    default
+                )
+        ).Value!;
         return (made.Id, PrivateLink.Of(made.PrivateCode!));
     }
 
@@ -30,26 +48,43 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         [.. (await by.Post($"{there}/registrations/list", new { registrations })).IsStatus(200).Items];
 
     private async Task<int> Taken(string there) =>
-        (await gateway.Operator.Get(there)).Json.GetProperty("pools").GetProperty("physical").GetProperty("taken").GetInt32();
+        (await gateway.Operator.Get(there))
+            .Json.GetProperty("pools")
+            .GetProperty("physical")
+            .GetProperty("taken")
+            .GetInt32();
 
     [Fact]
     public async Task shows_the_organisers_what_somebody_says_who_signs_up_again()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9);
-        var listed = (await Send(editor, there, bea)).Single().GetProperty("registration").GetProperty("id").GetString();
+        var listed = (await Send(editor, there, bea))
+            .Single()
+            .GetProperty("registration")
+            .GetProperty("id")
+            .GetString();
         var (again, link) = await SignUp(gateway, there, "Bea Berg", "Bea@example.org", 3, "Jeg bruker rullestol");
         JsonElement Said(JsonElement of) => Assert.Single(of.GetProperty("signedUpAgain").EnumerateArray());
 
         var person = (await editor.Get($"{there}/registrations")).Items.First();
         Assert.Equal(4, await Taken(there));
         Assert.Equal((listed, 1), (person.GetProperty("id").GetString(), person.GetProperty("party").GetInt32()));
-        Assert.Equal((3, "Jeg bruker rullestol", false), (
-            Said(person).GetProperty("party").GetInt32(), Said(person).GetProperty("note").GetString(), Said(person).GetProperty("cancelled").GetBoolean()));
-        async Task<string> File(string query) => Encoding.UTF8.GetString((await editor.Get($"{there}/registrations.csv{query}")).IsStatus(200).Body);
+        Assert.Equal(
+            (3, "Jeg bruker rullestol", false),
+            (
+                Said(person).GetProperty("party").GetInt32(),
+                Said(person).GetProperty("note").GetString(),
+                Said(person).GetProperty("cancelled").GetBoolean()
+            )
+        );
+        async Task<string> File(string query) =>
+            Encoding.UTF8.GetString((await editor.Get($"{there}/registrations.csv{query}")).IsStatus(200).Body);
         Assert.Equal(1, (await File("")).AsSpan().Count("Jeg bruker rullestol"));
         Assert.Equal(1, (await File("?for=excel")).AsSpan().Count("Jeg bruker rullestol"));
 
-        Assert.True((await Grain(gateway, there).Cancel(new(link, gateway.Name("cancel"), ""), again, default)).Succeeded);
+        Assert.True(
+            (await Grain(gateway, there).Cancel(new(link, gateway.Name("cancel"), ""), again, default)).Succeeded
+        );
         var one = await editor.Get($"{there}/registrations/{listed}");
         Assert.Equal(("registered", true), (one.Text("state"), Said(one.Json).GetProperty("cancelled").GetBoolean()));
         Assert.Equal(1, await Taken(there));
@@ -62,16 +97,27 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         var (first, link) = await SignUp(gateway, there, "Bea Berg", "bea@example.org", note: "Allergisk");
         var sent = Assert.Single(await Send(editor, there, bea));
         var seat = sent.GetProperty("registration");
-        Assert.Equal((200, first.Value, "m-1"), (
-            sent.GetProperty("status").GetInt32(), seat.GetProperty("id").GetString(), seat.GetProperty("externalId").GetString()));
+        Assert.Equal(
+            (200, first.Value, "m-1"),
+            (
+                sent.GetProperty("status").GetInt32(),
+                seat.GetProperty("id").GetString(),
+                seat.GetProperty("externalId").GetString()
+            )
+        );
         Assert.False(seat.TryGetProperty("privateLink", out _));
         Assert.Equal(1, await Taken(there));
 
         // Their private link still works, and whoever signs off there stays away.
         var own = (await Grain(gateway, there).OwnRegistrations(link, default)).Value;
         Assert.Equal((first, "Allergisk"), (own.Single().Id, own.Single().Details!.Note));
-        Assert.True((await Grain(gateway, there).Cancel(new(link, gateway.Name("cancel"), ""), first, default)).Succeeded);
-        Assert.Equal("cancelled", Assert.Single(await Send(editor, there, bea)).GetProperty("registration").GetProperty("state").GetString());
+        Assert.True(
+            (await Grain(gateway, there).Cancel(new(link, gateway.Name("cancel"), ""), first, default)).Succeeded
+        );
+        Assert.Equal(
+            "cancelled",
+            Assert.Single(await Send(editor, there, bea)).GetProperty("registration").GetProperty("state").GetString()
+        );
         Assert.Equal(0, await Taken(there));
     }
 
@@ -79,7 +125,12 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
     public async Task keeps_those_away_who_cancelled_also_in_a_list_without_ids()
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9);
-        var row = new { mode = "physical", name = "Bea Berg", email = "bea@example.org" };
+        var row = new
+        {
+            mode = "physical",
+            name = "Bea Berg",
+            email = "bea@example.org",
+        };
         var first = (await Send(editor, there, row)).Single().GetProperty("registration").GetProperty("id").GetString();
         (await editor.Post($"{there}/registrations/{first}/cancel", null)).IsStatus(200);
         Assert.Equal(200, (await Send(editor, there, row)).Single().GetProperty("status").GetInt32());
@@ -96,20 +147,59 @@ public class SendingPeopleWhoSignedUp(RunningGateway gateway)
         var partner = await gateway.Member();
         var (editor, _, there) = await RegisteringByName.Open(gateway, 9, new { id = partner, role = "co-organiser" });
         var municipality = await gateway.KeyFor(partner, "editor");
-        var newcomer = new { mode = "physical", name = "Nils Ny", email = "nils@example.org", externalId = "K-2" };
-        var listed = (await Send(editor, there, bea)).Single().GetProperty("registration").GetProperty("id").GetString();
+        var newcomer = new
+        {
+            mode = "physical",
+            name = "Nils Ny",
+            email = "nils@example.org",
+            externalId = "K-2",
+        };
+        var listed = (await Send(editor, there, bea))
+            .Single()
+            .GetProperty("registration")
+            .GetProperty("id")
+            .GetString();
 
-        var sent = await Send(municipality, there, new { mode = "physical", name = "Bea Berg", email = "bea@example.org", externalId = "K-1" }, newcomer);
+        var sent = await Send(
+            municipality,
+            there,
+            new
+            {
+                mode = "physical",
+                name = "Bea Berg",
+                email = "bea@example.org",
+                externalId = "K-1",
+            },
+            newcomer
+        );
         Assert.All(sent, it => Assert.Equal(201, it.GetProperty("status").GetInt32()));
-        IEnumerable<string> Fields(int row) => sent[row].GetProperty("registration").EnumerateObject().Select(it => it.Name);
+        IEnumerable<string> Fields(int row) =>
+            sent[row].GetProperty("registration").EnumerateObject().Select(it => it.Name);
         Assert.Equal(Fields(1), Fields(0));
         Assert.Equal(3, await Taken(there));
 
-        var seen = (await Send(editor, there, new { mode = "physical", name = "Nils Ny", email = "nils@example.org", externalId = "m-2" })).Single();
-        Assert.Equal((200, sent[1].GetProperty("registration").GetProperty("id").GetString()), (
-            seen.GetProperty("status").GetInt32(), seen.GetProperty("registration").GetProperty("id").GetString()));
+        var seen = (
+            await Send(
+                editor,
+                there,
+                new
+                {
+                    mode = "physical",
+                    name = "Nils Ny",
+                    email = "nils@example.org",
+                    externalId = "m-2",
+                }
+            )
+        ).Single();
+        Assert.Equal(
+            (200, sent[1].GetProperty("registration").GetProperty("id").GetString()),
+            (seen.GetProperty("status").GetInt32(), seen.GetProperty("registration").GetProperty("id").GetString())
+        );
         (await editor.Post($"{there}/registrations/{listed}/cancel", null)).IsStatus(200);
         Assert.Equal(2, await Taken(there));
-        Assert.Equal(["registered", "registered"], (await municipality.Get($"{there}/registrations")).Items.Select(it => it.GetProperty("state").GetString()));
+        Assert.Equal(
+            ["registered", "registered"],
+            (await municipality.Get($"{there}/registrations")).Items.Select(it => it.GetProperty("state").GetString())
+        );
     }
 }

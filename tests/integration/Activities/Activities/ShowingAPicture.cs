@@ -15,21 +15,53 @@ public class ShowingAPicture(RunningGateway gateway)
         var centre = await gateway.Centre();
         var picture = await Upload(centre);
         var proposed = (await gateway.Operator.Post("/v1/activities", Plan(centre, picture))).IsStatus(201);
-        var confirmed = (await gateway.Operator.Post($"/v1/activities/{proposed.Text("id")}/confirm", null, ("If-Match", proposed.Tag!))).IsStatus(200);
+        var confirmed = (
+            await gateway.Operator.Post(
+                $"/v1/activities/{proposed.Text("id")}/confirm",
+                null,
+                ("If-Match", proposed.Tag!)
+            )
+        ).IsStatus(200);
         Assert.Equal(picture, confirmed.Text("picture"));
 
-        foreach (var address in new[] { $"/aktiviteter/{proposed.Text("id")}", $"/calendars/activities/{proposed.Text("id")}.ics" })
+        foreach (
+            var address in new[]
+            {
+                $"/aktiviteter/{proposed.Text("id")}",
+                $"/calendars/activities/{proposed.Text("id")}.ics",
+            }
+        )
         {
-            var said = Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body).Replace("\r\n ", "", StringComparison.Ordinal);
+            var said = Encoding
+                .UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body)
+                .Replace("\r\n ", "", StringComparison.Ordinal);
             Assert.Contains($"/pictures/{picture}-", said, StringComparison.Ordinal);
         }
 
         var profile = new { kind = "course", title = "Nytt navn" };
-        var renamed = (await gateway.Operator.Patch($"/v1/activities/{proposed.Text("id")}", new { profile }, ("If-Match", confirmed.Tag!))).IsStatus(200);
+        var renamed = (
+            await gateway.Operator.Patch(
+                $"/v1/activities/{proposed.Text("id")}",
+                new { profile },
+                ("If-Match", confirmed.Tag!)
+            )
+        ).IsStatus(200);
         Assert.Equal(picture, renamed.Text("picture"));
-        var without = (await gateway.Operator.Patch(
-            $"/v1/activities/{proposed.Text("id")}", new { profile = new { kind = "course", title = "Nytt navn", picture = "" } },
-            ("If-Match", renamed.Tag!))).IsStatus(200);
+        var without = (
+            await gateway.Operator.Patch(
+                $"/v1/activities/{proposed.Text("id")}",
+                new
+                {
+                    profile = new
+                    {
+                        kind = "course",
+                        title = "Nytt navn",
+                        picture = "",
+                    },
+                },
+                ("If-Match", renamed.Tag!)
+            )
+        ).IsStatus(200);
         Assert.False(without.Json.TryGetProperty("picture", out _));
     }
 
@@ -42,12 +74,23 @@ public class ShowingAPicture(RunningGateway gateway)
     }
 
     private static object Plan(string owner, string picture) =>
-        new { owner, kind = "course", title = "Kurs", format = "physical", starts = soon, ends = soon.AddHours(1),
-        pools = new { physical = new { capacity = 10 } }, picture };
+        new
+        {
+            owner,
+            kind = "course",
+            title = "Kurs",
+            format = "physical",
+            starts = soon,
+            ends = soon.AddHours(1),
+            pools = new { physical = new { capacity = 10 } },
+            picture,
+        };
 
     private async Task<string> Upload(string centre)
     {
         ByteArrayContent file = new(Drawings.Png(600, 400)) { Headers = { ContentType = new("image/png") } };
-        return (await gateway.Operator.Send("POST", $"/v1/pictures?owner={centre}&alt=", file)).IsStatus(201).Text("id");
+        return (await gateway.Operator.Send("POST", $"/v1/pictures?owner={centre}&alt=", file))
+            .IsStatus(201)
+            .Text("id");
     }
 }

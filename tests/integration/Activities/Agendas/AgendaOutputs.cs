@@ -14,7 +14,16 @@ namespace NetworkBackend.Tests.Agendas;
 
 /// <summary>An item of <c>/v1/agenda</c>.</summary>
 internal sealed record Listed(
-    string Id, DateTimeOffset Starts, DateTimeOffset Ends, bool WholeDays, string State, string[] Centres, string Page, string? Offering, string? Activity)
+    string Id,
+    DateTimeOffset Starts,
+    DateTimeOffset Ends,
+    bool WholeDays,
+    string State,
+    string[] Centres,
+    string Page,
+    string? Offering,
+    string? Activity
+)
 {
     public string Join { get; init; } = "";
 
@@ -25,7 +34,8 @@ internal sealed record Listed(
     /// <summary>As a list by day shows it.</summary>
     public string Row => $"{(WholeDays ? "" : NorwegianDates.Machine(Starts))} {Path} {State}";
 
-    public bool Touches(DateOnly from, DateOnly until) => Day <= until && Ends > NorwegianDates.Midnight(from.ToDateTime(default));
+    public bool Touches(DateOnly from, DateOnly until) =>
+        Day <= until && Ends > NorwegianDates.Midnight(from.ToDateTime(default));
 
     public string Entry(string? owner) => AgendaOutputs.Entry(owner!, Starts, Ends, State);
 }
@@ -39,7 +49,7 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     public async Task<Listed[]> Api(string address)
     {
         List<Listed> all = [];
-        for (var next = address; next is not null;)
+        for (var next = address; next is not null; )
         {
             var page = (await gateway.Public.Get(next)).IsStatus(200);
             all.AddRange(page.Items.Select(it => it.Deserialize<Listed>(JsonSerializerOptions.Web)!));
@@ -50,13 +60,15 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     }
 
     public async Task<IHtmlDocument> Page(string address) =>
-        new HtmlParser().ParseDocument(Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).IsStatus(200).Body));
+        new HtmlParser().ParseDocument(
+            Encoding.UTF8.GetString((await gateway.Public.Get(address, ("Accept", "text/html"))).IsStatus(200).Body)
+        );
 
     /// <summary>The rows of a list by day, over all its pages.</summary>
     public async Task<string[]> Rows(string address)
     {
         List<string> rows = [];
-        for (var next = address; next is not null;)
+        for (var next = address; next is not null; )
         {
             var page = await Page(next);
             rows.AddRange(page.QuerySelectorAll(".days li").Select(Row));
@@ -69,16 +81,18 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     /// <summary>The start and the status that a page gives search engines; null if it gives them no event.</summary>
     public async Task<string?> Event(string address) =>
         (await Page(address)).QuerySelector("script[type='application/ld+json']") is { } script
-            && JsonSerializer.Deserialize<JsonElement>(script.TextContent) is var data
+        && JsonSerializer.Deserialize<JsonElement>(script.TextContent) is var data
             ? $"{data.GetProperty("startDate")} {(data.GetProperty("eventStatus").GetString() == "https://schema.org/EventScheduled" ? "on" : "cancelled")}"
             : null;
 
     /// <summary>The items of the feed, which the snippet shows too.</summary>
     public async Task<string[]> Feed(string address) =>
-    [
-        .. from item in XDocument.Parse(Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body)).Descendants("item")
-           select $"{item.Element("guid")!.Value} {StateOf(item.Element("title")!.Value.Split(':')[0])}",
-    ];
+        [
+            .. from item in XDocument
+                .Parse(Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body))
+                .Descendants("item")
+            select $"{item.Element("guid")!.Value} {StateOf(item.Element("title")!.Value.Split(':')[0])}",
+        ];
 
     /// <summary>The entries of a calendar that start during some days, as Ical.Net expands its rules and exceptions.</summary>
     public async Task<string[]> Calendar(string address, DateOnly from, DateOnly until) =>
@@ -87,27 +101,48 @@ internal sealed class AgendaOutputs(RunningGateway gateway)
     public static string[] EntriesIn(byte[] file, DateOnly from, DateOnly until)
     {
         var calendar = Ical.Net.Calendar.Load(Encoding.UTF8.GetString(file))!;
-        var (begins, ends) = (NorwegianDates.Midnight(from.ToDateTime(default)), NorwegianDates.Midnight(until.AddDays(1).ToDateTime(default)));
+        var (begins, ends) = (
+            NorwegianDates.Midnight(from.ToDateTime(default)),
+            NorwegianDates.Midnight(until.AddDays(1).ToDateTime(default))
+        );
         return
         [
-            .. from found in calendar.GetOccurrences(new CalDateTime(begins.AddDays(-1).UtcDateTime))
+            .. from found in calendar
+                .GetOccurrences(new CalDateTime(begins.AddDays(-1).UtcDateTime))
                 .TakeWhile(it => Instant(it.Period.StartTime) < ends.AddDays(1))
-               let entry = (CalendarEvent)found.Source
-               let starts = Instant(found.Period.StartTime)
-               where starts >= begins && starts < ends
-               let state = entry.Status switch { "CONFIRMED" => "on", "TENTATIVE" => "ring-first", _ => "cancelled" }
-               select Entry(System.Text.RegularExpressions.Regex.Match(entry.Uid!, "(off|act)-[a-z0-9]+").Value,
-                   starts, Instant(found.Period.EffectiveEndTime!), state),
+            let entry = (CalendarEvent)found.Source
+            let starts = Instant(found.Period.StartTime)
+            where starts >= begins && starts < ends
+            let state = entry.Status switch
+            {
+                "CONFIRMED" => "on",
+                "TENTATIVE" => "ring-first",
+                _ => "cancelled",
+            }
+            select Entry(
+                System.Text.RegularExpressions.Regex.Match(entry.Uid!, "(off|act)-[a-z0-9]+").Value,
+                starts,
+                Instant(found.Period.EffectiveEndTime!),
+                state
+            ),
         ];
     }
 
     private static DateTimeOffset Instant(CalDateTime time) =>
         time.HasTime ? new(time.AsUtc, TimeSpan.Zero) : NorwegianDates.Midnight(time.Date.ToDateTime(default));
 
-    private static string Row(IElement row) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"{row.QuerySelector("time")?.GetAttribute("datetime")} {row.QuerySelector("a")!.GetAttribute("href")} {StateOf(row.QuerySelector("b")?.TextContent)}");
+    private static string Row(IElement row) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{row.QuerySelector("time")?.GetAttribute("datetime")} {row.QuerySelector("a")!.GetAttribute("href")} {StateOf(row.QuerySelector("b")?.TextContent)}"
+        );
 
     /// <summary>No offering of the random network asks people to ring first by itself.</summary>
-    public static string StateOf(string? said) => said switch { "Avlyst" or "Utsatt" => "cancelled", "Ring først" => "ring-first", _ => "on" };
+    public static string StateOf(string? said) =>
+        said switch
+        {
+            "Avlyst" or "Utsatt" => "cancelled",
+            "Ring først" => "ring-first",
+            _ => "on",
+        };
 }

@@ -53,7 +53,9 @@ public class AgreeingOnWhatIsOn
 
         Same(
             agenda.Where(it => it.Offering is not null).Select(it => it.Entry(it.Offering)),
-            (await outputs.Api($"/v1/offerings/dates?{period}&limit=50")).Select(it => it.Entry(it.Offering)), "/v1/offerings/dates");
+            (await outputs.Api($"/v1/offerings/dates?{period}&limit=50")).Select(it => it.Entry(it.Offering)),
+            "/v1/offerings/dates"
+        );
         await CompareLists(outputs, network, monday, agenda, coming);
         await CompareCalendars(outputs, network, monday, [.. agenda.Where(it => it.Day >= monday)]);
         await CompareNextDates(outputs, network, coming);
@@ -63,24 +65,50 @@ public class AgreeingOnWhatIsOn
     private static void NobodyIsSentToAClosedCentre(RandomNetwork network, Listed[] agenda)
     {
         var onClosedDays = agenda
-            .Where(it => it.Activity is null && network.Closed.Contains((it.Centres[0], it.Day)) && !network.GoingOn.Contains((it.Offering!, it.Day)))
-                .ToArray();
-        Assert.All(onClosedDays, it => Assert.True(
-            it.State == "cancelled" || (it.State == "ring-first" && !network.Offerings[it.Offering!].IsAtCentre), $"{it}, seed {Trials.Seed}"));
+            .Where(it =>
+                it.Activity is null
+                && network.Closed.Contains((it.Centres[0], it.Day))
+                && !network.GoingOn.Contains((it.Offering!, it.Day))
+            )
+            .ToArray();
+        Assert.All(onClosedDays, it =>
+            Assert.True(
+                it.State == "cancelled" || (it.State == "ring-first" && !network.Offerings[it.Offering!].IsAtCentre),
+                $"{it}, seed {Trials.Seed}"
+            )
+        );
     }
 
-    private static async Task CompareLists(AgendaOutputs outputs, RandomNetwork network, DateOnly monday, Listed[] agenda, Listed[] coming)
+    private static async Task CompareLists(
+        AgendaOutputs outputs,
+        RandomNetwork network,
+        DateOnly monday,
+        Listed[] agenda,
+        Listed[] coming
+    )
     {
         for (var week = monday; week < monday.AddDays(RandomNetwork.Days); week = week.AddDays(7))
         {
             var address = week == monday ? "/tilbud" : $"/tilbud?uke={PageQuery.NameOf(week)}";
-            Same(coming.Where(it => it.Touches(week, week.AddDays(6))).Select(it => it.Row), await outputs.Rows(address), address);
+            Same(
+                coming.Where(it => it.Touches(week, week.AddDays(6))).Select(it => it.Row),
+                await outputs.Rows(address),
+                address
+            );
         }
 
-        foreach (var month in new[] { monday, monday.AddDays(RandomNetwork.Days - 1) }.Select(it => new DateOnly(it.Year, it.Month, 1)))
+        foreach (
+            var month in new[] { monday, monday.AddDays(RandomNetwork.Days - 1) }.Select(it => new DateOnly(
+                it.Year,
+                it.Month,
+                1
+            ))
+        )
         {
             var address = $"/aktiviteter?maned={RandomNetwork.Text(month)[..7]}";
-            var expected = agenda.Where(it => it.Activity is not null && it.Touches(month, month.AddMonths(1).AddDays(-1)));
+            var expected = agenda.Where(it =>
+                it.Activity is not null && it.Touches(month, month.AddMonths(1).AddDays(-1))
+            );
             Same(expected.Select(it => it.Row), await outputs.Rows(address), address);
         }
 
@@ -99,23 +127,36 @@ public class AgreeingOnWhatIsOn
         Assert.Empty(front.Except(coming.Where(it => it.State != "cancelled").Select(it => it.Row)));
     }
 
-    private static async Task CompareCalendars(AgendaOutputs outputs, RandomNetwork network, DateOnly monday, Listed[] agenda)
+    private static async Task CompareCalendars(
+        AgendaOutputs outputs,
+        RandomNetwork network,
+        DateOnly monday,
+        Listed[] agenda
+    )
     {
         var last = monday.AddDays(RandomNetwork.Days - 1);
         Same(
             agenda.Where(it => it.Activity is not null).Select(it => it.Entry(it.Activity)),
-            await outputs.Calendar("/calendars/all.ics", monday, last), "all.ics");
+            await outputs.Calendar("/calendars/all.ics", monday, last),
+            "all.ics"
+        );
         foreach (var centre in network.Centres)
         {
             var address = $"/calendars/centres/{centre}/offerings.ics";
-            var expected = agenda.Where(it => it.Offering is not null && it.Centres[0] == centre).Select(it => it.Entry(it.Offering));
+            var expected = agenda
+                .Where(it => it.Offering is not null && it.Centres[0] == centre)
+                .Select(it => it.Entry(it.Offering));
             Same(expected, await outputs.Calendar(address, monday, last), address);
         }
 
         foreach (var offering in network.Offerings.Keys)
         {
             var address = $"/calendars/offerings/{offering}.ics";
-            Same(agenda.Where(it => it.Offering == offering).Select(it => it.Entry(offering)), await outputs.Calendar(address, monday, last), address);
+            Same(
+                agenda.Where(it => it.Offering == offering).Select(it => it.Entry(offering)),
+                await outputs.Calendar(address, monday, last),
+                address
+            );
         }
     }
 
@@ -125,12 +166,19 @@ public class AgreeingOnWhatIsOn
         foreach (var centre in network.Centres)
         {
             var own = coming.Where(it => it.Centres[0] == centre).ToArray();
-            var first = own.Where(it => it.Offering is not null).DistinctBy(it => it.Offering)
+            var first = own.Where(it => it.Offering is not null)
+                .DistinctBy(it => it.Offering)
                 .Union(own.Where(it => it.Activity is not null).DistinctBy(it => it.Activity));
-            var expected = first.Select(it => $"{it.Page}{(it.Id == it.Activity ? "" : $"#{it.Id}")} {it.State}").ToArray();
+            var expected = first
+                .Select(it => $"{it.Page}{(it.Id == it.Activity ? "" : $"#{it.Id}")} {it.State}")
+                .ToArray();
 
             // A monthly offering can have its next date after these weeks.
-            Same(expected, (await outputs.Feed($"/feeds/activities.rss?centre={centre}&limit=100")).Take(expected.Length), $"the feed of {centre}");
+            Same(
+                expected,
+                (await outputs.Feed($"/feeds/activities.rss?centre={centre}&limit=100")).Take(expected.Length),
+                $"the feed of {centre}"
+            );
         }
 
         foreach (var dates in coming.Where(it => it.Offering is not null).GroupBy(it => it.Offering))
@@ -144,26 +192,45 @@ public class AgreeingOnWhatIsOn
         foreach (var next in coming.Where(it => it.Activity is not null).DistinctBy(it => it.Activity))
         {
             Assert.Equal(
-                next.WholeDays || next.State == "ring-first" ? null : $"{NorwegianDates.Machine(next.Starts)} {next.State}", await outputs.Event(next.Path));
+                next.WholeDays || next.State == "ring-first"
+                    ? null
+                    : $"{NorwegianDates.Machine(next.Starts)} {next.State}",
+                await outputs.Event(next.Path)
+            );
         }
     }
 
     private static void Same(IEnumerable<string> agenda, IEnumerable<string> shown, string output)
     {
-        var (expected, found) = (agenda.Order(StringComparer.Ordinal).ToArray(), shown.Order(StringComparer.Ordinal).ToArray());
+        var (expected, found) = (
+            agenda.Order(StringComparer.Ordinal).ToArray(),
+            shown.Order(StringComparer.Ordinal).ToArray()
+        );
         Assert.True(
             expected.SequenceEqual(found),
             $"{output}, seed {Trials.Seed}: {found.Length} of {expected.Length}\nlacks:\n{string.Join('\n', expected.Except(found))}\n"
-            + $"has besides:\n{string.Join('\n', found.Except(expected))}");
+                + $"has besides:\n{string.Join('\n', found.Except(expected))}"
+        );
     }
 
     internal sealed class MondayMorning(FreshDatabase database, DateOnly monday) : RunningGateway
     {
-        public SetClock Clock { get; } = new(NorwegianDates.Midnight(monday.ToDateTime(default)).AddHours(7).ToUniversalTime());
+        public SetClock Clock { get; } =
+            new(NorwegianDates.Midnight(monday.ToDateTime(default)).AddHours(7).ToUniversalTime());
 
-        internal override GatewayOptions Options => new() { ReadsPerMinute = 0, WritesPerMinute = 0, RejectionsPerMinute = 0 };
+        internal override GatewayOptions Options =>
+            new()
+            {
+                ReadsPerMinute = 0,
+                WritesPerMinute = 0,
+                RejectionsPerMinute = 0,
+            };
 
-        protected override SiloSettings Settings(SiloSettings usual) => usual with { Database = database.Options.Database };
+        protected override SiloSettings Settings(SiloSettings usual) =>
+            usual with
+            {
+                Database = database.Options.Database,
+            };
 
         protected override void Add(IServiceCollection services) => Clock.Set(services);
     }

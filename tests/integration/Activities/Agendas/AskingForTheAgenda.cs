@@ -10,20 +10,65 @@ public class AskingForTheAgenda(RunningGateway gateway)
     public async Task gives_all_that_a_partner_needs_to_show_a_date()
     {
         var centre = await gateway.Centre();
-        var offering = (await gateway.Operator.Post("/v1/offerings", new
-        {
-            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", venue = "Storstua", publish = true,
-            texts = new[] { new { language = "nb", title = "Kafé", body = "" }, new { language = "nn", title = "Kaffistove", body = "" } },
-            times = new[] { new { days = new[] { "thu" }, starts = "11:00", ends = "13:00" } },
-        })).IsStatus(201).Text("id");
+        var offering = (
+            await gateway.Operator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner = centre,
+                    kind = "drop-in",
+                    access = "walk-in",
+                    town = "Hamar",
+                    venue = "Storstua",
+                    publish = true,
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Kafé",
+                            body = "",
+                        },
+                        new
+                        {
+                            language = "nn",
+                            title = "Kaffistove",
+                            body = "",
+                        },
+                    },
+                    times = new[]
+                    {
+                        new
+                        {
+                            days = new[] { "thu" },
+                            starts = "11:00",
+                            ends = "13:00",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
 
-        var page = (await gateway.Public.Get($"/v1/agenda?from=2099-12-31&to=2099-12-31&centre={centre}&place=hamr&lang=nn")).IsStatus(200);
+        var page = (
+            await gateway.Public.Get($"/v1/agenda?from=2099-12-31&to=2099-12-31&centre={centre}&place=hamr&lang=nn")
+        ).IsStatus(200);
 
         Assert.Equal(("Hamar", true), (page.Text("place"), page.Json.GetProperty("guessed").GetBoolean()));
         var date = Assert.Single(page.Items);
         Assert.Equal(
-            [$"{offering}-20991231", "Kaffistove", "ring-first", "eve", "Mange held stengt denne dagen.", "walk-in", offering],
-            new[] { "id", "title", "state", "cause", "reason", "join", "offering" }.Select(it => date.GetProperty(it).GetString()));
+            [
+                $"{offering}-20991231",
+                "Kaffistove",
+                "ring-first",
+                "eve",
+                "Mange held stengt denne dagen.",
+                "walk-in",
+                offering,
+            ],
+            new[] { "id", "title", "state", "cause", "reason", "join", "offering" }.Select(it =>
+                date.GetProperty(it).GetString()
+            )
+        );
         Assert.Equal("Storstua", date.GetProperty("place").GetProperty("venue").GetString());
         (await gateway.Public.Get(date.GetProperty("page").GetString()!, ("Accept", "text/html"))).IsStatus(200);
     }
@@ -37,23 +82,50 @@ public class AskingForTheAgenda(RunningGateway gateway)
     [InlineData("/v1/agenda?centre=ingen-slik", 404, "agenda.no_such_centre")]
     [InlineData("/v1/offerings/dates?from=9999-12-31", 422, "offerings.days")]
     [InlineData("/v1/offerings/dates?from=9997-12-31&to=9999-12-31", 422, "offerings.days")]
-    public async Task says_what_is_wrong(string address, int status, string code) => (await gateway.Public.Get(address)).IsProblem(status, code);
+    public async Task says_what_is_wrong(string address, int status, string code) =>
+        (await gateway.Public.Get(address)).IsProblem(status, code);
 
     [Theory]
     [InlineData("0002-01-01")]
     [InlineData("9997-12-31")]
-    public async Task works_on_the_first_and_the_last_day(string day) => (await gateway.Public.Get($"/v1/agenda?from={day}&limit=1")).IsStatus(200);
+    public async Task works_on_the_first_and_the_last_day(string day) =>
+        (await gateway.Public.Get($"/v1/agenda?from={day}&limit=1")).IsStatus(200);
 
     [Fact]
     public async Task loses_an_offering_at_once_that_takes_a_break()
     {
         var centre = await gateway.Centre();
-        var offering = (await gateway.Operator.Post("/v1/offerings", new
-        {
-            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true,
-            texts = new[] { new { language = "nb", title = "Kafé", body = "" } },
-            times = new[] { new { days = new[] { "tue" }, starts = "11:00", ends = "13:00" } },
-        })).IsStatus(201).Text("id");
+        var offering = (
+            await gateway.Operator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner = centre,
+                    kind = "drop-in",
+                    access = "walk-in",
+                    town = "Hamar",
+                    publish = true,
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Kafé",
+                            body = "",
+                        },
+                    },
+                    times = new[]
+                    {
+                        new
+                        {
+                            days = new[] { "tue" },
+                            starts = "11:00",
+                            ends = "13:00",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
         var address = $"/v1/agenda?from=2099-03-02&centre={centre}";
         Assert.Single((await gateway.Public.Get(address)).Items);
 

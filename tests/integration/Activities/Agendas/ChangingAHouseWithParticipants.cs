@@ -10,7 +10,8 @@ namespace NetworkBackend.Tests.Agendas;
 [Trait("Size", "rest")]
 public class ChangingAHouseWithParticipants(RunningGateway gateway)
 {
-    private const string Question = "Endringen gjelder folk som er påmeldt (1)", Tell = "Lagre og gi beskjed";
+    private const string Question = "Endringen gjelder folk som er påmeldt (1)",
+        Tell = "Lagre og gi beskjed";
 
     private static readonly (string, string) anyVersion = ("If-Match", "*");
 
@@ -66,13 +67,23 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         await staff.Press("Stengt", ("dag-fra", "2099-03-03"));
         await staff.Press(Tell);
 
-        foreach (var (button, isClosed) in new[] { ("Det går likevel", false), ("Ta en pause", true), ("Publiser igjen", false) })
+        foreach (
+            var (button, isClosed) in new[]
+            {
+                ("Det går likevel", false),
+                ("Ta en pause", true),
+                ("Publiser igjen", false),
+            }
+        )
         {
             await staff.Press(button);
             Assert.Contains(Question, staff.Text, StringComparison.Ordinal);
 
             await staff.Press(Tell);
-            Assert.Equal(isClosed, (await gateway.Behind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal));
+            Assert.Equal(
+                isClosed,
+                (await gateway.Behind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal)
+            );
             await staff.Open($"/desk/{centre}/tilbud/{offering}");
         }
     }
@@ -85,8 +96,14 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
         using var staff = await Visitor.For(gateway, centre);
 
         // Only data of earlier releases has two addresses, so this page has no such form.
-        Dictionary<string, string> choice = new() { ["riktig-adresse"] = "Nyveien 5, 2317 Hamar", ["nr"] = Guid.NewGuid().ToString("N") };
-        await staff.Send(new(HttpMethod.Post, $"/desk/{centre}/apningstider/kontakt") { Content = new FormUrlEncodedContent(choice) });
+        Dictionary<string, string> choice = new()
+        {
+            ["riktig-adresse"] = "Nyveien 5, 2317 Hamar",
+            ["nr"] = Guid.NewGuid().ToString("N"),
+        };
+        await staff.Send(
+            new(HttpMethod.Post, $"/desk/{centre}/apningstider/kontakt") { Content = new FormUrlEncodedContent(choice) }
+        );
         Assert.Contains(Question, staff.Text, StringComparison.Ordinal);
 
         await staff.Press(Tell);
@@ -110,7 +127,10 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
 
             var tasks = (await gateway.Operator.Get($"/v1/centres/{centre}/waiting")).Items;
             Assert.Equal(isClosed, tasks.Any(it => it.GetProperty("type").GetString() == "agenda.ring_first"));
-            Assert.Equal(isClosed, (await gateway.Behind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal));
+            Assert.Equal(
+                isClosed,
+                (await gateway.Behind(link))!.Contains("Senteret er stengt", StringComparison.Ordinal)
+            );
         }
     }
 
@@ -118,12 +138,41 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
     private async Task<string> Offering(string owner)
     {
         string[] days = ["tue"];
-        var created = await gateway.Operator.Post("/v1/offerings", new
-        {
-            owner, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true,
-            texts = new[] { new { language = "nb", title = "Maling", body = "Velkommen." } },
-            times = new[] { new { days, starts = "12:00", ends = "14:00" }, new { days, starts = "17:00", ends = "19:00" } },
-        });
+        var created = await gateway.Operator.Post(
+            "/v1/offerings",
+            new
+            {
+                owner,
+                kind = "drop-in",
+                access = "walk-in",
+                town = "Hamar",
+                publish = true,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Maling",
+                        body = "Velkommen.",
+                    },
+                },
+                times = new[]
+                {
+                    new
+                    {
+                        days,
+                        starts = "12:00",
+                        ends = "14:00",
+                    },
+                    new
+                    {
+                        days,
+                        starts = "17:00",
+                        ends = "19:00",
+                    },
+                },
+            }
+        );
         return created.IsStatus(201).Text("id");
     }
 
@@ -138,11 +187,22 @@ public class ChangingAHouseWithParticipants(RunningGateway gateway)
 
     private async Task<string> SignUp(string owner, string centre, bool listed = true, string? offering = null)
     {
-        var created = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner, listed, offering, kind = "course", title = "Malekurs", format = "physical", location = new { kind = "house", centre },
-            starts = "2099-03-03T12:00", ends = "2099-03-03T14:00", pools = new { physical = new { } },
-        });
+        var created = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner,
+                listed,
+                offering,
+                kind = "course",
+                title = "Malekurs",
+                format = "physical",
+                location = new { kind = "house", centre },
+                starts = "2099-03-03T12:00",
+                ends = "2099-03-03T14:00",
+                pools = new { physical = new { } },
+            }
+        );
         var path = $"/v1/activities/{created.IsStatus(201).Text("id")}";
         (await gateway.Operator.Post($"{path}/confirm", null, anyVersion)).IsStatus(200);
         (await gateway.Operator.Post($"{path}/open", null, anyVersion)).IsStatus(200);

@@ -13,14 +13,21 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
         var (centre, person) = await Closed();
         using (person)
         {
-            Assert.StartsWith($"/desk/{centre}/apningstider/stengt/2099-03-02/2099-03-15", person.Address, StringComparison.Ordinal);
+            Assert.StartsWith(
+                $"/desk/{centre}/apningstider/stengt/2099-03-02/2099-03-15",
+                person.Address,
+                StringComparison.Ordinal
+            );
             Assert.Equal(
                 [
-                    "Kafé Avlyst: 3. mars og 10. mars Det går likevel", "Nettgruppe Ring først: 4. mars og 11. mars Det går likevel",
+                    "Kafé Avlyst: 3. mars og 10. mars Det går likevel",
+                    "Nettgruppe Ring først: 4. mars og 11. mars Det går likevel",
                     "Malekurs 5. mars. Nettsiden sier «Ring først».",
                 ],
-                person.Page.QuerySelectorAll(".tasks li")
-                    .Select(it => string.Join(' ', it.Children.Select(part => part.TextContent.Trim()))));
+                person
+                    .Page.QuerySelectorAll(".tasks li")
+                    .Select(it => string.Join(' ', it.Children.Select(part => part.TextContent.Trim())))
+            );
             Assert.Equal(["cancelled", "ring-first", "ring-first"], await States(centre));
         }
     }
@@ -36,7 +43,9 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
 
             await person.Press("Angre");
             Assert.Equal(["cancelled", "ring-first", "ring-first"], await States(centre));
-            Assert.All((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items, it => Assert.Empty(it.GetProperty("exceptions").EnumerateArray()));
+            Assert.All((await gateway.Public.Get($"/v1/offerings?centre={centre}")).Items, it =>
+                Assert.Empty(it.GetProperty("exceptions").EnumerateArray())
+            );
         }
     }
 
@@ -46,7 +55,9 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
         var (centre, person) = await Closed();
         using (person)
         {
-            var course = (await gateway.Public.Get($"/v1/agenda?from=2099-03-05&to=2099-03-05&centre={centre}")).Items.Single().GetProperty("activity");
+            var course = (await gateway.Public.Get($"/v1/agenda?from=2099-03-05&to=2099-03-05&centre={centre}"))
+                .Items.Single()
+                .GetProperty("activity");
             (await gateway.Operator.Post($"/v1/activities/{course}/open", new { }, ("If-Match", "*"))).IsStatus(200);
             await person.Open($"/pamelding/{course}");
             Assert.Contains("Ring før du kommer. Senteret er stengt. Oppussing", person.Text, StringComparison.Ordinal);
@@ -54,28 +65,81 @@ public class ClosingACentreAtTheDesk(RunningGateway gateway)
     }
 
     private async Task<string[]> States(string centre) =>
-        [.. (await gateway.Public.Get($"/v1/agenda?from=2099-03-02&centre={centre}")).Items.Select(it => it.GetProperty("state").GetString()!)];
+        [
+            .. (await gateway.Public.Get($"/v1/agenda?from=2099-03-02&centre={centre}")).Items.Select(it =>
+                it.GetProperty("state").GetString()!
+            ),
+        ];
 
     private async Task<(string Centre, Visitor Person)> Closed()
     {
         var centre = gateway.Name("centre");
-        (await gateway.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre, place = "Hamar" }, ("If-None-Match", "*"))).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{centre}",
+                new
+                {
+                    kind = "local",
+                    name = centre,
+                    place = "Hamar",
+                },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
         foreach (var (title, day, town) in new[] { ("Kafé", "tue", "Hamar"), ("Nettgruppe", "wed", null) })
         {
-            (await gateway.Operator.Post("/v1/offerings", new
-            {
-                owner = centre, kind = "drop-in", access = "walk-in", town, publish = true, texts = new[] { new { language = "nb", title, body = "" } },
-                times = new[] { new { days = new[] { day }, starts = "11:00", ends = "13:00" } },
-            })).IsStatus(201);
+            (
+                await gateway.Operator.Post(
+                    "/v1/offerings",
+                    new
+                    {
+                        owner = centre,
+                        kind = "drop-in",
+                        access = "walk-in",
+                        town,
+                        publish = true,
+                        texts = new[]
+                        {
+                            new
+                            {
+                                language = "nb",
+                                title,
+                                body = "",
+                            },
+                        },
+                        times = new[]
+                        {
+                            new
+                            {
+                                days = new[] { day },
+                                starts = "11:00",
+                                ends = "13:00",
+                            },
+                        },
+                    }
+                )
+            ).IsStatus(201);
         }
 
-        var course = (await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "course", title = "Malekurs", format = "physical", place = "Storstua",
-            starts = "2099-03-05T17:00", ends = "2099-03-05T19:00",
-            pools = new { physical = new { capacity = 8 } },
-        })).IsStatus(201);
-        (await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, ("If-Match", "*"))).IsStatus(200);
+        var course = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "course",
+                    title = "Malekurs",
+                    format = "physical",
+                    place = "Storstua",
+                    starts = "2099-03-05T17:00",
+                    ends = "2099-03-05T19:00",
+                    pools = new { physical = new { capacity = 8 } },
+                }
+            )
+        ).IsStatus(201);
+        (
+            await gateway.Operator.Post($"/v1/activities/{course.Text("id")}/confirm", new { }, ("If-Match", "*"))
+        ).IsStatus(200);
 
         var person = await Visitor.For(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");

@@ -18,31 +18,41 @@ public class LendingAHouse(RunningGateway gateway)
 
     [Theory, OnDatabases]
     public Task is_answered_at_the_desk(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
-    {
-        foreach (var isOffering in new[] { false, true })
         {
-            var owner = await on.Centre();
-            var centre = await on.Centre();
-            var id = isOffering ? await Offering(on, owner, centre) : await Activity(on, owner, centre, listed: true);
-            using var staff = await Visitor.For(on, owner);
-            using var host = await Visitor.For(on, centre);
-            Assert.Contains("Andre inviterer folk til huset deres", host.Text, StringComparison.Ordinal);
-
-            foreach (var (button, isDeclined) in new[] { ("Vi sier nei", true), ("Vi sier ja likevel", false) })
+            foreach (var isOffering in new[] { false, true })
             {
-                await host.Press(button);
+                var owner = await on.Centre();
+                var centre = await on.Centre();
+                var id = isOffering
+                    ? await Offering(on, owner, centre)
+                    : await Activity(on, owner, centre, listed: true);
+                using var staff = await Visitor.For(on, owner);
+                using var host = await Visitor.For(on, centre);
+                Assert.Contains("Andre inviterer folk til huset deres", host.Text, StringComparison.Ordinal);
 
-                using var visitor = await on.Visit(host.Page.QuerySelector(".tasks h2 a")!.GetAttribute("href")!);
-                var calendar = await on.Public.Get($"/calendars/{(isOffering ? "offerings" : "appointments")}/{id}.ics");
-                var agenda = await on.Public.Get($"/v1/agenda?centre={owner}&from={Day}");
-                await staff.Open($"/desk/{owner}");
-                Assert.Equal(isDeclined, visitor.Text.Contains("Stedet er ikke avklart", StringComparison.Ordinal));
-                Assert.Equal(isDeclined, agenda.Json.ToString().Contains("host-declined", StringComparison.Ordinal));
-                Assert.Equal(isDeclined, staff.Text.Contains("Si hva som gjelder", StringComparison.Ordinal));
-                Assert.Equal(!isDeclined, Encoding.UTF8.GetString(calendar.Body).Contains("CONFIRMED", StringComparison.Ordinal));
+                foreach (var (button, isDeclined) in new[] { ("Vi sier nei", true), ("Vi sier ja likevel", false) })
+                {
+                    await host.Press(button);
+
+                    using var visitor = await on.Visit(host.Page.QuerySelector(".tasks h2 a")!.GetAttribute("href")!);
+                    var calendar = await on.Public.Get(
+                        $"/calendars/{(isOffering ? "offerings" : "appointments")}/{id}.ics"
+                    );
+                    var agenda = await on.Public.Get($"/v1/agenda?centre={owner}&from={Day}");
+                    await staff.Open($"/desk/{owner}");
+                    Assert.Equal(isDeclined, visitor.Text.Contains("Stedet er ikke avklart", StringComparison.Ordinal));
+                    Assert.Equal(
+                        isDeclined,
+                        agenda.Json.ToString().Contains("host-declined", StringComparison.Ordinal)
+                    );
+                    Assert.Equal(isDeclined, staff.Text.Contains("Si hva som gjelder", StringComparison.Ordinal));
+                    Assert.Equal(
+                        !isDeclined,
+                        Encoding.UTF8.GetString(calendar.Body).Contains("CONFIRMED", StringComparison.Ordinal)
+                    );
+                }
             }
-        }
-    });
+        });
 
     [Fact]
     public async Task reveals_neither_title_nor_link_of_an_unlisted_activity()
@@ -56,8 +66,18 @@ public class LendingAHouse(RunningGateway gateway)
 
         await host.Press("Vi sier nei");
 
-        Reply[] replies = [tasks, await leader.Get($"/v1/centres/{centre}/notices"), await leader.Get("/v1/audit?limit=100")];
-        string[] seen = [firstPage, host.Page.DocumentElement.OuterHtml, .. replies.Select(it => it.IsStatus(200).Json.ToString())];
+        Reply[] replies =
+        [
+            tasks,
+            await leader.Get($"/v1/centres/{centre}/notices"),
+            await leader.Get("/v1/audit?limit=100"),
+        ];
+        string[] seen =
+        [
+            firstPage,
+            host.Page.DocumentElement.OuterHtml,
+            .. replies.Select(it => it.IsStatus(200).Json.ToString()),
+        ];
         Assert.All(seen, it => Assert.DoesNotMatch($"{id}|Kveldskaf", it));
         using var visitor = await gateway.Visit($"/pamelding/{id}");
         Assert.Contains("Stedet er ikke avklart", visitor.Text, StringComparison.Ordinal);
@@ -87,7 +107,12 @@ public class LendingAHouse(RunningGateway gateway)
         var id = await Activity(gateway, await gateway.Centre(), centre, listed: false);
         using var host = await Visitor.For(gateway, centre, "leader");
         Assert.Contains("3. mars 2099 kl. 12–14", host.Text, StringComparison.Ordinal);
-        var move = new { to = "physical", starts = "2099-03-08T19:00", reason = $"{Title} flytter" };
+        var move = new
+        {
+            to = "physical",
+            starts = "2099-03-08T19:00",
+            reason = $"{Title} flytter",
+        };
         (await gateway.Operator.Post($"/v1/activities/{id}/shape", move, ("If-Match", "*"))).IsStatus(200);
 
         await host.Press("Det er i orden");
@@ -110,12 +135,18 @@ public class LendingAHouse(RunningGateway gateway)
         var owner = await gateway.Centre();
         var centre = await gateway.Centre();
         var date = $"{ComingNonHoliday():O}";
-        var id = section == "tilbud"
-            ? await Offering(gateway, owner, centre)
-            : await Activity(gateway, owner, centre, listed: true, date);
+        var id =
+            section == "tilbud"
+                ? await Offering(gateway, owner, centre)
+                : await Activity(gateway, owner, centre, listed: true, date);
         using var host = await Visitor.For(gateway, centre);
         await host.Press("Det er i orden");
-        var hours = new { visits = "walk-in", times = RestartedServer.Daily, exceptions = new[] { new { date } } };
+        var hours = new
+        {
+            visits = "walk-in",
+            times = RestartedServer.Daily,
+            exceptions = new[] { new { date } },
+        };
         await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*"));
         await host.Open($"/desk/{centre}/apningstider/stengt/{date}/{date}");
         Assert.Contains(Title, host.Text, StringComparison.Ordinal);
@@ -151,7 +182,15 @@ public class LendingAHouse(RunningGateway gateway)
         await host.Open($"/desk/{centre}");
         Assert.DoesNotContain(Title, host.Text, StringComparison.Ordinal);
 
-        var times = new[] { new { days = new[] { "sun" }, starts = "21:00", ends = "23:00" } };
+        var times = new[]
+        {
+            new
+            {
+                days = new[] { "sun" },
+                starts = "21:00",
+                ends = "23:00",
+            },
+        };
         await Hears(gateway.Operator.Patch(path, new { times }, ("If-Match", "*")), "Søndager 21–23", "Det er i orden");
         await Hears(gateway.Operator.Post($"{path}/pause", null, ("If-Match", "*")), "inntil videre", "Greit");
         await Hears(gateway.Operator.Post($"{path}/publish", null, ("If-Match", "*")), "Nå gjelder", "Det er i orden");
@@ -200,33 +239,62 @@ public class LendingAHouse(RunningGateway gateway)
         var id = await Offering(gateway, owner, centre);
         var editor = await gateway.KeyFor(owner, "editor");
 
-        (await editor.Post($"/v1/offerings/{id}/hosts/{centre}", new { agrees = true })).IsProblem(403, "offering.not_the_host");
+        (await editor.Post($"/v1/offerings/{id}/hosts/{centre}", new { agrees = true })).IsProblem(
+            403,
+            "offering.not_the_host"
+        );
     }
 
     private static async Task<string> Activity(
-        RunningGateway on, string owner, string centre, bool listed, string day = Day)
+        RunningGateway on,
+        string owner,
+        string centre,
+        bool listed,
+        string day = Day
+    )
     {
-        var created = await on.Operator.Post("/v1/activities", new
-        {
-            owner, listed, kind = "gathering", title = Title, format = "physical", location = new { kind = "house", centre },
-            starts = $"{day}T12:00", ends = $"{day}T14:00", pools = new { physical = new { } },
-        });
+        var created = await on.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner,
+                listed,
+                kind = "gathering",
+                title = Title,
+                format = "physical",
+                location = new { kind = "house", centre },
+                starts = $"{day}T12:00",
+                ends = $"{day}T14:00",
+                pools = new { physical = new { } },
+            }
+        );
         var id = created.IsStatus(201).Text("id");
         (await on.Operator.Post($"/v1/activities/{id}/confirm", null, ("If-Match", "*"))).IsStatus(200);
         return id;
     }
 
-    private static DateOnly ComingNonHoliday() => Enumerable.Range(2, 7)
-        .Select(Oslo.DayOf(TestClock.Now).AddDays)
-        .First(day => PublicHolidays.On(day) is null && PublicHolidays.EveOn(day) is null);
+    private static DateOnly ComingNonHoliday() =>
+        Enumerable
+            .Range(2, 7)
+            .Select(Oslo.DayOf(TestClock.Now).AddDays)
+            .First(day => PublicHolidays.On(day) is null && PublicHolidays.EveOn(day) is null);
 
     private static async Task<string> Offering(RunningGateway on, string owner, string centre)
     {
-        var created = await on.Operator.Post("/v1/offerings", new
-        {
-            owner, kind = "drop-in", access = "walk-in", town = "Vadsø", publish = true, location = new { kind = "house", centre },
-            texts = RestartedServer.InBokmal(Title, "Velkommen."), times = RestartedServer.Daily,
-        });
+        var created = await on.Operator.Post(
+            "/v1/offerings",
+            new
+            {
+                owner,
+                kind = "drop-in",
+                access = "walk-in",
+                town = "Vadsø",
+                publish = true,
+                location = new { kind = "house", centre },
+                texts = RestartedServer.InBokmal(Title, "Velkommen."),
+                times = RestartedServer.Daily,
+            }
+        );
         return created.IsStatus(201).Text("id");
     }
 }

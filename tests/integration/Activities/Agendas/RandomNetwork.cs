@@ -10,8 +10,14 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
 
     private static readonly string[] weekdays = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
     private static readonly string[] towns = ["Hamar", "Elverum", "Bergen", "Tromsø"];
-    private static readonly (string Starts, string Ends)[] clocks = [("10:00", "12:00"), ("12:00", "14:30"),
-        ("18:00", "20:00"), ("21:00", "00:00"), ("22:00", "01:00")];
+    private static readonly (string Starts, string Ends)[] clocks =
+    [
+        ("10:00", "12:00"),
+        ("12:00", "14:30"),
+        ("18:00", "20:00"),
+        ("21:00", "00:00"),
+        ("22:00", "01:00"),
+    ];
 
     public List<string> Centres { get; } = [];
 
@@ -27,7 +33,13 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
         for (var number = 0; number < centres; number++)
         {
             var (centre, town) = (gateway.Name("senter"), towns[number % towns.Length]);
-            var profile = new { kind = "local", name = centre, place = town, contact = new { address = $"Storgata 1, {town}", telephone = "62 50 00 00" } };
+            var profile = new
+            {
+                kind = "local",
+                name = centre,
+                place = town,
+                contact = new { address = $"Storgata 1, {town}", telephone = "62 50 00 00" },
+            };
             (await gateway.Operator.Put($"/v1/centres/{centre}", profile, ("If-None-Match", "*"))).IsStatus(201);
             Centres.Add(centre);
             await CloseOtherDays(centre, isFirst: true);
@@ -51,30 +63,91 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
         Closed.UnionWith(Enumerable.Range(0, length).Select(it => (centre, first.AddDays(it))));
         object[] exceptions =
         [
-            new { date = Text(first), until = Text(first.AddDays(length - 1)), reason = "Huset pusses opp" },
-            new { date = Text(monday.AddDays(random.Next(22, 26))), times = new[] { new { starts = "09:00", ends = "11:00" } } },
+            new
+            {
+                date = Text(first),
+                until = Text(first.AddDays(length - 1)),
+                reason = "Huset pusses opp",
+            },
+            new
+            {
+                date = Text(monday.AddDays(random.Next(22, 26))),
+                times = new[] { new { starts = "09:00", ends = "11:00" } },
+            },
         ];
-        var hours = new { visits = "walk-in", times = new[] { new { days = weekdays[..5], starts = "09:00", ends = "15:00" } },
-            exceptions, @checked = Text(monday) };
-        (await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, (isFirst ? "If-None-Match" : "If-Match", "*"))).IsStatus(isFirst ? 201 : 200);
+        var hours = new
+        {
+            visits = "walk-in",
+            times = new[]
+            {
+                new
+                {
+                    days = weekdays[..5],
+                    starts = "09:00",
+                    ends = "15:00",
+                },
+            },
+            exceptions,
+            @checked = Text(monday),
+        };
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{centre}/hours",
+                hours,
+                (isFirst ? "If-None-Match" : "If-Match", "*")
+            )
+        ).IsStatus(isFirst ? 201 : 200);
     }
 
     private async Task Offering(string centre, string town, int number)
     {
         (string? Town, string? Address, bool IsAtCentre)[] places =
-            [(town, null, true), (town, "storgt. 1", true), (town, "Parkveien 7", false), (null, null, false), ("Gjøvik", null, false)];
+        [
+            (town, null, true),
+            (town, "storgt. 1", true),
+            (town, "Parkveien 7", false),
+            (null, null, false),
+            ("Gjøvik", null, false),
+        ];
         var (place, rhythm) = (places[number % places.Length], random.Next(6));
-        var times = Enumerable.Range(0, random.Next(1, 3)).Select(_ => One(clocks)).Select(it => new
-        {
-            days = weekdays.Where(_ => random.Next(3) == 0).Append(One(weekdays[..5])).Distinct(), starts = it.Starts, ends = it.Ends,
-            every = rhythm == 0 ? 2 : 1, ofMonth = rhythm == 1 ? One(["first", "second", "last"]) : null,
-        });
-        var id = (await gateway.Operator.Post("/v1/offerings", new
-        {
-            owner = centre, kind = One(["drop-in", "self-help-group"]), access = "walk-in", town = place.Town, address = place.Address, publish = true,
-            holidays = One(["open", "closed", "closed"]), texts = new[] { new { language = "nb", title = gateway.Name("Tilbud"), body = "" } }, times,
-            from = rhythm is 0 or 2 ? Text(monday.AddDays(random.Next(-20, 5))) : null, until = rhythm == 2 ? Text(monday.AddDays(20)) : null,
-        })).IsStatus(201).Text("id");
+        var times = Enumerable
+            .Range(0, random.Next(1, 3))
+            .Select(_ => One(clocks))
+            .Select(it => new
+            {
+                days = weekdays.Where(_ => random.Next(3) == 0).Append(One(weekdays[..5])).Distinct(),
+                starts = it.Starts,
+                ends = it.Ends,
+                every = rhythm == 0 ? 2 : 1,
+                ofMonth = rhythm == 1 ? One(["first", "second", "last"]) : null,
+            });
+        var id = (
+            await gateway.Operator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner = centre,
+                    kind = One(["drop-in", "self-help-group"]),
+                    access = "walk-in",
+                    town = place.Town,
+                    address = place.Address,
+                    publish = true,
+                    holidays = One(["open", "closed", "closed"]),
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = gateway.Name("Tilbud"),
+                            body = "",
+                        },
+                    },
+                    times,
+                    from = rhythm is 0 or 2 ? Text(monday.AddDays(random.Next(-20, 5))) : null,
+                    until = rhythm == 2 ? Text(monday.AddDays(20)) : null,
+                }
+            )
+        ).IsStatus(201).Text("id");
         Offerings[id] = (centre, place.IsAtCentre);
 
         // A day without a date cannot be cancelled, and is then left as it is.
@@ -91,27 +164,58 @@ internal sealed class RandomNetwork(RunningGateway gateway, Random random, DateO
         }
     }
 
-    private Task<Reply> Change(string offering, DateOnly day, object change) => gateway.Operator.Put($"/v1/offerings/{offering}/dates/{Text(day)}", change);
+    private Task<Reply> Change(string offering, DateOnly day, object change) =>
+        gateway.Operator.Put($"/v1/offerings/{offering}/dates/{Text(day)}", change);
 
     /// <summary>One evening, a course with a programme, many days without one, only its days, or seats for a date of an offering.</summary>
     private async Task Activity(string centre, string town, int shape)
     {
         var day = monday.AddDays(random.Next(1, 13));
-        var last = shape switch { 1 => day.AddDays(14), 2 => day.AddDays(random.Next(2, 12)), _ => day };
-        var programme = Enumerable.Range(0, shape == 1 ? 3 : 0).Select(it => Text(day.AddDays(7 * it)))
-            .Select(it => new { starts = $"{it}T17:00", ends = $"{it}T19:00", title = "Samling" });
-        var planned = (await gateway.Operator.Post("/v1/activities", new
+        var last = shape switch
         {
-            owner = centre, kind = "course", title = gateway.Name("Aktivitet"), format = "physical", place = One([town, "Storstua", "Gjøvik"]), programme,
-            starts = shape == 3 ? null : $"{Text(day)}T17:00", ends = shape == 3 ? null : $"{Text(last)}T19:00",
-            period = shape == 3 ? $"{Text(day)}/{Text(day.AddDays(1))}" : null, pools = new { physical = new { capacity = One<int?>([null, 8]) } },
-            offering = shape == 4 ? Offerings.Last(it => it.Value.Centre == centre).Key : null,
-        })).IsStatus(201);
+            1 => day.AddDays(14),
+            2 => day.AddDays(random.Next(2, 12)),
+            _ => day,
+        };
+        var programme = Enumerable
+            .Range(0, shape == 1 ? 3 : 0)
+            .Select(it => Text(day.AddDays(7 * it)))
+            .Select(it => new
+            {
+                starts = $"{it}T17:00",
+                ends = $"{it}T19:00",
+                title = "Samling",
+            });
+        var planned = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "course",
+                    title = gateway.Name("Aktivitet"),
+                    format = "physical",
+                    place = One([town, "Storstua", "Gjøvik"]),
+                    programme,
+                    starts = shape == 3 ? null : $"{Text(day)}T17:00",
+                    ends = shape == 3 ? null : $"{Text(last)}T19:00",
+                    period = shape == 3 ? $"{Text(day)}/{Text(day.AddDays(1))}" : null,
+                    pools = new { physical = new { capacity = One<int?>([null, 8]) } },
+                    offering = shape == 4 ? Offerings.Last(it => it.Value.Centre == centre).Key : null,
+                }
+            )
+        ).IsStatus(201);
         var there = $"/v1/activities/{planned.Text("id")}";
         (await gateway.Operator.Post($"{there}/confirm", new { }, ("If-Match", "*"))).IsStatus(200);
         if (random.Next(4) == 0)
         {
-            (await gateway.Operator.Post($"{there}/shape", new { to = One(["cancelled", "postponed"]), reason = "For få" }, ("If-Match", "*"))).IsStatus(200);
+            (
+                await gateway.Operator.Post(
+                    $"{there}/shape",
+                    new { to = One(["cancelled", "postponed"]), reason = "For få" },
+                    ("If-Match", "*")
+                )
+            ).IsStatus(200);
         }
     }
 

@@ -63,7 +63,12 @@ public class WarningAboutACourse(RunningGateway gateway)
         foreach (var day in new[] { 13, 14 })
         {
             var days = new[] { new { day = $"2099-03-{day - 1}", starts = $"2099-03-{day}T18:00" } };
-            var move = new { to = "physical", reason = "Sykdom", days };
+            var move = new
+            {
+                to = "physical",
+                reason = "Sykdom",
+                days,
+            };
 
             (await gateway.Operator.Post($"{Course}/shape", move, anyVersion)).IsStatus(200);
 
@@ -83,13 +88,20 @@ public class WarningAboutACourse(RunningGateway gateway)
     }
 
     private static object[] ProgrammeOn(string[] days) =>
-        [.. days.Select(it => new { starts = $"{it}T17:00", ends = $"{it}T19:00", title = "Kveld" })];
+        [
+            .. days.Select(it => new
+            {
+                starts = $"{it}T17:00",
+                ends = $"{it}T19:00",
+                title = "Kveld",
+            }),
+        ];
 
     private static string[] Days(JsonElement item, string field) =>
-    [
-        .. from day in item.GetProperty(field).EnumerateArray()
-           select $"{day.GetProperty("date")} {day.GetProperty("state")} {day.GetProperty("cause")}",
-    ];
+        [
+            .. from day in item.GetProperty(field).EnumerateArray()
+            select $"{day.GetProperty("date")} {day.GetProperty("state")} {day.GetProperty("cause")}",
+        ];
 
     private async Task AssertOnSite(string warning)
     {
@@ -111,22 +123,36 @@ public class WarningAboutACourse(RunningGateway gateway)
     private async Task<string[]> WarningsInSearchApi() =>
         Days((await gateway.Public.Get($"/v1/search?q={title}&kind=activity")).Items.Single(), "warnings");
 
-    private Task UntilAnnounced(string words) => Waiting.Until(async () =>
-    {
-        var update = await gateway.Public.Get($"/v1/updates/{ActivityAnnouncement.IdFor(new(id))}");
-        return update.Status == 200
-            && update.Json.GetProperty("texts")[0].GetProperty("body").GetString()!.Contains(words, StringComparison.Ordinal);
-    });
+    private Task UntilAnnounced(string words) =>
+        Waiting.Until(async () =>
+        {
+            var update = await gateway.Public.Get($"/v1/updates/{ActivityAnnouncement.IdFor(new(id))}");
+            return update.Status == 200
+                && update
+                    .Json.GetProperty("texts")[0]
+                    .GetProperty("body")
+                    .GetString()!
+                    .Contains(words, StringComparison.Ordinal);
+        });
 
     private async Task Publish()
     {
         centre = await gateway.Centre();
-        var proposed = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "course", title, format = "physical", location = new { kind = "house", centre },
-            starts = $"{thursdays[0]}T17:00", ends = $"{thursdays[^1]}T19:00", pools = new { physical = new { } },
-            programme = ProgrammeOn(thursdays),
-        });
+        var proposed = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner = centre,
+                kind = "course",
+                title,
+                format = "physical",
+                location = new { kind = "house", centre },
+                starts = $"{thursdays[0]}T17:00",
+                ends = $"{thursdays[^1]}T19:00",
+                pools = new { physical = new { } },
+                programme = ProgrammeOn(thursdays),
+            }
+        );
         id = proposed.IsStatus(201).Text("id");
         (await gateway.Operator.Post($"{Course}/confirm", new { }, anyVersion)).IsStatus(200);
         await UntilAnnounced("Tid:");

@@ -17,7 +17,11 @@ public class AnsweringAsNobody
 {
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly ActivityId id = new("act-eeeeeeeeeeee");
-    private static readonly EvaluationPlan plan = new([new("overall", null, null, []), new("best", null, null, [])], new(Ends.AddDays(7), null), 3);
+    private static readonly EvaluationPlan plan = new(
+        [new("overall", null, null, []), new("best", null, null, [])],
+        new(Ends.AddDays(7), null),
+        3
+    );
 
     [Theory, OnDatabases]
     public async Task is_done_once_by_each_who_has_a_seat(DatabaseKind kind)
@@ -29,8 +33,14 @@ public class AnsweringAsNobody
         Assert.True((await there.Answer(Of(1, "a"), null, Say(4, "Maten"), none)).Succeeded);
         Assert.True((await there.Answer(Of(1, "a"), null, Say(4, "Maten"), none)).Replayed);
         Assert.Equal("evaluation.answered", (await there.Answer(Of(1, "b"), null, Say(5, null), none)).Refusal?.Code);
-        Assert.Equal("evaluation.not_participant", (await there.Answer(Of(9, "c"), null, Say(5, null), none)).Refusal?.Code);
-        Assert.Equal("evaluation.not_participant", (await there.Answer(new(Editor(Sagatun), "d", ""), null, Say(5, null), none)).Refusal?.Code);
+        Assert.Equal(
+            "evaluation.not_participant",
+            (await there.Answer(Of(9, "c"), null, Say(5, null), none)).Refusal?.Code
+        );
+        Assert.Equal(
+            "evaluation.not_participant",
+            (await there.Answer(new(Editor(Sagatun), "d", ""), null, Say(5, null), none)).Refusal?.Code
+        );
         Assert.Equal(1, (await there.Get(Editor(Sagatun), none)).Value!.Answered);
         Assert.Null((await there.Get(Of(1, "").By, none)).Value!.Answered);
         Assert.Null((await there.Get(Editor(Varres), none)).Value!.Answered); // is asked, and has not accepted
@@ -49,13 +59,25 @@ public class AnsweringAsNobody
         Assert.Equal(20, codes.Distinct().Count());
         Assert.Equal("activity.not_organiser", (await there.MakeCodes(Of(1, "codes-1"), 20, none)).Refusal?.Code);
 
-        var tries = codes.SelectMany(
-            code => Enumerable.Range(0, 5).Select(
-                i => (Code: i % 2 == 0 ? code : code.ToLowerInvariant().Replace("-", " ", StringComparison.Ordinal), Id: $"{code}-{i}")));
-        var outcomes = await Task.WhenAll(tries.Select(it => there.Answer(new(Caller.Public, it.Id, ""), it.Code, Say(3, null), none)));
+        var tries = codes.SelectMany(code =>
+            Enumerable
+                .Range(0, 5)
+                .Select(i =>
+                    (
+                        Code: i % 2 == 0 ? code : code.ToLowerInvariant().Replace("-", " ", StringComparison.Ordinal),
+                        Id: $"{code}-{i}"
+                    )
+                )
+        );
+        var outcomes = await Task.WhenAll(
+            tries.Select(it => there.Answer(new(Caller.Public, it.Id, ""), it.Code, Say(3, null), none))
+        );
         Assert.Equal(20, outcomes.Count(it => it.Succeeded));
         Assert.All(outcomes.Where(it => !it.Succeeded), it => Assert.Equal("evaluation.answered", it.Refusal!.Code));
-        Assert.Equal("evaluation.code", (await there.Answer(new(Caller.Public, "x", ""), "0000-0000-0000-0000", Say(3, null), none)).Refusal?.Code);
+        Assert.Equal(
+            "evaluation.code",
+            (await there.Answer(new(Caller.Public, "x", ""), "0000-0000-0000-0000", Say(3, null), none)).Refusal?.Code
+        );
         Assert.Equal(20, (await there.Get(Editor(Sagatun), none)).Value!.Answered);
     }
 
@@ -70,7 +92,11 @@ public class AnsweringAsNobody
         var before = await EveryTable.With(silo.Get<IDatabase>(), hers.Value);
         for (var person = 1; person <= 4; person++)
         {
-            Assert.True((await there.Answer(Of(person, $"answer-{person}"), null, Say(person, $"Svar {person}"), none)).Succeeded);
+            Assert.True(
+                (
+                    await there.Answer(Of(person, $"answer-{person}"), null, Say(person, $"Svar {person}"), none)
+                ).Succeeded
+            );
         }
 
         Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), Of(1, "").By.Person!.Value.Value));
@@ -90,7 +116,12 @@ public class AnsweringAsNobody
         Assert.True((await there.Answer(command, null, Say(4, "Maten"), none)).Succeeded);
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), command.Fingerprint));
         Assert.True((await there.Answer(command, null, Say(4, "Maten"), none)).Replayed);
-        Assert.Equal("idempotency.mismatch", (await there.Answer(command with { Fingerprint = "digest of that" }, null, Say(5, "Maten"), none)).Refusal?.Code);
+        Assert.Equal(
+            "idempotency.mismatch",
+            (await there.Answer(command with { Fingerprint = "digest of that" }, null, Say(5, "Maten"), none))
+                .Refusal
+                ?.Code
+        );
     }
 
     [Theory, OnDatabases]
@@ -104,7 +135,16 @@ public class AnsweringAsNobody
             foreach (var person in new[] { 1, 2, 3 })
             {
                 Assert.Equal("evaluation.no_results", (await there.Results(Editor(Sagatun), none)).Refusal?.Code);
-                Assert.True((await there.Answer(Of(person, $"answer-{person}"), null, Say(person + 2, person == 3 ? null : $"Svar {person}"), none)).Succeeded);
+                Assert.True(
+                    (
+                        await there.Answer(
+                            Of(person, $"answer-{person}"),
+                            null,
+                            Say(person + 2, person == 3 ? null : $"Svar {person}"),
+                            none
+                        )
+                    ).Succeeded
+                );
             }
         }
 
@@ -121,22 +161,50 @@ public class AnsweringAsNobody
             Assert.Equal("evaluation.no_results", (await there.Results(Editor(Varres), none)).Refusal?.Code);
             Assert.Empty(await silo.Grains.EvaluationQueries.Compare(new("overall", new()), null, 10, none));
 
-            Assert.True((await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none)).Succeeded);
+            Assert.True(
+                (await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none)).Succeeded
+            );
             Assert.Equal(3, (await there.Results(Caller.Public, none)).Value!.Answered);
             Assert.False((await there.Results(Editor(Varres), none)).Value!.IsFull);
             var compared = Assert.Single(
                 await silo.Grains.EvaluationQueries.Compare(
-                    new("overall", new() { Centres = [Kbt, Varres], Kinds = ["conference"], From = Starts, To = Ends }, Profile.Series), null, 10, none));
+                    new(
+                        "overall",
+                        new()
+                        {
+                            Centres = [Kbt, Varres],
+                            Kinds = ["conference"],
+                            From = Starts,
+                            To = Ends,
+                        },
+                        Profile.Series
+                    ),
+                    null,
+                    10,
+                    none
+                )
+            );
             Assert.Equal((id, 3, 4.0), (compared.Activity, compared.Answered, compared.Mean));
             Assert.Equal([Sagatun, Kbt], compared.Organisers.AsEnumerable());
-            Assert.Empty(await silo.Grains.EvaluationQueries.Compare(new("overall", new() { Centres = [Varres] }), null, 10, none));
+            Assert.Empty(
+                await silo.Grains.EvaluationQueries.Compare(
+                    new("overall", new() { Centres = [Varres] }),
+                    null,
+                    10,
+                    none
+                )
+            );
         }
     }
 
     private static ImmutableArray<EvaluationAnswer> Say(int overall, string? best) =>
-        [new("overall", overall, null), .. best is null ? ImmutableArray<EvaluationAnswer>.Empty : [new("best", null, best)]];
+        [
+            new("overall", overall, null),
+            .. best is null ? ImmutableArray<EvaluationAnswer>.Empty : [new("best", null, best)],
+        ];
 
-    private static Command Of(int person, string command) => new(new(new PersonId($"per-{person:d12}"), Bikuben, Role.Reader, [], null), command, "");
+    private static Command Of(int person, string command) =>
+        new(new(new PersonId($"per-{person:d12}"), Bikuben, Role.Reader, [], null), command, "");
 
     /// <summary>A conference that was held with so many, who are asked.</summary>
     private static async Task<IEvaluationGrain> Asked(SiloHost silo, SetClock clock, int seats)

@@ -21,7 +21,9 @@ public class ImportingAList(RunningGateway gateway)
     {
         OrganisationId centre = new(await gateway.Centre());
 
-        await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Import(centre, NewCommand(), [Row("Kafé"), Row("Kor"), Row("KAFÉ")])));
+        await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(_ => Import(centre, NewCommand(), [Row("Kafé"), Row("Kor"), Row("KAFÉ")]))
+        );
 
         Assert.Equal(2, await Count(centre));
     }
@@ -36,9 +38,15 @@ public class ImportingAList(RunningGateway gateway)
         await Import(centre, command, [saved]);
 
         var results = await Import(
-            centre, isSameForm ? command : NewCommand(), [isSameForm ? saved : Row("Kafé"), Row("Kafé", "Torget 2"), Row("To\nlinjer"), Row("Kor")]);
+            centre,
+            isSameForm ? command : NewCommand(),
+            [isSameForm ? saved : Row("Kafé"), Row("Kafé", "Torget 2"), Row("To\nlinjer"), Row("Kor")]
+        );
 
-        Assert.Equal([first, "created", "offering.not_one_line", "created"], results.Select(it => it.Refusal?.Code ?? "created"));
+        Assert.Equal(
+            [first, "created", "offering.not_one_line", "created"],
+            results.Select(it => it.Refusal?.Code ?? "created")
+        );
         Assert.Equal(3, await Count(centre));
     }
 
@@ -47,7 +55,12 @@ public class ImportingAList(RunningGateway gateway)
     {
         OrganisationId centre = new(await gateway.Centre());
         using CancellationTokenSource browser = new();
-        Task importing = Import(centre, NewCommand(), [.. Enumerable.Range(0, 80).Select(it => Row($"Gruppe {it}"))], browser.Token);
+        Task importing = Import(
+            centre,
+            NewCommand(),
+            [.. Enumerable.Range(0, 80).Select(it => Row($"Gruppe {it}"))],
+            browser.Token
+        );
         await Waiting.Until(async () => await Count(centre) > 0);
 
         await browser.CancelAsync();
@@ -63,12 +76,28 @@ public class ImportingAList(RunningGateway gateway)
     {
         const string Checked = "/v1/offerings?refuseDuplicate=true";
         var centre = await gateway.Centre();
-        var (editor, stranger) = (await gateway.KeyFor(centre, "editor"), await gateway.KeyFor(await gateway.Centre(), "editor"));
-        object At(string address) => new
-        {
-            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", address,
-            texts = new[] { new { language = "nb", title = "Kafé", body = "Kom innom." } },
-        };
+        var (editor, stranger) = (
+            await gateway.KeyFor(centre, "editor"),
+            await gateway.KeyFor(await gateway.Centre(), "editor")
+        );
+        object At(string address) =>
+            new
+            {
+                owner = centre,
+                kind = "drop-in",
+                access = "walk-in",
+                town = "Hamar",
+                address,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Kafé",
+                        body = "Kom innom.",
+                    },
+                },
+            };
         var key = ("Idempotency-Key", gateway.Name("key"));
         var id = (await editor.Post(Checked, At("Torget 1"), key)).IsStatus(201).Text("id");
 
@@ -80,17 +109,31 @@ public class ImportingAList(RunningGateway gateway)
         (await editor.Post("/v1/offerings", At("Torget 1"))).IsStatus(201);
     }
 
-    private static ListedOffering Row(string title, string address = "Storgata 5") => new(
-        new($"off-{Guid.NewGuid():N}"[..28]),
-        new(OfferingKind.DropIn, [new("nb", title, "")], Topics: [], ForWhom: [], Languages: [], Price: null,
-            new([new WeeklyTime([DayOfWeek.Monday], new(10, 0), new(14, 0))], []), OfferingAccess.WalkIn,
-            new("Hamar", Venue: null, address, Facilities: []), FirstTime: null));
+    private static ListedOffering Row(string title, string address = "Storgata 5") =>
+        new(
+            new($"off-{Guid.NewGuid():N}"[..28]),
+            new(
+                OfferingKind.DropIn,
+                [new("nb", title, "")],
+                Topics: [],
+                ForWhom: [],
+                Languages: [],
+                Price: null,
+                new([new WeeklyTime([DayOfWeek.Monday], new(10, 0), new(14, 0))], []),
+                OfferingAccess.WalkIn,
+                new("Hamar", Venue: null, address, Facilities: []),
+                FirstTime: null
+            )
+        );
 
     private Command NewCommand() => new(Caller.System, gateway.Name("import"), "");
 
     private Task<ImmutableArray<Outcome<OfferingView>>> Import(
-        OrganisationId centre, Command command, ImmutableArray<ListedOffering> list, CancellationToken cancellation = default) =>
-        Grains.OfferingImport(centre).Import(command, list, publish: false, cancellation);
+        OrganisationId centre,
+        Command command,
+        ImmutableArray<ListedOffering> list,
+        CancellationToken cancellation = default
+    ) => Grains.OfferingImport(centre).Import(command, list, publish: false, cancellation);
 
     private async Task<int> Count(OrganisationId centre) =>
         (await Grains.OfferingQueries.List(Caller.System, centre, after: null, limit: 100, default)).Length;

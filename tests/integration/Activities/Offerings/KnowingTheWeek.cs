@@ -18,9 +18,17 @@ public class KnowingTheWeek
     private static readonly DateOnly last = new(2027, 5, 31);
 
     private static readonly OfferingFacts group = new(
-        OfferingKind.SelfHelpGroup, [new("nb", "Selvhjelpsgruppe", "Vi møtes hver uke.")], [], [], [], "20 kroner",
-        new([new([DayOfWeek.Monday, DayOfWeek.Thursday], new(18, 0), new(20, 0))], [], first, last), OfferingAccess.WalkIn,
-        new("Hamar", "Biblioteket", null, [Facility.StepFree]), "Kari møter deg i døra.");
+        OfferingKind.SelfHelpGroup,
+        [new("nb", "Selvhjelpsgruppe", "Vi møtes hver uke.")],
+        [],
+        [],
+        [],
+        "20 kroner",
+        new([new([DayOfWeek.Monday, DayOfWeek.Thursday], new(18, 0), new(20, 0))], [], first, last),
+        OfferingAccess.WalkIn,
+        new("Hamar", "Biblioteket", null, [Facility.StepFree]),
+        "Kari møter deg i døra."
+    );
 
     private readonly SetClock clock = new(TestClock.OrdinaryDay);
     private int commands;
@@ -35,13 +43,20 @@ public class KnowingTheWeek
         Assert.True((await offering.Create(Next(), new("kbt"), group, publish: true, none)).Succeeded);
         var dates = await Dates("elverum");
         Assert.Equal(23, dates.Length);
-        Assert.DoesNotContain(dates, it => it.Starts.Date is var day && (day == new DateTime(2027, 3, 25) || day == new DateTime(2027, 5, 17)));
+        Assert.DoesNotContain(dates, it =>
+            it.Starts.Date is var day && (day == new DateTime(2027, 3, 25) || day == new DateTime(2027, 5, 17))
+        );
         Assert.Equal([17, 16], new[] { dates[0], dates[^1] }.Select(it => it.Starts.UtcDateTime.Hour));
 
-        Assert.True((await offering.ChangeDate(Next(), new(new(2027, 3, 4), null, [], Reason: "Vinterferie"), none)).Succeeded);
+        Assert.True(
+            (await offering.ChangeDate(Next(), new(new(2027, 3, 4), null, [], Reason: "Vinterferie"), none)).Succeeded
+        );
         var after = await Dates(null);
         Assert.Equal((23, "Vinterferie"), (after.Length, Assert.Single(after, it => it.IsCancelled).Reason));
-        Assert.Equal("offering.no_date", (await offering.ChangeDate(Next(), new(new(2027, 3, 3), null, []), none)).Refusal?.Code);
+        Assert.Equal(
+            "offering.no_date",
+            (await offering.ChangeDate(Next(), new(new(2027, 3, 3), null, []), none)).Refusal?.Code
+        );
         Assert.True((await offering.RestoreDate(Next(), new(2027, 3, 4), none)).Succeeded);
         Assert.Equal(dates.Select(it => (it.Id, it.State)), (await Dates("Hamar")).Select(it => (it.Id, it.State)));
         Assert.Empty(await Dates("Bergen"));
@@ -59,15 +74,31 @@ public class KnowingTheWeek
             Assert.True((await offering.Create(Next(), new("kbt"), group, publish: false, none)).Succeeded);
             Assert.Empty(await grains.OfferingQueries.List(Caller.Public, new("kbt"), null, 10, none));
             Caller editor = new(new("per-aaaaaaaa"), new("kbt"), Role.Editor, [], null);
-            Assert.Equal("Kari møter deg i døra.", Assert.Single(await grains.OfferingQueries.List(editor, new("kbt"), null, 10, none)).Facts.FirstTime);
+            Assert.Equal(
+                "Kari møter deg i døra.",
+                Assert.Single(await grains.OfferingQueries.List(editor, new("kbt"), null, 10, none)).Facts.FirstTime
+            );
 
-            Assert.True((await offering.Change(Next(), group with { FirstTime = "Noen møter deg i døra." }, none)).Succeeded);
+            Assert.True(
+                (await offering.Change(Next(), group with { FirstTime = "Noen møter deg i døra." }, none)).Succeeded
+            );
             Assert.True((await offering.Move(Next(), OfferingState.Published, none)).Succeeded);
-            Assert.Equal("Noen møter deg i døra.", Assert.Single(await grains.OfferingQueries.List(Caller.Public, new("kbt"), null, 10, none)).Facts.FirstTime);
+            Assert.Equal(
+                "Noen møter deg i døra.",
+                Assert
+                    .Single(await grains.OfferingQueries.List(Caller.Public, new("kbt"), null, 10, none))
+                    .Facts.FirstTime
+            );
         }
 
         await using var storage = await OpenStorage.Open(database);
-        Assert.Empty(await storage.Rows.Query($"SELECT body FROM content WHERE body LIKE {"Kari møter%"}", row => row.Text("body"), none));
+        Assert.Empty(
+            await storage.Rows.Query(
+                $"SELECT body FROM content WHERE body LIKE {"Kari møter%"}",
+                row => row.Text("body"),
+                none
+            )
+        );
     }
 
     [Theory, OnDatabases]
@@ -76,12 +107,28 @@ public class KnowingTheWeek
         await using var database = await DemoDatabase.Fresh(kind, TestClock.OrdinaryDay);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var (grains, offering) = (silo.Grains, silo.Grains.Offering(new("off-aaaaaaaa")));
-        Assert.True((await offering.Create(Next(), new("kbt"), group with { Checked = new(2025, 1, 1) }, publish: true, none)).Succeeded);
+        Assert.True(
+            (
+                await offering.Create(Next(), new("kbt"), group with { Checked = new(2025, 1, 1) }, publish: true, none)
+            ).Succeeded
+        );
 
         Assert.Empty(await DatesOf(grains, null));
-        Assert.Empty((await grains.AgendaQueries.Read(new(first, last) { Centres = [new("kbt")], Part = AgendaPart.Offerings }, null, 1, none)).Items);
+        Assert.Empty(
+            (
+                await grains.AgendaQueries.Read(
+                    new(first, last) { Centres = [new("kbt")], Part = AgendaPart.Offerings },
+                    null,
+                    1,
+                    none
+                )
+            ).Items
+        );
         Assert.Empty(await grains.AgendaQueries.Calendar(new OrganisationId("kbt"), none));
-        Assert.Equal(OccurrenceState.RingFirst, (await grains.AgendaQueries.Calendar(new OfferingId("off-aaaaaaaa"), none)).Value!.State);
+        Assert.Equal(
+            OccurrenceState.RingFirst,
+            (await grains.AgendaQueries.Calendar(new OfferingId("off-aaaaaaaa"), none)).Value!.State
+        );
 
         Assert.True((await offering.Check(Next(), none)).Succeeded);
         Assert.Single(await grains.AgendaQueries.Calendar(new OrganisationId("kbt"), none));
@@ -98,8 +145,15 @@ public class KnowingTheWeek
         var byStranger = Next() with { By = new(null, stranger, Role.Editor, [], null) };
         Assert.Equal(
             "offering.not_a_member",
-            (await offering.Create(byStranger, stranger, group with { MembersOf = [network] }, publish: true, none)).Refusal?.Code);
-        Assert.True((await offering.Create(Next(), member[0], group with { MembersOf = [network] }, publish: true, none)).Succeeded);
+            (await offering.Create(byStranger, stranger, group with { MembersOf = [network] }, publish: true, none))
+                .Refusal
+                ?.Code
+        );
+        Assert.True(
+            (
+                await offering.Create(Next(), member[0], group with { MembersOf = [network] }, publish: true, none)
+            ).Succeeded
+        );
 
         Assert.True(await Sees(member[1]));
         Assert.False(await Sees(stranger));
@@ -109,20 +163,35 @@ public class KnowingTheWeek
         async Task<bool> Sees(OrganisationId by)
         {
             Caller reader = new(new("per-aaaaaaaa"), by, Role.Reader, [], null);
-            var isListed = (await grains.OfferingQueries.List(reader, null, null, 1000, none)).Any(it => it.Id.Value == "off-aaaaaaaa");
+            var isListed = (await grains.OfferingQueries.List(reader, null, null, 1000, none)).Any(it =>
+                it.Id.Value == "off-aaaaaaaa"
+            );
             Assert.Equal(isListed, (await offering.Get(reader, none)).Succeeded);
             return isListed;
         }
 
         // A network with two centres, and a centre that is not in it.
-        async Task<(NetworkId Network, OrganisationId[] Members, OrganisationId Stranger)> Members(ImmutableArray<NetworkView> all)
+        async Task<(NetworkId Network, OrganisationId[] Members, OrganisationId Stranger)> Members(
+            ImmutableArray<NetworkView> all
+        )
         {
-            var centres = (await grains.CentreQueries.List(null, null, false, null, 200, none)).Select(it => it.Id).ToArray();
+            var centres = (await grains.CentreQueries.List(null, null, false, null, 200, none))
+                .Select(it => it.Id)
+                .ToArray();
             foreach (var one in all.Where(it => !it.IsClosed))
             {
-                var members = await grains.NetworkQueries.Members(one.Id, new(MembershipState.Active, null), null, 500, none);
+                var members = await grains.NetworkQueries.Members(
+                    one.Id,
+                    new(MembershipState.Active, null),
+                    null,
+                    500,
+                    none
+                );
                 var joined = members.Select(it => it.Member).ToArray();
-                if (centres.Intersect(joined).ToArray() is { Length: > 1 } inside && centres.Except(joined).ToArray() is [var outside, ..])
+                if (
+                    centres.Intersect(joined).ToArray() is { Length: > 1 } inside
+                    && centres.Except(joined).ToArray() is [var outside, ..]
+                )
                 {
                     return (one.Id, inside, outside);
                 }
@@ -133,7 +202,11 @@ public class KnowingTheWeek
     }
 
     private static async Task<Occurrence[]> DatesOf(IGrainFactory grains, string? place) =>
-        [.. (await grains.AgendaQueries.Read(new(first, last) { Place = place }, null, 2000, none)).Items.Where(it => it.Offering?.Id.Value == "off-aaaaaaaa")];
+        [
+            .. (await grains.AgendaQueries.Read(new(first, last) { Place = place }, null, 2000, none)).Items.Where(it =>
+                it.Offering?.Id.Value == "off-aaaaaaaa"
+            ),
+        ];
 
     private Command Next() => new(Caller.System, $"offering-{++commands}", "");
 }

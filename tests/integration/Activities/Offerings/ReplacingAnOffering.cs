@@ -15,11 +15,24 @@ public class ReplacingAnOffering(RunningGateway gateway)
     {
         var (_, path) = await Created();
         var read = await gateway.Operator.Get(path);
-        Assert.Equal(read.Tag, (await gateway.Operator.Put(path, read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag);
+        Assert.Equal(
+            read.Tag,
+            (await gateway.Operator.Put(path, read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag
+        );
 
         var paused = JsonNode.Parse(read.Body)!;
         paused["state"] = "paused";
-        Assert.Equal("$.state", Assert.Single((await gateway.Operator.Put(path, paused, any)).IsStatus(400).Json.GetProperty("errors").EnumerateObject()).Name);
+        Assert.Equal(
+            "$.state",
+            Assert
+                .Single(
+                    (await gateway.Operator.Put(path, paused, any))
+                        .IsStatus(400)
+                        .Json.GetProperty("errors")
+                        .EnumerateObject()
+                )
+                .Name
+        );
     }
 
     [Fact]
@@ -30,10 +43,18 @@ public class ReplacingAnOffering(RunningGateway gateway)
         var exceptions = body["exceptions"]!.ToJsonString();
         body.Remove("exceptions");
         body["price"] = "20 kroner";
-        Assert.Equal(exceptions, JsonNode.Parse((await gateway.Operator.Put(path, body, any)).IsStatus(200).Body)!["exceptions"]!.ToJsonString());
+        Assert.Equal(
+            exceptions,
+            JsonNode.Parse((await gateway.Operator.Put(path, body, any)).IsStatus(200).Body)![
+                "exceptions"
+            ]!.ToJsonString()
+        );
 
         body["exceptions"] = new JsonArray();
-        Assert.Equal(0, (await gateway.Operator.Put(path, body, any)).IsStatus(200).Json.GetProperty("exceptions").GetArrayLength());
+        Assert.Equal(
+            0,
+            (await gateway.Operator.Put(path, body, any)).IsStatus(200).Json.GetProperty("exceptions").GetArrayLength()
+        );
     }
 
     [Fact]
@@ -47,19 +68,31 @@ public class ReplacingAnOffering(RunningGateway gateway)
 
         Assert.Contains("er tatt ut", kari.Text, StringComparison.Ordinal);
         var exceptions = (await gateway.Operator.Get(path)).Json.GetProperty("exceptions");
-        Assert.Equal((true, false), (exceptions[0].GetProperty("despiteClosing").GetBoolean(), exceptions[1].GetProperty("onClosedDays").GetBoolean()));
+        Assert.Equal(
+            (true, false),
+            (
+                exceptions[0].GetProperty("despiteClosing").GetBoolean(),
+                exceptions[1].GetProperty("onClosedDays").GetBoolean()
+            )
+        );
     }
 
     private async Task<(string Centre, string Path)> Created()
     {
         var centre = await gateway.Centre();
-        var made = await gateway.Operator.Send("POST", "/v1/offerings", Client.Raw($$"""
-            { "owner": "{{centre}}", "kind": "drop-in", "access": "walk-in", "town": "Hamar", "texts": [{ "language": "nb", "title": "Kafé", "body": "" }],
-              "times": [{ "days": ["tue"], "starts": "18:00", "ends": "20:00" }],
-              "exceptions": [
-                { "date": "2099-02-03", "asUsual": true, "despiteClosing": true },
-                { "date": "2099-02-10", "times": [{ "starts": "19:00", "ends": "24:00" }], "reason": "Sent" }] }
-            """));
+        var made = await gateway.Operator.Send(
+            "POST",
+            "/v1/offerings",
+            Client.Raw(
+                $$"""
+                { "owner": "{{centre}}", "kind": "drop-in", "access": "walk-in", "town": "Hamar", "texts": [{ "language": "nb", "title": "Kafé", "body": "" }],
+                  "times": [{ "days": ["tue"], "starts": "18:00", "ends": "20:00" }],
+                  "exceptions": [
+                    { "date": "2099-02-03", "asUsual": true, "despiteClosing": true },
+                    { "date": "2099-02-10", "times": [{ "starts": "19:00", "ends": "24:00" }], "reason": "Sent" }] }
+                """
+            )
+        );
         return (centre, $"/v1/offerings/{made.IsStatus(201).Text("id")}");
     }
 }

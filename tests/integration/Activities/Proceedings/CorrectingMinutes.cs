@@ -19,7 +19,13 @@ public class CorrectingMinutes
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly ActivityId id = new("act-cccccccccccc");
     private static readonly PartId table = PartId.OfTable(1, 1);
-    private static readonly Caller kari = new(new PersonId("per-kkkkkkkkkkkk"), Bikuben, Role.Reader, [], new("key-kkkkkkkkkkkk"));
+    private static readonly Caller kari = new(
+        new PersonId("per-kkkkkkkkkkkk"),
+        Bikuben,
+        Role.Reader,
+        [],
+        new("key-kkkkkkkkkkkk")
+    );
 
     [Theory, OnDatabases]
     public async Task hides_the_uncorrected_texts_from_all_but_organisers(DatabaseKind kind)
@@ -44,7 +50,10 @@ public class CorrectingMinutes
             Assert.Equal("proceedings.no_version", (await there.Quote(by, PartId.Minutes, 1, none)).Refusal?.Code);
         }
 
-        Assert.Equal("Kari Navngitt fortalte.\n", (await there.Get(Editor(Sagatun), PartId.Minutes, 1, none)).Value!.Text);
+        Assert.Equal(
+            "Kari Navngitt fortalte.\n",
+            (await there.Get(Editor(Sagatun), PartId.Minutes, 1, none)).Value!.Text
+        );
     }
 
     [Theory, OnDatabases]
@@ -58,16 +67,25 @@ public class CorrectingMinutes
 
         foreach (var part in new[] { PartId.Minutes, table })
         {
-            var erased = await there.Redact(new(Editor(Sagatun), $"erase-{part}", ""), new(part, 1, "Et fullt navn"), none);
+            var erased = await there.Redact(
+                new(Editor(Sagatun), $"erase-{part}", ""),
+                new(part, 1, "Et fullt navn"),
+                none
+            );
             Assert.True(erased.Succeeded, erased.Refusal?.Detail);
         }
 
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Navngitt"));
         Assert.Equal("proceedings.redacted", (await there.Get(Editor(Sagatun), PartId.Minutes, 1, none)).Refusal?.Code);
-        Assert.Equal("proceedings.redacted", (await there.Quote(Editor(Sagatun), PartId.Minutes, 1, none)).Refusal?.Code);
+        Assert.Equal(
+            "proceedings.redacted",
+            (await there.Quote(Editor(Sagatun), PartId.Minutes, 1, none)).Refusal?.Code
+        );
         var versions = (await there.Versions(Editor(Sagatun), PartId.Minutes, 0, 10, none)).Value;
         Assert.Equal(["Et fullt navn", null], versions.Select(it => it.Redacted?.Reason));
-        var report = Encoding.UTF8.GetString((await there.Report(Editor(Sagatun), ActivityFileFormat.Markdown, none)).Value!.Content.AsSpan());
+        var report = Encoding.UTF8.GetString(
+            (await there.Report(Editor(Sagatun), ActivityFileFormat.Markdown, none)).Value!.Content.AsSpan()
+        );
         Assert.Contains("En deltaker fortalte.", report, StringComparison.Ordinal);
         Assert.Contains("## Referat", report, StringComparison.Ordinal);
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
@@ -80,7 +98,11 @@ public class CorrectingMinutes
     private static async Task<IProceedingsGrain> Corrected(SiloHost silo, SetClock clock)
     {
         var (activity, there) = (silo.Grains.Activity(id), silo.Grains.Proceedings(id));
-        Assert.True((await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference with { Organisers = [] }, none)).Succeeded);
+        Assert.True(
+            (
+                await activity.Propose(new(Editor(Sagatun), "propose", ""), Conference with { Organisers = [] }, none)
+            ).Succeeded
+        );
         Assert.True((await activity.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);
         Assert.True((await activity.Open(new(Editor(Sagatun), "open", ""), null, none)).Succeeded);
         Assert.True((await activity.Register(new(kari, "register", ""), Come(), none)).Succeeded);
@@ -98,5 +120,9 @@ public class CorrectingMinutes
         Assert.True((await silo.Grains.Activity(id).Report(new(Editor(Sagatun), "report", ""), null, none)).Succeeded);
 
     private static async Task Write(IProceedingsGrain there, PartId part, int basedOn, string title, string text) =>
-        Assert.True((await there.Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)).Succeeded);
+        Assert.True(
+            (
+                await there.Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)
+            ).Succeeded
+        );
 }

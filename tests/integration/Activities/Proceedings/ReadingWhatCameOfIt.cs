@@ -17,8 +17,18 @@ public class ReadingWhatCameOfIt
 {
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly ActivityId id = new("act-bbbbbbbbbbbb");
-    private static readonly Caller kari = new(new PersonId("per-kkkkkkkkkkkk"), Bikuben, Role.Reader, [], new("key-kkkkkkkkkkkk"));
-    private static readonly Caller per = kari with { Person = new PersonId("per-pppppppppppp"), Key = new("key-pppppppppppp") };
+    private static readonly Caller kari = new(
+        new PersonId("per-kkkkkkkkkkkk"),
+        Bikuben,
+        Role.Reader,
+        [],
+        new("key-kkkkkkkkkkkk")
+    );
+    private static readonly Caller per = kari with
+    {
+        Person = new PersonId("per-pppppppppppp"),
+        Key = new("key-pppppppppppp"),
+    };
 
     [Theory, OnDatabases]
     public async Task is_for_organisers_and_those_who_were_there_and_then_for_everybody(DatabaseKind kind)
@@ -30,14 +40,20 @@ public class ReadingWhatCameOfIt
         Assert.True((await activity.Register(new(kari, "register", ""), Come(), none)).Succeeded);
         Caller[] others = [per, Caller.Public, Editor(Bikuben), Editor(Varres)]; // varres is asked, and has not accepted
 
-        Assert.All(await Minutes(there, [Editor(Sagatun), kari, .. others]), it => Assert.Equal("proceedings.not_found", it.Refusal?.Code));
+        Assert.All(await Minutes(there, [Editor(Sagatun), kari, .. others]), it =>
+            Assert.Equal("proceedings.not_found", it.Refusal?.Code)
+        );
         await Write(there, PartId.OfQuestion(1), 0, "Hva er mulig hos oss?", "");
         await Write(there, PartId.OfTable(1, 2), 0, "Bord 2", "Mer enn vi tror.");
         await Write(there, PartId.Minutes, 0, "Referat", "Vi var enige om mye.");
-        Assert.All(await Minutes(there, [kari, .. others]), it => Assert.Equal("proceedings.not_found", it.Refusal?.Code));
+        Assert.All(await Minutes(there, [kari, .. others]), it =>
+            Assert.Equal("proceedings.not_found", it.Refusal?.Code)
+        );
         clock.Now = Starts.AddHours(1);
         Assert.All(await Minutes(there, others), it => Assert.Equal("proceedings.not_found", it.Refusal?.Code));
-        Assert.All(await Minutes(there, [Editor(Sagatun), kari]), it => Assert.Equal("Vi var enige om mye.\n", it.Value!.Minutes.Text));
+        Assert.All(await Minutes(there, [Editor(Sagatun), kari]), it =>
+            Assert.Equal("Vi var enige om mye.\n", it.Value!.Minutes.Text)
+        );
         Assert.Equal(2, (await there.GroupWork(kari, none)).Value.Length);
         Assert.Empty((await there.GroupWork(per, none)).Value);
 
@@ -45,8 +61,14 @@ public class ReadingWhatCameOfIt
         Assert.True((await activity.Hold(new(Editor(Sagatun), "hold", ""), null, none)).Succeeded);
         Assert.True((await activity.Report(new(Editor(Sagatun), "report", ""), null, none)).Succeeded);
         Assert.All(await Minutes(there, [Editor(Sagatun), kari, .. others]), it => Assert.True(it.Succeeded));
-        Assert.Equal("Mer enn vi tror.\n", (await there.Get(Caller.Public, PartId.OfTable(1, 2), null, none)).Value!.Text);
-        Assert.Equal("activity.not_organiser", (await there.Write(new(kari, "k", ""), PartId.Minutes, 1, new("Mitt", "Mitt"), none)).Refusal?.Code);
+        Assert.Equal(
+            "Mer enn vi tror.\n",
+            (await there.Get(Caller.Public, PartId.OfTable(1, 2), null, none)).Value!.Text
+        );
+        Assert.Equal(
+            "activity.not_organiser",
+            (await there.Write(new(kari, "k", ""), PartId.Minutes, 1, new("Mitt", "Mitt"), none)).Refusal?.Code
+        );
     }
 
     [Theory, OnDatabases]
@@ -58,13 +80,26 @@ public class ReadingWhatCameOfIt
         var there = silo.Grains.Proceedings(id);
         await Write(there, PartId.Minutes, 0, "Referat", "En.");
         await Write(there, PartId.Minutes, 1, "Referat", "To.");
-        Assert.Equal("precondition.failed", (await there.Write(new(Editor(Kbt), "late", ""), PartId.Minutes, 1, new("Referat", "Sent."), none)).Refusal?.Code);
+        Assert.Equal(
+            "precondition.failed",
+            (await there.Write(new(Editor(Kbt), "late", ""), PartId.Minutes, 1, new("Referat", "Sent."), none))
+                .Refusal
+                ?.Code
+        );
 
         Assert.Equal("En.\n", (await there.Get(Editor(Kbt), PartId.Minutes, 1, none)).Value!.Text);
         Assert.Equal("To.\n", (await there.Get(Editor(Kbt), PartId.Minutes, 2, none)).Value!.Text);
         Assert.Equal("proceedings.no_version", (await there.Get(Editor(Kbt), PartId.Minutes, 3, none)).Refusal?.Code);
-        Assert.Equal([1, 2], (await there.Versions(Editor(Kbt), PartId.Minutes, 0, 10, none)).Value.Select(it => it.Organisation == Sagatun ? it.Number : 0));
-        Assert.Equal([2], (await there.Versions(Editor(Kbt), PartId.Minutes, 1, 10, none)).Value.Select(it => it.Number));
+        Assert.Equal(
+            [1, 2],
+            (await there.Versions(Editor(Kbt), PartId.Minutes, 0, 10, none)).Value.Select(it =>
+                it.Organisation == Sagatun ? it.Number : 0
+            )
+        );
+        Assert.Equal(
+            [2],
+            (await there.Versions(Editor(Kbt), PartId.Minutes, 1, 10, none)).Value.Select(it => it.Number)
+        );
         Assert.Equal("proceedings.not_found", (await there.Versions(per, PartId.Minutes, 0, 10, none)).Refusal?.Code);
     }
 
@@ -85,7 +120,10 @@ public class ReadingWhatCameOfIt
         var agreed = await there.Agree(new(kari, "agree", "a"), read.Minutes.Part.Hash, none);
         Assert.Equal((1, true), (agreed.Value!.Agreed, agreed.Value.YouAgreed));
         Assert.True((await there.Agree(new(kari, "agree", "a"), read.Minutes.Part.Hash, none)).Replayed);
-        Assert.Equal("proceedings.not_found", (await there.Agree(new(per, "agree-per", "a"), read.Minutes.Part.Hash, none)).Refusal?.Code);
+        Assert.Equal(
+            "proceedings.not_found",
+            (await there.Agree(new(per, "agree-per", "a"), read.Minutes.Part.Hash, none)).Refusal?.Code
+        );
         Assert.Null((await there.Minutes(Editor(Sagatun), none)).Value!.YouAgreed);
         Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), kari.Person!.Value.Value));
         Assert.Equal(["registrant"], await EveryTable.With(silo.Get<IDatabase>(), kari.Key!.Value.Value));
@@ -102,7 +140,11 @@ public class ReadingWhatCameOfIt
     }
 
     private static async Task Write(IProceedingsGrain there, PartId part, int basedOn, string title, string text) =>
-        Assert.True((await there.Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)).Succeeded);
+        Assert.True(
+            (
+                await there.Write(new(Editor(Sagatun), $"{part}@{basedOn}", ""), part, basedOn, new(title, text), none)
+            ).Succeeded
+        );
 
     private static async Task<List<Outcome<MinutesView>>> Minutes(IProceedingsGrain there, IEnumerable<Caller> all)
     {

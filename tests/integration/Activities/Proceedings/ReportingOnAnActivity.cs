@@ -88,7 +88,9 @@ public class ReportingOnAnActivity
             | Hva var best? | Vises ikke: færre enn 3 svarte. |  |  |
 
             """.ReplaceLineEndings("\n"),
-            await Text(silo, Editor(Sagatun), ActivityFileFormat.Markdown), ignoreLineEndingDifferences: true);
+            await Text(silo, Editor(Sagatun), ActivityFileFormat.Markdown),
+            ignoreLineEndingDifferences: true
+        );
     }
 
     [Theory, OnDatabases]
@@ -108,21 +110,49 @@ public class ReportingOnAnActivity
         foreach (var format in Enum.GetValues<ActivityFileFormat>())
         {
             var file = (await there.Report(Caller.Public, format, none)).Value!;
-            Assert.Equal(file.Content.AsEnumerable(), (await there.Report(Editor(Sagatun), format, none)).Value!.Content);
+            Assert.Equal(
+                file.Content.AsEnumerable(),
+                (await there.Report(Editor(Sagatun), format, none)).Value!.Content
+            );
             Assert.DoesNotContain("Pausene", Encoding.UTF8.GetString(file.Content.AsSpan()), StringComparison.Ordinal);
         }
 
-        Assert.StartsWith("<!doctype html>", await Text(silo, Caller.Public, ActivityFileFormat.Html), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "<!doctype html>",
+            await Text(silo, Caller.Public, ActivityFileFormat.Html),
+            StringComparison.Ordinal
+        );
     }
 
-    [Theory, InlineData("nb", "Deltakelse"), InlineData("nn", "Deltaking"), InlineData("en", "Attendance"), InlineData("se", "Deltakelse")]
+    [
+        Theory,
+        InlineData("nb", "Deltakelse"),
+        InlineData("nn", "Deltaking"),
+        InlineData("en", "Attendance"),
+        InlineData("se", "Deltakelse")
+    ]
     public void is_in_the_language_of_the_activity(string language, string word)
     {
         var view = ActivityViews.Of(
-            id, Held(Opened.Come(1) with { Facts = Opened.Facts! with { Profile = Profile with { Language = language } } }), null, Caller.Public);
+            id,
+            Held(Opened.Come(1) with { Facts = Opened.Facts! with { Profile = Profile with { Language = language } } }),
+            null,
+            Caller.Public
+        );
         ActivityReport report = new(
-            view, [], [], 0, null, [Sagatun, Kbt], ImmutableDictionary<OrganisationId, string>.Empty.Add(Sagatun, "Sagatun").Add(Kbt, "KBT"));
-        Assert.Contains($"## {word}\n", Encoding.UTF8.GetString(ExportFile.Of(report.Sheet, ExportFormat.Markdown)), StringComparison.Ordinal);
+            view,
+            [],
+            [],
+            0,
+            null,
+            [Sagatun, Kbt],
+            ImmutableDictionary<OrganisationId, string>.Empty.Add(Sagatun, "Sagatun").Add(Kbt, "KBT")
+        );
+        Assert.Contains(
+            $"## {word}\n",
+            Encoding.UTF8.GetString(ExportFile.Of(report.Sheet, ExportFormat.Markdown)),
+            StringComparison.Ordinal
+        );
     }
 
     /// <summary>Whatever people wrote, stays what they wrote, and in its place.</summary>
@@ -130,11 +160,20 @@ public class ReportingOnAnActivity
     public void cannot_be_broken_by_what_stands_in_it()
     {
         const string Hostile = "# x\n\n<script>alert(1)</script>\n\n```\n| a | b |\n";
-        var view = ActivityViews.Of(id, Held(Opened), null, Caller.Public) with { Profile = Profile with { Title = "<b>x</b> | y", Summary = Hostile } };
+        var view = ActivityViews.Of(id, Held(Opened), null, Caller.Public) with
+        {
+            Profile = Profile with { Title = "<b>x</b> | y", Summary = Hostile },
+        };
         var part = Part.Of(PartId.Minutes, new("<i>Referat</i>", Hostile), Noon).Part!;
         ActivityReport report = new(
-            view, [new(ActivityShape.Digital, Noon, Hostile)], [new(part, Hostile)], 2, null, [Sagatun], ImmutableDictionary<OrganisationId,
-            string>.Empty.Add(Sagatun, "<img src=x>"));
+            view,
+            [new(ActivityShape.Digital, Noon, Hostile)],
+            [new(part, Hostile)],
+            2,
+            null,
+            [Sagatun],
+            ImmutableDictionary<OrganisationId, string>.Empty.Add(Sagatun, "<img src=x>")
+        );
         var html = Encoding.UTF8.GetString(ExportFile.Of(report.Sheet, ExportFormat.Html));
         Assert.DoesNotContain("<script", html, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("<img", html, StringComparison.OrdinalIgnoreCase);
@@ -147,15 +186,22 @@ public class ReportingOnAnActivity
 
     private static Command By(OrganisationId of, string command) => new(Editor(of), command, "");
 
-    private static Command Of(int person, string command) => new(new(new PersonId($"per-{person:d12}"), Bikuben, Role.Reader, [], null), command, "");
+    private static Command Of(int person, string command) =>
+        new(new(new PersonId($"per-{person:d12}"), Bikuben, Role.Reader, [], null), command, "");
 
     private static async Task<string> Text(SiloHost silo, Caller by, ActivityFileFormat format) =>
         Encoding.UTF8.GetString((await silo.Grains.Proceedings(id).Report(by, format, none)).Value!.Content.AsSpan());
 
     private static async Task Held(SiloHost silo, SetClock clock)
     {
-        var (there, written, asked) = (silo.Grains.Activity(id), silo.Grains.Proceedings(id), silo.Grains.Evaluation(id));
-        Assert.True((await there.Propose(By(Sagatun, "propose"), Conference with { Organisers = [Kbt] }, none)).Succeeded);
+        var (there, written, asked) = (
+            silo.Grains.Activity(id),
+            silo.Grains.Proceedings(id),
+            silo.Grains.Evaluation(id)
+        );
+        Assert.True(
+            (await there.Propose(By(Sagatun, "propose"), Conference with { Organisers = [Kbt] }, none)).Succeeded
+        );
         Assert.True((await there.Accept(By(Kbt, "accept"), Kbt, none)).Succeeded);
         Assert.True((await there.Confirm(By(Sagatun, "confirm"), null, none)).Succeeded);
         Assert.True((await there.Open(By(Sagatun, "open"), null, none)).Succeeded);
@@ -164,14 +210,22 @@ public class ReportingOnAnActivity
             Assert.True((await there.Register(Of(person, $"come-{person}"), Come(), none)).Succeeded);
         }
 
-        Assert.True((await there.Reshape(By(Sagatun, "digital"), null, To(ActivityShape.Digital), false, none)).Succeeded);
-        EvaluationPlan plan = new([new("overall", null, null, []), new("best", null, null, [])], new(Ends.AddDays(1), null), 3);
+        Assert.True(
+            (await there.Reshape(By(Sagatun, "digital"), null, To(ActivityShape.Digital), false, none)).Succeeded
+        );
+        EvaluationPlan plan = new(
+            [new("overall", null, null, []), new("best", null, null, [])],
+            new(Ends.AddDays(1), null),
+            3
+        );
         Assert.True((await asked.Plan(By(Sagatun, "plan"), 0, plan, none)).Succeeded);
         clock.Now = Ends.AddHours(1);
         for (var person = 1; person <= 3; person++)
         {
-            ImmutableArray<EvaluationAnswer> answers = person == 1 ? [new("overall", 3, null), new("best", null, "Pausene")]
-                : [new("overall", person + 2, null)];
+            ImmutableArray<EvaluationAnswer> answers =
+                person == 1
+                    ? [new("overall", 3, null), new("best", null, "Pausene")]
+                    : [new("overall", person + 2, null)];
             Assert.True((await asked.Answer(Of(person, $"answer-{person}"), null, answers, none)).Succeeded);
         }
 
@@ -182,8 +236,28 @@ public class ReportingOnAnActivity
 
         Assert.True((await there.Hold(By(Sagatun, "hold"), null, none)).Succeeded);
         Assert.True((await asked.Close(By(Sagatun, "close"), none)).Succeeded);
-        Assert.True((await written.Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig hos oss?", "Mye, **sammen**."), none)).Succeeded);
-        Assert.True((await written.Write(By(Sagatun, "t"), PartId.OfTable(1, 3), 0, new("Bord 3", "Husmøter der alle bestemmer."), none)).Succeeded);
+        Assert.True(
+            (
+                await written.Write(
+                    By(Sagatun, "q"),
+                    PartId.OfQuestion(1),
+                    0,
+                    new("Hva er mulig hos oss?", "Mye, **sammen**."),
+                    none
+                )
+            ).Succeeded
+        );
+        Assert.True(
+            (
+                await written.Write(
+                    By(Sagatun, "t"),
+                    PartId.OfTable(1, 3),
+                    0,
+                    new("Bord 3", "Husmøter der alle bestemmer."),
+                    none
+                )
+            ).Succeeded
+        );
         var minutes = await written.Write(By(Sagatun, "m"), PartId.Minutes, 0, new("Referat", "Vi var enige."), none);
         Assert.True((await written.Agree(Of(1, "agree"), minutes.Value!.Part.Hash, none)).Succeeded);
     }

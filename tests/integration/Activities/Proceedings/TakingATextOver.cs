@@ -35,7 +35,13 @@ public class TakingATextOver
 
         var changed = await there.WriteSection(By(Sagatun, "change"), 1, 1, new("Fra bordet", "Husmøter.", null), none);
         Assert.Equal(taken.Section.Source, changed.Value!.Section.Source);
-        var again = await there.WriteSection(By(Sagatun, "again"), 1, 2, new("Fra bordet", null, null, new(id, table, null)), none);
+        var again = await there.WriteSection(
+            By(Sagatun, "again"),
+            1,
+            2,
+            new("Fra bordet", null, null, new(id, table, null)),
+            none
+        );
         Assert.Equal(("Husmøter hver uke.\n", second.Part.Hash), (again.Value!.Text, again.Value.Section.Source!.Hash));
         Assert.Equal(first.Part.Hash, (await there.SectionAt(Editor(Sagatun), 1, 2, none)).Value!.Section.Source!.Hash);
     }
@@ -55,8 +61,9 @@ public class TakingATextOver
         var told = (await silo.Grains.Update(new("upd-uuuuuuuuuuuu")).Draft(By(Sagatun, "own"), own, none)).Value!;
         Assert.Equal("Weekly meetings", Assert.Single(told.Content.Texts).Title);
         Assert.Equal(taken.Source, told.Source);
-        var revised = await silo.Grains.Update(new("upd-uuuuuuuuuuuu")).Revise(
-            By(Sagatun, "revise"), new([new("en", "Meetings", "Often.")], null, null, null, null), none);
+        var revised = await silo
+            .Grains.Update(new("upd-uuuuuuuuuuuu"))
+            .Revise(By(Sagatun, "revise"), new([new("en", "Meetings", "Often.")], null, null, null, null), none);
         Assert.Equal(taken.Source, revised.Value!.Source);
     }
 
@@ -70,10 +77,38 @@ public class TakingATextOver
         UpdateDraft draft = new(Bikuben, new([], [], [], []), [], Source: new(id, table, null));
         var update = silo.Grains.Update(new("upd-vvvvvvvvvvvv"));
         Assert.Equal("proceedings.not_found", (await update.Draft(By(Bikuben, "early"), draft, none)).Refusal?.Code);
-        Assert.Equal("proceedings.no_version",
-            (await update.Draft(By(Sagatun, "version"), draft with { Owner = Sagatun, Source = new(id, table, 9) }, none)).Refusal?.Code);
-        Assert.Equal("activity.not_found",
-            (await update.Draft(By(Sagatun, "nothing"), draft with { Owner = Sagatun, Source = new(new("act-nnnnnnnnnnnn"), table, 1) }, none)).Refusal?.Code);
+        Assert.Equal(
+            "proceedings.no_version",
+            (
+                await update.Draft(
+                    By(Sagatun, "version"),
+                    draft with
+                    {
+                        Owner = Sagatun,
+                        Source = new(id, table, 9),
+                    },
+                    none
+                )
+            )
+                .Refusal
+                ?.Code
+        );
+        Assert.Equal(
+            "activity.not_found",
+            (
+                await update.Draft(
+                    By(Sagatun, "nothing"),
+                    draft with
+                    {
+                        Owner = Sagatun,
+                        Source = new(new("act-nnnnnnnnnnnn"), table, 1),
+                    },
+                    none
+                )
+            )
+                .Refusal
+                ?.Code
+        );
 
         clock.Now = Ends.AddHours(1);
         Assert.True((await silo.Grains.Activity(id).Hold(By(Sagatun, "hold"), null, none)).Succeeded);
@@ -88,9 +123,20 @@ public class TakingATextOver
         await using var silo = await SiloHost.Start(database, with: new SetClock(Noon.AddSeconds(30)).Set);
         var there = silo.Grains.Consultation(hearing);
         await Begun(there, [new("En", "Vi støtter det.", null)]);
-        Assert.Equal("section.no_text", (await there.WriteSection(By(Sagatun, "none"), 1, 1, new("En", null, null), none)).Refusal?.Code);
-        Assert.Equal("update.no_text",
-            (await silo.Grains.Update(new("upd-wwwwwwwwwwww")).Draft(By(Sagatun, "n"), new(Sagatun, new([], [], [], []), []), none)).Refusal?.Code);
+        Assert.Equal(
+            "section.no_text",
+            (await there.WriteSection(By(Sagatun, "none"), 1, 1, new("En", null, null), none)).Refusal?.Code
+        );
+        Assert.Equal(
+            "update.no_text",
+            (
+                await silo
+                    .Grains.Update(new("upd-wwwwwwwwwwww"))
+                    .Draft(By(Sagatun, "n"), new(Sagatun, new([], [], [], []), []), none)
+            )
+                .Refusal
+                ?.Code
+        );
     }
 
     private static Command By(OrganisationId of, string id) => new(Editor(of), id, "");
@@ -99,10 +145,14 @@ public class TakingATextOver
     private static async Task<(PartView First, PartView Second)> Written(SiloHost silo)
     {
         var activity = silo.Grains.Activity(id);
-        Assert.True((await activity.Propose(By(Sagatun, "propose"), Conference with { Organisers = [] }, none)).Succeeded);
+        Assert.True(
+            (await activity.Propose(By(Sagatun, "propose"), Conference with { Organisers = [] }, none)).Succeeded
+        );
         Assert.True((await activity.Confirm(By(Sagatun, "confirm"), null, none)).Succeeded);
         var there = silo.Grains.Proceedings(id);
-        Assert.True((await there.Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig?", ""), none)).Succeeded);
+        Assert.True(
+            (await there.Write(By(Sagatun, "q"), PartId.OfQuestion(1), 0, new("Hva er mulig?", ""), none)).Succeeded
+        );
         var first = await there.Write(By(Sagatun, "t1"), table, 0, new("Bord 2", "Husmøter der alle bestemmer."), none);
         var second = await there.Write(By(Sagatun, "t2"), table, 1, new("Bord 2", "Husmøter hver uke."), none);
         return (first.Value!, second.Value!);
@@ -111,10 +161,21 @@ public class TakingATextOver
     private static async Task Begun(IConsultationGrain there, SectionText[] sections)
     {
         ConsultationProfile profile = new("NOU", "Departementet", null, [], []);
-        Assert.True((await there.Discover(By(Sagatun, "discover"), new(Sagatun, profile, new(Noon.AddDays(90), null), PlanRule.Usual), none)).Succeeded);
+        Assert.True(
+            (
+                await there.Discover(
+                    By(Sagatun, "discover"),
+                    new(Sagatun, profile, new(Noon.AddDays(90), null), PlanRule.Usual),
+                    none
+                )
+            ).Succeeded
+        );
         Assert.True((await there.Open(By(Sagatun, "open-it"), none)).Succeeded);
         var begun = await there.BeginResponse(
-            By(Sagatun, "begin"), new(Sagatun, [Kbt], "nb", new(1, [], IfMissed.SubmitForSigners), false, [.. sections]), none);
+            By(Sagatun, "begin"),
+            new(Sagatun, [Kbt], "nb", new(1, [], IfMissed.SubmitForSigners), false, [.. sections]),
+            none
+        );
         Assert.True(begun.Succeeded, begun.Refusal?.Detail);
     }
 }

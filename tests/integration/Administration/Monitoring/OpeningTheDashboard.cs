@@ -10,21 +10,31 @@ using NetworkBackend.Tests.Gateway.Running;
 namespace NetworkBackend.Tests.Monitoring;
 
 [Trait("Size", "rest")]
-public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway) : IClassFixture<OpeningTheDashboard.WithDashboard>
+public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway)
+    : IClassFixture<OpeningTheDashboard.WithDashboard>
 {
     private const string Folder = "/drift/orleans";
 
     /// <summary>A grain's state, the types to ask it for, the log, and reminders with their grains' keys.</summary>
-    private static readonly string[] withheld = ["/GrainState", "/GrainTypes", "/Trace", "/Reminders", "/Reminders/{page:int}"];
+    private static readonly string[] withheld =
+    [
+        "/GrainState",
+        "/GrainTypes",
+        "/Trace",
+        "/Reminders",
+        "/Reminders/{page:int}",
+    ];
 
     /// <summary>The package's page, which is served with a shorter menu instead.</summary>
     private static readonly string[] replaced = ["/", "/index.html"];
 
     /// <summary>A new route is not served. Read what it returns, and add it to one of the lists.</summary>
     [Fact]
-    public void knows_every_route_of_the_package() => Assert.Equal(
-        DashboardRoutes.Allowed.Concat(withheld).Concat(replaced).Order(StringComparer.Ordinal),
-        DashboardRoutes.All(gateway.Services).Keys.Order(StringComparer.Ordinal));
+    public void knows_every_route_of_the_package() =>
+        Assert.Equal(
+            DashboardRoutes.Allowed.Concat(withheld).Concat(replaced).Order(StringComparer.Ordinal),
+            DashboardRoutes.All(gateway.Services).Keys.Order(StringComparer.Ordinal)
+        );
 
     [Fact]
     public async Task shows_no_state_no_reminder_and_no_log_even_to_operators()
@@ -35,7 +45,9 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway) : IC
             Assert.Equal((path, 404), (path, (await Get(path, visitor.Cookies)).Status));
         }
 
-        Assert.DoesNotContain(gateway.Services.GetServices<ILoggerProvider>(), it => it.GetType().Name.Contains("Dashboard", StringComparison.Ordinal));
+        Assert.DoesNotContain(gateway.Services.GetServices<ILoggerProvider>(), it =>
+            it.GetType().Name.Contains("Dashboard", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -53,7 +65,10 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway) : IC
         await Waiting.Until(async () =>
         {
             await gateway.Centre();
-            return (await Get(Filled("/GrainStats/{*grainName}"), visitor.Cookies)).Text.Contains("CentreGrain.Put", StringComparison.Ordinal);
+            return (await Get(Filled("/GrainStats/{*grainName}"), visitor.Cookies)).Text.Contains(
+                "CentreGrain.Put",
+                StringComparison.Ordinal
+            );
         });
 
         foreach (var path in DashboardRoutes.Allowed.Select(Filled))
@@ -69,8 +84,22 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway) : IC
     {
         var centre = await gateway.Centre();
         using var leader = await Visitor.For(gateway, centre, "leader");
-        var limited = await gateway.Operator.Post("/v1/keys", new { label = "monitoring", role = "operator", scopes = (string[])["status.read"] });
-        string[] others = ["", leader.Cookies, $"desk={(await gateway.KeyFor(centre, "leader")).Key}", $"desk={limited.Text("key")}"];
+        var limited = await gateway.Operator.Post(
+            "/v1/keys",
+            new
+            {
+                label = "monitoring",
+                role = "operator",
+                scopes = (string[])["status.read"],
+            }
+        );
+        string[] others =
+        [
+            "",
+            leader.Cookies,
+            $"desk={(await gateway.KeyFor(centre, "leader")).Key}",
+            $"desk={limited.Text("key")}",
+        ];
         foreach (var cookies in others)
         {
             Assert.Equal(303, (await Get("/index.html", cookies)).Status);
@@ -92,14 +121,19 @@ public class OpeningTheDashboard(OpeningTheDashboard.WithDashboard gateway) : IC
         Assert.Equal(404, (await Get(path, visitor.Cookies)).Status);
     }
 
-    private string Filled(string pattern) => Regex.Replace(pattern, @"\{.*\}", pattern.Split('/')[1] switch
-    {
-        "fonts" => "fa-solid-900.woff2",
-        "img" => "OrleansLogo.png",
-        "GrainStats" => "NetworkBackend.Centres.CentreGrain",
-        "Reminders" => "1",
-        _ => gateway.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString(),
-    });
+    private string Filled(string pattern) =>
+        Regex.Replace(
+            pattern,
+            @"\{.*\}",
+            pattern.Split('/')[1] switch
+            {
+                "fonts" => "fa-solid-900.woff2",
+                "img" => "OrleansLogo.png",
+                "GrainStats" => "NetworkBackend.Centres.CentreGrain",
+                "Reminders" => "1",
+                _ => gateway.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString(),
+            }
+        );
 
     private async Task<(int Status, string Text)> Get(string path, string cookies)
     {

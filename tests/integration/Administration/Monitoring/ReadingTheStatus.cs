@@ -28,16 +28,28 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
 
         var silo = Assert.Single(reply.Json.GetProperty("silos").EnumerateArray());
         Assert.Equal("active", silo.GetProperty("state").GetString());
-        Assert.Equal(typeof(GrainAccess).Assembly.GetName().Version!.ToString(3), silo.GetProperty("version").GetString());
+        Assert.Equal(
+            typeof(GrainAccess).Assembly.GetName().Version!.ToString(3),
+            silo.GetProperty("version").GetString()
+        );
         Assert.InRange(silo.GetProperty("started").GetDateTimeOffset(), TestClock.Now.AddHours(-2), TestClock.Now);
-        Assert.Contains("centre", reply.Json.GetProperty("grains").EnumerateArray().Select(it => it.GetProperty("type").GetString()));
+        Assert.Contains(
+            "centre",
+            reply.Json.GetProperty("grains").EnumerateArray().Select(it => it.GetProperty("type").GetString())
+        );
         Assert.Equal("no-store", reply.Header("Cache-Control"));
         var text = Encoding.UTF8.GetString(reply.Body);
-        Assert.All([centre, "firstoperator", Path.GetTempPath(), "@"], it => Assert.DoesNotContain(it, text, StringComparison.Ordinal));
+        Assert.All([centre, "firstoperator", Path.GetTempPath(), "@"], it =>
+            Assert.DoesNotContain(it, text, StringComparison.Ordinal)
+        );
 
         using var visitor = await SignedInOperator.At(gateway);
         await visitor.Open("/drift");
-        Assert.Contains($"Silo {silo.GetProperty("address").GetString()}", visitor.Page.QuerySelector(".silos")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            $"Silo {silo.GetProperty("address").GetString()}",
+            visitor.Page.QuerySelector(".silos")!.TextContent,
+            StringComparison.Ordinal
+        );
         Assert.Contains("SQLite 3.", visitor.Text, StringComparison.Ordinal);
     }
 
@@ -45,9 +57,20 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     public async Task is_for_operators_only()
     {
         Assert.Equal(401, (await gateway.Public.Get("/v1/status")).Status);
-        (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get("/v1/status")).IsProblem(403, "status.not_operator");
+        (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get("/v1/status")).IsProblem(
+            403,
+            "status.not_operator"
+        );
 
-        var key = await gateway.Operator.Post("/v1/keys", new { label = "monitoring", role = "operator", scopes = (string[])["status.read"] });
+        var key = await gateway.Operator.Post(
+            "/v1/keys",
+            new
+            {
+                label = "monitoring",
+                role = "operator",
+                scopes = (string[])["status.read"],
+            }
+        );
         var monitoring = gateway.Public.With(key.IsStatus(201).Text("key"));
         (await monitoring.Get("/v1/status")).IsStatus(200);
         (await monitoring.Get("/v1/keys")).IsStatus(403);
@@ -71,8 +94,12 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         await BackupNote.Made.Write(stored, night);
         await stored.Write(async session =>
         {
-            await session.Execute($"INSERT INTO untold (stream, version, message, at) VALUES ('a', 1, '', {night.AddHours(2)})");
-            await session.Execute($"INSERT INTO untold (stream, version, message, at) VALUES ('b', 1, '', {night.AddHours(1)})");
+            await session.Execute(
+                $"INSERT INTO untold (stream, version, message, at) VALUES ('a', 1, '', {night.AddHours(2)})"
+            );
+            await session.Execute(
+                $"INSERT INTO untold (stream, version, message, at) VALUES ('b', 1, '', {night.AddHours(1)})"
+            );
             await session.Commit();
             return true;
         });
@@ -82,25 +109,28 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
     }
 
     [PostgresFact]
-    public Task shows_the_last_trial_restore_and_an_overdue_erasure() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async own =>
-    {
-        using var visitor = await SignedInOperator.At(own);
-        await visitor.Open("/drift");
-        Assert.Contains("Ingen kopi er gjenopprettet på prøve", visitor.Text, StringComparison.Ordinal);
-        Assert.Contains("Ingen slettinger venter", visitor.Text, StringComparison.Ordinal);
+    public Task shows_the_last_trial_restore_and_an_overdue_erasure() =>
+        GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async own =>
+        {
+            using var visitor = await SignedInOperator.At(own);
+            await visitor.Open("/drift");
+            Assert.Contains("Ingen kopi er gjenopprettet på prøve", visitor.Text, StringComparison.Ordinal);
+            Assert.Contains("Ingen slettinger venter", visitor.Text, StringComparison.Ordinal);
 
-        var database = own.Services.GetRequiredService<IDatabase>();
-        DateTimeOffset tried = new(2026, 10, 14, 10, 0, 0, TimeSpan.Zero);
-        await BackupNote.Tried.Write(database, tried);
-        await database.Run("INSERT INTO erasure (number, kind, owner, id) VALUES (1700000000000000, 'person', '', 'per-1')");
+            var database = own.Services.GetRequiredService<IDatabase>();
+            DateTimeOffset tried = new(2026, 10, 14, 10, 0, 0, TimeSpan.Zero);
+            await BackupNote.Tried.Write(database, tried);
+            await database.Run(
+                "INSERT INTO erasure (number, kind, owner, id) VALUES (1700000000000000, 'person', '', 'per-1')"
+            );
 
-        var status = (await own.Operator.Get("/v1/status")).IsStatus(200).Json;
-        Assert.Equal(tried, status.GetProperty("backup").GetProperty("lastTrialRestore").GetDateTimeOffset());
-        Assert.True(status.GetProperty("erasures").GetProperty("overdue").GetBoolean());
-        await visitor.Open("/drift");
-        Assert.Matches(@"14\.\soktober", visitor.Text);
-        Assert.Contains("kan fortsatt ligge i databasefilene", visitor.Text, StringComparison.Ordinal);
-    });
+            var status = (await own.Operator.Get("/v1/status")).IsStatus(200).Json;
+            Assert.Equal(tried, status.GetProperty("backup").GetProperty("lastTrialRestore").GetDateTimeOffset());
+            Assert.True(status.GetProperty("erasures").GetProperty("overdue").GetBoolean());
+            await visitor.Open("/drift");
+            Assert.Matches(@"14\.\soktober", visitor.Text);
+            Assert.Contains("kan fortsatt ligge i databasefilene", visitor.Text, StringComparison.Ordinal);
+        });
 
     [Fact]
     public async Task says_since_when_no_mail_is_sent()
@@ -135,7 +165,10 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         {
             var status = (await gateway.Operator.Get("/v1/status")).IsStatus(200).Json;
             Assert.False(status.GetProperty("database").GetProperty("available").GetBoolean());
-            Assert.Equal((JsonValueKind.Null, JsonValueKind.Null), (status.GetProperty("outbox").ValueKind, status.GetProperty("backup").ValueKind));
+            Assert.Equal(
+                (JsonValueKind.Null, JsonValueKind.Null),
+                (status.GetProperty("outbox").ValueKind, status.GetProperty("backup").ValueKind)
+            );
             Assert.Equal("active", status.GetProperty("silos")[0].GetProperty("state").GetString());
 
             await visitor.Open("/drift");
@@ -162,35 +195,55 @@ public class ReadingTheStatus(ReadingTheStatus.WithOutages gateway) : IClassFixt
         Assert.Equal(404, visitor.Status);
         Assert.DoesNotContain(
             gateway.Services.GetRequiredService<IClusterManifestProvider>().LocalGrainManifest.Grains.Values,
-            it => it.Properties[WellKnownGrainTypeProperties.FullTypeName].Contains("Dashboard", StringComparison.Ordinal));
+            it =>
+                it.Properties[WellKnownGrainTypeProperties.FullTypeName].Contains("Dashboard", StringComparison.Ordinal)
+        );
     }
 
-    private async Task<JsonElement> Part(string name) => (await gateway.Operator.Get("/v1/status")).IsStatus(200).Json.GetProperty(name);
+    private async Task<JsonElement> Part(string name) =>
+        (await gateway.Operator.Get("/v1/status")).IsStatus(200).Json.GetProperty(name);
 
     /// <summary>A gateway whose reads can be made to fail.</summary>
     public sealed class WithOutages : RunningGateway
     {
         public bool IsAway { get; set; }
 
-        protected override void Add(IServiceCollection services) => services
-            .Replace(ServiceDescriptor.Singleton<IReadModel>(it => ActivatorUtilities.CreateInstance<Failing>(it, this)))
-            .Replace(ServiceDescriptor.Singleton<IDatabaseProbe>(it => ActivatorUtilities.CreateInstance<Failing>(it, this)));
+        protected override void Add(IServiceCollection services) =>
+            services
+                .Replace(
+                    ServiceDescriptor.Singleton<IReadModel>(it => ActivatorUtilities.CreateInstance<Failing>(it, this))
+                )
+                .Replace(
+                    ServiceDescriptor.Singleton<IDatabaseProbe>(it =>
+                        ActivatorUtilities.CreateInstance<Failing>(it, this)
+                    )
+                );
     }
 
-    private sealed class Failing(WithOutages gateway, IDatabase database, MaintenanceMetrics upkeep) : IReadModel, IDatabaseProbe
+    private sealed class Failing(WithOutages gateway, IDatabase database, MaintenanceMetrics upkeep)
+        : IReadModel,
+            IDatabaseProbe
     {
         public DatabaseEngine Engine => DatabaseEngine.Sqlite;
 
         public DiskStatus Disk => upkeep.DiskStatus();
 
-        private IDatabase Reached => gateway.IsAway ? throw new StorageException("storage.unavailable", "The database is away.") : database;
+        private IDatabase Reached =>
+            gateway.IsAway ? throw new StorageException("storage.unavailable", "The database is away.") : database;
 
-        public Task<DatabaseFacts> Read(CancellationToken cancellation) => new DatabaseProbe(Reached, upkeep, TestClock.Provider).Read(cancellation);
+        public Task<DatabaseFacts> Read(CancellationToken cancellation) =>
+            new DatabaseProbe(Reached, upkeep, TestClock.Provider).Read(cancellation);
 
-        public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
-            Query(Statement.Of(sql), view, cancellation);
+        public Task<ImmutableArray<T>> Query<T>(
+            FormattableString sql,
+            Func<IRow, T> view,
+            CancellationToken cancellation
+        ) => Query(Statement.Of(sql), view, cancellation);
 
-        public Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation) =>
-            new ReadModel(Reached).Query(statement, view, cancellation);
+        public Task<ImmutableArray<T>> Query<T>(
+            Statement statement,
+            Func<IRow, T> view,
+            CancellationToken cancellation
+        ) => new ReadModel(Reached).Query(statement, view, cancellation);
     }
 }

@@ -9,7 +9,17 @@ internal static class SignedInOperator
     public static async Task<Visitor> At(RunningGateway gateway)
     {
         Visitor visitor = new(gateway.Public.Http.BaseAddress!);
-        var link = (await gateway.Operator.Post("/v1/keys", new { label = "link", role = "operator", purpose = "sign-in-link" })).IsStatus(201).Text("key");
+        var link = (
+            await gateway.Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "link",
+                    role = "operator",
+                    purpose = "sign-in-link",
+                }
+            )
+        ).IsStatus(201).Text("key");
         await visitor.Open($"/logg-inn?kode={link}");
         await visitor.Press("Logg inn");
         return visitor;

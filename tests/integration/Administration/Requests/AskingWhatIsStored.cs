@@ -25,8 +25,10 @@ public class AskingWhatIsStored(RunningGateway gateway)
         Assert.Contains("2 påmeldinger", leader.Text, StringComparison.Ordinal);
         await leader.Press("Vis alt");
 
-        Assert.All(new[] { $"{first} {last}", "quokka@example.org", "Rullestol og allergi", "Mat: Glutenfritt", "Har plass" },
-            it => Assert.Contains(it, leader.Text, StringComparison.Ordinal));
+        Assert.All(
+            new[] { $"{first} {last}", "quokka@example.org", "Rullestol og allergi", "Mat: Glutenfritt", "Har plass" },
+            it => Assert.Contains(it, leader.Text, StringComparison.Ordinal)
+        );
         Assert.Equal(["registrant"], await Traces(last));
 
         await leader.Press("Slett alt for godt");
@@ -47,10 +49,17 @@ public class AskingWhatIsStored(RunningGateway gateway)
         await leader.Press("Søk", ("sok", name));
         await leader.Press("Vis alt");
 
-        var log = (await (await gateway.KeyFor(centre, "leader")).Get($"/v1/audit?stream=request/{centre}")).Items.ToArray();
+        var log = (
+            await (await gateway.KeyFor(centre, "leader")).Get($"/v1/audit?stream=request/{centre}")
+        ).Items.ToArray();
 
-        Assert.Equal(["request.data_shown", "request.person_searched"], log.Select(it => it.GetProperty("type").GetString()));
-        Assert.All(log, it => Assert.StartsWith("per-", it.GetProperty("person").GetString(), StringComparison.Ordinal));
+        Assert.Equal(
+            ["request.data_shown", "request.person_searched"],
+            log.Select(it => it.GetProperty("type").GetString())
+        );
+        Assert.All(log, it =>
+            Assert.StartsWith("per-", it.GetProperty("person").GetString(), StringComparison.Ordinal)
+        );
         Assert.Equal(1, log[1].GetProperty("data").GetProperty("found").GetInt32());
         Assert.Equal(["registrant"], await Traces(name));
     }
@@ -70,7 +79,12 @@ public class AskingWhatIsStored(RunningGateway gateway)
         var here = other.Address;
         foreach (var page in new[] { "alt", "slett" })
         {
-            await other.Send(new(HttpMethod.Post, $"{here}/{page}") { Content = new FormUrlEncodedContent([new("hvem", $"{activity}/{registration}")]) });
+            await other.Send(
+                new(HttpMethod.Post, $"{here}/{page}")
+                {
+                    Content = new FormUrlEncodedContent([new("hvem", $"{activity}/{registration}")]),
+                }
+            );
             Assert.DoesNotContain(name, other.Text, StringComparison.Ordinal);
         }
 
@@ -84,9 +98,24 @@ public class AskingWhatIsStored(RunningGateway gateway)
         var name = gateway.Name("Ragnhild");
         await SignUp(centre, $"{name} Quokkasen", "+47 987 65 432", null);
         var colleague = gateway.Name("Kollega");
-        Assert.Equal(201, (await gateway.Operator.Post("/v1/persons", new { name = colleague, email = $"{colleague}@example.org" })).Status);
+        Assert.Equal(
+            201,
+            (
+                await gateway.Operator.Post("/v1/persons", new { name = colleague, email = $"{colleague}@example.org" })
+            ).Status
+        );
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
-        var link = (await gateway.Operator.Post("/v1/keys", new { label = "link", role = "operator", purpose = "sign-in-link" })).IsStatus(201).Text("key");
+        var link = (
+            await gateway.Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "link",
+                    role = "operator",
+                    purpose = "sign-in-link",
+                }
+            )
+        ).IsStatus(201).Text("key");
         await visitor.Open($"/logg-inn?kode={link}");
         await visitor.Press("Logg inn");
         await visitor.Open("/drift/innsyn");
@@ -113,7 +142,9 @@ public class AskingWhatIsStored(RunningGateway gateway)
         await leader.Follow("Kolleger");
         await leader.Press("Lag lenke", ("navn", name));
         using Visitor colleague = new(gateway.Public.Http.BaseAddress!);
-        await colleague.Open(new Uri(leader.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!).PathAndQuery);
+        await colleague.Open(
+            new Uri(leader.Page.QuerySelector("input[readonly]")!.GetAttribute("value")!).PathAndQuery
+        );
         await colleague.Press("Logg inn");
         await colleague.Follow("Meg");
         await colleague.Press("Lagre", ("epost", address), ("epostvalg", "AtOnce"));
@@ -123,7 +154,11 @@ public class AskingWhatIsStored(RunningGateway gateway)
         Assert.Contains(address, leader.Text, StringComparison.Ordinal);
 
         await leader.Follow("Kolleger");
-        leader.Page.QuerySelectorAll(".tasks > li").Where(it => !it.TextContent.Contains(name, StringComparison.Ordinal)).ToList().ForEach(it => it.Remove());
+        leader
+            .Page.QuerySelectorAll(".tasks > li")
+            .Where(it => !it.TextContent.Contains(name, StringComparison.Ordinal))
+            .ToList()
+            .ForEach(it => it.Remove());
         await leader.Follow("Fjern fra senteret");
         await leader.Press("Fjern fra senteret");
         Assert.Empty(await Traces(address));
@@ -149,20 +184,56 @@ public class AskingWhatIsStored(RunningGateway gateway)
     }
 
     /// <summary>Signs somebody up for a new activity of a centre.</summary>
-    private async Task<(string Activity, string Registration)> SignUp(string centre, string name, string contact, string? note)
+    private async Task<(string Activity, string Registration)> SignUp(
+        string centre,
+        string name,
+        string contact,
+        string? note
+    )
     {
         var editor = await gateway.KeyFor(centre, "editor");
         var tomorrow = TestClock.Now.AddDays(1);
-        var activity = (await editor.Post(
-            "/v1/activities", new { owner = centre, kind = "course", title = "Kurs", format = "physical", starts = tomorrow, ends = tomorrow.AddHours(1),
-                pools = new { physical = new { capacity = 5 } } })).IsStatus(201).Text("id");
-        (await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
+        var activity = (
+            await editor.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "course",
+                    title = "Kurs",
+                    format = "physical",
+                    starts = tomorrow,
+                    ends = tomorrow.AddHours(1),
+                    pools = new { physical = new { capacity = 5 } },
+                }
+            )
+        ).IsStatus(201).Text("id");
+        (await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(
+            200
+        );
         (await editor.Post($"/v1/activities/{activity}/open", null, ("If-Match", "*"))).IsStatus(200);
         object details = contact.Contains('@', StringComparison.Ordinal)
-            ? new { mode = "physical", name, email = contact, note, food = note is null ? null : "Glutenfritt" }
-            : new { mode = "physical", name, phone = contact, note };
-        return (activity, (await editor.Post($"/v1/activities/{activity}/registrations", details)).IsStatus(201).Text("id"));
+            ? new
+            {
+                mode = "physical",
+                name,
+                email = contact,
+                note,
+                food = note is null ? null : "Glutenfritt",
+            }
+            : new
+            {
+                mode = "physical",
+                name,
+                phone = contact,
+                note,
+            };
+        return (
+            activity,
+            (await editor.Post($"/v1/activities/{activity}/registrations", details)).IsStatus(201).Text("id")
+        );
     }
 
-    private Task<IReadOnlyList<string>> Traces(params string[] words) => EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), words);
+    private Task<IReadOnlyList<string>> Traces(params string[] words) =>
+        EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), words);
 }

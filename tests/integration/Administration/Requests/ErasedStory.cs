@@ -31,7 +31,9 @@ internal static class ErasedStory
         var there = grains.Activity(Course);
         NewActivity plan = Conference with
         {
-            Organisers = [], Format = ActivityFormat.Physical, Pools = new(new(1, []), null, null),
+            Organisers = [],
+            Format = ActivityFormat.Physical,
+            Pools = new(new(1, []), null, null),
             Time = new(new(Starts.AddYears(50), null), new(Ends.AddYears(50), null), null),
         };
         Done(await there.Propose(By("propose"), plan, default));
@@ -45,7 +47,14 @@ internal static class ErasedStory
         Done(await grains.Person(Colleague).Grant(new(Caller.System, "grant", ""), Sagatun, Role.Editor, default));
 
         Caller writer = new(Colleague, Sagatun, Role.Editor, [], null);
-        UnsavedText typed = new(new("/form", "1"), "/desk/sagatun", $"Hilsen {Names[1]}", 1, default, [new("tekst", [$"Hilsen {Names[1]}"], null)]);
+        UnsavedText typed = new(
+            new("/form", "1"),
+            "/desk/sagatun",
+            $"Hilsen {Names[1]}",
+            1,
+            default,
+            [new("tekst", [$"Hilsen {Names[1]}"], null)]
+        );
         Assert.True(await grains.UnsavedTexts.Keep(writer, Sagatun, typed, null, default));
 
         UpdateText text = new("nb", $"{Names[2]} fortalte", $"Det var {Names[2]}.");
@@ -75,8 +84,14 @@ internal static class ErasedStory
             };
         }
 
-        var (server, name) = (await Databases.Server(), new NpgsqlConnectionStringBuilder(database.Options.Database).Database);
-        await Databases.Administer(server, $"CREATE DATABASE {name}_older OWNER {Databases.RoleOf(database.Options.Database!)} TEMPLATE {name}");
+        var (server, name) = (
+            await Databases.Server(),
+            new NpgsqlConnectionStringBuilder(database.Options.Database).Database
+        );
+        await Databases.Administer(
+            server,
+            $"CREATE DATABASE {name}_older OWNER {Databases.RoleOf(database.Options.Database!)} TEMPLATE {name}"
+        );
         return async () =>
         {
             await Databases.Administer(server, $"DROP DATABASE {name} WITH (FORCE)");
@@ -86,10 +101,13 @@ internal static class ErasedStory
 
     /// <summary>The first start after an older copy was put in place.</summary>
     public static Task<SiloHost> StartRestored(FreshDatabase database, TimeProvider? clock = null) =>
-        SiloHost.Start(database, with: it => it.AddSingleton(database.Options with { Restored = true, Alone = true })
-            .AddSingleton(clock ?? TestClock.Provider));
+        SiloHost.Start(database, with: it =>
+            it.AddSingleton(database.Options with { Restored = true, Alone = true })
+                .AddSingleton(clock ?? TestClock.Provider)
+        );
 
     private static Command By(string what) => new(Editor(Sagatun), $"story-{what}", what);
 
-    private static T Done<T>(Outcome<T> outcome) => outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);
+    private static T Done<T>(Outcome<T> outcome) =>
+        outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);
 }

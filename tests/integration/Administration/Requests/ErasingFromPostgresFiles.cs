@@ -57,11 +57,18 @@ public class ErasingFromPostgresFiles
     public async Task stays_due_until_an_older_transaction_of_another_role_has_ended()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        await using var storage = await OpenStorage.Open(database.Options with { Database = $"{database.Options.Database};Maximum Pool Size=1" });
+        await using var storage = await OpenStorage.Open(
+            database.Options with
+            {
+                Database = $"{database.Options.Database};Maximum Pool Size=1",
+            }
+        );
         var superuser = await Databases.AsSuperuser(database.Options.Database!);
         var tables = storage.Get<ErasedTables>();
         await storage.Run("INSERT INTO person (id, name) VALUES ('per-1', 'Navn')");
-        await using (NpgsqlConnection report = new(new NpgsqlConnectionStringBuilder(superuser) { Pooling = false }.ToString()))
+        await using (
+            NpgsqlConnection report = new(new NpgsqlConnectionStringBuilder(superuser) { Pooling = false }.ToString())
+        )
         {
             await report.OpenAsync();
             await using NpgsqlCommand begin = new("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1", report);
@@ -77,10 +84,15 @@ public class ErasingFromPostgresFiles
         await Waiting.Until(() => tables.RunIfDue(night.AddDays(1), default));
         Assert.True(await tables.RunIfDue(night.AddHours(36), default));
         Assert.Equal(new(Waiting: 0, Oldest: null, IsOverdue: false), await Backlog(storage));
-        Assert.Equal([120_000], await storage.Numbers("SELECT setting::bigint AS number FROM pg_settings WHERE name = 'statement_timeout'"));
+        Assert.Equal(
+            [120_000],
+            await storage.Numbers("SELECT setting::bigint AS number FROM pg_settings WHERE name = 'statement_timeout'")
+        );
 
         // As another silo does it, which never says so.
-        await storage.Run("INSERT INTO person (id, name) VALUES ('per-2', 'Navn'); UPDATE person SET name = NULL WHERE id = 'per-2'");
+        await storage.Run(
+            "INSERT INTO person (id, name) VALUES ('per-2', 'Navn'); UPDATE person SET name = NULL WHERE id = 'per-2'"
+        );
         await Waiting.Until(() => tables.RunIfDue(night.AddDays(2), default));
         Assert.Equal(0, (await Backlog(storage))!.Waiting);
     }
@@ -98,9 +110,15 @@ public class ErasingFromPostgresFiles
         PictureId[] pictures = [new("pic-erased"), new("pic-kept")];
         PictureFile file = new(Width: 480, Height: 320, [.. "Forglemmegei"u8]);
         await storage.Events.Write(
-            [.. pictures.SelectMany(it => StoredPictures.Store(it, new("Et bål"), [file]))], TestClock.Now, default);
+            [.. pictures.SelectMany(it => StoredPictures.Store(it, new("Et bål"), [file]))],
+            TestClock.Now,
+            default
+        );
         var keys = await storage.Rows.Query(
-            $"SELECT secret FROM picture ORDER BY id", it => it.Text("secret"), default);
+            $"SELECT secret FROM picture ORDER BY id",
+            it => it.Text("secret"),
+            default
+        );
         var before = (await storage.Numbers(Parts)).Single();
         await storage.Run("ANALYZE picture");
 
@@ -197,7 +215,8 @@ public class ErasingFromPostgresFiles
             $"""
             ALTER TABLE person OWNER TO CURRENT_USER;
             ALTER DATABASE {new NpgsqlConnectionStringBuilder(database.Options.Database).Database} OWNER TO CURRENT_USER
-            """);
+            """
+        );
 
         Assert.False(await storage.Get<ErasedTables>().Rewrite(["person"], default));
     }
@@ -206,7 +225,10 @@ public class ErasingFromPostgresFiles
     public async Task stays_due_and_stops_nothing_where_the_role_may_not_see_transactions()
     {
         await using var database = await Databases.Fresh(DatabaseKind.Postgres);
-        await Databases.Administer(await Databases.AsSuperuser(database.Options.Database!), "REVOKE SELECT ON pg_stat_activity FROM PUBLIC");
+        await Databases.Administer(
+            await Databases.AsSuperuser(database.Options.Database!),
+            "REVOKE SELECT ON pg_stat_activity FROM PUBLIC"
+        );
         await using var storage = await OpenStorage.Open(database);
 
         Assert.False(await storage.Get<ErasedTables>().RunIfDue(night, default));
@@ -222,19 +244,24 @@ public class ErasingFromPostgresFiles
         Assert.Null(await Backlog(storage));
     }
 
-    private static async Task<ErasureBacklog?> Backlog(OpenStorage storage) => (await storage.Get<IDatabaseProbe>().Read(default)).Erasures;
+    private static async Task<ErasureBacklog?> Backlog(OpenStorage storage) =>
+        (await storage.Get<IDatabaseProbe>().Read(default)).Erasures;
 
-    private static Task ErasePerson(OpenStorage storage, string id) => storage.Run(
-        $"INSERT INTO person (id, name) VALUES ('{id}', 'Navn'); UPDATE person SET name = NULL WHERE id = '{id}'");
+    private static Task ErasePerson(OpenStorage storage, string id) =>
+        storage.Run(
+            $"INSERT INTO person (id, name) VALUES ('{id}', 'Navn'); UPDATE person SET name = NULL WHERE id = '{id}'"
+        );
 
     /// <summary>Checks by day until no transaction, also of another test, is older than the erasures.</summary>
-    private static Task UntilRemovable(OpenStorage storage) => Waiting.Until(async () =>
-    {
-        await storage.Get<ErasedTables>().RunIfDue(day, default);
-        var marked = await storage.Numbers(
-            "SELECT removable AS number FROM table_rewrite WHERE removable = (SELECT max(number) FROM erasure)");
-        return marked.Any();
-    });
+    private static Task UntilRemovable(OpenStorage storage) =>
+        Waiting.Until(async () =>
+        {
+            await storage.Get<ErasedTables>().RunIfDue(day, default);
+            var marked = await storage.Numbers(
+                "SELECT removable AS number FROM table_rewrite WHERE removable = (SELECT max(number) FROM erasure)"
+            );
+            return marked.Any();
+        });
 
     private static Task RewriteManually(FreshDatabase database, IEnumerable<string> tables) =>
         Databases.Administer(database.Options.Database!, $"VACUUM (FULL) {string.Join(", ", tables)}");
@@ -267,7 +294,8 @@ public class ErasingFromPostgresFiles
     {
         await using var source = NpgsqlDataSource.Create(superuser);
         await using var command = source.CreateCommand(
-            "SELECT current_setting('data_directory') || '/base/' || oid FROM pg_database WHERE datname = current_database()");
+            "SELECT current_setting('data_directory') || '/base/' || oid FROM pg_database WHERE datname = current_database()"
+        );
         return (string)(await command.ExecuteScalarAsync())!;
     }
 

@@ -21,7 +21,16 @@ public class ForgettingFormerColleagues
         await Register(silo, "per-stay0000", "Trofast", isColleague: true);
         await Register(silo, "per-guest000", "Ventende", isColleague: false);
         Caller colleague = new(new PersonId("per-gone0000"), Sagatun, Role.Editor, [], null);
-        Assert.True((await silo.Grains.Attention.ChooseMail(colleague, Sagatun, new(MailPace.Daily, "Tidligere@example.org", "nb"), default)).Succeeded);
+        Assert.True(
+            (
+                await silo.Grains.Attention.ChooseMail(
+                    colleague,
+                    Sagatun,
+                    new(MailPace.Daily, "Tidligere@example.org", "nb"),
+                    default
+                )
+            ).Succeeded
+        );
         Assert.Equal(["attention", "person"], await EveryTable.With(silo.Get<IDatabase>(), "Tidligere"));
 
         await silo.Grains.Person(new("per-gone0000")).Revoke(new(Caller.System, "revoke", ""), Sagatun, default);
@@ -41,10 +50,14 @@ public class ForgettingFormerColleagues
     private static async Task Register(SiloHost silo, string id, string name, bool isColleague)
     {
         var person = silo.Grains.Person(new PersonId(id));
-        Assert.True((await person.Register(new(Caller.System, $"register-{id}", ""), new(name, null), default)).Succeeded);
+        Assert.True(
+            (await person.Register(new(Caller.System, $"register-{id}", ""), new(name, null), default)).Succeeded
+        );
         if (isColleague)
         {
-            Assert.True((await person.Grant(new(Caller.System, $"grant-{id}", ""), Sagatun, Role.Editor, default)).Succeeded);
+            Assert.True(
+                (await person.Grant(new(Caller.System, $"grant-{id}", ""), Sagatun, Role.Editor, default)).Succeeded
+            );
         }
     }
 }

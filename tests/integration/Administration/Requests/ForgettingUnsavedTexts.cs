@@ -38,7 +38,10 @@ public class ForgettingUnsavedTexts
         await silo.Get<ForgottenTexts>().Delete(default);
 
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), "Fjellvettreglene"));
-        Assert.Equal(["Sjøvettreglene"], (await silo.Grains.UnsavedTexts.List(kari, Sagatun, default)).Select(it => it.Title));
+        Assert.Equal(
+            ["Sjøvettreglene"],
+            (await silo.Grains.UnsavedTexts.List(kari, Sagatun, default)).Select(it => it.Title)
+        );
     }
 
     /// <summary>Requests of one page can overtake each other, and another window can have gone on with the text.</summary>
@@ -63,9 +66,22 @@ public class ForgettingUnsavedTexts
         Assert.False(await Keep(silo, "3", 9, "For sent"));
         Assert.Equal(["Videre i det andre"], await Titles());
 
-        async Task<string[]> Titles() => [.. (await silo.Grains.UnsavedTexts.List(kari, Sagatun, default)).Select(it => it.Title)];
+        async Task<string[]> Titles() =>
+            [.. (await silo.Grains.UnsavedTexts.List(kari, Sagatun, default)).Select(it => it.Title)];
     }
 
-    private static Task<bool> Keep(SiloHost silo, string number, long version, string text, ContinuedText? continued = null) => silo.Grains.UnsavedTexts.Keep(
-        kari, Sagatun, new(new("/form", number), "/desk/sagatun", text, version, default, [new("tekst", [text], null)]), continued, default);
+    private static Task<bool> Keep(
+        SiloHost silo,
+        string number,
+        long version,
+        string text,
+        ContinuedText? continued = null
+    ) =>
+        silo.Grains.UnsavedTexts.Keep(
+            kari,
+            Sagatun,
+            new(new("/form", number), "/desk/sagatun", text, version, default, [new("tekst", [text], null)]),
+            continued,
+            default
+        );
 }

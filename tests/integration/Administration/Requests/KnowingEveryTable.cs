@@ -27,9 +27,16 @@ public class KnowingEveryTable
         await using var storage = await OpenStorage.Open(database);
         var tables = await storage.Rows.Query(
             new Statement(
-                "SELECT DISTINCT table_name AS name FROM information_schema.columns WHERE table_schema = 'public' AND data_type IN ('text', 'bytea')", []),
-            row => row.Text("name"), default);
+                "SELECT DISTINCT table_name AS name FROM information_schema.columns WHERE table_schema = 'public' AND data_type IN ('text', 'bytea')",
+                []
+            ),
+            row => row.Text("name"),
+            default
+        );
 
-        Assert.Equal(NothingToErase.Split([' ', '\n']).Concat(ErasedTables.All).Order(StringComparer.Ordinal), tables.Order(StringComparer.Ordinal));
+        Assert.Equal(
+            NothingToErase.Split([' ', '\n']).Concat(ErasedTables.All).Order(StringComparer.Ordinal),
+            tables.Order(StringComparer.Ordinal)
+        );
     }
 }

@@ -38,7 +38,9 @@ public class MovingToAnotherCentre
         await using var silo = await SiloHost.Start(database);
         await Employ(silo);
         var key = silo.Grains.ApiKey(new("key-moving0000"));
-        Assert.True((await key.Issue(ByOperator("key"), new("Evas", Sagatun, Role.Editor, eva, [], null), default)).Succeeded);
+        Assert.True(
+            (await key.Issue(ByOperator("key"), new("Evas", Sagatun, Role.Editor, eva, [], null), default)).Succeeded
+        );
         await Leave(silo);
         await KeepAsEarlierReleasesDid(silo);
         await Type(silo, Kbt, "Sjøvettreglene");
@@ -65,15 +67,25 @@ public class MovingToAnotherCentre
     private static Task KeepAsEarlierReleasesDid(SiloHost silo)
     {
         var now = silo.Get<TimeProvider>().GetUtcNow();
-        var text = Statement.Of($"""
+        var text = Statement.Of(
+            $"""
             INSERT INTO unsaved_text (owner, form, number, person, organisation, page, title, fields, version, at, ended, finished)
             VALUES ('earlier', '/form', '1', {eva.Value}, {Sagatun.Value}, '/desk', 'Fjellvettreglene', '[]', 1, {now}, FALSE, FALSE)
-            """);
+            """
+        );
         return silo.Get<IEventStore>().Write([text], now, default);
     }
 
-    private static async Task Type(SiloHost silo, OrganisationId centre, string text) => Assert.True(await silo.Grains.UnsavedTexts.Keep(
-        At(centre), centre, new(new("/form", "1"), $"/desk/{centre}", text, 1, default, [new("tekst", [text], null)]), null, default));
+    private static async Task Type(SiloHost silo, OrganisationId centre, string text) =>
+        Assert.True(
+            await silo.Grains.UnsavedTexts.Keep(
+                At(centre),
+                centre,
+                new(new("/form", "1"), $"/desk/{centre}", text, 1, default, [new("tekst", [text], null)]),
+                null,
+                default
+            )
+        );
 
     private static Caller At(OrganisationId centre) => new(eva, centre, Role.Editor, [], null);
 

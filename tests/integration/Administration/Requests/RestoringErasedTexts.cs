@@ -22,7 +22,17 @@ public class RestoringErasedTexts
     private const string Name = "Huitfeldt";
     private static readonly CancellationToken none = CancellationToken.None;
     private static readonly ConsultationId hearing = new("con-eeeeeeeeeeee");
-    private static readonly CentreProfile house = new(CentreKind.Regional, "Sagatun", null, "Hamar", "Innlandet", null, [], [], null);
+    private static readonly CentreProfile house = new(
+        CentreKind.Regional,
+        "Sagatun",
+        null,
+        "Hamar",
+        "Innlandet",
+        null,
+        [],
+        [],
+        null
+    );
 
     /// <summary>The corrections are lost, so that the names are in the current texts of the backup.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -45,10 +55,19 @@ public class RestoringErasedTexts
         await using (var silo = await StartRestored(database))
         {
             await Clean(silo);
-            Assert.Equal("Uten tittel", Done(await silo.Grains.Activity(Course).Get(Editor(Sagatun), none)).Profile.Title);
+            Assert.Equal(
+                "Uten tittel",
+                Done(await silo.Grains.Activity(Course).Get(Editor(Sagatun), none)).Profile.Title
+            );
             Assert.Equal("sagatun", Done(await silo.Grains.Centre(Sagatun).Get(none)).Profile.Name);
-            Assert.Equal("Slettet", Done(await silo.Grains.Proceedings(Course).Minutes(Editor(Sagatun), none)).Minutes.Part.Title);
-            Assert.Equal(("", ""), Text(Done(await silo.Grains.Consultation(hearing).Section(Editor(Sagatun), 1, none))));
+            Assert.Equal(
+                "Slettet",
+                Done(await silo.Grains.Proceedings(Course).Minutes(Editor(Sagatun), none)).Minutes.Part.Title
+            );
+            Assert.Equal(
+                ("", ""),
+                Text(Done(await silo.Grains.Consultation(hearing).Section(Editor(Sagatun), 1, none)))
+            );
 
             await Correct(silo.Grains, "again");
             await Clean(silo);
@@ -81,7 +100,10 @@ public class RestoringErasedTexts
         await using (var silo = await SiloHost.Start(database))
         {
             await Clean(silo);
-            Assert.Equal("En forteller", Done(await silo.Grains.Activity(Course).Get(Editor(Sagatun), none)).Profile.Title);
+            Assert.Equal(
+                "En forteller",
+                Done(await silo.Grains.Activity(Course).Get(Editor(Sagatun), none)).Profile.Title
+            );
         }
 
         // The process died after the event log had everything, and before that was noted.
@@ -104,17 +126,40 @@ public class RestoringErasedTexts
 
     private static async Task Write(IGrainFactory grains)
     {
-        Done(await grains.Centre(Sagatun).Put(By("profile"), house with { Name = $"{Name}s hus", Summary = $"Kalt opp etter {Name}" }, none));
-        NewActivity plan = Conference with { Organisers = [], Profile = Conference.Profile with { Title = $"{Name} forteller", Summary = $"Om {Name}" } };
+        Done(
+            await grains
+                .Centre(Sagatun)
+                .Put(By("profile"), house with { Name = $"{Name}s hus", Summary = $"Kalt opp etter {Name}" }, none)
+        );
+        NewActivity plan = Conference with
+        {
+            Organisers = [],
+            Profile = Conference.Profile with { Title = $"{Name} forteller", Summary = $"Om {Name}" },
+        };
         Done(await grains.Activity(Course).Propose(By("propose"), plan, none));
-        Done(await grains.Proceedings(Course).Write(By("minutes"), PartId.Minutes, 0, new($"Referat om {Name}", $"{Name} fortalte."), none));
+        Done(
+            await grains
+                .Proceedings(Course)
+                .Write(By("minutes"), PartId.Minutes, 0, new($"Referat om {Name}", $"{Name} fortalte."), none)
+        );
 
         var there = grains.Consultation(hearing);
         NewConsultation found = new(
-            Sagatun, new("NOU 2026: 1", "Departementet", null, [], []), new(TestClock.Now.AddDays(200), null), PlanRule.Usual);
+            Sagatun,
+            new("NOU 2026: 1", "Departementet", null, [], []),
+            new(TestClock.Now.AddDays(200), null),
+            PlanRule.Usual
+        );
         Done(await there.Discover(By("discover"), found, none));
         Done(await there.Open(By("open"), none));
-        NewResponse response = new(Sagatun, [Sagatun], "nb", new(1, [], IfMissed.DoNotSubmit), false, [new($"{Name} mener", $"{Name} vil ha mer tid.\n", null)]);
+        NewResponse response = new(
+            Sagatun,
+            [Sagatun],
+            "nb",
+            new(1, [], IfMissed.DoNotSubmit),
+            false,
+            [new($"{Name} mener", $"{Name} vil ha mer tid.\n", null)]
+        );
         Done(await there.BeginResponse(By("begin"), response, none));
         Done(await there.Comment(By("comment"), 1, null, $"Er det {Name}?", none));
         Done(await there.Propose(By("amend"), 1, new(1, 0, 0, $"{Name}! "), none));
@@ -122,17 +167,48 @@ public class RestoringErasedTexts
         Done(await grains.Person(Colleague).Register(new(Caller.System, "person", "p"), new("Ulrik", null), none));
         Done(await grains.Person(Colleague).Grant(new(Caller.System, "grant", ""), Sagatun, Role.Editor, none));
         KeyRequest key = new($"{Name}s PC", Sagatun, Role.Editor, Colleague, [], null);
-        Done(await grains.ApiKey(new("key-eeeeeeeeeeee")).Issue(new(Caller.System, "issue", $"digest of {Name}s PC"), key, none));
+        Done(
+            await grains
+                .ApiKey(new("key-eeeeeeeeeeee"))
+                .Issue(new(Caller.System, "issue", $"digest of {Name}s PC"), key, none)
+        );
     }
 
     private static async Task Correct(IGrainFactory grains, string how = "")
     {
         Done(await grains.Centre(Sagatun).Put(By($"correct-profile{how}"), house, none));
-        Done(await grains.Activity(Course).Change(
-            By($"correct-title{how}"), null, new(Conference.Profile with { Title = "En forteller", Summary = null }, null, null, null, null, null), none));
+        Done(
+            await grains
+                .Activity(Course)
+                .Change(
+                    By($"correct-title{how}"),
+                    null,
+                    new(
+                        Conference.Profile with
+                        {
+                            Title = "En forteller",
+                            Summary = null,
+                        },
+                        null,
+                        null,
+                        null,
+                        null,
+                        null
+                    ),
+                    none
+                )
+        );
         var minutes = Done(await grains.Proceedings(Course).Minutes(Editor(Sagatun), none)).Minutes.Part.Version;
-        Done(await grains.Proceedings(Course).Write(By($"correct-minutes{how}"), PartId.Minutes, minutes, new("Referat", "En fortalte."), none));
-        Done(await grains.Consultation(hearing).WriteSection(By($"correct-section{how}"), 1, 1, new("Vi mener", "Vi vil ha mer tid.\n", null), none));
+        Done(
+            await grains
+                .Proceedings(Course)
+                .Write(By($"correct-minutes{how}"), PartId.Minutes, minutes, new("Referat", "En fortalte."), none)
+        );
+        Done(
+            await grains
+                .Consultation(hearing)
+                .WriteSection(By($"correct-section{how}"), 1, 1, new("Vi mener", "Vi vil ha mer tid.\n", null), none)
+        );
     }
 
     private static async Task Erase(SiloHost silo)
@@ -141,9 +217,20 @@ public class RestoringErasedTexts
         Done(await grains.Centre(Sagatun).Redact(By("erase-profile"), "Et navn", none));
         Done(await grains.Activity(Course).Redact(By("erase-title"), "Et navn", none));
         Done(await grains.Proceedings(Course).Redact(By("erase-minutes"), new(PartId.Minutes, 1, "Et navn"), none));
-        foreach (var (part, number) in new[] { (ResponsePart.Section, 1), (ResponsePart.Comment, 1), (ResponsePart.Amendment, 1) })
+        foreach (
+            var (part, number) in new[]
+            {
+                (ResponsePart.Section, 1),
+                (ResponsePart.Comment, 1),
+                (ResponsePart.Amendment, 1),
+            }
+        )
         {
-            Done(await grains.Consultation(hearing).Redact(By($"erase-{part}"), new(part, number, null, null, "Et navn"), none));
+            Done(
+                await grains
+                    .Consultation(hearing)
+                    .Redact(By($"erase-{part}"), new(part, number, null, null, "Et navn"), none)
+            );
         }
 
         Done(await grains.Person(Colleague).Erase(new(Caller.System, "erase-person", ""), none));
@@ -155,5 +242,6 @@ public class RestoringErasedTexts
 
     private static Command By(string what) => new(new(null, Sagatun, Role.Leader, [], null), $"texts-{what}", what);
 
-    private static T Done<T>(Outcome<T> outcome) => outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);
+    private static T Done<T>(Outcome<T> outcome) =>
+        outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);
 }

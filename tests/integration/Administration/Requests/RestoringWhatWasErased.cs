@@ -32,7 +32,9 @@ public class RestoringWhatWasErased
             await Erase(silo.Grains, registration);
             await ErasedFiles.Erase(silo);
             await ErasedFiles.AreGone(silo);
-            await Waiting.Until(() => Task.FromResult(Lines(database).Count(it => LoggedRemoval.Parse(it) is null) == 6));
+            await Waiting.Until(() =>
+                Task.FromResult(Lines(database).Count(it => LoggedRemoval.Parse(it) is null) == 6)
+            );
         }
 
         await restore();
@@ -80,7 +82,9 @@ public class RestoringWhatWasErased
         {
             registration = await Write(silo.Grains);
             Caller colleague = new(Colleague, Sagatun, Role.Editor, [], null);
-            Assert.True((await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), Come(), default)).Succeeded);
+            Assert.True(
+                (await silo.Grains.Activity(Course).Register(new(colleague, "wait", ""), Come(), default)).Succeeded
+            );
             await Note(silo, "");
             await silo.Get<ErasureLog>().Write(default);
             await Note(silo, "Snakk med Holberg");
@@ -90,7 +94,9 @@ public class RestoringWhatWasErased
         await using (var silo = await SiloHost.Start(database))
         {
             await Note(silo, "");
-            Assert.True((await silo.Grains.Person(Colleague).Erase(new(Caller.System, "erase-person", ""), default)).Succeeded);
+            Assert.True(
+                (await silo.Grains.Person(Colleague).Erase(new(Caller.System, "erase-person", ""), default)).Succeeded
+            );
             await silo.Get<ErasureLog>().Write(default);
         }
 
@@ -98,14 +104,26 @@ public class RestoringWhatWasErased
         await using (var silo = await StartRestored(database))
         {
             Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Names[1], "Holberg"));
-            var left = (await silo.Grains.Activity(Course).Registrations(Editor(Sagatun), null, null, 9, default)).Value;
+            var left = (
+                await silo.Grains.Activity(Course).Registrations(Editor(Sagatun), null, null, 9, default)
+            ).Value;
             Assert.Equal(registration, Assert.Single(left, it => it.State != RegistrationState.Cancelled).Id);
             Assert.Null((await silo.Get<JournalVerifier>().Verify(default)).Break);
         }
 
-        async Task Note(SiloHost silo, string note) => Assert.True((await silo.Grains.Activity(Course).Correct(
-            new(Editor(Sagatun), Guid.NewGuid().ToString(), ""), registration,
-            new(null, null, null, note, null) { Answers = new(note, null, note) }, default)).Succeeded);
+        async Task Note(SiloHost silo, string note) =>
+            Assert.True(
+                (
+                    await silo
+                        .Grains.Activity(Course)
+                        .Correct(
+                            new(Editor(Sagatun), Guid.NewGuid().ToString(), ""),
+                            registration,
+                            new(null, null, null, note, null) { Answers = new(note, null, note) },
+                            default
+                        )
+                ).Succeeded
+            );
     }
 
     private static string[] Lines(FreshDatabase database) =>

@@ -25,6 +25,9 @@ internal sealed class EditedItem(RestartedServer server, string address)
     public async Task IsRestored()
     {
         var text = (await server.Gateway.Public.Get(address)).IsStatus(200).Json.GetProperty("texts")[0];
-        Assert.Equal((expected[0], expected[1]), (text.GetProperty("title").GetString(), text.GetProperty("body").GetString()!.Trim()));
+        Assert.Equal(
+            (expected[0], expected[1]),
+            (text.GetProperty("title").GetString(), text.GetProperty("body").GetString()!.Trim())
+        );
     }
 }

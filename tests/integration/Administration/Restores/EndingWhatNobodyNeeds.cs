@@ -17,7 +17,15 @@ public class EndingWhatNobodyNeeds
         var unused = await server.Picture(owner);
         var picture = await server.Picture(owner);
         var person = (await server.Do("POST", "/v1/persons", new { name = "Kari" })).Text("id");
-        await server.Make("/v1/updates", new { owner, picture, texts = RestartedServer.InBokmal("Tur", "Et utkast.") });
+        await server.Make(
+            "/v1/updates",
+            new
+            {
+                owner,
+                picture,
+                texts = RestartedServer.InBokmal("Tur", "Et utkast."),
+            }
+        );
         await server.Do("PUT", $"/v1/centres/{owner}/staff/{person}", new { role = "leader" });
         await server.Do("PUT", $"/v1/centres/{closed}/staff/{person}", new { role = "leader" });
         await server.Do("POST", $"/v1/centres/{closed}/close", new { });
@@ -34,12 +42,16 @@ public class EndingWhatNobodyNeeds
             await server.Service<ClockWatch>().Confirm(server.Clock.GetUtcNow(), default);
             await server.Service<FormerColleagues>().Erase(default);
             await server.Service<ForgottenTexts>().Delete(default);
-            var left = await server.Service<IReadModel>().Query(
-                $"""
-                SELECT organisation AS id FROM authority_row UNION SELECT id FROM picture
-                UNION SELECT replace(upload, 'picture/', '') FROM file_part
-                """,
-                row => row.Text("id"), default);
+            var left = await server
+                .Service<IReadModel>()
+                .Query(
+                    $"""
+                    SELECT organisation AS id FROM authority_row UNION SELECT id FROM picture
+                    UNION SELECT replace(upload, 'picture/', '') FROM file_part
+                    """,
+                    row => row.Text("id"),
+                    default
+                );
             return new[] { owner, closed, unused, picture }.Intersect(left);
         }
     }

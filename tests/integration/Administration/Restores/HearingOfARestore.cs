@@ -22,7 +22,15 @@ public class HearingOfARestore
         await server.Enter(await server.Activity(owner, days: 2), "per");
         await server.Enter(await server.Activity(await server.Gateway.Centre(), days: 9), "liv");
         await server.Make("/v1/webhooks", new { url = receiver.Address(), types = (string[])["member.created"] });
-        var report = await server.Make("/v1/updates", new { owner, texts = RestartedServer.InBokmal("Tur", "Vi gikk."), byline = "Kari" });
+        var report = await server.Make(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = RestartedServer.InBokmal("Tur", "Vi gikk."),
+                byline = "Kari",
+            }
+        );
         var course = await server.Activity(owner, days: 20);
         await server.Subjects("kari");
         await server.BackUp();
@@ -38,7 +46,9 @@ public class HearingOfARestore
 
         var restored = (await server.Gateway.Operator.Get(offering, ("If-None-Match", lost.Tag!))).IsStatus(200);
         (await server.Gateway.Operator.Get(offering, ("If-None-Match", restored.Tag!))).IsStatus(304);
-        (await server.Gateway.Operator.Patch(offering, new { price = "30 kroner" }, ("If-Match", restored.Tag!))).IsStatus(200);
+        (
+            await server.Gateway.Operator.Patch(offering, new { price = "30 kroner" }, ("If-Match", restored.Tag!))
+        ).IsStatus(200);
         Assert.Equal("Spør oss om prisen", restored.Text("price"));
         Assert.Contains("Vaffeltreff", await server.Text("/v1/agenda?place=hamar"), StringComparison.Ordinal);
         foreach (var (calendar, before) in calendars.Zip(sequences))

@@ -13,7 +13,10 @@ internal sealed class LostPosts(RestartedServer server, string owner)
     public async Task SendAndRemove()
     {
         await Import();
-        var imported = Assert.Single((await server.Gateway.Public.Get($"/v1/updates?centre={owner}")).Items).GetProperty("id").GetString();
+        var imported = Assert
+            .Single((await server.Gateway.Public.Get($"/v1/updates?centre={owner}")).Items)
+            .GetProperty("id")
+            .GetString();
         foreach (var id in new[] { imported, (await Mirror("withdrawn")).Text("id") })
         {
             await server.Do("POST", $"/v1/updates/{id}/withdraw", new { reason = "Hun angrer" });
@@ -46,13 +49,24 @@ internal sealed class LostPosts(RestartedServer server, string owner)
     }
 
     private Task<Reply> Mirror(string id) =>
-        server.Do("PUT", $"/v1/external-updates/{owner}/{id}", new { texts = RestartedServer.InBokmal("Tur", "Navngitt forteller.") });
+        server.Do(
+            "PUT",
+            $"/v1/external-updates/{owner}/{id}",
+            new { texts = RestartedServer.InBokmal("Tur", "Navngitt forteller.") }
+        );
 
     private Task<Reply> Upload(string list, string query) => server.Upload(list, $"owner={owner}&externalId=1&{query}");
 
     private Task<TakenAs> Import()
     {
-        IncomingItem item = new(new("src-website0"), ["guid:1"], new("nb", "Møte", "Navngitt kom."), Link: null, Published: null, IsHeld: false);
+        IncomingItem item = new(
+            new("src-website0"),
+            ["guid:1"],
+            new("nb", "Møte", "Navngitt kom."),
+            Link: null,
+            Published: null,
+            IsHeld: false
+        );
         return server.Service<IGrainFactory>().Intake(new(owner)).Take(item, default);
     }
 }

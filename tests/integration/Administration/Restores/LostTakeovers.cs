@@ -18,12 +18,14 @@ internal sealed class LostTakeovers(RestartedServer server, string owner)
         foreach (var id in inBackup.Concat(afterBackup))
         {
             var update = $"/v1/updates/{(await Mirror(id)).IsStatus(200).Text("id")}";
-            await (id.Split('-')[1] switch
-            {
-                "deleted" => server.Do("DELETE", $"/v1/external-updates/{owner}/{id}"),
-                "withdrawn" => server.Do("POST", $"{update}/withdraw", new { reason = "Hun angrer" }),
-                _ => server.Do("PATCH", update, new { texts = RestartedServer.InBokmal(id, "Vår tekst.") }),
-            });
+            await (
+                id.Split('-')[1] switch
+                {
+                    "deleted" => server.Do("DELETE", $"/v1/external-updates/{owner}/{id}"),
+                    "withdrawn" => server.Do("POST", $"{update}/withdraw", new { reason = "Hun angrer" }),
+                    _ => server.Do("PATCH", update, new { texts = RestartedServer.InBokmal(id, "Vår tekst.") }),
+                }
+            );
         }
     }
 
@@ -53,8 +55,14 @@ internal sealed class LostTakeovers(RestartedServer server, string owner)
     private Task<TakenAs> Import(string id)
     {
         var key = KeyNames.Address + ItemKeys.DigestOfAddress(AddressOf(id));
-        IncomingItem item =
-            new(new("src-website0"), [key], new("nb", id, id), AddressOf(id), Published: null, IsHeld: false);
+        IncomingItem item = new(
+            new("src-website0"),
+            [key],
+            new("nb", id, id),
+            AddressOf(id),
+            Published: null,
+            IsHeld: false
+        );
         return server.Service<IGrainFactory>().Intake(new(owner)).Take(item, default);
     }
 }

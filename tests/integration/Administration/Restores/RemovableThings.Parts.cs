@@ -16,33 +16,95 @@ internal sealed partial class RemovableThings
         return
         [
             new("logo", Works(key: null, $"/pictures/{logo}-480.jpg"), Sends("DELETE", $"/v1/pictures/{logo}")),
-            new("photograph", async () => await Has(gallery, erased)() || await Has(gallery, "Kari ler")(), Sends("DELETE", $"/v1/pictures/{erased}")),
-            new("caption", Has(captioned, "Kari ler"),
-                Sends("PATCH", captioned, new { pictures = new[] { new { id = kept, caption = "Tur" } }, eraseEarlier = true })),
-            new("byline", Has(gallery, "Kari skrev"), Sends("PATCH", gallery, new { byline = "", eraseEarlier = true })),
+            new(
+                "photograph",
+                async () => await Has(gallery, erased)() || await Has(gallery, "Kari ler")(),
+                Sends("DELETE", $"/v1/pictures/{erased}")
+            ),
+            new(
+                "caption",
+                Has(captioned, "Kari ler"),
+                Sends(
+                    "PATCH",
+                    captioned,
+                    new { pictures = new[] { new { id = kept, caption = "Tur" } }, eraseEarlier = true }
+                )
+            ),
+            new(
+                "byline",
+                Has(gallery, "Kari skrev"),
+                Sends("PATCH", gallery, new { byline = "", eraseEarlier = true })
+            ),
         ];
 
         Task<string> Publish(params object[] pictures) =>
-            server.Make("/v1/updates", new { owner, texts = story, pictures, byline = "Kari skrev", publish = true });
+            server.Make(
+                "/v1/updates",
+                new
+                {
+                    owner,
+                    texts = story,
+                    pictures,
+                    byline = "Kari skrev",
+                    publish = true,
+                }
+            );
     }
 
     private async Task<Removable[]> Plans()
     {
-        var delayed = await server.Make("/v1/updates", new { owner, texts = story, publishAt = "2099-12-01T09:00" });
-        var programme = Enumerable.Range(20, 3).Select(it => new { title = "Kveld", starts = $"{Day(it)}T18:00", ends = $"{Day(it)}T20:00" });
-        var course = await server.Make("/v1/activities", new
-        {
-            owner, kind = "seminar", title = "Kurs", format = "physical", place = "Hamar", programme,
-            starts = $"{Day(20)}T18:00", ends = $"{Day(22)}T20:00", pools = new { physical = new { capacity = 5 } },
-        });
+        var delayed = await server.Make(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = story,
+                publishAt = "2099-12-01T09:00",
+            }
+        );
+        var programme = Enumerable
+            .Range(20, 3)
+            .Select(it => new
+            {
+                title = "Kveld",
+                starts = $"{Day(it)}T18:00",
+                ends = $"{Day(it)}T20:00",
+            });
+        var course = await server.Make(
+            "/v1/activities",
+            new
+            {
+                owner,
+                kind = "seminar",
+                title = "Kurs",
+                format = "physical",
+                place = "Hamar",
+                programme,
+                starts = $"{Day(20)}T18:00",
+                ends = $"{Day(22)}T20:00",
+                pools = new { physical = new { capacity = 5 } },
+            }
+        );
         await server.Do("POST", $"{course}/confirm");
         await server.Do("POST", $"{course}/open");
         await server.Enter(course, "kari");
         return
         [
             new("time of publication", Has(delayed, "2099-12-01"), Schedule("2099-12-09"), Schedule("2099-12-01")),
-            new("day of a course", Shows(course, Day(21)),
-                Sends("POST", $"{course}/shape", new { to = "physical", reason = "Kari er syk", days = new[] { new { day = Day(21) } } })),
+            new(
+                "day of a course",
+                Shows(course, Day(21)),
+                Sends(
+                    "POST",
+                    $"{course}/shape",
+                    new
+                    {
+                        to = "physical",
+                        reason = "Kari er syk",
+                        days = new[] { new { day = Day(21) } },
+                    }
+                )
+            ),
         ];
 
         Func<Task> Schedule(string day) => Sends("PUT", $"{delayed}/schedule", new { publishAt = $"{day}T09:00" });
@@ -51,17 +113,26 @@ internal sealed partial class RemovableThings
     private async Task<Removable[]> Successors()
     {
         var centre = $"/v1/centres/{await server.Gateway.Centre()}";
-        var created = await server.Do("POST", "/v1/webhooks", new { url = receiver.Address(), types = (string[])["member.created"] });
+        var created = await server.Do(
+            "POST",
+            "/v1/webhooks",
+            new { url = receiver.Address(), types = (string[])["member.created"] }
+        );
         var webhook = $"/v1/webhooks/{created.Text("id")}";
         var newest = created.Text("secret");
         return
         [
-            new("centre without a successor", async () => !await Has(centre, $"\"{other}\"")(),
-                Sends("POST", $"{centre}/close", new { successor = other }), Sends("POST", $"{centre}/reopen")),
+            new(
+                "centre without a successor",
+                async () => !await Has(centre, $"\"{other}\"")(),
+                Sends("POST", $"{centre}/close", new { successor = other }),
+                Sends("POST", $"{centre}/reopen")
+            ),
             new("webhook's secret", SignsWithFirst, Rotate),
         ];
 
-        async Task Rotate() => newest = (await server.Do("POST", $"{webhook}/rotate", new { overlapHours = 0 })).Text("secret");
+        async Task Rotate() =>
+            newest = (await server.Do("POST", $"{webhook}/rotate", new { overlapHours = 0 })).Text("secret");
 
         async Task<bool> SignsWithFirst()
         {

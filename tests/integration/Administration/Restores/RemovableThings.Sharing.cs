@@ -13,7 +13,16 @@ internal sealed partial class RemovableThings
         var invited = await server.Gateway.Member();
         var profile = $"/v1/members/{member}";
         var activity = await server.Activity(owner, days: 20);
-        var update = await server.Make("/v1/updates", new { owner, texts = story, publish = true, inviteMembers = new[] { member } });
+        var update = await server.Make(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = story,
+                publish = true,
+                inviteMembers = new[] { member },
+            }
+        );
         var consent = Sends("POST", $"{update}/consents/{member}", new { answer = "accept" });
         await consent();
         await Organise();
@@ -21,10 +30,28 @@ internal sealed partial class RemovableThings
         await server.Do("PATCH", profile, new { summary = "Vi bygger", recoveryContacts = "Kari svarer" });
         return
         [
-            new("member's consent", Shows(update, member), Sends("POST", $"{update}/consents/{member}", new { answer = "withdraw" }), consent),
-            new("organising member", Shows(activity, $"\"{member}\""), Sends("POST", $"{activity}/organisers/{member}/leave"), Organise),
-            new("invited member", Has(activity, "\"invited\""), Sends("POST", $"{activity}/organisers/{invited}/leave")),
-            new("recovery contacts", Shows(profile, "Kari svarer"), Sends("PATCH", profile, new { recoveryContacts = "Ring oss" })),
+            new(
+                "member's consent",
+                Shows(update, member),
+                Sends("POST", $"{update}/consents/{member}", new { answer = "withdraw" }),
+                consent
+            ),
+            new(
+                "organising member",
+                Shows(activity, $"\"{member}\""),
+                Sends("POST", $"{activity}/organisers/{member}/leave"),
+                Organise
+            ),
+            new(
+                "invited member",
+                Has(activity, "\"invited\""),
+                Sends("POST", $"{activity}/organisers/{invited}/leave")
+            ),
+            new(
+                "recovery contacts",
+                Shows(profile, "Kari svarer"),
+                Sends("PATCH", profile, new { recoveryContacts = "Ring oss" })
+            ),
             new("member's summary", Shows(profile, "bygger"), Sends("PATCH", profile, new { summary = "Vi" })),
             await OpEd(),
         ];
@@ -45,8 +72,21 @@ internal sealed partial class RemovableThings
         string[] networks = [id];
         var allow = Sends("PATCH", network, new { membersPublish = true });
         await allow();
-        await server.Do("PUT", $"{network}/members:sync", new { members = new[] { owner, member }.Select(it => new { member = it, role = "member" }) });
-        var update = await server.Make("/v1/updates", new { owner = member, texts = story, networks, publish = true });
+        await server.Do(
+            "PUT",
+            $"{network}/members:sync",
+            new { members = new[] { owner, member }.Select(it => new { member = it, role = "member" }) }
+        );
+        var update = await server.Make(
+            "/v1/updates",
+            new
+            {
+                owner = member,
+                texts = story,
+                networks,
+                publish = true,
+            }
+        );
         var removed = await server.Activity(owner, days: 20);
         var left = await server.Activity(owner, days: 20);
         var offering = await server.Offering(owner);
@@ -56,16 +96,27 @@ internal sealed partial class RemovableThings
         await Join(left)();
         return
         [
-            new("members' publishing", Has(network, "\"membersPublish\":true"), Sends("PATCH", network, new { membersPublish = false }), allow),
+            new(
+                "members' publishing",
+                Has(network, "\"membersPublish\":true"),
+                Sends("PATCH", network, new { membersPublish = false }),
+                allow
+            ),
             new("member's update", Works(key: null, update), Remove(update)),
             new("removed activity", Shows(removed, id), Remove(removed)),
             new("activity's network", Shows(left, id), Sends("PATCH", left, new { network = next }), Join(left)),
-            new("offering's network", Shows(offering, id), Sends("PATCH", offering, new { shownIn = Array.Empty<string>() }), show),
+            new(
+                "offering's network",
+                Shows(offering, id),
+                Sends("PATCH", offering, new { shownIn = Array.Empty<string>() }),
+                show
+            ),
         ];
 
         Func<Task> Join(string activity) => Sends("PATCH", activity, new { network = id });
 
-        Func<Task> Remove(string item) => Sends("POST", $"{network}{item["/v1".Length..]}/remove", new { reason = "Kari klaget" });
+        Func<Task> Remove(string item) =>
+            Sends("POST", $"{network}{item["/v1".Length..]}/remove", new { reason = "Kari klaget" });
     }
 
     private async Task<Removable[]> Mirrored()
@@ -78,23 +129,47 @@ internal sealed partial class RemovableThings
         return
         [
             new("mirrored post", Is(deleted, "published"), Sends("DELETE", deleted), Sends("PUT", deleted, post)),
-            new("mirroring", Has(edited, "\"locked\":false"), Sends("PATCH", $"/v1/updates/{id}", new { byline = "Styret" })),
+            new(
+                "mirroring",
+                Has(edited, "\"locked\":false"),
+                Sends("PATCH", $"/v1/updates/{id}", new { byline = "Styret" })
+            ),
         ];
     }
 
     private async Task<Removable> OpEd()
     {
         var text = await server.Make(
-            "/v1/consultations", new { kind = "op-ed", owner, title = "Ettervern", issuer = "Avisa", deadline = "2099-03-01T12:00" });
+            "/v1/consultations",
+            new
+            {
+                kind = "op-ed",
+                owner,
+                title = "Ettervern",
+                issuer = "Avisa",
+                deadline = "2099-03-01T12:00",
+            }
+        );
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         object[] sections = [new { title = "Frist", text = "Det haster." }];
         await server.Do("POST", $"{text}/open");
-        await server.Do("POST", $"{text}/response", new { lead = owner, centres = new[] { other }, quorum, sections });
+        await server.Do(
+            "POST",
+            $"{text}/response",
+            new
+            {
+                lead = owner,
+                centres = new[] { other },
+                quorum,
+                sections,
+            }
+        );
         await server.Do("PUT", $"{text}/response/lead", new { lead = other });
         var key = (await Leader()).Key;
         var party = $"{text}/response/centres/{owner}";
         return new("founder of an op-ed", Works(key, text), Leave, Sends("PUT", party));
 
-        async Task Leave() => Assert.InRange((await server.Gateway.Public.With(key).Send("DELETE", party, null)).Status, 200, 204);
+        async Task Leave() =>
+            Assert.InRange((await server.Gateway.Public.With(key).Send("DELETE", party, null)).Status, 200, 204);
     }
 }

@@ -10,26 +10,62 @@ internal sealed record Removable(string Name, Func<Task<bool>> IsThere, Func<Tas
 internal sealed partial class RemovableThings(RestartedServer server, Receiver receiver, string owner, string other)
 {
     public async Task<Removable[]> Make() =>
-    [
-        .. await Access(), .. await Organisations(), .. await News(), .. await Activities(), .. await Participants(), .. await Weekly(),
-        .. await Members(), .. await InNetworks(), .. await Pictures(), .. await Mirrored(), .. await Plans(), .. await Successors(),
-    ];
+        [
+            .. await Access(),
+            .. await Organisations(),
+            .. await News(),
+            .. await Activities(),
+            .. await Participants(),
+            .. await Weekly(),
+            .. await Members(),
+            .. await InNetworks(),
+            .. await Pictures(),
+            .. await Mirrored(),
+            .. await Plans(),
+            .. await Successors(),
+        ];
 
     private async Task<Removable[]> Access()
     {
-        var revoked = await server.Do("POST", "/v1/keys", new { label = "Nettsted", organisation = owner, role = "editor" });
+        var revoked = await server.Do(
+            "POST",
+            "/v1/keys",
+            new
+            {
+                label = "Nettsted",
+                organisation = owner,
+                role = "editor",
+            }
+        );
         var removed = await Leader();
         var lowered = await Leader();
         var disabled = await server.Make("/v1/webhooks", Webhook());
         var deleted = await server.Make("/v1/webhooks", Webhook());
         return
         [
-            new("key", Works(revoked.Text("key"), "/v1/keys/current"), Sends("DELETE", $"/v1/keys/{revoked.Text("id")}")),
-            new("role", Works(removed.Key, "/v1/keys/current"), Sends("DELETE", removed.Role), Sends("PUT", removed.Role, new { role = "reader" })),
-            new("leader", Works(lowered.Key, "/v1/keys"),
-                Sends("PUT", lowered.Role, new { role = "reader" }), Sends("PUT", lowered.Role, new { role = "leader" })),
-            new("active webhook", Is(disabled, "active"),
-                Sends("PATCH", disabled, new { disabled = true }), Sends("PATCH", disabled, new { disabled = false })),
+            new(
+                "key",
+                Works(revoked.Text("key"), "/v1/keys/current"),
+                Sends("DELETE", $"/v1/keys/{revoked.Text("id")}")
+            ),
+            new(
+                "role",
+                Works(removed.Key, "/v1/keys/current"),
+                Sends("DELETE", removed.Role),
+                Sends("PUT", removed.Role, new { role = "reader" })
+            ),
+            new(
+                "leader",
+                Works(lowered.Key, "/v1/keys"),
+                Sends("PUT", lowered.Role, new { role = "reader" }),
+                Sends("PUT", lowered.Role, new { role = "leader" })
+            ),
+            new(
+                "active webhook",
+                Is(disabled, "active"),
+                Sends("PATCH", disabled, new { disabled = true }),
+                Sends("PATCH", disabled, new { disabled = false })
+            ),
             new("webhook", Has(deleted, "active"), Sends("DELETE", deleted)),
         ];
 
@@ -44,11 +80,24 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
         await server.Do("PATCH", network, new { purpose = "Vi lærer sammen", contact = "Kari svarer" });
         return
         [
-            new("membership", Is($"{network}/members/{other}", "active"), Sends("POST", $"{network}/members/{other}/leave"), Join),
-            new("network's contact", Shows(network, "Kari svarer"), Sends("PATCH", network, new { contact = "Ring oss" })),
+            new(
+                "membership",
+                Is($"{network}/members/{other}", "active"),
+                Sends("POST", $"{network}/members/{other}/leave"),
+                Join
+            ),
+            new(
+                "network's contact",
+                Shows(network, "Kari svarer"),
+                Sends("PATCH", network, new { contact = "Ring oss" })
+            ),
             new("network's purpose", Shows(network, "sammen"), Sends("PATCH", network, new { purpose = "Vi lærer" })),
-            new("centre", async () => !await server.Service<IGrainFactory>().Centre(new(centre.Split('/')[^1])).IsClosed(default),
-                Sends("POST", $"{centre}/close", new { }), Sends("POST", $"{centre}/reopen")),
+            new(
+                "centre",
+                async () => !await server.Service<IGrainFactory>().Centre(new(centre.Split('/')[^1])).IsClosed(default),
+                Sends("POST", $"{centre}/close", new { }),
+                Sends("POST", $"{centre}/reopen")
+            ),
         ];
 
         async Task Join()
@@ -61,8 +110,25 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
     private async Task<Removable[]> News()
     {
         var texts = InBokmal("Veien ut", "Kari forteller.");
-        var withdrawn = await server.Make("/v1/updates", new { owner, texts, publish = true });
-        var joint = await server.Make("/v1/updates", new { owner, texts, publish = true, inviteCentres = new[] { other } });
+        var withdrawn = await server.Make(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts,
+                publish = true,
+            }
+        );
+        var joint = await server.Make(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts,
+                publish = true,
+                inviteCentres = new[] { other },
+            }
+        );
         var scheduled = await server.Make("/v1/updates", new { owner, texts });
         var page = $"/v1/pages/{server.Gateway.Name("side")}";
         var accept = Sends("POST", $"{joint}/consents/{other}", new { answer = "accept" });
@@ -72,13 +138,23 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
         await server.Do("PUT", page, new { texts });
         return
         [
-            new("update", InFeed(owner, withdrawn), Sends("POST", $"{withdrawn}/withdraw", new { reason = "Kari angrer" })),
-            new("consent", InFeed(other, joint), Sends("POST", $"{joint}/consents/{other}", new { answer = "withdraw" }), accept),
+            new(
+                "update",
+                InFeed(owner, withdrawn),
+                Sends("POST", $"{withdrawn}/withdraw", new { reason = "Kari angrer" })
+            ),
+            new(
+                "consent",
+                InFeed(other, joint),
+                Sends("POST", $"{joint}/consents/{other}", new { answer = "withdraw" }),
+                accept
+            ),
             new("schedule", Has(scheduled, "2099-12-01"), Sends("DELETE", $"{scheduled}/schedule"), schedule),
             new("page", Works(key: null, page), Sends("DELETE", page)),
         ];
 
-        Func<Task<bool>> InFeed(string centre, string update) => Shows($"/v1/feeds/centres/{centre}", update.Split('/')[^1]);
+        Func<Task<bool>> InFeed(string centre, string update) =>
+            Shows($"/v1/feeds/centres/{centre}", update.Split('/')[^1]);
     }
 
     private async Task<Removable[]> Activities()
@@ -96,14 +172,25 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
         [
             new("activity", Is(cancelled, "open"), Shape(cancelled, "cancelled"), Shape(cancelled, "physical")),
             new("activity's date", Is(postponed, "open"), Shape(postponed, "postponed"), Shape(postponed, "physical")),
-            new("listing", Shows($"/v1/activities?centre={owner}", id),
-                Sends("PATCH", joint, new { listed = false }), Sends("PATCH", joint, new { listed = true })),
+            new(
+                "listing",
+                Shows($"/v1/activities?centre={owner}", id),
+                Sends("PATCH", joint, new { listed = false }),
+                Sends("PATCH", joint, new { listed = true })
+            ),
             new("organiser", Shows(joint, $"\"{other}\""), Sends("POST", $"{joint}/organisers/{other}/leave")),
-            new("door link", async () => (await server.Service<IGrainFactory>().Activity(new(staffed.Split('/')[^1])).Door(door, default)).Succeeded,
-                Sends("DELETE", $"{staffed}/door-link")),
+            new(
+                "door link",
+                async () =>
+                    (
+                        await server.Service<IGrainFactory>().Activity(new(staffed.Split('/')[^1])).Door(door, default)
+                    ).Succeeded,
+                Sends("DELETE", $"{staffed}/door-link")
+            ),
         ];
 
-        Func<Task> Shape(string activity, string to) => Sends("POST", $"{activity}/shape", new { to, reason = "Kari er syk" });
+        Func<Task> Shape(string activity, string to) =>
+            Sends("POST", $"{activity}/shape", new { to, reason = "Kari er syk" });
     }
 
     private async Task<Removable[]> Participants()
@@ -135,14 +222,36 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
         var date = $"{paused}/dates/{Day(7)}";
         var hours = $"/v1/centres/{owner}/hours";
         await server.Do("PUT", hours, new { visits = "walk-in", times = Daily });
-        object[] closing = [new { date = Day(3), until = Day(5), reason = "Kari er syk" }];
+        object[] closing =
+        [
+            new
+            {
+                date = Day(3),
+                until = Day(5),
+                reason = "Kari er syk",
+            },
+        ];
         return
         [
             new("offering", Works(key: null, ended), Sends("POST", $"{ended}/end")),
-            new("running offering", Is(paused, "published"), Sends("POST", $"{paused}/pause"), Sends("POST", $"{paused}/publish")),
-            new("date", async () => !await Has(paused, Day(7))(), Sends("PUT", date, new { reason = "Kari er syk" }), Sends("DELETE", date)),
-            new("open days", async () => !await Has(hours, Day(5))(),
-                Sends("PATCH", hours, new { exceptions = closing }), Sends("PATCH", hours, new { exceptions = Array.Empty<object>() })),
+            new(
+                "running offering",
+                Is(paused, "published"),
+                Sends("POST", $"{paused}/pause"),
+                Sends("POST", $"{paused}/publish")
+            ),
+            new(
+                "date",
+                async () => !await Has(paused, Day(7))(),
+                Sends("PUT", date, new { reason = "Kari er syk" }),
+                Sends("DELETE", date)
+            ),
+            new(
+                "open days",
+                async () => !await Has(hours, Day(5))(),
+                Sends("PATCH", hours, new { exceptions = closing }),
+                Sends("PATCH", hours, new { exceptions = Array.Empty<object>() })
+            ),
         ];
     }
 
@@ -151,20 +260,38 @@ internal sealed partial class RemovableThings(RestartedServer server, Receiver r
         var person = (await server.Do("POST", "/v1/persons", new { name = "Kari" })).Text("id");
         var role = $"/v1/centres/{owner}/staff/{person}";
         await server.Do("PUT", role, new { role = "leader" });
-        return (role, (await server.Do("POST", "/v1/keys", new { label = "PC", organisation = owner, role = "leader", person })).Text("key"));
+        return (
+            role,
+            (
+                await server.Do(
+                    "POST",
+                    "/v1/keys",
+                    new
+                    {
+                        label = "PC",
+                        organisation = owner,
+                        role = "leader",
+                        person,
+                    }
+                )
+            ).Text("key")
+        );
     }
 
     private Func<Task> Sends(string method, string path, object? body = null) => () => server.Do(method, path, body);
 
-    private Func<Task<bool>> Works(string? key, string path) => async () => (await server.Gateway.Public.With(key).Get(path)).Status == 200;
+    private Func<Task<bool>> Works(string? key, string path) =>
+        async () => (await server.Gateway.Public.With(key).Get(path)).Status == 200;
 
     private Func<Task<bool>> Is(string path, string state) => async () => await server.State(path) == state;
 
-    private Func<Task<bool>> Has(string path, string text) => async () => (await server.Text(path)).Contains(text, StringComparison.Ordinal);
+    private Func<Task<bool>> Has(string path, string text) =>
+        async () => (await server.Text(path)).Contains(text, StringComparison.Ordinal);
 
-    private Func<Task<bool>> Shows(string path, string text) => async () =>
-    {
-        using var response = await server.Gateway.Public.Http.GetAsync(path);
-        return (await response.Content.ReadAsStringAsync()).Contains(text, StringComparison.Ordinal);
-    };
+    private Func<Task<bool>> Shows(string path, string text) =>
+        async () =>
+        {
+            using var response = await server.Gateway.Public.Http.GetAsync(path);
+            return (await response.Content.ReadAsStringAsync()).Contains(text, StringComparison.Ordinal);
+        };
 }

@@ -36,7 +36,8 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         return server;
     }
 
-    public T Service<T>() where T : notnull => Gateway.Services.GetRequiredService<T>();
+    public T Service<T>()
+        where T : notnull => Gateway.Services.GetRequiredService<T>();
 
     /// <summary>So many days after the day on which it first started.</summary>
     public static string Day(int days) => $"{Oslo.DayOf(TestClock.OrdinaryDay).AddDays(days):O}";
@@ -94,11 +95,21 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
 
     public async Task<string> Activity(string owner, int days, int seats = 10, params string[] organisers)
     {
-        var activity = await Make("/v1/activities", new
-        {
-            owner, organisers, kind = "seminar", title = "Fagdag", format = "physical", place = "Hamar",
-            starts = $"{Day(days)}T14:00", ends = $"{Day(days)}T16:00", pools = new { physical = new { capacity = seats } },
-        });
+        var activity = await Make(
+            "/v1/activities",
+            new
+            {
+                owner,
+                organisers,
+                kind = "seminar",
+                title = "Fagdag",
+                format = "physical",
+                place = "Hamar",
+                starts = $"{Day(days)}T14:00",
+                ends = $"{Day(days)}T16:00",
+                pools = new { physical = new { capacity = seats } },
+            }
+        );
         foreach (var step in organisers.Select(it => $"organisers/{it}/accept").Append("confirm").Append("open"))
         {
             await Do("POST", $"{activity}/{step}");
@@ -108,15 +119,34 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
     }
 
     public Task<string> Enter(string activity, string name) =>
-        Make($"{activity}/registrations", new { mode = "physical", name, email = $"{name}@example.org" });
+        Make(
+            $"{activity}/registrations",
+            new
+            {
+                mode = "physical",
+                name,
+                email = $"{name}@example.org",
+            }
+        );
 
-    public Task<string> Offering(string owner) => Make("/v1/offerings", new
-    {
-        owner, publish = true, kind = "drop-in", access = "walk-in", town = "Hamar", times = Daily, price = "20 kroner",
-        texts = InBokmal("Vaffeltreff", "Vi har kaffe."),
-    });
+    public Task<string> Offering(string owner) =>
+        Make(
+            "/v1/offerings",
+            new
+            {
+                owner,
+                publish = true,
+                kind = "drop-in",
+                access = "walk-in",
+                town = "Hamar",
+                times = Daily,
+                price = "20 kroner",
+                texts = InBokmal("Vaffeltreff", "Vi har kaffe."),
+            }
+        );
 
-    public async Task<string> Picture(string owner) => (await Upload("pictures", $"owner={owner}&alt=")).IsStatus(201).Text("id");
+    public async Task<string> Picture(string owner) =>
+        (await Upload("pictures", $"owner={owner}&alt=")).IsStatus(201).Text("id");
 
     public async Task<Reply> Upload(string list, string query)
     {
@@ -125,9 +155,25 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         return await Gateway.Operator.Send("POST", $"/v1/{list}?{query}", file);
     }
 
-    public static object[] Daily { get; } = [new { days = "mon tue wed thu fri sat sun".Split(), starts = "12:00", ends = "14:00" }];
+    public static object[] Daily { get; } =
+    [
+        new
+        {
+            days = "mon tue wed thu fri sat sun".Split(),
+            starts = "12:00",
+            ends = "14:00",
+        },
+    ];
 
-    public static object[] InBokmal(string title, string body) => [new { language = "nb", title, body }];
+    public static object[] InBokmal(string title, string body) =>
+        [
+            new
+            {
+                language = "nb",
+                title,
+                body,
+            },
+        ];
 
     /// <summary>Does what the clock has made due for an activity.</summary>
     public Task Wake(string activity) => Service<IGrainFactory>().Activity(new(activity.Split('/')[^1])).Act(default);
@@ -139,7 +185,9 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         await Waiting.Until(async () =>
         {
             await Service<IGrainFactory>().Mailer.LookNow(default);
-            return (await Service<IReadModel>().Query($"SELECT type FROM mail", row => row.Text("type"), default)).IsEmpty;
+            return (
+                await Service<IReadModel>().Query($"SELECT type FROM mail", row => row.Text("type"), default)
+            ).IsEmpty;
         });
         return [.. Gateway.Post.Sent.Where(it => it.Address == $"{name}@example.org").Select(it => it.Subject)];
     }
@@ -165,14 +213,20 @@ internal sealed class RestartedServer(FreshDatabase database) : IAsyncDisposable
         }
     }
 
-    private sealed class Run(FreshDatabase database, TimeProvider clock, bool isRestored, bool noMailSignIn) : RunningGateway
+    private sealed class Run(FreshDatabase database, TimeProvider clock, bool isRestored, bool noMailSignIn)
+        : RunningGateway
     {
-        protected override SiloSettings Settings(SiloSettings usual) => usual with
-        {
-            DataFolder = database.Folder, Database = database.Options.Database, JournalKey = database.Options.JournalKey, Restored = isRestored,
-            NoMailSignIn = noMailSignIn,
-        };
+        protected override SiloSettings Settings(SiloSettings usual) =>
+            usual with
+            {
+                DataFolder = database.Folder,
+                Database = database.Options.Database,
+                JournalKey = database.Options.JournalKey,
+                Restored = isRestored,
+                NoMailSignIn = noMailSignIn,
+            };
 
-        protected override void Add(IServiceCollection services) => services.AddSingleton(clock).AddSingleton(ClockLimits.Usual);
+        protected override void Add(IServiceCollection services) =>
+            services.AddSingleton(clock).AddSingleton(ClockLimits.Usual);
     }
 }

@@ -13,8 +13,23 @@ public class RestoringAMovedActivity
         var owner = await server.Gateway.Centre();
         var activity = await server.Activity(owner, days: 10);
         string[] days = [RestartedServer.Day(10), RestartedServer.Day(17)];
-        var programme = days.Select(it => new { starts = $"{it}T14:00", ends = $"{it}T16:00", title = "Økt" }).ToList();
-        await server.Do("POST", $"{activity}/shape", new { to = "physical", programme[^1].ends, reason = "Mer tid" });
+        var programme = days.Select(it => new
+            {
+                starts = $"{it}T14:00",
+                ends = $"{it}T16:00",
+                title = "Økt",
+            })
+            .ToList();
+        await server.Do(
+            "POST",
+            $"{activity}/shape",
+            new
+            {
+                to = "physical",
+                programme[^1].ends,
+                reason = "Mer tid",
+            }
+        );
         await server.Do("PATCH", activity, new { programme });
         await server.Enter(activity, "kari");
         await server.BackUp();

@@ -37,16 +37,29 @@ public class RestoringAnswersAboutAHouse
         public static async Task<Items> Create(RestartedServer server, string host)
         {
             var owner = await server.Gateway.Centre();
-            var offering = await server.Make("/v1/offerings", new
-            {
-                owner, publish = true, kind = "drop-in", access = "walk-in", town = "Hamar",
-                location = new { kind = "house", centre = host },
-                times = RestartedServer.Daily, texts = RestartedServer.InBokmal("Vaffeltreff", "Vi har kaffe."),
-            });
+            var offering = await server.Make(
+                "/v1/offerings",
+                new
+                {
+                    owner,
+                    publish = true,
+                    kind = "drop-in",
+                    access = "walk-in",
+                    town = "Hamar",
+                    location = new { kind = "house", centre = host },
+                    times = RestartedServer.Daily,
+                    texts = RestartedServer.InBokmal("Vaffeltreff", "Vi har kaffe."),
+                }
+            );
             var activity = await server.Activity(owner, days: 10);
             await server.Do("PATCH", activity, new { location = new { kind = "house", centre = owner } });
             var exceptions = new[] { new { date = RestartedServer.Day(10) } };
-            var hours = new { visits = "walk-in", times = RestartedServer.Daily, exceptions };
+            var hours = new
+            {
+                visits = "walk-in",
+                times = RestartedServer.Daily,
+                exceptions,
+            };
             await server.Do("PUT", $"/v1/centres/{owner}/hours", hours);
             return new(server, owner, offering, activity.Split('/')[^1]);
         }
@@ -64,7 +77,8 @@ public class RestoringAnswersAboutAHouse
             var calendar = await Server.Text($"/calendars/appointments/{ActivityId}.ics");
             return (
                 agenda.Contains("host-declined", StringComparison.Ordinal),
-                calendar.Contains("TENTATIVE", StringComparison.Ordinal));
+                calendar.Contains("TENTATIVE", StringComparison.Ordinal)
+            );
         }
     }
 }

@@ -21,7 +21,11 @@ public class RestoringWhatWasTakenAway
         {
             var owner = await server.Gateway.Centre();
             things.AddRange(await new RemovableThings(server, receiver, owner, await server.Gateway.Centre()).Make());
-            await server.Do("PUT", $"/v1/pages/{owner}", new { texts = RestartedServer.InBokmal("Vaffeltreff", "Vi har kaffe.") });
+            await server.Do(
+                "PUT",
+                $"/v1/pages/{owner}",
+                new { texts = RestartedServer.InBokmal("Vaffeltreff", "Vi har kaffe.") }
+            );
             items.AddRange(new EditedItem(server, $"/v1/pages/{owner}"), new(server, await server.Offering(owner)));
         }
 

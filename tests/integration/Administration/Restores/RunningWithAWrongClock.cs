@@ -76,7 +76,8 @@ public class RunningWithAWrongClock
         Assert.False(await After(hours: 2));
         Assert.True(await After(hours: 24));
 
-        ClockWatch Started() => new(storage.Rows, storage.Get<IEventStore>(), ClockLimits.Usual, clock, NullLogger<ClockWatch>.Instance);
+        ClockWatch Started() =>
+            new(storage.Rows, storage.Get<IEventStore>(), ClockLimits.Usual, clock, NullLogger<ClockWatch>.Instance);
 
         Task<bool> After(int hours)
         {

@@ -22,13 +22,31 @@ public class AskingForWhatIsNotThere
         var nowhere = silo.Grains.Consultation(new("con-nnnnnnnnnnnn"));
         Assert.Equal("consultation.not_found", Code(await nowhere.Get(Caller.System, none)));
         Assert.Equal("consultation.not_found", Code(await nowhere.Response(Caller.System, none)));
-        Assert.Equal("consultation.not_found", Code(await nowhere.WriteSection(Does(Kbt), 1, 0, new("En", "Tekst.", null), none)));
+        Assert.Equal(
+            "consultation.not_found",
+            Code(await nowhere.WriteSection(Does(Kbt), 1, 0, new("En", "Tekst.", null), none))
+        );
 
         var there = await Begun(silo, id, false);
         var before = Done(await there.Response(Leader(Kbt), none)).Version;
-        Assert.Equal("consultation.exists", Code(await there.Discover(Does(Kbt), Found with { Deadline = new(InTime(), null) }, none)));
-        Assert.Equal("consultation.not_a_centre",
-            Code(await nowhere.Discover(new(Caller.System, "trondheim", ""), Found with { Owner = new("trondheim"), Deadline = new(InTime(), null) }, none)));
+        Assert.Equal(
+            "consultation.exists",
+            Code(await there.Discover(Does(Kbt), Found with { Deadline = new(InTime(), null) }, none))
+        );
+        Assert.Equal(
+            "consultation.not_a_centre",
+            Code(
+                await nowhere.Discover(
+                    new(Caller.System, "trondheim", ""),
+                    Found with
+                    {
+                        Owner = new("trondheim"),
+                        Deadline = new(InTime(), null),
+                    },
+                    none
+                )
+            )
+        );
         Assert.Equal("section.not_found", Code(await there.Section(Leader(Kbt), 2, none)));
         Assert.Equal("section.no_version", Code(await there.SectionAt(Leader(Kbt), 1, 2, none)));
         Assert.Equal("section.no_version", Code(await there.SectionDifference(Leader(Kbt), 1, 1, 2, none)));
@@ -37,9 +55,21 @@ public class AskingForWhatIsNotThere
         Assert.Equal("amendment.not_found", Code(await there.Amendment(Leader(Kbt), 1, none)));
         Assert.Equal("amendment.not_found", Code(await there.AcceptAmendment(Does(Kbt), 1, none)));
         Assert.Equal("amendment.not_found", Code(await there.RejectAmendment(Does(Kbt), 1, "Nei", none)));
-        Assert.Equal("submission.nothing_asked",
-            Code(await there.RecordOutcome(Does(Kbt), null, [new("Det", OutcomeOfPoint.Adopted, null), new(" ", OutcomeOfPoint.Partly, null)], none)));
-        Assert.Equal("submission.not_found", Code(await there.RecordOutcome(Does(Kbt), null, [new("Det", OutcomeOfPoint.Adopted, null)], none)));
+        Assert.Equal(
+            "submission.nothing_asked",
+            Code(
+                await there.RecordOutcome(
+                    Does(Kbt),
+                    null,
+                    [new("Det", OutcomeOfPoint.Adopted, null), new(" ", OutcomeOfPoint.Partly, null)],
+                    none
+                )
+            )
+        );
+        Assert.Equal(
+            "submission.not_found",
+            Code(await there.RecordOutcome(Does(Kbt), null, [new("Det", OutcomeOfPoint.Adopted, null)], none))
+        );
         Assert.Equal(before, Done(await there.Response(Leader(Kbt), none)).Version);
         Assert.Equal("consultation.not_found", Code(await nowhere.Get(Caller.System, none)));
     }
@@ -64,8 +94,13 @@ public class AskingForWhatIsNotThere
         Assert.Equal("verdict.not_found", Code(await hidden.DifferenceSinceVerdict(Leader(Kbt), Varres, none)));
     }
 
-    private static Task<IConsultationGrain> Begun(SiloHost silo, ConsultationId which, bool hides) => Begin(
-        silo.Grains, which, InTime(), new(Kbt, [Kbt, Varres, Bikuben], "nb", TwoOfThree, hides, [new("En", "Vi støtter forslaget.", null)]));
+    private static Task<IConsultationGrain> Begun(SiloHost silo, ConsultationId which, bool hides) =>
+        Begin(
+            silo.Grains,
+            which,
+            InTime(),
+            new(Kbt, [Kbt, Varres, Bikuben], "nb", TwoOfThree, hides, [new("En", "Vi støtter forslaget.", null)])
+        );
 
     private static DateTimeOffset InTime() => TestClock.Now.AddDays(200);
 

@@ -12,16 +12,31 @@ internal static class InASilo
     private static readonly CancellationToken none = CancellationToken.None;
 
     /// <summary>Has the lead write a hearing down, open it and begin the response.</summary>
-    public static async Task<IConsultationGrain> Begin(IGrainFactory grains, ConsultationId id, DateTimeOffset deadline, NewResponse response)
+    public static async Task<IConsultationGrain> Begin(
+        IGrainFactory grains,
+        ConsultationId id,
+        DateTimeOffset deadline,
+        NewResponse response
+    )
     {
         foreach (var centre in response.Centres)
         {
             Command byOperator = new(Caller.System, $"centre-{centre}", "");
-            Done(await grains.Centre(centre).Put(byOperator, new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null), none));
+            Done(
+                await grains
+                    .Centre(centre)
+                    .Put(byOperator, new(CentreKind.Regional, centre.Value, null, null, null, null, [], [], null), none)
+            );
         }
 
         var there = grains.Consultation(id);
-        Done(await there.Discover(Does(response.Lead), new(response.Lead, Example.Profile, new(deadline, null), PlanRule.Usual), none));
+        Done(
+            await there.Discover(
+                Does(response.Lead),
+                new(response.Lead, Example.Profile, new(deadline, null), PlanRule.Usual),
+                none
+            )
+        );
         Done(await there.Open(Does(response.Lead), none));
         Done(await there.BeginResponse(Does(response.Lead), response, none));
         return there;
@@ -34,10 +49,22 @@ internal static class InASilo
     }
 
     /// <summary>A centre says something about the text as it is.</summary>
-    public static async Task Says(this IConsultationGrain there, OrganisationId centre, Verdict verdict = Verdict.Sign, string? text = null)
+    public static async Task Says(
+        this IConsultationGrain there,
+        OrganisationId centre,
+        Verdict verdict = Verdict.Sign,
+        string? text = null
+    )
     {
         var sections = Done(await there.Response(Example.Leader(centre), none)).Sections;
-        Done(await there.Judge(Does(centre), centre, new(verdict, [], text, [.. sections.Select(it => new ReadSection(it.Number, it.Hash))]), none));
+        Done(
+            await there.Judge(
+                Does(centre),
+                centre,
+                new(verdict, [], text, [.. sections.Select(it => new ReadSection(it.Number, it.Hash))]),
+                none
+            )
+        );
     }
 
     public static Command Does(OrganisationId of) => new(Example.Leader(of), Guid.NewGuid().ToString(), "");

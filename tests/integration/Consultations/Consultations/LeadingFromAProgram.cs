@@ -43,7 +43,10 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal(["response.signature"], await TasksOfParty());
         Assert.Contains("putSection", Allowed(begun));
         Assert.DoesNotContain("submitResponse", Allowed(begun));
-        Assert.Equal(["writeComment", "proposeAmendment", "putVerdict", "leaveResponse"], Allowed(await party.Get(Response)));
+        Assert.Equal(
+            ["writeComment", "proposeAmendment", "putVerdict", "leaveResponse"],
+            Allowed(await party.Get(Response))
+        );
 
         var onlyReads = await gateway.KeyFor(leadId, "leader", "responses.read");
         Assert.Empty(Allowed(await onlyReads.Get(Response)));
@@ -84,7 +87,11 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
         var section = $"{Response}/sections/1";
         var before = await lead.Get(section);
 
-        var refused = await lead.Put(section, new { title = "Svar", text = "Ring 22 33 44 55." }, ("If-Match", before.Header("ETag")!));
+        var refused = await lead.Put(
+            section,
+            new { title = "Svar", text = "Ring 22 33 44 55." },
+            ("If-Match", before.Header("ETag")!)
+        );
 
         refused.IsProblem(409, "response.findings_open");
         Assert.Contains("at the desk", refused.Text("detail"), StringComparison.Ordinal);
@@ -99,7 +106,11 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
     [InlineData("op-ed", "sign-except", new[] { 2 }, false)]
     [InlineData("op-ed", "dissent", new int[0], false)]
     public async Task public_json_has_the_statements_of_the_letter_until_they_are_erased(
-        string kind, string verdict, int[] except, bool isPrinted)
+        string kind,
+        string verdict,
+        int[] except,
+        bool isPrinted
+    )
     {
         const string statement = "Fristen er for kort";
         await Begin(Draft, kind);
@@ -109,41 +120,98 @@ public sealed class LeadingFromAProgram(RunningGateway gateway) : IAsyncLifetime
 
         Assert.Equal(isPrinted, await Shows($"{consultation}/submission/file", statement));
         Assert.Equal(isPrinted, await Shows($"{consultation}/submission", statement));
-        foreach (var path in new[] { "/v1/responses", "/feeds/responses.rss", "/feeds/responses.atom", "/feeds/responses.json" })
+        foreach (
+            var path in new[]
+            {
+                "/v1/responses",
+                "/feeds/responses.rss",
+                "/feeds/responses.atom",
+                "/feeds/responses.json",
+            }
+        )
         {
             var list = $"{path}?centre={leadId}&kind={kind}";
             Assert.Equal(verdict == "sign-except", await Shows(list, "(med forbehold) har"));
             Assert.False(await Shows(list, statement));
         }
 
-        (await lead.Post($"{Response}/redactions", new { part = "verdict", centre = partyId, reason = "Et navn" })).IsStatus(200);
+        (
+            await lead.Post(
+                $"{Response}/redactions",
+                new
+                {
+                    part = "verdict",
+                    centre = partyId,
+                    reason = "Et navn",
+                }
+            )
+        ).IsStatus(200);
         Assert.False(await Shows($"{consultation}/submission", "\"text\""));
     }
 
     private async Task<Reply> Begin(string text, string kind = "response", bool hidesVerdicts = false)
     {
         var registered = await lead.Post(
-            "/v1/consultations", new { owner = leadId, kind, title = "Ny lov", issuer = "Departementet", deadline = "2099-03-01T23:59" });
+            "/v1/consultations",
+            new
+            {
+                owner = leadId,
+                kind,
+                title = "Ny lov",
+                issuer = "Departementet",
+                deadline = "2099-03-01T23:59",
+            }
+        );
         consultation = registered.IsStatus(201).Header("Location")!;
         var sections = new[] { new { title = "Svar", text }, new { title = "Til slutt", text = "Takk." } };
-        return await lead.Post(Response, new { lead = leadId, centres = new[] { partyId }, leadFinishes = true, hidesVerdicts, sections });
+        return await lead.Post(
+            Response,
+            new
+            {
+                lead = leadId,
+                centres = new[] { partyId },
+                leadFinishes = true,
+                hidesVerdicts,
+                sections,
+            }
+        );
     }
 
-    private async Task<Reply> Answer(Client leader, string centre, string verdict, string? text = null, params int[] except)
+    private async Task<Reply> Answer(
+        Client leader,
+        string centre,
+        string verdict,
+        string? text = null,
+        params int[] except
+    )
     {
         var sections = (await leader.Get(Response)).Json.GetProperty("sections").EnumerateArray();
         var read = sections.Select(it => new { section = it.GetProperty("number"), hash = it.GetProperty("hash") });
-        return (await leader.Put($"{Response}/verdicts/{centre}", new { verdict, text, except, read })).IsStatus(200);
+        return (
+            await leader.Put(
+                $"{Response}/verdicts/{centre}",
+                new
+                {
+                    verdict,
+                    text,
+                    except,
+                    read,
+                }
+            )
+        ).IsStatus(200);
     }
 
     private async Task<IEnumerable<string>> TasksOfParty()
     {
         var tasks = (await party.Get($"/v1/centres/{partyId}/waiting")).Items;
-        return tasks.Select(it => $"{it.GetProperty("type")}").Where(it => it.StartsWith("response.", StringComparison.Ordinal));
+        return tasks
+            .Select(it => $"{it.GetProperty("type")}")
+            .Where(it => it.StartsWith("response.", StringComparison.Ordinal));
     }
 
     private async Task<bool> Shows(string path, string words) =>
         (await gateway.Public.Http.GetStringAsync(path)).Contains(words, StringComparison.Ordinal);
 
-    private static string[] Allowed(Reply response) => response.Json.GetProperty("allowedOperations").Deserialize<string[]>()!;
+    private static string[] Allowed(Reply response) =>
+        response.Json.GetProperty("allowedOperations").Deserialize<string[]>()!;
 }

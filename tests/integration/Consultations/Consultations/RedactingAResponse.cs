@@ -32,15 +32,23 @@ public class RedactingAResponse
         Done(await there.Comment(Does(varres), 1, null, "Enig", none));
         Done(await there.Comment(Does(varres), 1, null, $"Er det {Name}?", none));
         Done(await there.Comment(Does(kbt), 1, null, "Enig", none));
-        var open = Done(await there.Propose(Does(varres), 1, new(1, 0, Name.Length, $"Senterets {Name}"), none)).Amendment.Id;
+        var open = Done(
+            await there.Propose(Does(varres), 1, new(1, 0, Name.Length, $"Senterets {Name}"), none)
+        ).Amendment.Id;
         var refused = Done(await there.Propose(Does(varres), 1, new(1, 0, 0, $"{Name}! "), none)).Amendment.Id;
         Done(await there.RejectAmendment(Does(kbt), refused, $"Ikke {Name}", none));
         Assert.Equal("response.text_still_stands", (await Redact(there, ResponsePart.Section, 1, 1)).Refusal?.Code);
         Assert.Equal("response.no_such_text", (await Redact(there, ResponsePart.Section, 1)).Refusal?.Code);
         Done(await there.WriteSection(Does(kbt), 1, 1, new("En fortalte", Clean, null), none));
 
-        Assert.Equal("response.not_lead", (await there.Redact(Does(varres), new(ResponsePart.Comment, 2, null, null, "Navn"), none)).Refusal?.Code);
-        Assert.Equal("response.not_found", (await there.Redact(Does(sagatun), new(ResponsePart.Comment, 2, null, null, "Navn"), none)).Refusal?.Code);
+        Assert.Equal(
+            "response.not_lead",
+            (await there.Redact(Does(varres), new(ResponsePart.Comment, 2, null, null, "Navn"), none)).Refusal?.Code
+        );
+        Assert.Equal(
+            "response.not_found",
+            (await there.Redact(Does(sagatun), new(ResponsePart.Comment, 2, null, null, "Navn"), none)).Refusal?.Code
+        );
         Done(await Redact(there, ResponsePart.Section, 1));
         Done(await Redact(there, ResponsePart.Comment, 2));
         Done(await Redact(there, ResponsePart.Comment, 1));
@@ -51,13 +59,17 @@ public class RedactingAResponse
         Assert.Empty(Done(await there.Amendment(Reader(varres), open, none)).Runs);
         Done(await Redact(there, ResponsePart.Amendment, open));
         Assert.Equal("amendment.decided", (await there.AcceptAmendment(Does(kbt), open, none)).Refusal?.Code);
-        Assert.All(Done(await there.Amendments(Reader(varres), null, 0, 9, none)),
-            it => Assert.Equal((AmendmentState.Rejected, ""), (it.State, it.Amendment.Text)));
+        Assert.All(Done(await there.Amendments(Reader(varres), null, 0, 9, none)), it =>
+            Assert.Equal((AmendmentState.Rejected, ""), (it.State, it.Amendment.Text))
+        );
 
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Name));
         Assert.Equal(("", ""), Text(Done(await there.SectionAt(Reader(varres), 1, 1, none))));
         Assert.Equal(("En fortalte", Clean), Text(Done(await there.Section(Reader(varres), 1, none))));
-        Assert.Equal(["", "", "Enig\n"], Done(await there.Comments(Reader(varres), 1, 0, 9, none)).Select(it => it.Text));
+        Assert.Equal(
+            ["", "", "Enig\n"],
+            Done(await there.Comments(Reader(varres), 1, 0, 9, none)).Select(it => it.Text)
+        );
         Assert.Null((await silo.Get<JournalVerifier>().Verify(none)).Break);
         await silo.Get<ReadModelRebuild>().Run(none);
         Assert.Equal(("", ""), Text(Done(await there.SectionAt(Reader(varres), 1, 1, none))));
@@ -77,14 +89,24 @@ public class RedactingAResponse
         {
             var there = await Begun(silo, "En", $"{Name} fortalte.\n", Clean);
             Done(await there.Freeze(Does(kbt), none));
-            var read = Done(await there.BeginSigning(Does(kbt), none)).Sections.Select(it => new ReadSection(it.Number, it.Hash)).ToArray();
+            var read = Done(await there.BeginSigning(Does(kbt), none))
+                .Sections.Select(it => new ReadSection(it.Number, it.Hash))
+                .ToArray();
             Done(await there.Judge(Does(kbt), kbt, new(Verdict.Sign, [], null, [.. read]), none));
             Done(await there.Judge(Does(varres), varres, new(Verdict.Dissent, [], $"{Name} er uenig.", []), none));
             Done(await there.Judge(Does(varres), varres, new(Verdict.Dissent, [], "Vi er uenige.", []), none));
             Assert.Equal("response.text_still_stands", (await Redact(there, ResponsePart.Section, 1, 1)).Refusal?.Code);
-            var verdicts = Done(await there.Redact(Does(kbt), new(ResponsePart.Verdict, null, null, varres, "Navn"), none)).Verdicts;
+            var verdicts = Done(
+                await there.Redact(Does(kbt), new(ResponsePart.Verdict, null, null, varres, "Navn"), none)
+            ).Verdicts;
             Assert.Equal("Vi er uenige.\n", verdicts[1].Text);
-            var sent = Done(await there.Submit(Does(kbt), new(ResponseFormat.Markdown, "regjeringen.no", null, null, null, null), none));
+            var sent = Done(
+                await there.Submit(
+                    Does(kbt),
+                    new(ResponseFormat.Markdown, "regjeringen.no", null, null, null, null),
+                    none
+                )
+            );
             await silo.Grains.Teller($"consultation/h:{there.GetPrimaryKeyString()[2..]}").Tell(none);
             Assert.Contains(Name, await File(there), StringComparison.Ordinal);
 
@@ -102,33 +124,75 @@ public class RedactingAResponse
         }
 
         await using var next = await SiloHost.Start(database);
-        Assert.DoesNotContain(Name, await File(next.Grains.Consultation(new("con-aaaaaaaaaaaa"))), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            Name,
+            await File(next.Grains.Consultation(new("con-aaaaaaaaaaaa"))),
+            StringComparison.Ordinal
+        );
         Assert.Null((await next.Get<JournalVerifier>().Verify(none)).Break);
     }
 
     private static async Task<string> File(IConsultationGrain there) =>
-        Encoding.UTF8.GetString(Done(await there.Export(Caller.Public, ResponseFormat.Markdown, none)).Content.AsSpan());
+        Encoding.UTF8.GetString(
+            Done(await there.Export(Caller.Public, ResponseFormat.Markdown, none)).Content.AsSpan()
+        );
 
-    private static Task<Outcome<ResponseView>> Redact(IConsultationGrain there, ResponsePart part, int? number = null, int? version = null) =>
-        there.Redact(Does(kbt), new(part, number, version, null, "Et navn"), none);
+    private static Task<Outcome<ResponseView>> Redact(
+        IConsultationGrain there,
+        ResponsePart part,
+        int? number = null,
+        int? version = null
+    ) => there.Redact(Does(kbt), new(part, number, version, null, "Et navn"), none);
 
     private static async Task<IConsultationGrain> Begun(SiloHost silo, string title, params string[] texts)
     {
         foreach (var centre in new[] { kbt, varres, sagatun })
         {
             Command byOperator = new(Caller.System, Guid.NewGuid().ToString(), "");
-            Done(await silo.Grains.Centre(centre).Put(
-                byOperator, new(NetworkBackend.Centres.CentreKind.Regional, centre.Value, null, null, null, null, [], [], null), none));
+            Done(
+                await silo
+                    .Grains.Centre(centre)
+                    .Put(
+                        byOperator,
+                        new(
+                            NetworkBackend.Centres.CentreKind.Regional,
+                            centre.Value,
+                            null,
+                            null,
+                            null,
+                            null,
+                            [],
+                            [],
+                            null
+                        ),
+                        none
+                    )
+            );
         }
 
         var there = silo.Grains.Consultation(new("con-aaaaaaaaaaaa"));
         NewConsultation hearing = new(
-            kbt, new("NOU 2026: 1", "Departementet", null, [], []), new(TestClock.Now.AddDays(200), null), PlanRule.Usual);
+            kbt,
+            new("NOU 2026: 1", "Departementet", null, [], []),
+            new(TestClock.Now.AddDays(200), null),
+            PlanRule.Usual
+        );
         Done(await there.Discover(Does(kbt), hearing, none));
         Done(await there.Open(Does(kbt), none));
-        Done(await there.BeginResponse(
-            Does(kbt),
-            new(kbt, [kbt, varres], "nb", new(1, [], IfMissed.DoNotSubmit), false, [.. texts.Select(it => new SectionText(title, it, null))]), none));
+        Done(
+            await there.BeginResponse(
+                Does(kbt),
+                new(
+                    kbt,
+                    [kbt, varres],
+                    "nb",
+                    new(1, [], IfMissed.DoNotSubmit),
+                    false,
+                    [.. texts.Select(it => new SectionText(title, it, null))]
+                ),
+                none
+            )
+        );
         return there;
     }
 
@@ -136,7 +200,9 @@ public class RedactingAResponse
 
     private static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
 
-    private static Command Does(OrganisationId of) => new(new(null, of, Role.Leader, [], null), Guid.NewGuid().ToString(), "");
+    private static Command Does(OrganisationId of) =>
+        new(new(null, of, Role.Leader, [], null), Guid.NewGuid().ToString(), "");
 
-    private static T Done<T>(Outcome<T> outcome) => outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);
+    private static T Done<T>(Outcome<T> outcome) =>
+        outcome.Succeeded ? outcome.Value : throw new InvalidOperationException(outcome.Refusal.Code);
 }

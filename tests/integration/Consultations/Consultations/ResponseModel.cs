@@ -25,7 +25,8 @@ internal sealed class ResponseModel
     /// <summary>The hash of each section as it was written last.</summary>
     public IEnumerable<string> Sections => _versions.Values.Select(it => it[^1]);
 
-    public bool Has(int number, int version, string hash) => _versions.TryGetValue(number, out var all) && version <= all.Count && all[version - 1] == hash;
+    public bool Has(int number, int version, string hash) =>
+        _versions.TryGetValue(number, out var all) && version <= all.Count && all[version - 1] == hash;
 
     private void Take(ConsultationEvent change)
     {
@@ -37,7 +38,10 @@ internal sealed class ResponseModel
                     _versions.Add(it.Number, versions = []);
                 }
 
-                Expect(it.Version == versions.Count + 1, $"section {it.Number} went from {versions.Count} to {it.Version}");
+                Expect(
+                    it.Version == versions.Count + 1,
+                    $"section {it.Number} went from {versions.Count} to {it.Version}"
+                );
                 Expect(!_isSigning && !_isSubmitted, $"section {it.Number} was written while it was signed");
                 versions.Add(it.Hash);
                 break;
@@ -52,7 +56,10 @@ internal sealed class ResponseModel
                 break;
             case VerdictGiven { Verdict: { IsSignature: true } it }:
                 Expect(_isSigning, $"{it.Centre} signed before it was asked to");
-                Expect(Sections.SequenceEqual(it.Read.Select(read => read.Hash)), $"{it.Centre} signed what does not stand there");
+                Expect(
+                    Sections.SequenceEqual(it.Read.Select(read => read.Hash)),
+                    $"{it.Centre} signed what does not stand there"
+                );
                 _signed[it.Centre] = it.Read.ToDictionary(read => read.Number, read => read.Hash);
                 break;
             case SigningBegun:
@@ -72,7 +79,8 @@ internal sealed class ResponseModel
         }
     }
 
-    private int Standing => _signed.Values.Count(read => _versions.All(it => read.GetValueOrDefault(it.Key) == it.Value[^1]));
+    private int Standing =>
+        _signed.Values.Count(read => _versions.All(it => read.GetValueOrDefault(it.Key) == it.Value[^1]));
 
     private void Expect(bool holds, string otherwise)
     {

@@ -22,7 +22,10 @@ public class TellingHowFarItIs
         await using var database = await Databases.Fresh(kind);
         SetClock clock = new(new(2025, 3, 1, 12, 0, 0, TimeSpan.Zero));
         await using var silo = await SiloHost.Start(database, null, clock.Set);
-        var (shown, hidden) = (await Signing(silo, "con-aaaaaaaaaaaa", false), await Signing(silo, "con-bbbbbbbbbbbb", true));
+        var (shown, hidden) = (
+            await Signing(silo, "con-aaaaaaaaaaaa", false),
+            await Signing(silo, "con-bbbbbbbbbbbb", true)
+        );
 
         clock.Now = new(2025, 5, 27, 12, 0, 0, TimeSpan.Zero);
         Assert.Equal(new Forecast(3, 3, 4, 5, 2), await Of(shown, Reader(Varres)));
@@ -34,7 +37,9 @@ public class TellingHowFarItIs
         foreach (var there in new[] { shown, hidden })
         {
             InASilo.Done(await there.Reopen(InASilo.Does(Kbt), "Feil tall", none));
-            InASilo.Done(await there.WriteSection(InASilo.Does(Kbt), 1, 1, new("En", "Vi støtter det meste.", null), none));
+            InASilo.Done(
+                await there.WriteSection(InASilo.Does(Kbt), 1, 1, new("En", "Vi støtter det meste.", null), none)
+            );
         }
 
         Assert.Equal(new Forecast(0, 3, 1, 5, 2), await Of(shown, Reader(Varres)));
@@ -62,13 +67,23 @@ public class TellingHowFarItIs
     {
         ResponseViews views = new(null!, new SetClock(DateTimeOffset.Parse(now, null)));
         var asked = Example.Signing with { Deadline = deadline };
-        Assert.Equal(new Forecast(0, 2, 0, 3, days), views.View(new("con-aaaaaaaaaaaa"), new(asked, 1), Reader(Varres)).Forecast);
+        Assert.Equal(
+            new Forecast(0, 2, 0, 3, days),
+            views.View(new("con-aaaaaaaaaaaa"), new(asked, 1), Reader(Varres)).Forecast
+        );
     }
 
     /// <summary>Three sign and one does not; one has said nothing.</summary>
     private static async Task<IConsultationGrain> Signing(SiloHost silo, string id, bool hides)
     {
-        NewResponse response = new(Kbt, [.. centres], "nb", new(3, [], IfMissed.DoNotSubmit), hides, [new("En", "Vi støtter forslaget.", null)]);
+        NewResponse response = new(
+            Kbt,
+            [.. centres],
+            "nb",
+            new(3, [], IfMissed.DoNotSubmit),
+            hides,
+            [new("En", "Vi støtter forslaget.", null)]
+        );
         var there = await InASilo.Begin(silo.Grains, new(id), deadline, response);
         await there.BeginSigning(Kbt);
         foreach (var centre in new[] { Kbt, Varres, Bikuben })
@@ -80,5 +95,6 @@ public class TellingHowFarItIs
         return there;
     }
 
-    private static async Task<Forecast?> Of(IConsultationGrain there, Caller by) => InASilo.Done(await there.Get(by, none)).Forecast;
+    private static async Task<Forecast?> Of(IConsultationGrain there, Caller by) =>
+        InASilo.Done(await there.Get(by, none)).Forecast;
 }

@@ -38,26 +38,54 @@ public sealed class UpgradingWithReservations
     private static async Task SubmitWithOneReservationTakenBack(Client client, string[] centres)
     {
         var lead = centres[0];
-        var consultation = new { owner = lead, title = "Ny lov", issuer = "Departementet", deadline = "2099-03-01T23:59" };
+        var consultation = new
+        {
+            owner = lead,
+            title = "Ny lov",
+            issuer = "Departementet",
+            deadline = "2099-03-01T23:59",
+        };
         var response = $"{(await client.Post("/v1/consultations", consultation)).Header("Location")}/response";
         var sections = new[] { new { title = "Svar", text = "Vi støtter forslaget." } };
-        (await client.Post(response, new { lead, centres, leadFinishes = true, sections })).IsStatus(201);
+        (
+            await client.Post(
+                response,
+                new
+                {
+                    lead,
+                    centres,
+                    leadFinishes = true,
+                    sections,
+                }
+            )
+        ).IsStatus(201);
         var read = new[] { new { section = 1, hash = (await client.Get($"{response}/sections/1")).Text("hash") } };
         foreach (var centre in centres)
         {
-            (await client.Put($"{response}/verdicts/{centre}", new { verdict = "sign-except", text = "Mer tid.", read })).IsStatus(200);
+            (
+                await client.Put(
+                    $"{response}/verdicts/{centre}",
+                    new
+                    {
+                        verdict = "sign-except",
+                        text = "Mer tid.",
+                        read,
+                    }
+                )
+            ).IsStatus(200);
         }
 
         (await client.Put($"{response}/verdicts/{lead}", new { verdict = "sign", read })).IsStatus(200);
         (await client.Post($"{response}/submit", new { channel = "post", format = "html" })).IsStatus(201);
     }
 
-    private static Task<bool> MigrateAgain(IDatabase database) => database.Write(async session =>
-    {
-        var migration = Script.Embedded(database.Dialect).Single(it => it.Name == "reservations");
-        await session.Script("ALTER TABLE response_submission DROP COLUMN with_reservation");
-        await session.Script(database.Translate(migration.Text));
-        await session.Commit();
-        return true;
-    });
+    private static Task<bool> MigrateAgain(IDatabase database) =>
+        database.Write(async session =>
+        {
+            var migration = Script.Embedded(database.Dialect).Single(it => it.Name == "reservations");
+            await session.Script("ALTER TABLE response_submission DROP COLUMN with_reservation");
+            await session.Script(database.Translate(migration.Text));
+            await session.Commit();
+            return true;
+        });
 }

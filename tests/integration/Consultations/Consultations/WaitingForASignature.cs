@@ -18,10 +18,25 @@ public class WaitingForASignature
         SetClock clock = new(new(2025, 5, 1, 12, 0, 0, TimeSpan.Zero));
         await using var silo = await SiloHost.Start(database, null, clock.Set);
         async Task<string[]> Waiting() =>
-            [.. InASilo.Done(await silo.Grains.WaitingQueries.List(Reader(Varres), Varres, null, 10, none)).Select(
-                it => $"{it.Type} {it.Consultation} {it.Deadline:O}")];
-        NewResponse response = new(Kbt, [Kbt, Varres], "nb", new(2, [], IfMissed.DoNotSubmit), false, [new("En", "Vi støtter forslaget.", null)]);
-        var there = await InASilo.Begin(silo.Grains, new("con-aaaaaaaaaaaa"), new(2025, 6, 1, 10, 0, 0, TimeSpan.Zero), response);
+            [
+                .. InASilo
+                    .Done(await silo.Grains.WaitingQueries.List(Reader(Varres), Varres, null, 10, none))
+                    .Select(it => $"{it.Type} {it.Consultation} {it.Deadline:O}"),
+            ];
+        NewResponse response = new(
+            Kbt,
+            [Kbt, Varres],
+            "nb",
+            new(2, [], IfMissed.DoNotSubmit),
+            false,
+            [new("En", "Vi støtter forslaget.", null)]
+        );
+        var there = await InASilo.Begin(
+            silo.Grains,
+            new("con-aaaaaaaaaaaa"),
+            new(2025, 6, 1, 10, 0, 0, TimeSpan.Zero),
+            response
+        );
         Assert.StartsWith("response.reading ", Assert.Single(await Waiting()), StringComparison.Ordinal);
 
         await there.BeginSigning(Kbt);

@@ -28,7 +28,14 @@ public class FollowingStortinget(AnnouncedHearings gateway) : IClassFixture<Anno
     {
         var owner = await Coordinator();
         var documents = new[] { new { title, url = $"{HearingReader.Stortinget}{id}" } };
-        var entry = new { owner, title, issuer = "Komiteen", deadline = today.AddDays(20), documents };
+        var entry = new
+        {
+            owner,
+            title,
+            issuer = "Komiteen",
+            deadline = today.AddDays(20),
+            documents,
+        };
         Assert.Equal(201, (await gateway.Operator.Post("/v1/consultations", entry)).Status);
 
         int[] deadlines = [25, 12, 25];
@@ -80,13 +87,14 @@ public class FollowingStortinget(AnnouncedHearings gateway) : IClassFixture<Anno
 
     private static string Date(int days) => $"/Date({today.AddDays(days).ToUnixTimeMilliseconds()}+0100)/";
 
-    private static Dictionary<string, object> Written(int id, string title, int due) => new()
-    {
-        ["id"] = id,
-        ["skriftlig"] = true,
-        ["innspillsfrist"] = Date(due),
-        ["horing_sak_info_liste"] = new[] { new { sak_tittel = title, sak_henvisning = $"Prop. {title}" } },
-    };
+    private static Dictionary<string, object> Written(int id, string title, int due) =>
+        new()
+        {
+            ["id"] = id,
+            ["skriftlig"] = true,
+            ["innspillsfrist"] = Date(due),
+            ["horing_sak_info_liste"] = new[] { new { sak_tittel = title, sak_henvisning = $"Prop. {title}" } },
+        };
 
     private static Dictionary<string, object> Oral(int id, string title, int ask, int notes) =>
         new(Written(id, title, notes))

@@ -8,7 +8,9 @@ using NetworkBackend.Tests.Monitoring;
 namespace NetworkBackend.Tests.Hearings;
 
 [Trait("Size", "rest")]
-public sealed class ReportingUnreadHearings(AnnouncedHearings gateway) : IClassFixture<AnnouncedHearings>, IAsyncLifetime
+public sealed class ReportingUnreadHearings(AnnouncedHearings gateway)
+    : IClassFixture<AnnouncedHearings>,
+        IAsyncLifetime
 {
     public async Task InitializeAsync()
     {
@@ -39,7 +41,9 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway) : IClassF
     public async Task the_page_of_a_known_hearing_is_named_until_it_is_read_also_after_a_restart()
     {
         await RestartAndExpect();
-        await Waiting.Until(async () => (await gateway.Public.Get("/v1/consultations?reference=26%2F4711")).Items.Any());
+        await Waiting.Until(async () =>
+            (await gateway.Public.Get("/v1/consultations?reference=26%2F4711")).Items.Any()
+        );
         var checkedYesterday = Statement.Of($"UPDATE hearing_seen SET looked = {TestClock.Now.AddDays(-1)}");
         await gateway.Services.GetRequiredService<IEventStore>().Write([checkedYesterday], TestClock.Now, default);
         gateway.Government.Answers("/ettervern", "503 Service Unavailable");
@@ -75,7 +79,11 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway) : IClassF
     [InlineData("text/html", "<h1>HØYRING om ettervern</h1>", false)]
     [InlineData("text/html", "<h1>H&#xF8;ring om ettervern</h1>", false)]
     [InlineData("text/html", "<p>Frist for innspill kommer</p>", false)]
-    public async Task a_page_that_mentions_no_hearing_is_reported_as_a_robot_check(string type, string body, bool isReported)
+    public async Task a_page_that_mentions_no_hearing_is_reported_as_a_robot_check(
+        string type,
+        string body,
+        bool isReported
+    )
     {
         var fetcher = ActivatorUtilities.CreateInstance<HearingFetcher>(gateway.Services);
         var site = gateway.Government.Answers("/side", $"200 OK\nContent-Type: {type}", Encoding.UTF8.GetBytes(body));
@@ -105,7 +113,10 @@ public sealed class ReportingUnreadHearings(AnnouncedHearings gateway) : IClassF
         await Waiting.Until(async () =>
         {
             await visitor.Open("/drift");
-            return visitor.Page.QuerySelectorAll("#horinger + ul li").Select(it => it.TextContent).SequenceEqual(warnings);
+            return visitor
+                .Page.QuerySelectorAll("#horinger + ul li")
+                .Select(it => it.TextContent)
+                .SequenceEqual(warnings);
         });
     }
 }

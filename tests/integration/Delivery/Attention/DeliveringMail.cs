@@ -45,14 +45,20 @@ public class DeliveringMail
 
         clock.Now += TimeSpan.FromHours(1);
         await Round(silo);
-        Assert.Equal([MailTrouble.Delayed], (await silo.Grains.Attention.Undelivered([eva], none)).Select(it => it.Trouble));
+        Assert.Equal(
+            [MailTrouble.Delayed],
+            (await silo.Grains.Attention.Undelivered([eva], none)).Select(it => it.Trouble)
+        );
 
         for (var end = clock.Now.AddDays(6); clock.Now < end; clock.Now += TimeSpan.FromHours(2))
         {
             await Round(silo);
         }
 
-        Assert.Equal([MailTrouble.Failed], (await silo.Grains.Attention.Undelivered([eva], none)).Select(it => it.Trouble));
+        Assert.Equal(
+            [MailTrouble.Failed],
+            (await silo.Grains.Attention.Undelivered([eva], none)).Select(it => it.Trouble)
+        );
         var tries = TriesFor(Eva);
         Assert.Equal(15, tries);
         clock.Now += TimeSpan.FromDays(2);
@@ -89,16 +95,30 @@ public class DeliveringMail
 
         // All of them have seats, so each gets what the organisers write, and one reminder on the day before.
         post.Sent.Clear();
-        Assert.True((await later.Grains.Activity(id).SendMessage(new(Editor(Sagatun), "warm", ""), "Ta med varme klær", none)).Succeeded);
+        Assert.True(
+            (
+                await later.Grains.Activity(id).SendMessage(new(Editor(Sagatun), "warm", ""), "Ta med varme klær", none)
+            ).Succeeded
+        );
         await Round(later);
-        Assert.Equal(all, post.Sent.Where(it => it.Text.Contains("Ta med varme klær", StringComparison.Ordinal)).Select(it => it.Address).Order());
+        Assert.Equal(
+            all,
+            post.Sent.Where(it => it.Text.Contains("Ta med varme klær", StringComparison.Ordinal))
+                .Select(it => it.Address)
+                .Order()
+        );
         post.Sent.Clear();
         for (clock.Now = Starts.AddDays(-1); clock.Now < Starts; clock.Now += TimeSpan.FromHours(5))
         {
             await Round(later);
         }
 
-        Assert.Equal(all, post.Sent.Where(it => it.Subject.StartsWith("I morgen", StringComparison.Ordinal)).Select(it => it.Address).Order());
+        Assert.Equal(
+            all,
+            post.Sent.Where(it => it.Subject.StartsWith("I morgen", StringComparison.Ordinal))
+                .Select(it => it.Address)
+                .Order()
+        );
     }
 
     [Theory, OnDatabases]
@@ -135,7 +155,15 @@ public class DeliveringMail
         var there = silo.Grains.Activity(id);
         Caller by = Editor(Sagatun);
         clock.Now += TimeSpan.FromSeconds(1);
-        ShapeChange moved = new(ActivityShape.Physical, null, null, new(Starts.AddDays(1), null), null, Unanswered.Keep, "Lokalet er opptatt");
+        ShapeChange moved = new(
+            ActivityShape.Physical,
+            null,
+            null,
+            new(Starts.AddDays(1), null),
+            null,
+            Unanswered.Keep,
+            "Lokalet er opptatt"
+        );
         ShapeChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
         Assert.True((await there.Reshape(new(by, "move", ""), null, moved, false, none)).Succeeded);
         Assert.True((await there.Reshape(new(by, "cancel", ""), null, cancelled, false, none)).Succeeded);
@@ -163,7 +191,11 @@ public class DeliveringMail
         clock.Now = Starts.AddDays(-4);
         await Round(silo);
         ShapeChange cancelled = new(ActivityShape.Cancelled, null, null, null, null, Unanswered.Keep, "Marit er syk");
-        Assert.True((await silo.Grains.Activity(id).Reshape(new(Editor(Sagatun), "cancel", ""), null, cancelled, false, none)).Succeeded);
+        Assert.True(
+            (
+                await silo.Grains.Activity(id).Reshape(new(Editor(Sagatun), "cancel", ""), null, cancelled, false, none)
+            ).Succeeded
+        );
         await Round(silo);
 
         clock.Now += TimeSpan.FromMinutes(20);
@@ -282,7 +314,9 @@ public class DeliveringMail
     }
 
     private static async Task<DateTimeOffset?> OfferDeadline(SiloHost silo) =>
-        (await silo.Grains.Activity(id).Registrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none)).Value.Single().OfferExpires;
+        (await silo.Grains.Activity(id).Registrations(Editor(Sagatun), RegistrationState.Offered, null, 1, none))
+            .Value.Single()
+            .OfferExpires;
 
     private static async Task<bool> IsAskedToRing(SiloHost silo)
     {
@@ -299,8 +333,21 @@ public class DeliveringMail
         await silo.Grains.Mailer.Start(none);
     }
 
-    private static async Task<RegistrationId> SignUp(SiloHost silo, string address) => (await silo.Grains.Activity(id).SignUp(
-        new(Caller.Public, address, ""), Come() with { Details = new(address.Split('@')[0], address, null, null, null) }, none)).Value!.Id;
+    private static async Task<RegistrationId> SignUp(SiloHost silo, string address) =>
+        (
+            await silo
+                .Grains.Activity(id)
+                .SignUp(
+                    new(Caller.Public, address, ""),
+                    Come() with
+                    {
+                        Details = new(address.Split('@')[0], address, null, null, null),
+                    },
+                    none
+                )
+        )
+            .Value!
+            .Id;
 
     private async Task<SiloHost> Begin(FreshDatabase database, int seats = 50)
     {
@@ -308,7 +355,10 @@ public class DeliveringMail
         var there = silo.Grains.Activity(id);
         NewActivity activity = Conference with
         {
-            Organisers = [], Format = ActivityFormat.Physical, Pools = new(new(seats, []), null, null), Time = new(new(Starts, null), new(Ends, null), null),
+            Organisers = [],
+            Format = ActivityFormat.Physical,
+            Pools = new(new(seats, []), null, null),
+            Time = new(new(Starts, null), new(Ends, null), null),
         };
         Assert.True((await there.Propose(new(Editor(Sagatun), "propose", ""), activity, none)).Succeeded);
         Assert.True((await there.Confirm(new(Editor(Sagatun), "confirm", ""), null, none)).Succeeded);

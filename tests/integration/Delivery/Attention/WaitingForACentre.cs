@@ -12,7 +12,9 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     public async Task lists_an_update_to_stand_behind_until_it_is_answered()
     {
         var owner = await Gateway.Centre();
-        var draft = (await Gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(owner, "Åpen dag", invite: [Centre]))).IsStatus(201);
+        var draft = (
+            await Gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(owner, "Åpen dag", invite: [Centre]))
+        ).IsStatus(201);
         var update = draft.Text("id");
         Assert.Equal(("update.invited", "Åpen dag", update), Said(Assert.Single(await Waiting()), "update"));
 
@@ -26,8 +28,24 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
     [Fact]
     public async Task lists_drafts_held_items_and_broken_sources_page_by_page()
     {
-        var draft = (await Editor.Post(
-            "/v1/updates", new { owner = Centre, texts = new[] { new { language = "nb", title = "Nytt tilbud", body = "Kommer snart." } } })).IsStatus(201);
+        var draft = (
+            await Editor.Post(
+                "/v1/updates",
+                new
+                {
+                    owner = Centre,
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Nytt tilbud",
+                            body = "Kommer snart.",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201);
         await Polled(await Registered(Feed(Item("1", "Kafé på torsdag", Story)), held: true));
         var broken = await Registered(null, "/broken");
         for (var i = 0; i < 3; i++)
@@ -36,14 +54,17 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
         }
 
         List<JsonElement> all = [];
-        for (var next = $"/v1/centres/{Centre}/waiting?limit=1"; next is not null;)
+        for (var next = $"/v1/centres/{Centre}/waiting?limit=1"; next is not null; )
         {
             var page = (await Editor.Get(next)).IsStatus(200);
             all.Add(Assert.Single(page.Items));
             next = page.Json.TryGetProperty("next", out var address) ? address.GetString() : null;
         }
 
-        Assert.Equal(["source.item_held", "update.draft", "source.failing"], all.Select(it => it.GetProperty("type").GetString()));
+        Assert.Equal(
+            ["source.item_held", "update.draft", "source.failing"],
+            all.Select(it => it.GetProperty("type").GetString())
+        );
         Assert.Equal(("update.draft", "Nytt tilbud", draft.Text("id")), Said(all[1], "update"));
         Assert.Equal(("source.failing", "Nettsiden", broken), Said(all[2], "source"));
     }
@@ -55,11 +76,22 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
         foreach (var (title, days) in new[] { ("Senere", 20), ("Snart", 10) })
         {
             var starts = TestClock.Now.AddDays(days);
-            (await Gateway.Operator.Post("/v1/activities", new
-            {
-                owner, kind = "seminar", title, format = "physical", starts, ends = starts.AddHours(2), organisers = new[] { Centre },
-                pools = new { physical = new { capacity = 10 } },
-            })).IsStatus(201);
+            (
+                await Gateway.Operator.Post(
+                    "/v1/activities",
+                    new
+                    {
+                        owner,
+                        kind = "seminar",
+                        title,
+                        format = "physical",
+                        starts,
+                        ends = starts.AddHours(2),
+                        organisers = new[] { Centre },
+                        pools = new { physical = new { capacity = 10 } },
+                    }
+                )
+            ).IsStatus(201);
         }
 
         Assert.Equal(["Snart", "Senere"], (await Waiting()).Select(it => it.GetProperty("title").GetString()));
@@ -67,9 +99,13 @@ public sealed class WaitingForACentre(RunningGateway gateway) : NewsFromSources(
 
     [Fact]
     public async Task shows_it_to_nobody_else() =>
-        (await (await Gateway.KeyFor(await Gateway.Centre(), "leader")).Get($"/v1/centres/{Centre}/waiting")).IsProblem(403, "notice.not_your_centre");
+        (await (await Gateway.KeyFor(await Gateway.Centre(), "leader")).Get($"/v1/centres/{Centre}/waiting")).IsProblem(
+            403,
+            "notice.not_your_centre"
+        );
 
-    private async Task<IReadOnlyList<JsonElement>> Waiting() => [.. (await Editor.Get($"/v1/centres/{Centre}/waiting")).IsStatus(200).Items];
+    private async Task<IReadOnlyList<JsonElement>> Waiting() =>
+        [.. (await Editor.Get($"/v1/centres/{Centre}/waiting")).IsStatus(200).Items];
 
     private static (string?, string?, string?) Said(JsonElement it, string id) =>
         (it.GetProperty("type").GetString(), it.GetProperty("title").GetString(), it.GetProperty(id).GetString());

@@ -10,14 +10,27 @@ public class CallingSubscribers
     private static readonly TopicContent content = new(1, "https://example.org/websub", "text/plain", [1, 2, 3]);
 
     [Theory]
-    [InlineData(200, true, false), InlineData(204, true, false), InlineData(302, false, false), InlineData(404, false, false), InlineData(410, false, true),
-        InlineData(500, false, false)]
+    [
+        InlineData(200, true, false),
+        InlineData(204, true, false),
+        InlineData(302, false, false),
+        InlineData(404, false, false),
+        InlineData(410, false, true),
+        InlineData(500, false, false)
+    ]
     public async Task knows_what_an_answer_means(int status, bool taken, bool gone)
     {
         await using var subscriber = await Subscriber.Start();
         subscriber.Takes = () => Task.FromResult(status);
         using var calls = Calls();
-        var delivery = await calls.Deliver("https://example.org/feed", subscriber.NewCallback(), null, content, false, CancellationToken.None);
+        var delivery = await calls.Deliver(
+            "https://example.org/feed",
+            subscriber.NewCallback(),
+            null,
+            content,
+            false,
+            CancellationToken.None
+        );
         Assert.Equal((taken, gone), (delivery.Taken, delivery.IsGone));
     }
 
@@ -27,8 +40,19 @@ public class CallingSubscribers
         await using var subscriber = await Subscriber.Start();
         (subscriber.Takes, subscriber.RetryAfter) = (() => Task.FromResult(503), "120");
         using var calls = Calls();
-        Assert.Equal(TimeSpan.FromMinutes(2),
-            (await calls.Deliver("https://example.org/feed", subscriber.NewCallback(), null, content, false, CancellationToken.None)).RetryAfter);
+        Assert.Equal(
+            TimeSpan.FromMinutes(2),
+            (
+                await calls.Deliver(
+                    "https://example.org/feed",
+                    subscriber.NewCallback(),
+                    null,
+                    content,
+                    false,
+                    CancellationToken.None
+                )
+            ).RetryAfter
+        );
     }
 
     [Theory, InlineData(429), InlineData(500), InlineData(503)]
@@ -37,8 +61,16 @@ public class CallingSubscribers
         await using var subscriber = await Subscriber.Start();
         subscriber.Answers = it => (status, it);
         using var calls = Calls();
-        Assert.Equal(Intent.Unknown,
-            await calls.Verify("https://example.org/feed", subscriber.NewCallback(), true, TimeSpan.FromDays(1), CancellationToken.None));
+        Assert.Equal(
+            Intent.Unknown,
+            await calls.Verify(
+                "https://example.org/feed",
+                subscriber.NewCallback(),
+                true,
+                TimeSpan.FromDays(1),
+                CancellationToken.None
+            )
+        );
     }
 
     [Fact]
@@ -46,19 +78,61 @@ public class CallingSubscribers
     {
         using (var calls = Calls())
         {
-            Assert.Equal(Intent.Unknown,
-                await calls.Verify("https://example.org/feed", "http://127.0.0.1:9/", true, TimeSpan.FromDays(1), CancellationToken.None));
-            Assert.Equal(Intent.Denied, await calls.Verify("https://example.org/feed", "http://10.0.0.1/", true, TimeSpan.FromDays(1), CancellationToken.None));
+            Assert.Equal(
+                Intent.Unknown,
+                await calls.Verify(
+                    "https://example.org/feed",
+                    "http://127.0.0.1:9/",
+                    true,
+                    TimeSpan.FromDays(1),
+                    CancellationToken.None
+                )
+            );
+            Assert.Equal(
+                Intent.Denied,
+                await calls.Verify(
+                    "https://example.org/feed",
+                    "http://10.0.0.1/",
+                    true,
+                    TimeSpan.FromDays(1),
+                    CancellationToken.None
+                )
+            );
         }
 
         await using var subscriber = await Subscriber.Start();
         using var strict = Calls(new());
         foreach (
-            var inside in new[] { subscriber.NewCallback(), subscriber.NewCallback().Replace("127.0.0.1", "2130706433", StringComparison.Ordinal),
-                subscriber.NewCallback().Replace("127.0.0.1", "[::ffff:127.0.0.1]", StringComparison.Ordinal) })
+            var inside in new[]
+            {
+                subscriber.NewCallback(),
+                subscriber.NewCallback().Replace("127.0.0.1", "2130706433", StringComparison.Ordinal),
+                subscriber.NewCallback().Replace("127.0.0.1", "[::ffff:127.0.0.1]", StringComparison.Ordinal),
+            }
+        )
         {
-            Assert.Equal(Intent.Denied, await strict.Verify("https://example.org/feed", inside, true, TimeSpan.FromDays(1), CancellationToken.None));
-            Assert.False((await strict.Deliver("https://example.org/feed", inside, null, content, false, CancellationToken.None)).Taken);
+            Assert.Equal(
+                Intent.Denied,
+                await strict.Verify(
+                    "https://example.org/feed",
+                    inside,
+                    true,
+                    TimeSpan.FromDays(1),
+                    CancellationToken.None
+                )
+            );
+            Assert.False(
+                (
+                    await strict.Deliver(
+                        "https://example.org/feed",
+                        inside,
+                        null,
+                        content,
+                        false,
+                        CancellationToken.None
+                    )
+                ).Taken
+            );
         }
 
         Assert.Equal((0, 0), (subscriber.Asked.Count, subscriber.Tried));

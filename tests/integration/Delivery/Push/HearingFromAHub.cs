@@ -27,9 +27,24 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         (await Editor.Post($"/v1/sources/{await Registered(topic)}/poll", null)).IsStatus(200);
         var published = await RunningGateway.Published(Gateway.Operator, other, "Kafé på torsdag");
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på torsdag"]));
-        (await Gateway.Operator.Patch(
-            $"/v1/updates/{published.Text("id")}", new { texts = new[] { new { language = "nb", title = "Kafé på fredag", body = "Vi flytter den." } } },
-            ("If-Match", published.Tag!))).IsStatus(200);
+        (
+            await Gateway.Operator.Patch(
+                $"/v1/updates/{published.Text("id")}",
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Kafé på fredag",
+                            body = "Vi flytter den.",
+                        },
+                    },
+                },
+                ("If-Match", published.Tag!)
+            )
+        ).IsStatus(200);
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på fredag"]));
     }
 
@@ -38,15 +53,27 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     {
         var (source, form) = await Offered();
         Assert.Equal(("subscribe", Topic, 64), (form["hub.mode"], form["hub.topic"], form["hub.secret"].Length));
-        Assert.StartsWith($"{Gateway.Public.Http.BaseAddress}websub/callbacks/{source}/", form["hub.callback"], StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"{Gateway.Public.Http.BaseAddress}websub/callbacks/{source}/",
+            form["hub.callback"],
+            StringComparison.Ordinal
+        );
         var reply = await Hub.Get(Question(form, "subscribe", Topic));
-        Assert.Equal((200, "abc&d=<e>", "text/plain; charset=utf-8"), (reply.Status, Encoding.UTF8.GetString(reply.Body), reply.Header("Content-Type")));
+        Assert.Equal(
+            (200, "abc&d=<e>", "text/plain; charset=utf-8"),
+            (reply.Status, Encoding.UTF8.GetString(reply.Body), reply.Header("Content-Type"))
+        );
         (await Editor.Post($"/v1/sources/{source}/poll", null)).IsStatus(200);
         Assert.Single(_asked);
     }
 
     [Theory]
-    [InlineData("subscribe", "other"), InlineData("unsubscribe", null), InlineData("publish", null), InlineData("", null)]
+    [
+        InlineData("subscribe", "other"),
+        InlineData("unsubscribe", null),
+        InlineData("publish", null),
+        InlineData("", null)
+    ]
     public async Task says_that_it_did_not_ask_what_it_did_not(string mode, string? topic)
     {
         var (_, form) = await Offered();
@@ -57,18 +84,38 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     public async Task says_so_of_addresses_that_are_not_its_own()
     {
         var (source, form) = await Offered();
-        (await Hub.Get(Question(form, "subscribe", Topic).Replace(form["hub.callback"][^10..], "aaaaaaaaaa", StringComparison.Ordinal)))
-            .IsProblem(404, "hub.not_asked");
-        foreach (var address in new[] { $"/websub/callbacks/{source}/x", "/websub/callbacks/src-aaaaaaaaaaaa/x", "/websub/callbacks/nothing/x" })
+        (
+            await Hub.Get(
+                Question(form, "subscribe", Topic)
+                    .Replace(form["hub.callback"][^10..], "aaaaaaaaaa", StringComparison.Ordinal)
+            )
+        ).IsProblem(404, "hub.not_asked");
+        foreach (
+            var address in new[]
+            {
+                $"/websub/callbacks/{source}/x",
+                "/websub/callbacks/src-aaaaaaaaaaaa/x",
+                "/websub/callbacks/nothing/x",
+            }
+        )
         {
-            (await Hub.Get($"{address}?hub.mode=subscribe&hub.topic={Uri.EscapeDataString(Topic)}&hub.challenge=x")).IsProblem(404, "hub.not_asked");
+            (
+                await Hub.Get($"{address}?hub.mode=subscribe&hub.topic={Uri.EscapeDataString(Topic)}&hub.challenge=x")
+            ).IsProblem(404, "hub.not_asked");
             (await Hub.Send("POST", address, new StringContent("x"))).IsProblem(410, "hub.unwanted");
         }
     }
 
     [Theory]
-    [InlineData("sha1", true), InlineData("sha256", true), InlineData("sha384", true), InlineData("sha512", true), InlineData("md5", false),
-        InlineData("wrong", false), InlineData(null, false)]
+    [
+        InlineData("sha1", true),
+        InlineData("sha256", true),
+        InlineData("sha384", true),
+        InlineData("sha512", true),
+        InlineData("md5", false),
+        InlineData("wrong", false),
+        InlineData(null, false)
+    ]
     public async Task takes_in_what_is_signed_and_nothing_else(string? method, bool isTaken)
     {
         var (_, form) = await Offered();
@@ -78,14 +125,18 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
 #pragma warning disable CA5350, CA5351 // What others may send.
         var signature = method switch
         {
-            "sha1" => HMACSHA1.HashData(key, body), "sha256" => HMACSHA256.HashData(key, body), "sha384" => HMACSHA384.HashData(key, body),
+            "sha1" => HMACSHA1.HashData(key, body),
+            "sha256" => HMACSHA256.HashData(key, body),
+            "sha384" => HMACSHA384.HashData(key, body),
             "sha512" => HMACSHA512.HashData(key, body),
-            "md5" => HMACMD5.HashData(key, body), _ => HMACSHA256.HashData("other"u8, body),
+            "md5" => HMACMD5.HashData(key, body),
+            _ => HMACSHA256.HashData("other"u8, body),
         };
 #pragma warning restore CA5350, CA5351
         using ByteArrayContent content = new(body);
         content.Headers.ContentType = new("application/rss+xml");
-        (string, string)[] headers = method is null ? []
+        (string, string)[] headers = method is null
+            ? []
             : [("X-Hub-Signature", $"{(method == "wrong" ? "sha256" : method)}={Convert.ToHexStringLower(signature)}")];
         (await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, content, headers)).IsStatus(204);
         // what came before it was taken in by then, or never is
@@ -102,16 +153,26 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         await Hub.Get(Question(form, "subscribe", Topic));
         var document = Encoding.UTF8.GetBytes(Feed("Kafé på torsdag"));
         using MemoryStream sent = new();
-        await using (Stream compressed = coding == "br" ? new BrotliStream(sent, CompressionMode.Compress, leaveOpen: true)
-            : new GZipStream(sent, CompressionMode.Compress, leaveOpen: true))
+        await using (
+            Stream compressed =
+                coding == "br"
+                    ? new BrotliStream(sent, CompressionMode.Compress, leaveOpen: true)
+                    : new GZipStream(sent, CompressionMode.Compress, leaveOpen: true)
+        )
         {
             await compressed.WriteAsync(document);
         }
 
         using ByteArrayContent content = new(sent.ToArray());
         content.Headers.ContentEncoding.Add(coding);
-        (await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, content,
-            ("X-Hub-Signature", Signature(form, isSignedAsSent ? sent.ToArray() : document)))).IsStatus(204);
+        (
+            await Hub.Send(
+                "POST",
+                new Uri(form["hub.callback"]).AbsolutePath,
+                content,
+                ("X-Hub-Signature", Signature(form, isSignedAsSent ? sent.ToArray() : document))
+            )
+        ).IsStatus(204);
         await Waiting.Until(async () => (await Titles()).SequenceEqual(["Kafé på torsdag"]));
     }
 
@@ -120,7 +181,8 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     {
         var (source, form) = await Offered();
         await Hub.Get(Question(form, "subscribe", Topic));
-        TaskCompletionSource asked = new(), answered = new();
+        TaskCompletionSource asked = new(),
+            answered = new();
         Elsewhere.Answers("/feed", async (stream, _, cancellation) =>
         {
             asked.TrySetResult();
@@ -143,7 +205,11 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         await Hub.Get(Question(form, "subscribe", Topic));
         string[] titles = ["Kafé på torsdag", "Kurs i høst", "Årsmøte"];
         string Item(int i) =>
-            GivenFeeds.Item(titles[i], $"{titles[i]} hos oss.", $"<link>https://example.org/aktuelt</link><guid isPermaLink=\"false\">{i}</guid>");
+            GivenFeeds.Item(
+                titles[i],
+                $"{titles[i]} hos oss.",
+                $"<link>https://example.org/aktuelt</link><guid isPermaLink=\"false\">{i}</guid>"
+            );
         for (var i = 0; i < titles.Length; i++)
         {
             await Tells(form, GivenFeeds.Rss(Item(i)));
@@ -152,8 +218,9 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
 
         Elsewhere.Answers("/feed", "200 OK", Encoding.UTF8.GetBytes(GivenFeeds.Rss(Item(2) + Item(1) + Item(0))));
         (await Editor.Post($"/v1/sources/{source}/poll", null)).IsStatus(200);
-        var items = (await Gateway.Public.Get($"/v1/feeds/centres/{Centre}")).Items.Select(
-            it => (it.GetProperty("title").GetString()!, it.GetProperty("revision").GetInt32())).Order();
+        var items = (await Gateway.Public.Get($"/v1/feeds/centres/{Centre}"))
+            .Items.Select(it => (it.GetProperty("title").GetString()!, it.GetProperty("revision").GetInt32()))
+            .Order();
         Assert.Equal(titles.Select(it => (it, 1)).Order(), items);
     }
 
@@ -164,7 +231,10 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
         await Hub.Get(Question(form, "subscribe", Topic));
         var tag = (await Editor.Get($"/v1/sources/{source}")).Tag!;
         (await Editor.Patch($"/v1/sources/{source}", new { stopped = true }, ("If-Match", tag))).IsStatus(200);
-        (await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, new StringContent("x"))).IsProblem(410, "hub.unwanted");
+        (await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, new StringContent("x"))).IsProblem(
+            410,
+            "hub.unwanted"
+        );
         (await Hub.Get(Question(form, "subscribe", Topic))).IsProblem(404, "hub.not_asked");
     }
 
@@ -186,7 +256,14 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     {
         var body = Encoding.UTF8.GetBytes(feed);
         using ByteArrayContent content = new(body);
-        (await Hub.Send("POST", new Uri(form["hub.callback"]).AbsolutePath, content, ("X-Hub-Signature", Signature(form, body)))).IsStatus(204);
+        (
+            await Hub.Send(
+                "POST",
+                new Uri(form["hub.callback"]).AbsolutePath,
+                content,
+                ("X-Hub-Signature", Signature(form, body))
+            )
+        ).IsStatus(204);
     }
 
     private static string Signature(Dictionary<string, string> form, byte[] body) =>
@@ -202,9 +279,15 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     {
         Elsewhere.Answers("/hub", async (stream, request, cancellation) =>
         {
-            _asked.Enqueue(QueryHelpers.ParseQuery(request[(request.LastIndexOf("\r\n", StringComparison.Ordinal) + 2)..])
-                .ToDictionary(it => it.Key, it => it.Value.ToString()));
-            await stream.WriteAsync("HTTP/1.1 202 Accepted\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"u8.ToArray(), cancellation);
+            _asked.Enqueue(
+                QueryHelpers
+                    .ParseQuery(request[(request.LastIndexOf("\r\n", StringComparison.Ordinal) + 2)..])
+                    .ToDictionary(it => it.Key, it => it.Value.ToString())
+            );
+            await stream.WriteAsync(
+                "HTTP/1.1 202 Accepted\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"u8.ToArray(),
+                cancellation
+            );
         });
         Serve(Feed());
         var source = await Registered(Elsewhere.At("/feed").AbsoluteUri);
@@ -213,16 +296,33 @@ public sealed class HearingFromAHub(RunningGateway gateway) : CentreWithSources(
     }
 
     private void Serve(string feed) =>
-        Elsewhere.Answers("/feed", $"200 OK\nContent-Type: application/rss+xml\nLink: <{Elsewhere.At("/hub")}>; rel=\"hub\", <{Topic}>; rel=\"self\"",
-            Encoding.UTF8.GetBytes(feed));
+        Elsewhere.Answers(
+            "/feed",
+            $"200 OK\nContent-Type: application/rss+xml\nLink: <{Elsewhere.At("/hub")}>; rel=\"hub\", <{Topic}>; rel=\"self\"",
+            Encoding.UTF8.GetBytes(feed)
+        );
 
-    private static string Feed(params string[] titles) => GivenFeeds.Rss(string.Concat(titles.Select((it, i) =>
-        GivenFeeds.Item(it, $"{it} hos oss, og alle som vil kan komme innom.",
-            $"<link>https://example.org/{i}</link><pubDate>{now.AddDays(-1 - i):R}</pubDate>"))));
+    private static string Feed(params string[] titles) =>
+        GivenFeeds.Rss(
+            string.Concat(
+                titles.Select(
+                    (it, i) =>
+                        GivenFeeds.Item(
+                            it,
+                            $"{it} hos oss, og alle som vil kan komme innom.",
+                            $"<link>https://example.org/{i}</link><pubDate>{now.AddDays(-1 - i):R}</pubDate>"
+                        )
+                )
+            )
+        );
 
     private async Task<string> Registered(string address) =>
         (await Editor.Post($"/v1/centres/{Centre}/sources", new { address, label = "Nettsiden" })).Text("id");
 
     private async Task<string[]> Titles() =>
-        [.. (await Gateway.Public.Get($"/v1/feeds/centres/{Centre}")).Items.Select(it => it.GetProperty("title").GetString()!)];
+        [
+            .. (await Gateway.Public.Get($"/v1/feeds/centres/{Centre}")).Items.Select(it =>
+                it.GetProperty("title").GetString()!
+            ),
+        ];
 }

@@ -38,8 +38,10 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         {
             using var response = await gateway.Public.Http.GetAsync($"/feeds/centres/{_centre}.{format}");
             var hub = $"{gateway.Public.Http.BaseAddress}websub";
-            Assert.Equal($"<{hub}>; rel=\"hub\", <{gateway.Public.Http.BaseAddress}feeds/centres/{_centre}.{format}>; rel=\"self\"",
-                string.Join(", ", response.Headers.GetValues("Link")));
+            Assert.Equal(
+                $"<{hub}>; rel=\"hub\", <{gateway.Public.Http.BaseAddress}feeds/centres/{_centre}.{format}>; rel=\"self\"",
+                string.Join(", ", response.Headers.GetValues("Link"))
+            );
             Assert.Contains(hub, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
         }
     }
@@ -53,22 +55,50 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         await Has(2);
         var there = await gateway.Operator.Get($"/v1/updates/{id}");
         there = await gateway.Operator.Patch(
-            $"/v1/updates/{id}", new { texts = new[] { new { language = "nb", title = "Kafé på fredag", body = "Vi flytter." } } }, ("If-Match", there.Tag!));
+            $"/v1/updates/{id}",
+            new
+            {
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Kafé på fredag",
+                        body = "Vi flytter.",
+                    },
+                },
+            },
+            ("If-Match", there.Tag!)
+        );
         there.IsStatus(200);
         await Has(3);
         var shown = await gateway.Public.Http.GetByteArrayAsync(Topic);
-        (await gateway.Operator.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", there.Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", there.Tag!))
+        ).IsStatus(200);
         await Has(4);
         var had = _subscriber.Has.ToArray();
         Assert.Equal(
             [(false, false, false), (true, false, false), (false, true, false), (false, false, true)],
             had.Select(it =>
-                (it.Text.Contains("på torsdag", StringComparison.Ordinal), it.Text.Contains("på fredag", StringComparison.Ordinal),
-                it.Text.Contains("deleted-entry", StringComparison.Ordinal))));
+                (
+                    it.Text.Contains("på torsdag", StringComparison.Ordinal),
+                    it.Text.Contains("på fredag", StringComparison.Ordinal),
+                    it.Text.Contains("deleted-entry", StringComparison.Ordinal)
+                )
+            )
+        );
         Assert.Equal(shown, had[2].Body);
         Assert.All(had, it => Assert.True(it.IsSignedWith("hemmelig æøå")));
-        Assert.All(had, it => Assert.Equal(
-            ("application/atom+xml; charset=utf-8", $"<{gateway.Public.Http.BaseAddress}websub>; rel=\"hub\", <{Topic}>; rel=\"self\""), (it.Type, it.Link)));
+        Assert.All(had, it =>
+            Assert.Equal(
+                (
+                    "application/atom+xml; charset=utf-8",
+                    $"<{gateway.Public.Http.BaseAddress}websub>; rel=\"hub\", <{Topic}>; rel=\"self\""
+                ),
+                (it.Type, it.Link)
+            )
+        );
     }
 
     [Fact]
@@ -77,8 +107,15 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         await Asks("subscribe", lease: "86400");
         await Has(1);
         var asked = Microsoft.AspNetCore.WebUtilities.QueryHelpers.ParseQuery(Assert.Single(_subscriber.Asked));
-        Assert.Equal(("it", "subscribe", Topic, "86400"),
-            (asked["of"].ToString(), asked["hub.mode"].ToString(), asked["hub.topic"].ToString(), asked["hub.lease_seconds"].ToString()));
+        Assert.Equal(
+            ("it", "subscribe", Topic, "86400"),
+            (
+                asked["of"].ToString(),
+                asked["hub.mode"].ToString(),
+                asked["hub.topic"].ToString(),
+                asked["hub.lease_seconds"].ToString()
+            )
+        );
         Assert.True(asked["hub.challenge"].ToString().Length >= 32);
         Assert.Null(Assert.Single(_subscriber.Has).Signature);
     }
@@ -87,7 +124,16 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     [InlineData(404, "it"), InlineData(200, "other"), InlineData(200, "longer"), InlineData(302, "it")]
     public async Task tells_nobody_who_did_not_ask(int status, string body)
     {
-        _subscriber.Answers = it => (status, body switch { "it" => it, "longer" => $"{it}x", _ => "else" });
+        _subscriber.Answers = it =>
+            (
+                status,
+                body switch
+                {
+                    "it" => it,
+                    "longer" => $"{it}x",
+                    _ => "else",
+                }
+            );
         await Asks("subscribe");
         await Waiting.Until(() => _subscriber.Asked.Count == 1);
         _subscriber.Answers = it => (200, it);
@@ -181,14 +227,24 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     {
         TaskCompletionSource<bool> release = new();
         var callback = _subscriber.NewCallback();
-        _subscriber.AnswersLate = query => query.Contains("hub.mode=subscribe", StringComparison.Ordinal) ? release.Task : Task.FromResult(true);
+        _subscriber.AnswersLate = query =>
+            query.Contains("hub.mode=subscribe", StringComparison.Ordinal) ? release.Task : Task.FromResult(true);
         await Asks("subscribe", callback);
         await Waiting.Until(() => _subscriber.Asked.Count == 1);
         await Asks("unsubscribe", callback);
         await Waiting.Until(() => _subscriber.Asked.Count == 2);
-        await Waiting.Until(async () => (await gateway.Services.GetRequiredService<IDatabase>().Read(
-            // its answer is written down
-            Statement.Of($"SELECT id FROM push_request WHERE topic = {Topic}"), row => row.Text("id"), CancellationToken.None)).IsEmpty);
+        await Waiting.Until(async () =>
+            (
+                await gateway
+                    .Services.GetRequiredService<IDatabase>()
+                    .Read(
+                        // its answer is written down
+                        Statement.Of($"SELECT id FROM push_request WHERE topic = {Topic}"),
+                        row => row.Text("id"),
+                        CancellationToken.None
+                    )
+            ).IsEmpty
+        );
         release.SetResult(true);
         await Asks("subscribe");
         await Has(1);
@@ -209,24 +265,44 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         await RunningGateway.Published(gateway.Operator, _centre, "Kafé");
         await Has(2);
         Assert.Equal(1, other.Tried);
-        await Waiting.Until(async () => (await gateway.Services.GetRequiredService<IDatabase>().Read(
-            Statement.Of($"SELECT callback FROM push_subscription WHERE topic = {Topic}"), row => row.Text("callback"), CancellationToken.None)).Length <= 1);
+        await Waiting.Until(async () =>
+            (
+                await gateway
+                    .Services.GetRequiredService<IDatabase>()
+                    .Read(
+                        Statement.Of($"SELECT callback FROM push_subscription WHERE topic = {Topic}"),
+                        row => row.Text("callback"),
+                        CancellationToken.None
+                    )
+            ).Length <= 1
+        );
     }
 
     [Fact]
     public async Task says_so_where_there_is_no_such_feed_any_more()
     {
         await Asks("subscribe");
-        await Waiting.Until(async () => (await gateway.Services.GetRequiredService<IDatabase>().Read(
-            // written down, not only sent
-            Statement.Of($"SELECT delivered FROM push_subscription WHERE topic = {Topic} AND delivered IS NOT NULL AND next IS NULL"),
-            row => row.Text("delivered"), CancellationToken.None)).Length == 1);
+        await Waiting.Until(async () =>
+            (
+                await gateway
+                    .Services.GetRequiredService<IDatabase>()
+                    .Read(
+                        // written down, not only sent
+                        Statement.Of(
+                            $"SELECT delivered FROM push_subscription WHERE topic = {Topic} AND delivered IS NOT NULL AND next IS NULL"
+                        ),
+                        row => row.Text("delivered"),
+                        CancellationToken.None
+                    )
+            ).Length == 1
+        );
 
         // Nothing ends a feed today; what an earlier release had and this one has not is such a one.
         var gone = Topic.Replace(_centre, "nobody-here", StringComparison.Ordinal);
         await Write(
             $"UPDATE push_topic SET topic = {gone}, feed = 'centres/nobody-here' WHERE topic = {Topic}",
-            $"UPDATE push_subscription SET topic = {gone}, next = {TestClock.Now} WHERE topic = {Topic}");
+            $"UPDATE push_subscription SET topic = {gone}, next = {TestClock.Now} WHERE topic = {Topic}"
+        );
         await Waiting.Until(() => _subscriber.Asked.Count >= 2);
         Assert.Contains("hub.mode=denied", _subscriber.Asked.Last(), StringComparison.Ordinal);
         Assert.Contains($"hub.topic={Uri.EscapeDataString(gone)}", _subscriber.Asked.Last(), StringComparison.Ordinal);
@@ -246,20 +322,44 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
         Assert.Equal(("application/feed+json", 2), (_subscriber.Has.Last().Type, _subscriber.Tried));
     }
 
-    [Theory, InlineData(null), InlineData("https://example.org/feed"), InlineData("https://example.org/feeds/joint.atom")]
-    [InlineData("{site}feeds/centres/nobody-here.atom"), InlineData("{site}feeds/topics/nothing.atom"), InlineData("{site}feeds/networks/n/members.atom"),
-        InlineData("{site}v1/feeds/joint"), InlineData("{site}feeds/joint.html")]
-    [InlineData("{site}feeds/joint.atom?cursor=x"), InlineData("{site}feeds/all.atom?topic=hope&centre=x"), InlineData("{site}feeds/joint.atom#x")]
-    public async Task knows_no_document_that_there_is_not(string? topic) => (await Sends("hub.topic", topic)).IsProblem(404, "hub.topic_unknown");
+    [
+        Theory,
+        InlineData(null),
+        InlineData("https://example.org/feed"),
+        InlineData("https://example.org/feeds/joint.atom")
+    ]
+    [
+        InlineData("{site}feeds/centres/nobody-here.atom"),
+        InlineData("{site}feeds/topics/nothing.atom"),
+        InlineData("{site}feeds/networks/n/members.atom"),
+        InlineData("{site}v1/feeds/joint"),
+        InlineData("{site}feeds/joint.html")
+    ]
+    [
+        InlineData("{site}feeds/joint.atom?cursor=x"),
+        InlineData("{site}feeds/all.atom?topic=hope&centre=x"),
+        InlineData("{site}feeds/joint.atom#x")
+    ]
+    public async Task knows_no_document_that_there_is_not(string? topic) =>
+        (await Sends("hub.topic", topic)).IsProblem(404, "hub.topic_unknown");
 
     [Theory]
     [InlineData("hub.mode", "publish", "hub.mode_unknown"), InlineData("hub.mode", null, "hub.mode_unknown")]
-    [InlineData("hub.callback", null, "hub.callback_refused"), InlineData("hub.callback", "ftp://example.org/", "hub.callback_refused"),
-        InlineData("hub.callback", "https://u:p@example.org/", "hub.callback_refused")]
-    [InlineData("hub.callback", "https://example.org/#x", "hub.callback_refused"),
-        InlineData("hub.callback", "https://example.org:22/", "hub.callback_refused"), InlineData("hub.callback", "/relative", "hub.callback_refused")]
-    [InlineData("hub.lease_seconds", "0", "hub.lease_invalid"), InlineData("hub.lease_seconds", "-1", "hub.lease_invalid"),
-        InlineData("hub.lease_seconds", "a week", "hub.lease_invalid")]
+    [
+        InlineData("hub.callback", null, "hub.callback_refused"),
+        InlineData("hub.callback", "ftp://example.org/", "hub.callback_refused"),
+        InlineData("hub.callback", "https://u:p@example.org/", "hub.callback_refused")
+    ]
+    [
+        InlineData("hub.callback", "https://example.org/#x", "hub.callback_refused"),
+        InlineData("hub.callback", "https://example.org:22/", "hub.callback_refused"),
+        InlineData("hub.callback", "/relative", "hub.callback_refused")
+    ]
+    [
+        InlineData("hub.lease_seconds", "0", "hub.lease_invalid"),
+        InlineData("hub.lease_seconds", "-1", "hub.lease_invalid"),
+        InlineData("hub.lease_seconds", "a week", "hub.lease_invalid")
+    ]
     [InlineData("hub.secret", "200", "hub.secret_too_long")]
     public async Task refuses_what_it_cannot_do_and_says_why(string field, string? value, string code) =>
         (await Sends(field, field == "hub.secret" ? new('x', 200) : value)).IsProblem(422, code);
@@ -281,7 +381,8 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     public async Task says_so_to_whom_others_came_before()
     {
         TaskCompletionSource<bool> release = new();
-        _subscriber.AnswersLate = query => query.Contains("hub.mode=subscribe", StringComparison.Ordinal) ? release.Task : Task.FromResult(true);
+        _subscriber.AnswersLate = query =>
+            query.Contains("hub.mode=subscribe", StringComparison.Ordinal) ? release.Task : Task.FromResult(true);
         await Asks("subscribe");
         await Waiting.Until(() => _subscriber.Asked.Count == 1);
         await Fill("127.0.0.1");
@@ -294,23 +395,44 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     [Theory, InlineData("http://nettverk.example.org"), InlineData("http://nettverk.example.org:8080")]
     public async Task knows_its_documents_by_the_name_that_it_is_asked_by(string site)
     {
-        using HttpRequestMessage request = new(HttpMethod.Post, "/websub") { Headers = { Host = new Uri(site).Authority } };
-        request.Content = new FormUrlEncodedContent(
-            [new("hub.mode", "subscribe"), new("hub.topic", $"{site}/feeds/centres/{_centre}.atom"), new("hub.callback", _subscriber.NewCallback())]);
+        using HttpRequestMessage request = new(HttpMethod.Post, "/websub")
+        {
+            Headers = { Host = new Uri(site).Authority },
+        };
+        request.Content = new FormUrlEncodedContent([
+            new("hub.mode", "subscribe"),
+            new("hub.topic", $"{site}/feeds/centres/{_centre}.atom"),
+            new("hub.callback", _subscriber.NewCallback()),
+        ]);
         using var answer = await gateway.Public.Http.SendAsync(request);
         Assert.Equal(202, (int)answer.StatusCode);
         await Has(1);
-        Assert.Contains($"{site}/feeds/centres/{_centre}.atom", _subscriber.Has.Single().Text, StringComparison.Ordinal);
+        Assert.Contains(
+            $"{site}/feeds/centres/{_centre}.atom",
+            _subscriber.Has.Single().Text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task takes_forms_alone() =>
         (await Asker.Post("/websub", new { mode = "subscribe" })).IsProblem(415, "hub.media_type");
 
-    private async Task<string> Asks(string mode, string? callback = null, string? secret = null, string? lease = null, string? topic = null)
+    private async Task<string> Asks(
+        string mode,
+        string? callback = null,
+        string? secret = null,
+        string? lease = null,
+        string? topic = null
+    )
     {
         callback ??= _subscriber.NewCallback();
-        Dictionary<string, string> form = new(StringComparer.Ordinal) { ["hub.mode"] = mode, ["hub.topic"] = topic ?? Topic, ["hub.callback"] = callback };
+        Dictionary<string, string> form = new(StringComparer.Ordinal)
+        {
+            ["hub.mode"] = mode,
+            ["hub.topic"] = topic ?? Topic,
+            ["hub.callback"] = callback,
+        };
         if (secret is not null)
         {
             form["hub.secret"] = secret;
@@ -331,28 +453,38 @@ public sealed class TellingSubscribers(RunningGateway gateway) : IAsyncLifetime
     {
         Dictionary<string, string> form = new(StringComparer.Ordinal)
         {
-            ["hub.mode"] = "subscribe", ["hub.topic"] = Topic, ["hub.callback"] = _subscriber.NewCallback(), ["hub.secret"] = new('x', 199),
+            ["hub.mode"] = "subscribe",
+            ["hub.topic"] = Topic,
+            ["hub.callback"] = _subscriber.NewCallback(),
+            ["hub.secret"] = new('x', 199),
             ["hub.lease_seconds"] = "600",
         };
-        form[field] = value?.Replace("{site}", gateway.Public.Http.BaseAddress!.ToString(), StringComparison.Ordinal) ?? "";
+        form[field] = value?.Replace("{site}", gateway.Public.Http.BaseAddress!.ToString(), StringComparison.Ordinal)
+            ?? "";
         using FormUrlEncodedContent content = new(form);
         return await Asker.Send("POST", "/websub", content);
     }
 
     /// <summary>Gives a server as many subscriptions as one may have, until this test is over. None of them is ever to be told.</summary>
-    private Task Fill(string server) => Write(
-        $"""
-        WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < {(long)Subscriptions.MostOfOneServer})
-        INSERT INTO push_subscription (id, topic, callback, server, until, failures)
-        SELECT {_centre} || i, {Topic}, {$"https://{server}/"} || i, {server}, {TestClock.Now.AddDays(1)}, 0 FROM n
-        """);
+    private Task Fill(string server) =>
+        Write(
+            $"""
+            WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < {(long)
+                Subscriptions.MostOfOneServer})
+            INSERT INTO push_subscription (id, topic, callback, server, until, failures)
+            SELECT {_centre} || i, {Topic}, {$"https://{server}/"} || i, {server}, {TestClock.Now.AddDays(1)}, 0 FROM n
+            """
+        );
 
-    private async Task Write(params FormattableString[] statements) => await gateway.Services.GetRequiredService<IDatabase>().Write(async session =>
-    {
-        await session.Execute([.. statements.Select(it => Statement.Of(it))]);
-        await session.Commit();
-        return true;
-    });
+    private async Task Write(params FormattableString[] statements) =>
+        await gateway
+            .Services.GetRequiredService<IDatabase>()
+            .Write(async session =>
+            {
+                await session.Execute([.. statements.Select(it => Statement.Of(it))]);
+                await session.Commit();
+                return true;
+            });
 
     private Task Has(int count) => Waiting.Until(() => _subscriber.Has.Count >= count);
 }

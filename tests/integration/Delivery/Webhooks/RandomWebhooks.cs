@@ -34,8 +34,16 @@ public class RandomWebhooks
             {
                 addresses.Add(receiver.Address());
                 Assert.True(
-                    (await silo.Grains.Webhook(new($"whk-bbbbbbbbbbb{(char)('b' + i)}")).Register(
-                        new(system, $"register-{i}", ""), new(null, addresses[i], [], "https://example.org/v1/changes"), none)).Succeeded);
+                    (
+                        await silo
+                            .Grains.Webhook(new($"whk-bbbbbbbbbbb{(char)('b' + i)}"))
+                            .Register(
+                                new(system, $"register-{i}", ""),
+                                new(null, addresses[i], [], "https://example.org/v1/changes"),
+                                none
+                            )
+                    ).Succeeded
+                );
             }
 
             receiver.Answers = _ => Task.FromResult(Chosen(chance));
@@ -52,9 +60,17 @@ public class RandomWebhooks
                         break;
                     default:
                         var centre = $"centre-{chance.Next(4)}";
-                        Assert.True((await silo.Grains.Centre(new(centre)).Put(
-                            new(system, $"change-{step}", ""), new(CentreKind.Regional, $"Navn {step}", null, null, null, null, [], [], null),
-                            none)).Succeeded);
+                        Assert.True(
+                            (
+                                await silo
+                                    .Grains.Centre(new(centre))
+                                    .Put(
+                                        new(system, $"change-{step}", ""),
+                                        new(CentreKind.Regional, $"Navn {step}", null, null, null, null, [], [], null),
+                                        none
+                                    )
+                            ).Succeeded
+                        );
                         break;
                 }
             }
@@ -74,29 +90,41 @@ public class RandomWebhooks
             await silo.DisposeAsync();
         }
 
-        Assert.All(receiver.Tried.GroupBy(it => it.Id), same => Assert.Single(same.Select(it => Convert.ToBase64String(it.Body)).Distinct()));
+        Assert.All(receiver.Tried.GroupBy(it => it.Id), same =>
+            Assert.Single(same.Select(it => Convert.ToBase64String(it.Body)).Distinct())
+        );
         foreach (var things in receiver.Told.GroupBy(it => (it.Path, it.Event.GetProperty("subject").GetString())))
         {
             var first = things.Select(it => it.Seq).Distinct().ToArray();
             Assert.Equal(first.Order(), first);
         }
 
-        Trials.Note($"webhooks, {kind}: {receiver.Tried.Count} attempts, {receiver.Told.Count} taken, seed {Trials.Seed}");
+        Trials.Note(
+            $"webhooks, {kind}: {receiver.Tried.Count} attempts, {receiver.Told.Count} taken, seed {Trials.Seed}"
+        );
     }
 
     private static int Chosen(Random chance)
     {
         lock (chance)
         {
-            return chance.Next(6) switch { 0 => 500, 1 => 400, 2 when chance.Next(4) == 0 => 503, _ => 204 };
+            return chance.Next(6) switch
+            {
+                0 => 500,
+                1 => 400,
+                2 when chance.Next(4) == 0 => 503,
+                _ => 204,
+            };
         }
     }
 
-    private static Delivered[] Of(Receiver receiver, string address) => [.. receiver.Told.Where(it => it.Path == new Uri(address).AbsolutePath)];
+    private static Delivered[] Of(Receiver receiver, string address) =>
+        [.. receiver.Told.Where(it => it.Path == new Uri(address).AbsolutePath)];
 
-    private static Task<SiloHost> Started(FreshDatabase database, SetClock clock) => SiloHost.Start(database, with: services =>
-    {
-        clock.Set(services);
-        services.Replace(ServiceDescriptor.Singleton(new OutboundOptions { AllowLoopback = true }));
-    });
+    private static Task<SiloHost> Started(FreshDatabase database, SetClock clock) =>
+        SiloHost.Start(database, with: services =>
+        {
+            clock.Set(services);
+            services.Replace(ServiceDescriptor.Singleton(new OutboundOptions { AllowLoopback = true }));
+        });
 }

@@ -24,9 +24,15 @@ public class TellingByTheSchedule
     // What the documents promise, up to a fifth longer by lot.
     private static readonly TimeSpan[] promised =
     [
-        TimeSpan.FromSeconds(5), TimeSpan.FromMinutes(5), TimeSpan.FromMinutes(30), TimeSpan.FromHours(2), TimeSpan.FromHours(5), TimeSpan.FromHours(10),
+        TimeSpan.FromSeconds(5),
+        TimeSpan.FromMinutes(5),
+        TimeSpan.FromMinutes(30),
+        TimeSpan.FromHours(2),
+        TimeSpan.FromHours(5),
+        TimeSpan.FromHours(10),
         TimeSpan.FromHours(14),
-        TimeSpan.FromHours(20), TimeSpan.FromHours(24),
+        TimeSpan.FromHours(20),
+        TimeSpan.FromHours(24),
     ];
 
     [Theory, OnDatabases]
@@ -57,8 +63,14 @@ public class TellingByTheSchedule
         Assert.Single(receiver.Tried.Select(it => it.Id).Distinct());
 
         // Three days without anything taken: it is disabled, and its centre told.
-        await Waiting.Until(async () => (await silo.Grains.Webhook(id).Get(editor, none)).Value is { State: WebhookState.Disabled, Reason: "failing" });
-        Assert.Equal(id, Assert.Single((await silo.Grains.CentreQueries.Notices(editor, kbt, null, 10, none)).Value).Webhook);
+        await Waiting.Until(async () =>
+            (await silo.Grains.Webhook(id).Get(editor, none)).Value
+                is { State: WebhookState.Disabled, Reason: "failing" }
+        );
+        Assert.Equal(
+            id,
+            Assert.Single((await silo.Grains.CentreQueries.Notices(editor, kbt, null, 10, none)).Value).Webhook
+        );
     }
 
     [Theory, OnDatabases]
@@ -157,8 +169,11 @@ public class TellingByTheSchedule
         await Changes(silo, "En");
         await Waiting.Until(async () => (await Only(silo)).Attempts == 1);
         await Changes(silo, "To");
-        await Waiting.Until(async () => await All(silo) is [{ Attempts: 0 } second, { Attempts: 1 } first] && second.Next == first.Next
-            && first.Next > clock.Now);
+        await Waiting.Until(async () =>
+            await All(silo) is [{ Attempts: 0 } second, { Attempts: 1 } first]
+            && second.Next == first.Next
+            && first.Next > clock.Now
+        );
 
         // Told again at somebody's wish, it has what waits for it told as well, though the clock stands still.
         receiver.Answers = _ => Task.FromResult(204);
@@ -178,7 +193,9 @@ public class TellingByTheSchedule
         await Registered(silo, receiver);
         await Changes(silo, "En");
         await Waiting.Until(async () => (await Only(silo)).Attempts == 1);
-        Assert.True((await silo.Grains.Webhook(id).Change(new(editor, "disable", ""), new(null, null, true), none)).Succeeded);
+        Assert.True(
+            (await silo.Grains.Webhook(id).Change(new(editor, "disable", ""), new(null, null, true), none)).Succeeded
+        );
         clock.Now = begin + TimeSpan.FromDays(29);
         Assert.Equal(DeliveryState.Pending, (await Only(silo)).State);
         clock.Now = begin + TimeSpan.FromDays(31);
@@ -200,7 +217,10 @@ public class TellingByTheSchedule
         await Waiting.Until(async () => (await All(silo)).Length == 2);
         var until = (await Webhook(silo)).PausedUntil!.Value;
         Assert.InRange(until - clock.Now, TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(6));
-        Assert.Equal(until, Assert.Single((await silo.Grains.WebhookQueries.List(editor, kbt, null, 10, none)).Value).PausedUntil);
+        Assert.Equal(
+            until,
+            Assert.Single((await silo.Grains.WebhookQueries.List(editor, kbt, null, 10, none)).Value).PausedUntil
+        );
         Assert.All(await All(silo), it => Assert.True(it.Next >= until));
 
         // The clock stands still.
@@ -234,7 +254,8 @@ public class TellingByTheSchedule
     public async Task puts_one_aside_that_the_server_never_answers(DatabaseKind kind)
     {
         await using var receiver = await Receiver.Start();
-        receiver.Answers = it => Task.FromResult(it.Event.GetProperty("subject").GetString() == $"centre/{kbt}" ? 503 : 204);
+        receiver.Answers = it =>
+            Task.FromResult(it.Event.GetProperty("subject").GetString() == $"centre/{kbt}" ? 503 : 204);
         await using var database = await Databases.Fresh(kind);
         SetClock clock = new(begin);
         await using var silo = await Started(database, clock);
@@ -255,31 +276,57 @@ public class TellingByTheSchedule
         Assert.InRange((await All(silo))[^1].Attempts, 2, 3); // the fourth is five minutes later
     }
 
-    private static async Task<WebhookView> Webhook(SiloHost silo) => (await silo.Grains.Webhook(id).Get(editor, none)).Value!;
+    private static async Task<WebhookView> Webhook(SiloHost silo) =>
+        (await silo.Grains.Webhook(id).Get(editor, none)).Value!;
 
-    private static Task<SiloHost> Started(FreshDatabase database, SetClock clock) => SiloHost.Start(database, with: With(clock));
+    private static Task<SiloHost> Started(FreshDatabase database, SetClock clock) =>
+        SiloHost.Start(database, with: With(clock));
 
-    private static Action<IServiceCollection> With(SetClock clock) => services =>
-    {
-        clock.Set(services);
-        services.Replace(ServiceDescriptor.Singleton(new OutboundOptions { AllowLoopback = true }));
-    };
+    private static Action<IServiceCollection> With(SetClock clock) =>
+        services =>
+        {
+            clock.Set(services);
+            services.Replace(ServiceDescriptor.Singleton(new OutboundOptions { AllowLoopback = true }));
+        };
 
     private static async Task Registered(SiloHost silo, Receiver receiver)
     {
         await Changes(silo, "Før");
         Assert.True(
-            (await silo.Grains.Webhook(id).Register(
-                new(editor, "register", ""),
-                new(kbt, receiver.Address(), ["centre.changed", "centre.created"], "https://example.org/v1/changes"), none)).Succeeded);
+            (
+                await silo
+                    .Grains.Webhook(id)
+                    .Register(
+                        new(editor, "register", ""),
+                        new(
+                            kbt,
+                            receiver.Address(),
+                            ["centre.changed", "centre.created"],
+                            "https://example.org/v1/changes"
+                        ),
+                        none
+                    )
+            ).Succeeded
+        );
     }
 
-    private static async Task Changes(SiloHost silo, string name, string centre = "kbt") => Assert.True(
-        (await silo.Grains.Centre(new(centre)).Put(
-            new(Caller.System, $"centre-{name}", ""), new(CentreKind.Regional, name, null, null, null, null, [], [], null), none)).Succeeded);
+    private static async Task Changes(SiloHost silo, string name, string centre = "kbt") =>
+        Assert.True(
+            (
+                await silo
+                    .Grains.Centre(new(centre))
+                    .Put(
+                        new(Caller.System, $"centre-{name}", ""),
+                        new(CentreKind.Regional, name, null, null, null, null, [], [], null),
+                        none
+                    )
+            ).Succeeded
+        );
 
     private static async Task<DeliveryView> Only(SiloHost silo) =>
-        (await All(silo)).SingleOrDefault() ?? new("", 0, "", "", "", DeliveryState.Pending, default, 0, null, null, null, null, null);
+        (await All(silo)).SingleOrDefault()
+        ?? new("", 0, "", "", "", DeliveryState.Pending, default, 0, null, null, null, null, null);
 
-    private static async Task<DeliveryView[]> All(SiloHost silo) => [.. (await silo.Grains.Webhook(id).Deliveries(editor, null, null, 100, none)).Value];
+    private static async Task<DeliveryView[]> All(SiloHost silo) =>
+        [.. (await silo.Grains.Webhook(id).Deliveries(editor, null, null, 100, none)).Value];
 }

@@ -29,12 +29,16 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         var here = await gateway.Public.ToTheEnd("/v1/changes?limit=100");
         var published = await RunningGateway.Published(_editor, _centre, "Kafé på torsdag");
         var id = published.Text("id");
-        (await _editor.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))).IsStatus(200);
+        (
+            await _editor.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))
+        ).IsStatus(200);
         await Waiting.Until(() => Of(id).Length >= 2);
 
         var told = Of(id);
-        Assert.Equal([("update.published", false), ("update.withdrawn", true)],
-            told.Select(it => (it.Data.GetProperty("type").GetString()!, it.Data.GetProperty("deleted").GetBoolean())));
+        Assert.Equal(
+            [("update.published", false), ("update.withdrawn", true)],
+            told.Select(it => (it.Data.GetProperty("type").GetString()!, it.Data.GetProperty("deleted").GetBoolean()))
+        );
         var changes = (await gateway.Public.Get(here)).Items.ToDictionary(it => it.GetProperty("seq").GetInt64());
         foreach (var it in told)
         {
@@ -43,17 +47,34 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
             Assert.Equal(0, it.SignedWith($"whsec_{Convert.ToBase64String(new byte[32])}"));
             var cloud = it.Event;
             Assert.Equal(
-                ("1.0", it.Id, $"{gateway.Public.Http.BaseAddress}v1/changes", $"no.recoveryknutepunkt.{it.Data.GetProperty("type").GetString()}.v1",
-                    $"update/{id}", "application/json"),
-                (cloud.GetProperty("specversion").GetString(), cloud.GetProperty("id").GetString(), cloud.GetProperty("source").GetString(),
+                (
+                    "1.0",
+                    it.Id,
+                    $"{gateway.Public.Http.BaseAddress}v1/changes",
+                    $"no.recoveryknutepunkt.{it.Data.GetProperty("type").GetString()}.v1",
+                    $"update/{id}",
+                    "application/json"
+                ),
+                (
+                    cloud.GetProperty("specversion").GetString(),
+                    cloud.GetProperty("id").GetString(),
+                    cloud.GetProperty("source").GetString(),
                     cloud.GetProperty("type").GetString(),
-                    cloud.GetProperty("subject").GetString(), cloud.GetProperty("datacontenttype").GetString()));
-            Assert.Equal(cloud.GetProperty("time").GetDateTimeOffset(), cloud.GetProperty("timestamp").GetDateTimeOffset());
+                    cloud.GetProperty("subject").GetString(),
+                    cloud.GetProperty("datacontenttype").GetString()
+                )
+            );
+            Assert.Equal(
+                cloud.GetProperty("time").GetDateTimeOffset(),
+                cloud.GetProperty("timestamp").GetDateTimeOffset()
+            );
             foreach (var member in changes[it.Seq].EnumerateObject())
             {
                 Assert.True(it.Data.TryGetProperty(member.Name, out var same), member.Name);
-                Assert.Equal(member.Name == "at" ? member.Value.GetDateTimeOffset().ToString("O") : member.Value.ToString(),
-                    member.Name == "at" ? same.GetDateTimeOffset().ToString("O") : same.ToString());
+                Assert.Equal(
+                    member.Name == "at" ? member.Value.GetDateTimeOffset().ToString("O") : member.Value.ToString(),
+                    member.Name == "at" ? same.GetDateTimeOffset().ToString("O") : same.ToString()
+                );
             }
         }
     }
@@ -69,13 +90,23 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         foreach (var (name, told) in new[] { ("trial", _receiver.Told.First()), ("change", Of(id)[0]) })
         {
             var described = gateway.Description.Document.GetProperty("webhooks").GetProperty(name).GetProperty("post");
-            Assert.Equal(["webhook-id", "webhook-timestamp", "webhook-signature", "webhook-endpoint"],
-                described.GetProperty("parameters").EnumerateArray().Select(it => it.GetProperty("name").GetString()!));
-            var (type, body) = described.GetProperty("requestBody").GetProperty("content").EnumerateObject().Select(it => (it.Name, it.Value)).Single();
+            Assert.Equal(
+                ["webhook-id", "webhook-timestamp", "webhook-signature", "webhook-endpoint"],
+                described.GetProperty("parameters").EnumerateArray().Select(it => it.GetProperty("name").GetString()!)
+            );
+            var (type, body) = described
+                .GetProperty("requestBody")
+                .GetProperty("content")
+                .EnumerateObject()
+                .Select(it => (it.Name, it.Value))
+                .Single();
             Assert.StartsWith(type, told.Type, StringComparison.Ordinal);
             Assert.Empty(gateway.Description.Errors(told.Event, body.GetProperty("schema")));
             Assert.Empty(gateway.Description.Errors(body.GetProperty("example"), body.GetProperty("schema")));
-            Assert.Equal(told.Event.EnumerateObject().Select(it => it.Name), body.GetProperty("example").EnumerateObject().Select(it => it.Name));
+            Assert.Equal(
+                told.Event.EnumerateObject().Select(it => it.Name),
+                body.GetProperty("example").EnumerateObject().Select(it => it.Name)
+            );
         }
     }
 
@@ -85,16 +116,41 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     {
         var example = gateway.Description.Document.GetProperty("webhooks").GetProperty("change").GetProperty("post");
         string Field(string name) =>
-            example.GetProperty("parameters").EnumerateArray().Single(it => it.GetProperty("name").GetString() == name).GetProperty("example").GetString()!;
+            example
+                .GetProperty("parameters")
+                .EnumerateArray()
+                .Single(it => it.GetProperty("name").GetString() == name)
+                .GetProperty("example")
+                .GetString()!;
         var body = JsonSerializer.SerializeToUtf8Bytes(
-            example.GetProperty("requestBody").GetProperty("content").GetProperty("application/cloudevents+json").GetProperty("example"));
-        Delivered told = new("/", Field("webhook-id"), Field("webhook-timestamp"), Field("webhook-signature"), null, body, 0);
+            example
+                .GetProperty("requestBody")
+                .GetProperty("content")
+                .GetProperty("application/cloudevents+json")
+                .GetProperty("example")
+        );
+        Delivered told = new(
+            "/",
+            Field("webhook-id"),
+            Field("webhook-timestamp"),
+            Field("webhook-signature"),
+            null,
+            body,
+            0
+        );
 
         Assert.Equal(1, told.SignedWith(WebhookRequests.ExampleSecret));
         var guide = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "webhooks.md"));
         Assert.All(
-            [WebhookRequests.ExampleSecret, told.Id, told.Timestamp, told.Signature, System.Text.Encoding.UTF8.GetString(body)],
-            it => Assert.Contains(it, guide, StringComparison.Ordinal));
+            [
+                WebhookRequests.ExampleSecret,
+                told.Id,
+                told.Timestamp,
+                told.Signature,
+                System.Text.Encoding.UTF8.GetString(body),
+            ],
+            it => Assert.Contains(it, guide, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -103,7 +159,13 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         await RunningGateway.Published(_editor, _centre, "Før");
         await Registered(types: ["update.withdrawn"]);
         var published = await RunningGateway.Published(_editor, _centre, "Etter");
-        (await _editor.Post($"/v1/updates/{published.Text("id")}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))).IsStatus(200);
+        (
+            await _editor.Post(
+                $"/v1/updates/{published.Text("id")}/withdraw",
+                new { reason = "feil" },
+                ("If-Match", published.Tag!)
+            )
+        ).IsStatus(200);
         await Waiting.Until(() => Of(published.Text("id")).Length > 0);
         Assert.All(_receiver.Tried, it => Assert.Equal("update.withdrawn", it.Data.GetProperty("type").GetString()));
     }
@@ -114,17 +176,41 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         await Registered();
         var taking = false;
         var first = (await RunningGateway.Draft(_editor, _centre, "Den første")).Text("id");
-        _receiver.Answers = it => Task.FromResult(!Volatile.Read(ref taking) && it.Event.GetProperty("subject").GetString() == $"update/{first}" ? 400 : 204);
+        _receiver.Answers = it =>
+            Task.FromResult(
+                !Volatile.Read(ref taking) && it.Event.GetProperty("subject").GetString() == $"update/{first}"
+                    ? 400
+                    : 204
+            );
         var there = await _editor.Get($"/v1/updates/{first}");
         there = (await _editor.Post($"/v1/updates/{first}/publish", null, ("If-Match", there.Tag!))).IsStatus(200);
-        (await _editor.Patch($"/v1/updates/{first}", new { texts = new[] { new { language = "nb", title = "Fremdeles den første", body = "" } } },
-            ("If-Match", there.Tag!))).IsStatus(200);
+        (
+            await _editor.Patch(
+                $"/v1/updates/{first}",
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Fremdeles den første",
+                            body = "",
+                        },
+                    },
+                },
+                ("If-Match", there.Tag!)
+            )
+        ).IsStatus(200);
         var second = (await RunningGateway.Published(_editor, _centre, "Den andre")).Text("id");
         await Waiting.Until(() => Of(second).Length == 1);
         Assert.Empty(Of(first));
         Volatile.Write(ref taking, true);
         await Waiting.Until(() => Of(first).Length == 2);
-        Assert.Equal(["update.published", "update.revised"], Of(first).Select(it => it.Data.GetProperty("type").GetString()!));
+        Assert.Equal(
+            ["update.published", "update.revised"],
+            Of(first).Select(it => it.Data.GetProperty("type").GetString()!)
+        );
 
         // The same message again, not another one.
         Assert.Equal(Of(first)[0].Id, _receiver.Tried.First(it => it.Status == 400).Id);
@@ -138,13 +224,21 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         var published = await RunningGateway.Published(_editor, _centre, "Feil");
         var id = published.Text("id");
         await Waiting.Until(() => _receiver.Tried.Any(it => it.Status == 400));
-        (await _editor.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))).IsStatus(200);
+        (
+            await _editor.Post($"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))
+        ).IsStatus(200);
 
-        await Waiting.Until(async () => (await Deliveries(there)).All(it => it.GetProperty("state").GetString() != "pending") && Of(id).Length == 1);
+        await Waiting.Until(async () =>
+            (await Deliveries(there)).All(it => it.GetProperty("state").GetString() != "pending") && Of(id).Length == 1
+        );
         Assert.Equal("update.withdrawn", Of(id).Single().Data.GetProperty("type").GetString());
-        var given = Assert.Single(
-            await Deliveries(there), it => it.GetProperty("type").GetString() == "update.published" && it.GetProperty("resourceId").GetString() == id);
-        Assert.Equal(("failed", "overtaken"), (given.GetProperty("state").GetString(), given.GetProperty("error").GetString()));
+        var given = Assert.Single(await Deliveries(there), it =>
+            it.GetProperty("type").GetString() == "update.published" && it.GetProperty("resourceId").GetString() == id
+        );
+        Assert.Equal(
+            ("failed", "overtaken"),
+            (given.GetProperty("state").GetString(), given.GetProperty("error").GetString())
+        );
     }
 
     /// <summary>A pause begins without a new version of the webhook, so its tag says more than the version.</summary>
@@ -177,19 +271,29 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
 
         var id = (await RunningGateway.Published(_editor, _centre, "Nytt")).Text("id");
         await Waiting.Until(() => Of(id).Length == 2);
-        Assert.All([one, two], it => Assert.Equal(1, Assert.Single(Of(id), told => told.Endpoint == it.Text("id")).SignedWith(it.Text("secret"))));
+        Assert.All([one, two], it =>
+            Assert.Equal(1, Assert.Single(Of(id), told => told.Endpoint == it.Text("id")).SignedWith(it.Text("secret")))
+        );
     }
 
-    private async Task<IReadOnlyList<JsonElement>> Deliveries(string webhook) => [.. (await _editor.Get($"{webhook}/deliveries?limit=100")).Items];
+    private async Task<IReadOnlyList<JsonElement>> Deliveries(string webhook) =>
+        [.. (await _editor.Get($"{webhook}/deliveries?limit=100")).Items];
 
     [Fact]
     public async Task signs_with_both_secrets_for_a_while_and_keeps_them_to_whom_they_were_given()
     {
         var (there, before) = await Registered();
-        var rotated = (await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))).IsStatus(200);
+        var rotated = (
+            await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))
+        ).IsStatus(200);
         var after = rotated.Text("secret");
         Assert.NotEqual(before, after);
-        Assert.Equal(after, (await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))).Text("secret"));
+        Assert.Equal(
+            after,
+            (await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))).Text(
+                "secret"
+            )
+        );
         (await _editor.Post($"{there}/test", null)).IsStatus(200);
         var both = Assert.Single(_receiver.Told);
         Assert.Equal((1, 1), (both.SignedWith(before), both.SignedWith(after)));
@@ -199,7 +303,10 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         (await _editor.Post($"{there}/test", null)).IsStatus(200);
         var one = _receiver.Told.Last();
         Assert.Equal((0, 0, 1), (one.SignedWith(before), one.SignedWith(after), one.SignedWith(last)));
-        (await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))).IsProblem(410, "webhook.secret_gone");
+        (await _editor.Post($"{there}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "again"))).IsProblem(
+            410,
+            "webhook.secret_gone"
+        );
         Assert.False((await _editor.Get(there)).Json.TryGetProperty("secret", out _));
         Assert.All((await _editor.Get("/v1/webhooks")).Items, it => Assert.False(it.TryGetProperty("secret", out _)));
     }
@@ -212,7 +319,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         await RunningGateway.Published(_editor, _centre, "Nytt");
         await Waiting.Until(async () => (await _editor.Get(there)).Text("state") == "disabled");
         Assert.Equal("gone", (await _editor.Get(there)).Text("reason"));
-        var notice = Assert.Single((await _editor.Get($"/v1/centres/{_centre}/notices")).Items, it => it.GetProperty("type").GetString() == "webhook.disabled");
+        var notice = Assert.Single((await _editor.Get($"/v1/centres/{_centre}/notices")).Items, it =>
+            it.GetProperty("type").GetString() == "webhook.disabled"
+        );
         Assert.Equal(there, $"/v1/webhooks/{notice.GetProperty("webhook").GetString()}");
         var tried = _receiver.Tried.Count;
         await RunningGateway.Published(_editor, _centre, "Mer");
@@ -220,7 +329,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
 
         // It is told again of what comes after it was enabled.
         _receiver.Answers = _ => Task.FromResult(204);
-        (await _editor.Patch(there, new { disabled = false }, ("If-Match", (await _editor.Get(there)).Tag!))).IsStatus(200);
+        (await _editor.Patch(there, new { disabled = false }, ("If-Match", (await _editor.Get(there)).Tag!))).IsStatus(
+            200
+        );
         var next = (await RunningGateway.Published(_editor, _centre, "Enda mer")).Text("id");
         await Waiting.Until(() => Of(next).Length == 1);
         Assert.DoesNotContain(_receiver.Tried.Skip(tried), it => it.Status == 410);
@@ -233,13 +344,21 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         await using var elsewhere = await Receiver.Start();
         (_receiver.Answers, _receiver.Location) = (_ => Task.FromResult(status), elsewhere.Address());
         var trial = (await _editor.Post($"{there}/test", null)).IsStatus(200);
-        Assert.Equal(("failed", "redirect", status), (trial.Text("state"), trial.Text("error"), trial.Json.GetProperty("status").GetInt32()));
+        Assert.Equal(
+            ("failed", "redirect", status),
+            (trial.Text("state"), trial.Text("error"), trial.Json.GetProperty("status").GetInt32())
+        );
         Assert.Empty(elsewhere.Tried);
     }
 
     [Theory]
-    [InlineData("http://10.0.0.1/"), InlineData("http://[::ffff:10.0.0.1]/"), InlineData("http://167772161/"),
-        InlineData("http://169.254.169.254/latest/meta-data"), InlineData("http://[fd00::1]/")]
+    [
+        InlineData("http://10.0.0.1/"),
+        InlineData("http://[::ffff:10.0.0.1]/"),
+        InlineData("http://167772161/"),
+        InlineData("http://169.254.169.254/latest/meta-data"),
+        InlineData("http://[fd00::1]/")
+    ]
     public async Task calls_nobody_inside(string address)
     {
         var (there, _) = await Registered(address);
@@ -248,12 +367,21 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("ftp://example.org/", "webhook.not_http"), InlineData("example.org", "webhook.not_http"), InlineData("file:///etc/passwd", "webhook.not_http")]
-    [InlineData("https://user:pw@example.org/", "webhook.with_password"), InlineData("http://example.org:22/", "webhook.port")]
+    [
+        InlineData("ftp://example.org/", "webhook.not_http"),
+        InlineData("example.org", "webhook.not_http"),
+        InlineData("file:///etc/passwd", "webhook.not_http")
+    ]
+    [
+        InlineData("https://user:pw@example.org/", "webhook.with_password"),
+        InlineData("http://example.org:22/", "webhook.port")
+    ]
     public async Task is_not_registered_at_what_is_no_address(string address, string code)
     {
         (await _editor.Post("/v1/webhooks", new { url = address })).IsProblem(422, code);
-        (await _editor.Post("/v1/webhooks", new { url = _receiver.Address(), types = new[] { "update.nothing" } })).IsStatus(400);
+        (
+            await _editor.Post("/v1/webhooks", new { url = _receiver.Address(), types = new[] { "update.nothing" } })
+        ).IsStatus(400);
     }
 
     /// <summary>The request that made the last one is answered as before.</summary>
@@ -261,7 +389,11 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
     public async Task has_no_more_of_one_organisation_than_it_may_have()
     {
         Task<Reply> Register(int i) =>
-            _editor.Post("/v1/webhooks", new { url = "https://example.org/", types = new[] { "update.merged" } }, ("Idempotency-Key", $"{i}"));
+            _editor.Post(
+                "/v1/webhooks",
+                new { url = "https://example.org/", types = new[] { "update.merged" } },
+                ("Idempotency-Key", $"{i}")
+            );
         for (var i = 1; i <= 100; i++)
         {
             (await Register(i)).IsStatus(201);
@@ -284,7 +416,10 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         }
 
         (await other.Get($"/v1/webhooks?organisation={_centre}")).IsProblem(403, "webhook.not_yours");
-        (await other.Post("/v1/webhooks", new { url = _receiver.Address(), organisation = _centre })).IsProblem(403, "webhook.not_yours");
+        (await other.Post("/v1/webhooks", new { url = _receiver.Address(), organisation = _centre })).IsProblem(
+            403,
+            "webhook.not_yours"
+        );
         foreach (var act in new[] { "rotate", "test" })
         {
             (await other.Post($"{there}/{act}", null)).IsProblem(404, "webhook.not_found");
@@ -293,7 +428,9 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         var reader = await gateway.KeyFor(_centre, "reader");
         (await reader.Get(there)).IsStatus(200);
         (await reader.Post($"{there}/rotate", null)).IsProblem(403, "role.editor_required");
-        Assert.DoesNotContain(_receiver.Tried, it => it.Event.GetProperty("type").GetString() == "no.recoveryknutepunkt.webhook.test.v1");
+        Assert.DoesNotContain(_receiver.Tried, it =>
+            it.Event.GetProperty("type").GetString() == "no.recoveryknutepunkt.webhook.test.v1"
+        );
     }
 
     [Fact]
@@ -315,8 +452,14 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         (await _editor.Post($"{there}/replay", new { since = first[0].Seq })).IsStatus(200);
         await Waiting.Until(() => Of(ids[1]).Length == 3 && Of(ids[2]).Length == 2);
         Assert.Single(Of(ids[0]));
-        (await _editor.Post($"{there}/replay", new { since = 9_000_000_000_000 })).IsProblem(422, "webhook.position_ahead");
-        (await _editor.Post($"{there}/deliveries/chg-1-999999999/replay", null)).IsProblem(404, "webhook.delivery_not_found");
+        (await _editor.Post($"{there}/replay", new { since = 9_000_000_000_000 })).IsProblem(
+            422,
+            "webhook.position_ahead"
+        );
+        (await _editor.Post($"{there}/deliveries/chg-1-999999999/replay", null)).IsProblem(
+            404,
+            "webhook.delivery_not_found"
+        );
     }
 
     [Fact]
@@ -329,10 +472,14 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
             await RunningGateway.Published(_editor, _centre, $"Nr. {i}");
         }
 
-        await Waiting.Until(async () => (await _editor.Get($"{there}/deliveries")).Items.Count(it => it.GetProperty("attempts").GetInt32() > 0) >= 4);
-        var all = (await _editor.Get($"{there}/deliveries")).Items.Select(it => it.GetProperty("id").GetString()!).ToArray();
+        await Waiting.Until(async () =>
+            (await _editor.Get($"{there}/deliveries")).Items.Count(it => it.GetProperty("attempts").GetInt32() > 0) >= 4
+        );
+        var all = (await _editor.Get($"{there}/deliveries"))
+            .Items.Select(it => it.GetProperty("id").GetString()!)
+            .ToArray();
         List<string> pages = [];
-        for (var next = $"{there}/deliveries?limit=1"; next is not null;)
+        for (var next = $"{there}/deliveries?limit=1"; next is not null; )
         {
             var page = (await _editor.Get(next)).IsStatus(200);
             pages.AddRange(page.Items.Select(it => it.GetProperty("id").GetString()!));
@@ -340,19 +487,23 @@ public sealed class TellingWebhooks(RunningGateway gateway) : IAsyncLifetime
         }
 
         Assert.Equal(all, pages);
-        Assert.All((await _editor.Get($"{there}/deliveries?state=pending")).Items,
-            it => Assert.Equal((400, "status"), (it.GetProperty("status").GetInt32(), it.GetProperty("error").GetString())));
+        Assert.All((await _editor.Get($"{there}/deliveries?state=pending")).Items, it =>
+            Assert.Equal((400, "status"), (it.GetProperty("status").GetInt32(), it.GetProperty("error").GetString()))
+        );
         (await _editor.Delete(there)).IsStatus(204);
         (await _editor.Get(there)).IsProblem(404, "webhook.not_found");
     }
 
     private static string Body(Delivered it) => Convert.ToBase64String(it.Body);
 
-    private Delivered[] Of(string update) => [.. _receiver.Told.Where(it => it.Event.GetProperty("subject").GetString() == $"update/{update}")];
+    private Delivered[] Of(string update) =>
+        [.. _receiver.Told.Where(it => it.Event.GetProperty("subject").GetString() == $"update/{update}")];
 
     private async Task<(string There, string Secret)> Registered(string? address = null, string[]? types = null)
     {
-        var reply = (await _editor.Post("/v1/webhooks", new { url = address ?? _receiver.Address(), types = types ?? [] })).IsStatus(201);
+        var reply = (
+            await _editor.Post("/v1/webhooks", new { url = address ?? _receiver.Address(), types = types ?? [] })
+        ).IsStatus(201);
         return ($"/v1/webhooks/{reply.Text("id")}", reply.Text("secret"));
     }
 }

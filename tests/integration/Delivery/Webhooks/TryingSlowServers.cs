@@ -12,7 +12,8 @@ public sealed class TryingSlowServers(CrowdedGateway gateway) : IClassFixture<Cr
     [Fact]
     public async Task leaves_room_for_everybody_else()
     {
-        await using Receiver slow = await Receiver.Start(), sound = await Receiver.Start();
+        await using Receiver slow = await Receiver.Start(),
+            sound = await Receiver.Start();
         TaskCompletionSource<int> never = new();
         slow.Answers = _ => never.Task;
         var editor = await gateway.KeyFor(await gateway.Centre(), "editor");

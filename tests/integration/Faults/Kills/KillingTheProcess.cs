@@ -47,7 +47,9 @@ public class KillingTheProcess
             {
                 var victim = rounds.Ledger.Postings.First().Id;
                 await storage.Run($"DELETE FROM feed_entry WHERE update_id = '{victim}'");
-                await storage.Run("DELETE FROM command WHERE id IN (SELECT id FROM command WHERE stream LIKE 'update/%' ORDER BY at DESC LIMIT 1)");
+                await storage.Run(
+                    "DELETE FROM command WHERE id IN (SELECT id FROM command WHERE stream LIKE 'update/%' ORDER BY at DESC LIMIT 1)"
+                );
             }
 
             await using var next = await Server.On(database, Rounds.Switches);
@@ -58,6 +60,7 @@ public class KillingTheProcess
 
         Assert.Equal(
             ["all: a is lost", "all: b is there 2 times", "all: c is a ghost"],
-            Reader.Differences("all", ["a", "b"], ["b", "b", "c"], null));
+            Reader.Differences("all", ["a", "b"], ["b", "b", "c"], null)
+        );
     }
 }

@@ -44,7 +44,10 @@ public sealed class ChangingEachReleasedField(RunningGateway gateway)
     }
 
     private static async Task<(string Outcome, string? Detail)> Change(
-        Client client, SampleResources samples, ReleasedField field)
+        Client client,
+        SampleResources samples,
+        ReleasedField field
+    )
     {
         var path = samples.PathOf(field);
         var body = JsonNode.Parse((await client.Get(path)).IsStatus(200).Body)!;
@@ -68,12 +71,13 @@ public sealed class ChangingEachReleasedField(RunningGateway gateway)
     }
 
     /// <summary>A response adds fields and items, and has an object where a request has its id.</summary>
-    private static bool Has(JsonNode? read, JsonNode? sent) => (read, sent) switch
-    {
-        (JsonObject plan, JsonObject) when plan["rule"] is { } rule => Has(rule, sent),
-        (JsonObject whole, JsonObject part) => part.All(it => Has(whole[it.Key], it.Value)),
-        (JsonObject whole, JsonValue) => Has(whole["id"], sent),
-        (JsonArray all, JsonArray some) => some.All(item => all.Any(it => Has(it, item))),
-        _ => JsonNode.DeepEquals(read, sent),
-    };
+    private static bool Has(JsonNode? read, JsonNode? sent) =>
+        (read, sent) switch
+        {
+            (JsonObject plan, JsonObject) when plan["rule"] is { } rule => Has(rule, sent),
+            (JsonObject whole, JsonObject part) => part.All(it => Has(whole[it.Key], it.Value)),
+            (JsonObject whole, JsonValue) => Has(whole["id"], sent),
+            (JsonArray all, JsonArray some) => some.All(item => all.Any(it => Has(it, item))),
+            _ => JsonNode.DeepEquals(read, sent),
+        };
 }

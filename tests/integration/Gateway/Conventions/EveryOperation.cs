@@ -12,50 +12,72 @@ public class EveryOperation(RunningGateway gateway)
     /// <summary>These return one whole thing: a fixed vocabulary, a table with its sums, or the parts of one document.</summary>
     private static readonly string[] unpaged =
     [
-        "listTopics", "listCommonQuestions", "countRegistrations", "getAttendance", "listOwnRegistrations", "listGroupWork", "getRecommendations",
+        "listTopics",
+        "listCommonQuestions",
+        "countRegistrations",
+        "getAttendance",
+        "listOwnRegistrations",
+        "listGroupWork",
+        "getRecommendations",
     ];
 
-    private IEnumerable<DescribedOperation> All => gateway.Description.Operations.Where(it => it.Path.StartsWith("/v1/", StringComparison.Ordinal));
+    private IEnumerable<DescribedOperation> All =>
+        gateway.Description.Operations.Where(it => it.Path.StartsWith("/v1/", StringComparison.Ordinal));
 
     private IEnumerable<DescribedOperation> Reads => All.Where(it => it.Method == "GET");
 
     [Fact]
-    public void that_lists_has_limit_cursor_and_next() => AssertAll(
-        Reads.Where(it => Returns(it, "items") && !unpaged.Contains(it.Name)),
-        it => Takes(it, "limit") && Takes(it, "cursor") && Returns(it, "next"));
+    public void that_lists_has_limit_cursor_and_next() =>
+        AssertAll(Reads.Where(it => Returns(it, "items") && !unpaged.Contains(it.Name)), it =>
+            Takes(it, "limit") && Takes(it, "cursor") && Returns(it, "next")
+        );
 
     [Fact]
-    public void that_selects_a_language_takes_lang() => AssertAll(Reads.Where(it => Takes(it, "language")), it => Takes(it, "lang"));
+    public void that_selects_a_language_takes_lang() =>
+        AssertAll(Reads.Where(it => Takes(it, "language")), it => Takes(it, "lang"));
 
     [Fact]
-    public void that_lists_what_has_topics_takes_topic() => AssertAll(
-        Reads.Where(list => Reads.Any(it => it.Path == $"{list.Path}/{{id}}" && Returns(it, "topics"))), it => Takes(it, "topic"));
+    public void that_lists_what_has_topics_takes_topic() =>
+        AssertAll(Reads.Where(list => Reads.Any(it => it.Path == $"{list.Path}/{{id}}" && Returns(it, "topics"))), it =>
+            Takes(it, "topic")
+        );
 
     [Fact]
-    public void that_replaces_what_a_post_created_has_a_patch_beside_it() => AssertAll(
-        All.Where(put => put.Method == "PUT" && put.Path.EndsWith('}') && Exists("POST", put.Path[..put.Path.LastIndexOf('/')])),
-        it => Exists("PATCH", it.Path));
+    public void that_replaces_what_a_post_created_has_a_patch_beside_it() =>
+        AssertAll(
+            All.Where(put =>
+                put.Method == "PUT" && put.Path.EndsWith('}') && Exists("POST", put.Path[..put.Path.LastIndexOf('/')])
+            ),
+            it => Exists("PATCH", it.Path)
+        );
 
     [Fact]
     public async Task that_selects_by_centre_takes_several() =>
-        await AssertAccepted(Reads.Where(it => Takes(it, "centre")), $"centre={await gateway.Centre()},{await gateway.Centre()}");
+        await AssertAccepted(
+            Reads.Where(it => Takes(it, "centre")),
+            $"centre={await gateway.Centre()},{await gateway.Centre()}"
+        );
 
     [Theory]
     [InlineData("from=2027-01-11&to=2027-01-17")]
     [InlineData("from=2027-01-11T08:00:00Z&to=2027-01-17T20:00:00%2B01:00")]
-    public Task that_selects_a_period_takes_dates_and_times(string period) => AssertAccepted(
-        Reads.Where(it => Takes(it, "from") && it.Name != "getSectionDifference"), period); // that one compares two versions
+    public Task that_selects_a_period_takes_dates_and_times(string period) =>
+        AssertAccepted(Reads.Where(it => Takes(it, "from") && it.Name != "getSectionDifference"), period); // that one compares two versions
 
     /// <summary>Kiota accepts the media types that an operation describes, and here that is only the one of errors.</summary>
     [Fact]
     public async Task without_a_response_body_serves_a_generated_client()
     {
         var accept = ("Accept", "application/problem+json");
-        var bodiless = All.Where(it => gateway.Description.Responses(it).Any(response => response.Status == "204")).ToArray();
+        var bodiless = All.Where(it => gateway.Description.Responses(it).Any(response => response.Status == "204"))
+            .ToArray();
         Assert.NotEmpty(bodiless);
         foreach (var operation in bodiless)
         {
-            Assert.True((await gateway.Operator.Send(operation.Method, ExamplePath(operation), null, accept)).Status != 406, operation.Name);
+            Assert.True(
+                (await gateway.Operator.Send(operation.Method, ExamplePath(operation), null, accept)).Status != 406,
+                operation.Name
+            );
         }
 
         var draft = await RunningGateway.Draft(gateway.Operator, await gateway.Centre());
@@ -66,7 +88,9 @@ public class EveryOperation(RunningGateway gateway)
 
     [Fact]
     public void that_a_change_names_exists() =>
-        Assert.All(ChangedThing.All.SelectMany(it => RelatedUrls.Templates(it.Name)), it => Assert.True(Exists("GET", it)));
+        Assert.All(ChangedThing.All.SelectMany(it => RelatedUrls.Templates(it.Name)), it =>
+            Assert.True(Exists("GET", it))
+        );
 
     private static void AssertAll(IEnumerable<DescribedOperation> operations, Func<DescribedOperation, bool> holds)
     {
@@ -80,24 +104,36 @@ public class EveryOperation(RunningGateway gateway)
         Dictionary<string, int> statuses = [];
         foreach (var operation in operations)
         {
-            var required = Parameters(operation, "query").Where(it => it.TryGetProperty("required", out var flag) && flag.GetBoolean())
+            var required = Parameters(operation, "query")
+                .Where(it => it.TryGetProperty("required", out var flag) && flag.GetBoolean())
                 .Select(it => $"&{it.GetProperty("name")}={Example(it)}");
-            statuses[operation.Name] = (await gateway.Operator.Get($"{ExamplePath(operation)}?{query}{string.Concat(required)}")).Status;
+            statuses[operation.Name] = (
+                await gateway.Operator.Get($"{ExamplePath(operation)}?{query}{string.Concat(required)}")
+            ).Status;
         }
 
-        AssertAll(operations, it => statuses[it.Name] == 200 || (statuses[it.Name] == 404 && it.Path.Contains('{', StringComparison.Ordinal)));
+        AssertAll(operations, it =>
+            statuses[it.Name] == 200 || (statuses[it.Name] == 404 && it.Path.Contains('{', StringComparison.Ordinal))
+        );
     }
 
     private bool Exists(string method, string path) => All.Any(it => it.Method == method && it.Path == path);
 
-    private bool Returns(DescribedOperation operation, string field) => gateway.Description.Responses(operation).Any(response =>
-        response.Status == "200"
-        && response.Response.GetProperty("content").TryGetProperty("application/json", out var json)
-        && gateway.Description.Resolve(json.GetProperty("schema")).TryGetProperty("properties", out var fields)
-        && fields.TryGetProperty(field, out _));
+    private bool Returns(DescribedOperation operation, string field) =>
+        gateway
+            .Description.Responses(operation)
+            .Any(response =>
+                response.Status == "200"
+                && response.Response.GetProperty("content").TryGetProperty("application/json", out var json)
+                && gateway.Description.Resolve(json.GetProperty("schema")).TryGetProperty("properties", out var fields)
+                && fields.TryGetProperty(field, out _)
+            );
 
-    private static string ExamplePath(DescribedOperation operation) => Parameters(operation, "path")
-        .Aggregate(operation.Path, (path, it) => path.Replace($"{{{it.GetProperty("name")}}}", Example(it), StringComparison.Ordinal));
+    private static string ExamplePath(DescribedOperation operation) =>
+        Parameters(operation, "path")
+            .Aggregate(operation.Path, (path, it) =>
+                path.Replace($"{{{it.GetProperty("name")}}}", Example(it), StringComparison.Ordinal)
+            );
 
     private static string Example(JsonElement parameter) =>
         parameter.GetProperty("name").ValueEquals("kind") ? "centres" : parameter.GetProperty("example").ToString();
@@ -106,5 +142,8 @@ public class EveryOperation(RunningGateway gateway)
         Parameters(operation, "query").Any(it => it.GetProperty("name").ValueEquals(name));
 
     private static IEnumerable<JsonElement> Parameters(DescribedOperation operation, string place) =>
-        operation.Operation.GetProperty("parameters").EnumerateArray().Where(it => it.GetProperty("in").ValueEquals(place));
+        operation
+            .Operation.GetProperty("parameters")
+            .EnumerateArray()
+            .Where(it => it.GetProperty("in").ValueEquals(place));
 }

@@ -7,8 +7,8 @@ namespace NetworkBackend.Tests.Gateway.Conventions;
 internal sealed record ReleasedField(string Operation, string Method, string Name, JsonNode Schema)
 {
     public static IEnumerable<ReleasedField> All(string method) =>
-        Directory.GetFiles(
-            Path.Combine(Repository.Root, "tests", "Releases"), "openapi.json", SearchOption.AllDirectories)
+        Directory
+            .GetFiles(Path.Combine(Repository.Root, "tests", "Releases"), "openapi.json", SearchOption.AllDirectories)
             .OrderByDescending(file => Version.Parse(Directory.GetParent(file)!.Name))
             .SelectMany(file => In(JsonNode.Parse(File.ReadAllBytes(file))!, method))
             .DistinctBy(it => (it.Operation, it.Name));

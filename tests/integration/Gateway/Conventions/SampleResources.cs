@@ -49,7 +49,12 @@ internal sealed class SampleResources
     public static (string Name, string Method, string Path, JsonNode? Body) Parse(string line)
     {
         var parts = Regex.Match(line, @"^(?:(\w+) = )?(\w+) (\S+)( .+)?$").Groups;
-        return (parts[1].Value, parts[2].Value, parts[3].Value, parts[4].Success ? JsonNode.Parse(parts[4].Value) : null);
+        return (
+            parts[1].Value,
+            parts[2].Value,
+            parts[3].Value,
+            parts[4].Success ? JsonNode.Parse(parts[4].Value) : null
+        );
     }
 
     public async Task Run(Client client, string line)

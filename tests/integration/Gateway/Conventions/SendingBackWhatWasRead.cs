@@ -17,8 +17,12 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
     public async Task succeeds_and_changes_nothing_wherever_a_path_is_read_and_written()
     {
         var operations = gateway.Description.Operations;
-        var writes = operations.Where(it => it.Method is "PUT" or "PATCH" && operations.Any(read => read.Method == "GET" && read.Path == it.Path))
-            .Select(it => it.Name).ToHashSet();
+        var writes = operations
+            .Where(it =>
+                it.Method is "PUT" or "PATCH" && operations.Any(read => read.Method == "GET" && read.Path == it.Path)
+            )
+            .Select(it => it.Name)
+            .ToHashSet();
         List<string> faults = [];
         HashSet<string> tried = [];
         async Task SendBack(Client client, Operation operation, string method, string path)
@@ -26,12 +30,16 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
             if (writes.Contains(operation.Name))
             {
                 tried.Add(operation.Name);
-                faults.AddRange((await Faults(client, operation, method, path)).Select(it => $"{operation.Name}: {it}"));
+                faults.AddRange(
+                    (await Faults(client, operation, method, path)).Select(it => $"{operation.Name}: {it}")
+                );
             }
         }
 
         Walker walker = new(gateway, new(Role.Operator, IsOwn: false), outside: "") { AfterStep = SendBack };
-        var failure = await Record.ExceptionAsync(async () => await new Story(gateway, walker, await Common.In(gateway)).Walk());
+        var failure = await Record.ExceptionAsync(async () =>
+            await new Story(gateway, walker, await Common.In(gateway)).Walk()
+        );
 
         Assert.True(faults.Count == 0 && failure is null, $"{string.Join('\n', faults)}\n{failure}");
         Assert.Empty(writes.Except(tried));
@@ -44,11 +52,20 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
         var edited = Edit(read, "summary", "Ta med matpakke.");
         (string, string)[] headers = [("If-Match", read.Tag!), ("Idempotency-Key", "edit")];
 
-        Assert.Equal("Ta med matpakke.", (await Send(gateway.Operator, "PATCH", path, edited, headers)).IsStatus(200).Text("summary"));
+        Assert.Equal(
+            "Ta med matpakke.",
+            (await Send(gateway.Operator, "PATCH", path, edited, headers)).IsStatus(200).Text("summary")
+        );
         (await gateway.Operator.Patch(path, new { url = "https://example.org/kurs" }, ("If-Match", "*"))).IsStatus(200);
 
-        Assert.Equal("true", (await Send(gateway.Operator, "PATCH", path, edited, headers)).IsStatus(200).Header("Idempotency-Replayed"));
-        (await Send(gateway.Operator, "PATCH", path, edited, ("If-Match", read.Tag!))).IsProblem(412, "precondition.failed");
+        Assert.Equal(
+            "true",
+            (await Send(gateway.Operator, "PATCH", path, edited, headers)).IsStatus(200).Header("Idempotency-Replayed")
+        );
+        (await Send(gateway.Operator, "PATCH", path, edited, ("If-Match", read.Tag!))).IsProblem(
+            412,
+            "precondition.failed"
+        );
     }
 
     [Fact]
@@ -58,8 +75,14 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
         Task<Reply> Patch(string body) => Send(gateway.Operator, "PATCH", path, body, ("If-Match", read.Tag!));
 
         (await Patch(Edit(read, "place", null))).IsProblem(422, "patch.null");
-        (await Patch(Edit(read, "organisers", JsonNode.Parse("""[{ "id": "other" }]""")))).IsProblem(400, "body.invalid");
-        (await Patch(Edit(read, "pools", JsonNode.Parse("""{ "physical": { "capasity": 30 } }""")))).IsProblem(400, "body.invalid");
+        (await Patch(Edit(read, "organisers", JsonNode.Parse("""[{ "id": "other" }]""")))).IsProblem(
+            400,
+            "body.invalid"
+        );
+        (await Patch(Edit(read, "pools", JsonNode.Parse("""{ "physical": { "capasity": 30 } }""")))).IsProblem(
+            400,
+            "body.invalid"
+        );
         (await Patch(Edit(read, "state", "cancelled"))).IsProblem(400, "body.invalid");
         (await Patch("""{ "state": "cancelled" }""")).IsProblem(400, "body.invalid");
         (await Patch("""{ "summary": null }""")).IsProblem(422, "patch.null");
@@ -71,13 +94,17 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
     private static async Task<List<string>> Faults(Client client, Operation operation, string method, string path)
     {
         var before = (await client.Get(path)).IsStatus(200);
-        (string, string)[] headers = operation.Precondition == PreconditionRule.Optional ? [] : [("If-Match", before.Tag!)];
+        (string, string)[] headers =
+            operation.Precondition == PreconditionRule.Optional ? [] : [("If-Match", before.Tag!)];
         var misspelt = await Send(client, method, path, Edit(before, "misspelt", 1), headers);
         var reply = await Send(client, method, path, before.Json.GetRawText(), headers);
         var after = await client.Get(path);
 
         List<string> faults = [];
-        if (misspelt.Status != 400 || misspelt.Json.GetProperty("errors").EnumerateObject().Any(it => it.Name != "$.misspelt"))
+        if (
+            misspelt.Status != 400
+            || misspelt.Json.GetProperty("errors").EnumerateObject().Any(it => it.Name != "$.misspelt")
+        )
         {
             faults.Add($"an unknown field gets {misspelt.Json}");
         }
@@ -97,11 +124,22 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
 
     private async Task<(string Path, Reply Read)> ConfirmedActivity()
     {
-        var created = (await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = await gateway.Centre(), kind = "course", title = "Kurs", place = "Hamar", format = "physical",
-            starts = "2036-05-06T10:00", ends = "2036-05-06T12:00", pools = new { physical = new { capacity = 20 } },
-        })).IsStatus(201);
+        var created = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = await gateway.Centre(),
+                    kind = "course",
+                    title = "Kurs",
+                    place = "Hamar",
+                    format = "physical",
+                    starts = "2036-05-06T10:00",
+                    ends = "2036-05-06T12:00",
+                    pools = new { physical = new { capacity = 20 } },
+                }
+            )
+        ).IsStatus(201);
         var path = $"/v1/activities/{created.Text("id")}";
         (await gateway.Operator.Post($"{path}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
         return (path, await gateway.Operator.Get(path));
@@ -115,6 +153,17 @@ public class SendingBackWhatWasRead(RunningGateway gateway)
     }
 
     /// <summary>As bytes, which the tests' client does not compare with the schema of the request.</summary>
-    private static Task<Reply> Send(Client client, string method, string path, string json, params (string, string)[] headers) =>
-        client.Send(method, path, new ByteArrayContent(Encoding.UTF8.GetBytes(json)) { Headers = { ContentType = new("application/json") } }, headers);
+    private static Task<Reply> Send(
+        Client client,
+        string method,
+        string path,
+        string json,
+        params (string, string)[] headers
+    ) =>
+        client.Send(
+            method,
+            path,
+            new ByteArrayContent(Encoding.UTF8.GetBytes(json)) { Headers = { ContentType = new("application/json") } },
+            headers
+        );
 }

@@ -16,8 +16,13 @@ public sealed class SendingExtremeDates(RunningGateway gateway) : IClassFixture<
 
     private static readonly string[] times =
     [
-        "0001-01-01T00:00:00", "0001-01-01T00:00:00Z", "0001-01-03T00:00:00Z", "9999-12-31T23:59:59",
-        "9999-12-31T23:59:59Z", "9999-12-29T12:00:00Z", "9999-12-31T23:59:59-14:00",
+        "0001-01-01T00:00:00",
+        "0001-01-01T00:00:00Z",
+        "0001-01-03T00:00:00Z",
+        "9999-12-31T23:59:59",
+        "9999-12-31T23:59:59Z",
+        "9999-12-29T12:00:00Z",
+        "9999-12-31T23:59:59-14:00",
     ];
 
     private static readonly string[] steps =
@@ -32,14 +37,20 @@ public sealed class SendingExtremeDates(RunningGateway gateway) : IClassFixture<
         """POST /v1/activities/$activity/again {"starts":"2099-06-01T10:00"}""",
         """PUT /v1/activities/$activity/evaluation {"questions":[{"key":"useful"}],"until":"2099-09-01T12:00"}""",
         """
-        POST /v1/activities/$activity/shape {"to":"physical","reason":"Ny","starts":"2099-06-01T10:00","ends":"2099-06-01T12:00"}
-        """,
+            POST /v1/activities/$activity/shape {"to":"physical","reason":"Ny","starts":"2099-06-01T10:00","ends":"2099-06-01T12:00"}
+            """,
     ];
 
     private static readonly string[] lists =
     [
-        "/v1/agenda", "/v1/doors", "/v1/offerings/dates", "/calendars/agenda.ics", "/calendars/consultations.ics",
-        "/feeds/activities.rss", "/feeds/all.atom", "/v1/centres/$centre/waiting",
+        "/v1/agenda",
+        "/v1/doors",
+        "/v1/offerings/dates",
+        "/calendars/agenda.ics",
+        "/calendars/consultations.ics",
+        "/feeds/activities.rss",
+        "/feeds/all.atom",
+        "/v1/centres/$centre/waiting",
         "/calendars/centres/$centre/offerings.ics",
     ];
 
@@ -54,8 +65,10 @@ public sealed class SendingExtremeDates(RunningGateway gateway) : IClassFixture<
             from field in ReleasedField.All("PATCH")
             let value = samples.OtherValue(field, current: null).ToJsonString()
             select $$"""PATCH {{samples.PathOf(field)}} {"{{field.Name}}":{{value}}}""";
-        var paths = gateway.Description.Operations
-            .Where(it => it.Method == "GET" && $"{it.Operation}".Contains("\"from\"", StringComparison.Ordinal))
+        var paths = gateway
+            .Description.Operations.Where(it =>
+                it.Method == "GET" && $"{it.Operation}".Contains("\"from\"", StringComparison.Ordinal)
+            )
             .Select(it => it.Path.Replace("{id}", "$centre", StringComparison.Ordinal));
         var queries =
             from path in paths.Where(it => !it.Contains('{')).Union(lists)

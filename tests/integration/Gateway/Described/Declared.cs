@@ -10,12 +10,21 @@ namespace NetworkBackend.Tests.Gateway.Described;
 internal static partial class Declared
 {
     /// <summary>The declared errors by code. Each is declared once.</summary>
-    public static IReadOnlyDictionary<string, Explanation> Errors { get; } = All().ToDictionary(it => it.Code, it => it.Meaning);
+    public static IReadOnlyDictionary<string, Explanation> Errors { get; } =
+        All().ToDictionary(it => it.Code, it => it.Meaning);
 
     private static IEnumerable<(string Code, Explanation Meaning)> All() =>
         from folder in new[] { "api", "grains", "grains.interfaces", "lib/formats", "silo" }
-        from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*.cs", SearchOption.AllDirectories)
-        where !Path.GetRelativePath(Repository.Root, file).Split(Path.DirectorySeparatorChar).Intersect(["bin", "obj"]).Any()
+        from file in Directory.EnumerateFiles(
+            Path.Combine(Repository.Root, folder),
+            "*.cs",
+            SearchOption.AllDirectories
+        )
+        where
+            !Path.GetRelativePath(Repository.Root, file)
+                .Split(Path.DirectorySeparatorChar)
+                .Intersect(["bin", "obj"])
+                .Any()
         from Match match in Error().Matches(File.ReadAllText(file))
         select (match.Groups["code"].Value, new Explanation(Status(match), Text(match)));
 
@@ -24,13 +33,17 @@ internal static partial class Declared
         : match.Groups["kind"] is { Success: true } kind ? Refusals.Status(Enum.Parse<Outcomes.RefusalKind>(kind.Value))
         : 503;
 
-    private static string Text(Match match) => Format().Replace(string.Concat(match.Groups["text"].Captures.Select(it => it.Value)), "}");
+    private static string Text(Match match) =>
+        Format().Replace(string.Concat(match.Groups["text"].Captures.Select(it => it.Value)), "}");
 
     /// <summary>Problems of the gateway, refusals, and what storage says.</summary>
-    [GeneratedRegex("""
-        (new\(\s*(?<status>[45][0-9]{2}),\s+|RefusalKind\.(?<kind>[A-Za-z]+),\s+|new\(\s*(?="storage\.))"(?<code>[a-z]+\.[a-z_]+)",\s+
-        (string\.Create\(\s*CultureInfo\.InvariantCulture,\s+)?\$?"(?<text>[^"]+)"(\s+\+\s+\$?"(?<text>[^"]+)")*
-        """, RegexOptions.IgnorePatternWhitespace)]
+    [GeneratedRegex(
+        """
+            (new\(\s*(?<status>[45][0-9]{2}),\s+|RefusalKind\.(?<kind>[A-Za-z]+),\s+|new\(\s*(?="storage\.))"(?<code>[a-z]+\.[a-z_]+)",\s+
+            (string\.Create\(\s*CultureInfo\.InvariantCulture,\s+)?\$?"(?<text>[^"]+)"(\s+\+\s+\$?"(?<text>[^"]+)")*
+            """,
+        RegexOptions.IgnorePatternWhitespace
+    )]
     private static partial Regex Error();
 
     /// <summary>The format of a value in a text.</summary>

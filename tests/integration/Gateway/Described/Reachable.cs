@@ -18,25 +18,42 @@ namespace NetworkBackend.Tests.Gateway.Described;
 internal sealed class Reachable
 {
     private const BindingFlags Everything =
-        BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
+        BindingFlags.Public
+        | BindingFlags.NonPublic
+        | BindingFlags.Instance
+        | BindingFlags.Static
+        | BindingFlags.DeclaredOnly;
 
     private static readonly Assembly[] ours =
-        [typeof(Problem).Assembly, typeof(IAggregateDefinition<,>).Assembly, typeof(GrainAccess).Assembly, typeof(TextRefusals).Assembly];
+    [
+        typeof(Problem).Assembly,
+        typeof(IAggregateDefinition<,>).Assembly,
+        typeof(GrainAccess).Assembly,
+        typeof(TextRefusals).Assembly,
+    ];
     private static readonly Type[] types = [.. ours.SelectMany(it => it.GetTypes())];
 
     // What a grain does later by itself is answered to nobody, nor is what those say whom it tells; and what becomes of a refusal is no refusal.
     // Only the desk sends an alternative text with another command.
     private static readonly string[] left =
     [
-        "DeadlineTimer", "ActivityOutbox", "SubmissionOutbox", "IIntakeGrain.LookForTwins", nameof(Refusals), "OutagePages.Await",
-        "AltTextChange", "IMailerGrain.LookNow", "AuditVisibility",
+        "DeadlineTimer",
+        "ActivityOutbox",
+        "SubmissionOutbox",
+        "IIntakeGrain.LookForTwins",
+        nameof(Refusals),
+        "OutagePages.Await",
+        "AltTextChange",
+        "IMailerGrain.LookNow",
+        "AuditVisibility",
     ];
 
     /// <summary>Code in the grains that returns one of these has no way to pass on the refusals that it meets.</summary>
     private static readonly Type[] resultsWithoutRefusal = [typeof(Task<bool>), typeof(Task<IEnumerable<WaitingTask>>)];
 
     private readonly Dictionary<Type, ImmutableArray<InterfaceMapping>> implementations = [];
-    private readonly Dictionary<MethodBase, (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls)> bodies = [];
+    private readonly Dictionary<MethodBase, (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls)> bodies =
+    [];
 
     /// <summary>The codes of all problems that carrying out these methods can come to.</summary>
     public IReadOnlySet<string> From(IEnumerable<MethodBase> roots)
@@ -87,25 +104,30 @@ internal sealed class Reachable
     private (ImmutableArray<string> Codes, ImmutableArray<MethodBase> Calls) Read(MethodBase method)
     {
         // What awaits or yields has its body in a type of its own.
-        var body = method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType.GetMethod("MoveNext", Everything) ?? method;
+        var body = method
+            .GetCustomAttribute<StateMachineAttribute>()
+            ?.StateMachineType.GetMethod("MoveNext", Everything)
+            ?? method;
         var mentioned = Code.Of(body).ToArray();
         return (
             [.. mentioned.SelectMany(CodesIn).Where(Declared.Errors.ContainsKey).Distinct()],
-            [.. mentioned.OfType<MethodBase>().SelectMany(Called).Select(Definition).Distinct()]);
+            [.. mentioned.OfType<MethodBase>().SelectMany(Called).Select(Definition).Distinct()]
+        );
     }
 
-    private static IEnumerable<string> CodesIn(object mentioned) => mentioned switch
-    {
-        string text => [text],
-        FieldInfo { IsStatic: true, DeclaringType.ContainsGenericParameters: false } field when ours.Contains(field.Module.Assembly) =>
-            field.GetValue(null) switch
+    private static IEnumerable<string> CodesIn(object mentioned) =>
+        mentioned switch
         {
-            Problem problem => [problem.Code],
-            Refusal refusal => [refusal.Code],
+            string text => [text],
+            FieldInfo { IsStatic: true, DeclaringType.ContainsGenericParameters: false } field
+                when ours.Contains(field.Module.Assembly) => field.GetValue(null) switch
+            {
+                Problem problem => [problem.Code],
+                Refusal refusal => [refusal.Code],
+                _ => [],
+            },
             _ => [],
-        },
-        _ => [],
-    };
+        };
 
     /// <summary>What a call carries out: the method, or those that it stands for.</summary>
     private IEnumerable<MethodBase> Called(MethodBase method)
@@ -116,11 +138,20 @@ internal sealed class Reachable
             return [];
         }
 
-        return type is null || !ours.Contains(type.Assembly) || IsOfTheJournal(type, method)
-            || left.Contains(type.Name) || left.Contains($"{type.Name}.{method.Name}") ? []
+        return type is null
+            || !ours.Contains(type.Assembly)
+            || IsOfTheJournal(type, method)
+            || left.Contains(type.Name)
+            || left.Contains($"{type.Name}.{method.Name}")
+                ? []
             : type.IsInterface ? Implementations((MethodInfo)method)
-            : method.IsConstructor && type.IsAssignableTo(typeof(IResult)) ? [method, type.GetMethod(nameof(IResult.ExecuteAsync))!]
-            : method.IsAbstract ? types.Where(type.IsAssignableFrom).Select(it => it.GetMethod(method.Name, Everything)).OfType<MethodBase>()
+            : method.IsConstructor && type.IsAssignableTo(typeof(IResult))
+                ? [method, type.GetMethod(nameof(IResult.ExecuteAsync))!]
+            : method.IsAbstract
+                ? types
+                    .Where(type.IsAssignableFrom)
+                    .Select(it => it.GetMethod(method.Name, Everything))
+                    .OfType<MethodBase>()
             : [method];
     }
 
@@ -132,31 +163,41 @@ internal sealed class Reachable
 
     /// <summary>True for the journal itself, but not for a refusal that concepts share.</summary>
     private static bool IsOfTheJournal(Type type, MethodBase method) =>
-        type.Namespace?.EndsWith(".Journals", StringComparison.Ordinal) == true && !(type == typeof(CommonRefusals) && method.IsSpecialName);
+        type.Namespace?.EndsWith(".Journals", StringComparison.Ordinal) == true
+        && !(type == typeof(CommonRefusals) && method.IsSpecialName);
 
     private IEnumerable<MethodBase> Implementations(MethodInfo method)
     {
         if (!implementations.TryGetValue(method.DeclaringType!, out var maps))
         {
-            implementations[method.DeclaringType!] = maps =
-            [
-                .. types.Where(it => it is { IsClass: true, IsAbstract: false, ContainsGenericParameters: false } && method.DeclaringType!.IsAssignableFrom(it))
+            implementations[method.DeclaringType!] = maps = [
+                .. types
+                    .Where(it =>
+                        it is { IsClass: true, IsAbstract: false, ContainsGenericParameters: false }
+                        && method.DeclaringType!.IsAssignableFrom(it)
+                    )
                     .Select(it => it.GetInterfaceMap(method.DeclaringType!)),
             ];
         }
 
         return from map in maps
-               from at in map.InterfaceMethods.Index()
-               where at.Item.MetadataToken == method.MetadataToken
-               select (MethodBase)map.TargetMethods[at.Index];
+            from at in map.InterfaceMethods.Index()
+            where at.Item.MetadataToken == method.MetadataToken
+            select (MethodBase)map.TargetMethods[at.Index];
     }
 
     /// <summary>The same body for all arguments of a generic method.</summary>
     private static MethodBase Definition(MethodBase method)
     {
         var type = method.DeclaringType;
-        var open = type is { IsConstructedGenericType: true }
-            && MethodBase.GetMethodFromHandle(method.MethodHandle, type.GetGenericTypeDefinition().TypeHandle) is { } generic ? generic : method;
-        return open is MethodInfo { IsGenericMethod: true, IsGenericMethodDefinition: false } made ? made.GetGenericMethodDefinition() : open;
+        var open =
+            type is { IsConstructedGenericType: true }
+            && MethodBase.GetMethodFromHandle(method.MethodHandle, type.GetGenericTypeDefinition().TypeHandle)
+                is { } generic
+                ? generic
+                : method;
+        return open is MethodInfo { IsGenericMethod: true, IsGenericMethodDefinition: false } made
+            ? made.GetGenericMethodDefinition()
+            : open;
     }
 }

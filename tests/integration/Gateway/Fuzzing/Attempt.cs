@@ -84,8 +84,12 @@ internal sealed class Attempt(string operation, string method, string target)
 
         if (!isChunked || Framing == Framing.Both)
         {
-            var length = Framing switch { Framing.Short => Body.Length + 1 + random.Next(2000), Framing.Long => random.Next(Body.Length + 1),
-                _ => Body.Length };
+            var length = Framing switch
+            {
+                Framing.Short => Body.Length + 1 + random.Next(2000),
+                Framing.Long => random.Next(Body.Length + 1),
+                _ => Body.Length,
+            };
             if (length > 0 || Method is not ("GET" or "HEAD"))
             {
                 head.Append(CultureInfo.InvariantCulture, $"Content-Length: {length}\r\n");
@@ -93,7 +97,11 @@ internal sealed class Attempt(string operation, string method, string target)
         }
 
         // Fields are bytes, and what is not ASCII is sent as UTF-8, as careless clients do.
-        byte[] bytes = [.. Encoding.UTF8.GetBytes(head.Append("\r\n").ToString()), .. isChunked ? Chunks(random) : Body];
+        byte[] bytes =
+        [
+            .. Encoding.UTF8.GetBytes(head.Append("\r\n").ToString()),
+            .. isChunked ? Chunks(random) : Body,
+        ];
         switch (Framing)
         {
             case Framing.Twice:
@@ -112,18 +120,29 @@ internal sealed class Attempt(string operation, string method, string target)
     {
         var body = Encoding.UTF8.GetString(Body.AsSpan(0, Math.Min(Body.Length, 700)));
         var fields = string.Join(
-            "; ", Fields.Where(it => it.Name is not ("Host" or "Authorization")).Select(it => $"{it.Name}: {it.Value[..Math.Min(it.Value.Length, 100)]}"));
+            "; ",
+            Fields
+                .Where(it => it.Name is not ("Host" or "Authorization"))
+                .Select(it => $"{it.Name}: {it.Value[..Math.Min(it.Value.Length, 100)]}")
+        );
         return $"{operation}: {Method} {Target[..Math.Min(Target.Length, 300)]} [{fields}] {Framing}, {Body.Length} bytes: {body}";
     }
 
     private byte[] Chunks(Random random)
     {
         using MemoryStream stream = new();
-        for (var at = 0; at < Body.Length;)
+        for (var at = 0; at < Body.Length; )
         {
             var size = Math.Min(Body.Length - at, 1 + random.Next(Math.Max(64, Body.Length / 3)));
-            var said = Framing == Framing.Misnumbered && random.Next(2) == 0 ? random.Next(3) switch { 0 => "zz", 1 => "-1", _ => "FFFFFFFFFFFFFFFFF" }
-                : $"{size:x}";
+            var said =
+                Framing == Framing.Misnumbered && random.Next(2) == 0
+                    ? random.Next(3) switch
+                    {
+                        0 => "zz",
+                        1 => "-1",
+                        _ => "FFFFFFFFFFFFFFFFF",
+                    }
+                    : $"{size:x}";
             stream.Write(Encoding.ASCII.GetBytes($"{said}\r\n"));
             stream.Write(Body, at, size);
             stream.Write("\r\n"u8);

@@ -20,12 +20,27 @@ internal sealed class Corpus
     [
         ("streamChanges", "GET", "/v1/changes/stream", "", ""),
         ("streamFeed", "GET", "/v1/feeds/all/stream", "", ""),
-        ("askHub", "POST", "/websub", "application/x-www-form-urlencoded",
-            "hub.mode=subscribe&hub.topic=http%3A%2F%2F127.0.0.1%2Ffeeds%2Fall.atom&hub.callback=http%3A%2F%2F127.0.0.1%3A9%2Fa&hub.secret=s"),
-        ("hearHub", "POST", "/websub/callbacks/src-aaaaaaaaaaaa/aaaa", "application/atom+xml", "<feed xmlns=\"http://www.w3.org/2005/Atom\"/>"),
-        ("answerHub", "GET",
-            "/websub/callbacks/src-aaaaaaaaaaaa/aaaa?hub.mode=subscribe&hub.topic=http%3A%2F%2F127.0.0.1%3A9%2F&hub.challenge=c&hub.lease_seconds=86400", "",
-            ""),
+        (
+            "askHub",
+            "POST",
+            "/websub",
+            "application/x-www-form-urlencoded",
+            "hub.mode=subscribe&hub.topic=http%3A%2F%2F127.0.0.1%2Ffeeds%2Fall.atom&hub.callback=http%3A%2F%2F127.0.0.1%3A9%2Fa&hub.secret=s"
+        ),
+        (
+            "hearHub",
+            "POST",
+            "/websub/callbacks/src-aaaaaaaaaaaa/aaaa",
+            "application/atom+xml",
+            "<feed xmlns=\"http://www.w3.org/2005/Atom\"/>"
+        ),
+        (
+            "answerHub",
+            "GET",
+            "/websub/callbacks/src-aaaaaaaaaaaa/aaaa?hub.mode=subscribe&hub.topic=http%3A%2F%2F127.0.0.1%3A9%2F&hub.challenge=c&hub.lease_seconds=86400",
+            "",
+            ""
+        ),
         ("problems", "GET", "/problems/query.invalid", "", ""),
         ("document", "GET", "/openapi/v1.json", "", ""),
     ];
@@ -42,12 +57,27 @@ internal sealed class Corpus
         this.description = description;
         operations = [.. description.Operations];
         targets = operations.ToDictionary(
-            it => it.Name, it => Enumerable.Repeat(description.Done.TryGetValue(it.Name, out var done) ? done.Address : Example(it), Remembered).ToArray());
+            it => it.Name,
+            it =>
+                Enumerable
+                    .Repeat(
+                        description.Done.TryGetValue(it.Name, out var done) ? done.Address : Example(it),
+                        Remembered
+                    )
+                    .ToArray()
+        );
         words =
         [
-            .. description.Done.Values.SelectMany(it => it.Address.Split('/', '?', '=')).Concat(
-                description.Done.Values.Where(it => it.Body is { Length: > 0 }).SelectMany(it => Leaves(JsonNode.Parse(it.Body))))
-                .Concat(operations.SelectMany(it => Leaves(ExampleOf(it)))).Distinct().Order(StringComparer.Ordinal),
+            .. description
+                .Done.Values.SelectMany(it => it.Address.Split('/', '?', '='))
+                .Concat(
+                    description
+                        .Done.Values.Where(it => it.Body is { Length: > 0 })
+                        .SelectMany(it => Leaves(JsonNode.Parse(it.Body)))
+                )
+                .Concat(operations.SelectMany(it => Leaves(ExampleOf(it))))
+                .Distinct()
+                .Order(StringComparer.Ordinal),
         ];
     }
 
@@ -92,12 +122,17 @@ internal sealed class Corpus
         {
             var template = operation.Path.Split('/');
             var isList = address.Contains('?', StringComparison.Ordinal);
-            if (path.Length <= template.Length && (!isList || (path.Length == template.Length && operation.Method == "GET"))
+            if (
+                path.Length <= template.Length
+                && (!isList || (path.Length == template.Length && operation.Method == "GET"))
                 && (isList || template[path.Length - 1].StartsWith('{'))
-                && template.Zip(path).All(it => it.First == it.Second || it.First.StartsWith('{')))
+                && template.Zip(path).All(it => it.First == it.Second || it.First.StartsWith('{'))
+            )
             {
                 var known = targets[operation.Name][0].Split('?')[0].Split('/');
-                targets[operation.Name][place] = isList ? address : string.Join('/', [.. path, .. known[path.Length..]]);
+                targets[operation.Name][place] = isList
+                    ? address
+                    : string.Join('/', [.. path, .. known[path.Length..]]);
             }
         }
     }
@@ -105,24 +140,33 @@ internal sealed class Corpus
     private void Parameters(Attempt attempt, DescribedOperation operation, Random random)
     {
         List<string> query = [];
-        foreach (var parameter in operation.Operation.TryGetProperty("parameters", out var all) ? all.EnumerateArray().ToArray() : [])
+        foreach (
+            var parameter in operation.Operation.TryGetProperty("parameters", out var all)
+                ? all.EnumerateArray().ToArray()
+                : []
+        )
         {
             var (name, schema) = (parameter.GetProperty("name").GetString()!, parameter.GetProperty("schema"));
             var isNeeded = parameter.TryGetProperty("required", out var required) && required.GetBoolean();
             switch (parameter.GetProperty("in").GetString())
             {
                 case "query" when isNeeded || random.Next(6) == 0:
-                    var value = parameter.TryGetProperty("example", out var example) && random.Next(2) == 0 ? example.ToString()
-                        : Text(Sample(schema, random, 0));
+                    var value =
+                        parameter.TryGetProperty("example", out var example) && random.Next(2) == 0
+                            ? example.ToString()
+                            : Text(Sample(schema, random, 0));
                     query.Add($"{name}={Uri.EscapeDataString(value)}");
                     break;
                 case "header" when isNeeded || random.Next(15) == 0:
-                    attempt.Set(name, name switch
-                    {
-                        "If-Match" or "If-None-Match" => random.Next(4) == 0 ? $"\"{random.Next(5)}\"" : "*",
-                        "Idempotency-Key" => $"key-{random.Next(50)}",
-                        _ => $"{random.Next(100)}",
-                    });
+                    attempt.Set(
+                        name,
+                        name switch
+                        {
+                            "If-Match" or "If-None-Match" => random.Next(4) == 0 ? $"\"{random.Next(5)}\"" : "*",
+                            "Idempotency-Key" => $"key-{random.Next(50)}",
+                            _ => $"{random.Next(100)}",
+                        }
+                    );
                     break;
                 default:
                     break;
@@ -135,14 +179,19 @@ internal sealed class Corpus
         }
     }
 
-    private byte[] Body(DescribedOperation operation, JsonElement media, Random random) => random.Next(8) switch
-    {
-        < 5 when !media.TryGetProperty("example", out _) => Drawings.Png(1 + random.Next(40), 1 + random.Next(40)),
-        _ when !media.TryGetProperty("example", out _) => [.. Enumerable.Range(0, random.Next(200)).Select(_ => (byte)random.Next(256))],
-        < 5 when description.Done.TryGetValue(operation.Name, out var done) && done.Body is { Length: > 0 } body => body,
-        5 => JsonSerializer.SerializeToUtf8Bytes(media.GetProperty("example")),
-        _ => JsonSerializer.SerializeToUtf8Bytes(Sample(media.GetProperty("schema"), random, 0)),
-    };
+    private byte[] Body(DescribedOperation operation, JsonElement media, Random random) =>
+        random.Next(8) switch
+        {
+            < 5 when !media.TryGetProperty("example", out _) => Drawings.Png(1 + random.Next(40), 1 + random.Next(40)),
+            _ when !media.TryGetProperty("example", out _) =>
+            [
+                .. Enumerable.Range(0, random.Next(200)).Select(_ => (byte)random.Next(256)),
+            ],
+            < 5 when description.Done.TryGetValue(operation.Name, out var done) && done.Body is { Length: > 0 } body =>
+                body,
+            5 => JsonSerializer.SerializeToUtf8Bytes(media.GetProperty("example")),
+            _ => JsonSerializer.SerializeToUtf8Bytes(Sample(media.GetProperty("schema"), random, 0)),
+        };
 
     /// <summary>A value that a schema lets be.</summary>
     private JsonNode? Sample(JsonElement schema, Random random, int depth)
@@ -158,13 +207,18 @@ internal sealed class Corpus
             return JsonNode.Parse(allowed[random.Next(allowed.GetArrayLength())].GetRawText());
         }
 
-        string[] types = !schema.TryGetProperty("type", out var type) ? ["null"]
-            : type.ValueKind == JsonValueKind.Array ? [.. type.EnumerateArray().Select(it => it.GetString()!)] : [type.GetString()!];
+        string[] types =
+            !schema.TryGetProperty("type", out var type) ? ["null"]
+            : type.ValueKind == JsonValueKind.Array ? [.. type.EnumerateArray().Select(it => it.GetString()!)]
+            : [type.GetString()!];
         return types[random.Next(types.Length)] switch
         {
             "object" => Object(schema, random, depth),
-            "array" =>
-                new JsonArray([.. Enumerable.Range(0, depth > 6 ? 0 : random.Next(4)).Select(_ => Sample(schema.GetProperty("items"), random, depth + 1))]),
+            "array" => new JsonArray([
+                .. Enumerable
+                    .Range(0, depth > 6 ? 0 : random.Next(4))
+                    .Select(_ => Sample(schema.GetProperty("items"), random, depth + 1)),
+            ]),
             "integer" or "number" => Number(schema, random),
             "boolean" => random.Next(2) == 0,
             "string" => Word(schema, random),
@@ -174,9 +228,15 @@ internal sealed class Corpus
 
     private JsonObject Object(JsonElement schema, Random random, int depth)
     {
-        var needed = schema.TryGetProperty("required", out var required) ? required.EnumerateArray().Select(it => it.GetString()).ToArray() : [];
+        var needed = schema.TryGetProperty("required", out var required)
+            ? required.EnumerateArray().Select(it => it.GetString()).ToArray()
+            : [];
         JsonObject made = [];
-        foreach (var member in schema.TryGetProperty("properties", out var properties) && depth < 8 ? properties.EnumerateObject().ToArray() : [])
+        foreach (
+            var member in schema.TryGetProperty("properties", out var properties) && depth < 8
+                ? properties.EnumerateObject().ToArray()
+                : []
+        )
         {
             if (needed.Contains(member.Name) || random.Next(3) == 0)
             {
@@ -191,40 +251,60 @@ internal sealed class Corpus
     {
         var least = schema.TryGetProperty("minimum", out var minimum) ? (long)minimum.GetDouble() : 0;
         var most = schema.TryGetProperty("maximum", out var maximum) ? (long)maximum.GetDouble() : least + 10;
-        return JsonValue.Create(random.Next(5) switch { 0 => least, 1 => most, _ => random.NextInt64(least, Math.Min(most, least + 10) + 1) });
+        return JsonValue.Create(
+            random.Next(5) switch
+            {
+                0 => least,
+                1 => most,
+                _ => random.NextInt64(least, Math.Min(most, least + 10) + 1),
+            }
+        );
     }
 
     private string Word(JsonElement schema, Random random)
     {
         if (schema.TryGetProperty("format", out var format))
         {
-            return format.GetString() == "date" ? $"20{random.Next(10, 99)}-0{random.Next(1, 10)}-1{random.Next(10)}"
+            return format.GetString() == "date"
+                ? $"20{random.Next(10, 99)}-0{random.Next(1, 10)}-1{random.Next(10)}"
                 : $"20{random.Next(10, 99)}-0{random.Next(1, 10)}-1{random.Next(10)}T09:00:00+01:00";
         }
 
         var known = schema.TryGetProperty("pattern", out var pattern)
-            ? fitting.GetOrAdd(pattern.GetString()!, it => [.. words.Where(word => Regex.IsMatch(word, it)).DefaultIfEmpty("x")])
+            ? fitting.GetOrAdd(pattern.GetString()!, it =>
+                [.. words.Where(word => Regex.IsMatch(word, it)).DefaultIfEmpty("x")]
+            )
             : words;
         return known[random.Next(known.Length)];
     }
 
-    private static string Text(JsonNode? value) => value is JsonArray list ? string.Join(',', list.Select(it => $"{it}")) : $"{value}";
+    private static string Text(JsonNode? value) =>
+        value is JsonArray list ? string.Join(',', list.Select(it => $"{it}")) : $"{value}";
 
-    private static string Example(DescribedOperation operation) => Regex.Replace(operation.Path, @"\{([^}]*)\}", it =>
-        operation.Operation.GetProperty("parameters").EnumerateArray().First(
-            parameter => parameter.GetProperty("name").GetString() == it.Groups[1].Value) is var parameter
-        && parameter.TryGetProperty("example", out var example) ? example.ToString() : "topics");
+    private static string Example(DescribedOperation operation) =>
+        Regex.Replace(operation.Path, @"\{([^}]*)\}", it =>
+            operation
+                .Operation.GetProperty("parameters")
+                .EnumerateArray()
+                .First(parameter => parameter.GetProperty("name").GetString() == it.Groups[1].Value)
+                is var parameter
+            && parameter.TryGetProperty("example", out var example)
+                ? example.ToString()
+                : "topics"
+        );
 
     private static JsonNode? ExampleOf(DescribedOperation operation) =>
         operation.Operation.TryGetProperty("requestBody", out var described)
-            && described.GetProperty("content").EnumerateObject().First().Value.TryGetProperty("example", out var example)
-            ? JsonNode.Parse(example.GetRawText()) : null;
+        && described.GetProperty("content").EnumerateObject().First().Value.TryGetProperty("example", out var example)
+            ? JsonNode.Parse(example.GetRawText())
+            : null;
 
-    private static IEnumerable<string> Leaves(JsonNode? node) => node switch
-    {
-        JsonObject members => members.SelectMany(it => Leaves(it.Value)),
-        JsonArray list => list.SelectMany(Leaves),
-        JsonValue value when value.GetValueKind() == JsonValueKind.String => [value.GetValue<string>()],
-        _ => [],
-    };
+    private static IEnumerable<string> Leaves(JsonNode? node) =>
+        node switch
+        {
+            JsonObject members => members.SelectMany(it => Leaves(it.Value)),
+            JsonArray list => list.SelectMany(Leaves),
+            JsonValue value when value.GetValueKind() == JsonValueKind.String => [value.GetValue<string>()],
+            _ => [],
+        };
 }

@@ -20,9 +20,21 @@ public sealed class FuzzedGateway : RunningGateway
     internal LoggedErrors Errors { get; } = new();
 
     internal override GatewayOptions Options =>
-        new() { ReadsPerMinute = 0, WritesPerMinute = 0, RejectionsPerMinute = 0, BodySeconds = 2, StreamsPerClient = 0 };
+        new()
+        {
+            ReadsPerMinute = 0,
+            WritesPerMinute = 0,
+            RejectionsPerMinute = 0,
+            BodySeconds = 2,
+            StreamsPerClient = 0,
+        };
 
-    protected override SiloSettings Settings(SiloSettings usual) => usual with { Database = database.Options.Database, DemoFile = Silo.SiloHost.DemoFile };
+    protected override SiloSettings Settings(SiloSettings usual) =>
+        usual with
+        {
+            Database = database.Options.Database,
+            DemoFile = Silo.SiloHost.DemoFile,
+        };
 
     protected override void Add(IServiceCollection services) => services.AddSingleton<ILoggerProvider>(Errors);
 }

@@ -82,18 +82,59 @@ internal static class Mutations
     // csharpier-ignore
     private static readonly string[] methods = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "QUERY", "PROPFIND", "get", "X"];
 
-    private static readonly JsonSerializerOptions asIs = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, MaxDepth = 1000 };
+    private static readonly JsonSerializerOptions asIs = new()
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        MaxDepth = 1000,
+    };
 
     /// <summary>Each of them, as often as it is to come.</summary>
     private static readonly ImmutableArray<Action<Attempt, Random>> ofBodies =
-        [Value, Value, Value, Value, Value, Member, Member, Large, Deep, Bytes, Coding, Frame];
+    [
+        Value,
+        Value,
+        Value,
+        Value,
+        Value,
+        Member,
+        Member,
+        Large,
+        Deep,
+        Bytes,
+        Coding,
+        Frame,
+    ];
     private static readonly ImmutableArray<Action<Attempt, Random>> ofOthers =
-        [Field, Field, Field, Field, Field, Field, Query, Query, Query, Query, Segment, Segment, Method, Fields, Address, Frame, Line];
+    [
+        Field,
+        Field,
+        Field,
+        Field,
+        Field,
+        Field,
+        Query,
+        Query,
+        Query,
+        Query,
+        Segment,
+        Segment,
+        Method,
+        Fields,
+        Address,
+        Frame,
+        Line,
+    ];
 
     /// <summary>Makes it another, or leaves it; says how often it was changed.</summary>
     public static int Apply(Attempt attempt, Random random)
     {
-        var times = random.Next(8) switch { < 2 => 0, < 6 => 1, 6 => 2, _ => 4 };
+        var times = random.Next(8) switch
+        {
+            < 2 => 0,
+            < 6 => 1,
+            6 => 2,
+            _ => 4,
+        };
         for (var number = times; number > 0; number--)
         {
             Of(random.Next(20) < (attempt.Body.Length > 0 ? 13 : 1) ? ofBodies : ofOthers, random)(attempt, random);
@@ -109,44 +150,50 @@ internal static class Mutations
 
     /// <summary>A member less, one more, or one of another name.</summary>
     private static void Member(Attempt attempt, Random random) => Change(attempt, random, (parent, name) =>
-    {
-        if (parent is not JsonObject members || name is null)
         {
-            return Of(values, random);
-        }
+            if (parent is not JsonObject members || name is null)
+            {
+                return Of(values, random);
+            }
 
-        var value = members[name]?.ToJsonString(asIs) ?? "null";
-        var names = new[] { name.ToUpperInvariant(), $"{name} ", "__proto__", "$type", "", "id", name };
-        return $"{value},{JsonSerializer.Serialize(Of(names, random))}:{value}";
-    });
+            var value = members[name]?.ToJsonString(asIs) ?? "null";
+            var names = new[] { name.ToUpperInvariant(), $"{name} ", "__proto__", "$type", "", "id", name };
+            return $"{value},{JsonSerializer.Serialize(Of(names, random))}:{value}";
+        });
 
     /// <summary>A text, a list or a number of members that is far too large.</summary>
     private static void Large(Attempt attempt, Random random) => Change(attempt, random, (parent, name) =>
-    {
-        var number = (int)Math.Pow(10, 1 + (random.NextDouble() * 4));
-        var now = (name is null ? null : parent?[name])?.ToJsonString(asIs) is { Length: < 1000 } small ? small : "\"a\"";
-        return random.Next(4) switch
         {
-            0 => $"\"{string.Concat(Enumerable.Repeat(Of(["a", "å", "\\u0000", "<b>", "[a](", "> ", "* ", "_", "\\n", "😀", "`"], random), number))}\"",
-            1 => $"[{string.Join(',', Enumerable.Repeat(now, Math.Min(number, 3000)))}]",
-            2 => $"{{{string.Join(',', Enumerable.Range(0, Math.Min(number, 5000)).Select(i => $"\"{i}\":{i}"))}}}",
-            _ => $"{new string('9', number)}",
-        };
-    });
+            var number = (int)Math.Pow(10, 1 + (random.NextDouble() * 4));
+            var now = (name is null ? null : parent?[name])?.ToJsonString(asIs) is { Length: < 1000 } small
+                ? small
+                : "\"a\"";
+            return random.Next(4) switch
+            {
+                0 =>
+                    $"\"{string.Concat(Enumerable.Repeat(Of(["a", "å", "\\u0000", "<b>", "[a](", "> ", "* ", "_", "\\n", "😀", "`"], random), number))}\"",
+                1 => $"[{string.Join(',', Enumerable.Repeat(now, Math.Min(number, 3000)))}]",
+                2 => $"{{{string.Join(',', Enumerable.Range(0, Math.Min(number, 5000)).Select(i => $"\"{i}\":{i}"))}}}",
+                _ => $"{new string('9', number)}",
+            };
+        });
 
     private static void Deep(Attempt attempt, Random random) => Change(attempt, random, (_, _) =>
-    {
-        var depth = Of([10, 25, 31, 32, 33, 64, 1000, 50_000], random);
-        return random.Next(2) == 0 ? $"{new string('[', depth)}{new string(']', depth)}"
-            : $"{string.Concat(Enumerable.Repeat("{\"a\":", depth))}1{new string('}', depth)}";
-    });
+        {
+            var depth = Of([10, 25, 31, 32, 33, 64, 1000, 50_000], random);
+            return random.Next(2) == 0
+                ? $"{new string('[', depth)}{new string(']', depth)}"
+                : $"{string.Concat(Enumerable.Repeat("{\"a\":", depth))}1{new string('}', depth)}";
+        });
 
     /// <summary>Puts something in the place of a value that the body has, whatever comes of it.</summary>
     private static void Change(Attempt attempt, Random random, Func<JsonNode?, string?, string> to)
     {
         try
         {
-            attempt.Body = Encoding.UTF8.GetBytes(Changed(attempt.Body.Length == 0 ? "{\"a\":1}"u8 : attempt.Body, random, to));
+            attempt.Body = Encoding.UTF8.GetBytes(
+                Changed(attempt.Body.Length == 0 ? "{\"a\":1}"u8 : attempt.Body, random, to)
+            );
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {
@@ -285,7 +332,9 @@ internal static class Mutations
     /// <summary>Another value in the query, a parameter twice, or one that is not there.</summary>
     private static void Query(Attempt attempt, Random random)
     {
-        var (path, query) = attempt.Target.Split('?', 2) is [var left, var right] ? (left, right.Split('&').ToList()) : (attempt.Target, []);
+        var (path, query) = attempt.Target.Split('?', 2) is [var left, var right]
+            ? (left, right.Split('&').ToList())
+            : (attempt.Target, []);
         var value = Escaped(Of(texts, random), random);
         if (query.Count > 0 && random.Next(4) > 0)
         {
@@ -302,7 +351,9 @@ internal static class Mutations
         }
         else
         {
-            query.Add($"{Of(["limit", "cursor", "lang", "q", "id", "x", "", "limit[]", "Limit", "from", "to"], random)}={value}");
+            query.Add(
+                $"{Of(["limit", "cursor", "lang", "q", "id", "x", "", "limit[]", "Limit", "from", "to"], random)}={value}"
+            );
         }
 
         attempt.Target = $"{path}?{string.Join('&', query)}";
@@ -312,7 +363,9 @@ internal static class Mutations
     /// <summary>Another part of the path.</summary>
     private static void Segment(Attempt attempt, Random random)
     {
-        var (path, query) = attempt.Target.Split('?', 2) is [var left, var right] ? (left, $"?{right}") : (attempt.Target, "");
+        var (path, query) = attempt.Target.Split('?', 2) is [var left, var right]
+            ? (left, $"?{right}")
+            : (attempt.Target, "");
         if (path.Split('/') is not { Length: > 1 } parts)
         {
             return;
@@ -334,17 +387,26 @@ internal static class Mutations
 
     /// <summary>Most clients escape what does not belong into an address.</summary>
     private static string Escaped(string text, Random random) =>
-        text.Contains('%', StringComparison.Ordinal) || random.Next(20) == 0 ? text.Replace('\t', ' ').Replace(' ', '+') : Uri.EscapeDataString(text);
+        text.Contains('%', StringComparison.Ordinal) || random.Next(20) == 0
+            ? text.Replace('\t', ' ').Replace(' ', '+')
+            : Uri.EscapeDataString(text);
 
     private static void Method(Attempt attempt, Random random) => attempt.Method = Of(methods, random);
 
-    private static void Frame(Attempt attempt, Random random) => attempt.Framing = Of(Enum.GetValues<Framing>(), random);
+    private static void Frame(Attempt attempt, Random random) =>
+        attempt.Framing = Of(Enum.GetValues<Framing>(), random);
 
     /// <summary>An address in another of the forms that HTTP has.</summary>
     private static void Address(Attempt attempt, Random random)
     {
-        attempt.Target = random.Next(5) switch { 0 => "*", 1 => $"http://127.0.0.1{attempt.Target}", 2 => $"{attempt.Target}#a",
-            3 => attempt.Target.TrimStart('/'), _ => $"/{attempt.Target}" };
+        attempt.Target = random.Next(5) switch
+        {
+            0 => "*",
+            1 => $"http://127.0.0.1{attempt.Target}",
+            2 => $"{attempt.Target}#a",
+            3 => attempt.Target.TrimStart('/'),
+            _ => $"/{attempt.Target}",
+        };
         attempt.MayBeNone = true;
     }
 

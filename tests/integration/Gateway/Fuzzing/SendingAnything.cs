@@ -45,7 +45,11 @@ public class SendingAnything
     private static async Task Try(FuzzedGateway gateway, DatabaseKind kind)
     {
         // A little of everything, so that there is something to ask about.
-        await new Story(gateway, new Walker(gateway, new(Role.Operator, false), await gateway.Centre()), await Common.In(gateway)).Walk();
+        await new Story(
+            gateway,
+            new Walker(gateway, new(Role.Operator, false), await gateway.Centre()),
+            await Common.In(gateway)
+        ).Walk();
         Corpus corpus = new(gateway.Description);
         var keys = await Keys(gateway);
         ConcurrentDictionary<string, int> statuses = new(StringComparer.Ordinal);
@@ -55,58 +59,69 @@ public class SendingAnything
         using CancellationTokenSource done = new();
         var others = Others(gateway, done.Token);
         var began = Stopwatch.GetTimestamp();
-        await Task.WhenAll(Enumerable.Range(0, Senders).Select(_ => Task.Run(async () =>
-        {
-            using Wire wire = new(gateway.Public.Http.BaseAddress!);
-            while (Interlocked.Increment(ref next) is var i && i < Number && failures.Count < Enough)
-            {
-                Random random = new(unchecked((Trials.Seed * 1_000_003) + i));
-                var attempt = corpus.Any(random);
-                attempt.Set("Host", "127.0.0.1");
-                if (keys[random.Next(keys.Length)] is { } key)
-                {
-                    attempt.Set("Authorization", $"Bearer {key}");
-                }
-
-                var isRight = Mutations.Apply(attempt, random) == 0;
-                using CancellationTokenSource soon = new(patience);
-                try
-                {
-                    var replies = await wire.Exchange(attempt, attempt.Bytes(random), soon.Token);
-                    foreach (var reply in replies)
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, Senders)
+                .Select(_ =>
+                    Task.Run(async () =>
                     {
-                        var status = reply is { Status: 503, Body.Length: > 0 } ? $"503 {reply.Code}" : $"{reply.Status}";
-                        statuses.AddOrUpdate(status, 1, (_, number) => number + 1);
-                        Learn(corpus, reply);
-                    }
+                        using Wire wire = new(gateway.Public.Http.BaseAddress!);
+                        while (Interlocked.Increment(ref next) is var i && i < Number && failures.Count < Enough)
+                        {
+                            Random random = new(unchecked((Trials.Seed * 1_000_003) + i));
+                            var attempt = corpus.Any(random);
+                            attempt.Set("Host", "127.0.0.1");
+                            if (keys[random.Next(keys.Length)] is { } key)
+                            {
+                                attempt.Set("Authorization", $"Bearer {key}");
+                            }
 
-                    if (isRight && replies.Count > 0)
-                    {
-                        Interlocked.Increment(ref right);
-                        Interlocked.Add(ref taken, replies[0].Status < 400 ? 1 : 0);
-                    }
+                            var isRight = Mutations.Apply(attempt, random) == 0;
+                            using CancellationTokenSource soon = new(patience);
+                            try
+                            {
+                                var replies = await wire.Exchange(attempt, attempt.Bytes(random), soon.Token);
+                                foreach (var reply in replies)
+                                {
+                                    var status = reply is { Status: 503, Body.Length: > 0 }
+                                        ? $"503 {reply.Code}"
+                                        : $"{reply.Status}";
+                                    statuses.AddOrUpdate(status, 1, (_, number) => number + 1);
+                                    Learn(corpus, reply);
+                                }
 
-                    if (Verdict.Of(attempt, replies, gateway.Description) is { } fault)
-                    {
-                        failures.TryAdd($"{attempt.Operation}: {fault}", $"{i} {attempt}");
-                    }
-                }
-                catch (OperationCanceledException)
-                {
-                    failures.TryAdd($"{attempt.Operation}: no answer in {patience}", $"{i} {attempt}");
-                    wire.Close(); // the late answer would count as that of the next request
-                }
-            }
-        })));
+                                if (isRight && replies.Count > 0)
+                                {
+                                    Interlocked.Increment(ref right);
+                                    Interlocked.Add(ref taken, replies[0].Status < 400 ? 1 : 0);
+                                }
+
+                                if (Verdict.Of(attempt, replies, gateway.Description) is { } fault)
+                                {
+                                    failures.TryAdd($"{attempt.Operation}: {fault}", $"{i} {attempt}");
+                                }
+                            }
+                            catch (OperationCanceledException)
+                            {
+                                failures.TryAdd($"{attempt.Operation}: no answer in {patience}", $"{i} {attempt}");
+                                wire.Close(); // the late answer would count as that of the next request
+                            }
+                        }
+                    })
+                )
+        );
         var took = Stopwatch.GetElapsedTime(began);
         await done.CancelAsync();
         var answered = await others;
 
         Trials.Note(
-            $"anything sent to the API on {kind}, seed {Trials.Seed}: {next - Senders + 1} requests in {took.TotalSeconds:F0} s, {string.Join(", ", statuses.OrderBy(it => it.Key, StringComparer.Ordinal).Select(it => $"{it.Key}: {it.Value}"))}; of {right} that were left as they were {taken} were carried out; {answered} others answered meanwhile");
+            $"anything sent to the API on {kind}, seed {Trials.Seed}: {next - Senders + 1} requests in {took.TotalSeconds:F0} s, {string.Join(", ", statuses.OrderBy(it => it.Key, StringComparer.Ordinal).Select(it => $"{it.Key}: {it.Value}"))}; of {right} that were left as they were {taken} were carried out; {answered} others answered meanwhile"
+        );
         var logged = gateway.Errors.Lines;
-        Assert.True(failures.IsEmpty && logged.Count == 0,
-            $"seed {Trials.Seed}\n{string.Join('\n', failures.Select(it => $"{it.Key}\n  {it.Value}"))}\n{string.Join('\n', logged.Distinct().Take(10))}");
+        Assert.True(
+            failures.IsEmpty && logged.Count == 0,
+            $"seed {Trials.Seed}\n{string.Join('\n', failures.Select(it => $"{it.Key}\n  {it.Value}"))}\n{string.Join('\n', logged.Distinct().Take(10))}"
+        );
         Assert.True(taken > 0, "nothing was carried out, not even what was right: so nothing was tried");
         (await gateway.Operator.Get("/v1/audit/verify")).IsStatus(200);
     }
@@ -134,7 +149,11 @@ public class SendingAnything
             }
 
             (await gateway.Public.Get("/v1/feeds/joint").WaitAsync(patience, CancellationToken.None)).IsStatus(200);
-            (await gateway.Operator.Post("/v1/persons", new { name = "Kari" }).WaitAsync(patience, CancellationToken.None)).IsStatus(201);
+            (
+                await gateway
+                    .Operator.Post("/v1/persons", new { name = "Kari" })
+                    .WaitAsync(patience, CancellationToken.None)
+            ).IsStatus(201);
             await Task.Delay(50, CancellationToken.None);
         }
     }
@@ -146,9 +165,17 @@ public class SendingAnything
         var leader = await gateway.PersonFor(centre, "leader");
         return
         [
-            gateway.Operator.Key, gateway.Operator.Key, gateway.Operator.Key, gateway.Operator.Key, leader.Key, leader.Key,
-            (await gateway.PersonFor(centre, "editor")).Key, (await gateway.KeyFor(centre, "reader")).Key,
-            (await gateway.KeyFor("kbt", "leader")).Key, (await gateway.KeyFor(centre, "editor", "updates.write")).Key, null,
+            gateway.Operator.Key,
+            gateway.Operator.Key,
+            gateway.Operator.Key,
+            gateway.Operator.Key,
+            leader.Key,
+            leader.Key,
+            (await gateway.PersonFor(centre, "editor")).Key,
+            (await gateway.KeyFor(centre, "reader")).Key,
+            (await gateway.KeyFor("kbt", "leader")).Key,
+            (await gateway.KeyFor(centre, "editor", "updates.write")).Key,
+            null,
         ];
     }
 }

@@ -15,15 +15,30 @@ internal static partial class Verdict
 
     /// <summary>Where an answer is not as it must be; null when it is.</summary>
     public static string? Of(Attempt attempt, IReadOnlyList<Reply> replies, Description description) =>
-        replies.Count == 0 ? attempt.IsBroken ? null : "closed without an answer"
-        : replies.Select(it => Of(attempt, it)
-            ?? (attempt.IsBroken || it.Header("Content-Type") == "text/event-stream" ? null
-            : description.Drift(new(attempt.Method, attempt.Target.TrimEnd('?'), null, null), it).FirstOrDefault())).FirstOrDefault(it => it is not null);
+        replies.Count == 0
+            ? attempt.IsBroken
+                ? null
+                : "closed without an answer"
+            : replies
+                .Select(it =>
+                    Of(attempt, it)
+                    ?? (
+                        attempt.IsBroken || it.Header("Content-Type") == "text/event-stream"
+                            ? null
+                            : description
+                                .Drift(new(attempt.Method, attempt.Target.TrimEnd('?'), null, null), it)
+                                .FirstOrDefault()
+                    )
+                )
+                .FirstOrDefault(it => it is not null);
 
     private static string? Of(Attempt attempt, Reply reply)
     {
         // Where a bit is another, nobody knows what was asked.
-        var untold = attempt.Framing == Framing.Flipped ? null : Browsers.Faults(attempt.Method.ToUpperInvariant(), reply).FirstOrDefault();
+        var untold =
+            attempt.Framing == Framing.Flipped
+                ? null
+                : Browsers.Faults(attempt.Method.ToUpperInvariant(), reply).FirstOrDefault();
         if (reply.Status < 400)
         {
             return untold;
@@ -31,7 +46,9 @@ internal static partial class Verdict
 
         if (reply.Header("X-Trace-Id") is not { } trace)
         {
-            return attempt.IsBroken && bare.Contains(reply.Status) && reply.Body.Length == 0 ? null : $"a bare {reply.Status}";
+            return attempt.IsBroken && bare.Contains(reply.Status) && reply.Body.Length == 0
+                ? null
+                : $"a bare {reply.Status}";
         }
 
         var text = Encoding.UTF8.GetString(reply.Body) + string.Join('\n', reply.Headers);
@@ -44,7 +61,8 @@ internal static partial class Verdict
             _ when attempt.Method == "HEAD" => null,
             _ when reply.Header("Content-Type") == "text/html; charset=utf-8" && HttpMethods.IsGet(attempt.Method) =>
                 text.Contains(trace, StringComparison.Ordinal) ? null : $"{reply.Status} with a page that is not whole",
-            _ when reply.Header("Content-Type") != "application/problem+json" => $"{reply.Status} of the type {reply.Header("Content-Type")}",
+            _ when reply.Header("Content-Type") != "application/problem+json" =>
+                $"{reply.Status} of the type {reply.Header("Content-Type")}",
             _ => OfProblem(reply, trace),
         };
     }
@@ -53,8 +71,11 @@ internal static partial class Verdict
     {
         try
         {
-            return reply.Json.GetProperty("status").GetInt32() == reply.Status && reply.Text("traceId") == trace
-                && reply.Text("type") == $"/problems/{reply.Code}" && reply.Text("detail").Length > 0
+            return
+                reply.Json.GetProperty("status").GetInt32() == reply.Status
+                && reply.Text("traceId") == trace
+                && reply.Text("type") == $"/problems/{reply.Code}"
+                && reply.Text("detail").Length > 0
                 ? null
                 : $"{reply.Status} with a problem that is not whole";
         }
@@ -65,6 +86,7 @@ internal static partial class Verdict
     }
 
     [GeneratedRegex(
-        @"\bat [A-Z]\w+\.\w|Exception|StackTrace|NetworkBackend|Microsoft|Npgsql|SQLite|Orleans|Kestrel|\bSystem\.|\.cs\b|/home/|/tmp/|SELECT |INSERT ")]
+        @"\bat [A-Z]\w+\.\w|Exception|StackTrace|NetworkBackend|Microsoft|Npgsql|SQLite|Orleans|Kestrel|\bSystem\.|\.cs\b|/home/|/tmp/|SELECT |INSERT "
+    )]
     private static partial Regex Internals();
 }

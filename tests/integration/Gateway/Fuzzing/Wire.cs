@@ -72,7 +72,14 @@ internal sealed class Wire(Uri address) : IDisposable
         tcp = null;
     }
 
-    private static async Task Send(TcpClient client, NetworkStream to, byte[] bytes, bool ends, CancellationToken answered, CancellationToken patience)
+    private static async Task Send(
+        TcpClient client,
+        NetworkStream to,
+        byte[] bytes,
+        bool ends,
+        CancellationToken answered,
+        CancellationToken patience
+    )
     {
         try
         {
@@ -84,10 +91,9 @@ internal sealed class Wire(Uri address) : IDisposable
                 client.Client?.Shutdown(SocketShutdown.Send); // none where it was closed meanwhile
             }
         }
-        catch (OperationCanceledException) when (answered.IsCancellationRequested)
-        {
-        }
-        catch (Exception e) when (e is IOException or ObjectDisposedException or SocketException or InvalidOperationException)
+        catch (OperationCanceledException) when (answered.IsCancellationRequested) { }
+        catch (Exception e)
+            when (e is IOException or ObjectDisposedException or SocketException or InvalidOperationException)
         {
             // The server has answered and closed before all of it came.
         }
@@ -129,7 +135,10 @@ internal sealed class Wire(Uri address) : IDisposable
         }
         else if (fields.GetValueOrDefault("Transfer-Encoding") == "chunked")
         {
-            while (await Line(stream, patience) is { } size && int.Parse(size, NumberStyles.HexNumber, CultureInfo.InvariantCulture) is > 0 and var number)
+            while (
+                await Line(stream, patience) is { } size
+                && int.Parse(size, NumberStyles.HexNumber, CultureInfo.InvariantCulture) is > 0 and var number
+            )
             {
                 await Copy(stream, body, number, patience);
                 await Line(stream, patience);

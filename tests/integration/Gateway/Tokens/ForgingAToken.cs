@@ -15,7 +15,8 @@ public class ForgingAToken(RunningGateway gateway)
 
     private static long In(int seconds) => TestClock.Now.AddSeconds(seconds).ToUnixTimeSeconds();
 
-    private async Task Holds(string token) => (await gateway.Public.With(token).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
+    private async Task Holds(string token) =>
+        (await gateway.Public.With(token).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
 
     private async Task Refused(string token, string because)
     {
@@ -35,18 +36,81 @@ public class ForgingAToken(RunningGateway gateway)
             await Holds(gateway.Staff.Token(new { sub = Subject, aud = Audience }, type: type));
         }
 
-        await Holds(gateway.Staff.Token(new { sub = Subject, aud = Audience, iat = In(0), nbf = In(0) }));
+        await Holds(
+            gateway.Staff.Token(
+                new
+                {
+                    sub = Subject,
+                    aud = Audience,
+                    iat = In(0),
+                    nbf = In(0),
+                }
+            )
+        );
     }
 
     [Fact]
     public async Task helps_nobody_out_of_time()
     {
-        await Holds(gateway.Staff.Token(new { sub = Subject, aud = Audience, exp = In(-15) }));
-        await Holds(gateway.Staff.Token(new { sub = Subject, aud = Audience, nbf = In(15) }));
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience, exp = In(-45) }), "expired");
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience, nbf = In(60) }), "not valid yet");
-        var endless = new JsonObject { ["iss"] = gateway.Staff.Address, ["sub"] = Subject, ["aud"] = Audience };
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience, exp = (long?)null }), "no expiry");
+        await Holds(
+            gateway.Staff.Token(
+                new
+                {
+                    sub = Subject,
+                    aud = Audience,
+                    exp = In(-15),
+                }
+            )
+        );
+        await Holds(
+            gateway.Staff.Token(
+                new
+                {
+                    sub = Subject,
+                    aud = Audience,
+                    nbf = In(15),
+                }
+            )
+        );
+        await Refused(
+            gateway.Staff.Token(
+                new
+                {
+                    sub = Subject,
+                    aud = Audience,
+                    exp = In(-45),
+                }
+            ),
+            "expired"
+        );
+        await Refused(
+            gateway.Staff.Token(
+                new
+                {
+                    sub = Subject,
+                    aud = Audience,
+                    nbf = In(60),
+                }
+            ),
+            "not valid yet"
+        );
+        var endless = new JsonObject
+        {
+            ["iss"] = gateway.Staff.Address,
+            ["sub"] = Subject,
+            ["aud"] = Audience,
+        };
+        await Refused(
+            gateway.Staff.Token(
+                new
+                {
+                    sub = Subject,
+                    aud = Audience,
+                    exp = (long?)null,
+                }
+            ),
+            "no expiry"
+        );
         Assert.False(endless.ContainsKey("exp"));
     }
 
@@ -59,33 +123,91 @@ public class ForgingAToken(RunningGateway gateway)
         await Refused(gateway.Staff.Token(new { sub = Subject, aud = "unspecified" }), "resource");
         await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience }, type: "logout+jwt"), "wrong type");
         await Refused(gateway.Staff.Token(new { aud = Audience }), "sub");
-        await Refused(gateway.Machines.Token(
-            new { aud = "https://other.example", scope = "network:read", consumer = new { authority = "iso6523-actorid-upis", ID = "0192:974760673" } }),
-            "audience");
+        await Refused(
+            gateway.Machines.Token(
+                new
+                {
+                    aud = "https://other.example",
+                    scope = "network:read",
+                    consumer = new { authority = "iso6523-actorid-upis", ID = "0192:974760673" },
+                }
+            ),
+            "audience"
+        );
     }
 
     [Fact]
     public async Task helps_nobody_without_the_issuers_key()
     {
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience, iss = "https://nobody.example/" }), "not trusted here");
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience, iss = gateway.Staff.Address.TrimEnd('/') }), "not trusted here");
-        await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience, iss = gateway.Machines.Address }), "signature");
+        await Refused(
+            gateway.Staff.Token(
+                new
+                {
+                    sub = Subject,
+                    aud = Audience,
+                    iss = "https://nobody.example/",
+                }
+            ),
+            "not trusted here"
+        );
+        await Refused(
+            gateway.Staff.Token(
+                new
+                {
+                    sub = Subject,
+                    aud = Audience,
+                    iss = gateway.Staff.Address.TrimEnd('/'),
+                }
+            ),
+            "not trusted here"
+        );
+        await Refused(
+            gateway.Staff.Token(
+                new
+                {
+                    sub = Subject,
+                    aud = Audience,
+                    iss = gateway.Machines.Address,
+                }
+            ),
+            "signature"
+        );
         await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience }, "one", named: "two"), "signature");
         await Refused(gateway.Staff.Token(new { sub = Subject, aud = Audience }, "one", named: "three"), "signing key");
         using var own = RSA.Create(2048);
-        var payload = new JsonObject { ["iss"] = gateway.Staff.Address, ["sub"] = Subject, ["aud"] = Audience, ["exp"] = In(60) };
+        var payload = new JsonObject
+        {
+            ["iss"] = gateway.Staff.Address,
+            ["sub"] = Subject,
+            ["aud"] = Audience,
+            ["exp"] = In(60),
+        };
         await Refused(TestIssuer.Signed(payload, new(new RsaSecurityKey(own) { KeyId = "one" }, "RS256")), "signature");
     }
 
     [Fact]
     public async Task helps_nobody_by_another_algorithm()
     {
-        var payload = new JsonObject { ["iss"] = gateway.Staff.Address, ["sub"] = Subject, ["aud"] = Audience, ["exp"] = In(60) };
-        foreach (
-            var secret in new[] { gateway.Staff.PublicText("one"), Encoding.ASCII.GetBytes(gateway.Staff.Public("one")["n"]!.GetValue<string>()),
-                new byte[64] })
+        var payload = new JsonObject
         {
-            await Refused(TestIssuer.Signed(payload, new(new SymmetricSecurityKey(secret) { KeyId = "one" }, "HS256")), "key pair");
+            ["iss"] = gateway.Staff.Address,
+            ["sub"] = Subject,
+            ["aud"] = Audience,
+            ["exp"] = In(60),
+        };
+        foreach (
+            var secret in new[]
+            {
+                gateway.Staff.PublicText("one"),
+                Encoding.ASCII.GetBytes(gateway.Staff.Public("one")["n"]!.GetValue<string>()),
+                new byte[64],
+            }
+        )
+        {
+            await Refused(
+                TestIssuer.Signed(payload, new(new SymmetricSecurityKey(secret) { KeyId = "one" }, "HS256")),
+                "key pair"
+            );
         }
 
         var parts = gateway.Staff.Token(new { sub = Subject, aud = Audience }).Split('.');
@@ -102,16 +224,32 @@ public class ForgingAToken(RunningGateway gateway)
     {
         using var own = RSA.Create(2048);
         var at = own.ExportParameters(false);
-        var jwk = $$"""{"kty":"RSA","kid":"own","n":"{{Base64UrlEncoder.Encode(at.Modulus!)}}","e":"{{Base64UrlEncoder.Encode(at.Exponent!)}}"}""";
+        var jwk =
+            $$"""{"kty":"RSA","kid":"own","n":"{{Base64UrlEncoder.Encode(at.Modulus!)}}","e":"{{Base64UrlEncoder.Encode(at.Exponent!)}}"}""";
         foreach (
-            var more in new[] { $"\"jwk\":{jwk}", $"\"jku\":\"{gateway.Machines.Server.At("/keys")}\"", $"\"x5u\":\"{gateway.Machines.Server.At("/keys")}\"" })
+            var more in new[]
+            {
+                $"\"jwk\":{jwk}",
+                $"\"jku\":\"{gateway.Machines.Server.At("/keys")}\"",
+                $"\"x5u\":\"{gateway.Machines.Server.At("/keys")}\"",
+            }
+        )
         {
             foreach (var kid in new[] { "own", "one" })
             {
                 var head = Base64UrlEncoder.Encode($$"""{"alg":"RS256","typ":"JWT","kid":"{{kid}}",{{more}}}""");
-                var payload = Base64UrlEncoder.Encode($$"""{"iss":"{{gateway.Staff.Address}}","sub":"{{Subject}}","aud":"{{Audience}}","exp":{{In(60)}}}""");
-                var signature = own.SignData(Encoding.ASCII.GetBytes($"{head}.{payload}"), HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
-                await Refused($"{head}.{payload}.{Base64UrlEncoder.Encode(signature)}", kid == "own" ? "signing key" : "signature");
+                var payload = Base64UrlEncoder.Encode(
+                    $$"""{"iss":"{{gateway.Staff.Address}}","sub":"{{Subject}}","aud":"{{Audience}}","exp":{{In(60)}}}"""
+                );
+                var signature = own.SignData(
+                    Encoding.ASCII.GetBytes($"{head}.{payload}"),
+                    HashAlgorithmName.SHA256,
+                    RSASignaturePadding.Pkcs1
+                );
+                await Refused(
+                    $"{head}.{payload}.{Base64UrlEncoder.Encode(signature)}",
+                    kid == "own" ? "signing key" : "signature"
+                );
             }
         }
     }
@@ -129,9 +267,15 @@ public class ForgingAToken(RunningGateway gateway)
             var reply = await gateway.Public.With(changed).Get("/v1/centres");
 
             // The last letter of a part may have bits that say nothing.
-            var says = changed == token
-                || (at + 1 == token.Length
-                && Base64UrlEncoder.DecodeBytes(changed.Split('.')[^1]).AsSpan().SequenceEqual(Base64UrlEncoder.DecodeBytes(token.Split('.')[^1])));
+            var says =
+                changed == token
+                || (
+                    at + 1 == token.Length
+                    && Base64UrlEncoder
+                        .DecodeBytes(changed.Split('.')[^1])
+                        .AsSpan()
+                        .SequenceEqual(Base64UrlEncoder.DecodeBytes(token.Split('.')[^1]))
+                );
             Assert.Equal((i, at, letter, says ? 403 : 401), (i, at, letter, reply.Status));
         }
     }

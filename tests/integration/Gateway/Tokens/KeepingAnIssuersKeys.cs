@@ -11,7 +11,10 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
     private static readonly TimeSpan moment = TimeSpan.FromSeconds(1);
     private readonly TestIssuer issuer = new("openid-configuration", "one", "two");
     private readonly SetClock clock = new(new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero));
-    private readonly HttpClient http = new(new SocketsHttpHandler { AllowAutoRedirect = false }) { MaxResponseContentBufferSize = 100_000 };
+    private readonly HttpClient http = new(new SocketsHttpHandler { AllowAutoRedirect = false })
+    {
+        MaxResponseContentBufferSize = 100_000,
+    };
     private SigningKeys keys = null!;
 
     public Task InitializeAsync()
@@ -30,7 +33,8 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
     }
 
     /// <summary>How many keys of this name there are; null where nobody knows.</summary>
-    private async Task<int?> Named(string? kid) => await keys.Named(kid, CancellationToken.None) is { } found ? found.Length : null;
+    private async Task<int?> Named(string? kid) =>
+        await keys.Named(kid, CancellationToken.None) is { } found ? found.Length : null;
 
     [Fact]
     public async Task asks_once_for_many_tokens()
@@ -97,8 +101,9 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
     [InlineData("<html>")]
     public async Task believes_no_other_description_than_the_issuers_own(string description)
     {
-        var text = description.Replace("SELF", issuer.Address, StringComparison.Ordinal).Replace(
-            "KEYS", issuer.Server.At("/keys").AbsoluteUri, StringComparison.Ordinal);
+        var text = description
+            .Replace("SELF", issuer.Address, StringComparison.Ordinal)
+            .Replace("KEYS", issuer.Server.At("/keys").AbsoluteUri, StringComparison.Ordinal);
         issuer.Server.Answers(issuer.WellKnown, "200 OK", System.Text.Encoding.UTF8.GetBytes(text));
         Assert.Null(await Named("one"));
     }
@@ -125,12 +130,22 @@ public sealed class KeepingAnIssuersKeys : IAsyncLifetime, IDisposable
         var encrypting = issuer.Public("two");
         encrypting["use"] = "enc";
         encrypting["kid"] = "encrypting";
-        issuer.Shows(new JsonObject
-        {
-            ["keys"] = new JsonArray(
-                issuer.Public("one"), encrypting, new JsonObject { ["kty"] = "oct", ["kid"] = "shared", ["k"] = "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA" },
-                new JsonObject { ["kty"] = "RSA", ["kid"] = "half" }),
-        });
+        issuer.Shows(
+            new JsonObject
+            {
+                ["keys"] = new JsonArray(
+                    issuer.Public("one"),
+                    encrypting,
+                    new JsonObject
+                    {
+                        ["kty"] = "oct",
+                        ["kid"] = "shared",
+                        ["k"] = "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA",
+                    },
+                    new JsonObject { ["kty"] = "RSA", ["kid"] = "half" }
+                ),
+            }
+        );
         Assert.Equal((1, 0, 1), (await Named("one"), await Named("shared"), await Named(null)));
     }
 }

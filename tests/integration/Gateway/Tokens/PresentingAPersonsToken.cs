@@ -23,7 +23,16 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Kari" })).Text("id");
         (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role })).IsStatus(200);
         var key = await gateway.Operator.Post(
-            "/v1/keys", new { label = "invitation", organisation = centre, role, person, scopes = new[] { "identities.write" } });
+            "/v1/keys",
+            new
+            {
+                label = "invitation",
+                organisation = centre,
+                role,
+                person,
+                scopes = new[] { "identities.write" },
+            }
+        );
         return (person, gateway.Public.With(key.IsStatus(201).Text("key")));
     }
 
@@ -35,12 +44,31 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         (await As(subject).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
 
         var (person, invited) = await Invited(centre, "editor");
-        var linked = (await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsStatus(201);
+        var linked = (
+            await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })
+        ).IsStatus(201);
         Assert.Equal("staff", linked.Json.GetProperty("identities")[0].GetProperty("issuer").GetString());
 
         var published = await RunningGateway.Published(As(subject), centre);
-        Assert.Equal(person, (await gateway.Operator.Get($"/v1/audit?stream=update/{published.Text("id")}")).Items.First().GetProperty("person").GetString());
-        (await As(subject).Post("/v1/keys", new { label = "l", organisation = centre, role = "reader" })).IsProblem(403, "key.not_leader");
+        Assert.Equal(
+            person,
+            (await gateway.Operator.Get($"/v1/audit?stream=update/{published.Text("id")}"))
+                .Items.First()
+                .GetProperty("person")
+                .GetString()
+        );
+        (
+            await As(subject)
+                .Post(
+                    "/v1/keys",
+                    new
+                    {
+                        label = "l",
+                        organisation = centre,
+                        role = "reader",
+                    }
+                )
+        ).IsProblem(403, "key.not_leader");
     }
 
     [Fact]
@@ -72,15 +100,42 @@ public class PresentingAPersonsToken(RunningGateway gateway)
 
         (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(mine) })).IsStatus(201);
         (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(mine) })).IsStatus(201);
-        (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })).IsProblem(409, "identity.exists");
-        (await another.Post($"/v1/persons/{per}/identities", new { token = TokenOf(mine) })).IsProblem(409, "identity.taken");
-        (await another.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })).IsProblem(404, "person.not_found");
-        (await gateway.Operator.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })).IsProblem(403, "identity.not_oneself");
-        (await invited.Post($"/v1/persons/{kari}/identities", new { token = "a.b.c" })).IsProblem(422, "identity.token");
-        (await invited.Post($"/v1/persons/{kari}/identities",
-            new { token = gateway.Machines.Token(
-            new { aud = Audience, scope = "network:read", consumer = new { authority = "iso6523-actorid-upis", ID = "0192:974760673" } }) }))
-                .IsProblem(422, "identity.not_a_person");
+        (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })).IsProblem(
+            409,
+            "identity.exists"
+        );
+        (await another.Post($"/v1/persons/{per}/identities", new { token = TokenOf(mine) })).IsProblem(
+            409,
+            "identity.taken"
+        );
+        (await another.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })).IsProblem(
+            404,
+            "person.not_found"
+        );
+        (await gateway.Operator.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(others) })).IsProblem(
+            403,
+            "identity.not_oneself"
+        );
+        (await invited.Post($"/v1/persons/{kari}/identities", new { token = "a.b.c" })).IsProblem(
+            422,
+            "identity.token"
+        );
+        (
+            await invited.Post(
+                $"/v1/persons/{kari}/identities",
+                new
+                {
+                    token = gateway.Machines.Token(
+                        new
+                        {
+                            aud = Audience,
+                            scope = "network:read",
+                            consumer = new { authority = "iso6523-actorid-upis", ID = "0192:974760673" },
+                        }
+                    ),
+                }
+            )
+        ).IsProblem(422, "identity.not_a_person");
         (await As(others).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
     }
 
@@ -91,9 +146,22 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var (here, there) = (gateway.Name("subject"), gateway.Name("subject"));
         var (kari, invited) = await Invited(centre, "editor");
         var again = await gateway.Operator.Post(
-            "/v1/keys", new { label = "another site", organisation = centre, role = "editor", person = kari, scopes = new[] { "identities.write" } });
+            "/v1/keys",
+            new
+            {
+                label = "another site",
+                organisation = centre,
+                role = "editor",
+                person = kari,
+                scopes = new[] { "identities.write" },
+            }
+        );
         (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(here) })).IsStatus(201);
-        (await gateway.Public.With(again.Text("key")).Post($"/v1/persons/{kari}/identities", new { token = TokenOf(there) })).IsStatus(201);
+        (
+            await gateway
+                .Public.With(again.Text("key"))
+                .Post($"/v1/persons/{kari}/identities", new { token = TokenOf(there) })
+        ).IsStatus(201);
         (await As(here).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
         (await As(there).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
 
@@ -108,7 +176,11 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var centre = await gateway.Centre();
         var subject = gateway.Name("subject");
         var people = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Invited(centre, "editor")));
-        var replies = await Task.WhenAll(people.Select(it => it.Invited.Post($"/v1/persons/{it.Person}/identities", new { token = TokenOf(subject) })));
+        var replies = await Task.WhenAll(
+            people.Select(it =>
+                it.Invited.Post($"/v1/persons/{it.Person}/identities", new { token = TokenOf(subject) })
+            )
+        );
 
         Assert.Single(replies, it => it.Status == 201);
         Assert.All(replies.Where(it => it.Status != 201), it => it.IsProblem(409, "identity.taken"));
@@ -122,7 +194,13 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var (kari, invited) = await Invited(centre, "editor");
         (await invited.Post($"/v1/persons/{kari}/identities", new { token = TokenOf(subject) })).IsStatus(201);
         Assert.Equal(
-            [], (await gateway.Operator.Post($"/v1/persons/{kari}/erase", null)).IsStatus(200).Json.GetProperty("identities").EnumerateArray().ToArray());
+            [],
+            (await gateway.Operator.Post($"/v1/persons/{kari}/erase", null))
+                .IsStatus(200)
+                .Json.GetProperty("identities")
+                .EnumerateArray()
+                .ToArray()
+        );
         (await As(subject).Get("/v1/centres")).IsProblem(403, "auth.not_linked");
 
         var (per, again) = await Invited(centre, "reader");
@@ -136,8 +214,13 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var subject = gateway.Name("subject");
         var (person, invited) = await Invited(here, "editor");
         (await gateway.Operator.Put($"/v1/centres/{there}/staff/{person}", new { role = "leader" })).IsStatus(200);
-        (await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsProblem(403, "person.acts_elsewhere");
-        (await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsStatus(201);
+        (await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsProblem(
+            403,
+            "person.acts_elsewhere"
+        );
+        (await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsStatus(
+            201
+        );
 
         var problem = (await As(subject).Get("/v1/centres")).IsProblem(403, "auth.acting_for");
         Assert.Contains($"{here}, {there}", problem.Text("detail"), StringComparison.Ordinal);
@@ -156,7 +239,9 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var (person, invited) = await Invited(centre, "editor");
         (await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsStatus(201);
         (await As(subject).Post("/v1/updates", RunningGateway.Drafted(centre), ("Idempotency-Key", "1"))).IsStatus(201);
-        Assert.Empty(await Silo.EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), subject, PlainHash(subject)));
+        Assert.Empty(
+            await Silo.EveryTable.With(gateway.Services.GetRequiredService<IDatabase>(), subject, PlainHash(subject))
+        );
     }
 
     [Fact]
@@ -166,9 +251,13 @@ public class PresentingAPersonsToken(RunningGateway gateway)
         var subject = gateway.Name("subject");
         var (person, invited) = await Invited(centre, "editor");
         (await invited.Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })).IsStatus(201);
-        await gateway.Services.GetRequiredService<IEventStore>().Write(
-            [Statement.Of($"UPDATE identity SET identity = {PlainHash(subject)} WHERE person = {person}")], TestClock.Now,
-            CancellationToken.None);
+        await gateway
+            .Services.GetRequiredService<IEventStore>()
+            .Write(
+                [Statement.Of($"UPDATE identity SET identity = {PlainHash(subject)} WHERE person = {person}")],
+                TestClock.Now,
+                CancellationToken.None
+            );
         (await As(subject).Get($"/v1/centres/{centre}/staff")).IsStatus(200);
 
         await gateway.Services.GetRequiredService<Identities>().Rehash(CancellationToken.None);
@@ -177,5 +266,6 @@ public class PresentingAPersonsToken(RunningGateway gateway)
     }
 
     /// <summary>What anybody can make who guesses the subject.</summary>
-    private string PlainHash(string subject) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{gateway.Staff.Address}\n{subject}")));
+    private string PlainHash(string subject) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{gateway.Staff.Address}\n{subject}")));
 }

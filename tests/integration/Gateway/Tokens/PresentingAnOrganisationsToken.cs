@@ -11,7 +11,17 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
     private static object Consumer(string number) => new { authority = "iso6523-actorid-upis", ID = $"0192:{number}" };
 
     private Client With(object consumer, string scope = "network:read", object? audience = null) =>
-        gateway.Public.With(gateway.Machines.Token(new { consumer, scope, aud = audience, client_id = "somebody" }));
+        gateway.Public.With(
+            gateway.Machines.Token(
+                new
+                {
+                    consumer,
+                    scope,
+                    aud = audience,
+                    client_id = "somebody",
+                }
+            )
+        );
 
     // The gateway is shared with other tests, and a number is one member's; each process asks for others.
     private readonly Random random = new(Environment.ProcessId);
@@ -22,11 +32,26 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
         while (true)
         {
             var first = random.Next(80_000_000, 99_999_999);
-            var number = Enumerable.Range(0, 10).Select(it => $"{first}{it}").FirstOrDefault(NetworkBackend.Members.OrganisationNumber.IsValid);
+            var number = Enumerable
+                .Range(0, 10)
+                .Select(it => $"{first}{it}")
+                .FirstOrDefault(NetworkBackend.Members.OrganisationNumber.IsValid);
             var member = gateway.Name("numbered");
-            if (number is not null && (
-                await gateway.Operator.Put(
-                    $"/v1/members/{member}", new { kind = "municipality", name = member, organisationNumber = number }, ("If-None-Match", "*"))).Status == 201)
+            if (
+                number is not null
+                && (
+                    await gateway.Operator.Put(
+                        $"/v1/members/{member}",
+                        new
+                        {
+                            kind = "municipality",
+                            name = member,
+                            organisationNumber = number,
+                        },
+                        ("If-None-Match", "*")
+                    )
+                ).Status == 201
+            )
             {
                 return (member, number);
             }
@@ -40,60 +65,114 @@ public class PresentingAnOrganisationsToken(RunningGateway gateway)
         var network = await gateway.Network();
         (await With(Consumer(number)).Get($"/v1/centres/{member}/staff")).IsStatus(200);
         (await With(Consumer(number), audience: Audience).Get($"/v1/centres/{member}/staff")).IsStatus(200);
-        (await With(new { Identifier = new { Authority = "iso6523-actorid-upis", ID = $"0192:{number}" } }).Get($"/v1/centres/{member}/staff")).IsStatus(200);
-        (await With(new { Identifier = new { Authority = "iso6523-actorid-upis", ID = $"9908:{number}" } }).Get($"/v1/centres/{member}/staff")).IsStatus(200);
+        (
+            await With(new { Identifier = new { Authority = "iso6523-actorid-upis", ID = $"0192:{number}" } })
+                .Get($"/v1/centres/{member}/staff")
+        ).IsStatus(200);
+        (
+            await With(new { Identifier = new { Authority = "iso6523-actorid-upis", ID = $"9908:{number}" } })
+                .Get($"/v1/centres/{member}/staff")
+        ).IsStatus(200);
         (await With(Consumer(number), audience: "unspecified").Get($"/v1/centres/{member}/staff")).IsStatus(200);
-        (await With(new { Authority = "iso6523-actorid-upis", id = $"0192:{number}" }).Get($"/v1/centres/{member}/staff")).IsStatus(200);
-        (await With(Consumer(number)).Get($"/v1/centres/{await gateway.Centre()}/staff")).IsProblem(403, "staff.not_yours");
-        (await With(Consumer(number), "network:write").Post($"/v1/networks/{network}/applications", new { member })).IsProblem(403, "membership.not_leader");
+        (
+            await With(new { Authority = "iso6523-actorid-upis", id = $"0192:{number}" })
+                .Get($"/v1/centres/{member}/staff")
+        ).IsStatus(200);
+        (await With(Consumer(number)).Get($"/v1/centres/{await gateway.Centre()}/staff")).IsProblem(
+            403,
+            "staff.not_yours"
+        );
+        (
+            await With(Consumer(number), "network:write").Post($"/v1/networks/{network}/applications", new { member })
+        ).IsProblem(403, "membership.not_leader");
     }
 
     public static TheoryData<string> WrongConsumers() =>
-    [
-        "\"0192:974760673\"", """{ "authority": "iso6523-actorid-upis" }""", """{ "ID": "0192:974760673" }""",
-        """{ "authority": "other", "ID": "0192:974760673" }""",
-        """{ "authority": "iso6523-actorid-upis", "ID": "0007:974760673" }""", """{ "authority": "iso6523-actorid-upis", "ID": "974760673" }""",
-        """{ "authority": "iso6523-actorid-upis", "ID": "0192:97476067" }""", """{ "authority": "iso6523-actorid-upis", "ID": "0192:974760673:1" }""",
-        """{ "authority": "iso6523-actorid-upis", "ID": "0192:974760673", "id": "0192:974760674" }""", "null", "[]",
-    ];
+        [
+            "\"0192:974760673\"",
+            """{ "authority": "iso6523-actorid-upis" }""",
+            """{ "ID": "0192:974760673" }""",
+            """{ "authority": "other", "ID": "0192:974760673" }""",
+            """{ "authority": "iso6523-actorid-upis", "ID": "0007:974760673" }""",
+            """{ "authority": "iso6523-actorid-upis", "ID": "974760673" }""",
+            """{ "authority": "iso6523-actorid-upis", "ID": "0192:97476067" }""",
+            """{ "authority": "iso6523-actorid-upis", "ID": "0192:974760673:1" }""",
+            """{ "authority": "iso6523-actorid-upis", "ID": "0192:974760673", "id": "0192:974760674" }""",
+            "null",
+            "[]",
+        ];
 
     [Theory]
     [MemberData(nameof(WrongConsumers))]
     public async Task is_refused_where_nobody_can_say_whose_it_is(string consumer) =>
-        (await With(System.Text.Json.JsonDocument.Parse(consumer).RootElement).Get("/v1/centres")).IsProblem(401, "auth.invalid_token");
+        (await With(System.Text.Json.JsonDocument.Parse(consumer).RootElement).Get("/v1/centres")).IsProblem(
+            401,
+            "auth.invalid_token"
+        );
 
     [Fact]
     public async Task is_refused_without_a_scope_of_ours_or_an_organisation_here()
     {
         var (_, number) = await Numbered();
-        foreach (var scope in new[] { "", "other:read", "network", "network:", "network:everything", "read", "network:read:more" })
+        foreach (
+            var scope in new[]
+            {
+                "",
+                "other:read",
+                "network",
+                "network:",
+                "network:everything",
+                "read",
+                "network:read:more",
+            }
+        )
         {
             (await With(Consumer(number), scope).Get("/v1/centres")).IsProblem(403, "auth.no_scope");
         }
 
         (await With(Consumer("123456785")).Get("/v1/centres")).IsProblem(403, "auth.unknown_organisation");
-        (await With(Consumer(number)).Get("/v1/centres", ("Acting-For", await gateway.Centre()))).IsProblem(403, "auth.not_acting_there");
+        (await With(Consumer(number)).Get("/v1/centres", ("Acting-For", await gateway.Centre()))).IsProblem(
+            403,
+            "auth.not_acting_there"
+        );
     }
 
     [Fact]
     public async Task may_do_what_its_scopes_let_it()
     {
         var (member, number) = await Numbered();
-        (await With(Consumer(number), "network:read").Post("/v1/updates", RunningGateway.Drafted(member))).IsProblem(403, "role.editor_required");
-        (await With(Consumer(number), "network:updates.publish").Post("/v1/updates", RunningGateway.Drafted(member))).IsProblem(403, "auth.out_of_scope");
-        (await With(Consumer(number), "network:updates.write").Post("/v1/updates", RunningGateway.Drafted(member))).IsProblem(422, "update.owner_not_a_centre");
-        (await With(Consumer(number), "other:x network:read network:write").Post("/v1/updates", RunningGateway.Drafted(member)))
-            .IsProblem(422, "update.owner_not_a_centre");
-        (await With(Consumer(number), "network:keys.write network:read").Get("/v1/keys")).IsProblem(403, "key.not_leader");
+        (await With(Consumer(number), "network:read").Post("/v1/updates", RunningGateway.Drafted(member))).IsProblem(
+            403,
+            "role.editor_required"
+        );
+        (
+            await With(Consumer(number), "network:updates.publish").Post("/v1/updates", RunningGateway.Drafted(member))
+        ).IsProblem(403, "auth.out_of_scope");
+        (
+            await With(Consumer(number), "network:updates.write").Post("/v1/updates", RunningGateway.Drafted(member))
+        ).IsProblem(422, "update.owner_not_a_centre");
+        (
+            await With(Consumer(number), "other:x network:read network:write")
+                .Post("/v1/updates", RunningGateway.Drafted(member))
+        ).IsProblem(422, "update.owner_not_a_centre");
+        (await With(Consumer(number), "network:keys.write network:read").Get("/v1/keys")).IsProblem(
+            403,
+            "key.not_leader"
+        );
     }
 
     [Fact]
     public void is_another_credential_for_each_issuer_subject_and_organisation()
     {
-        TokenClaims[] presented = [
-            new(new() { Address = "https://a.example" }, "1", []), new(new() { Address = "https://a.example" }, "2", []),
-            new(new() { Address = "https://b.example" }, "1", [])];
-        var credentials = presented.SelectMany(it => new[] { it.Credential(new("kbt")), it.Credential(new("varres")) }).ToArray();
+        TokenClaims[] presented =
+        [
+            new(new() { Address = "https://a.example" }, "1", []),
+            new(new() { Address = "https://a.example" }, "2", []),
+            new(new() { Address = "https://b.example" }, "1", []),
+        ];
+        var credentials = presented
+            .SelectMany(it => new[] { it.Credential(new("kbt")), it.Credential(new("varres")) })
+            .ToArray();
         Assert.Distinct(credentials);
         Assert.All(credentials, it => Assert.True(NetworkBackend.Keys.KeyId.TryFrom(it.Value, out var _)));
     }

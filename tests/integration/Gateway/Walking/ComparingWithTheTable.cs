@@ -9,14 +9,19 @@ namespace NetworkBackend.Tests.Gateway.Walking;
 public class ComparingWithTheTable(RunningGateway gateway)
 {
     [Fact]
-    public void has_a_row_for_each_operation_and_for_no_other() => Assert.Equal(
-        gateway.Requests.Select(it => it.Operation.Name).Distinct().Order(), ApiConcepts.Operations.All.Select(it => it.Name).Order());
+    public void has_a_row_for_each_operation_and_for_no_other() =>
+        Assert.Equal(
+            gateway.Requests.Select(it => it.Operation.Name).Distinct().Order(),
+            ApiConcepts.Operations.All.Select(it => it.Name).Order()
+        );
 
     [Fact]
-    public void asks_nobody_without_a_credential_for_a_permission_who_may_ask_anyway() => Assert.Empty(
-        from it in ApiConcepts.Operations.All
-        where it.Access.IsPublic && it is { Permission: not null, NeedsNoKey: false }
-        select it.Name);
+    public void asks_nobody_without_a_credential_for_a_permission_who_may_ask_anyway() =>
+        Assert.Empty(
+            from it in ApiConcepts.Operations.All
+            where it.Access.IsPublic && it is { Permission: not null, NeedsNoKey: false }
+            select it.Name
+        );
 
     /// <summary>Each answer is held against the API's description too, so none may be left out.</summary>
     [Fact]
@@ -24,28 +29,34 @@ public class ComparingWithTheTable(RunningGateway gateway)
     {
         var shared = await Common.In(gateway);
         var outside = await gateway.Centre();
-        var walks = await Task.WhenAll(Walking.Kinds.Select(async kind =>
-        {
-            var walker = new Walker(gateway, kind, outside);
-            try
+        var walks = await Task.WhenAll(
+            Walking.Kinds.Select(async kind =>
             {
-                await new Story(gateway, walker, shared).Walk();
-            }
-            catch (Exception e)
-            {
-                walker.Otherwise.Add($"{kind} could not go on: {e}");
-            }
+                var walker = new Walker(gateway, kind, outside);
+                try
+                {
+                    await new Story(gateway, walker, shared).Walk();
+                }
+                catch (Exception e)
+                {
+                    walker.Otherwise.Add($"{kind} could not go on: {e}");
+                }
 
-            return walker;
-        }));
+                return walker;
+            })
+        );
         var otherwise = walks.SelectMany(it => it.Otherwise).ToArray();
         Assert.True(otherwise.Length == 0, string.Join('\n', otherwise));
 
         // What hubs elsewhere ask and tell is let in by the address that only they know.
         string[] ofHubs = ["answerHub", "hearHub"];
-        Assert.All(walks, it => Assert.Equal(ApiConcepts.Operations.All.Select(it => it.Name).Except(ofHubs).Order(), it.Tried.Order()));
+        Assert.All(walks, it =>
+            Assert.Equal(ApiConcepts.Operations.All.Select(it => it.Name).Except(ofHubs).Order(), it.Tried.Order())
+        );
         (await gateway.Public.Get("/health/live")).IsStatus(200);
         (await gateway.Public.Get("/health/ready")).IsStatus(200);
-        Assert.Empty(gateway.Description.Operations.Select(it => it.Name).Except(gateway.Description.Succeeded).Except(ofHubs));
+        Assert.Empty(
+            gateway.Description.Operations.Select(it => it.Name).Except(gateway.Description.Succeeded).Except(ofHubs)
+        );
     }
 }

@@ -17,7 +17,10 @@ internal sealed partial class RecordedExamples(Description description)
     private const int MostElements = 5;
     private const int LongestList = 500;
 
-    private static readonly JsonSerializerOptions readable = new(JsonSerializerDefaults.Web) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions readable = new(JsonSerializerDefaults.Web)
+    {
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
 
     /// <summary>What stands instead of the values that <see cref="Changing"/> finds, by group, in the order in which they appear in an example.</summary>
     private static readonly Dictionary<string, string[]> instead = new(StringComparer.Ordinal)
@@ -41,14 +44,18 @@ internal sealed partial class RecordedExamples(Description description)
         ["host"] = ["https://example.org"],
         ["key"] = ["rbs_k3v9x2m7q4w8_{secret}"],
         ["secret"] = ["whsec_{secret}"],
-        ["token"] = ["eyJhbGciOiJSUzI1NiIsImtpZCI6IjEifQ.eyJpc3MiOiJodHRwczovL2Fuc2F0dHBvcnRlbi5leGFtcGxlIn0.c2lnbmF0dXI"],
+        ["token"] =
+        [
+            "eyJhbGciOiJSUzI1NiIsImtpZCI6IjEifQ.eyJpc3MiOiJodHRwczovL2Fuc2F0dHBvcnRlbi5leGFtcGxlIn0.c2lnbmF0dXI",
+        ],
     };
 
     private readonly SortedDictionary<string, string> requests = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> responses = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> calls = new(StringComparer.Ordinal);
 
-    public void Keep(string operation, object body) => Keep(requests, operation, JsonSerializer.SerializeToNode(body, readable)!);
+    public void Keep(string operation, object body) =>
+        Keep(requests, operation, JsonSerializer.SerializeToNode(body, readable)!);
 
     public void Keep(string operation, object? body, Reply reply)
     {
@@ -57,7 +64,11 @@ internal sealed partial class RecordedExamples(Description description)
             Keep(operation, body);
         }
 
-        if (reply.Header("Content-Type") != "application/json" || reply.Body.Length == 0 || RecordOf(operation, reply.Status) is not { } record)
+        if (
+            reply.Header("Content-Type") != "application/json"
+            || reply.Body.Length == 0
+            || RecordOf(operation, reply.Status) is not { } record
+        )
         {
             return;
         }
@@ -73,15 +84,22 @@ internal sealed partial class RecordedExamples(Description description)
     /// <summary>Keeps a request together with its response: an operation's first write, or its fullest read.</summary>
     public void KeepCall(string operation, string path, object? body, Reply reply, bool withKey)
     {
-        var response = reply.Header("Content-Type") == "application/json" && reply.Body.Length > 0 ? JsonNode.Parse(reply.Body) : null;
+        var response =
+            reply.Header("Content-Type") == "application/json" && reply.Body.Length > 0
+                ? JsonNode.Parse(reply.Body)
+                : null;
         Shorten(response);
         var sent = JsonSerializer.Serialize(body is not byte[] and not null ? body : null, readable);
-        var call = WithFixedValues($$"""
+        var call = WithFixedValues(
+            $$"""
             {
-                  "path": {{JsonSerializer.Serialize(path, readable)}}, "status": {{reply.Status}},{{(withKey ? " \"withKey\": true," : "")}} "body": {{sent}},
+                  "path": {{JsonSerializer.Serialize(path, readable)}}, "status": {{reply.Status}},{{(
+                withKey ? " \"withKey\": true," : ""
+            )}} "body": {{sent}},
                   "response": {{JsonSerializer.Serialize(response, readable)}}
                 }
-            """);
+            """
+        );
         var isRead = description.Operations.Single(it => it.Name == operation).Method == "GET";
         if (!calls.TryGetValue(operation, out var before) || (isRead && call.Length > before.Length))
         {
@@ -90,22 +108,24 @@ internal sealed partial class RecordedExamples(Description description)
     }
 
     /// <summary>One line for each body.</summary>
-    public override string ToString() => $$"""
-        {
-          "requests": {
-        {{Lines(requests)}}
-          },
-          "responses": {
-        {{Lines(responses)}}
-          },
-          "calls": {
-        {{Lines(calls)}}
-          }
-        }
+    public override string ToString() =>
+        $$"""
+            {
+              "requests": {
+            {{Lines(requests)}}
+              },
+              "responses": {
+            {{Lines(responses)}}
+              },
+              "calls": {
+            {{Lines(calls)}}
+              }
+            }
 
-        """;
+            """;
 
-    private static string Lines(SortedDictionary<string, string> examples) => string.Join(",\n", examples.Select(it => $"    \"{it.Key}\": {it.Value}"));
+    private static string Lines(SortedDictionary<string, string> examples) =>
+        string.Join(",\n", examples.Select(it => $"    \"{it.Key}\": {it.Value}"));
 
     private static void Keep(SortedDictionary<string, string> examples, string name, JsonNode body)
     {
@@ -117,7 +137,10 @@ internal sealed partial class RecordedExamples(Description description)
     private static string WithFixedValues(string text)
     {
         Dictionary<string, string> given = new(StringComparer.Ordinal);
-        return Changing().Replace(text, it => given.TryGetValue(it.Value, out var known) ? known : given[it.Value] = Instead(it, given));
+        return Changing()
+            .Replace(text, it =>
+                given.TryGetValue(it.Value, out var known) ? known : given[it.Value] = Instead(it, given)
+            );
     }
 
     /// <summary>How much an example says.</summary>
@@ -131,9 +154,15 @@ internal sealed partial class RecordedExamples(Description description)
 
     /// <summary>The record that an operation answers with.</summary>
     private string? RecordOf(string operation, int status) =>
-        description.Responses(description.Operations.Single(it => it.Name == operation)).Single(it => it.Status == $"{status}").Response
-            .GetProperty("content").GetProperty("application/json").GetProperty("schema").TryGetProperty("$ref", out var reference)
-            ? reference.GetString()!.Split('/')[^1] : null;
+        description
+            .Responses(description.Operations.Single(it => it.Name == operation))
+            .Single(it => it.Status == $"{status}")
+            .Response.GetProperty("content")
+            .GetProperty("application/json")
+            .GetProperty("schema")
+            .TryGetProperty("$ref", out var reference)
+            ? reference.GetString()!.Split('/')[^1]
+            : null;
 
     private static void Shorten(JsonNode? at)
     {
@@ -149,7 +178,10 @@ internal sealed partial class RecordedExamples(Description description)
             // What has an id of its own comes in the order of the ids, which are others each time.
             if (list.Count > 1 && list.All(it => it is JsonObject { Count: > 0 } one && Id().IsMatch($"{one[0]}")))
             {
-                JsonNode[] ordered = [.. list.OrderByDescending(it => Weight(Changing().Replace(it!.ToJsonString(readable), "")))!];
+                JsonNode[] ordered =
+                [
+                    .. list.OrderByDescending(it => Weight(Changing().Replace(it!.ToJsonString(readable), "")))!,
+                ];
                 list.Clear();
                 ordered.ToList().ForEach(list.Add);
             }
@@ -166,16 +198,19 @@ internal sealed partial class RecordedExamples(Description description)
         }
     }
 
-    [GeneratedRegex("""
-        (?<centre>centre-[0-9]+) | (?<network>network-[0-9]+) | (?<member>member-[0-9]+) | (?<page>side-[0-9]+) | (?<person>Person-[0-9]+)
-        | (?<=\b[a-z]{3}-)(?<id>[a-z0-9]{12,}) \b
-        | (?<year>2099) (?=-) | (?<="nextPoll":"[^"]{11}) (?<poll>[0-9:.]+) | \b (?<trial>[0-9a-f]{32}) \b
-        | (?<=T[0-9]{2}:) (?<minute>0[0-9]:[0-9]{2}(\.[0-9]+)?) | (?<=T[0-9]{2}:[0-9]{2}:) (?<second>[0-9]{2}(\.[0-9]+)?)
-        | (?<="(seq|position|tookMilliseconds|daysLeft)":) (?<number>[0-9]+) | (?<=chg-[0-9]-) (?<number>[0-9]+)
-        | \b (?<hash>[0-9a-f]{64}) \b | \b (?<link>[0-9a-f]{40}) \b | (?<=(after|cursor)=) (?<position>[\w-]+)
-        | (?<code>[0-9A-Z]{4}(-[0-9A-Z]{4}){3}) | (?<host>http://127\.0\.0\.1:[0-9]+)
-        | (?<key>rbs_\w+) | (?<secret>whsec_[^"]+) | (?<token>eyJ[^"]+)
-        """, RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        """
+            (?<centre>centre-[0-9]+) | (?<network>network-[0-9]+) | (?<member>member-[0-9]+) | (?<page>side-[0-9]+) | (?<person>Person-[0-9]+)
+            | (?<=\b[a-z]{3}-)(?<id>[a-z0-9]{12,}) \b
+            | (?<year>2099) (?=-) | (?<="nextPoll":"[^"]{11}) (?<poll>[0-9:.]+) | \b (?<trial>[0-9a-f]{32}) \b
+            | (?<=T[0-9]{2}:) (?<minute>0[0-9]:[0-9]{2}(\.[0-9]+)?) | (?<=T[0-9]{2}:[0-9]{2}:) (?<second>[0-9]{2}(\.[0-9]+)?)
+            | (?<="(seq|position|tookMilliseconds|daysLeft)":) (?<number>[0-9]+) | (?<=chg-[0-9]-) (?<number>[0-9]+)
+            | \b (?<hash>[0-9a-f]{64}) \b | \b (?<link>[0-9a-f]{40}) \b | (?<=(after|cursor)=) (?<position>[\w-]+)
+            | (?<code>[0-9A-Z]{4}(-[0-9A-Z]{4}){3}) | (?<host>http://127\.0\.0\.1:[0-9]+)
+            | (?<key>rbs_\w+) | (?<secret>whsec_[^"]+) | (?<token>eyJ[^"]+)
+            """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture
+    )]
     private static partial Regex Changing();
 
     [GeneratedRegex("^[a-z]{3}-[a-z0-9]{12,}$")]

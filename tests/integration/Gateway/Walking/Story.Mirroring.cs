@@ -6,12 +6,23 @@ internal sealed partial class Story
     private async Task Mirroring()
     {
         var post = $"/v1/external-updates/{owner}/post-17";
-        await Put(post, new
-        {
-            texts = new[] { new { language = "nb", title = "Tur til fjells", body = "Vi gikk til toppen." } },
-            originalUrl = "https://senteret.example/tur-til-fjells",
-            originalDate = "2021-05-17T12:00:00+02:00",
-        });
+        await Put(
+            post,
+            new
+            {
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Tur til fjells",
+                        body = "Vi gikk til toppen.",
+                    },
+                },
+                originalUrl = "https://senteret.example/tur-til-fjells",
+                originalDate = "2021-05-17T12:00:00+02:00",
+            }
+        );
         await Get(post);
         await Get($"/v1/external-updates/{owner}");
         await Delete(post);

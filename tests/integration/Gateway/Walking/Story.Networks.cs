@@ -5,13 +5,40 @@ internal sealed partial class Story
     private async Task RemoveFromNetwork(string network)
     {
         var removal = new { reason = "Dette hører til i en annen region." };
-        var texts = new[] { new { language = "nb", title = "Turgruppe", body = "" } };
+        var texts = new[]
+        {
+            new
+            {
+                language = "nb",
+                title = "Turgruppe",
+                body = "",
+            },
+        };
         var offering = await gateway.Operator.Post(
-            "/v1/offerings", new { owner, kind = "drop-in", access = "walk-in", texts, shownIn = new[] { network }, publish = true });
+            "/v1/offerings",
+            new
+            {
+                owner,
+                kind = "drop-in",
+                access = "walk-in",
+                texts,
+                shownIn = new[] { network },
+                publish = true,
+            }
+        );
         await Post($"/v1/networks/{network}/offerings/{offering.IsStatus(201).Text("id")}/remove", removal);
 
         var consultation = await gateway.Operator.Post(
-            "/v1/consultations", new { owner, network, title = "Ny fylkesplan", issuer = "Fylket", deadline = "2098-06-01T23:59" });
+            "/v1/consultations",
+            new
+            {
+                owner,
+                network,
+                title = "Ny fylkesplan",
+                issuer = "Fylket",
+                deadline = "2098-06-01T23:59",
+            }
+        );
         await Post($"/v1/networks/{network}/consultations/{consultation.IsStatus(201).Text("id")}/remove", removal);
     }
 }

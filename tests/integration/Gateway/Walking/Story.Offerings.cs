@@ -5,13 +5,40 @@ internal sealed partial class Story
 {
     private async Task Offerings()
     {
-        var times = new[] { new { days = new[] { "mon" }, starts = "18:00", ends = "20:00" } };
-        var texts = new[] { new { language = "nb", title = "Selvhjelpsgruppe for angst", body = "Vi møtes hver mandag." } };
-        var offering = await Post("/v1/offerings", new
+        var times = new[]
         {
-            owner, kind = "self-help-group", texts, times, access = "contact-first", town = "Hamar", venue = "Biblioteket",
-            facilities = new[] { "step-free" }, firstTime = "Noen møter deg i døra.", publish = true,
-        });
+            new
+            {
+                days = new[] { "mon" },
+                starts = "18:00",
+                ends = "20:00",
+            },
+        };
+        var texts = new[]
+        {
+            new
+            {
+                language = "nb",
+                title = "Selvhjelpsgruppe for angst",
+                body = "Vi møtes hver mandag.",
+            },
+        };
+        var offering = await Post(
+            "/v1/offerings",
+            new
+            {
+                owner,
+                kind = "self-help-group",
+                texts,
+                times,
+                access = "contact-first",
+                town = "Hamar",
+                venue = "Biblioteket",
+                facilities = new[] { "step-free" },
+                firstTime = "Noen møter deg i døra.",
+                publish = true,
+            }
+        );
         var there = $"/v1/offerings/{offering.Text("id")}";
         await Get(there);
         await Get("/v1/offerings");
@@ -21,7 +48,18 @@ internal sealed partial class Story
         await Get($"/v1/agenda?from=2027-03-01&to=2027-03-07&place=hamar&centre={owner}");
         await Get($"/calendars/offerings/{offering.Text("id")}.ics");
         await Get($"/calendars/centres/{owner}/offerings.ics");
-        await Put(there, new { kind = "open-group", texts, times, access = "walk-in", town = "Hamar" }, there);
+        await Put(
+            there,
+            new
+            {
+                kind = "open-group",
+                texts,
+                times,
+                access = "walk-in",
+                town = "Hamar",
+            },
+            there
+        );
         await Patch(there, new { price = "20 kroner", tags = new[] { "angst" } }, there);
         await Get("/v1/tags");
         await Put($"{there}/dates/2027-03-08", new { reason = "Vinterferie" });

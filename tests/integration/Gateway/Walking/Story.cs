@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Files;
+using NetworkBackend.Tests.Gateway.Running;
 using NetworkBackend.Tests.Pictures;
 using NetworkBackend.Tests.Sources;
 using NetworkBackend.Tests.Sources.Fetching;
@@ -34,27 +34,52 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Activities();
     }
 
-    private Task<Reply> Get(string path, string? own = null, Client? self = null) => walker.Step(own ?? owner, "GET", path, self: self);
+    private Task<Reply> Get(string path, string? own = null, Client? self = null) =>
+        walker.Step(own ?? owner, "GET", path, self: self);
 
-    private Task<Reply> Post(string path, object? body = null, string? own = null, string? tagOf = null, Client? self = null) =>
-        walker.Step(own ?? owner, "POST", path, body, tagOf, self);
+    private Task<Reply> Post(
+        string path,
+        object? body = null,
+        string? own = null,
+        string? tagOf = null,
+        Client? self = null
+    ) => walker.Step(own ?? owner, "POST", path, body, tagOf, self);
 
     private Task<Reply> Put(string path, object body, string? tagOf = null, string? own = null, Client? self = null) =>
         walker.Step(own ?? owner, "PUT", path, body, tagOf, self);
 
     private Task<Reply> Patch(string path, object body, string tagOf) => walker.Step(owner, "PATCH", path, body, tagOf);
 
-    private Task<Reply> Delete(string path, string? own = null, string? tagOf = null) => walker.Step(own ?? owner, "DELETE", path, tagOf: tagOf);
+    private Task<Reply> Delete(string path, string? own = null, string? tagOf = null) =>
+        walker.Step(own ?? owner, "DELETE", path, tagOf: tagOf);
 
     private async Task Directory()
     {
         var (network, member) = (await gateway.Network(), await gateway.Member());
-        await Put($"/v1/centres/{owner}", new
-        {
-            kind = "local", name = Name, region = "Innlandet", site = "https://senteret.example", values = new[] { "egenmakt" },
-            board = new { mandate = "Styrer senteret", seats = 5, termEnds = "2099-05-31" },
-            contact = new { telephone = "00 00 00 00", email = "post@senteret.example", address = "Eksempelveien 1, 2317 Hamar" },
-        }, $"/v1/centres/{owner}");
+        await Put(
+            $"/v1/centres/{owner}",
+            new
+            {
+                kind = "local",
+                name = Name,
+                region = "Innlandet",
+                site = "https://senteret.example",
+                values = new[] { "egenmakt" },
+                board = new
+                {
+                    mandate = "Styrer senteret",
+                    seats = 5,
+                    termEnds = "2099-05-31",
+                },
+                contact = new
+                {
+                    telephone = "00 00 00 00",
+                    email = "post@senteret.example",
+                    address = "Eksempelveien 1, 2317 Hamar",
+                },
+            },
+            $"/v1/centres/{owner}"
+        );
         await Patch($"/v1/centres/{owner}", new { place = "Hamar" }, $"/v1/centres/{owner}");
         await Post($"/v1/centres/{owner}/redactions", new { reason = NameThere });
         var ended = await gateway.Centre();
@@ -62,42 +87,123 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Post($"/v1/centres/{ended}/reopen", null, ended, $"/v1/centres/{ended}");
         await OpenDoors();
         var coordinating = new { members = new[] { new { member = owner, role = "coordinator" } } };
-        (await gateway.Operator.Patch($"/v1/networks/{network}", new { kind = "learning", name = "Erfaring i bruk", to = "2099-01-01" }, ("If-Match", "*")))
-            .IsStatus(200);
+        (
+            await gateway.Operator.Patch(
+                $"/v1/networks/{network}",
+                new
+                {
+                    kind = "learning",
+                    name = "Erfaring i bruk",
+                    to = "2099-01-01",
+                },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
         (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", coordinating)).IsStatus(200);
         await Put(
             $"/v1/networks/{network}",
-            new { kind = "learning", name = "Erfaring i bruk", goals = new[] { "Dele det som virker" }, from = "2026-01-01", to = "2099-06-30" },
-            $"/v1/networks/{network}");
+            new
+            {
+                kind = "learning",
+                name = "Erfaring i bruk",
+                goals = new[] { "Dele det som virker" },
+                from = "2026-01-01",
+                to = "2099-06-30",
+            },
+            $"/v1/networks/{network}"
+        );
 
         // Several stories share a server, and only the operator may repeat a name.
-        (await gateway.Operator.Patch($"/v1/members/{member}", new { name = "Oslo kommune" }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await gateway.Operator.Patch($"/v1/members/{member}", new { name = "Oslo kommune" }, ("If-Match", "*"))
+        ).IsStatus(200);
         await Put(
-            $"/v1/members/{member}", new { kind = "municipality", name = "Oslo kommune", municipality = "0301", municipalityFrom = "2020-01-01" },
-            $"/v1/members/{member}", member);
+            $"/v1/members/{member}",
+            new
+            {
+                kind = "municipality",
+                name = "Oslo kommune",
+                municipality = "0301",
+                municipalityFrom = "2020-01-01",
+            },
+            $"/v1/members/{member}",
+            member
+        );
         await Patch($"/v1/networks/{network}", new { to = "2099-12-31" }, $"/v1/networks/{network}");
-        await walker.Step(member, "PATCH", $"/v1/members/{member}", new { telephone = "22 33 44 55" }, $"/v1/members/{member}");
+        await walker.Step(
+            member,
+            "PATCH",
+            $"/v1/members/{member}",
+            new { telephone = "22 33 44 55" },
+            $"/v1/members/{member}"
+        );
         var (page, national) = (gateway.Name("side"), gateway.Name("nasjonalt"));
-        (await gateway.Operator.Put($"/v1/networks/{national}", new { kind = "national", name = national }, ("If-None-Match", "*"))).IsStatus(201);
-        (await gateway.Operator.Put($"/v1/networks/{national}/members:sync", new { members = new[] { new { member = owner, role = "coordinator" } } }))
-            .IsStatus(200);
-        var about = new { language = "nb", title = "Om oss", body = "Vi er sentre som drives av folk med egen erfaring." };
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{national}",
+                new { kind = "national", name = national },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{national}/members:sync",
+                new { members = new[] { new { member = owner, role = "coordinator" } } }
+            )
+        ).IsStatus(200);
+        var about = new
+        {
+            language = "nb",
+            title = "Om oss",
+            body = "Vi er sentre som drives av folk med egen erfaring.",
+        };
         await Put($"/v1/pages/{page}", new { texts = new[] { about } }, "new");
-        await Patch($"/v1/pages/{page}", new { texts = new[] { about with { title = "Om sentrene" } } }, $"/v1/pages/{page}");
+        await Patch(
+            $"/v1/pages/{page}",
+            new { texts = new[] { about with { title = "Om sentrene" } } },
+            $"/v1/pages/{page}"
+        );
         await Get("/v1/pages");
         await Get($"/v1/pages/{page}");
         await Delete($"/v1/pages/{page}");
         var picture = (await Post($"/v1/pictures?owner={owner}&alt=Et+b%C3%A5l", Drawings.Png(8, 6))).Text("id");
-        (await gateway.Operator.Put($"/v1/centres/{owner}", new { kind = "local", name = Name, picture }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{owner}",
+                new
+                {
+                    kind = "local",
+                    name = Name,
+                    picture,
+                },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
         await Get($"/v1/pictures/{picture}");
         await Get($"/pictures/{picture}-480.jpg");
         await Patch($"/v1/pictures/{picture}", new { alt = "Fem mennesker rundt et bål" }, "*");
         await Delete($"/v1/pictures/{picture}");
-        var file = (await Post($"/v1/files?owner={owner}&name=Veien+videre.pdf", Papers.Pdf("Veien videre"))).Text("id");
-        var report = await gateway.Operator.Post("/v1/updates", new
-        {
-            owner, texts = new[] { new { language = "nb", title = "Veien videre", body = "" } }, files = new[] { file }, publish = true,
-        });
+        var file = (await Post($"/v1/files?owner={owner}&name=Veien+videre.pdf", Papers.Pdf("Veien videre"))).Text(
+            "id"
+        );
+        var report = await gateway.Operator.Post(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Veien videre",
+                        body = "",
+                    },
+                },
+                files = new[] { file },
+                publish = true,
+            }
+        );
         await Get($"/v1/files/{file}");
         await Get($"/filer/{file}/veien-videre.pdf");
         await Recommendations();
@@ -105,78 +211,207 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         ByteArrayContent alone = new(Papers.Pdf("A")) { Headers = { ContentType = new("application/pdf") } };
         var unused = (await gateway.Operator.Send("POST", $"/v1/files?owner={owner}&name=a.pdf", alone)).Text("id");
         await Delete($"/v1/files/{unused}");
-        await Put($"/v1/networks/{network}/members:sync", new { members = new[] { new { member = owner, role = "coordinator" } } });
+        await Put(
+            $"/v1/networks/{network}/members:sync",
+            new { members = new[] { new { member = owner, role = "coordinator" } } }
+        );
         await Post($"/v1/networks/{network}/invitations", new { member = invited, role = "member" });
         await Post($"/v1/networks/{network}/applications", new { member }, member);
         await Post($"/v1/networks/{network}/members/{member}/accept");
         foreach (
-            var path in new[] { "centres", $"centres/{owner}", "networks", $"networks/{network}", $"networks/{network}/report", $"networks/{network}/members",
-                $"networks/{network}/members?state=active&role=coordinator", "members", $"members/{member}", "topics" })
+            var path in new[]
+            {
+                "centres",
+                $"centres/{owner}",
+                "networks",
+                $"networks/{network}",
+                $"networks/{network}/report",
+                $"networks/{network}/members",
+                $"networks/{network}/members?state=active&role=coordinator",
+                "members",
+                $"members/{member}",
+                "topics",
+            }
+        )
         {
             await Get($"/v1/{path}");
         }
 
-        var misplaced = await gateway.Operator.Post("/v1/updates", new
-        {
-            owner = member, texts = new[] { new { language = "nb", title = "Ledig stilling", body = "" } }, networks = new[] { network }, publish = true,
-        });
-        await Post($"/v1/networks/{network}/updates/{misplaced.IsStatus(201).Text("id")}/remove", new { reason = "Dette handler ikke om recovery." });
-        var fair = await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = member, network, kind = "seminar", title = "Jobbmesse", format = "digital", period = "2020-01", pools = new { digital = new { } },
-        });
-        (await gateway.Operator.Post($"/v1/activities/{fair.IsStatus(201).Text("id")}/confirm", null, ("If-Match", "*"))).IsStatus(200);
-        await Post($"/v1/networks/{network}/activities/{fair.Text("id")}/remove", new { reason = "Dette handler ikke om recovery." });
+        var misplaced = await gateway.Operator.Post(
+            "/v1/updates",
+            new
+            {
+                owner = member,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Ledig stilling",
+                        body = "",
+                    },
+                },
+                networks = new[] { network },
+                publish = true,
+            }
+        );
+        await Post(
+            $"/v1/networks/{network}/updates/{misplaced.IsStatus(201).Text("id")}/remove",
+            new { reason = "Dette handler ikke om recovery." }
+        );
+        var fair = await gateway.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner = member,
+                network,
+                kind = "seminar",
+                title = "Jobbmesse",
+                format = "digital",
+                period = "2020-01",
+                pools = new { digital = new { } },
+            }
+        );
+        (
+            await gateway.Operator.Post(
+                $"/v1/activities/{fair.IsStatus(201).Text("id")}/confirm",
+                null,
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
+        await Post(
+            $"/v1/networks/{network}/activities/{fair.Text("id")}/remove",
+            new { reason = "Dette handler ikke om recovery." }
+        );
         await RemoveFromNetwork(network);
         await Post($"/v1/networks/{network}/members/{member}/leave", null, member);
     }
 
     private async Task Recommendations()
     {
-        var report = await gateway.Operator.Post("/v1/updates", new
-        {
-            owner, texts = new[] { new { language = "nb", title = "Brukere om klinikken", body = "" } }, material = new { kind = "report" }, publish = true,
-        });
+        var report = await gateway.Operator.Post(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Brukere om klinikken",
+                        body = "",
+                    },
+                },
+                material = new { kind = "report" },
+                publish = true,
+            }
+        );
         var there = $"/v1/updates/{report.IsStatus(201).Text("id")}/recommendations";
-        await Put(there, new { items = new[] { new { text = "Spør hva som er viktig for meg.", name = "Klinikken" } } }, "new");
-        await Put($"{there}/1/answer", new { answer = "will-do", text = "Alle blir spurt fra høsten.", again = "2099-11-01" });
+        await Put(
+            there,
+            new { items = new[] { new { text = "Spør hva som er viktig for meg.", name = "Klinikken" } } },
+            "new"
+        );
+        await Put(
+            $"{there}/1/answer",
+            new
+            {
+                answer = "will-do",
+                text = "Alle blir spurt fra høsten.",
+                again = "2099-11-01",
+            }
+        );
         await Post($"{there}/1/seen", new { text = "Ni av ti blir spurt.", again = "2099-12-01" });
         await Get(there);
     }
 
     private async Task OpenDoors()
     {
-        await Put($"/v1/centres/{owner}/hours", new
-        {
-            times = new[] { new { days = new[] { "mon", "tue", "wed", "thu", "fri" }, starts = "08:00", ends = "15:30" } },
-            exceptions = new[] { new { date = "2099-12-24", until = "2099-12-31", reason = "Stengt i jula" } },
-            visits = "walk-in", address = "Eksempelveien 1, 2317 Hamar", telephone = "00 00 00 00", firstVisit = "Bare kom.\nNoen tar imot deg.",
-        }, "new");
+        await Put(
+            $"/v1/centres/{owner}/hours",
+            new
+            {
+                times = new[]
+                {
+                    new
+                    {
+                        days = new[] { "mon", "tue", "wed", "thu", "fri" },
+                        starts = "08:00",
+                        ends = "15:30",
+                    },
+                },
+                exceptions = new[]
+                {
+                    new
+                    {
+                        date = "2099-12-24",
+                        until = "2099-12-31",
+                        reason = "Stengt i jula",
+                    },
+                },
+                visits = "walk-in",
+                address = "Eksempelveien 1, 2317 Hamar",
+                telephone = "00 00 00 00",
+                firstVisit = "Bare kom.\nNoen tar imot deg.",
+            },
+            "new"
+        );
         await Patch($"/v1/centres/{owner}/hours", new { holidays = "open" }, $"/v1/centres/{owner}/hours");
         await Post($"/v1/centres/{owner}/hours/check");
-        foreach (var path in new[] { $"/v1/centres/{owner}/hours", "/v1/doors", "/v1/doors?place=Elverum", "/v1/help-words" })
+        foreach (
+            var path in new[] { $"/v1/centres/{owner}/hours", "/v1/doors", "/v1/doors?place=Elverum", "/v1/help-words" }
+        )
         {
             await Get(path);
         }
 
-        await Put("/v1/help-words", new { entries = (await gateway.Public.Get("/v1/help-words")).Json.GetProperty("entries") }, "*");
+        await Put(
+            "/v1/help-words",
+            new { entries = (await gateway.Public.Get("/v1/help-words")).Json.GetProperty("entries") },
+            "*"
+        );
     }
 
     private async Task People()
     {
         await Post("/v1/persons", new { name = "Kari Nordmann", email = "kari@senteret.example" });
         var leader = await gateway.KeyFor(owner, "leader");
-        var person = (await leader.Post("/v1/persons", new { name = "Kari Hansen", email = "kari@senteret.example" })).IsStatus(201).Text("id");
+        var person = (await leader.Post("/v1/persons", new { name = "Kari Hansen", email = "kari@senteret.example" }))
+            .IsStatus(201)
+            .Text("id");
         await Put($"/v1/centres/{owner}/staff/{person}", new { role = "editor" });
-        var key = await Post("/v1/keys", new { label = "Redaksjonen", organisation = owner, role = "editor", person });
+        var key = await Post(
+            "/v1/keys",
+            new
+            {
+                label = "Redaksjonen",
+                organisation = owner,
+                role = "editor",
+                person,
+            }
+        );
         var kari = gateway.Public.With(key.Text("key"));
-        await Post("/v1/keys", new { label = "Nettsiden", organisation = owner, role = "editor", scopes = new[] { "updates.write", "updates.publish" } });
+        await Post(
+            "/v1/keys",
+            new
+            {
+                label = "Nettsiden",
+                organisation = owner,
+                role = "editor",
+                scopes = new[] { "updates.write", "updates.publish" },
+            }
+        );
         await Get("/v1/keys");
         await Get("/v1/keys/current");
         await Get($"/v1/persons/{person}");
         await Patch($"/v1/persons/{person}", new { name = "Kari Nordmann" }, "*");
         await Get($"/v1/persons/{person}/export", self: kari);
-        await Post($"/v1/persons/{person}/identities", new { token = gateway.Staff.Token(new { sub = person, aud = "https://network.example" }) }, self: kari);
+        await Post(
+            $"/v1/persons/{person}/identities",
+            new { token = gateway.Staff.Token(new { sub = person, aud = "https://network.example" }) },
+            self: kari
+        );
         await Delete($"/v1/persons/{person}/identities/staff");
         await Post($"/v1/keys/{key.Text("id")}/rotate", new { overlapHours = 1 });
         await Delete($"/v1/keys/{key.Text("id")}");
@@ -190,69 +425,142 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
 
     private async Task News()
     {
-        var draft = await Post("/v1/updates", new
-        {
-            owner, texts = new[] { new { language = "nb", title = "Felles høringssvar", body = "Sentrene svarer **sammen**." } },
-            topics = new[] { "empowerment" }, inviteCentres = new[] { invited },
-        });
+        var draft = await Post(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Felles høringssvar",
+                        body = "Sentrene svarer **sammen**.",
+                    },
+                },
+                topics = new[] { "empowerment" },
+                inviteCentres = new[] { invited },
+            }
+        );
         var there = $"/v1/updates/{draft.Text("id")}";
         await Patch(there, new { tags = new[] { "høring" } }, there);
         await Put($"{there}/texts/nn", new { title = "Felles høyringssvar", body = "Sentra svarer **saman**." }, there);
         await Put($"{there}/schedule", new { publishAt = "2099-12-01T09:00" }, there);
         await Delete($"{there}/schedule", tagOf: there);
         await Post($"{there}/publish", tagOf: there);
-        await Post($"{there}/consents/{invited}", new { answer = "accept", comment = "Fint at dere tar dette opp." }, invited);
+        await Post(
+            $"{there}/consents/{invited}",
+            new { answer = "accept", comment = "Fint at dere tar dette opp." },
+            invited
+        );
         await Post($"{there}/consents/{owner}/read");
         await Delete($"{there}/consents/{invited}/comment");
         var uninvited = await Post("/v1/updates", RunningGateway.Drafted(owner, "Sommerfest", [invited]));
         await Delete($"/v1/updates/{uninvited.Text("id")}/consents/{invited}");
-        await Patch(there, new
-        {
-            texts = new[]
+        await Patch(
+            there,
+            new
             {
-                new { language = "nb", title = "Felles høringssvar sendt", body = "Det er **sendt**." },
-                new { language = "nn", title = "Felles høyringssvar sendt", body = "Det er **sendt**." },
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Felles høringssvar sendt",
+                        body = "Det er **sendt**.",
+                    },
+                    new
+                    {
+                        language = "nn",
+                        title = "Felles høyringssvar sendt",
+                        body = "Det er **sendt**.",
+                    },
+                },
             },
-        }, there);
+            there
+        );
         await Post($"{there}/redactions", new { revision = 1, reason = NameThere });
-        foreach (var path in new[]
-        {
-            there, $"{there}/revisions", $"{there}/revisions/2", "/v1/updates", "/v1/search?q=høringssvar", $"/updates/{draft.Text("id")}.html",
-        })
+        foreach (
+            var path in new[]
+            {
+                there,
+                $"{there}/revisions",
+                $"{there}/revisions/2",
+                "/v1/updates",
+                "/v1/search?q=høringssvar",
+                $"/updates/{draft.Text("id")}.html",
+            }
+        )
         {
             await Get(path);
         }
 
         await Post($"{there}/withdraw", new { reason = "Sendt for tidlig" }, tagOf: there);
-        var other = $"/v1/updates/{(await gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(owner))).Text("id")}";
+        var other =
+            $"/v1/updates/{(await gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(owner))).Text("id")}";
         await Delete(other, tagOf: other);
     }
 
     private async Task Feeds()
     {
-        foreach (var path in new[]
-        {
-            "/v1/feeds", "/v1/feeds/all", $"/v1/feeds/networks/{common.Network}", "/v1/wall", "/v1/wall?lang=nn", "/v1/changes?limit=1", "/v1/changes/stream",
-            "/v1/feeds/joint/stream", "/v1/feeds/all/stream", $"/v1/feeds/networks/{common.Network}/stream", "/feeds/all.rss", "/feeds/activities.rss?limit=5",
-            $"/feeds/all.json?topic=hope&lang=nn&limit=1&network={common.Network}", $"/feeds/networks/{common.Network}.html",
-            $"/feeds/networks/{common.Network}.rss", "/feeds.opml", "/feeds.opml?lang=nn", "/feeds.html", common.Archive, common.ArchiveOf,
-            "/calendars/all.ics", $"/calendars/centres/{owner}.ics",
-            $"/calendars/networks/{common.Network}.ics", $"/v1/networks/{common.Network}/members/{common.Centre}", "/v1/export?limit=1", common.Exported,
-        })
+        foreach (
+            var path in new[]
+            {
+                "/v1/feeds",
+                "/v1/feeds/all",
+                $"/v1/feeds/networks/{common.Network}",
+                "/v1/wall",
+                "/v1/wall?lang=nn",
+                "/v1/changes?limit=1",
+                "/v1/changes/stream",
+                "/v1/feeds/joint/stream",
+                "/v1/feeds/all/stream",
+                $"/v1/feeds/networks/{common.Network}/stream",
+                "/feeds/all.rss",
+                "/feeds/activities.rss?limit=5",
+                $"/feeds/all.json?topic=hope&lang=nn&limit=1&network={common.Network}",
+                $"/feeds/networks/{common.Network}.html",
+                $"/feeds/networks/{common.Network}.rss",
+                "/feeds.opml",
+                "/feeds.opml?lang=nn",
+                "/feeds.html",
+                common.Archive,
+                common.ArchiveOf,
+                "/calendars/all.ics",
+                $"/calendars/centres/{owner}.ics",
+                $"/calendars/networks/{common.Network}.ics",
+                $"/v1/networks/{common.Network}/members/{common.Centre}",
+                "/v1/export?limit=1",
+                common.Exported,
+            }
+        )
         {
             await Get(path);
         }
 
         foreach (
-            var path in new[] { $"/v1/feeds/networks/{common.Network}/members", $"/feeds/networks/{common.Network}/members.rss",
-                $"/v1/feeds/networks/{common.Network}/members/stream", common.ArchiveOfMembers, $"/v1/changes/networks/{common.Network}/members" })
+            var path in new[]
+            {
+                $"/v1/feeds/networks/{common.Network}/members",
+                $"/feeds/networks/{common.Network}/members.rss",
+                $"/v1/feeds/networks/{common.Network}/members/stream",
+                common.ArchiveOfMembers,
+                $"/v1/changes/networks/{common.Network}/members",
+            }
+        )
         {
             await Get(path, common.Centre);
         }
 
         foreach (
-            var (feed, update) in new[] { ("all", common.Update), ($"networks/{common.Network}", common.Update),
-                ($"networks/{common.Network}/members", common.ForMembers) })
+            var (feed, update) in new[]
+            {
+                ("all", common.Update),
+                ($"networks/{common.Network}", common.Update),
+                ($"networks/{common.Network}/members", common.ForMembers),
+            }
+        )
         {
             await Put($"/v1/feeds/{feed}/pins/{update}", new { until = "2099-12-01T09:00" }, own: common.Centre);
             await Delete($"/v1/feeds/{feed}/pins/{update}", common.Centre);
@@ -260,8 +568,10 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
 
         var form = new Dictionary<string, string>
         {
-            ["hub.mode"] = "subscribe", ["hub.topic"] = $"{gateway.Public.Http.BaseAddress}feeds/all.atom",
-            ["hub.callback"] = $"{gateway.Public.Http.BaseAddress}nobody/{owner}", ["hub.secret"] = "bare-vi-to-vet-det",
+            ["hub.mode"] = "subscribe",
+            ["hub.topic"] = $"{gateway.Public.Http.BaseAddress}feeds/all.atom",
+            ["hub.callback"] = $"{gateway.Public.Http.BaseAddress}nobody/{owner}",
+            ["hub.secret"] = "bare-vi-to-vet-det",
         };
         await Post("/websub", form);
     }
@@ -270,13 +580,43 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
     {
         await using ScriptedServer server = new();
         const string story = "Vi inviterer til torsdagskafé i de nye lokalene våre ved elva.";
-        server.Answers("/feed", "200 OK",
-            Encoding.UTF8.GetBytes(GivenFeeds.Rss(GivenFeeds.Item("Kafé", $"{story} Kom innom, alle sammen!", "<link>https://example.org/1</link>"))));
+        server.Answers(
+            "/feed",
+            "200 OK",
+            Encoding.UTF8.GetBytes(
+                GivenFeeds.Rss(
+                    GivenFeeds.Item("Kafé", $"{story} Kom innom, alle sammen!", "<link>https://example.org/1</link>")
+                )
+            )
+        );
         var own = await RunningGateway.Published(gateway.Operator, owner, story);
-        (await gateway.Operator.Patch(
-            $"/v1/updates/{own.Text("id")}", new { texts = new[] { new { language = "nb", title = "Torsdagskafé", body = story } } },
-            ("If-Match", own.Tag!))).IsStatus(200);
-        var source = await Post($"/v1/centres/{owner}/sources", new { address = server.At("/feed").AbsoluteUri, label = "Nettsiden vår", language = "nb" });
+        (
+            await gateway.Operator.Patch(
+                $"/v1/updates/{own.Text("id")}",
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Torsdagskafé",
+                            body = story,
+                        },
+                    },
+                },
+                ("If-Match", own.Tag!)
+            )
+        ).IsStatus(200);
+        var source = await Post(
+            $"/v1/centres/{owner}/sources",
+            new
+            {
+                address = server.At("/feed").AbsoluteUri,
+                label = "Nettsiden vår",
+                language = "nb",
+            }
+        );
         var there = $"/v1/sources/{source.Text("id")}";
         await Post($"{there}/poll");
         await Get(there);
@@ -285,7 +625,10 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Get($"/v1/centres/{owner}/notices");
         await Get($"/v1/centres/{owner}/waiting");
         await Get($"/v1/centres/{owner}/merge-proposals");
-        var imported = (await gateway.Operator.Get($"/v1/centres/{owner}/merge-proposals")).Items.Single().GetProperty("update").GetString();
+        var imported = (await gateway.Operator.Get($"/v1/centres/{owner}/merge-proposals"))
+            .Items.Single()
+            .GetProperty("update")
+            .GetString();
         await Delete($"/v1/centres/{owner}/merge-proposals/{imported}/{own.Text("id")}");
         await Post($"/v1/updates/{imported}/merge", new { into = own.Text("id") }, tagOf: $"/v1/updates/{imported}");
         await Patch(there, new { held = true }, there);
@@ -296,10 +639,15 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
     private async Task Webhooks()
     {
         await using var receiver = await Receiver.Start();
-        var webhook = await Post("/v1/webhooks", new
-        {
-            url = receiver.Address(), organisation = owner, types = new[] { "update.published", "update.revised", "update.withdrawn" },
-        });
+        var webhook = await Post(
+            "/v1/webhooks",
+            new
+            {
+                url = receiver.Address(),
+                organisation = owner,
+                types = new[] { "update.published", "update.revised", "update.withdrawn" },
+            }
+        );
         var there = $"/v1/webhooks/{webhook.Text("id")}";
         await Get(there);
         await Get($"/v1/webhooks?organisation={owner}");
@@ -307,10 +655,17 @@ internal sealed partial class Story(RunningGateway gateway, Walker walker, Commo
         await Get($"{there}/deliveries?state=delivered");
         await RunningGateway.Published(gateway.Operator, owner, "Det alle får vite");
         string? delivery = null; // the receiver hears of it before the log does
-        await Waiting.Until(async () => (
-            delivery = (await gateway.Operator.Get($"{there}/deliveries")).Items.FirstOrDefault(
-                it => it.GetProperty("seq").GetInt64() > 0 && it.GetProperty("state").GetString() == "delivered") is { ValueKind: JsonValueKind.Object } it
-            ? it.GetProperty("id").GetString() : null) is not null);
+        await Waiting.Until(async () =>
+            (
+                delivery = (await gateway.Operator.Get($"{there}/deliveries")).Items.FirstOrDefault(it =>
+                    it.GetProperty("seq").GetInt64() > 0 && it.GetProperty("state").GetString() == "delivered"
+                )
+                    is { ValueKind: JsonValueKind.Object } it
+                    ? it.GetProperty("id").GetString()
+                    : null
+            )
+                is not null
+        );
         await Post($"{there}/deliveries/{delivery}/replay");
         await Post($"{there}/replay", new { since = 0 });
         await Post($"{there}/rotate", new { overlapHours = 24 });

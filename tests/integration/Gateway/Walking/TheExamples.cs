@@ -17,18 +17,29 @@ public class TheExamples
     {
         Skipping.Unless(
             Environment.GetEnvironmentVariable("NETWORK_TEST_WRITE") == "1",
-            "generated files are written only with NETWORK_TEST_WRITE=1");
+            "generated files are written only with NETWORK_TEST_WRITE=1"
+        );
 
         AnotherDay gateway = new();
         await gateway.InitializeAsync();
         try
         {
-            object telephone = new { kind = "telephone", target = "116 123", title = "Noen å snakke med", text = "Hele døgnet.",
-                textInNynorsk = "Heile døgnet." };
+            object telephone = new
+            {
+                kind = "telephone",
+                target = "116 123",
+                title = "Noen å snakke med",
+                text = "Hele døgnet.",
+                textInNynorsk = "Heile døgnet.",
+            };
             object[] entries = [new { words = new[] { "rus", "alkohol" }, leadsTo = new[] { telephone } }];
             (await gateway.Operator.Put("/v1/help-words", new { entries }, ("If-Match", "*"))).IsStatus(200);
             RecordedExamples examples = new(gateway.Description);
-            await new Story(gateway, new Walker(gateway, new(Role.Leader, true), "", examples), await Common.In(gateway)).Walk();
+            await new Story(
+                gateway,
+                new Walker(gateway, new(Role.Leader, true), "", examples),
+                await Common.In(gateway)
+            ).Walk();
 
             // What the story has not: health, the day of a membership, which only operators say, and what another hub sends.
             examples.Keep("getLive", null, await gateway.Public.Get("/health/live"));
@@ -46,6 +57,8 @@ public class TheExamples
     private sealed class AnotherDay : RunningGateway
     {
         protected override void Add(IServiceCollection services) =>
-            services.Replace(ServiceDescriptor.Singleton(ProcessClock.StartingAt(new(2026, 3, 2, 9, 0, 0, TimeSpan.Zero))));
+            services.Replace(
+                ServiceDescriptor.Singleton(ProcessClock.StartingAt(new(2026, 3, 2, 9, 0, 0, TimeSpan.Zero)))
+            );
     }
 }

@@ -47,31 +47,45 @@ public class ThePermissionsDocument(RunningGateway gateway)
     private string Markdown()
     {
         var text = new StringBuilder(Beginning);
-        foreach (var (request, operation) in gateway.Requests.OrderBy(it => it.Request.Split(' ')[1], StringComparer.Ordinal).ThenBy(
-            it => it.Request, StringComparer.Ordinal))
+        foreach (
+            var (request, operation) in gateway
+                .Requests.OrderBy(it => it.Request.Split(' ')[1], StringComparer.Ordinal)
+                .ThenBy(it => it.Request, StringComparer.Ordinal)
+        )
         {
-            text.Append(CultureInfo.InvariantCulture,
-                $"| {operation.Name} | `{request}` | {Least(operation, operation.Access.Own)} | {Least(operation, operation.Access.Other)} | {operation.Access.Whose} | {PermissionOf(operation)} |\n");
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"| {operation.Name} | `{request}` | {Least(operation, operation.Access.Own)} | {Least(operation, operation.Access.Other)} | {operation.Access.Whose} | {PermissionOf(operation)} |\n"
+            );
         }
 
         text.Append(Desk);
-        foreach (var page in gateway.DeskPages.OrderBy(it => it.Pattern, StringComparer.Ordinal).ThenBy(it => it.Method, StringComparer.Ordinal))
+        foreach (
+            var page in gateway
+                .DeskPages.OrderBy(it => it.Pattern, StringComparer.Ordinal)
+                .ThenBy(it => it.Method, StringComparer.Ordinal)
+        )
         {
-            text.Append(CultureInfo.InvariantCulture,
-                $"| {page.Name} | `{page.Method} {page.Pattern}` | {(page.Least == Role.None ? "everybody" : page.Least.ToString().ToLowerInvariant())} |\n");
+            text.Append(
+                CultureInfo.InvariantCulture,
+                $"| {page.Name} | `{page.Method} {page.Pattern}` | {(page.Least == Role.None ? "everybody" : page.Least.ToString().ToLowerInvariant())} |\n"
+            );
         }
 
         return text.ToString();
     }
 
     private static string PermissionOf(Operation it) =>
-        it.Permission is { } needed ? $"`{needed}`" : it.PermissionForMore is { } more ? $"`{more}` to see more than the public" : "";
+        it.Permission is { } needed ? $"`{needed}`"
+        : it.PermissionForMore is { } more ? $"`{more}` to see more than the public"
+        : "";
 
-    private static string Least(Operation of, Role role) => (role, of.Access) switch
-    {
-        (Role.None, _) => "everybody",
-        (Role.Operator, { NotOperators: true }) => "oneself, not the operator",
-        (_, { Oneself: true }) => $"{role.ToString().ToLowerInvariant()}, oneself",
-        _ => role.ToString().ToLowerInvariant(),
-    };
+    private static string Least(Operation of, Role role) =>
+        (role, of.Access) switch
+        {
+            (Role.None, _) => "everybody",
+            (Role.Operator, { NotOperators: true }) => "oneself, not the operator",
+            (_, { Oneself: true }) => $"{role.ToString().ToLowerInvariant()}, oneself",
+            _ => role.ToString().ToLowerInvariant(),
+        };
 }

@@ -11,27 +11,36 @@ namespace NetworkBackend.Tests.Gateway.Walking;
 internal sealed record Walking(Role Role, bool IsOwn)
 {
     public static IEnumerable<Walking> Kinds =>
-    [
-        new(Role.None, false), new(Role.Operator, false),
-        .. from role in new[] { Role.Reader, Role.Editor, Role.Leader } from own in new[] { false, true } select new Walking(role, own),
-    ];
+        [
+            new(Role.None, false),
+            new(Role.Operator, false),
+            .. from role in new[] { Role.Reader, Role.Editor, Role.Leader }
+            from own in new[] { false, true }
+            select new Walking(role, own),
+        ];
 
-    public override string ToString() => Role is Role.None or Role.Operator ? $"{Role}" : $"{Role} {(IsOwn ? "of its own" : "of another")}";
+    public override string ToString() =>
+        Role is Role.None or Role.Operator ? $"{Role}" : $"{Role} {(IsOwn ? "of its own" : "of another")}";
 }
 
 /// <summary>
 /// Goes through a story as one kind of caller: tries each step, and holds what comes of it against the table. What such a caller may not do is then done by
 /// somebody who may, so that the story goes on.
 /// </summary>
-internal sealed partial class Walker(RunningGateway gateway, Walking kind, string outside, RecordedExamples? examples = null)
+internal sealed partial class Walker(
+    RunningGateway gateway,
+    Walking kind,
+    string outside,
+    RecordedExamples? examples = null
+)
 {
     private readonly Dictionary<string, Client> clients = [];
     private readonly List<(Regex Request, Operation Operation)> routes =
     [
         .. from it in gateway.Requests
-           let pattern = $"^{string.Concat(Regex.Split(it.Request, @"(\{[^}]*\})").Select(part => part.StartsWith('{') ? "[^/?]+" : Regex.Escape(part)))}$"
-           orderby pattern.Contains("[^", StringComparison.Ordinal)
-           select (new Regex(pattern), it.Operation),
+        let pattern = $"^{string.Concat(Regex.Split(it.Request, @"(\{[^}]*\})").Select(part => part.StartsWith('{') ? "[^/?]+" : Regex.Escape(part)))}$"
+        orderby pattern.Contains("[^", StringComparison.Ordinal)
+        select (new Regex(pattern), it.Operation),
     ];
 
     /// <summary>The operations that were tried.</summary>
@@ -50,7 +59,14 @@ internal sealed partial class Walker(RunningGateway gateway, Walking kind, strin
     /// <param name="body">What is sent.</param>
     /// <param name="tagOf">Where the version is read that this is based on; <c>*</c> for any, <c>new</c> to create.</param>
     /// <param name="self">Who does it for themself; operators do what nobody else does.</param>
-    public async Task<Reply> Step(string own, string method, string path, object? body = null, string? tagOf = null, Client? self = null)
+    public async Task<Reply> Step(
+        string own,
+        string method,
+        string path,
+        object? body = null,
+        string? tagOf = null,
+        Client? self = null
+    )
     {
         var operation = routes.First(it => it.Request.IsMatch($"{method} {path.Split('?')[0]}")).Operation;
         Tried.Add(operation.Name);
@@ -60,12 +76,15 @@ internal sealed partial class Walker(RunningGateway gateway, Walking kind, strin
         if (mayDo == reply.Status is 401 or 403 or 404)
         {
             Otherwise.Add(
-                $"{operation.Name}: {kind}, who may{(mayDo ? "" : " not")} by the table, is answered {reply.Status} {(reply.Status < 400 ? "" : reply.Code)}");
+                $"{operation.Name}: {kind}, who may{(mayDo ? "" : " not")} by the table, is answered {reply.Status} {(reply.Status < 400 ? "" : reply.Code)}"
+            );
         }
 
         if (kind.IsOwn && !mayDo && reply.Status == 403 && !MissingRole().IsMatch(reply.Text("detail")))
         {
-            Otherwise.Add($"{operation.Name}: {kind} is not told which role is missing, but {reply.Code}: {reply.Text("detail")}");
+            Otherwise.Add(
+                $"{operation.Name}: {kind} is not told which role is missing, but {reply.Code}: {reply.Text("detail")}"
+            );
         }
 
         if (reply.Status is >= 200 and < 300)
@@ -78,7 +97,9 @@ internal sealed partial class Walker(RunningGateway gateway, Walking kind, strin
         var other = await Sent(self ?? gateway.Operator, method, path, body, tagOf);
         if (other.Status is < 200 or >= 300)
         {
-            throw new InvalidOperationException($"{kind}: {method} {path}: {reply.Status} {reply.Code}, then {other.Status} {other.Code}");
+            throw new InvalidOperationException(
+                $"{kind}: {method} {path}: {reply.Status} {reply.Code}, then {other.Status} {other.Code}"
+            );
         }
 
         await Record(operation, method, path, body, other);
@@ -94,13 +115,23 @@ internal sealed partial class Walker(RunningGateway gateway, Walking kind, strin
 
         var withoutKey = method == "GET" && operation.Permission is null ? await gateway.Public.Get(path) : reply;
         examples.Keep(operation.Name, body, reply);
-        examples.KeepCall(operation.Name, path, body, reply, withKey: withoutKey.Status != reply.Status || withoutKey.Body.Length != reply.Body.Length);
+        examples.KeepCall(
+            operation.Name,
+            path,
+            body,
+            reply,
+            withKey: withoutKey.Status != reply.Status || withoutKey.Body.Length != reply.Body.Length
+        );
     }
 
     /// <summary>Whoever has the current version of something public gets no other copy of it.</summary>
     private async Task<Reply> NotSentAgain(string path, Reply first)
     {
-        if (first.Tag is { } tag && (await gateway.Public.Get(path, ("If-None-Match", tag))) is { Status: 200 } again && again.Tag == tag)
+        if (
+            first.Tag is { } tag
+            && (await gateway.Public.Get(path, ("If-None-Match", tag))) is { Status: 200 } again
+            && again.Tag == tag
+        )
         {
             Otherwise.Add($"{path} is sent again to somebody who has it");
         }
@@ -110,7 +141,10 @@ internal sealed partial class Walker(RunningGateway gateway, Walking kind, strin
 
     private async Task<Client> Me(string own)
     {
-        var organisation = kind.Role is Role.None or Role.Operator ? "" : kind.IsOwn ? own : outside;
+        var organisation =
+            kind.Role is Role.None or Role.Operator ? ""
+            : kind.IsOwn ? own
+            : outside;
         if (!clients.TryGetValue(organisation, out var client))
         {
             clients[organisation] = client = kind.Role switch
@@ -127,7 +161,17 @@ internal sealed partial class Walker(RunningGateway gateway, Walking kind, strin
     private async Task<Client> Operating()
     {
         var person = (await gateway.Operator.Post("/v1/persons", new { name = "Operator" })).Text("id");
-        return gateway.Public.With((await gateway.Operator.Post("/v1/keys", new { label = "walking", role = "operator", person })).IsStatus(201).Text("key"));
+        return gateway.Public.With((
+                await gateway.Operator.Post(
+                    "/v1/keys",
+                    new
+                    {
+                        label = "walking",
+                        role = "operator",
+                        person,
+                    }
+                )
+            ).IsStatus(201).Text("key"));
     }
 
     private async Task<Reply> Sent(Client client, string method, string path, object? body, string? tagOf)
@@ -145,11 +189,23 @@ internal sealed partial class Walker(RunningGateway gateway, Walking kind, strin
             "PUT" => await client.Put(path, body, headers),
             "PATCH" => await client.Patch(path, body, headers),
             "DELETE" => await client.Delete(path, headers),
-            _ when body is byte[] picture =>
-                await client.Send(method, path, new ByteArrayContent(picture)
-                    { Headers = { ContentType = new(path.StartsWith("/v1/files", StringComparison.Ordinal) ? "application/pdf" : "image/png") } }, headers),
-            _ => body is Dictionary<string,
-            string> form ? await client.Send(method, path, new FormUrlEncodedContent(form), headers) : await client.Post(path, body, headers),
+            _ when body is byte[] picture => await client.Send(
+                method,
+                path,
+                new ByteArrayContent(picture)
+                {
+                    Headers =
+                    {
+                        ContentType = new(
+                            path.StartsWith("/v1/files", StringComparison.Ordinal) ? "application/pdf" : "image/png"
+                        ),
+                    },
+                },
+                headers
+            ),
+            _ => body is Dictionary<string, string> form
+                ? await client.Send(method, path, new FormUrlEncodedContent(form), headers)
+                : await client.Post(path, body, headers),
         };
     }
 

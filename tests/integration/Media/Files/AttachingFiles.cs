@@ -14,25 +14,37 @@ public class AttachingFiles(RunningGateway gateway)
     private const string Inside = "Kvitveisbedet er for 01019012480";
 
     [Theory, OnDatabases]
-    public Task keeps_what_was_typed_asks_first_and_prints_an_address_that_lasts(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, Share);
+    public Task keeps_what_was_typed_asks_first_and_prints_an_address_that_lasts(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, Share);
 
     [Theory, OnDatabases]
-    public Task shows_the_author_before_publishing_and_hides_comments_from_the_search(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
-    {
-        using var writer = await Visitor.For(on, await on.Centre());
-        await writer.Follow("Skriv en sak");
-        var story = Papers.PdfWith("/Author (Kari Navngitt)", "/Subtype /Text /Contents (Kommentarordet)", "Brødtekstordet", Papers.Scan);
-        await writer.Press("Publiser", ("tittel-nb", "En historie"), ("tekst-nb", "Les den."), ("fil", File(story, "historie.pdf")));
-        Assert.Matches("(?s)Kan alle lese dette.*Kari Navngitt.*kan ikke lese alt", writer.Text);
-        Assert.Empty((await on.Public.Get("/v1/search?q=brødtekstordet")).Items);
+    public Task shows_the_author_before_publishing_and_hides_comments_from_the_search(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
+        {
+            using var writer = await Visitor.For(on, await on.Centre());
+            await writer.Follow("Skriv en sak");
+            var story = Papers.PdfWith(
+                "/Author (Kari Navngitt)",
+                "/Subtype /Text /Contents (Kommentarordet)",
+                "Brødtekstordet",
+                Papers.Scan
+            );
+            await writer.Press(
+                "Publiser",
+                ("tittel-nb", "En historie"),
+                ("tekst-nb", "Les den."),
+                ("fil", File(story, "historie.pdf"))
+            );
+            Assert.Matches("(?s)Kan alle lese dette.*Kari Navngitt.*kan ikke lese alt", writer.Text);
+            Assert.Empty((await on.Public.Get("/v1/search?q=brødtekstordet")).Items);
 
-        // The form shows the name too, so that nobody is asked twice.
-        await writer.Press("Bytt fila");
-        Assert.Matches("(?s)Kari Navngitt.*kan ikke lese alt", writer.Text);
-        await writer.Press("Publiser");
-        Assert.Single((await on.Public.Get("/v1/search?q=brødtekstordet")).Items);
-        Assert.Empty((await on.Public.Get("/v1/search?q=kommentarordet")).Items);
-    });
+            // The form shows the name too, so that nobody is asked twice.
+            await writer.Press("Bytt fila");
+            Assert.Matches("(?s)Kari Navngitt.*kan ikke lese alt", writer.Text);
+            await writer.Press("Publiser");
+            Assert.Single((await on.Public.Get("/v1/search?q=brødtekstordet")).Items);
+            Assert.Empty((await on.Public.Get("/v1/search?q=kommentarordet")).Items);
+        });
 
     [Fact]
     public async Task asks_about_a_number_in_a_cell()
@@ -40,7 +52,12 @@ public class AttachingFiles(RunningGateway gateway)
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
         var list = Papers.Zip("xl/worksheets/sheet1.xml", "<row><c><v>1019012480</v></c></row>");
-        await writer.Press("Publiser", ("tittel-nb", "Liste"), ("tekst-nb", "Se fila."), ("fil", File(list, "liste.xlsx")));
+        await writer.Press(
+            "Publiser",
+            ("tittel-nb", "Liste"),
+            ("tekst-nb", "Se fila."),
+            ("fil", File(list, "liste.xlsx"))
+        );
         Assert.Equal("01019012480", writer.Page.QuerySelector("mark")!.TextContent);
     }
 
@@ -50,17 +67,32 @@ public class AttachingFiles(RunningGateway gateway)
         var centre = await gateway.Centre();
         using var writer = await Visitor.For(gateway, centre);
         await writer.Follow("Skriv en sak");
-        await writer.Press("Publiser", ("tittel-nb", "Hefte"), ("tekst-nb", "Les det."), ("fil", File(Papers.Pdf("En"), "hefte.pdf")), ("slag", "Booklet"));
+        await writer.Press(
+            "Publiser",
+            ("tittel-nb", "Hefte"),
+            ("tekst-nb", "Les det."),
+            ("fil", File(Papers.Pdf("En"), "hefte.pdf")),
+            ("slag", "Booklet")
+        );
         var id = writer.Address.Split('/')[^1].Split('?')[0];
         var first = (await gateway.Public.Get($"/v1/updates/{id}")).Json.GetProperty("files")[0];
-        Assert.Equal("booklet", (await gateway.Public.Get($"/v1/updates/{id}")).Json.GetProperty("material").GetProperty("kind").GetString());
+        Assert.Equal(
+            "booklet",
+            (await gateway.Public.Get($"/v1/updates/{id}")).Json.GetProperty("material").GetProperty("kind").GetString()
+        );
         var (newer, url) = (Papers.Pdf("To"), first.GetProperty("url").GetString()!);
 
-        await writer.Press("Lagre endringen", ($"fil-ny-{first.GetProperty("id").GetString()}", File(newer, "hefte-2.pdf")));
+        await writer.Press(
+            "Lagre endringen",
+            ($"fil-ny-{first.GetProperty("id").GetString()}", File(newer, "hefte-2.pdf"))
+        );
 
         Assert.Contains("Lagret.", writer.Text, StringComparison.Ordinal);
         Assert.Equal(newer, (await gateway.Public.Get(url)).IsStatus(200).Body);
-        await writer.Press("Lagre endringen", ("uten-fil", new[] { writer.Page.QuerySelector("[name=uten-fil]")!.GetAttribute("value")! }));
+        await writer.Press(
+            "Lagre endringen",
+            ("uten-fil", new[] { writer.Page.QuerySelector("[name=uten-fil]")!.GetAttribute("value")! })
+        );
         Assert.False((await gateway.Public.Get($"/v1/updates/{id}")).Json.TryGetProperty("files", out _));
     }
 
@@ -68,12 +100,21 @@ public class AttachingFiles(RunningGateway gateway)
     {
         using var writer = await Visitor.For(gateway, await gateway.Centre());
         await writer.Follow("Skriv en sak");
-        foreach (var (content, reason) in new (byte[], string)[]
+        foreach (
+            var (content, reason) in new (byte[], string)[]
+            {
+                ([.. "<html>%PDF-"u8], "noe annet enn navnet sier"),
+                ([], "er tom"),
+                ([.. "%PDF-"u8, .. new byte[FileIntake.Largest]], "for stor"),
+            }
+        )
         {
-            ([.. "<html>%PDF-"u8], "noe annet enn navnet sier"), ([], "er tom"), ([.. "%PDF-"u8, .. new byte[FileIntake.Largest]], "for stor"),
-        })
-        {
-            await writer.Press("Publiser", ("tittel-nb", "Rapport"), ("tekst-nb", "Det jeg skrev."), ("fil", File(content, "rapport.pdf")));
+            await writer.Press(
+                "Publiser",
+                ("tittel-nb", "Rapport"),
+                ("tekst-nb", "Det jeg skrev."),
+                ("fil", File(content, "rapport.pdf"))
+            );
             Assert.Contains(reason, writer.Text, StringComparison.Ordinal);
             Assert.Equal("Det jeg skrev.", writer.Page.QuerySelector("textarea")!.TextContent.Trim());
         }
@@ -86,8 +127,18 @@ public class AttachingFiles(RunningGateway gateway)
         await writer.Press("Dette kan stå, publiser");
         Assert.Contains("Saken er publisert", writer.Text, StringComparison.Ordinal);
 
-        Assert.Equal(id, Assert.Single((await gateway.Public.Get("/v1/search?q=kvitveisbed")).IsStatus(200).Items).GetProperty("id").GetString());
-        var printed = (await gateway.Public.Get($"/v1/updates/{id}")).IsStatus(200).Json.GetProperty("files")[0].GetProperty("url").GetString()!;
+        Assert.Equal(
+            id,
+            Assert
+                .Single((await gateway.Public.Get("/v1/search?q=kvitveisbed")).IsStatus(200).Items)
+                .GetProperty("id")
+                .GetString()
+        );
+        var printed = (await gateway.Public.Get($"/v1/updates/{id}"))
+            .IsStatus(200)
+            .Json.GetProperty("files")[0]
+            .GetProperty("url")
+            .GetString()!;
         for (var number = 2; number <= 4; number++)
         {
             var newer = Papers.Pdf($"Utgave {number}");

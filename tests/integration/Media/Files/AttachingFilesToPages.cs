@@ -15,7 +15,12 @@ public class AttachingFilesToPages(RunningGateway gateway)
         var (centre, page) = (await Coordinator(), gateway.Name("vedtekter"));
         using var editor = await Visitor.For(gateway, centre);
         await editor.Open($"/desk/{centre}/sider/ny");
-        await editor.Press("Publiser", ("tittel-side", page), ("tekst-side", "Les dem."), ("fil", File([.. "<html>"u8], "a.pdf")));
+        await editor.Press(
+            "Publiser",
+            ("tittel-side", page),
+            ("tekst-side", "Les dem."),
+            ("fil", File([.. "<html>"u8], "a.pdf"))
+        );
         Assert.Contains("noe annet enn navnet sier", editor.Text, StringComparison.Ordinal);
         Assert.Equal("Les dem.", editor.Page.QuerySelector("textarea")!.TextContent.Trim());
         await editor.Press("Publiser", ("fil", File(Papers.Pdf("Ring Kari på 912 34 567."), "vedtekter.pdf")));
@@ -31,15 +36,24 @@ public class AttachingFilesToPages(RunningGateway gateway)
 
         var newer = Papers.Pdf("Nye vedtekter om myrull");
         await editor.Open($"/desk/{centre}/sider/{page}");
-        await editor.Press("Publiser", ($"fil-ny-{editor.Page.QuerySelector("[name=fil-id]")!.GetAttribute("value")}", File(newer, "nye.pdf")));
+        await editor.Press(
+            "Publiser",
+            ($"fil-ny-{editor.Page.QuerySelector("[name=fil-id]")!.GetAttribute("value")}", File(newer, "nye.pdf"))
+        );
         Assert.Equal(newer, (await gateway.Public.Get(url)).IsStatus(200).Body);
         Assert.Equal(404, (await gateway.Public.Get($"{url}?versjon=1")).Status);
         await editor.Open($"/desk/{centre}{url}?versjon=1");
         Assert.Equal(200, editor.Status);
-        Assert.Equal(page, Assert.Single((await gateway.Public.Get("/v1/search?q=myrull")).Items).GetProperty("id").GetString());
+        Assert.Equal(
+            page,
+            Assert.Single((await gateway.Public.Get("/v1/search?q=myrull")).Items).GetProperty("id").GetString()
+        );
 
         await editor.Open($"/desk/{centre}/sider/{page}");
-        await editor.Press("Publiser", ("uten-fil", new[] { editor.Page.QuerySelector("[name=uten-fil]")!.GetAttribute("value")! }));
+        await editor.Press(
+            "Publiser",
+            ("uten-fil", new[] { editor.Page.QuerySelector("[name=uten-fil]")!.GetAttribute("value")! })
+        );
         Assert.Null(editor.Page.QuerySelector(".files"));
         (await gateway.Public.Get(url)).IsProblem(404, "file.not_found");
     }
@@ -58,27 +72,67 @@ public class AttachingFilesToPages(RunningGateway gateway)
         await one.Press("Publiser", ("fil", File(Papers.Pdf("En"), "en.pdf")));
         await other.Press("Publiser", ("fil", File(Papers.Pdf("To"), "to.pdf")));
 
-        Assert.Equal(["en.pdf", "to.pdf"], other.Page.QuerySelectorAll(".files a").Select(it => it.TextContent).Order());
+        Assert.Equal(
+            ["en.pdf", "to.pdf"],
+            other.Page.QuerySelectorAll(".files a").Select(it => it.TextContent).Order()
+        );
     }
 
     [Fact]
     public async Task takes_files_that_the_caller_may_publish_and_erases_those_that_it_leaves_out()
     {
         var (centre, page) = (await Coordinator(), $"/v1/pages/{gateway.Name("side")}");
-        var (editor, stranger) = (await gateway.KeyFor(centre, "editor"), await gateway.KeyFor(await gateway.Centre(), "editor"));
+        var (editor, stranger) = (
+            await gateway.KeyFor(centre, "editor"),
+            await gateway.KeyFor(await gateway.Centre(), "editor")
+        );
         var file = await Upload(centre, "a.pdf");
         var newer = await Upload(centre, "b.pdf", $"&replaces={file}");
-        object Said(params string[] files) => new { texts = new[] { new { language = "nb", title = "Side", body = "Tekst." } }, files };
+        object Said(params string[] files) =>
+            new
+            {
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Side",
+                        body = "Tekst.",
+                    },
+                },
+                files,
+            };
         var foreign = await Upload(await gateway.Centre(), "c.pdf");
         (await editor.Put(page, Said(foreign), ("If-None-Match", "*"))).IsProblem(422, "page.no_such_file");
         (await editor.Put(page, Said(file, newer), ("If-None-Match", "*"))).IsProblem(422, "page.file_twice");
         (await stranger.Put(page, Said(), ("If-None-Match", "*"))).IsProblem(403, "page.not_editor");
 
         (await editor.Put(page, Said(file), ("If-None-Match", "*"))).IsStatus(201);
-        (await editor.Put(page, new { texts = new[] { new { language = "nb", title = "Side", body = "Ny." } } }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await editor.Put(
+                page,
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Side",
+                            body = "Ny.",
+                        },
+                    },
+                },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
         var now = (await gateway.Public.Get(page)).IsStatus(200);
         Assert.Equal([file], now.Json.GetProperty("files").EnumerateArray().Select(it => it.GetString()));
-        Assert.Contains($"\"files\":[\"{file}\"]", Encoding.UTF8.GetString((await gateway.Public.Get("/v1/pages?limit=100")).Body), StringComparison.Ordinal);
+        Assert.Contains(
+            $"\"files\":[\"{file}\"]",
+            Encoding.UTF8.GetString((await gateway.Public.Get("/v1/pages?limit=100")).Body),
+            StringComparison.Ordinal
+        );
         (await gateway.Operator.Delete($"/v1/files/{file}")).IsProblem(409, "file.is_shown");
 
         (await editor.Put(page, Said(newer), ("If-Match", now.Tag!))).IsStatus(200);
@@ -94,13 +148,30 @@ public class AttachingFilesToPages(RunningGateway gateway)
     private async Task<string> Coordinator()
     {
         var (centre, national) = (await gateway.Centre(), gateway.Name("nasjonalt"));
-        (await gateway.Operator.Put($"/v1/networks/{national}", new { kind = "national", name = national }, ("If-None-Match", "*"))).IsStatus(201);
-        (await gateway.Operator.Put($"/v1/networks/{national}/members:sync", new { members = new[] { new { member = centre, role = "coordinator" } } }))
-            .IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{national}",
+                new { kind = "national", name = national },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{national}/members:sync",
+                new { members = new[] { new { member = centre, role = "coordinator" } } }
+            )
+        ).IsStatus(200);
         return centre;
     }
 
-    private async Task<string> Upload(string centre, string name, string more = "") => (await gateway.Operator.Send(
-        "POST", $"/v1/files?owner={centre}&name={name}{more}",
-        new ByteArrayContent(Papers.Pdf(name)) { Headers = { ContentType = new("application/pdf") } })).IsStatus(201).Text("id");
+    private async Task<string> Upload(string centre, string name, string more = "") =>
+        (
+            await gateway.Operator.Send(
+                "POST",
+                $"/v1/files?owner={centre}&name={name}{more}",
+                new ByteArrayContent(Papers.Pdf(name)) { Headers = { ContentType = new("application/pdf") } }
+            )
+        )
+            .IsStatus(201)
+            .Text("id");
 }

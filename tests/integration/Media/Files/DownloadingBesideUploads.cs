@@ -21,14 +21,26 @@ public class DownloadingBesideUploads
         var (files, content) = (silo.Grains.FileQueries, KeepingFiles.Content());
         var file = await KeepingFiles.Store(silo, "fil-oooooooooooo", "Hestehov", content);
         FileParts upload = new(Guid.CreateVersion7().ToString("N"), Convert.ToBase64String(new byte[32]));
-        await using NpgsqlConnection other = new(new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString());
+        await using NpgsqlConnection other = new(
+            new NpgsqlConnectionStringBuilder(database.Options.Database) { Pooling = false }.ToString()
+        );
         await other.OpenAsync();
         await Execute(other, "BEGIN; LOCK TABLE file_part IN SHARE MODE");
 
         // More than there are activations.
-        var uploads = Task.WhenAll(Enumerable.Range(0, 2 * Environment.ProcessorCount).Select(it => files.Write(upload, it, [1], none)));
-        await Waiting.Until(async () => (await silo.Get<IDatabase>().Read(
-            new("SELECT pid FROM pg_locks WHERE NOT granted AND relation = 'file_part'::regclass", []), _ => 0, none)).Length > 0);
+        var uploads = Task.WhenAll(
+            Enumerable.Range(0, 2 * Environment.ProcessorCount).Select(it => files.Write(upload, it, [1], none))
+        );
+        await Waiting.Until(async () =>
+            (
+                await silo.Get<IDatabase>()
+                    .Read(
+                        new("SELECT pid FROM pg_locks WHERE NOT granted AND relation = 'file_part'::regclass", []),
+                        _ => 0,
+                        none
+                    )
+            ).Length > 0
+        );
 
         Assert.NotNull(await files.Serve(Editor(Sagatun), file, null, none));
         Assert.Equal(content[..FileParts.Size], await files.Part(file, 0, none));

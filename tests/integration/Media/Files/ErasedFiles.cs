@@ -20,7 +20,9 @@ internal static class ErasedFiles
     private static readonly UpdateId update = new("upd-oooooooooooo");
     private static readonly PageId page = new("vedtekter");
     private static readonly UpdateText text = new("nb", "Rapport", "Les.");
-    private static readonly FileId old = new("fil-oooooooooooo"), newest = new("fil-tttttttttttt"), ofPage = new("fil-pppppppppppp");
+    private static readonly FileId old = new("fil-oooooooooooo"),
+        newest = new("fil-tttttttttttt"),
+        ofPage = new("fil-pppppppppppp");
 
     public static async Task Write(SiloHost silo)
     {
@@ -29,8 +31,20 @@ internal static class ErasedFiles
         await Store(silo, ofPage.Value, OfPage, Content());
         UpdateDraft draft = new(Sagatun, new([text], [], [], []), []) { Files = [old], Publish = true };
         Assert.True((await silo.Grains.Update(update).Draft(By("files-draft"), draft, default)).Succeeded);
-        Assert.True((await silo.Grains.Update(update).Revise(By("files-new"), new(null, null, null, null, null) { Files = [newest] }, default)).Succeeded);
-        Assert.True((await silo.Grains.Page(page).Revise(new(Caller.System, "files-page", ""), new([text], [ofPage]), default)).Succeeded);
+        Assert.True(
+            (
+                await silo
+                    .Grains.Update(update)
+                    .Revise(By("files-new"), new(null, null, null, null, null) { Files = [newest] }, default)
+            ).Succeeded
+        );
+        Assert.True(
+            (
+                await silo
+                    .Grains.Page(page)
+                    .Revise(new(Caller.System, "files-page", ""), new([text], [ofPage]), default)
+            ).Succeeded
+        );
         Assert.Equal(page.Value, Assert.Single(await Found(silo, OfPage)));
     }
 
@@ -39,19 +53,33 @@ internal static class ErasedFiles
         UpdateChange change = new(null, null, null, null, null) { ErasesOldFiles = true };
         Assert.True((await silo.Grains.Update(update).Revise(By("files-erase"), change, default)).Succeeded);
         PageChange without = new([text], [], ErasesEarlier: true);
-        Assert.True((await silo.Grains.Page(page).Revise(new(Caller.System, "files-erase-page", ""), without, default)).Succeeded);
+        Assert.True(
+            (
+                await silo.Grains.Page(page).Revise(new(Caller.System, "files-erase-page", ""), without, default)
+            ).Succeeded
+        );
     }
 
     /// <summary>Their names, texts and bytes are nowhere, and the newest version is where the old one was.</summary>
     public static async Task AreGone(SiloHost silo)
     {
         Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Old, OfPage));
-        Assert.Equal(0, Assert.Single(await silo.Get<IDatabase>().Read(
-            Statement.Of($"""
-                SELECT count(*) AS parts FROM file_part
-                WHERE upload NOT IN (SELECT upload FROM file UNION SELECT 'picture/' || id FROM picture)
-                """),
-            row => row.Long("parts"), default)));
+        Assert.Equal(
+            0,
+            Assert.Single(
+                await silo.Get<IDatabase>()
+                    .Read(
+                        Statement.Of(
+                            $"""
+                            SELECT count(*) AS parts FROM file_part
+                            WHERE upload NOT IN (SELECT upload FROM file UNION SELECT 'picture/' || id FROM picture)
+                            """
+                        ),
+                        row => row.Long("parts"),
+                        default
+                    )
+            )
+        );
         Assert.Empty(await Found(silo, OfPage));
         Assert.Equal(update.Value, Assert.Single(await Found(silo, Newest)));
         Assert.Equal(newest, (await silo.Grains.FileQueries.Serve(Caller.Public, old, null, default))!.File.Id);
@@ -60,5 +88,7 @@ internal static class ErasedFiles
     }
 
     private static async Task<IEnumerable<string>> Found(SiloHost silo, string word) =>
-        (await silo.Grains.SearchQueries.Find(Caller.Public, new() { Words = word }, null, 9, default)).Select(it => it.Id);
+        (await silo.Grains.SearchQueries.Find(Caller.Public, new() { Words = word }, null, 9, default)).Select(it =>
+            it.Id
+        );
 }

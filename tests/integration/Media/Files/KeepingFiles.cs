@@ -25,18 +25,37 @@ public class KeepingFiles
     {
         await using var database = await DemoDatabase.Fresh(kind);
         var (content, backup) = (Content(), $"{database.Folder}-backup");
-        FileId first, second;
+        FileId first,
+            second;
         await using (var silo = await SiloHost.Start(database))
         {
             first = await Store(silo, "fil-oooooooooooo", Secret, content);
-            Assert.True((await silo.Grains.Update(update).Draft(
-                By("draft"), new(Sagatun, new([new("nb", "Rapport", "Les.")], [], [], []), []) { Files = [first], Publish = true }, none)).Succeeded);
+            Assert.True(
+                (
+                    await silo
+                        .Grains.Update(update)
+                        .Draft(
+                            By("draft"),
+                            new(Sagatun, new([new("nb", "Rapport", "Les.")], [], [], []), [])
+                            {
+                                Files = [first],
+                                Publish = true,
+                            },
+                            none
+                        )
+                ).Succeeded
+            );
             await NetworkCopies.Backup(Settings(database), backup, withSecrets: true, _ => { });
             second = await Store(silo, "fil-tttttttttttt", "Hestehov", content[..10], first);
             Assert.NotEmpty(await EveryTable.With(silo.Get<IDatabase>(), Secret));
 
-            var revised = await silo.Grains.Update(update).Revise(
-                By("replace"), new(null, null, null, null, null) { Files = [second], ErasesOldFiles = true }, none);
+            var revised = await silo
+                .Grains.Update(update)
+                .Revise(
+                    By("replace"),
+                    new(null, null, null, null, null) { Files = [second], ErasesOldFiles = true },
+                    none
+                );
 
             Assert.Equal([second], revised.Value!.Content.Files.Select(it => it.Id));
             Assert.Empty(await EveryTable.With(silo.Get<IDatabase>(), Secret));
@@ -67,25 +86,56 @@ public class KeepingFiles
             file = await Store(silo, "fil-oooooooooooo", Secret, content);
         }
 
-        await NetworkCopies.Move(Settings(home) with { Database = there.Options.Database }, $"{there.Folder}-moved", _ => { }, (_, _) => { });
+        await NetworkCopies.Move(
+            Settings(home) with
+            {
+                Database = there.Options.Database,
+            },
+            $"{there.Folder}-moved",
+            _ => { },
+            (_, _) => { }
+        );
 
         await using var moved = await OpenStorage.Open(there);
-        Assert.Equal([3], await moved.Numbers($"SELECT count(*) AS number FROM file_part p JOIN file f ON f.upload = p.upload WHERE f.id = '{file}'"));
+        Assert.Equal(
+            [3],
+            await moved.Numbers(
+                $"SELECT count(*) AS number FROM file_part p JOIN file f ON f.upload = p.upload WHERE f.id = '{file}'"
+            )
+        );
     }
 
     /// <summary>Larger than two parts.</summary>
-    internal static byte[] Content() => [.. "%PDF-1.7\n"u8, .. Enumerable.Range(0, (2 * FileParts.Size) + 5).Select(it => (byte)(it * 7))];
+    internal static byte[] Content() =>
+        [.. "%PDF-1.7\n"u8, .. Enumerable.Range(0, (2 * FileParts.Size) + 5).Select(it => (byte)(it * 7))];
 
     private static SiloSettings Settings(FreshDatabase of) =>
-        new() { DataFolder = of.Folder, Database = of.Options.Database, JournalKey = of.Options.JournalKey };
+        new()
+        {
+            DataFolder = of.Folder,
+            Database = of.Options.Database,
+            JournalKey = of.Options.JournalKey,
+        };
 
     internal static Command By(string id) => new(Editor(Sagatun), id, "");
 
-    internal static async Task<FileId> Store(SiloHost silo, string id, string text, byte[] content, FileId? replaces = null)
+    internal static async Task<FileId> Store(
+        SiloHost silo,
+        string id,
+        string text,
+        byte[] content,
+        FileId? replaces = null
+    )
     {
-        FileIntake intake = new(silo.Grains, (_, _, _, _, _) => Task.FromResult(new FileText(text, FileReading.Everything)));
+        FileIntake intake = new(silo.Grains, (_, _, _, _, _) =>
+            Task.FromResult(new FileText(text, FileReading.Everything))
+        );
         using MemoryStream stream = new(content);
-        var file = await intake.Receive($"{text}.pdf", (buffer, stop) => stream.ReadAtLeastAsync(buffer, buffer.Length, false, stop), none);
+        var file = await intake.Receive(
+            $"{text}.pdf",
+            (buffer, stop) => stream.ReadAtLeastAsync(buffer, buffer.Length, false, stop),
+            none
+        );
         Assert.True((await silo.Grains.File(new(id)).Store(By(id), file.ToDraft(Sagatun, replaces), none)).Succeeded);
         return new(id);
     }

@@ -27,8 +27,13 @@ public class SharingFiles(RunningGateway gateway)
             last = Papers.Pdf($"Utgave {number}");
             file = await Upload(centre, last, $"rapport-{number}.pdf", $"&replaces={file.Text("id")}");
             Assert.Equal(first, (await gateway.Public.Get(exact)).IsStatus(200).Body);
-            update = (await gateway.Operator.Patch(
-                $"/v1/updates/{update.Text("id")}", new { files = new[] { file.Text("id") } }, ("If-Match", update.Tag!))).IsStatus(200);
+            update = (
+                await gateway.Operator.Patch(
+                    $"/v1/updates/{update.Text("id")}",
+                    new { files = new[] { file.Text("id") } },
+                    ("If-Match", update.Tag!)
+                )
+            ).IsStatus(200);
         }
 
         var now = (await gateway.Public.Get(printed)).IsStatus(200);
@@ -41,8 +46,13 @@ public class SharingFiles(RunningGateway gateway)
         Assert.Equal(first, old.Body);
         Assert.Contains("gammel versjon 1", old.Header("Content-Disposition"), StringComparison.Ordinal);
         Assert.Contains("latest-version", old.Header("Link"), StringComparison.Ordinal);
-        Assert.Contains("gammel, erstattet", Encoding.UTF8.GetString(
-            (await gateway.Public.Get($"/nyheter/{update.Text("id")}", ("Accept", "text/html"))).IsStatus(200).Body), StringComparison.Ordinal);
+        Assert.Contains(
+            "gammel, erstattet",
+            Encoding.UTF8.GetString(
+                (await gateway.Public.Get($"/nyheter/{update.Text("id")}", ("Accept", "text/html"))).IsStatus(200).Body
+            ),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -53,11 +63,20 @@ public class SharingFiles(RunningGateway gateway)
         var update = await Publish(centre, old.Text("id"));
         var corrected = await Upload(centre, Papers.Pdf("En deltaker"), "rapport.pdf", $"&replaces={old.Text("id")}");
 
-        update = (await gateway.Operator.Patch(
-            $"/v1/updates/{update.Text("id")}", new { files = new[] { corrected.Text("id") }, eraseOldFiles = true }, ("If-Match", update.Tag!))).IsStatus(200);
+        update = (
+            await gateway.Operator.Patch(
+                $"/v1/updates/{update.Text("id")}",
+                new { files = new[] { corrected.Text("id") }, eraseOldFiles = true },
+                ("If-Match", update.Tag!)
+            )
+        ).IsStatus(200);
 
         (await gateway.Public.Get(old.Text("versionUrl"))).IsProblem(404, "file.not_found");
-        Assert.Contains("rapport.pdf", (await gateway.Public.Get(old.Text("url"))).IsStatus(200).Header("Content-Disposition"), StringComparison.Ordinal);
+        Assert.Contains(
+            "rapport.pdf",
+            (await gateway.Public.Get(old.Text("url"))).IsStatus(200).Header("Content-Disposition"),
+            StringComparison.Ordinal
+        );
         var before = (await gateway.Public.Get($"/v1/updates/{update.Text("id")}/revisions/1")).IsStatus(200);
         Assert.DoesNotContain("Kari", Encoding.UTF8.GetString(before.Body), StringComparison.Ordinal);
         Assert.Equal("rapport.pdf", update.Json.GetProperty("files")[0].GetProperty("name").GetString());
@@ -67,13 +86,19 @@ public class SharingFiles(RunningGateway gateway)
     public async Task finds_an_update_by_a_word_that_stands_only_in_its_file()
     {
         var centre = await gateway.Centre();
-        var pdf = await Upload(centre, Papers.Pdf("Forord", "Vi prøvde brukerstyrte fløyelsblomster i to år."), "rapport.pdf");
+        var pdf = await Upload(
+            centre,
+            Papers.Pdf("Forord", "Vi prøvde brukerstyrte fløyelsblomster i to år."),
+            "rapport.pdf"
+        );
         var word = await Upload(centre, Papers.Word("Samarbeid om tungvektsperler"), "hefte.docx");
         Assert.Equal("everything", pdf.Text("textRead"));
         var update = await Draft(centre, pdf.Text("id"), word.Text("id"));
         Assert.Empty((await gateway.Public.Get("/v1/search?q=fl%C3%B8yelsblomst")).Items);
 
-        (await gateway.Operator.Post($"/v1/updates/{update.Text("id")}/publish", null, ("If-Match", update.Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Post($"/v1/updates/{update.Text("id")}/publish", null, ("If-Match", update.Tag!))
+        ).IsStatus(200);
 
         foreach (var wanted in new[] { "fløyelsblomst", "tungvektsperler" })
         {
@@ -86,13 +111,27 @@ public class SharingFiles(RunningGateway gateway)
     public async Task says_what_is_wrong_with_a_file()
     {
         var centre = await gateway.Centre();
-        (await Send(centre, "<html><script>alert(1)</script>%PDF-"u8.ToArray(), "rapport.pdf")).IsProblem(422, "file.other_kind");
+        (await Send(centre, "<html><script>alert(1)</script>%PDF-"u8.ToArray(), "rapport.pdf")).IsProblem(
+            422,
+            "file.other_kind"
+        );
         (await Send(centre, [], "rapport.pdf")).IsProblem(422, "file.empty");
         (await Send(centre, Papers.Pdf("Hei"), "rapport.exe")).IsProblem(422, "file.unknown_kind");
-        (await Send(centre, new byte[FileIntake.Largest + 1], "rapport.pdf", "", ("Expect", "100-continue"))).IsProblem(413, "file.too_large");
-        (await Send(centre, Papers.Pdf("Hei"), "rapport.pdf", "&replaces=fil-aaaaaaaaaaaa")).IsProblem(422, "file.nothing_to_replace");
-        (await (await gateway.KeyFor(centre, "reader")).Send("POST", $"/v1/files?owner={centre}&name=a.pdf", Body(Papers.Pdf("Hei"))))
-            .IsProblem(403, "file.not_editor");
+        (await Send(centre, new byte[FileIntake.Largest + 1], "rapport.pdf", "", ("Expect", "100-continue"))).IsProblem(
+            413,
+            "file.too_large"
+        );
+        (await Send(centre, Papers.Pdf("Hei"), "rapport.pdf", "&replaces=fil-aaaaaaaaaaaa")).IsProblem(
+            422,
+            "file.nothing_to_replace"
+        );
+        (
+            await (await gateway.KeyFor(centre, "reader")).Send(
+                "POST",
+                $"/v1/files?owner={centre}&name=a.pdf",
+                Body(Papers.Pdf("Hei"))
+            )
+        ).IsProblem(403, "file.not_editor");
     }
 
     [Fact]
@@ -109,11 +148,23 @@ public class SharingFiles(RunningGateway gateway)
         var part = (await gateway.Public.Get(file.Text("url"), middle)).IsStatus(206);
         Assert.Equal(long_[262_000..525_000], part.Body);
         Assert.Equal($"bytes 262000-524999/{long_.Length}", part.Header("Content-Range"));
-        Assert.Equal(long_[^10..], (await gateway.Public.Get(file.Text("url"), ("Range", "bytes=-10"))).IsStatus(206).Body);
+        Assert.Equal(
+            long_[^10..],
+            (await gateway.Public.Get(file.Text("url"), ("Range", "bytes=-10"))).IsStatus(206).Body
+        );
         (await gateway.Public.Get(file.Text("url"), ("Range", $"bytes={long_.Length}-"))).IsStatus(416);
-        Assert.Equal(long_, (await gateway.Public.Get(file.Text("url"), ("Range", $"bytes=0-{long.MaxValue}"))).IsStatus(206).Body);
+        Assert.Equal(
+            long_,
+            (await gateway.Public.Get(file.Text("url"), ("Range", $"bytes=0-{long.MaxValue}"))).IsStatus(206).Body
+        );
         (await gateway.Public.Get(file.Text("url"), ("Range", "bytes=100-"), ("If-Match", whole.Tag!))).IsStatus(206);
-        (await gateway.Public.Get(file.Text("url"), ("Range", "bytes=100-"), ("If-Match", "\"of-an-earlier-version\""))).IsStatus(412);
+        (
+            await gateway.Public.Get(
+                file.Text("url"),
+                ("Range", "bytes=100-"),
+                ("If-Match", "\"of-an-earlier-version\"")
+            )
+        ).IsStatus(412);
         (await gateway.Public.Get(file.Text("url"), ("If-None-Match", whole.Tag!))).IsStatus(304);
         Assert.Contains("sandbox", whole.Header("Content-Security-Policy"), StringComparison.Ordinal);
         Assert.Equal("nosniff", whole.Header("X-Content-Type-Options"));
@@ -124,17 +175,48 @@ public class SharingFiles(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var topic = "meaning";
-        async Task<string> Add(object? material) => (await gateway.Operator.Post("/v1/updates", new
-        {
-            owner = centre, texts = new[] { new { language = "nn", title = "Hefte", body = "Les." } }, topics = new[] { topic }, material, publish = true,
-            media = new[] { new { kind = "film", url = "https://film.example/1", seconds = 720, captions = true } },
-        })).IsStatus(201).Text("id");
+        async Task<string> Add(object? material) => (
+                await gateway.Operator.Post(
+                    "/v1/updates",
+                    new
+                    {
+                        owner = centre,
+                        texts = new[]
+                        {
+                            new
+                            {
+                                language = "nn",
+                                title = "Hefte",
+                                body = "Les.",
+                            },
+                        },
+                        topics = new[] { topic },
+                        material,
+                        publish = true,
+                        media = new[]
+                        {
+                            new
+                            {
+                                kind = "film",
+                                url = "https://film.example/1",
+                                seconds = 720,
+                                captions = true,
+                            },
+                        },
+                    }
+                )
+            ).IsStatus(201).Text("id");
         var booklet = await Add(new { kind = "booklet", forWhom = new[] { "relatives" } });
         var forAll = await Add(new { kind = "guide" });
         var news = await Add(null);
 
         async Task<string[]> Listed(string query) =>
-            [.. (await gateway.Public.Get($"/v1/updates?centre={centre}&{query}")).IsStatus(200).Items.Select(it => it.GetProperty("id").GetString()!).Order()];
+            [
+                .. (await gateway.Public.Get($"/v1/updates?centre={centre}&{query}"))
+                    .IsStatus(200)
+                    .Items.Select(it => it.GetProperty("id").GetString()!)
+                    .Order(),
+            ];
         Assert.Equal(new[] { booklet, forAll }.Order(), await Listed("isMaterial=true"));
         Assert.Equal([booklet], await Listed("material=booklet"));
         Assert.Equal(new[] { booklet, forAll }.Order(), await Listed("forWhom=relatives&language=nn"));
@@ -142,7 +224,11 @@ public class SharingFiles(RunningGateway gateway)
         Assert.Empty(await Listed("isMaterial=true&language=en"));
         Assert.Contains(news, await Listed("limit=10"));
 
-        var page = Encoding.UTF8.GetString((await gateway.Public.Get($"/nn/ressurser?slag=booklet&senter={centre}", ("Accept", "text/html"))).IsStatus(200).Body);
+        var page = Encoding.UTF8.GetString(
+            (await gateway.Public.Get($"/nn/ressurser?slag=booklet&senter={centre}", ("Accept", "text/html")))
+                .IsStatus(200)
+                .Body
+        );
         Assert.Contains(booklet, page, StringComparison.Ordinal);
         Assert.DoesNotContain(forAll, page, StringComparison.Ordinal);
         Assert.Contains("12 min, med teksting", page, StringComparison.Ordinal);
@@ -152,33 +238,99 @@ public class SharingFiles(RunningGateway gateway)
     public async Task gives_feeds_the_sound_of_a_podcast()
     {
         var centre = await gateway.Centre();
-        (await gateway.Operator.Post("/v1/updates", new
-        {
-            owner = centre, texts = new[] { new { language = "nb", title = "Episode 1", body = "Hør." } }, publish = true,
-            media = new[] { new { kind = "sound", url = "https://lyd.example/1.mp3", seconds = 750, mediaType = "audio/mpeg", bytes = 12_000_000 } },
-        })).IsStatus(201);
-        async Task<string> Feed(string format) => Encoding.UTF8.GetString((await gateway.Public.Get($"/feeds/centres/{centre}.{format}")).IsStatus(200).Body);
+        (
+            await gateway.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner = centre,
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Episode 1",
+                            body = "Hør.",
+                        },
+                    },
+                    publish = true,
+                    media = new[]
+                    {
+                        new
+                        {
+                            kind = "sound",
+                            url = "https://lyd.example/1.mp3",
+                            seconds = 750,
+                            mediaType = "audio/mpeg",
+                            bytes = 12_000_000,
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201);
+        async Task<string> Feed(string format) =>
+            Encoding.UTF8.GetString((await gateway.Public.Get($"/feeds/centres/{centre}.{format}")).IsStatus(200).Body);
 
         var rss = await Feed("rss");
-        Assert.Contains("<enclosure url=\"https://lyd.example/1.mp3\" length=\"12000000\" type=\"audio/mpeg\"", rss, StringComparison.Ordinal);
+        Assert.Contains(
+            "<enclosure url=\"https://lyd.example/1.mp3\" length=\"12000000\" type=\"audio/mpeg\"",
+            rss,
+            StringComparison.Ordinal
+        );
         Assert.Contains(">750</itunes:duration>", rss, StringComparison.Ordinal);
-        Assert.Contains("rel=\"enclosure\" type=\"audio/mpeg\" length=\"12000000\" href=\"https://lyd.example/1.mp3\"", await Feed("atom"), StringComparison.Ordinal);
+        Assert.Contains(
+            "rel=\"enclosure\" type=\"audio/mpeg\" length=\"12000000\" href=\"https://lyd.example/1.mp3\"",
+            await Feed("atom"),
+            StringComparison.Ordinal
+        );
         Assert.Contains("\"duration_in_seconds\":750", await Feed("json"), StringComparison.Ordinal);
     }
 
     private static ByteArrayContent Body(byte[] file) => new(file) { Headers = { ContentType = new(Pdf) } };
 
-    private Task<Reply> Send(string centre, byte[] file, string name, string more = "", params (string, string)[] headers) =>
-        gateway.Operator.Send("POST", $"/v1/files?owner={centre}&name={Uri.EscapeDataString(name)}{more}", Body(file), headers);
+    private Task<Reply> Send(
+        string centre,
+        byte[] file,
+        string name,
+        string more = "",
+        params (string, string)[] headers
+    ) =>
+        gateway.Operator.Send(
+            "POST",
+            $"/v1/files?owner={centre}&name={Uri.EscapeDataString(name)}{more}",
+            Body(file),
+            headers
+        );
 
-    private async Task<Reply> Upload(string centre, byte[] file, string name, string more = "") => (await Send(centre, file, name, more)).IsStatus(201);
+    private async Task<Reply> Upload(string centre, byte[] file, string name, string more = "") =>
+        (await Send(centre, file, name, more)).IsStatus(201);
 
-    private async Task<Reply> Draft(string owner, params string[] files) => (await gateway.Operator.Post(
-        "/v1/updates", new { owner, texts = new[] { new { language = "nb", title = "Ny rapport", body = "Les den." } }, files })).IsStatus(201);
+    private async Task<Reply> Draft(string owner, params string[] files) =>
+        (
+            await gateway.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner,
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Ny rapport",
+                            body = "Les den.",
+                        },
+                    },
+                    files,
+                }
+            )
+        ).IsStatus(201);
 
     private async Task<Reply> Publish(string owner, params string[] files)
     {
         var draft = await Draft(owner, files);
-        return (await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
+        return (
+            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+        ).IsStatus(200);
     }
 }

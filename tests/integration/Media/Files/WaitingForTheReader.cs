@@ -13,15 +13,27 @@ public class WaitingForTheReader
         using FileTextReader reader = new(TestClock.Real, NullLogger<FileTextReader>.Instance);
         TaskCompletionSource began = new();
         using CancellationTokenSource gone = new();
-        var hanging = reader.Read("application/pdf", 10, (_, stop) =>
-        {
-            began.SetResult();
-            return new TaskCompletionSource().Task.WaitAsync(stop);
-        }, new(), gone.Token);
+        var hanging = reader.Read(
+            "application/pdf",
+            10,
+            (_, stop) =>
+            {
+                began.SetResult();
+                return new TaskCompletionSource().Task.WaitAsync(stop);
+            },
+            new(),
+            gone.Token
+        );
         await began.Task;
 
         var time = With(TimeSpan.FromMilliseconds(50));
-        var second = await reader.Read("application/pdf", 10, (_, _) => throw new InvalidOperationException("it had its turn"), time, default);
+        var second = await reader.Read(
+            "application/pdf",
+            10,
+            (_, _) => throw new InvalidOperationException("it had its turn"),
+            time,
+            default
+        );
 
         Assert.Equal((FileReading.Nothing, false), (second.Reading, hanging.IsCompleted));
         Assert.True(time.Left < TimeSpan.FromMilliseconds(50), "the next file of the request has less time");
@@ -34,7 +46,12 @@ public class WaitingForTheReader
     {
         using FileTextReader reader = new(TestClock.Real, NullLogger<FileTextReader>.Instance);
         var text = await reader.Read(
-            "application/pdf", 10, (_, stop) => new TaskCompletionSource().Task.WaitAsync(stop), With(TimeSpan.FromMilliseconds(300)), default);
+            "application/pdf",
+            10,
+            (_, stop) => new TaskCompletionSource().Task.WaitAsync(stop),
+            With(TimeSpan.FromMilliseconds(300)),
+            default
+        );
         Assert.Equal(FileReading.Nothing, text.Reading);
     }
 

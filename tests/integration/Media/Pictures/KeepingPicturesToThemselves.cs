@@ -13,7 +13,9 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         await Draft(centre, picture);
         var end = await gateway.Public.ToTheEnd("/v1/changes");
 
-        (await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "En deltaker på gruppemøte" })).IsStatus(200);
+        (await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "En deltaker på gruppemøte" })).IsStatus(
+            200
+        );
 
         Assert.DoesNotContain((await gateway.Public.Get(end)).Items, it => it.GetProperty("id").GetString() == picture);
         foreach (var by in new[] { gateway.Public, await gateway.KeyFor(await gateway.Centre(), "leader") })
@@ -49,7 +51,13 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         Assert.Equal(304, (await gateway.Public.Get(File(picture), ("If-None-Match", shown.Tag!))).Status);
         await Profile(centre, picture);
 
-        (await gateway.Operator.Patch($"/v1/updates/{update.Text("id")}", new { picture = "" }, ("If-Match", update.Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Patch(
+                $"/v1/updates/{update.Text("id")}",
+                new { picture = "" },
+                ("If-Match", update.Tag!)
+            )
+        ).IsStatus(200);
         (await gateway.Public.Get(File(picture))).IsStatus(200);
         await Profile(centre, "");
 
@@ -61,14 +69,32 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     public async Task shows_the_picture_of_an_activity_from_its_confirmation_on()
     {
         var (centre, picture) = await Uploaded();
-        var activity = (await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "gathering", title = "Åpen kveld", format = "physical", place = "Oslo", starts = "2099-03-01T18:00",
-            ends = "2099-03-01T20:00", pools = new { physical = new { capacity = 10 } }, picture,
-        })).IsStatus(201);
+        var activity = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "gathering",
+                    title = "Åpen kveld",
+                    format = "physical",
+                    place = "Oslo",
+                    starts = "2099-03-01T18:00",
+                    ends = "2099-03-01T20:00",
+                    pools = new { physical = new { capacity = 10 } },
+                    picture,
+                }
+            )
+        ).IsStatus(201);
         (await gateway.Public.Get(File(picture))).IsStatus(404);
 
-        (await gateway.Operator.Post($"/v1/activities/{activity.Text("id")}/confirm", new { announce = false }, ("If-Match", activity.Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Post(
+                $"/v1/activities/{activity.Text("id")}/confirm",
+                new { announce = false },
+                ("If-Match", activity.Tag!)
+            )
+        ).IsStatus(200);
 
         (await gateway.Public.Get(File(picture))).IsStatus(200);
     }
@@ -91,7 +117,9 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
             (await gateway.Public.Get(File(picture, width))).IsStatus(404);
         }
 
-        Assert.Contains((await gateway.Public.Get(end)).Items, it => it.GetProperty("type").GetString() == "picture.removed");
+        Assert.Contains((await gateway.Public.Get(end)).Items, it =>
+            it.GetProperty("type").GetString() == "picture.removed"
+        );
     }
 
     [Fact]
@@ -99,7 +127,13 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
     {
         var (centre, picture) = await Uploaded();
         var update = await Publish(await Draft(centre, picture));
-        var pages = new[] { $"/v1/feeds/centres/{centre}", $"/nyheter/{update.Text("id")}", $"/sentre/{centre}", $"/feeds/centres/{centre}.atom" };
+        var pages = new[]
+        {
+            $"/v1/feeds/centres/{centre}",
+            $"/nyheter/{update.Text("id")}",
+            $"/sentre/{centre}",
+            $"/feeds/centres/{centre}.atom",
+        };
         foreach (var page in pages)
         {
             Assert.Contains("Kari Navngitt", await Body(page), StringComparison.Ordinal);
@@ -125,7 +159,12 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         var (centre, picture) = await Uploaded();
         var (one, _) = (await Publish(await Draft(centre, picture)), await Publish(await Draft(centre, picture)));
 
-        (await gateway.Operator.Post($"/v1/updates/{one.Text("id")}/redactions", new { revision = 1, reason = "Et navn" })).IsStatus(200);
+        (
+            await gateway.Operator.Post(
+                $"/v1/updates/{one.Text("id")}/redactions",
+                new { revision = 1, reason = "Et navn" }
+            )
+        ).IsStatus(200);
 
         (await gateway.Public.Get(File(picture))).IsStatus(200);
     }
@@ -137,43 +176,102 @@ public class KeepingPicturesToThemselves(RunningGateway gateway)
         var (network, other) = (await gateway.Network(), await gateway.Centre());
         foreach (var member in new[] { centre, other })
         {
-            (await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member, role = "member" })).IsStatus(201);
+            (
+                await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member, role = "member" })
+            ).IsStatus(201);
             (await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/accept", null)).IsStatus(200);
         }
 
-        await Publish((await gateway.Operator.Post(
-            "/v1/updates", new { owner = centre, texts = Texts(), picture, audience = "members", networks = new[] { network } })).IsStatus(201));
+        await Publish(
+            (
+                await gateway.Operator.Post(
+                    "/v1/updates",
+                    new
+                    {
+                        owner = centre,
+                        texts = Texts(),
+                        picture,
+                        audience = "members",
+                        networks = new[] { network },
+                    }
+                )
+            ).IsStatus(201)
+        );
         var end = await gateway.Public.ToTheEnd("/v1/changes");
 
         (await gateway.Operator.Patch($"/v1/pictures/{picture}", new { alt = "Innad" })).IsStatus(200);
 
         Assert.DoesNotContain((await gateway.Public.Get(end)).Items, it => it.GetProperty("id").GetString() == picture);
         var reader = await gateway.KeyFor(other, "reader");
-        Assert.Equal("picture.described", (await reader.Get($"/v1/changes/networks/{network}/members")).Items.Last().GetProperty("type").GetString());
+        Assert.Equal(
+            "picture.described",
+            (await reader.Get($"/v1/changes/networks/{network}/members")).Items.Last().GetProperty("type").GetString()
+        );
         (await reader.Get($"/v1/pictures/{picture}")).IsStatus(200);
         (await gateway.Public.Get($"/v1/pictures/{picture}")).IsStatus(404);
-        Assert.Equal("no-cache, private", (await gateway.Public.Get(File(picture))).IsStatus(200).Header("Cache-Control"));
+        Assert.Equal(
+            "no-cache, private",
+            (await gateway.Public.Get(File(picture))).IsStatus(200).Header("Cache-Control")
+        );
     }
 
     private static string File(string picture, int width = 960) => $"/pictures/{picture}-{width}.jpg";
 
-    private async Task<string> Body(string address) => System.Text.Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body);
+    private async Task<string> Body(string address) =>
+        System.Text.Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body);
 
-    private static object[] Texts() => [new { language = "nb", title = "Rundt bålet", body = "Vi møttes." }];
+    private static object[] Texts() =>
+        [
+            new
+            {
+                language = "nb",
+                title = "Rundt bålet",
+                body = "Vi møttes.",
+            },
+        ];
 
     private async Task<(string Centre, string Picture)> Uploaded()
     {
         var centre = await gateway.Centre();
         ByteArrayContent file = new(Drawings.Jpeg(2000, 200)) { Headers = { ContentType = new("image/jpeg") } };
-        return (centre, (await gateway.Operator.Send("POST", $"/v1/pictures?owner={centre}&alt=Kari+Navngitt", file)).IsStatus(201).Text("id"));
+        return (
+            centre,
+            (await gateway.Operator.Send("POST", $"/v1/pictures?owner={centre}&alt=Kari+Navngitt", file))
+                .IsStatus(201)
+                .Text("id")
+        );
     }
 
     private async Task<Reply> Draft(string owner, string picture, string[]? inviteCentres = null) =>
-        (await gateway.Operator.Post("/v1/updates", new { owner, texts = Texts(), picture, inviteCentres = inviteCentres ?? [] })).IsStatus(201);
+        (
+            await gateway.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner,
+                    texts = Texts(),
+                    picture,
+                    inviteCentres = inviteCentres ?? [],
+                }
+            )
+        ).IsStatus(201);
 
     private async Task<Reply> Publish(Reply draft) =>
-        (await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+        ).IsStatus(200);
 
     private async Task Profile(string centre, string picture) =>
-        (await gateway.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre, picture }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{centre}",
+                new
+                {
+                    kind = "local",
+                    name = centre,
+                    picture,
+                },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
 }

@@ -47,19 +47,22 @@ public class MigratingPlainPictures
         }
     }
 
-    private static Task<bool> StorePlain(IDatabase database) => database.Write(async session =>
-    {
-        await session.Execute($"INSERT INTO picture VALUES ({picture.Value}, 'Et bål', 50, 50, '480 1600', 1067)");
-        foreach (var file in new[] { large, small })
+    private static Task<bool> StorePlain(IDatabase database) =>
+        database.Write(async session =>
         {
-            await session.Execute($"""
-                INSERT INTO picture_file VALUES ({picture.Value}, {file.Width}, {file.Height}, {file.Content.ToArray()})
-                """);
-        }
+            await session.Execute($"INSERT INTO picture VALUES ({picture.Value}, 'Et bål', 50, 50, '480 1600', 1067)");
+            foreach (var file in new[] { large, small })
+            {
+                await session.Execute(
+                    $"""
+                    INSERT INTO picture_file VALUES ({picture.Value}, {file.Width}, {file.Height}, {file.Content.ToArray()})
+                    """
+                );
+            }
 
-        await session.Commit();
-        return true;
-    });
+            await session.Commit();
+            return true;
+        });
 
     private static async Task<string[]> DatabaseFiles(FreshDatabase database)
     {

@@ -24,19 +24,31 @@ public class RememberingWhatShowsAPicture
         Assert.True((await there.Store(By("store"), Sagatun, new("Kari"), [new(480, 360, [1, 2, 3])], none)).Succeeded);
         Assert.Equal(PictureAudience.Nobody, await Audience());
 
-        IUpdateGrain[] items = [silo.Grains.Update(new("upd-oooooooooooo")), silo.Grains.Update(new("upd-tttttttttttt"))];
-        await Task.WhenAll(items.Select(async (it, i) =>
-        {
-            UpdateDraft draft = new(Sagatun, new([new("nb", "Bål", "Kom.")], [], [], [], Picture: picture), []);
-            Assert.True((await it.Draft(By($"draft-{i}"), draft, none)).Succeeded);
-        }));
+        IUpdateGrain[] items =
+        [
+            silo.Grains.Update(new("upd-oooooooooooo")),
+            silo.Grains.Update(new("upd-tttttttttttt")),
+        ];
+        await Task.WhenAll(
+            items.Select(
+                async (it, i) =>
+                {
+                    UpdateDraft draft = new(Sagatun, new([new("nb", "Bål", "Kom.")], [], [], [], Picture: picture), []);
+                    Assert.True((await it.Draft(By($"draft-{i}"), draft, none)).Succeeded);
+                }
+            )
+        );
         Assert.Equal(PictureAudience.Staff, await Audience());
-        await Task.WhenAll(items.Select(async (it, i) => Assert.True((await it.Publish(By($"publish-{i}"), none)).Succeeded)));
+        await Task.WhenAll(
+            items.Select(async (it, i) => Assert.True((await it.Publish(By($"publish-{i}"), none)).Succeeded))
+        );
         Assert.Equal(PictureAudience.Everybody, await Audience());
         Assert.True((await there.Describe(By("describe"), new("En deltaker"), none)).Succeeded);
         Assert.Equal("picture.described", await LastChange(silo));
 
-        Assert.True((await items[0].Revise(By("take"), new(null, null, null, null, null, HasNoPicture: true), none)).Succeeded);
+        Assert.True(
+            (await items[0].Revise(By("take"), new(null, null, null, null, null, HasNoPicture: true), none)).Succeeded
+        );
         Assert.True((await there.RemoveUnused(By("unused-1"), none)).Succeeded);
         Assert.Equal(PictureAudience.Everybody, await Audience());
         Assert.True((await items[1].Withdraw(By("withdraw"), "Feil", none)).Succeeded);

@@ -62,9 +62,19 @@ public sealed class SendingBackPictures(RunningGateway gateway)
         }
 
         var path = $"/v1/external-updates/{centre}/1";
-        var texts = new[] { new { language = "nb", title = "Tur", body = "Tekst." } };
-        var created =
-            await gateway.Operator.Put(path, new { texts, pictures = letters.Select(it => new { id = ids[it] }) });
+        var texts = new[]
+        {
+            new
+            {
+                language = "nb",
+                title = "Tur",
+                body = "Tekst.",
+            },
+        };
+        var created = await gateway.Operator.Put(
+            path,
+            new { texts, pictures = letters.Select(it => new { id = ids[it] }) }
+        );
         return isMirrored ? path : created.Header("Location")!;
     }
 

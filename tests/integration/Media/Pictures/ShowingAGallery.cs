@@ -12,36 +12,51 @@ public class ShowingAGallery(RunningGateway gateway)
     private static readonly (string, string) anyVersion = ("If-Match", "*");
 
     [Theory, OnDatabases]
-    public Task shows_pictures_everywhere_and_erases_one_with_all_its_captions(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
-    {
-        var (centre, update, ids) = await Published(on, "Navngitt");
-        var path = $"/v1/updates/{update}";
-        (await on.Operator.Patch(path, new { pictures = Captioned(ids, "Rettet") }, anyVersion)).IsStatus(200);
-        var feed = $"/feeds/centres/{centre}";
-        string[] outputs = [path, $"/nyheter/{update}", $"/v1{feed}", $"{feed}.rss", $"{feed}.atom", $"{feed}.json", $"{feed}.html"];
-        foreach (var output in outputs)
+    public Task shows_pictures_everywhere_and_erases_one_with_all_its_captions(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
         {
-            Assert.Matches($"(?s){ids[0]}.*Rettet0.*Fotografen.*{ids[1]}.*Rettet1.*{ids[2]}.*Rettet2", await Body(on, output));
-        }
+            var (centre, update, ids) = await Published(on, "Navngitt");
+            var path = $"/v1/updates/{update}";
+            (await on.Operator.Patch(path, new { pictures = Captioned(ids, "Rettet") }, anyVersion)).IsStatus(200);
+            var feed = $"/feeds/centres/{centre}";
+            string[] outputs =
+            [
+                path,
+                $"/nyheter/{update}",
+                $"/v1{feed}",
+                $"{feed}.rss",
+                $"{feed}.atom",
+                $"{feed}.json",
+                $"{feed}.html",
+            ];
+            foreach (var output in outputs)
+            {
+                Assert.Matches(
+                    $"(?s){ids[0]}.*Rettet0.*Fotografen.*{ids[1]}.*Rettet1.*{ids[2]}.*Rettet2",
+                    await Body(on, output)
+                );
+            }
 
-        Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(on, $"{feed}.rss"));
-        Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(on, $"{feed}.atom"));
-        Assert.Contains(update, await Body(on, "/nn"), StringComparison.Ordinal);
-        (await on.Public.Get($"/pictures/{ids[2]}-480.jpg")).IsStatus(200);
-        (await on.Operator.Delete($"/v1/pictures/{ids[0]}")).IsStatus(204);
+            Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(on, $"{feed}.rss"));
+            Assert.DoesNotMatch("(?s)<media:content.*<content", await Body(on, $"{feed}.atom"));
+            Assert.Contains(update, await Body(on, "/nn"), StringComparison.Ordinal);
+            (await on.Public.Get($"/pictures/{ids[2]}-480.jpg")).IsStatus(200);
+            (await on.Operator.Delete($"/v1/pictures/{ids[0]}")).IsStatus(204);
 
-        Assert.Equal(ids[1], (await on.Public.Get(path)).Text("picture"));
-        Assert.Equal(["", "Navngitt1", "Navngitt2"], Captions(await on.Public.Get($"{path}/revisions/1")));
-        foreach (var output in outputs)
-        {
-            Assert.Matches($"(?s)^(?!.*({ids[0]}|Rettet0)).*Rettet1.*Rettet2", await Body(on, output));
-        }
+            Assert.Equal(ids[1], (await on.Public.Get(path)).Text("picture"));
+            Assert.Equal(["", "Navngitt1", "Navngitt2"], Captions(await on.Public.Get($"{path}/revisions/1")));
+            foreach (var output in outputs)
+            {
+                Assert.Matches($"(?s)^(?!.*({ids[0]}|Rettet0)).*Rettet1.*Rettet2", await Body(on, output));
+            }
 
-        (await on.Operator.Post($"{path}/redactions", new { revision = 2, reason = "Navn" }, anyVersion)).IsStatus(200);
-        (await on.Operator.Get($"/v1/pictures/{ids[2]}")).IsStatus(404);
-        var tables = await EveryTable.Contents((IDatabase)on.Services.GetService(typeof(IDatabase))!);
-        Assert.All(tables, it => Assert.DoesNotMatch("Navngitt0|Rettet[012]", it.Text));
-    });
+            (await on.Operator.Post($"{path}/redactions", new { revision = 2, reason = "Navn" }, anyVersion)).IsStatus(
+                200
+            );
+            (await on.Operator.Get($"/v1/pictures/{ids[2]}")).IsStatus(404);
+            var tables = await EveryTable.Contents((IDatabase)on.Services.GetService(typeof(IDatabase))!);
+            Assert.All(tables, it => Assert.DoesNotMatch("Navngitt0|Rettet[012]", it.Text));
+        });
 
     [Fact]
     public async Task changes_only_the_first_picture_for_a_program_that_knows_no_others()
@@ -53,17 +68,37 @@ public class ShowingAGallery(RunningGateway gateway)
         Assert.Equal(1, same.Json.GetProperty("revision").GetInt32());
         var reordered = Captioned([ids[1], ids[0]], "B");
         (await Patch(new { pictures = reordered, picture = ids[2] })).IsProblem(422, "update.pictures_ambiguous");
-        (await gateway.Operator.Post("/v1/updates", new { owner = centre, copyOf = update, pictures = reordered, picture = ids[2] })).IsStatus(400);
+        (
+            await gateway.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner = centre,
+                    copyOf = update,
+                    pictures = reordered,
+                    picture = ids[2],
+                }
+            )
+        ).IsStatus(400);
         Assert.Equal(["", "B1", "B2"], Captions(await Patch(new { picture = await Upload(gateway, centre) })));
         Assert.Equal(["B1", "B2"], Captions(await Patch(new { picture = "" })));
-        Assert.Equal(["B1", "B2"], Captions(await gateway.Operator.Post("/v1/updates", new { owner = centre, copyOf = update })));
+        Assert.Equal(
+            ["B1", "B2"],
+            Captions(await gateway.Operator.Post("/v1/updates", new { owner = centre, copyOf = update }))
+        );
         Assert.Equal(["B2"], Captions(await Patch(new { picture = ids[2] })));
         Assert.Contains("Tekst: Styret", await Body(gateway, $"/nyheter/{update}"), StringComparison.Ordinal);
         (await gateway.Public.Get($"/pictures/{ids[1]}-480.jpg")).IsStatus(404);
 
         var foreign = await Upload(gateway, await gateway.Centre());
-        Assert.Equal("update.no_such_picture", (await Patch(new { pictures = Captioned([ids[2], foreign], "") })).Text("code"));
-        Assert.Equal("update.picture_twice", (await Patch(new { pictures = Captioned([ids[2], ids[2]], "") })).Text("code"));
+        Assert.Equal(
+            "update.no_such_picture",
+            (await Patch(new { pictures = Captioned([ids[2], foreign], "") })).Text("code")
+        );
+        Assert.Equal(
+            "update.picture_twice",
+            (await Patch(new { pictures = Captioned([ids[2], ids[2]], "") })).Text("code")
+        );
 
         Task<Reply> Patch(object change) => gateway.Operator.Patch(path, change, anyVersion);
     }
@@ -75,7 +110,13 @@ public class ShowingAGallery(RunningGateway gateway)
         var other = await gateway.Centre();
         var path = $"/v1/updates/{update}";
         await gateway.Operator.Patch(path, new { inviteCentres = new[] { other } }, anyVersion);
-        foreach (var change in new object[] { new { pictures = Captioned(ids, "C"), newContent = true }, new { byline = "", newContent = true } })
+        foreach (
+            var change in new object[]
+            {
+                new { pictures = Captioned(ids, "C"), newContent = true },
+                new { byline = "", newContent = true },
+            }
+        )
         {
             (await gateway.Operator.Post($"{path}/consents/{other}", new { answer = "accept" })).IsStatus(200);
             (await gateway.Operator.Patch(path, change, anyVersion)).IsStatus(200);
@@ -88,14 +129,24 @@ public class ShowingAGallery(RunningGateway gateway)
     {
         var (centre, update, _) = await Published(gateway, "B");
 
-        Assert.Matches($"(?s)/en/nyheter/{update}.*2018:updates/{update}<", await Body(gateway, $"/feeds/centres/{centre}.rss?lang=en"));
+        Assert.Matches(
+            $"(?s)/en/nyheter/{update}.*2018:updates/{update}<",
+            await Body(gateway, $"/feeds/centres/{centre}.rss?lang=en")
+        );
         Assert.DoesNotContain("/en/", await Body(gateway, $"/feeds/centres/{centre}.rss"), StringComparison.Ordinal);
     }
 
     [Theory, InlineData("centres"), InlineData("members"), InlineData("networks")]
     public async Task serves_a_logo_for_as_long_as_a_profile_has_it(string kind)
     {
-        var id = await (kind switch { "centres" => gateway.Centre(), "members" => gateway.Member(), _ => gateway.Network() });
+        var id = await (
+            kind switch
+            {
+                "centres" => gateway.Centre(),
+                "members" => gateway.Member(),
+                _ => gateway.Network(),
+            }
+        );
         var path = $"/v1/{kind}/{id}";
         var logo = await Upload(gateway, await gateway.Centre());
         if (kind != "networks")
@@ -105,25 +156,59 @@ public class ShowingAGallery(RunningGateway gateway)
         }
 
         var profile = (await gateway.Operator.Patch(path, new { logo }, anyVersion)).IsStatus(200);
-        Assert.Equal(logo, (await gateway.Operator.Put(path, new { kind = profile.Text("kind"), name = id }, anyVersion)).Text("logo"));
+        Assert.Equal(
+            logo,
+            (await gateway.Operator.Put(path, new { kind = profile.Text("kind"), name = id }, anyVersion)).Text("logo")
+        );
         (await gateway.Public.Get($"/pictures/{logo}-480.jpg")).IsStatus(200);
         (await gateway.Operator.Patch(path, new { logo = "" }, anyVersion)).IsStatus(200);
         (await gateway.Public.Get($"/pictures/{logo}-480.jpg")).IsStatus(404);
     }
 
     internal static IEnumerable<string> Captions(Reply update) =>
-        update.Json.GetProperty("pictures").EnumerateArray().Select(it => it.TryGetProperty("caption", out var text) ? $"{text}" : "");
+        update
+            .Json.GetProperty("pictures")
+            .EnumerateArray()
+            .Select(it => it.TryGetProperty("caption", out var text) ? $"{text}" : "");
 
     private static IEnumerable<object> Captioned(string[] ids, string caption) =>
-        ids.Select((id, index) => new { id, caption = $"{caption}{index}", credit = "Fotografen" });
+        ids.Select(
+            (id, index) =>
+                new
+                {
+                    id,
+                    caption = $"{caption}{index}",
+                    credit = "Fotografen",
+                }
+        );
 
-    private static async Task<(string Centre, string Update, string[] Pictures)> Published(RunningGateway on, string caption)
+    private static async Task<(string Centre, string Update, string[] Pictures)> Published(
+        RunningGateway on,
+        string caption
+    )
     {
         var owner = await on.Centre();
         string[] ids = [await Upload(on, owner), await Upload(on, owner), await Upload(on, owner)];
-        var texts = new[] { new { language = "nb", title = "Tur", body = "Vi gikk." } };
+        var texts = new[]
+        {
+            new
+            {
+                language = "nb",
+                title = "Tur",
+                body = "Vi gikk.",
+            },
+        };
         var update = await on.Operator.Post(
-            "/v1/updates", new { owner, texts, pictures = Captioned(ids, caption), byline = "Styret", publish = true });
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts,
+                pictures = Captioned(ids, caption),
+                byline = "Styret",
+                publish = true,
+            }
+        );
         return (owner, update.IsStatus(201).Text("id"), ids);
     }
 

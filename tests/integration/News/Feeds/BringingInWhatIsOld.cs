@@ -25,7 +25,10 @@ public class BringingInWhatIsOld
             var expected = await Fill(storage, feed, new Random(seed));
             foreach (var limit in new[] { 1, 7, 1000 })
             {
-                Assert.Equal((seed, string.Join(' ', expected)), (seed, string.Join(' ', await Walked(new(storage.Rows), feed, limit))));
+                Assert.Equal(
+                    (seed, string.Join(' ', expected)),
+                    (seed, string.Join(' ', await Walked(new(storage.Rows), feed, limit)))
+                );
             }
         }
     }
@@ -45,8 +48,10 @@ public class BringingInWhatIsOld
         await storage.Shows(feed, last.Update, 2, false, clock);
         await storage.Shows(feed, last.Update, 3, true, clock);
 
-        Assert.Equal(all.SkipWhile(it => it.Update != last.Update).Skip(1).Select(it => it.Update),
-            (await entries.Below(feed, last.Place, Days, none)).Select(it => it.Update));
+        Assert.Equal(
+            all.SkipWhile(it => it.Update != last.Update).Skip(1).Select(it => it.Update),
+            (await entries.Below(feed, last.Place, Days, none)).Select(it => it.Update)
+        );
     }
 
     /// <summary>Gives what came in, by when it came out, the newest first.</summary>
@@ -62,10 +67,14 @@ public class BringingInWhatIsOld
             UpdateId update = new($"upd-{feed.Value[^5..]}x{i:000}");
             await storage.Database.Write(async session =>
             {
-                await session.Execute([Statement.Of($"""
-                    INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, others, topics, tags, networks)
-                    VALUES ({update.Value}, 1, 'published', 'kbt', 1, {clock.Now}, {published}, {published}, '[]', '[]', '[]', '[]')
-                    """)]);
+                await session.Execute([
+                    Statement.Of(
+                        $"""
+                        INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, others, topics, tags, networks)
+                        VALUES ({update.Value}, 1, 'published', 'kbt', 1, {clock.Now}, {published}, {published}, '[]', '[]', '[]', '[]')
+                        """
+                    ),
+                ]);
                 await session.Commit();
                 return true;
             });
@@ -79,7 +88,11 @@ public class BringingInWhatIsOld
     private static async Task<IEnumerable<UpdateId>> Walked(FeedEntries entries, FeedId feed, int limit)
     {
         List<FeedEntry> all = [];
-        for (ImmutableArray<FeedEntry> page; !(page = await entries.Below(feed, all.Count == 0 ? long.MaxValue : all[^1].Place, limit, none)).IsEmpty;)
+        for (
+            ImmutableArray<FeedEntry> page;
+            !(page = await entries.Below(feed, all.Count == 0 ? long.MaxValue : all[^1].Place, limit, none)).IsEmpty;
+
+        )
         {
             all.AddRange(page);
         }

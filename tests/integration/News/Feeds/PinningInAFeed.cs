@@ -17,8 +17,10 @@ public class PinningInAFeed(RunningGateway gateway)
         Assert.Empty(Pins(before));
 
         var pinned = await editor.Put($"{feed}/pins/{updates[0]}", later);
-        Assert.Equal((200, $"centres/{centre}", updates[0], "2099-07-01T07:00:00+00:00"),
-            (pinned.Status, pinned.Text("feed"), pinned.Text("update"), pinned.Text("until")));
+        Assert.Equal(
+            (200, $"centres/{centre}", updates[0], "2099-07-01T07:00:00+00:00"),
+            (pinned.Status, pinned.Text("feed"), pinned.Text("update"), pinned.Text("until"))
+        );
 
         var after = await gateway.Public.Get(feed);
         Assert.NotEqual(before.Tag, after.Tag);
@@ -43,7 +45,21 @@ public class PinningInAFeed(RunningGateway gateway)
         }
 
         Assert.Equal([updates[0]], Pins(await gateway.Public.Get(feed)).Select(it => it.Update));
-        var texts = new[] { new { language = "nb", title = "Nå", body = "" }, new { language = "en", title = "Now", body = "" } };
+        var texts = new[]
+        {
+            new
+            {
+                language = "nb",
+                title = "Nå",
+                body = "",
+            },
+            new
+            {
+                language = "en",
+                title = "Now",
+                body = "",
+            },
+        };
         await editor.Patch(there, new { texts }, ("If-Match", (await editor.Get(there)).Tag!));
         Assert.Equal("Nå", First(await gateway.Public.Get(feed)).GetProperty("title").GetString());
         Assert.Equal("Now", First(await gateway.Public.Get($"{feed}?lang=en")).GetProperty("title").GetString());
@@ -82,7 +98,10 @@ public class PinningInAFeed(RunningGateway gateway)
     public async Task is_each_organisations_own_business()
     {
         var (centre, editor, updates) = await Published(1);
-        var (reader, stranger) = (await gateway.KeyFor(centre, "reader"), await gateway.KeyFor(await gateway.Centre(), "leader"));
+        var (reader, stranger) = (
+            await gateway.KeyFor(centre, "reader"),
+            await gateway.KeyFor(await gateway.Centre(), "leader")
+        );
         var pin = $"/v1/feeds/centres/{centre}/pins/{updates[0]}";
         (await gateway.Public.Put(pin, later)).IsProblem(401, "auth.required");
         (await stranger.Put(pin, later)).IsProblem(403, "feed.not_yours");
@@ -90,11 +109,17 @@ public class PinningInAFeed(RunningGateway gateway)
         (await reader.Put(pin, later)).IsProblem(403, "role.editor_required");
         (await editor.Put($"/v1/feeds/all/pins/{updates[0]}", later)).IsProblem(403, "feed.not_operator");
         (await editor.Put($"/v1/feeds/topics/hope/pins/{updates[0]}", later)).IsProblem(403, "feed.not_operator");
-        (await (await gateway.KeyFor(centre, "editor", "updates.write")).Put(pin, later)).IsProblem(403, "auth.out_of_scope");
+        (await (await gateway.KeyFor(centre, "editor", "updates.write")).Put(pin, later)).IsProblem(
+            403,
+            "auth.out_of_scope"
+        );
         Assert.Equal(200, (await (await gateway.KeyFor(centre, "editor", "feeds.pin")).Put(pin, later)).Status);
         Assert.Equal(204, (await gateway.Operator.Delete(pin)).Status);
         (await editor.Put($"/v1/feeds/centres/nobody/pins/{updates[0]}", later)).IsProblem(404, "feed.not_found");
-        (await gateway.Operator.Put($"/v1/feeds/centres/nobody/pins/{updates[0]}", later)).IsProblem(404, "feed.not_found");
+        (await gateway.Operator.Put($"/v1/feeds/centres/nobody/pins/{updates[0]}", later)).IsProblem(
+            404,
+            "feed.not_found"
+        );
         (await gateway.Operator.Put($"/v1/feeds/nothing/pins/{updates[0]}", later)).IsProblem(404, "feed.not_found");
         (await editor.Put($"/v1/feeds/centres/{centre}/pins/x", later)).IsProblem(400, "id.invalid");
     }
@@ -106,22 +131,49 @@ public class PinningInAFeed(RunningGateway gateway)
         foreach (var (id, role) in new[] { (coordinator, "coordinator"), (member, "member") })
         {
             Assert.Equal(
-                200, (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members = new[] { new { member = id, role } } })).Status);
+                200,
+                (
+                    await gateway.Operator.Put(
+                        $"/v1/networks/{network}/members:sync",
+                        new { members = new[] { new { member = id, role } } }
+                    )
+                ).Status
+            );
         }
 
         var (editor, colleague) = (await gateway.KeyFor(coordinator, "editor"), await gateway.KeyFor(member, "editor"));
-        var draft = await editor.Post("/v1/updates", new
-        {
-            owner = coordinator, audience = "members", networks = new[] { network }, texts = new[] { new { language = "nb", title = "Innad", body = "" } },
-        });
+        var draft = await editor.Post(
+            "/v1/updates",
+            new
+            {
+                owner = coordinator,
+                audience = "members",
+                networks = new[] { network },
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Innad",
+                        body = "",
+                    },
+                },
+            }
+        );
         await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
         var feed = $"/v1/feeds/networks/{network}/members";
         var pin = $"{feed}/pins/{draft.Text("id")}";
-        (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Put(pin, later)).IsProblem(404, "feed.not_found");
+        (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Put(pin, later)).IsProblem(
+            404,
+            "feed.not_found"
+        );
         (await colleague.Put(pin, later)).IsProblem(403, "feed.not_yours");
         Assert.Equal(200, (await editor.Put(pin, later)).Status);
         Assert.Single(Pins(await colleague.Get(feed)));
-        (await editor.Put($"/v1/feeds/networks/{network}/pins/{draft.Text("id")}", later)).IsProblem(404, "feed.no_entry");
+        (await editor.Put($"/v1/feeds/networks/{network}/pins/{draft.Text("id")}", later)).IsProblem(
+            404,
+            "feed.no_entry"
+        );
     }
 
     [Theory]
@@ -141,15 +193,28 @@ public class PinningInAFeed(RunningGateway gateway)
         var feed = $"/v1/feeds/centres/{centre}";
         foreach (var update in updates.Take(10))
         {
-            Assert.Equal(200, (await editor.Put($"{feed}/pins/{update}", later, ("Idempotency-Key", "\"once\""))).Status);
+            Assert.Equal(
+                200,
+                (await editor.Put($"{feed}/pins/{update}", later, ("Idempotency-Key", "\"once\""))).Status
+            );
         }
 
         (await editor.Put($"{feed}/pins/{updates[10]}", later)).IsProblem(409, "feed.too_many_pins");
         Assert.Equal(updates.Take(10).Reverse(), Pins(await gateway.Public.Get(feed)).Select(it => it.Update));
-        (await editor.Put($"{feed}/pins/{updates[3]}", new { until = "2099-08-01T09:00" }, ("Idempotency-Key", "\"once\"")))
-            .IsProblem(422, "idempotency.mismatch");
+        (
+            await editor.Put(
+                $"{feed}/pins/{updates[3]}",
+                new { until = "2099-08-01T09:00" },
+                ("Idempotency-Key", "\"once\"")
+            )
+        ).IsProblem(422, "idempotency.mismatch");
         Assert.Equal(200, (await editor.Put($"{feed}/pins/{updates[3]}", new { until = "2099-08-01T09:00" })).Status);
-        Assert.Equal("true", (await editor.Put($"{feed}/pins/{updates[3]}", later, ("Idempotency-Key", "\"once\""))).Header("Idempotency-Replayed"));
+        Assert.Equal(
+            "true",
+            (await editor.Put($"{feed}/pins/{updates[3]}", later, ("Idempotency-Key", "\"once\""))).Header(
+                "Idempotency-Replayed"
+            )
+        );
         Assert.Contains((updates[3], "2099-08-01T07:00:00+00:00"), Pins(await gateway.Public.Get(feed)));
     }
 
@@ -161,11 +226,17 @@ public class PinningInAFeed(RunningGateway gateway)
         var history = await (await gateway.KeyFor(centre, "leader")).Get("/v1/audit?type=feed.entry_pinned");
         Assert.Equal(
             $"A machine client of {centre}, as editor, pinned the update {updates[0]} in the feed centres/{centre} until 2099-07-01T07:00:00Z.",
-            Assert.Single(history.Items).GetProperty("sentence").GetString());
+            Assert.Single(history.Items).GetProperty("sentence").GetString()
+        );
     }
 
     private static (string Update, string Until)[] Pins(Reply page) =>
-        [.. page.Json.GetProperty("pinned").EnumerateArray().Select(it => (it.GetProperty("update").GetString()!, it.GetProperty("pinnedUntil").GetString()!))];
+        [
+            .. page
+                .Json.GetProperty("pinned")
+                .EnumerateArray()
+                .Select(it => (it.GetProperty("update").GetString()!, it.GetProperty("pinnedUntil").GetString()!)),
+        ];
 
     private static JsonElement First(Reply page) => page.Json.GetProperty("pinned")[0];
 

@@ -31,7 +31,9 @@ public sealed class RandomPins
 
             // One thread at a time, as in a grain; but whoever waits lets others go on.
             var turns = new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler;
-            await Task.Factory.StartNew(() => Go(storage, new Random(seed)), none, TaskCreationOptions.None, turns).Unwrap();
+            await Task
+                .Factory.StartNew(() => Go(storage, new Random(seed)), none, TaskCreationOptions.None, turns)
+                .Unwrap();
         }
     }
 
@@ -49,8 +51,12 @@ public sealed class RandomPins
                 model.Take(EventJson<FeedEvent>.Read(recorded.Type, recorded.Payload), recorded.Version, recorded.At);
             }
 
-            Assert.Equal(model.Pinned.Select(it => (it.Update, (DateTimeOffset?)it.Until)).Order(),
-                (await entries.State(feed, none)).Pins.Select(it => (it.Update.Value, (DateTimeOffset?)it.Until)).Order());
+            Assert.Equal(
+                model.Pinned.Select(it => (it.Update, (DateTimeOffset?)it.Until)).Order(),
+                (await entries.State(feed, none))
+                    .Pins.Select(it => (it.Update.Value, (DateTimeOffset?)it.Until))
+                    .Order()
+            );
             var shown = await entries.Window(feed, IFeedGrain.WindowSize, none);
             Assert.Equal(model.Version, shown.Version);
             model.IsShownAs(shown.Entries, shown.Pinned);
@@ -59,31 +65,39 @@ public sealed class RandomPins
         Assert.True(model.EverOldPinned, "a pin outside the window is what this is for");
         Assert.True(model.EverFull, "as many pins as there may be are what this is for");
         Assert.True(story.Refused > 0 && story.Ended > 0);
-        Assert.All(
-            await storage.Rows.Query($"SELECT at FROM due", row => row.Time("at"), none),
-            it => Assert.Equal(model.Pinned.Min(pin => pin.Until), it));
+        Assert.All(await storage.Rows.Query($"SELECT at FROM due", row => row.Time("at"), none), it =>
+            Assert.Equal(model.Pinned.Min(pin => pin.Until), it)
+        );
     }
 
-    private static async Task Fill(OpenStorage storage) => await storage.Database.Write(async session =>
-    {
-        await session.Execute(
-        [
-            .. from i in Enumerable.Range(0, Updates)
-               let id = IdOf(i)
-               from row in new[]
-               {
-                   Statement.Of($"""
-                       INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, others, topics, tags, networks)
-                       VALUES ({id}, 1, 'published', 'kbt', 1, {noon}, {noon}, {(i % 3 == 0 ? noon.AddDays(-8 - (i % 7)) : noon)}, '[]', '[]', '[]', '[]')
-                       """),
-                   Statement.Of($"INSERT INTO update_variant (update_id, revision, place, language, hash) VALUES ({id}, 1, 0, 'nb', {id})"),
-                   Statement.Of($"INSERT INTO content (hash, stream, title, summary, body, redacted) VALUES ({id}, {$"update/u:{id}"}, {id}, '', '', {false})"),
-               }
-               select row,
-        ]);
-        await session.Commit();
-        return true;
-    });
+    private static async Task Fill(OpenStorage storage) =>
+        await storage.Database.Write(async session =>
+        {
+            await session.Execute([
+                .. from i in Enumerable.Range(0, Updates)
+                let id = IdOf(i)
+                from row in new[]
+                {
+                    Statement.Of(
+                        $"""
+                        INSERT INTO update_row (id, version, state, owner, revision, created, dated, published, others, topics, tags, networks)
+                        VALUES ({id}, 1, 'published', 'kbt', 1, {noon}, {noon}, {(
+                            i % 3 == 0 ? noon.AddDays(-8 - (i % 7)) : noon
+                        )}, '[]', '[]', '[]', '[]')
+                        """
+                    ),
+                    Statement.Of(
+                        $"INSERT INTO update_variant (update_id, revision, place, language, hash) VALUES ({id}, 1, 0, 'nb', {id})"
+                    ),
+                    Statement.Of(
+                        $"INSERT INTO content (hash, stream, title, summary, body, redacted) VALUES ({id}, {$"update/u:{id}"}, {id}, '', '', {false})"
+                    ),
+                }
+                select row,
+            ]);
+            await session.Commit();
+            return true;
+        });
 
     private static string IdOf(int i) => $"upd-pins{i:0000}";
 
@@ -108,7 +122,10 @@ public sealed class RandomPins
                     var until = clock.GetUtcNow().AddMinutes(1 + random.Next(200));
                     var pinned = await pinning.Pin(_operator, Next(), update, new(until, null), none);
                     Refused += pinned.Succeeded ? 0 : 1;
-                    Assert.Contains(pinned.Refusal?.Code, new[] { null, "feed.no_entry", "feed.too_many_pins", "feed.pin_past" });
+                    Assert.Contains(
+                        pinned.Refusal?.Code,
+                        new[] { null, "feed.no_entry", "feed.too_many_pins", "feed.pin_past" }
+                    );
                     break;
                 case 9:
                     Assert.True((await pinning.Unpin(_operator, Next(), update, none)).Succeeded);
@@ -116,9 +133,14 @@ public sealed class RandomPins
                 case 10:
                     clock.Now = clock.Now.AddMinutes(random.Next(20));
                     await pinning.End(feed, none);
-                    Ended = (int)(await storage.Rows.Query(
-                        $"SELECT count(*) AS number FROM journal WHERE type = 'feed.entry_unpinned' AND command LIKE {$"{feed}:pins@%"}",
-                        row => row.Long("number"), none))[0];
+                    Ended = (int)
+                        (
+                            await storage.Rows.Query(
+                                $"SELECT count(*) AS number FROM journal WHERE type = 'feed.entry_unpinned' AND command LIKE {$"{feed}:pins@%"}",
+                                row => row.Long("number"),
+                                none
+                            )
+                        )[0];
                     break;
                 default:
                     var source = _sources[update] = _sources.GetValueOrDefault(update) + 1;
@@ -142,7 +164,10 @@ public sealed class RandomPins
         public bool EverFull { get; private set; }
 
         public IEnumerable<(string Update, (long Stands, long Version) Place, DateTimeOffset Until)> Pinned =>
-            from it in _present where it.Value.Until is not null orderby it.Value.Place descending select (it.Key, it.Value.Place, it.Value.Until!.Value);
+            from it in _present
+            where it.Value.Until is not null
+            orderby it.Value.Place descending
+            select (it.Key, it.Value.Place, it.Value.Until!.Value);
 
         public void Take(FeedEvent change, long version, DateTimeOffset at)
         {
@@ -151,7 +176,10 @@ public sealed class RandomPins
             switch (change)
             {
                 case EntryJoined it:
-                    Assert.Equal(int.Parse(it.Update.Value[^4..], System.Globalization.CultureInfo.InvariantCulture) % 3 == 0, it.Stands < Standing.Of(1));
+                    Assert.Equal(
+                        int.Parse(it.Update.Value[^4..], System.Globalization.CultureInfo.InvariantCulture) % 3 == 0,
+                        it.Stands < Standing.Of(1)
+                    );
                     _present.Add(it.Update.Value, ((it.Stands ?? Standing.Of(version), version), null));
                     break;
                 case EntryChanged it:
@@ -179,8 +207,14 @@ public sealed class RandomPins
 
         public void IsShownAs(ImmutableArray<FeedEntry> entries, ImmutableArray<FeedEntry> pinned)
         {
-            var places = _present.OrderByDescending(it => it.Value.Place).Select(it => (it.Key, it.Value.Place, it.Value.Until)).ToArray();
-            Assert.Equal(places.Take(entries.Length), entries.Select(it => (it.Update.Value, (it.Stands, it.Place), it.PinnedUntil)));
+            var places = _present
+                .OrderByDescending(it => it.Value.Place)
+                .Select(it => (it.Key, it.Value.Place, it.Value.Until))
+                .ToArray();
+            Assert.Equal(
+                places.Take(entries.Length),
+                entries.Select(it => (it.Update.Value, (it.Stands, it.Place), it.PinnedUntil))
+            );
             Assert.True(entries.Length >= Math.Min(places.Length, IFeedGrain.WindowSize));
             Assert.Equal(Pinned, pinned.Select(it => (it.Update.Value, (it.Stands, it.Place), it.PinnedUntil!.Value)));
             Assert.All(pinned, it => Assert.Equal(it.Update.Value, it.Texts.Single().Title));

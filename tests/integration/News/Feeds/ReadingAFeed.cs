@@ -24,7 +24,10 @@ public class ReadingAFeed(RunningGateway gateway)
             await gateway.Public.Get(feed);
             var update = await RunningGateway.Published(editor, centre, $"Nr {i}");
             var newest = (await gateway.Public.Get(feed)).Items.First();
-            Assert.Equal((update.Text("id"), $"Nr {i}"), (newest.GetProperty("update").GetString(), newest.GetProperty("title").GetString()));
+            Assert.Equal(
+                (update.Text("id"), $"Nr {i}"),
+                (newest.GetProperty("update").GetString(), newest.GetProperty("title").GetString())
+            );
         }
     }
 
@@ -33,7 +36,10 @@ public class ReadingAFeed(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var update = await RunningGateway.Published(gateway.Operator, centre, "Les mer");
-        var page = (await gateway.Public.Get($"/v1/feeds/centres/{centre}")).Items.Single().GetProperty("page").GetString()!;
+        var page = (await gateway.Public.Get($"/v1/feeds/centres/{centre}"))
+            .Items.Single()
+            .GetProperty("page")
+            .GetString()!;
         Assert.Equal(page, (await gateway.Public.Get($"/v1/updates/{update.Text("id")}")).Text("page"));
         (await gateway.Public.Get(page)).IsStatus(200);
         Assert.False((await RunningGateway.Draft(gateway.Operator, centre)).Json.TryGetProperty("page", out _));
@@ -48,13 +54,35 @@ public class ReadingAFeed(RunningGateway gateway)
         var there = $"/v1/updates/{update.Text("id")}";
         Assert.Equal("Før", (await gateway.Public.Get(feed)).Items.Single().GetProperty("title").GetString());
         var revised = await gateway.Operator.Patch(
-            there, new { texts = new[] { new { language = "nb", title = "Etter", body = "" } } }, ("If-Match", update.Tag!));
+            there,
+            new
+            {
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Etter",
+                        body = "",
+                    },
+                },
+            },
+            ("If-Match", update.Tag!)
+        );
         Assert.Equal("Etter", (await gateway.Public.Get(feed)).Items.Single().GetProperty("title").GetString());
-        Assert.Contains((await gateway.Public.Get(topic)).Items, it => it.GetProperty("update").GetString() == update.Text("id"));
-        var withdrawn = await gateway.Operator.Post($"{there}/withdraw", new { reason = "Feil" }, ("If-Match", revised.Tag!));
+        Assert.Contains((await gateway.Public.Get(topic)).Items, it =>
+            it.GetProperty("update").GetString() == update.Text("id")
+        );
+        var withdrawn = await gateway.Operator.Post(
+            $"{there}/withdraw",
+            new { reason = "Feil" },
+            ("If-Match", revised.Tag!)
+        );
         Assert.Equal((200, "withdrawn"), (withdrawn.Status, withdrawn.Text("state")));
         Assert.Empty((await gateway.Public.Get(feed)).Items);
-        Assert.DoesNotContain((await gateway.Public.Get(topic)).Items, it => it.GetProperty("update").GetString() == update.Text("id"));
+        Assert.DoesNotContain((await gateway.Public.Get(topic)).Items, it =>
+            it.GetProperty("update").GetString() == update.Text("id")
+        );
         (await gateway.Public.Get(there)).IsProblem(410, "update.withdrawn");
     }
 
@@ -62,12 +90,40 @@ public class ReadingAFeed(RunningGateway gateway)
     public async Task speaks_the_language_asked_for()
     {
         var centre = await gateway.Centre();
-        var texts = new[] { new { language = "en", title = "English", body = "" }, new { language = "nn", title = "Nynorsk", body = "" } };
+        var texts = new[]
+        {
+            new
+            {
+                language = "en",
+                title = "English",
+                body = "",
+            },
+            new
+            {
+                language = "nn",
+                title = "Nynorsk",
+                body = "",
+            },
+        };
         var draft = await gateway.Operator.Post("/v1/updates", new { owner = centre, texts });
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
-        foreach (var (query, title) in new[] { ("", "English"), ("?lang=nb", "Nynorsk"), ("?lang=lettlest", "Nynorsk"), ("?lang=en", "English") })
+        foreach (
+            var (query, title) in new[]
+            {
+                ("", "English"),
+                ("?lang=nb", "Nynorsk"),
+                ("?lang=lettlest", "Nynorsk"),
+                ("?lang=en", "English"),
+            }
+        )
         {
-            Assert.Equal(title, (await gateway.Public.Get($"/v1/feeds/centres/{centre}{query}")).Items.Single().GetProperty("title").GetString());
+            Assert.Equal(
+                title,
+                (await gateway.Public.Get($"/v1/feeds/centres/{centre}{query}"))
+                    .Items.Single()
+                    .GetProperty("title")
+                    .GetString()
+            );
         }
     }
 
@@ -140,7 +196,9 @@ public class ReadingAFeed(RunningGateway gateway)
         var centre = await gateway.Centre();
         await RunningGateway.Published(gateway.Operator, centre);
         var feeds = await gateway.Public.Get("/v1/feeds?limit=100");
-        Assert.Contains(feeds.Items, it => it.GetProperty("feed").GetString() == "all" && it.GetProperty("entries").GetInt64() > 0);
+        Assert.Contains(feeds.Items, it =>
+            it.GetProperty("feed").GetString() == "all" && it.GetProperty("entries").GetInt64() > 0
+        );
     }
 
     [Fact]
@@ -150,9 +208,15 @@ public class ReadingAFeed(RunningGateway gateway)
         await RunningGateway.Published(gateway.Operator, centre);
         var path = $"/v1/feeds/centres/{centre}?limit=5";
         await gateway.Public.Get(path);
-        var (one, other) = (await gateway.Public.Get(path), await gateway.Public.Get(path.Replace("/centres/", "/%63entres/", StringComparison.Ordinal)));
+        var (one, other) = (
+            await gateway.Public.Get(path),
+            await gateway.Public.Get(path.Replace("/centres/", "/%63entres/", StringComparison.Ordinal))
+        );
         Assert.Equal(one.Body, other.Body);
         Assert.Equal(one.Headers.Keys.Order(), other.Headers.Keys.Order());
-        Assert.Equal((one.Tag, one.Header("Vary"), one.Header("Cache-Control")), (other.Tag, other.Header("Vary"), other.Header("Cache-Control")));
+        Assert.Equal(
+            (one.Tag, one.Header("Vary"), one.Header("Cache-Control")),
+            (other.Tag, other.Header("Vary"), other.Header("Cache-Control"))
+        );
     }
 }

@@ -27,7 +27,9 @@ public class SelectingNews(RunningGateway gateway)
 
         var first = await gateway.Public.Get($"/v1/feeds/all?centre={one}{and}{two}&limit=2");
         Assert.Equal(["Ett"], await Titles(first.Text("next")));
-        var page = (await gateway.Public.Get($"/feeds/all.json?centre={one}{and}{two}&limit=2")).IsStatus(200).Text("next_url");
+        var page = (await gateway.Public.Get($"/feeds/all.json?centre={one}{and}{two}&limit=2"))
+            .IsStatus(200)
+            .Text("next_url");
         Assert.Equal(["Ett"], await Titles(page[Site.Length..]));
     }
 
@@ -38,12 +40,23 @@ public class SelectingNews(RunningGateway gateway)
         (one, two) = string.CompareOrdinal(one, two) < 0 ? (one, two) : (two, one); // "centre-10" comes before "centre-9"
         var network = await gateway.Network();
         var name = (await gateway.Public.Get($"/v1/networks/{network}")).Text("name");
-        foreach (var (query, title) in new[] { ($"all.rss?centre={one}", one), ($"all.rss?centre={two},{one}", $"{one} og {two}"),
-            ($"joint.rss?centre={one}&centre={two}", $"Felles saker: {one} og {two}"), ($"all.rss?network={network}&lang=nn", name),
-            ("all.rss?tag=rus&place=hamar", "Alle saker: rus, nær Hamar"), ("joint.rss?tag=rus", "Felles saker: rus"),
-            ($"centres/{one}.rss?topic=hope", $"{one}: håp"), ("all.rss", "Alle saker"), ("all.rss?limit=5", "Alle saker") })
+        foreach (
+            var (query, title) in new[]
+            {
+                ($"all.rss?centre={one}", one),
+                ($"all.rss?centre={two},{one}", $"{one} og {two}"),
+                ($"joint.rss?centre={one}&centre={two}", $"Felles saker: {one} og {two}"),
+                ($"all.rss?network={network}&lang=nn", name),
+                ("all.rss?tag=rus&place=hamar", "Alle saker: rus, nær Hamar"),
+                ("joint.rss?tag=rus", "Felles saker: rus"),
+                ($"centres/{one}.rss?topic=hope", $"{one}: håp"),
+                ("all.rss", "Alle saker"),
+                ("all.rss?limit=5", "Alle saker"),
+            }
+        )
         {
-            var channel = Parse((await gateway.Public.Get($"/feeds/{query}")).IsStatus(200).Body).Root!.Element("channel")!;
+            var channel = Parse((await gateway.Public.Get($"/feeds/{query}")).IsStatus(200).Body)
+                .Root!.Element("channel")!;
             Assert.Equal(title, channel.Element("title")!.Value);
         }
 
@@ -55,10 +68,20 @@ public class SelectingNews(RunningGateway gateway)
     public async Task says_which_centre_is_unknown(string feed)
     {
         var centre = await gateway.Centre();
-        var unknown = (await gateway.Public.Get($"{feed}?centre={centre},nobody")).IsProblem(404, "feed.not_found").Json;
-        Assert.StartsWith("There is no centre `nobody`.", unknown.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        var unknown = (await gateway.Public.Get($"{feed}?centre={centre},nobody"))
+            .IsProblem(404, "feed.not_found")
+            .Json;
+        Assert.StartsWith(
+            "There is no centre `nobody`.",
+            unknown.GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
         var wrong = (await gateway.Public.Get($"{feed}?centre={centre},K B T")).IsProblem(400, "query.invalid").Json;
-        Assert.Contains("`K B T`", wrong.GetProperty("errors").GetProperty("centre")[0].GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            "`K B T`",
+            wrong.GetProperty("errors").GetProperty("centre")[0].GetString(),
+            StringComparison.Ordinal
+        );
         (await gateway.Public.Get($"{feed}?centre=")).IsProblem(400, "query.invalid");
     }
 
@@ -67,24 +90,57 @@ public class SelectingNews(RunningGateway gateway)
     {
         var (owner, other) = (await gateway.Centre(), await gateway.Centre());
         var draft = await gateway.Operator.Post(
-            "/v1/updates", new { owner, texts = new[] { new { language = "nb", title = "Sammen", body = "" } }, inviteCentres = new[] { other } });
-        (await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Sammen",
+                        body = "",
+                    },
+                },
+                inviteCentres = new[] { other },
+            }
+        );
+        (
+            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+        ).IsStatus(200);
         await IsJoint(false);
         (await Answer("accept")).IsStatus(200);
         await IsJoint(true);
         (await Answer("withdraw")).IsStatus(200);
         await IsJoint(false);
 
-        Task<Reply> Answer(string answer) => gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer });
+        Task<Reply> Answer(string answer) =>
+            gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer });
 
         async Task IsJoint(bool isJoint)
         {
-            foreach (var path in new[] { "/v1/feeds/joint", "/v1/wall", "/feeds/joint.atom", "/feeds/joint.rss", "/feeds/joint.html", "/nyheter?felles=ja" })
+            foreach (
+                var path in new[]
+                {
+                    "/v1/feeds/joint",
+                    "/v1/wall",
+                    "/feeds/joint.atom",
+                    "/feeds/joint.rss",
+                    "/feeds/joint.html",
+                    "/nyheter?felles=ja",
+                }
+            )
             {
                 var page = Encoding.UTF8.GetString((await gateway.Public.Get(path)).IsStatus(200).Body);
-                var joint = path == "/v1/wall" ? page[..page.IndexOf("\"centres\":[{\"id\"", StringComparison.Ordinal)]
-                    : path == "/feeds/joint.atom" ? string.Concat(page.Split("<entry").Skip(1)) : page; // without its tombstones
-                Assert.True(isJoint == joint.Contains(draft.Text("id"), StringComparison.Ordinal), $"{path}: {isJoint}");
+                var joint =
+                    path == "/v1/wall" ? page[..page.IndexOf("\"centres\":[{\"id\"", StringComparison.Ordinal)]
+                    : path == "/feeds/joint.atom" ? string.Concat(page.Split("<entry").Skip(1))
+                    : page; // without its tombstones
+                Assert.True(
+                    isJoint == joint.Contains(draft.Text("id"), StringComparison.Ordinal),
+                    $"{path}: {isJoint}"
+                );
             }
         }
     }

@@ -30,30 +30,60 @@ public class EditingTheSite(RunningGateway gateway)
 
         await Write(id, "Kontakt", "Spør etter Kari.");
         Assert.Equal(["Spør etter Kari."], await Stored(id));
-        Assert.Equal("Spør etter Kari.", (await gateway.Public.Get($"/v1/pages/{id}")).Json.GetProperty("texts")[0].GetProperty("body").GetString());
+        Assert.Equal(
+            "Spør etter Kari.",
+            (await gateway.Public.Get($"/v1/pages/{id}")).Json.GetProperty("texts")[0].GetProperty("body").GetString()
+        );
     }
 
     [Fact]
     public async Task is_refused_to_a_centre_that_does_not_coordinate_the_national_network()
     {
         var editor = await gateway.KeyFor(await gateway.Centre(), "leader");
-        (await editor.Put($"/v1/pages/{gateway.Name("side")}", Said("Om", ""), ("If-None-Match", "*"))).IsProblem(403, "page.not_editor");
+        (await editor.Put($"/v1/pages/{gateway.Name("side")}", Said("Om", ""), ("If-None-Match", "*"))).IsProblem(
+            403,
+            "page.not_editor"
+        );
     }
 
-    private static object Said(string title, string body) => new { texts = new[] { new { language = "nb", title, body } } };
+    private static object Said(string title, string body) =>
+        new
+        {
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title,
+                    body,
+                },
+            },
+        };
 
     private async Task Write(string id, string title, string body)
     {
         var isThere = (await gateway.Public.Get($"/v1/pages/{id}")).Status == 200;
-        Assert.Equal(isThere ? 200 : 201,
-            (await gateway.Operator.Put($"/v1/pages/{id}", Said(title, body), (isThere ? "If-Match" : "If-None-Match", "*"))).Status);
+        Assert.Equal(
+            isThere ? 200 : 201,
+            (
+                await gateway.Operator.Put(
+                    $"/v1/pages/{id}",
+                    Said(title, body),
+                    (isThere ? "If-Match" : "If-None-Match", "*")
+                )
+            ).Status
+        );
     }
 
-    private async Task<string> Page(string address) => Encoding.UTF8.GetString((await gateway.Public.Get(address, browser)).Body);
+    private async Task<string> Page(string address) =>
+        Encoding.UTF8.GetString((await gateway.Public.Get(address, browser)).Body);
 
     private async Task<IEnumerable<string>> Stored(string id) =>
         await ((IReadModel)gateway.Services.GetService(typeof(IReadModel))!).Query(
-            $"SELECT body FROM content WHERE stream = {$"page/g:{id}"}", row => row.Text("body"), CancellationToken.None);
+            $"SELECT body FROM content WHERE stream = {$"page/g:{id}"}",
+            row => row.Text("body"),
+            CancellationToken.None
+        );
 
     /// <summary>A change that is no update's may take a second to show.</summary>
     private async Task UntilItSays(string address, string text)

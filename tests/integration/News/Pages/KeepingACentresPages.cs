@@ -18,17 +18,41 @@ public class KeepingACentresPages
         await using var silo = await SiloHost.Start(database);
         PageId page = new("sagatun-kontakt");
         Command command = new(Caller.System, "bring", "");
-        Assert.True((await silo.Grains.Page(page).Bring(command, sagatun, [new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], default)).Succeeded);
-        await silo.Get<IEventStore>().Write(
-            [OldAddresses.Lead("www.gammel.example", "/kontakt", page.Path), OldAddresses.Lead("", "/feed", "/feeds/all.rss")],
-            TestClock.Now, default);
+        Assert.True(
+            (
+                await silo
+                    .Grains.Page(page)
+                    .Bring(command, sagatun, [new("nb", "Kontakt", "Spør etter kvedarøkt laks.")], default)
+            ).Succeeded
+        );
+        await silo.Get<IEventStore>()
+            .Write(
+                [
+                    OldAddresses.Lead("www.gammel.example", "/kontakt", page.Path),
+                    OldAddresses.Lead("", "/feed", "/feeds/all.rss"),
+                ],
+                TestClock.Now,
+                default
+            );
 
         Assert.Equal(page, Assert.Single(await silo.Grains.PageQueries.OfCentre(sagatun, 9, default)).Id);
         Assert.Empty(await silo.Grains.PageQueries.OfCentre(null, 9, default));
-        var found = await silo.Grains.SearchQueries.Find(Caller.Public, new() { Words = "kvedarøkt" }, null, 9, default);
+        var found = await silo.Grains.SearchQueries.Find(
+            Caller.Public,
+            new() { Words = "kvedarøkt" },
+            null,
+            9,
+            default
+        );
         Assert.Equal(page.Value, Assert.Single(found).Id);
-        Assert.Equal(page.Path, await silo.Grains.PageQueries.MovedTo("/Kontakt/", "gammel.example", isOnlyOfHost: true, default));
+        Assert.Equal(
+            page.Path,
+            await silo.Grains.PageQueries.MovedTo("/Kontakt/", "gammel.example", isOnlyOfHost: true, default)
+        );
         Assert.Null(await silo.Grains.PageQueries.MovedTo("/kontakt", "nettverk.example", isOnlyOfHost: true, default));
-        Assert.Equal("/feeds/all.rss", await silo.Grains.PageQueries.MovedTo("/feed/atom/", "nettverk.example", isOnlyOfHost: false, default));
+        Assert.Equal(
+            "/feeds/all.rss",
+            await silo.Grains.PageQueries.MovedTo("/feed/atom/", "nettverk.example", isOnlyOfHost: false, default)
+        );
     }
 }

@@ -11,7 +11,9 @@ namespace NetworkBackend.Tests.Recommendations;
 [Collection("desk")]
 public class AnsweringAReport(RunningGateway gateway)
 {
-    private static readonly string autumn = Oslo.DayOf(TestClock.Now).AddDays(200).ToString("O", CultureInfo.InvariantCulture);
+    private static readonly string autumn = Oslo.DayOf(TestClock.Now)
+        .AddDays(200)
+        .ToString("O", CultureInfo.InvariantCulture);
 
     [Fact]
     public async Task takes_the_service_from_its_tasks_to_the_page_that_everybody_reads()
@@ -22,25 +24,41 @@ public class AnsweringAReport(RunningGateway gateway)
         using var writer = await Visitor.For(gateway, centre);
         await writer.Open($"/desk/{centre}/saker/{report}");
         await writer.Follow("Anbefalinger");
-        await writer.Press("Legg til", ("tekst-ny", "Spør hva som er viktig for meg."), ("tjeneste-ny", await NameOf(service)));
+        await writer.Press(
+            "Legg til",
+            ("tekst-ny", "Spør hva som er viktig for meg."),
+            ("tjeneste-ny", await NameOf(service))
+        );
         await writer.Press("Legg til", ("tekst-ny", "Ha telefontid om kvelden."), ("tjeneste-ny", "Legekontoret"));
         await writer.Press("Lagre svaret", ("svar-2", "WillNot"), ("ord-2", "Vi har ikke folk."));
 
         await clinic.Open($"/desk/{service}");
         Assert.Contains("Hva vil dere gjøre med anbefalingene?", clinic.Text, StringComparison.Ordinal);
         await clinic.Follow("Rapport");
-        await clinic.Press("Lagre svaret", ("svar-1", "WillDo"), ("ord-1", "Kari Hansen fra Hamar har schizofreni."), ("igjen-1", autumn));
+        await clinic.Press(
+            "Lagre svaret",
+            ("svar-1", "WillDo"),
+            ("ord-1", "Kari Hansen fra Hamar har schizofreni."),
+            ("igjen-1", autumn)
+        );
         Assert.Contains(AskingAboutPersonalData.Question, clinic.Text, StringComparison.Ordinal);
         await clinic.Press("Rett teksten");
         await clinic.Press("Lagre svaret", ("ord-1", "Alle blir spurt fra høsten."));
 
         await clinic.Open($"/desk/{service}");
         Assert.DoesNotContain("Hva vil dere gjøre med anbefalingene?", clinic.Text, StringComparison.Ordinal);
-        var page = Encoding.UTF8.GetString((await gateway.Public.Get($"/nyheter/{report}", ("Accept", "text/html"))).IsStatus(200).Body);
+        var page = Encoding.UTF8.GetString(
+            (await gateway.Public.Get($"/nyheter/{report}", ("Accept", "text/html"))).IsStatus(200).Body
+        );
         Assert.Contains("Alle blir spurt fra høsten.", page, StringComparison.Ordinal);
         Assert.Equal(1, page.Split("Svaret er ført inn av").Length - 1);
-        Assert.Equal(["will-do", "will-not"], (await gateway.Public.Get(there)).Json.GetProperty("items").EnumerateArray()
-            .Select(it => it.GetProperty("answer").GetString()));
+        Assert.Equal(
+            ["will-do", "will-not"],
+            (await gateway.Public.Get(there))
+                .Json.GetProperty("items")
+                .EnumerateArray()
+                .Select(it => it.GetProperty("answer").GetString())
+        );
     }
 
     [Fact]
@@ -50,9 +68,25 @@ public class AnsweringAReport(RunningGateway gateway)
         var (report, there) = await Report(centre);
         var list = new { items = new[] { new { text = "Kari Nordmann bør bli spurt.", name = "Klinikken" } } };
         var tag = (await gateway.Operator.Put(there, list, ("If-None-Match", "*"))).IsStatus(201).Tag!;
-        var corrected = new { items = new[] { new { number = 1, text = "Alle bør bli spurt.", name = "Klinikken", eraseEarlier = true } } };
+        var corrected = new
+        {
+            items = new[]
+            {
+                new
+                {
+                    number = 1,
+                    text = "Alle bør bli spurt.",
+                    name = "Klinikken",
+                    eraseEarlier = true,
+                },
+            },
+        };
         (await gateway.Operator.Put(there, corrected, ("If-Match", tag))).IsStatus(200);
-        Assert.DoesNotContain("Kari", Encoding.UTF8.GetString((await gateway.Public.Get(there)).IsStatus(200).Body), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "Kari",
+            Encoding.UTF8.GetString((await gateway.Public.Get(there)).IsStatus(200).Body),
+            StringComparison.Ordinal
+        );
 
         using var writer = await Visitor.For(gateway, centre);
         await writer.Open($"/desk/{centre}/saker/{report}/fjern");
@@ -60,19 +94,40 @@ public class AnsweringAReport(RunningGateway gateway)
 
         (await gateway.Public.Get(there)).IsProblem(410, "update.withdrawn");
         (await gateway.Operator.Get(there)).IsProblem(410, "update.withdrawn");
-        var verified = (await gateway.Operator.Get($"/v1/audit/verify?stream=recommendations/{report}")).IsStatus(200).Json;
+        var verified = (await gateway.Operator.Get($"/v1/audit/verify?stream=recommendations/{report}"))
+            .IsStatus(200)
+            .Json;
         Assert.Equal(
-            (5, JsonValueKind.Null), (verified.GetProperty("checked").GetProperty("events").GetInt32(), verified.GetProperty("broken").ValueKind));
+            (5, JsonValueKind.Null),
+            (verified.GetProperty("checked").GetProperty("events").GetInt32(), verified.GetProperty("broken").ValueKind)
+        );
     }
 
     private async Task<(string Id, string Recommendations)> Report(string centre)
     {
-        var report = (await gateway.Operator.Post("/v1/updates", new
-        {
-            owner = centre, publish = true, material = new { kind = "report" }, texts = new[] { new { language = "nb", title = "Rapport", body = "" } },
-        })).IsStatus(201).Text("id");
+        var report = (
+            await gateway.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner = centre,
+                    publish = true,
+                    material = new { kind = "report" },
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Rapport",
+                            body = "",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
         return (report, $"/v1/updates/{report}/recommendations");
     }
 
-    private async Task<string> NameOf(string member) => (await gateway.Public.Get($"/v1/members/{member}")).Text("name");
+    private async Task<string> NameOf(string member) =>
+        (await gateway.Public.Get($"/v1/members/{member}")).Text("name");
 }

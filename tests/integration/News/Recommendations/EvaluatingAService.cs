@@ -21,10 +21,15 @@ public class EvaluatingAService(RunningGateway gateway)
         Assert.Equal($"bruker-spor-bruker-{service}", interview.GetProperty("series").GetString());
         Assert.False(interview.GetProperty("listed").GetBoolean());
         var partner = Assert.Single(interview.GetProperty("partners").EnumerateArray());
-        Assert.Equal((service, "commissioner"), (partner.GetProperty("id").GetString(), partner.GetProperty("role").GetString()));
+        Assert.Equal(
+            (service, "commissioner"),
+            (partner.GetProperty("id").GetString(), partner.GetProperty("role").GetString())
+        );
 
         var starts = TestClock.Now.AddDays(9);
-        (await gateway.Operator.Patch(there, new { starts, ends = starts.AddHours(2) }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Patch(there, new { starts, ends = starts.AddHours(2) }, ("If-Match", "*"))).IsStatus(
+            200
+        );
         (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
         (await gateway.Operator.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
         using Visitor participant = new(gateway.Public.Http.BaseAddress!);

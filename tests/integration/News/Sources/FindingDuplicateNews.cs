@@ -35,7 +35,11 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
         Assert.Equal((302, $"/nyheter/{own}?lang=nn"), (page.Status, page.Header("Location")));
         var rss = await Gateway.Public.Http.GetStringAsync($"/feeds/centres/{Centre}.rss");
         Assert.Equal(2, rss.Split("<item>").Length); // the centre's own one alone
-        Assert.Contains($"\"merged_into\":\"{own}\"", await Gateway.Public.Http.GetStringAsync($"/feeds/centres/{Centre}.json"), StringComparison.Ordinal);
+        Assert.Contains(
+            $"\"merged_into\":\"{own}\"",
+            await Gateway.Public.Http.GetStringAsync($"/feeds/centres/{Centre}.json"),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -43,45 +47,68 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     {
         await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
         var imported = Assert.Single(await Listed());
-        Assert.True((await Gateway.Public.Get($"/v1/updates/{imported}")).Json.GetProperty("imported").TryGetProperty("link", out _));
+        Assert.True(
+            (await Gateway.Public.Get($"/v1/updates/{imported}"))
+                .Json.GetProperty("imported")
+                .TryGetProperty("link", out _)
+        );
 
-        (await Editor.Post($"/v1/updates/{imported}/redactions", new { revision = 1, reason = "Et navn" })).IsStatus(200);
+        (await Editor.Post($"/v1/updates/{imported}/redactions", new { revision = 1, reason = "Et navn" })).IsStatus(
+            200
+        );
 
         var left = (await Gateway.Public.Get($"/v1/updates/{imported}")).Json.GetProperty("imported");
-        Assert.True(!left.TryGetProperty("link", out var link) || link.ValueKind == System.Text.Json.JsonValueKind.Null);
+        Assert.True(
+            !left.TryGetProperty("link", out var link) || link.ValueKind == System.Text.Json.JsonValueKind.Null
+        );
     }
 
     [Fact]
     public async Task asks_a_person_about_what_may_be_the_same_event()
     {
-        var own = await Own("Verdensdagen for psykisk helse", "Vårres står på stand på Nidaros DPS 10. oktober. Kom innom for vafler og en prat.");
+        var own = await Own(
+            "Verdensdagen for psykisk helse",
+            "Vårres står på stand på Nidaros DPS 10. oktober. Kom innom for vafler og en prat."
+        );
         var source = await Registered(Varres());
         await Polled(source);
         var proposal = Assert.Single((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items);
         var imported = proposal.GetProperty("update").GetString()!;
         Assert.Equal(own, proposal.GetProperty("into").GetString());
         Assert.Equal(2, (await Listed()).Count);
-        Assert.Contains((await Editor.Get($"/v1/centres/{Centre}/notices")).Items,
-            it => it.GetProperty("type").GetString() == "source.merge_proposed" && it.GetProperty("update").GetString() == imported);
+        Assert.Contains((await Editor.Get($"/v1/centres/{Centre}/notices")).Items, it =>
+            it.GetProperty("type").GetString() == "source.merge_proposed"
+            && it.GetProperty("update").GetString() == imported
+        );
 
         var update = await Editor.Get($"/v1/updates/{imported}");
         var merged = await Editor.Post($"/v1/updates/{imported}/merge", new { into = own }, ("If-Match", update.Tag!));
         Assert.Equal((200, "merged"), (merged.Status, merged.Text("state")));
         Assert.Equal([own], await Listed());
         Assert.Empty((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items);
-        Assert.Contains((await Gateway.Public.Get("/v1/changes?types=update.merged&limit=100")).Items,
-            it => it.GetProperty("id").GetString() == imported && it.GetProperty("deleted").GetBoolean());
+        Assert.Contains((await Gateway.Public.Get("/v1/changes?types=update.merged&limit=100")).Items, it =>
+            it.GetProperty("id").GetString() == imported && it.GetProperty("deleted").GetBoolean()
+        );
     }
 
     [Fact]
     public async Task asks_no_person_twice()
     {
-        var own = await Own("Verdensdagen for psykisk helse", "Vårres står på stand på Nidaros DPS 10. oktober. Kom innom for vafler og en prat.");
+        var own = await Own(
+            "Verdensdagen for psykisk helse",
+            "Vårres står på stand på Nidaros DPS 10. oktober. Kom innom for vafler og en prat."
+        );
         var source = await Registered(Varres());
         await Polled(source);
-        var imported = Assert.Single((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items).GetProperty("update").GetString();
+        var imported = Assert
+            .Single((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items)
+            .GetProperty("update")
+            .GetString();
         (await Editor.Delete($"/v1/centres/{Centre}/merge-proposals/{imported}/{own}")).IsStatus(204);
-        (await Editor.Delete($"/v1/centres/{Centre}/merge-proposals/{own}/{imported}")).IsProblem(404, "proposal.not_found");
+        (await Editor.Delete($"/v1/centres/{Centre}/merge-proposals/{own}/{imported}")).IsProblem(
+            404,
+            "proposal.not_found"
+        );
         await Polled(source);
         Assert.Empty((await Editor.Get($"/v1/centres/{Centre}/merge-proposals")).Items);
         Assert.Equal(2, (await Listed()).Count);
@@ -92,11 +119,22 @@ public sealed class FindingDuplicateNews(RunningGateway gateway) : NewsFromSourc
     {
         var (one, other) = (await Own("En", "Den ene."), await Own("To", "Den andre."));
         var update = await Editor.Get($"/v1/updates/{one}");
-        (await Editor.Post($"/v1/updates/{one}/merge", new { into = other }, ("If-Match", update.Tag!))).IsProblem(409, "update.not_imported");
+        (await Editor.Post($"/v1/updates/{one}/merge", new { into = other }, ("If-Match", update.Tag!))).IsProblem(
+            409,
+            "update.not_imported"
+        );
         await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
         var imported = await Editor.Get($"/v1/updates/{(await Listed()).Single(it => it != one && it != other)}");
-        var foreign = await RunningGateway.Published(await Gateway.KeyFor(await Gateway.Centre() is var centre ? centre : "", "editor"), centre);
-        (await Editor.Post($"/v1/updates/{imported.Text("id")}/merge", new { into = foreign.Text("id") }, ("If-Match", imported.Tag!)))
-            .IsProblem(422, "update.no_twin");
+        var foreign = await RunningGateway.Published(
+            await Gateway.KeyFor(await Gateway.Centre() is var centre ? centre : "", "editor"),
+            centre
+        );
+        (
+            await Editor.Post(
+                $"/v1/updates/{imported.Text("id")}/merge",
+                new { into = foreign.Text("id") },
+                ("If-Match", imported.Tag!)
+            )
+        ).IsProblem(422, "update.no_twin");
     }
 }

@@ -10,19 +10,32 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     [Fact]
     public async Task says_what_is_wrong_and_tells_the_staff_when_it_stays_so()
     {
-        var source = await Registered("<html><head><link rel=alternate type=application/atom+xml href=/rett.atom></head></html>");
+        var source = await Registered(
+            "<html><head><link rel=alternate type=application/atom+xml href=/rett.atom></head></html>"
+        );
         Reply health = null!;
         for (var i = 0; i < 3; i++)
         {
             health = await Polled(source);
         }
 
-        Assert.Equal(("failing", "feed.is_a_page", 3),
-            (health.Text("state"), health.Json.GetProperty("lastError").GetProperty("code").GetString(), health.Json.GetProperty("failures").GetInt32()));
-        Assert.Contains("/rett.atom", health.Json.GetProperty("lastError").GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Equal(
+            ("failing", "feed.is_a_page", 3),
+            (
+                health.Text("state"),
+                health.Json.GetProperty("lastError").GetProperty("code").GetString(),
+                health.Json.GetProperty("failures").GetInt32()
+            )
+        );
+        Assert.Contains(
+            "/rett.atom",
+            health.Json.GetProperty("lastError").GetProperty("detail").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal("feed.is_a_page", (await Editor.Get($"/v1/sources/{source}")).Text("reason"));
-        Assert.Contains((await Editor.Get($"/v1/centres/{Centre}/notices")).Items,
-            it => it.GetProperty("type").GetString() == "source.failing" && it.GetProperty("source").GetString() == source);
+        Assert.Contains((await Editor.Get($"/v1/centres/{Centre}/notices")).Items, it =>
+            it.GetProperty("type").GetString() == "source.failing" && it.GetProperty("source").GetString() == source
+        );
         Serve(Feed(Item("1", "Kafé", Story)));
         Assert.Equal("healthy", (await Polled(source)).Text("state"));
     }
@@ -34,12 +47,17 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
         Elsewhere.Answers("/feed", "410 Gone");
         Assert.Equal("unread", (await Editor.Get($"/v1/sources/{source}/health")).Text("state"));
         var health = await Polled(source);
-        Assert.Equal(("stopped", "source.gone"), (health.Text("state"), health.Json.GetProperty("lastError").GetProperty("code").GetString()));
+        Assert.Equal(
+            ("stopped", "source.gone"),
+            (health.Text("state"), health.Json.GetProperty("lastError").GetProperty("code").GetString())
+        );
         var stopped = await Editor.Get($"/v1/sources/{source}");
         Assert.Equal("source.gone", stopped.Text("reason"));
         (await Editor.Post($"/v1/sources/{source}/poll", null)).IsProblem(409, "source.is_stopped");
         Serve(Feed(Item("1", "Kafé", Story)));
-        (await Editor.Patch($"/v1/sources/{source}", new { stopped = false }, ("If-Match", stopped.Tag!))).IsStatus(200);
+        (await Editor.Patch($"/v1/sources/{source}", new { stopped = false }, ("If-Match", stopped.Tag!))).IsStatus(
+            200
+        );
         Assert.Equal("healthy", (await Polled(source)).Text("state"));
     }
 
@@ -47,8 +65,9 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     public async Task goes_where_it_has_moved_for_good()
     {
         var source = await Registered(Feed(""));
-        Elsewhere.Answers("/feed", "301 Moved Permanently\nLocation: /new").Answers(
-            "/new", "200 OK\nContent-Type: application/rss+xml", Encoding.UTF8.GetBytes(Feed("")));
+        Elsewhere
+            .Answers("/feed", "301 Moved Permanently\nLocation: /new")
+            .Answers("/new", "200 OK\nContent-Type: application/rss+xml", Encoding.UTF8.GetBytes(Feed("")));
         await Polled(source);
         Assert.Equal(Elsewhere.At("/new").AbsoluteUri, (await Editor.Get($"/v1/sources/{source}")).Text("address"));
     }
@@ -66,7 +85,11 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     [Fact]
     public async Task asks_conditionally_and_reads_nothing_twice()
     {
-        Elsewhere.Answers("/feed", "200 OK\nETag: \"a\"\nLast-Modified: Wed, 29 Nov 2023 12:44:00 GMT", Encoding.UTF8.GetBytes(Feed(Item("1", "Kafé", Story))));
+        Elsewhere.Answers(
+            "/feed",
+            "200 OK\nETag: \"a\"\nLast-Modified: Wed, 29 Nov 2023 12:44:00 GMT",
+            Encoding.UTF8.GetBytes(Feed(Item("1", "Kafé", Story)))
+        );
         var source = await Registered(null);
         await Polled(source);
         Elsewhere.Answers("/feed", "304 Not Modified");
@@ -88,7 +111,10 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
         (await stranger.Post($"/v1/centres/{Centre}/sources", Body("/x"))).IsProblem(403, "source.not_yours");
         (await reader.Post($"/v1/centres/{Centre}/sources", Body("/x"))).IsProblem(403, "role.editor_required");
         (await reader.Post($"/v1/sources/{source}/poll", null)).IsProblem(403, "role.editor_required");
-        Assert.Equal(source, Assert.Single((await reader.Get($"/v1/centres/{Centre}/sources")).Items).GetProperty("id").GetString());
+        Assert.Equal(
+            source,
+            Assert.Single((await reader.Get($"/v1/centres/{Centre}/sources")).Items).GetProperty("id").GetString()
+        );
     }
 
     [Fact]
@@ -96,11 +122,22 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
     {
         await Registered(Feed(""));
         (await Editor.Post($"/v1/centres/{Centre}/sources", Body("/feed"))).IsProblem(409, "source.address_taken");
-        (await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "ftp://example.org/feed", label = "x" })).IsProblem(422, "source.not_http");
-        (await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "example.org/feed", label = "x" })).IsProblem(422, "source.not_http");
-        (await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "https://a:b@example.org/feed", label = "x" }))
-            .IsProblem(422, "source.with_password");
-        (await Gateway.Operator.Post($"/v1/centres/{Gateway.Name("nobody")}/sources", Body("/x"))).IsProblem(422, "source.not_a_centre");
+        (
+            await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "ftp://example.org/feed", label = "x" })
+        ).IsProblem(422, "source.not_http");
+        (
+            await Editor.Post($"/v1/centres/{Centre}/sources", new { address = "example.org/feed", label = "x" })
+        ).IsProblem(422, "source.not_http");
+        (
+            await Editor.Post(
+                $"/v1/centres/{Centre}/sources",
+                new { address = "https://a:b@example.org/feed", label = "x" }
+            )
+        ).IsProblem(422, "source.with_password");
+        (await Gateway.Operator.Post($"/v1/centres/{Gateway.Name("nobody")}/sources", Body("/x"))).IsProblem(
+            422,
+            "source.not_a_centre"
+        );
     }
 
     [Fact]
@@ -128,7 +165,10 @@ public sealed class LookingAfterASource(RunningGateway gateway) : NewsFromSource
 
         await Waiting.Until(async () => (await Listed()).Count > 0);
         // said once everything is taken in
-        await Waiting.Until(async () => (await Task.WhenAll(sources.Select(it => Editor.Get($"/v1/sources/{it}/health"))))
-            .Any(it => it.Text("state") == "healthy"));
+        await Waiting.Until(async () =>
+            (await Task.WhenAll(sources.Select(it => Editor.Get($"/v1/sources/{it}/health")))).Any(it =>
+                it.Text("state") == "healthy"
+            )
+        );
     }
 }

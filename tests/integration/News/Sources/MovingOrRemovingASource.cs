@@ -15,7 +15,12 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     [InlineData(null, true, Personal, Personal)]
     [InlineData("new", true, "Takk, Gunnvor!", "Takk, Gunnvor!")]
     [InlineData("new", true, Personal, $"<p><b>{Personal}</b></p>")]
-    public async Task an_erased_post_stays_away_and_none_is_doubled(string? newIds, bool isEmptyAtFirst, string before, string after)
+    public async Task an_erased_post_stays_away_and_none_is_doubled(
+        string? newIds,
+        bool isEmptyAtFirst,
+        string before,
+        string after
+    )
     {
         var erased = Post("old", "old", "Veien", before);
         var source = await Registered(Feed(erased));
@@ -25,7 +30,11 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
         (await Editor.Post($"{path}/redactions", new { revision = 1, reason = "Navn" })).IsStatus(200);
         Serve(Feed(erased + Post("old", "old", "Musikk", Story)));
         await Polled(source);
-        var moved = Feed(Post(newIds, "new", "Veien", after) + Post(newIds, "new", "Musikk", Story) + Post(newIds, "new", "Flyttet", "Ny nettside."));
+        var moved = Feed(
+            Post(newIds, "new", "Veien", after)
+                + Post(newIds, "new", "Musikk", Story)
+                + Post(newIds, "new", "Flyttet", "Ny nettside.")
+        );
         Serve(isEmptyAtFirst ? Feed("") : moved, "/moved");
 
         using var staff = await OpenSources();
@@ -65,7 +74,9 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
         await staff.Press("Lagre adressen", ("ny-adresse", address));
 
         Assert.Contains(message, staff.Text, StringComparison.Ordinal);
-        var typed = Assert.Single(staff.Page.QuerySelectorAll("[name=ny-adresse]"), it => (it.GetAttribute("value") ?? "") == address);
+        var typed = Assert.Single(staff.Page.QuerySelectorAll("[name=ny-adresse]"), it =>
+            (it.GetAttribute("value") ?? "") == address
+        );
         Assert.Equal(typed.Closest("details"), Assert.Single(staff.Page.QuerySelectorAll(".tasks details[open]")));
     }
 
@@ -73,7 +84,11 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
     public async Task a_move_to_the_home_page_is_not_shown_as_working()
     {
         await Polled(await Registered(Feed(Post("old", "old", "Musikk", Story))));
-        Elsewhere.Answers("/home", "200 OK\nContent-Type: text/html", "<!doctype html><html><body>Hei</body></html>"u8.ToArray());
+        Elsewhere.Answers(
+            "/home",
+            "200 OK\nContent-Type: text/html",
+            "<!doctype html><html><body>Hei</body></html>"u8.ToArray()
+        );
         using var staff = await OpenSources();
 
         await staff.Press("Lagre adressen", ("ny-adresse", Elsewhere.At("/home").AbsoluteUri));
@@ -98,18 +113,26 @@ public sealed class MovingOrRemovingASource(RunningGateway gateway) : NewsFromSo
         Assert.Contains("kan komme tilbake med en ny kilde", staff.Text, StringComparison.Ordinal);
         var firstPage = Titles(staff);
         await staff.Follow("Eldre saker");
-        Assert.Equal(Enumerable.Range(0, 21).Select(it => $"Casino {it}").Order(), firstPage.Concat(Titles(staff)).Order());
+        Assert.Equal(
+            Enumerable.Range(0, 21).Select(it => $"Casino {it}").Order(),
+            firstPage.Concat(Titles(staff)).Order()
+        );
         Assert.Empty((await Editor.Get($"/v1/centres/{Centre}/sources")).Items);
     }
 
-    private static string[] Titles(Visitor staff) => [.. staff.Page.QuerySelectorAll("ul.found a").Select(it => it.TextContent)];
+    private static string[] Titles(Visitor staff) =>
+        [.. staff.Page.QuerySelectorAll("ul.found a").Select(it => it.TextContent)];
 
     /// <summary>Each post has its own time, because a feed whose items share one counts as undated.</summary>
     private static string Post(string? ids, string site, string title, string text, int daysEarlier = 0)
     {
         var guid = ids is null ? "" : $"<guid isPermaLink=\"false\">{ids}-{title}</guid>";
         var published = yesterday.AddDays(-daysEarlier).AddHours(-title.Length);
-        return GivenFeeds.Item(title, text, $"{guid}<link>https://{site}.example/{title}</link><pubDate>{published:R}</pubDate>");
+        return GivenFeeds.Item(
+            title,
+            text,
+            $"{guid}<link>https://{site}.example/{title}</link><pubDate>{published:R}</pubDate>"
+        );
     }
 
     private async Task<Visitor> OpenSources()

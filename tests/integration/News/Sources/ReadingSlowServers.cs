@@ -15,7 +15,13 @@ public sealed class ReadingSlowServers(CrowdedGateway gateway) : IClassFixture<C
         silent.Start();
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
-        var source = (await editor.Post($"/v1/centres/{centre}/sources", new { address = $"http://{silent.LocalEndpoint}/feed", label = "Treg" })).IsStatus(201)
+        var source = (
+            await editor.Post(
+                $"/v1/centres/{centre}/sources",
+                new { address = $"http://{silent.LocalEndpoint}/feed", label = "Treg" }
+            )
+        )
+            .IsStatus(201)
             .Text("id");
         List<Task<Reply>> polls = [];
         for (var i = 0; i < 10; i++)

@@ -12,14 +12,35 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     {
         var source = await Registered(Feed(Item("1", "Kafé på torsdag", Story)));
         var health = await Polled(source);
-        Assert.Equal(("healthy", "rss-2.0", 1, 1),
-            (health.Text("state"), health.Text("format"), health.Json.GetProperty("itemsSeen").GetInt32(), health.Json.GetProperty("itemsNew").GetInt32()));
+        Assert.Equal(
+            ("healthy", "rss-2.0", 1, 1),
+            (
+                health.Text("state"),
+                health.Text("format"),
+                health.Json.GetProperty("itemsSeen").GetInt32(),
+                health.Json.GetProperty("itemsNew").GetInt32()
+            )
+        );
         var update = await Gateway.Public.Get($"/v1/updates/{Assert.Single(await Listed())}");
-        Assert.Equal(("published", "imported", "Kafé på torsdag"),
-            (update.Text("state"), update.Text("origin"), update.Json.GetProperty("texts")[0].GetProperty("title").GetString()));
-        Assert.Equal((source, "https://example.org/1"),
-            (update.Json.GetProperty("imported").GetProperty("source").GetString(), update.Json.GetProperty("imported").GetProperty("link").GetString()));
-        Assert.Equal(yesterday.AddTicks(-(yesterday.Ticks % TimeSpan.TicksPerSecond)), update.Json.GetProperty("published").GetDateTimeOffset());
+        Assert.Equal(
+            ("published", "imported", "Kafé på torsdag"),
+            (
+                update.Text("state"),
+                update.Text("origin"),
+                update.Json.GetProperty("texts")[0].GetProperty("title").GetString()
+            )
+        );
+        Assert.Equal(
+            (source, "https://example.org/1"),
+            (
+                update.Json.GetProperty("imported").GetProperty("source").GetString(),
+                update.Json.GetProperty("imported").GetProperty("link").GetString()
+            )
+        );
+        Assert.Equal(
+            yesterday.AddTicks(-(yesterday.Ticks % TimeSpan.TicksPerSecond)),
+            update.Json.GetProperty("published").GetDateTimeOffset()
+        );
     }
 
     [Fact]
@@ -38,7 +59,10 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     public async Task makes_each_item_with_an_id_of_its_own_an_update_and_revises_none_that_did_not_change()
     {
         string[] titles = ["Yoga for alle", "Korøvelse", "Malekurs med Ada"];
-        string Items(string path) => string.Concat(titles.Select((it, i) => Named($"{path}{i}", $"{path}{i}", it, "Meld deg på i resepsjonen.")));
+        string Items(string path) =>
+            string.Concat(
+                titles.Select((it, i) => Named($"{path}{i}", $"{path}{i}", it, "Meld deg på i resepsjonen."))
+            );
         var (one, other) = (await Registered(Feed("")), await Registered(Feed(""), "/one-page"));
         for (var i = 0; i < 3; i++)
         {
@@ -48,8 +72,13 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
 
         await ShowsOnce(titles);
         Serve(Feed(Items("sak-")), "/one-page"); // the same again by another feed
-        Assert.Equal(Enumerable.Repeat("item.from_another_source", 3),
-            (await Polled(other)).Json.GetProperty("dropped").EnumerateArray().Select(it => it.GetProperty("code").GetString()));
+        Assert.Equal(
+            Enumerable.Repeat("item.from_another_source", 3),
+            (await Polled(other))
+                .Json.GetProperty("dropped")
+                .EnumerateArray()
+                .Select(it => it.GetProperty("code").GetString())
+        );
         await ShowsOnce(titles);
     }
 
@@ -60,7 +89,11 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         foreach (var week in new[] { 41, 42, 43 })
         {
             var item = Named($"program-{week}", "ukens-program", "Ukens program", "Se hva som skjer hos oss.");
-            Serve(Feed(item.Replace($"{yesterday:R}", $"{yesterday.AddDays((week - 43) * 7):R}", StringComparison.Ordinal)));
+            Serve(
+                Feed(
+                    item.Replace($"{yesterday:R}", $"{yesterday.AddDays((week - 43) * 7):R}", StringComparison.Ordinal)
+                )
+            );
             var health = (await Polled(source)).Json;
             Assert.True(health.GetProperty("itemsNew").GetInt32() == 1, $"{week}: {health}");
         }
@@ -73,27 +106,58 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     {
         await Own("Kafékveld tirsdag 22. desember", Story);
         var health = await Polled(
-            await Registered(Feed(Item("1", "Kafékveld tirsdag 29. desember", Story) + Item("2", "Kafékveld tirsdag 22. desember", Story))));
-        Assert.Equal(["item.said_here"], health.Json.GetProperty("dropped").EnumerateArray().Select(it => it.GetProperty("code").GetString()));
+            await Registered(
+                Feed(
+                    Item("1", "Kafékveld tirsdag 29. desember", Story)
+                        + Item("2", "Kafékveld tirsdag 22. desember", Story)
+                )
+            )
+        );
+        Assert.Equal(
+            ["item.said_here"],
+            health.Json.GetProperty("dropped").EnumerateArray().Select(it => it.GetProperty("code").GetString())
+        );
         await ShowsOnce("Kafékveld tirsdag 22. desember", "Kafékveld tirsdag 29. desember");
     }
 
     [Fact]
     public async Task knows_again_what_an_earlier_release_took_in_and_revises_only_what_has_changed_since()
     {
-        var items = Named("1", "1", "Kafé", "<b>Pris:</b>50 kr. Se www.example.org, eller ring <a href=\"tel:116123\">oss</a>.")
+        var items =
+            Named("1", "1", "Kafé", "<b>Pris:</b>50 kr. Se www.example.org, eller ring <a href=\"tel:116123\">oss</a>.")
             + Named("2", "2", "Tur", "Vi går kl. 10.");
         var source = await Registered(Feed(items));
-        await TakenByAnEarlierRelease(source, Feed(items), "**Pris:**50 kr. Se \\www.example.org, eller ring oss.", "Vi går kl. 10.");
-        foreach (var next in new[] { items, $"{items}<!-- bygd på nytt -->", items.Replace("kl. 10", "kl. 11", StringComparison.Ordinal) })
+        await TakenByAnEarlierRelease(
+            source,
+            Feed(items),
+            "**Pris:**50 kr. Se \\www.example.org, eller ring oss.",
+            "Vi går kl. 10."
+        );
+        foreach (
+            var next in new[]
+            {
+                items,
+                $"{items}<!-- bygd på nytt -->",
+                items.Replace("kl. 10", "kl. 11", StringComparison.Ordinal),
+            }
+        )
         {
             Serve(Feed(next));
             Assert.Equal(0, (await Polled(source)).Json.GetProperty("itemsNew").GetInt32());
         }
 
         var updates = await Task.WhenAll((await Listed()).Select(it => Editor.Get($"/v1/updates/{it}")));
-        Assert.Equal([("Kafé", 1), ("Tur", 2)],
-            updates.Select(it => (it.Json.GetProperty("texts")[0].GetProperty("title").GetString()!, it.Json.GetProperty("revision").GetInt32())).Order());
+        Assert.Equal(
+            [("Kafé", 1), ("Tur", 2)],
+            updates
+                .Select(it =>
+                    (
+                        it.Json.GetProperty("texts")[0].GetProperty("title").GetString()!,
+                        it.Json.GetProperty("revision").GetInt32()
+                    )
+                )
+                .Order()
+        );
     }
 
     [Fact]
@@ -107,8 +171,24 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         var revised = await Editor.Get($"/v1/updates/{id}");
         Assert.Equal((2, "Vi har dessverre stengt."), (revised.Json.GetProperty("revision").GetInt32(), Body(revised)));
 
-        (await Editor.Patch($"/v1/updates/{id}", new { texts = new[] { new { language = "nb", title = "Kafé", body = "Vi flytter." } } },
-            ("If-Match", revised.Tag!))).IsStatus(200);
+        (
+            await Editor.Patch(
+                $"/v1/updates/{id}",
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Kafé",
+                            body = "Vi flytter.",
+                        },
+                    },
+                },
+                ("If-Match", revised.Tag!)
+            )
+        ).IsStatus(200);
         Serve(Feed(Item("1", "Kafé", "Vi har åpent igjen.")));
         await Polled(source);
         Assert.Equal("Vi flytter.", Body(await Editor.Get($"/v1/updates/{id}")));
@@ -117,7 +197,10 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
     [Fact]
     public async Task leaves_one_item_of_two_sources_to_the_one_that_it_came_from_until_that_is_read_no_longer()
     {
-        var (one, other) = (await Registered(Feed(Item("1", "Kafé", Story))), await Registered(Feed(Item("1", "Kafé – les mer", Story)), "/other"));
+        var (one, other) = (
+            await Registered(Feed(Item("1", "Kafé", Story))),
+            await Registered(Feed(Item("1", "Kafé – les mer", Story)), "/other")
+        );
         for (var i = 0; i < 3; i++)
         {
             Serve(Feed($"{Item("1", "Kafé", Story)}<!-- {i} -->"));
@@ -128,21 +211,38 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
 
         var id = Assert.Single(await Listed());
         var update = await Editor.Get($"/v1/updates/{id}");
-        Assert.Equal((1, "Kafé"), (update.Json.GetProperty("revision").GetInt32(), update.Json.GetProperty("texts")[0].GetProperty("title").GetString()));
+        Assert.Equal(
+            (1, "Kafé"),
+            (
+                update.Json.GetProperty("revision").GetInt32(),
+                update.Json.GetProperty("texts")[0].GetProperty("title").GetString()
+            )
+        );
 
         (await Editor.Delete($"/v1/sources/{one}")).IsStatus(204);
         Serve(Feed(Item("1", "Kafé på fredag", Story)), "/other");
         await Polled(other);
         update = await Editor.Get($"/v1/updates/{id}");
-        Assert.Equal((2, "Kafé på fredag"),
-            (update.Json.GetProperty("revision").GetInt32(), update.Json.GetProperty("texts")[0].GetProperty("title").GetString()));
+        Assert.Equal(
+            (2, "Kafé på fredag"),
+            (
+                update.Json.GetProperty("revision").GetInt32(),
+                update.Json.GetProperty("texts")[0].GetProperty("title").GetString()
+            )
+        );
         Assert.Equal(other, update.Json.GetProperty("imported").GetProperty("source").GetString());
 
         (await Editor.Delete($"/v1/sources/{other}")).IsStatus(204);
         var third = await Registered(Feed(Item("1", "Kafé på lørdag", Story)), "/third");
         await Polled(third);
         update = await Editor.Get($"/v1/updates/{id}");
-        Assert.Equal((3, third), (update.Json.GetProperty("revision").GetInt32(), update.Json.GetProperty("imported").GetProperty("source").GetString()));
+        Assert.Equal(
+            (3, third),
+            (
+                update.Json.GetProperty("revision").GetInt32(),
+                update.Json.GetProperty("imported").GetProperty("source").GetString()
+            )
+        );
     }
 
     [Fact]
@@ -156,39 +256,85 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         var atom = await Gateway.Public.Http.GetStringAsync($"/feeds/centres/{Centre}.atom");
         var rss = await Gateway.Public.Http.GetStringAsync($"/feeds/centres/{Centre}.rss");
         foreach (
-            var (shown, words) in new[] { ($"/feeds/centres/{Centre}.html", "Hentet utenfra:"),
-                ($"/updates/{page.Items.Last().GetProperty("update").GetString()}.html", "Først publisert hos") })
+            var (shown, words) in new[]
+            {
+                ($"/feeds/centres/{Centre}.html", "Hentet utenfra:"),
+                ($"/updates/{page.Items.Last().GetProperty("update").GetString()}.html", "Først publisert hos"),
+            }
+        )
         {
-            Assert.Single((await Gateway.Public.Http.GetStringAsync(shown)).Split(
-                $"{words} <a rel=\"external\" href=\"https://example.org/1\">example.org</a>").Skip(1));
+            Assert.Single(
+                (await Gateway.Public.Http.GetStringAsync(shown))
+                    .Split($"{words} <a rel=\"external\" href=\"https://example.org/1\">example.org</a>")
+                    .Skip(1)
+            );
         }
 
-        using var json = System.Text.Json.JsonDocument.Parse(await Gateway.Public.Http.GetStringAsync($"/feeds/centres/{Centre}.json"));
+        using var json = System.Text.Json.JsonDocument.Parse(
+            await Gateway.Public.Http.GetStringAsync($"/feeds/centres/{Centre}.json")
+        );
         Assert.Single(atom.Split("<link rel=\"via\" href=\"https://example.org/1\"").Skip(1));
         Assert.Single(rss.Split("<atom:link rel=\"via\" href=\"https://example.org/1\"").Skip(1));
         Assert.Equal(
             [("native", null), ("imported", "https://example.org/1")],
-            json.RootElement.GetProperty("items").EnumerateArray().Select(it => (
-                it.GetProperty("_network").GetProperty("origin").GetString()!, it.TryGetProperty("external_url", out var link) ? link.GetString() : null)));
+            json.RootElement.GetProperty("items")
+                .EnumerateArray()
+                .Select(it =>
+                    (
+                        it.GetProperty("_network").GetProperty("origin").GetString()!,
+                        it.TryGetProperty("external_url", out var link) ? link.GetString() : null
+                    )
+                )
+        );
     }
 
     [Fact]
     public async Task stands_where_it_would_had_it_come_in_when_it_came_out()
     {
         var own = await Own("Vårt eget", "Det kom i dag.");
-        await Polled(await Registered(
-            Feed(string.Concat(Old("c", "2024-06-01"), Old("a", "2024-02-01"), Old("b", "2024-02-01"), Item("1", "Kafé på torsdag", Story)))));
+        await Polled(
+            await Registered(
+                Feed(
+                    string.Concat(
+                        Old("c", "2024-06-01"),
+                        Old("a", "2024-02-01"),
+                        Old("b", "2024-02-01"),
+                        Item("1", "Kafé på torsdag", Story)
+                    )
+                )
+            )
+        );
         string[] expected = ["Kafé på torsdag", "Vårt eget", "Saken c", "Saken b", "Saken a"];
         foreach (var limit in new[] { 1, 2, 3, 100 })
         {
-            Assert.Equal(expected, (await Paged($"/v1/feeds/centres/{Centre}?limit={limit}", "next")).Select(it => it.GetProperty("title").GetString()));
-            Assert.Equal(expected, (await Paged($"/feeds/centres/{Centre}.json?limit={limit}", "next_url")).Select(it => it.GetProperty("title").GetString()));
-            Assert.Equal(expected, (await Paged($"/feeds/all.json?centre={Centre}&limit={limit}", "next_url")).Select(
-                it => it.GetProperty("title").GetString()));
+            Assert.Equal(
+                expected,
+                (await Paged($"/v1/feeds/centres/{Centre}?limit={limit}", "next")).Select(it =>
+                    it.GetProperty("title").GetString()
+                )
+            );
+            Assert.Equal(
+                expected,
+                (await Paged($"/feeds/centres/{Centre}.json?limit={limit}", "next_url")).Select(it =>
+                    it.GetProperty("title").GetString()
+                )
+            );
+            Assert.Equal(
+                expected,
+                (await Paged($"/feeds/all.json?centre={Centre}&limit={limit}", "next_url")).Select(it =>
+                    it.GetProperty("title").GetString()
+                )
+            );
         }
 
-        var wall = (await Gateway.Public.Get("/v1/wall")).Json.GetProperty("centres").EnumerateArray().Single(it => it.GetProperty("id").GetString() == Centre);
-        Assert.Equal((own, 0), (wall.GetProperty("newest").GetProperty("update").GetString(), wall.GetProperty("silentDays").GetInt32()));
+        var wall = (await Gateway.Public.Get("/v1/wall"))
+            .Json.GetProperty("centres")
+            .EnumerateArray()
+            .Single(it => it.GetProperty("id").GetString() == Centre);
+        Assert.Equal(
+            (own, 0),
+            (wall.GetProperty("newest").GetProperty("update").GetString(), wall.GetProperty("silentDays").GetInt32())
+        );
     }
 
     [Fact]
@@ -213,7 +359,9 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         await Polled(source);
         Assert.Equal([id], await Listed());
         var update = await Editor.Get($"/v1/updates/{id}");
-        (await Editor.Post($"/v1/updates/{id}/withdraw", new { reason = "Feil." }, ("If-Match", update.Tag!))).IsStatus(200);
+        (await Editor.Post($"/v1/updates/{id}/withdraw", new { reason = "Feil." }, ("If-Match", update.Tag!))).IsStatus(
+            200
+        );
         Serve(Feed(Item("1", "Kafé", $"{Story} Endret.")));
         await Polled(source);
         await Polled(await Registered(Feed(Item("2", "Kafé!", $"{Story} 🎶")), "/other"));
@@ -227,7 +375,9 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         var source = await Registered(Feed(Item("1", "Kafé", Story)), held: true);
         await Polled(source);
         Assert.Empty(await Listed());
-        var notice = (await Editor.Get($"/v1/centres/{Centre}/notices")).Items.Single(it => it.GetProperty("type").GetString() == "source.item_held");
+        var notice = (await Editor.Get($"/v1/centres/{Centre}/notices")).Items.Single(it =>
+            it.GetProperty("type").GetString() == "source.item_held"
+        );
         Assert.Equal(source, notice.GetProperty("source").GetString());
         var draft = Assert.Single((await Editor.Get("/v1/updates?state=draft")).Items).GetProperty("id").GetString();
         var update = await Editor.Get($"/v1/updates/{draft}");
@@ -241,8 +391,15 @@ public sealed class TakingNewsFromElsewhere(RunningGateway gateway) : NewsFromSo
         var other = await Gateway.Centre();
         await Polled(await Registered(Feed(Item("1", "Kafé", Story))));
         var update = await Editor.Get($"/v1/updates/{Assert.Single(await Listed())}");
-        (await Editor.Patch($"/v1/updates/{update.Text("id")}", new { inviteCentres = new[] { other } }, ("If-Match", update.Tag!)))
-            .IsProblem(409, "update.imported_not_joint");
-        Assert.DoesNotContain((await Gateway.Public.Get("/v1/feeds/joint?limit=100")).Items, it => it.GetProperty("update").GetString() == update.Text("id"));
+        (
+            await Editor.Patch(
+                $"/v1/updates/{update.Text("id")}",
+                new { inviteCentres = new[] { other } },
+                ("If-Match", update.Tag!)
+            )
+        ).IsProblem(409, "update.imported_not_joint");
+        Assert.DoesNotContain((await Gateway.Public.Get("/v1/feeds/joint?limit=100")).Items, it =>
+            it.GetProperty("update").GetString() == update.Text("id")
+        );
     }
 }

@@ -10,10 +10,17 @@ public sealed class TakingPicturesFromElsewhere(RunningGateway gateway) : NewsFr
     [Fact]
     public async Task leads_an_item_with_its_first_picture_that_is_no_icon_and_asks_for_it_once()
     {
-        Elsewhere.Answers("/icon.png", "200 OK\nContent-Type: image/png", Drawings.Png(32, 32)).Answers(
-            "/large.jpg", "200 OK\nContent-Type: image/jpeg", Drawings.Jpeg(1200, 800));
+        Elsewhere
+            .Answers("/icon.png", "200 OK\nContent-Type: image/png", Drawings.Png(32, 32))
+            .Answers("/large.jpg", "200 OK\nContent-Type: image/jpeg", Drawings.Jpeg(1200, 800));
         string Shown(string text) =>
-            Feed(Item("1", "Kafé på torsdag", $"<img src='{Elsewhere.At("/icon.png")}'><img src='{Elsewhere.At("/large.jpg")}' alt='Et bål'><p>{text}</p>"));
+            Feed(
+                Item(
+                    "1",
+                    "Kafé på torsdag",
+                    $"<img src='{Elsewhere.At("/icon.png")}'><img src='{Elsewhere.At("/large.jpg")}' alt='Et bål'><p>{text}</p>"
+                )
+            );
         var source = await Registered(Shown(Story));
         await Polled(source);
 
@@ -25,7 +32,10 @@ public sealed class TakingPicturesFromElsewhere(RunningGateway gateway) : NewsFr
         Serve(Shown($"{Story} Ta med deg en venn."));
         await Polled(source);
         var revised = Assert.Single((await Gateway.Public.Get($"/v1/feeds/centres/{Centre}")).Items);
-        Assert.Equal((2, address), (revised.GetProperty("revision").GetInt32(), revised.GetProperty("picture").GetProperty("url").GetString()));
+        Assert.Equal(
+            (2, address),
+            (revised.GetProperty("revision").GetInt32(), revised.GetProperty("picture").GetProperty("url").GetString())
+        );
         Assert.Single(Elsewhere.Requests, it => it.StartsWith("GET /large.jpg", StringComparison.Ordinal));
     }
 
@@ -34,8 +44,16 @@ public sealed class TakingPicturesFromElsewhere(RunningGateway gateway) : NewsFr
     public async Task takes_news_without_a_picture_that_cannot_be_had(string answer)
     {
         Elsewhere.Answers("/gone.jpg", answer, "no picture"u8.ToArray());
-        await Polled(await Registered(Feed(Item("1", "Kafé på torsdag", $"<img src='{Elsewhere.At("/gone.jpg")}'><p>{Story}</p>"))));
-        Assert.False(Assert.Single((await Gateway.Public.Get($"/v1/feeds/centres/{Centre}")).Items).TryGetProperty("picture", out _));
+        await Polled(
+            await Registered(
+                Feed(Item("1", "Kafé på torsdag", $"<img src='{Elsewhere.At("/gone.jpg")}'><p>{Story}</p>"))
+            )
+        );
+        Assert.False(
+            Assert
+                .Single((await Gateway.Public.Get($"/v1/feeds/centres/{Centre}")).Items)
+                .TryGetProperty("picture", out _)
+        );
         Assert.Contains(Elsewhere.Requests, it => it.StartsWith("GET /gone.jpg", StringComparison.Ordinal));
     }
 }

@@ -19,21 +19,51 @@ public sealed class FollowingStreams(RunningGateway gateway)
         var published = await RunningGateway.Published(gateway.Operator, centre, "Kafé på torsdag");
         var id = published.Text("id");
         await reader.Count(1);
-        (await gateway.Operator.Patch(
-            $"/v1/updates/{id}", new { texts = new[] { new { language = "nb", title = "Kafé på fredag", body = "Vi flytter." } } },
-            ("If-Match", published.Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Patch(
+                $"/v1/updates/{id}",
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Kafé på fredag",
+                            body = "Vi flytter.",
+                        },
+                    },
+                },
+                ("If-Match", published.Tag!)
+            )
+        ).IsStatus(200);
         await reader.Count(2);
-        (await gateway.Operator.Post(
-            $"/v1/updates/{id}/withdraw", new { reason = "feil" }, ("If-Match", (await gateway.Operator.Get($"/v1/updates/{id}")).Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Post(
+                $"/v1/updates/{id}/withdraw",
+                new { reason = "feil" },
+                ("If-Match", (await gateway.Operator.Get($"/v1/updates/{id}")).Tag!)
+            )
+        ).IsStatus(200);
         await reader.Count(3);
         Assert.Equal(
             [("entry", "Kafé på torsdag", 1), ("entry", "Kafé på fredag", 2), ("gone", null, 0)],
-            reader.Has.Select(it => (
-                it.Type, it.Type == "gone" ? null : it.Data.GetProperty("title").GetString(),
-                it.Type == "gone" ? 0 : it.Data.GetProperty("revision").GetInt32())));
+            reader.Has.Select(it =>
+                (
+                    it.Type,
+                    it.Type == "gone" ? null : it.Data.GetProperty("title").GetString(),
+                    it.Type == "gone" ? 0 : it.Data.GetProperty("revision").GetInt32()
+                )
+            )
+        );
         Assert.All(reader.Has, it => Assert.Equal(id, it.Data.GetProperty("update").GetString()));
-        Assert.Equal(("no-store, no-cache", "no"),
-            (reader.Response.Headers.GetValues("Cache-Control").Single(), reader.Response.Headers.GetValues("X-Accel-Buffering").Single()));
+        Assert.Equal(
+            ("no-store, no-cache", "no"),
+            (
+                reader.Response.Headers.GetValues("Cache-Control").Single(),
+                reader.Response.Headers.GetValues("X-Accel-Buffering").Single()
+            )
+        );
     }
 
     [Fact]
@@ -44,7 +74,13 @@ public sealed class FollowingStreams(RunningGateway gateway)
         var before = other.LastId;
         var published = await RunningGateway.Published(gateway.Operator, centre, "Angret");
         await other.Count(1);
-        (await gateway.Operator.Post($"/v1/updates/{published.Text("id")}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Post(
+                $"/v1/updates/{published.Text("id")}/withdraw",
+                new { reason = "feil" },
+                ("If-Match", published.Tag!)
+            )
+        ).IsStatus(200);
         await other.Count(2);
         await using var reader = await EventReader.Begin(Http, $"/v1/feeds/centres/{centre}/stream", before);
         await reader.Count(1);
@@ -66,13 +102,27 @@ public sealed class FollowingStreams(RunningGateway gateway)
     public async Task tells_of_all_that_is_public_as_the_list_does()
     {
         var centre = await gateway.Centre();
-        await using var reader = await EventReader.Begin(Http, "/v1/changes/stream?types=update.published,update.withdrawn");
+        await using var reader = await EventReader.Begin(
+            Http,
+            "/v1/changes/stream?types=update.published,update.withdrawn"
+        );
         var published = await RunningGateway.Published(gateway.Operator, centre);
-        (await gateway.Operator.Post($"/v1/updates/{published.Text("id")}/withdraw", new { reason = "feil" }, ("If-Match", published.Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Post(
+                $"/v1/updates/{published.Text("id")}/withdraw",
+                new { reason = "feil" },
+                ("If-Match", published.Tag!)
+            )
+        ).IsStatus(200);
         await reader.Until("update.withdrawn", it => it.GetProperty("id").GetString() == published.Text("id"));
         var told = reader.Has.Where(it => it.Data.GetProperty("id").GetString() == published.Text("id")).ToArray();
-        Assert.Equal([("update.published", false), ("update.withdrawn", true)], told.Select(it => (it.Type, it.Data.GetProperty("deleted").GetBoolean())));
-        Assert.All(told, it => Assert.EndsWith($".{it.Data.GetProperty("seq").GetInt64()}", it.Id, StringComparison.Ordinal));
+        Assert.Equal(
+            [("update.published", false), ("update.withdrawn", true)],
+            told.Select(it => (it.Type, it.Data.GetProperty("deleted").GetBoolean()))
+        );
+        Assert.All(told, it =>
+            Assert.EndsWith($".{it.Data.GetProperty("seq").GetInt64()}", it.Id, StringComparison.Ordinal)
+        );
         Assert.All(reader.Has, it => Assert.Contains(it.Type, new[] { "update.published", "update.withdrawn" }));
     }
 
@@ -83,16 +133,18 @@ public sealed class FollowingStreams(RunningGateway gateway)
         var first = await EventReader.Begin(Http, "/v1/changes/stream");
         var start = first.LastId;
         await first.DisposeAsync();
-        var writers = centres.Select(async centre =>
-        {
-            List<string> made = [];
-            for (var i = 0; i < 12; i++)
+        var writers = centres
+            .Select(async centre =>
             {
-                made.Add((await RunningGateway.Published(gateway.Operator, centre, $"Nytt {i}")).Text("id"));
-            }
+                List<string> made = [];
+                for (var i = 0; i < 12; i++)
+                {
+                    made.Add((await RunningGateway.Published(gateway.Operator, centre, $"Nytt {i}")).Text("id"));
+                }
 
-            return made;
-        }).ToArray();
+                return made;
+            })
+            .ToArray();
 
         // It leaves at random and comes back with what it last had, while they write and after that.
         Random random = new(7);
@@ -112,19 +164,33 @@ public sealed class FollowingStreams(RunningGateway gateway)
         async Task HasAll(EventReader reader)
         {
             var all = (await Task.WhenAll(writers)).SelectMany(it => it).ToHashSet();
-            await Waiting.Until(() => all.IsSubsetOf(
-                has.Concat(reader.Has).Where(it => it.Type == "update.published").Select(it => it.Data.GetProperty("id").GetString()!)));
+            await Waiting.Until(() =>
+                all.IsSubsetOf(
+                    has.Concat(reader.Has)
+                        .Where(it => it.Type == "update.published")
+                        .Select(it => it.Data.GetProperty("id").GetString()!)
+                )
+            );
         }
 
         var made = (await Task.WhenAll(writers)).SelectMany(it => it).Order();
-        Assert.Equal(made, has.Where(it => it.Type == "update.published" && made.Contains(it.Data.GetProperty("id").GetString())).Select(
-            it => it.Data.GetProperty("id").GetString()!).Order());
+        Assert.Equal(
+            made,
+            has.Where(it => it.Type == "update.published" && made.Contains(it.Data.GetProperty("id").GetString()))
+                .Select(it => it.Data.GetProperty("id").GetString()!)
+                .Order()
+        );
         var seqs = has.Select(it => it.Data.GetProperty("seq").GetInt64()).ToArray();
         Assert.Equal(seqs.Order().Distinct(), seqs);
     }
 
-    [Theory, InlineData("/v1/changes/stream", "1.999999999"), InlineData("/v1/changes/stream", "77.1"), InlineData("/v1/feeds/all/stream", "1.999999999"),
-        InlineData("/v1/feeds/all/stream", "77.1")]
+    [
+        Theory,
+        InlineData("/v1/changes/stream", "1.999999999"),
+        InlineData("/v1/changes/stream", "77.1"),
+        InlineData("/v1/feeds/all/stream", "1.999999999"),
+        InlineData("/v1/feeds/all/stream", "77.1")
+    ]
     public async Task begins_anew_for_who_comes_from_another_time(string address, string last)
     {
         await using var reader = await EventReader.Begin(Http, address, last);
@@ -144,24 +210,90 @@ public sealed class FollowingStreams(RunningGateway gateway)
     public async Task shows_members_alone_what_is_theirs()
     {
         var (network, member) = (await gateway.Network(), await gateway.Centre());
-        (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members = new[] { new { member, role = "member", since = "2020-01-01" } } }))
-            .IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{network}/members:sync",
+                new
+                {
+                    members = new[]
+                    {
+                        new
+                        {
+                            member,
+                            role = "member",
+                            since = "2020-01-01",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(200);
         (await gateway.Public.Get($"/v1/feeds/networks/{network}/members/stream")).IsProblem(404, "feed.not_found");
         var key = (await gateway.KeyFor(member, "editor")).Key;
-        await using var reader = await EventReader.Begin(Http, $"/v1/feeds/networks/{network}/members/stream", key: key);
+        await using var reader = await EventReader.Begin(
+            Http,
+            $"/v1/feeds/networks/{network}/members/stream",
+            key: key
+        );
         var draft = await gateway.Operator.Post(
-            "/v1/updates", new { owner = member, audience = "members", networks = new[] { network },
-                texts = new[] { new { language = "nb", title = "Innad", body = "" } } });
-        (await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
+            "/v1/updates",
+            new
+            {
+                owner = member,
+                audience = "members",
+                networks = new[] { network },
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Innad",
+                        body = "",
+                    },
+                },
+            }
+        );
+        (
+            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+        ).IsStatus(200);
         await reader.Count(1);
         Assert.Equal("Innad", reader.Has.Single().Data.GetProperty("title").GetString());
-        (await gateway.Operator.Put(
-            $"/v1/networks/{network}/members:sync", new { members = new[] { new { member, role = "observer", since = "2020-01-01" } } })).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{network}/members:sync",
+                new
+                {
+                    members = new[]
+                    {
+                        new
+                        {
+                            member,
+                            role = "observer",
+                            since = "2020-01-01",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(200);
         (await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/leave", null)).IsStatus(200);
         var later = await gateway.Operator.Get($"/v1/updates/{draft.Text("id")}");
-        (await gateway.Operator.Patch(
-            $"/v1/updates/{draft.Text("id")}", new { texts = new[] { new { language = "nb", title = "Ikke lenger", body = "" } } },
-            ("If-Match", later.Tag!))).IsStatus(200);
+        (
+            await gateway.Operator.Patch(
+                $"/v1/updates/{draft.Text("id")}",
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Ikke lenger",
+                            body = "",
+                        },
+                    },
+                },
+                ("If-Match", later.Tag!)
+            )
+        ).IsStatus(200);
         await reader.Over();
         Assert.Single(reader.Has);
     }
@@ -170,18 +302,50 @@ public sealed class FollowingStreams(RunningGateway gateway)
     public async Task shows_nothing_more_to_a_key_that_was_revoked()
     {
         var (network, member) = (await gateway.Network(), await gateway.Centre());
-        (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members = new[] { new { member, role = "member" } } })).IsStatus(200);
+        (
+            await gateway.Operator.Put(
+                $"/v1/networks/{network}/members:sync",
+                new { members = new[] { new { member, role = "member" } } }
+            )
+        ).IsStatus(200);
         var key = (await gateway.KeyFor(member, "reader")).Key!;
-        await using var reader = await EventReader.Begin(Http, $"/v1/feeds/networks/{network}/members/stream", key: key);
+        await using var reader = await EventReader.Begin(
+            Http,
+            $"/v1/feeds/networks/{network}/members/stream",
+            key: key
+        );
         (await gateway.Operator.Delete($"/v1/keys/{KeyId.In(key)}")).IsStatus(204);
         var draft = await gateway.Operator.Post(
-            "/v1/updates", new { owner = member, audience = "members", networks = new[] { network },
-                texts = new[] { new { language = "nb", title = "Innad", body = "" } } });
-        (await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
+            "/v1/updates",
+            new
+            {
+                owner = member,
+                audience = "members",
+                networks = new[] { network },
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Innad",
+                        body = "",
+                    },
+                },
+            }
+        );
+        (
+            await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+        ).IsStatus(200);
         await reader.Over();
         Assert.Empty(reader.Has);
     }
 
-    [Theory, InlineData("/v1/feeds/centres/nobody-here/stream"), InlineData("/v1/feeds/topics/nothing/stream"), InlineData("/v1/feeds/nothing/here/stream")]
-    public async Task knows_no_feed_that_there_is_not(string address) => (await gateway.Public.Get(address)).IsProblem(404, "feed.not_found");
+    [
+        Theory,
+        InlineData("/v1/feeds/centres/nobody-here/stream"),
+        InlineData("/v1/feeds/topics/nothing/stream"),
+        InlineData("/v1/feeds/nothing/here/stream")
+    ]
+    public async Task knows_no_feed_that_there_is_not(string address) =>
+        (await gateway.Public.Get(address)).IsProblem(404, "feed.not_found");
 }

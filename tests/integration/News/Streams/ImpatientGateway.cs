@@ -12,10 +12,12 @@ namespace NetworkBackend.Tests.Streams;
 /// </summary>
 public class ImpatientGateway : RunningGateway
 {
-    internal override GatewayOptions Options => new()
-    {
-        StreamsPerClient = 3, Timeouts = new() { ForAPiece = TimeSpan.FromSeconds(2), BetweenPings = TimeSpan.FromMilliseconds(100) },
-    };
+    internal override GatewayOptions Options =>
+        new()
+        {
+            StreamsPerClient = 3,
+            Timeouts = new() { ForAPiece = TimeSpan.FromSeconds(2), BetweenPings = TimeSpan.FromMilliseconds(100) },
+        };
 
     protected override void Add(IServiceCollection services)
     {
@@ -36,10 +38,15 @@ public class ImpatientGateway : RunningGateway
     /// <summary>Somebody who asks for something and takes no more of it than the system does without asking them.</summary>
     internal async Task<Socket> Asks(string path, string fields = "")
     {
-        Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { ReceiveBufferSize = 2048 };
+        Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp)
+        {
+            ReceiveBufferSize = 2048,
+        };
         var address = Public.Http.BaseAddress!;
         await socket.ConnectAsync(address.Host, address.Port);
-        await socket.SendAsync(System.Text.Encoding.ASCII.GetBytes($"GET {path} HTTP/1.0\r\nHost: {address.Authority}\r\n{fields}\r\n"));
+        await socket.SendAsync(
+            System.Text.Encoding.ASCII.GetBytes($"GET {path} HTTP/1.0\r\nHost: {address.Authority}\r\n{fields}\r\n")
+        );
         return socket;
     }
 

@@ -23,16 +23,27 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
         List<string> published = [];
         for (var i = 0; i < 60; i++)
         {
-            published.Add((await RunningGateway.Published(gateway.Operator, centre, $"Nytt {i} {new string('x', 150)}")).Text("id"));
+            published.Add(
+                (await RunningGateway.Published(gateway.Operator, centre, $"Nytt {i} {new string('x', 150)}")).Text(
+                    "id"
+                )
+            );
         }
 
         await Waiting.Until(() => Readers.Clients == 0);
         var had = Events(await ImpatientGateway.Rest(slow));
         Assert.InRange(had.Count, 1, published.Count - 1);
 
-        await using var back = await EventReader.Begin(gateway.Public.Http, $"/v1/feeds/centres/{centre}/stream", had[^1].Id);
+        await using var back = await EventReader.Begin(
+            gateway.Public.Http,
+            $"/v1/feeds/centres/{centre}/stream",
+            had[^1].Id
+        );
         await back.Count(published.Count - had.Count);
-        Assert.Equal(published, [.. had.Select(it => it.Update), .. back.Has.Select(it => it.Data.GetProperty("update").GetString()!)]);
+        Assert.Equal(
+            published,
+            [.. had.Select(it => it.Update), .. back.Has.Select(it => it.Data.GetProperty("update").GetString()!)]
+        );
     }
 
     [Fact]
@@ -59,9 +70,19 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
     [Fact]
     public async Task is_not_what_somebody_does_who_has_nothing_to_take()
     {
-        using var response = await gateway.Public.Http.GetAsync("/v1/changes/stream?types=update.merged", HttpCompletionOption.ResponseHeadersRead);
+        using var response = await gateway.Public.Http.GetAsync(
+            "/v1/changes/stream?types=update.merged",
+            HttpCompletionOption.ResponseHeadersRead
+        );
         using StreamReader lines = new(await response.Content.ReadAsStreamAsync());
-        Assert.InRange(int.Parse((await lines.ReadLineAsync())!["retry: ".Length..], System.Globalization.CultureInfo.InvariantCulture), 2000, 9999);
+        Assert.InRange(
+            int.Parse(
+                (await lines.ReadLineAsync())!["retry: ".Length..],
+                System.Globalization.CultureInfo.InvariantCulture
+            ),
+            2000,
+            9999
+        );
         var begun = await lines.ReadLineAsync();
         await RunningGateway.Published(gateway.Operator, await gateway.Centre());
 
@@ -80,17 +101,30 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
     {
         await Waiting.Until(() => Readers.Clients == 0);
         var http = gateway.Public.Http;
-        EventReader[] all = [await EventReader.Begin(http, "/v1/changes/stream"), await EventReader.Begin(http, "/v1/feeds/all/stream"),
-            await EventReader.Begin(http, "/v1/feeds/joint/stream")];
+        EventReader[] all =
+        [
+            await EventReader.Begin(http, "/v1/changes/stream"),
+            await EventReader.Begin(http, "/v1/feeds/all/stream"),
+            await EventReader.Begin(http, "/v1/feeds/joint/stream"),
+        ];
         var refused = (await gateway.Public.Get("/v1/feeds/all/stream")).IsProblem(429, "stream.too_many");
         Assert.Equal("60", refused.Header("Retry-After"));
 
         // A browser would give up for good at anything but 200.
-        using HttpRequestMessage browser = new(HttpMethod.Get, "/v1/feeds/all/stream") { Headers = { { "Accept", "text/event-stream" } } };
+        using HttpRequestMessage browser = new(HttpMethod.Get, "/v1/feeds/all/stream")
+        {
+            Headers = { { "Accept", "text/event-stream" } },
+        };
         using var later = await http.SendAsync(browser);
         Assert.Equal((200, "text/event-stream"), ((int)later.StatusCode, later.Content.Headers.ContentType?.MediaType));
         Assert.Matches("^retry: 6[0-9]{4}\n\n$", await later.Content.ReadAsStringAsync());
-        await (await EventReader.Begin(http, "/v1/feeds/all/stream", key: (await gateway.KeyFor(await gateway.Centre(), "reader")).Key)).DisposeAsync();
+        await (
+            await EventReader.Begin(
+                http,
+                "/v1/feeds/all/stream",
+                key: (await gateway.KeyFor(await gateway.Centre(), "reader")).Key
+            )
+        ).DisposeAsync();
         await all[0].DisposeAsync();
         await Waiting.Until(async () => (await gateway.Public.Get("/v1/feeds/all/stream")).Status == 200);
         await Task.WhenAll(all.Select(it => it.DisposeAsync().AsTask()));
@@ -99,8 +133,17 @@ public sealed class TakingTooLong(ImpatientGateway gateway) : IClassFixture<Impa
     /// <summary>What was whole of it: a blank line ends an event.</summary>
     private static List<(string Id, string Update)> Events(string answer)
     {
-        using MemoryStream stream = new(Encoding.UTF8.GetBytes(answer[(answer.IndexOf("\r\n\r\n", StringComparison.Ordinal) + 4)..]));
-        return [.. SseParser.Create(stream).Enumerate().Select(
-            it => (it.EventId!, JsonSerializer.Deserialize<JsonElement>(it.Data).GetProperty("update").GetString()!))];
+        using MemoryStream stream = new(
+            Encoding.UTF8.GetBytes(answer[(answer.IndexOf("\r\n\r\n", StringComparison.Ordinal) + 4)..])
+        );
+        return
+        [
+            .. SseParser
+                .Create(stream)
+                .Enumerate()
+                .Select(it =>
+                    (it.EventId!, JsonSerializer.Deserialize<JsonElement>(it.Data).GetProperty("update").GetString()!)
+                ),
+        ];
     }
 }

@@ -9,15 +9,31 @@ internal static class AnnouncedSources
     public static readonly (string, string) AnyVersion = ("If-Match", "*");
 
     public static async Task<(string Id, string Update)> Dinner(
-        RunningGateway on, string owner, string? house = null, string? network = null, string? partner = null)
+        RunningGateway on,
+        string owner,
+        string? house = null,
+        string? network = null,
+        string? partner = null
+    )
     {
         string[] organisers = partner is null ? [] : [partner];
-        var proposed = await on.Operator.Post("/v1/activities", new
-        {
-            owner, network, organisers, kind = "gathering", title = "Middag for alle", format = "physical",
-            location = new { kind = "house", centre = house ?? owner }, topics = new[] { "hope" },
-            starts = "2099-09-15T17:00", ends = "2099-09-15T19:00", pools = new { physical = new { } },
-        });
+        var proposed = await on.Operator.Post(
+            "/v1/activities",
+            new
+            {
+                owner,
+                network,
+                organisers,
+                kind = "gathering",
+                title = "Middag for alle",
+                format = "physical",
+                location = new { kind = "house", centre = house ?? owner },
+                topics = new[] { "hope" },
+                starts = "2099-09-15T17:00",
+                ends = "2099-09-15T19:00",
+                pools = new { physical = new { } },
+            }
+        );
         var id = proposed.IsStatus(201).Text("id");
         if (partner is not null)
         {
@@ -33,7 +49,11 @@ internal static class AnnouncedSources
     {
         var opEd = new
         {
-            kind = "op-ed", owner = lead, title = "Ettervern", issuer = "Avisa", deadline = "2099-03-01T12:00",
+            kind = "op-ed",
+            owner = lead,
+            title = "Ettervern",
+            issuer = "Avisa",
+            deadline = "2099-03-01T12:00",
         };
         var id = (await on.Operator.Post("/v1/consultations", opEd)).IsStatus(201).Text("id");
         var path = $"/v1/consultations/{id}/response";
@@ -41,7 +61,18 @@ internal static class AnnouncedSources
         object[] sections = [new { title = "Frist", text = "Vi ber om fire uker." }];
         string[] centres = signer == lead ? [] : [signer];
         (await on.Operator.Post($"/v1/consultations/{id}/open", null)).IsStatus(200);
-        (await on.Operator.Post(path, new { lead, centres, quorum, sections })).IsStatus(201);
+        (
+            await on.Operator.Post(
+                path,
+                new
+                {
+                    lead,
+                    centres,
+                    quorum,
+                    sections,
+                }
+            )
+        ).IsStatus(201);
         (await on.Operator.Post($"{path}/freeze", null)).IsStatus(200);
         (await on.Operator.Post($"{path}/signing", null)).IsStatus(200);
         object[] read = [new { section = 1, hash = (await on.Operator.Get($"{path}/sections/1")).Text("hash") }];

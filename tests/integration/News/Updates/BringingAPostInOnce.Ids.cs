@@ -48,7 +48,15 @@ public sealed partial class BringingAPostInOnce
     public async Task a_new_id_takes_over_a_sources_post_after_an_ignored_draft()
     {
         await Bring('S');
-        await Editor.Put($"{Posts}/1", new { texts = Texts("Bål"), originalUrl = AddressOf("Bål"), publish = false });
+        await Editor.Put(
+            $"{Posts}/1",
+            new
+            {
+                texts = Texts("Bål"),
+                originalUrl = AddressOf("Bål"),
+                publish = false,
+            }
+        );
 
         Assert.Equal("changed", (await Send("ny", "Bål", AddressOf("Bål"))).Text("result"));
         await AssertListed("Bål");
@@ -128,8 +136,22 @@ public sealed partial class BringingAPostInOnce
 
     private Task<Reply> SendAs(string id, string body = Words, string title = "Tur", bool publish = true)
     {
-        object[] texts = [new { language = "nb", title, body }];
-        var post = new { texts, originalUrl = AddressOf("tur"), originalDate = "2024-05-01", publish };
+        object[] texts =
+        [
+            new
+            {
+                language = "nb",
+                title,
+                body,
+            },
+        ];
+        var post = new
+        {
+            texts,
+            originalUrl = AddressOf("tur"),
+            originalDate = "2024-05-01",
+            publish,
+        };
         return Editor.Put($"{Posts}/{id}", post);
     }
 

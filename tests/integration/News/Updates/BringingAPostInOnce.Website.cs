@@ -39,24 +39,38 @@ public sealed partial class BringingAPostInOnce
     /// <summary>Each way has other words, so that only the address can tell.</summary>
     private static string TextOf(string words) => $"<p>{words} <a href=\"../pamelding/\">Mer</a></p>";
 
-    private static object[] Texts(string title) => [new { language = "nb", title, body = TextOf("Fra programmet.") }];
+    private static object[] Texts(string title) =>
+        [
+            new
+            {
+                language = "nb",
+                title,
+                body = TextOf("Fra programmet."),
+            },
+        ];
 
     private static string SlugOf(string title) => Uri.EscapeDataString(title).ToLowerInvariant();
 
     private string AddressOf(string title) => $"https://{Host}/{SlugOf(title)}/";
 
-    private Task Bring(char way) => way switch
-    {
-        'S' => Poll(),
-        'W' => Import(),
-        _ => Task.WhenAll(titles.Select(SendWithPicture)),
-    };
+    private Task Bring(char way) =>
+        way switch
+        {
+            'S' => Poll(),
+            'W' => Import(),
+            _ => Task.WhenAll(titles.Select(SendWithPicture)),
+        };
 
     private async Task Poll(bool held = false)
     {
-        var items = titles.Select((title, age) => GivenFeeds.Item(
-            title, TextOf($"Et utdrag om {title}."),
-            $"<link>{AddressOf(title)}</link><pubDate>{yesterday.AddDays(-10 - age):R}</pubDate>"));
+        var items = titles.Select(
+            (title, age) =>
+                GivenFeeds.Item(
+                    title,
+                    TextOf($"Et utdrag om {title}."),
+                    $"<link>{AddressOf(title)}</link><pubDate>{yesterday.AddDays(-10 - age):R}</pubDate>"
+                )
+        );
         source ??= await Registered(GivenFeeds.Rss(string.Concat(items), $"<link>https://{Host}/</link>"), held: held);
         await Polled(source);
     }
@@ -82,8 +96,12 @@ public sealed partial class BringingAPostInOnce
         }
 
         var file = site.Save(Databases.Folder());
-        var report =
-            await NetworkSilo.ImportWordPress(Gateway.Services, new(file, uploads, Centre), (_, _) => { }, default);
+        var report = await NetworkSilo.ImportWordPress(
+            Gateway.Services,
+            new(file, uploads, Centre),
+            (_, _) => { },
+            default
+        );
         Assert.Equal(0, report.WrongPictures);
     }
 
@@ -96,14 +114,23 @@ public sealed partial class BringingAPostInOnce
         }
 
         var path = $"/v1/pictures?owner={Centre}&alt=Speilet&externalId=1";
-        var picture =
-            await Editor.Send("POST", path, new ByteArrayContent(Drawings.Png(8, 6)), ("Content-Type", "image/png"));
+        var picture = await Editor.Send(
+            "POST",
+            path,
+            new ByteArrayContent(Drawings.Png(8, 6)),
+            ("Content-Type", "image/png")
+        );
         await Send(title, title, picture: picture.Text("id"));
     }
 
     private async Task<Reply> Send(string id, string title, string? address = null, string? picture = null)
     {
-        var post = new { texts = Texts(title), originalUrl = address ?? AddressOf(id), picture };
+        var post = new
+        {
+            texts = Texts(title),
+            originalUrl = address ?? AddressOf(id),
+            picture,
+        };
         var reply = await Editor.Put($"{Posts}/{id}", post);
         Assert.InRange(reply.Status, 200, 201);
         return reply;

@@ -87,7 +87,16 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     public async Task what_staff_wrote_is_neither_doubled_nor_overwritten_nor_deleted(string title, bool hasAddress)
     {
         var originalUrl = hasAddress ? AddressOf("1") : null;
-        await Editor.Post("/v1/updates", new { owner = Centre, texts = Texts(title), originalUrl, publish = true });
+        await Editor.Post(
+            "/v1/updates",
+            new
+            {
+                owner = Centre,
+                texts = Texts(title),
+                originalUrl,
+                publish = true,
+            }
+        );
 
         Assert.Equal("ignored", (await Send("1", "Felles tur")).Text("result"));
         Assert.Equal("ignored", (await Send("1", "Rettet")).Text("result"));
@@ -123,8 +132,11 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     [Fact]
     public async Task a_source_with_new_ids_brings_back_nothing()
     {
-        string FeedOf(string system) => Feed(
-            Named($"{system}-1", "en", "Trukket", "Første sak.") + Named($"{system}-2", "to", "Slettet", "Andre sak."));
+        string FeedOf(string system) =>
+            Feed(
+                Named($"{system}-1", "en", "Trukket", "Første sak.")
+                    + Named($"{system}-2", "to", "Slettet", "Andre sak.")
+            );
         source = await Registered(FeedOf("gammel"));
         await Polled(source);
         await Withdraw("Trukket");
@@ -146,8 +158,16 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         Assert.Equal("ignored", (await SendDated("ny-1", "En", "2024-05-01")).Text("result"));
         Assert.Equal("created", (await SendDated("3", "En", "2024-05-08")).Text("result"));
 
-        Task<Reply> SendDated(string id, string title, string originalDate) => Editor.Put(
-            $"{Posts}/{id}", new { texts = Texts(title), originalUrl = $"https://{Host}/{path}", originalDate });
+        Task<Reply> SendDated(string id, string title, string originalDate) =>
+            Editor.Put(
+                $"{Posts}/{id}",
+                new
+                {
+                    texts = Texts(title),
+                    originalUrl = $"https://{Host}/{path}",
+                    originalDate,
+                }
+            );
     }
 
     [Fact]
@@ -163,7 +183,15 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         await AssertListed("Anonym", "To");
 
         Task<Reply> SendDated(string id, string title, string path, string originalDate) =>
-            Editor.Put($"{Posts}/{id}", new { texts = Texts(title), originalUrl = AddressOf(path), originalDate });
+            Editor.Put(
+                $"{Posts}/{id}",
+                new
+                {
+                    texts = Texts(title),
+                    originalUrl = AddressOf(path),
+                    originalDate,
+                }
+            );
     }
 
     [Fact]
@@ -180,23 +208,23 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
 
     [PostgresFact]
     public Task works_on_postgres() => GatewayOnDatabase.Run(DatabaseKind.Postgres, Gateway, async own =>
-    {
-        string[] orders = ["SWM", "SMW", "WSM", "WMS", "MSW", "MWS"];
-        foreach (var order in orders.Take(Trials.Size(1, orders.Length, orders.Length)))
         {
-            await Run(it => it.lists_each_post_once_and_keeps_what_staff_did(order));
-        }
+            string[] orders = ["SWM", "SMW", "WSM", "WMS", "MSW", "MWS"];
+            foreach (var order in orders.Take(Trials.Size(1, orders.Length, orders.Length)))
+            {
+                await Run(it => it.lists_each_post_once_and_keeps_what_staff_did(order));
+            }
 
-        await Run(it => it.a_withdrawn_post_at_a_shared_address_stays_away_in_other_markup());
+            await Run(it => it.a_withdrawn_post_at_a_shared_address_stays_away_in_other_markup());
 
-        async Task Run(Func<BringingAPostInOnce, Task> test)
-        {
-            BringingAPostInOnce tests = new(own);
-            await tests.InitializeAsync();
-            await test(tests);
-            await tests.DisposeAsync();
-        }
-    });
+            async Task Run(Func<BringingAPostInOnce, Task> test)
+            {
+                BringingAPostInOnce tests = new(own);
+                await tests.InitializeAsync();
+                await test(tests);
+                await tests.DisposeAsync();
+            }
+        });
 
     [Theory, InlineData('S'), InlineData('W')]
     public async Task reconciles_old_twins_once_their_address_is_recorded(char way)
@@ -245,7 +273,14 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
     {
         await Bring('S');
         await Editor.Put(
-            $"{Posts}/1", new { texts = Texts("Utkast"), originalUrl = AddressOf("Bål"), publish = false });
+            $"{Posts}/1",
+            new
+            {
+                texts = Texts("Utkast"),
+                originalUrl = AddressOf("Bål"),
+                publish = false,
+            }
+        );
         await AssertListed("Bål");
 
         await Editor.Delete($"{Posts}/1");
@@ -300,7 +335,12 @@ public sealed partial class BringingAPostInOnce(RunningGateway gateway) : NewsFr
         await Editor.Put($"{Posts}/1", new { texts = Texts(name) });
         await Send("1", name, AddressOf(name));
 
-        var corrected = new { texts = Texts("Anonym"), originalUrl = AddressOf(name), eraseEarlier = true };
+        var corrected = new
+        {
+            texts = Texts("Anonym"),
+            originalUrl = AddressOf(name),
+            eraseEarlier = true,
+        };
         (await Editor.Put($"{Posts}/1", corrected)).IsStatus(200);
         await AssertNotStored(name);
 

@@ -19,7 +19,12 @@ public class FindingAnOldStory(RunningGateway gateway)
         var id = new UpdateId($"upd-old{centre.Replace("-", "", StringComparison.Ordinal)}");
         var story = gateway.Services.GetRequiredService<IGrainFactory>().Update(id);
         var content = new UpdateContent([new("nb", "Gammelt", "")], [], [], []);
-        var draft = new UpdateDraft(new OrganisationId(centre), content, [], new DateTimeOffset(2019, 5, 17, 12, 0, 0, TimeSpan.Zero));
+        var draft = new UpdateDraft(
+            new OrganisationId(centre),
+            content,
+            [],
+            new DateTimeOffset(2019, 5, 17, 12, 0, 0, TimeSpan.Zero)
+        );
         Assert.True((await story.Draft(new(Caller.System, $"{id}-1", "1"), draft, default)).Succeeded);
         Assert.True((await story.Publish(new(Caller.System, $"{id}-2", "2"), default)).Succeeded);
         Assert.Equal(found, (await gateway.Public.Get($"/v1/updates?owner={centre}&{when}")).Items.Count());

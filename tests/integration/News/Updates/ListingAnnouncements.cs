@@ -14,36 +14,59 @@ public class ListingAnnouncements(RunningGateway gateway)
 {
     [Theory, OnDatabases, Trait("Size", "rest")]
     public Task a_terms_programme_hides_no_story(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
-    {
-        var network = await SmallNetwork.Start(on);
-        var owner = network.Centre;
-        var title = on.Name("Nytt kjøkken");
-        var story = await on.Operator.Post("/v1/updates", new
         {
-            owner, publish = true, networks = new[] { network.Id }, topics = new[] { "hope" },
-            texts = new[] { new { language = "nb", title, body = "Velkommen." } },
+            var network = await SmallNetwork.Start(on);
+            var owner = network.Centre;
+            var title = on.Name("Nytt kjøkken");
+            var story = await on.Operator.Post(
+                "/v1/updates",
+                new
+                {
+                    owner,
+                    publish = true,
+                    networks = new[] { network.Id },
+                    topics = new[] { "hope" },
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title,
+                            body = "Velkommen.",
+                        },
+                    },
+                }
+            );
+            var year = story.IsStatus(201).Text("published")[..4];
+            var dinners = await Task.WhenAll(
+                Enumerable.Range(0, 21).Select(_ => Dinner(on, owner, network: network.Id))
+            );
+            using var reader = await Visitor.For(on, owner);
+            string[] pages =
+            [
+                "/",
+                "/nyheter",
+                "/nyheter?tema=hope",
+                $"/nyheter?ar={year}",
+                $"/nyheter?senter={owner}",
+                $"/nyheter?nettverk={network.Id}",
+                $"/sentre/{owner}",
+                $"/nettverk/{network.Id}",
+                $"/desk/{owner}/nettverk/{network.Id}",
+                $"/desk/{owner}/saker",
+            ];
+
+            foreach (var page in pages)
+            {
+                await reader.Open(page);
+                Assert.True(reader.Text.Contains(title, StringComparison.Ordinal), page);
+                Assert.All(dinners, it => Assert.Null(reader.Page.QuerySelector($"a[href*='{it.Update}']")));
+            }
+
+            await reader.Open($"/nyheter?senter={owner}");
+            Assert.Null(reader.Page.QuerySelector("a[rel=next]"));
+            Assert.Equal(22, (await on.Public.Get($"/v1/feeds/centres/{owner}?limit=50")).Items.Count());
         });
-        var year = story.IsStatus(201).Text("published")[..4];
-        var dinners = await Task.WhenAll(Enumerable.Range(0, 21).Select(_ => Dinner(on, owner, network: network.Id)));
-        using var reader = await Visitor.For(on, owner);
-        string[] pages =
-        [
-            "/", "/nyheter", "/nyheter?tema=hope", $"/nyheter?ar={year}", $"/nyheter?senter={owner}",
-            $"/nyheter?nettverk={network.Id}", $"/sentre/{owner}", $"/nettverk/{network.Id}",
-            $"/desk/{owner}/nettverk/{network.Id}", $"/desk/{owner}/saker",
-        ];
-
-        foreach (var page in pages)
-        {
-            await reader.Open(page);
-            Assert.True(reader.Text.Contains(title, StringComparison.Ordinal), page);
-            Assert.All(dinners, it => Assert.Null(reader.Page.QuerySelector($"a[href*='{it.Update}']")));
-        }
-
-        await reader.Open($"/nyheter?senter={owner}");
-        Assert.Null(reader.Page.QuerySelector("a[rel=next]"));
-        Assert.Equal(22, (await on.Public.Get($"/v1/feeds/centres/{owner}?limit=50")).Items.Count());
-    });
 
     [Theory, OnDatabases]
     public Task outputs_name_an_activity_only_while_it_is_listed(DatabaseKind kind) =>
@@ -80,11 +103,17 @@ public class ListingAnnouncements(RunningGateway gateway)
         });
 
     private static string[] Outputs(string owner, string update) =>
-    [
-        $"/v1/updates/{update}", $"/v1/updates?owner={owner}", $"/v1/feeds/centres/{owner}", "/v1/wall",
-        $"/feeds/centres/{owner}.atom", $"/feeds/centres/{owner}.rss", $"/feeds/centres/{owner}.json",
-        $"/v1/feeds/all?centre={owner}", $"/feeds/all.json?centre={owner}",
-    ];
+        [
+            $"/v1/updates/{update}",
+            $"/v1/updates?owner={owner}",
+            $"/v1/feeds/centres/{owner}",
+            "/v1/wall",
+            $"/feeds/centres/{owner}.atom",
+            $"/feeds/centres/{owner}.rss",
+            $"/feeds/centres/{owner}.json",
+            $"/v1/feeds/all?centre={owner}",
+            $"/feeds/all.json?centre={owner}",
+        ];
 
     private static async Task<string[]> Naming(string source, Client reader, string[] outputs)
     {

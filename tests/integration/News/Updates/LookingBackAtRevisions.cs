@@ -12,14 +12,23 @@ public class LookingBackAtRevisions(RunningGateway gateway)
         var path = await Revised(4);
         var first = await gateway.Public.Get($"{path}/revisions?limit=3");
         var second = await gateway.Public.Get(first.Text("next")!);
-        Assert.Equal([1, 2, 3, 4, 5], first.Items.Concat(second.Items).Select(it => it.GetProperty("number").GetInt32()));
+        Assert.Equal(
+            [1, 2, 3, 4, 5],
+            first.Items.Concat(second.Items).Select(it => it.GetProperty("number").GetInt32())
+        );
         Assert.Equal(JsonValueKind.Null, second.Json.GetProperty("next").ValueKind);
         Assert.False(first.Items.First().GetProperty("texts")[0].TryGetProperty("body", out _));
 
         var third = await gateway.Public.Get($"{path}/revisions/3");
         var text = third.Json.GetProperty("texts")[0];
-        Assert.Equal(("Nytt 2", "**Tekst** 2", "<p><strong>Tekst</strong> 2</p>"),
-            (text.GetProperty("title").GetString(), text.GetProperty("body").GetString(), text.GetProperty("html").GetString()!.Trim()));
+        Assert.Equal(
+            ("Nytt 2", "**Tekst** 2", "<p><strong>Tekst</strong> 2</p>"),
+            (
+                text.GetProperty("title").GetString(),
+                text.GetProperty("body").GetString(),
+                text.GetProperty("html").GetString()!.Trim()
+            )
+        );
     }
 
     [Fact]
@@ -35,7 +44,9 @@ public class LookingBackAtRevisions(RunningGateway gateway)
     {
         var path = await Revised(0);
         var owner = (await gateway.Public.Get(path)).Text("owner");
-        var listed = Assert.Single((await gateway.Public.Get($"/v1/updates?owner={owner}")).Items).GetProperty("texts")[0];
+        var listed = Assert.Single((await gateway.Public.Get($"/v1/updates?owner={owner}")).Items).GetProperty("texts")[
+            0
+        ];
         Assert.Equal("Tekst.", listed.GetProperty("summary").GetString());
         Assert.False(listed.TryGetProperty("body", out _));
     }
@@ -49,7 +60,21 @@ public class LookingBackAtRevisions(RunningGateway gateway)
         for (var i = 1; i <= times; i++)
         {
             reply = await editor.Patch(
-                path, new { texts = new[] { new { language = "nb", title = $"Nytt {i}", body = $"**Tekst** {i}" } } }, ("If-Match", reply.Tag!));
+                path,
+                new
+                {
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = $"Nytt {i}",
+                            body = $"**Tekst** {i}",
+                        },
+                    },
+                },
+                ("If-Match", reply.Tag!)
+            );
             Assert.Equal(200, reply.Status);
         }
 

@@ -22,7 +22,14 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     public async Task InitializeAsync()
     {
         centre = await gateway.Centre();
-        program = await gateway.KeyFor(centre, "editor", "updates.write", "updates.publish", "pictures.write", "files.write");
+        program = await gateway.KeyFor(
+            centre,
+            "editor",
+            "updates.write",
+            "updates.publish",
+            "pictures.write",
+            "files.write"
+        );
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
@@ -63,12 +70,14 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
             await program.Delete($"{Posts}/17");
         }
 
-        var acted = await (action switch
-        {
-            "edit" => gateway.Operator.Patch(update, new { texts = Texts("Rettet") }, anyVersion),
-            "withdraw" => gateway.Operator.Post($"{update}/withdraw", new { reason = "Etter ønske" }, anyVersion),
-            _ => gateway.Operator.Post($"{update}/redactions", new { revision = 1, reason = "Etter ønske" }),
-        });
+        var acted = await (
+            action switch
+            {
+                "edit" => gateway.Operator.Patch(update, new { texts = Texts("Rettet") }, anyVersion),
+                "withdraw" => gateway.Operator.Post($"{update}/withdraw", new { reason = "Etter ønske" }, anyVersion),
+                _ => gateway.Operator.Post($"{update}/redactions", new { revision = 1, reason = "Etter ønske" }),
+            }
+        );
 
         var again = (await Send("Lang tur")).IsStatus(200);
         Assert.Equal(("ignored", acted.Tag), (again.Text("result"), again.Tag));
@@ -82,12 +91,25 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     {
         const string slug = "møt-navngitt-nordmann";
         await Send("Først", slug);
-        await program.Put($"{Posts}/{slug}", new { texts = Texts("Så"), originalUrl = $"https://senteret.example/{slug}", eraseEarlier = true });
+        await program.Put(
+            $"{Posts}/{slug}",
+            new
+            {
+                texts = Texts("Så"),
+                originalUrl = $"https://senteret.example/{slug}",
+                eraseEarlier = true,
+            }
+        );
         var reverted = await Send("Først", slug);
         Assert.Equal("ignored", reverted.Text("result"));
         Assert.Equal(slug, Assert.Single((await program.Get(Posts)).Items).GetProperty("externalId").GetString());
 
-        (await program.Post($"/v1/updates/{reverted.Text("id")}/redactions", new { revision = 2, reason = "Etter ønske" })).IsStatus(200);
+        (
+            await program.Post(
+                $"/v1/updates/{reverted.Text("id")}/redactions",
+                new { revision = 2, reason = "Etter ønske" }
+            )
+        ).IsStatus(200);
         await Send("Så", slug);
 
         var tables = await EveryTable.Contents(gateway.Services.GetRequiredService<IDatabase>());
@@ -97,14 +119,14 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     /// <summary>These reach all of the SQL.</summary>
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
     public Task works_on_each_database(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async own =>
-    {
-        MirroringAWebsite tests = new(own);
-        await tests.InitializeAsync();
-        await tests.erases_its_id_and_its_address_with_its_texts();
-        await tests.creates_once_corrects_withdraws_and_reinstates_among_the_old_news();
-        await new KeepingAnAddress(own).follows_a_region_that_is_renamed_until_a_centre_takes_its_name();
-        await new ConnectingAProgram(own).keeps_idempotency_keys_through_two_rotations_and_revokes_at_once();
-    });
+        {
+            MirroringAWebsite tests = new(own);
+            await tests.InitializeAsync();
+            await tests.erases_its_id_and_its_address_with_its_texts();
+            await tests.creates_once_corrects_withdraws_and_reinstates_among_the_old_news();
+            await new KeepingAnAddress(own).follows_a_region_that_is_renamed_until_a_centre_takes_its_name();
+            await new ConnectingAProgram(own).keeps_idempotency_keys_through_two_rotations_and_revokes_at_once();
+        });
 
     [Fact]
     public async Task keeps_the_rules_of_consent_and_does_not_invite_twice()
@@ -114,9 +136,20 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         (await gateway.Operator.Post($"{update}/consents/{inviteCentres[0]}", new { answer = "accept" })).IsStatus(200);
         await gateway.Operator.Delete($"{update}/consents/{inviteCentres[1]}");
 
-        var changed = await program.Put($"{Posts}/17", new { texts = Texts("Fest"), inviteCentres, newContent = true });
+        var changed = await program.Put(
+            $"{Posts}/17",
+            new
+            {
+                texts = Texts("Fest"),
+                inviteCentres,
+                newContent = true,
+            }
+        );
 
-        Assert.Equal(["owner", "invited"], changed.Json.GetProperty("centres").EnumerateArray().Select(it => it.GetProperty("consent").GetString()));
+        Assert.Equal(
+            ["owner", "invited"],
+            changed.Json.GetProperty("centres").EnumerateArray().Select(it => it.GetProperty("consent").GetString())
+        );
     }
 
     [Fact]
@@ -126,7 +159,12 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         var network = await gateway.Network();
         var members = new[] { new { member = centre, role = "member" } };
         (await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members })).IsStatus(200);
-        var post = new { texts = Texts("Tur"), inviteCentres = new[] { other }, networks = new[] { network } };
+        var post = new
+        {
+            texts = Texts("Tur"),
+            inviteCentres = new[] { other },
+            networks = new[] { network },
+        };
         var id = (await program.Put($"{Posts}/17", post)).Text("id");
         var consent = $"/v1/updates/{id}/consents/{other}";
         await gateway.Operator.Post(consent, new { answer = "accept" });
@@ -134,7 +172,9 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 
         (await gateway.Operator.Post(consent, new { answer = "withdraw" })).IsStatus(200);
         (await gateway.Operator.Post(consent, new { answer = "accept" })).IsProblem(409, "update.is_withdrawn");
-        (await gateway.Operator.Post($"/v1/networks/{network}/updates/{id}/remove", new { reason = "Utenfor" })).IsStatus(204);
+        (
+            await gateway.Operator.Post($"/v1/networks/{network}/updates/{id}/remove", new { reason = "Utenfor" })
+        ).IsStatus(204);
         Assert.Empty(await Titles());
         await program.Put($"{Posts}/17", post);
 
@@ -146,7 +186,16 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
     [Fact]
     public async Task takes_urls_as_ids_and_keeps_similar_ones_apart()
     {
-        string[] ids = ["https://senteret.example/?p=17", "/2021/bl%c3%a5/", "/2021/blå/", "a/b", "a%2Fb", @"a\b", "a/../b"];
+        string[] ids =
+        [
+            "https://senteret.example/?p=17",
+            "/2021/bl%c3%a5/",
+            "/2021/blå/",
+            "a/b",
+            "a%2Fb",
+            @"a\b",
+            "a/../b",
+        ];
         foreach (var id in ids)
         {
             var encoded = Uri.EscapeDataString(id);
@@ -176,7 +225,10 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 
         (await Send("Tur")).IsProblem(403, "update.publish_out_of_scope");
         (await Send("Ny", "18")).IsProblem(403, "update.publish_out_of_scope");
-        Assert.Equal("draft", (await program.Put($"{Posts}/18", new { texts = Texts("Ny"), publish = false })).Text("state"));
+        Assert.Equal(
+            "draft",
+            (await program.Put($"{Posts}/18", new { texts = Texts("Ny"), publish = false })).Text("state")
+        );
         (await Send("Ny", "18")).IsProblem(403, "update.publish_out_of_scope");
     }
 
@@ -192,16 +244,24 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         (await program.Delete(both.Single(it => it.Status == 201).Header("Location")!)).IsStatus(204);
         (await Upload()).IsProblem(410, $"{kind}.erased");
 
-        Task<Reply> Upload() => program.Send(
-            "POST", $"/v1/{kind}s?owner={centre}&{query}&externalId=https://senteret.example/a",
-            new ByteArrayContent(kind == "file" ? Papers.Pdf("Hei") : Drawings.Png(8, 6)), ("Content-Type", "application/octet-stream"));
+        Task<Reply> Upload() =>
+            program.Send(
+                "POST",
+                $"/v1/{kind}s?owner={centre}&{query}&externalId=https://senteret.example/a",
+                new ByteArrayContent(kind == "file" ? Papers.Pdf("Hei") : Drawings.Png(8, 6)),
+                ("Content-Type", "application/octet-stream")
+            );
     }
 
     [Fact]
     public async Task corrects_a_caption_and_a_byline_and_leaves_the_caption_of_a_deleted_picture_erased()
     {
         var uploaded = await program.Send(
-            "POST", $"/v1/pictures?owner={centre}&alt=Fjell", new ByteArrayContent(Drawings.Png(8, 6)), ("Content-Type", "image/png"));
+            "POST",
+            $"/v1/pictures?owner={centre}&alt=Fjell",
+            new ByteArrayContent(Drawings.Png(8, 6)),
+            ("Content-Type", "image/png")
+        );
         var id = uploaded.Text("id");
         await SendWith("På vei", "Kari");
         Assert.Equal("unchanged", (await SendWith("På vei", "Kari")).Text("result"));
@@ -212,10 +272,22 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
 
         (await program.Delete($"/v1/pictures/{id}")).IsStatus(204);
         (await SendWith("Navngitt på toppen", "Ola")).IsProblem(422, "update.no_such_picture");
-        Assert.DoesNotContain("Navngitt", (await program.Get($"{Posts}/17")).IsStatus(200).Json.GetRawText(), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "Navngitt",
+            (await program.Get($"{Posts}/17")).IsStatus(200).Json.GetRawText(),
+            StringComparison.Ordinal
+        );
 
         Task<Reply> SendWith(string caption, string byline) =>
-            program.Put($"{Posts}/17", new { texts = Texts("Tur"), pictures = new[] { new { id, caption } }, byline });
+            program.Put(
+                $"{Posts}/17",
+                new
+                {
+                    texts = Texts("Tur"),
+                    pictures = new[] { new { id, caption } },
+                    byline,
+                }
+            );
     }
 
     [Fact]
@@ -224,24 +296,57 @@ public sealed class MirroringAWebsite(RunningGateway gateway) : IAsyncLifetime
         await RunningGateway.Published(program, centre, "I dag");
         using var editor = await Visitor.For(gateway, centre);
         await editor.Follow("Skriv en sak");
-        await editor.Press("Publiser", ("tittel-nb", "Tur"), ("tekst-nb", "Tekst."), ("opprinnelig-dato", "2099-05-17"));
+        await editor.Press(
+            "Publiser",
+            ("tittel-nb", "Tur"),
+            ("tekst-nb", "Tekst."),
+            ("opprinnelig-dato", "2099-05-17")
+        );
         Assert.Contains("mellom 1990 og i dag", editor.Text, StringComparison.Ordinal);
-        await editor.Press("Publiser", ("opprinnelig-dato", "2021-05-17"), ("opprinnelig-adresse", "avisa.example/tur"));
+        await editor.Press(
+            "Publiser",
+            ("opprinnelig-dato", "2021-05-17"),
+            ("opprinnelig-adresse", "avisa.example/tur")
+        );
         await editor.Press("Lagre endringen", ("tittel-nb", "Lang tur"));
         var update = $"/v1/updates/{editor.Address.Split('/', '?')[4]}";
 
         Assert.Equal(["I dag", "Lang tur"], await Titles());
         await editor.Follow("Vis på nettstedet");
         Assert.Matches("(?s)mai.2021.*avisa.example", editor.Text);
-        (await program.Patch(update, new { originalDate = "2021-10-31T02:30" }, anyVersion)).IsProblem(409, "update.original_date_fixed");
-        (await program.Patch(update, new { originalUrl = "javascript:x" }, anyVersion)).IsProblem(422, "update.original_url");
+        (await program.Patch(update, new { originalDate = "2021-10-31T02:30" }, anyVersion)).IsProblem(
+            409,
+            "update.original_date_fixed"
+        );
+        (await program.Patch(update, new { originalUrl = "javascript:x" }, anyVersion)).IsProblem(
+            422,
+            "update.original_url"
+        );
     }
 
-    private static object[] Texts(string title) => [new { language = "nb", title, body = "Tekst." }];
+    private static object[] Texts(string title) =>
+        [
+            new
+            {
+                language = "nb",
+                title,
+                body = "Tekst.",
+            },
+        ];
 
     private Task<Reply> Send(string title, string id = "17", string date = "2021-05-17") =>
-        program.Put($"{Posts}/{id}", new { texts = Texts(title), originalUrl = $"https://senteret.example/{id}", originalDate = date });
+        program.Put(
+            $"{Posts}/{id}",
+            new
+            {
+                texts = Texts(title),
+                originalUrl = $"https://senteret.example/{id}",
+                originalDate = date,
+            }
+        );
 
     private async Task<IEnumerable<string?>> Titles() =>
-        (await gateway.Public.Get($"/v1/feeds/centres/{centre}")).Items.Select(it => it.GetProperty("title").GetString());
+        (await gateway.Public.Get($"/v1/feeds/centres/{centre}")).Items.Select(it =>
+            it.GetProperty("title").GetString()
+        );
 }

@@ -15,7 +15,10 @@ public class PostingInANetwork(RunningGateway gateway)
         await Join(network, centre);
         var draft = await editor.Post("/v1/updates", In(network, centre));
         Assert.Equal(201, draft.Status);
-        Assert.Equal(200, (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).Status);
+        Assert.Equal(
+            200,
+            (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).Status
+        );
         Assert.Single((await gateway.Public.Get($"/v1/feeds/networks/{network}")).Items);
     }
 
@@ -29,18 +32,49 @@ public class PostingInANetwork(RunningGateway gateway)
 
         var open = await gateway.Operator.Get($"/v1/networks/{network}");
         var closed = await gateway.Operator.Put(
-            $"/v1/networks/{network}", new { kind = "learning", name = network, from = "2016-04-01", to = "2017-12-31" }, ("If-Match", open.Tag!));
+            $"/v1/networks/{network}",
+            new
+            {
+                kind = "learning",
+                name = network,
+                from = "2016-04-01",
+                to = "2017-12-31",
+            },
+            ("If-Match", open.Tag!)
+        );
         Assert.Equal(200, closed.Status);
-        (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsProblem(409, "network.closed");
+        (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsProblem(
+            409,
+            "network.closed"
+        );
         (await editor.Post("/v1/updates", In(network, centre))).IsProblem(409, "network.closed");
     }
 
     private static object In(string network, string owner) =>
-        new { owner, texts = new[] { new { language = "nb", title = "Nytt", body = "Tekst." } }, networks = new[] { network } };
+        new
+        {
+            owner,
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title = "Nytt",
+                    body = "Tekst.",
+                },
+            },
+            networks = new[] { network },
+        };
 
     private async Task Join(string network, string centre)
     {
-        Assert.Equal(201, (await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = centre })).Status);
-        Assert.Equal(200, (await gateway.Operator.Post($"/v1/networks/{network}/members/{centre}/accept", new { })).Status);
+        Assert.Equal(
+            201,
+            (await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = centre })).Status
+        );
+        Assert.Equal(
+            200,
+            (await gateway.Operator.Post($"/v1/networks/{network}/members/{centre}/accept", new { })).Status
+        );
     }
 }

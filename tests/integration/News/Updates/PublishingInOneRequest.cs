@@ -16,7 +16,10 @@ public class PublishingInOneRequest(RunningGateway gateway)
 
         Assert.Equal((201, "published"), (update.Status, update.Text("state")));
         Assert.Equal(update.Text("id"), repeated.Text("id"));
-        Assert.Equal(update.Text("id"), (await gateway.Public.Get($"/v1/feeds/centres/{owner}")).Items.Single().GetProperty("update").GetString());
+        Assert.Equal(
+            update.Text("id"),
+            (await gateway.Public.Get($"/v1/feeds/centres/{owner}")).Items.Single().GetProperty("update").GetString()
+        );
         var asked = await (await gateway.KeyFor(other, "editor")).Get($"/v1/centres/{other}/waiting");
         Assert.Equal("update.invited", asked.Items.Single().GetProperty("type").GetString());
     }
@@ -36,12 +39,42 @@ public class PublishingInOneRequest(RunningGateway gateway)
     {
         var owner = await gateway.Centre();
         var refused = await gateway.Operator.Post(
-            "/v1/updates", new { owner, publish = true, publishAt = "2099-01-01T09:00", texts = new[] { new { language = "nb", title = "Nytt", body = "" } } });
+            "/v1/updates",
+            new
+            {
+                owner,
+                publish = true,
+                publishAt = "2099-01-01T09:00",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Nytt",
+                        body = "",
+                    },
+                },
+            }
+        );
 
         refused.IsProblem(400, "body.invalid");
         Assert.True(refused.Json.GetProperty("errors").TryGetProperty("$.publish", out _));
     }
 
     private static object Written(string owner, params string[] inviteCentres) =>
-        new { owner, inviteCentres, publish = true, texts = new[] { new { language = "nb", title = "Nytt", body = "Tekst." } } };
+        new
+        {
+            owner,
+            inviteCentres,
+            publish = true,
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title = "Nytt",
+                    body = "Tekst.",
+                },
+            },
+        };
 }

@@ -9,13 +9,24 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     public async Task shows_nobody_else_that_there_is_anything()
     {
         var (network, owner) = (await gateway.Network(), await gateway.Centre());
-        var (editor, stranger) = (await gateway.KeyFor(owner, "editor"), await gateway.KeyFor(await gateway.Centre(), "leader"));
+        var (editor, stranger) = (
+            await gateway.KeyFor(owner, "editor"),
+            await gateway.KeyFor(await gateway.Centre(), "leader")
+        );
         await Join(network, owner);
         await Publish(editor, For(network, owner, "public"));
         string[] pages =
         [
-            "/v1/feeds", "/v1/feeds/all", "/v1/feeds/joint", $"/v1/feeds/centres/{owner}", $"/v1/feeds/networks/{network}", "/v1/feeds/topics/hope",
-            $"/v1/updates?network={network}", $"/v1/updates?owner={owner}", $"/v1/updates?centre={owner}&state=published", "/v1/updates?tag=inne",
+            "/v1/feeds",
+            "/v1/feeds/all",
+            "/v1/feeds/joint",
+            $"/v1/feeds/centres/{owner}",
+            $"/v1/feeds/networks/{network}",
+            "/v1/feeds/topics/hope",
+            $"/v1/updates?network={network}",
+            $"/v1/updates?owner={owner}",
+            $"/v1/updates?centre={owner}&state=published",
+            "/v1/updates?tag=inne",
             "/v1/changes",
         ];
         var before = await Seen(pages, gateway.Public, stranger);
@@ -36,9 +47,18 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
             (await who.Get($"/v1/feeds/networks/{network}/members")).IsProblem(404, "feed.not_found");
         }
 
-        (await stranger.Patch(there, new { tags = new[] { "x" } }, ("If-Match", mine.Tag!))).IsProblem(404, "update.not_found");
-        (await stranger.Post($"{there}/withdraw", new { reason = "r" }, ("If-Match", "\"99\""))).IsProblem(404, "update.not_found");
-        (await stranger.Post($"{there}/consents/{owner}", new { answer = "accept" })).IsProblem(404, "update.not_found");
+        (await stranger.Patch(there, new { tags = new[] { "x" } }, ("If-Match", mine.Tag!))).IsProblem(
+            404,
+            "update.not_found"
+        );
+        (await stranger.Post($"{there}/withdraw", new { reason = "r" }, ("If-Match", "\"99\""))).IsProblem(
+            404,
+            "update.not_found"
+        );
+        (await stranger.Post($"{there}/consents/{owner}", new { answer = "accept" })).IsProblem(
+            404,
+            "update.not_found"
+        );
     }
 
     [Fact]
@@ -52,10 +72,16 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         var (there, feed) = ($"/v1/updates/{id}", $"/v1/feeds/networks/{network}/members");
 
         var seen = await reader.Get(there);
-        Assert.Equal((200, "members", "no-cache, private"), (seen.Status, seen.Text("audience"), seen.Header("Cache-Control")));
+        Assert.Equal(
+            (200, "members", "no-cache, private"),
+            (seen.Status, seen.Text("audience"), seen.Header("Cache-Control"))
+        );
         Assert.Equal(304, (await reader.Get(there, ("If-None-Match", seen.Tag!))).Status);
         Assert.Equal(200, (await reader.Get($"{there}/revisions/1")).Status);
-        Assert.Equal([id], (await reader.Get($"/v1/updates?network={network}")).Items.Select(it => it.GetProperty("id").GetString()));
+        Assert.Equal(
+            [id],
+            (await reader.Get($"/v1/updates?network={network}")).Items.Select(it => it.GetProperty("id").GetString())
+        );
         Assert.Contains($"networks/{network}/members", await Feeds(reader));
         var page = await reader.Get(feed);
         Assert.Equal([id], page.Items.Select(it => it.GetProperty("update").GetString()));
@@ -71,7 +97,7 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     private static async Task<List<string?>> Feeds(Client reader)
     {
         List<string?> feeds = [];
-        for (string? next = "/v1/feeds?limit=100"; next is not null;)
+        for (string? next = "/v1/feeds?limit=100"; next is not null; )
         {
             var page = await reader.Get(next);
             feeds.AddRange(page.Items.Select(it => it.GetProperty("feed").GetString()));
@@ -86,7 +112,8 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     {
         var (network, owner, asked) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
         await Join(network, owner);
-        var there = $"/v1/updates/{(await Publish(await gateway.KeyFor(owner, "editor"), For(network, owner, "members", asked))).Text("id")}";
+        var there =
+            $"/v1/updates/{(await Publish(await gateway.KeyFor(owner, "editor"), For(network, owner, "members", asked))).Text("id")}";
         var invited = await gateway.KeyFor(asked, "editor");
 
         Assert.Equal(200, (await invited.Get(there)).Status);
@@ -106,7 +133,10 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         var there = $"/v1/updates/{published.Text("id")}";
         var changes = (await gateway.Public.Get("/v1/changes?limit=100")).Said();
 
-        Assert.Equal(200, (await editor.Post($"{there}/withdraw", new { reason = "Feil dato" }, ("If-Match", published.Tag!))).Status);
+        Assert.Equal(
+            200,
+            (await editor.Post($"{there}/withdraw", new { reason = "Feil dato" }, ("If-Match", published.Tag!))).Status
+        );
 
         (await reader.Get(there)).IsProblem(410, "update.withdrawn");
         (await gateway.Public.Get(there)).IsProblem(404, "update.not_found");
@@ -117,27 +147,65 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
     [Fact]
     public async Task needs_a_network_and_stays_as_others_were_asked()
     {
-        var (network, other, owner, asked) = (await gateway.Network(), await gateway.Network(), await gateway.Centre(), await gateway.Centre());
+        var (network, other, owner, asked) = (
+            await gateway.Network(),
+            await gateway.Network(),
+            await gateway.Centre(),
+            await gateway.Centre()
+        );
         var editor = await gateway.KeyFor(owner, "editor");
         await Join(network, owner);
         await Join(other, owner);
-        (await editor.Post("/v1/updates", new { owner, audience = "members", texts = new[] { new { language = "nb", title = "Nytt", body = "" } } }))
-            .IsProblem(422, "update.members_of_nothing");
+        (
+            await editor.Post(
+                "/v1/updates",
+                new
+                {
+                    owner,
+                    audience = "members",
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Nytt",
+                            body = "",
+                        },
+                    },
+                }
+            )
+        ).IsProblem(422, "update.members_of_nothing");
 
         var draft = await editor.Post("/v1/updates", For(network, owner, "members"));
         var there = $"/v1/updates/{draft.Text("id")}";
         var open = await editor.Patch(there, new { audience = "public" }, ("If-Match", draft.Tag!));
         Assert.Equal("public", open.Text("audience"));
-        var shut = await editor.Patch(there, new { audience = "members", networks = new[] { network, other } }, ("If-Match", open.Tag!));
-        (await editor.Patch(there, new { networks = Array.Empty<string>() }, ("If-Match", shut.Tag!))).IsProblem(422, "update.members_of_nothing");
+        var shut = await editor.Patch(
+            there,
+            new { audience = "members", networks = new[] { network, other } },
+            ("If-Match", open.Tag!)
+        );
+        (await editor.Patch(there, new { networks = Array.Empty<string>() }, ("If-Match", shut.Tag!))).IsProblem(
+            422,
+            "update.members_of_nothing"
+        );
         var inviting = await editor.Patch(there, new { inviteCentres = new[] { asked } }, ("If-Match", shut.Tag!));
-        (await editor.Patch(there, new { audience = "public" }, ("If-Match", inviting.Tag!))).IsProblem(409, "update.audience_fixed");
+        (await editor.Patch(there, new { audience = "public" }, ("If-Match", inviting.Tag!))).IsProblem(
+            409,
+            "update.audience_fixed"
+        );
         var published = await editor.Post($"{there}/publish", null, ("If-Match", inviting.Tag!));
-        (await editor.Patch(there, new { audience = "public" }, ("If-Match", published.Tag!))).IsProblem(409, "update.audience_fixed");
+        (await editor.Patch(there, new { audience = "public" }, ("If-Match", published.Tag!))).IsProblem(
+            409,
+            "update.audience_fixed"
+        );
         var fewer = await editor.Patch(there, new { networks = new[] { other } }, ("If-Match", published.Tag!));
         Assert.Equal(200, fewer.Status);
         Assert.Empty((await editor.Get($"/v1/feeds/networks/{network}/members")).Items);
-        (await editor.Patch(there, new { networks = new[] { network, other } }, ("If-Match", fewer.Tag!))).IsProblem(409, "update.audience_fixed");
+        (await editor.Patch(there, new { networks = new[] { network, other } }, ("If-Match", fewer.Tag!))).IsProblem(
+            409,
+            "update.audience_fixed"
+        );
     }
 
     /// <summary>All that they are shown, with every tag, as one text.</summary>
@@ -146,7 +214,9 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         List<string> seen = [];
         foreach (var page in pages.SelectMany(page => who.Select(client => (page, client))))
         {
-            var reply = await page.client.Get($"{page.page}{(page.page.Contains('?', StringComparison.Ordinal) ? "&" : "?")}limit=100");
+            var reply = await page.client.Get(
+                $"{page.page}{(page.page.Contains('?', StringComparison.Ordinal) ? "&" : "?")}limit=100"
+            );
             Assert.Equal(200, reply.Status);
             seen.Add($"{page.page} {reply.Tag} {reply.Json}");
         }
@@ -154,16 +224,25 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
         return string.Join('\n', seen);
     }
 
-    private static object For(string network, string owner, string audience, params string[] invite) => new
-    {
-        owner,
-        audience,
-        texts = new[] { new { language = "nb", title = "Innad", body = "For medlemmene." } },
-        networks = new[] { network },
-        topics = new[] { "hope" },
-        tags = new[] { "inne" },
-        inviteCentres = invite,
-    };
+    private static object For(string network, string owner, string audience, params string[] invite) =>
+        new
+        {
+            owner,
+            audience,
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title = "Innad",
+                    body = "For medlemmene.",
+                },
+            },
+            networks = new[] { network },
+            topics = new[] { "hope" },
+            tags = new[] { "inne" },
+            inviteCentres = invite,
+        };
 
     private static async Task<Reply> Publish(Client editor, object update)
     {
@@ -176,7 +255,13 @@ public class ReadingWhatIsForMembers(RunningGateway gateway)
 
     private async Task Join(string network, string organisation)
     {
-        Assert.Equal(201, (await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = organisation })).Status);
-        Assert.Equal(200, (await gateway.Operator.Post($"/v1/networks/{network}/members/{organisation}/accept", new { })).Status);
+        Assert.Equal(
+            201,
+            (await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = organisation })).Status
+        );
+        Assert.Equal(
+            200,
+            (await gateway.Operator.Post($"/v1/networks/{network}/members/{organisation}/accept", new { })).Status
+        );
     }
 }

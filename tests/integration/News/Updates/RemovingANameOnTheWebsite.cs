@@ -20,7 +20,13 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     private string? source;
 
     [Theory]
-    [InlineData("source"), InlineData("title and link"), InlineData("mirror"), InlineData("byline"), InlineData("wordpress")]
+    [
+        InlineData("source"),
+        InlineData("title and link"),
+        InlineData("mirror"),
+        InlineData("byline"),
+        InlineData("wordpress")
+    ]
     public async Task the_earlier_text_is_private_and_staff_find_and_erase_it(string way)
     {
         await Post(way, name);
@@ -30,7 +36,11 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         var revisions = await Gateway.Public.Get($"{path}/revisions");
         Assert.Equal(2, Assert.Single(revisions.Items).GetProperty("number").GetInt32());
         (await Gateway.Public.Get($"{path}/revisions/1")).IsProblem(404, "update.no_revision");
-        Assert.DoesNotContain(name, await Read(Gateway.Public, path, $"{path}/revisions/2", $"/feeds/centres/{Centre}.atom"), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            name,
+            await Read(Gateway.Public, path, $"{path}/revisions/2", $"/feeds/centres/{Centre}.atom"),
+            StringComparison.Ordinal
+        );
         Assert.Contains(name, await Read(Editor, $"{path}/revisions/1"), StringComparison.Ordinal);
 
         using var staff = await FindEarlierVersion();
@@ -71,7 +81,11 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         }
 
         using var staff = await FindEarlierVersion();
-        await (isPublished ? staff.Press("Slett alle for godt") : staff.Press("Lagre uten å publisere", ("slett-gammelt", "on")));
+        await (
+            isPublished
+                ? staff.Press("Slett alle for godt")
+                : staff.Press("Lagre uten å publisere", ("slett-gammelt", "on"))
+        );
 
         await AssertErased(staff);
     }
@@ -84,7 +98,11 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         await Post("title and link", Anonymous);
 
         var path = $"/v1/updates/{Assert.Single(await Listed())}";
-        Assert.DoesNotContain(name, await Read(Gateway.Public, path, $"/feeds/centres/{Centre}.atom"), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            name,
+            await Read(Gateway.Public, path, $"/feeds/centres/{Centre}.atom"),
+            StringComparison.Ordinal
+        );
         using var staff = await FindEarlierVersion();
         await staff.Press("Slett alle for godt");
         await AssertErased(staff);
@@ -98,7 +116,9 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         var post = new { texts = Texts(Anonymous), inviteCentres = new[] { partner } };
         var id = (await Editor.Put($"/v1/external-updates/{Centre}/1", post)).IsStatus(200).Text("id");
         var key = await Gateway.KeyFor(partner, "editor");
-        (await key.Post($"/v1/updates/{id}/consents/{partner}", new { answer = "accept" }, ("If-Match", "*"))).IsStatus(200);
+        (await key.Post($"/v1/updates/{id}/consents/{partner}", new { answer = "accept" }, ("If-Match", "*"))).IsStatus(
+            200
+        );
         using var staff = await Visitor.For(Gateway, partner);
 
         await staff.Open($"/desk/{partner}/saker?sok={Anonymous}");
@@ -113,7 +133,9 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         await Post("mirror", name);
         await Task.WhenAll(Enumerable.Range(0, 100).Select(it => RunningGateway.Published(Editor, Centre, $"Nr {it}")));
         var archive = $"/feeds/centres/{Centre}/archives/1-0.atom";
-        var parts = (await Paged("/v1/export?limit=100", "next")).Where(it => it.GetProperty("type").ValueEquals("update"));
+        var parts = (await Paged("/v1/export?limit=100", "next")).Where(it =>
+            it.GetProperty("type").ValueEquals("update")
+        );
         string[] export = [.. parts.Select(it => it.GetProperty("address").GetString()!)];
         Assert.Contains(name, await Read(Gateway.Public, archive), StringComparison.Ordinal);
         Assert.Contains(name, await Read(Gateway.Public, export), StringComparison.Ordinal);
@@ -122,12 +144,24 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
 
         Assert.DoesNotContain(name, await Read(Gateway.Public, [archive, .. export]), StringComparison.Ordinal);
         Assert.Contains(StoryOf(Centre), await Read(Gateway.Public, export), StringComparison.Ordinal);
-        Assert.Contains(StoryOf(Centre), await Read(Gateway.Public, $"/feeds/centres/{Centre}.atom"), StringComparison.Ordinal);
+        Assert.Contains(
+            StoryOf(Centre),
+            await Read(Gateway.Public, $"/feeds/centres/{Centre}.atom"),
+            StringComparison.Ordinal
+        );
     }
 
     private static string StoryOf(string person) => $"Her forteller {person} om tiden med rus.";
 
-    private static object[] Texts(string person) => [new { language = "nb", title = "Veien tilbake", body = StoryOf(person) }];
+    private static object[] Texts(string person) =>
+        [
+            new
+            {
+                language = "nb",
+                title = "Veien tilbake",
+                body = StoryOf(person),
+            },
+        ];
 
     private static async Task<string> Read(Client client, params string[] paths)
     {
@@ -135,15 +169,16 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
         return string.Concat(replies.Select(it => Encoding.UTF8.GetString(it.IsStatus(200).Body)));
     }
 
-    private Task Post(string way, string person) => way switch
-    {
-        "source" => Poll(Named("1", "veien", "Veien tilbake", StoryOf(person))),
-        "title and link" => Poll(Named("1", $"veien-{person}", $"Veien tilbake for {person}", Story)),
-        "mirror" => Editor.Put($"/v1/external-updates/{Centre}/1", new { texts = Texts(person) }),
-        "byline" => Editor.Put($"/v1/external-updates/{Centre}/1", new { texts = Texts("hun"), byline = person }),
-        "wordpress" => Import(StoryOf(person)),
-        _ => throw new ArgumentOutOfRangeException(nameof(way)),
-    };
+    private Task Post(string way, string person) =>
+        way switch
+        {
+            "source" => Poll(Named("1", "veien", "Veien tilbake", StoryOf(person))),
+            "title and link" => Poll(Named("1", $"veien-{person}", $"Veien tilbake for {person}", Story)),
+            "mirror" => Editor.Put($"/v1/external-updates/{Centre}/1", new { texts = Texts(person) }),
+            "byline" => Editor.Put($"/v1/external-updates/{Centre}/1", new { texts = Texts("hun"), byline = person }),
+            "wordpress" => Import(StoryOf(person)),
+            _ => throw new ArgumentOutOfRangeException(nameof(way)),
+        };
 
     private async Task Poll(string item)
     {
@@ -156,7 +191,12 @@ public sealed class RemovingANameOnTheWebsite(RunningGateway gateway) : NewsFrom
     {
         WordPressFile site = new($"{Centre}.example");
         site.Add("Veien tilbake", text, "veien");
-        await NetworkSilo.ImportWordPress(Gateway.Services, new(site.Save(Databases.Folder()), null, Centre), (_, _) => { }, default);
+        await NetworkSilo.ImportWordPress(
+            Gateway.Services,
+            new(site.Save(Databases.Folder()), null, Centre),
+            (_, _) => { },
+            default
+        );
     }
 
     private async Task Search(Visitor staff)

@@ -15,11 +15,20 @@ public class SchedulingAPublication(RunningGateway gateway)
         var there = $"/v1/updates/{draft.Text("id")}";
         Assert.Equal((201, "2099-07-01T07:00:00+00:00"), (draft.Status, draft.Text("publishAt")));
 
-        var moved = await editor.Put($"{there}/schedule", new { publishAt = "2099-12-01T09:00:00+05:00" }, ("If-Match", draft.Tag!));
+        var moved = await editor.Put(
+            $"{there}/schedule",
+            new { publishAt = "2099-12-01T09:00:00+05:00" },
+            ("If-Match", draft.Tag!)
+        );
         Assert.Equal("2099-12-01T04:00:00+00:00", moved.Text("publishAt"));
-        (await editor.Put($"{there}/schedule", new { publishAt = "2099-12-02T09:00" })).IsProblem(428, "precondition.required");
-        Assert.Equal("2099-12-01T04:00:00+00:00",
-            Assert.Single((await editor.Get($"/v1/updates?owner={owner}")).Items).GetProperty("publishAt").GetString());
+        (await editor.Put($"{there}/schedule", new { publishAt = "2099-12-02T09:00" })).IsProblem(
+            428,
+            "precondition.required"
+        );
+        Assert.Equal(
+            "2099-12-01T04:00:00+00:00",
+            Assert.Single((await editor.Get($"/v1/updates?owner={owner}")).Items).GetProperty("publishAt").GetString()
+        );
 
         var none = await editor.Delete($"{there}/schedule", ("If-Match", moved.Tag!));
         Assert.False(none.Json.TryGetProperty("publishAt", out JsonElement _));
@@ -34,7 +43,10 @@ public class SchedulingAPublication(RunningGateway gateway)
     public async Task asks_back_what_is_no_time(string publishAt, int status, string code)
     {
         var owner = await gateway.Centre();
-        (await (await gateway.KeyFor(owner, "editor")).Post("/v1/updates", Later(owner, publishAt))).IsProblem(status, code);
+        (await (await gateway.KeyFor(owner, "editor")).Post("/v1/updates", Later(owner, publishAt))).IsProblem(
+            status,
+            code
+        );
     }
 
     [Fact]
@@ -42,12 +54,33 @@ public class SchedulingAPublication(RunningGateway gateway)
     {
         var owner = await gateway.Centre();
         var writer = await gateway.KeyFor(owner, "editor", "updates.write");
-        (await writer.Post("/v1/updates", Later(owner, "2099-07-01T09:00"))).IsProblem(403, "update.schedule_out_of_scope");
+        (await writer.Post("/v1/updates", Later(owner, "2099-07-01T09:00"))).IsProblem(
+            403,
+            "update.schedule_out_of_scope"
+        );
         var draft = await RunningGateway.Draft(writer, owner);
-        (await writer.Put($"/v1/updates/{draft.Text("id")}/schedule", new { publishAt = "2099-07-01T09:00" }, ("If-Match", draft.Tag!)))
-            .IsProblem(403, "auth.out_of_scope");
+        (
+            await writer.Put(
+                $"/v1/updates/{draft.Text("id")}/schedule",
+                new { publishAt = "2099-07-01T09:00" },
+                ("If-Match", draft.Tag!)
+            )
+        ).IsProblem(403, "auth.out_of_scope");
     }
 
     private static object Later(string owner, string publishAt) =>
-        new { owner, publishAt, texts = new[] { new { language = "nb", title = "Senere", body = "" } } };
+        new
+        {
+            owner,
+            publishAt,
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title = "Senere",
+                    body = "",
+                },
+            },
+        };
 }

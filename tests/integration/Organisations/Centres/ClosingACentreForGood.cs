@@ -18,9 +18,13 @@ public class ClosingACentreForGood(RunningGateway gateway)
         (await editor.Post($"/v1/updates/{update}/publish", null, ("If-Match", "*"))).IsStatus(200);
         Assert.Contains($"/sentre/{centre}\"", await Html("/sentre"), StringComparison.Ordinal);
 
-        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, ("If-Match", "*"))).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { successor }, ("If-Match", "*"))).IsStatus(
+            200
+        );
 
-        await Waiting.Until(async () => !(await Html("/sentre")).Contains($"/sentre/{centre}\"", StringComparison.Ordinal));
+        await Waiting.Until(async () =>
+            !(await Html("/sentre")).Contains($"/sentre/{centre}\"", StringComparison.Ordinal)
+        );
         Assert.DoesNotContain(centre, await Centres(""));
         Assert.Contains(centre, await Centres("&closed=true"));
         var page = await Html($"/sentre/{centre}");
@@ -28,53 +32,106 @@ public class ClosingACentreForGood(RunningGateway gateway)
         Assert.Contains($"href=\"/sentre/{successor}\"", page, StringComparison.Ordinal);
         Assert.Contains("Siste sommerfest", page, StringComparison.Ordinal);
         Assert.Equal(successor, (await gateway.Public.Get($"/v1/centres/{centre}")).IsStatus(200).Text("successor"));
-        Assert.Equal("centre.closed", (await editor.Post("/v1/updates", Update(centre, "Ny"))).IsStatus(409).Text("code"));
+        Assert.Equal(
+            "centre.closed",
+            (await editor.Post("/v1/updates", Update(centre, "Ny"))).IsStatus(409).Text("code")
+        );
 
         (await gateway.Operator.Post($"/v1/centres/{centre}/reopen", null, ("If-Match", "*"))).IsStatus(200);
         Assert.Contains(centre, await Centres(""));
-        await Waiting.Until(async () => !(await Html($"/sentre/{centre}")).Contains("finnes ikke lenger", StringComparison.Ordinal));
+        await Waiting.Until(async () =>
+            !(await Html($"/sentre/{centre}")).Contains("finnes ikke lenger", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public async Task keeps_it_from_beginning_and_joining_anything()
     {
         var (closed, other, network) = (await gateway.Centre(), await gateway.Centre(), await gateway.Network());
-        var (former, editor, any) = (await gateway.PersonFor(closed, "leader"), await gateway.KeyFor(other, "leader"), ("If-Match", "*"));
+        var (former, editor, any) = (
+            await gateway.PersonFor(closed, "leader"),
+            await gateway.KeyFor(other, "leader"),
+            ("If-Match", "*")
+        );
         var tomorrow = TestClock.Now.AddDays(1);
-        object Course(string owner, params string[] organisers) => new
-        {
-            owner, organisers, kind = "course", title = "Kurs", format = "digital", starts = tomorrow, ends = tomorrow.AddHours(1),
-            pools = new { digital = new { } },
-        };
-        async Task<string> Made(Client by, string path, object body) => $"{path}/{(await by.Post(path, body)).IsStatus(201).Text("id")}";
-        object Hearing(string owner) => new { owner, title = gateway.Name("NOU"), issuer = "Departementet", deadline = "2099-03-01T12:00" };
-        var (invitedTo, alone) = (await Made(editor, "/v1/activities", Course(other, closed)), await Made(editor, "/v1/activities", Course(other)));
-        var (proposal, draft) = (await Made(former, "/v1/activities", Course(closed)), await Made(former, "/v1/updates", Update(closed, "Utkast")));
+        object Course(string owner, params string[] organisers) =>
+            new
+            {
+                owner,
+                organisers,
+                kind = "course",
+                title = "Kurs",
+                format = "digital",
+                starts = tomorrow,
+                ends = tomorrow.AddHours(1),
+                pools = new { digital = new { } },
+            };
+        async Task<string> Made(Client by, string path, object body) =>
+            $"{path}/{(await by.Post(path, body)).IsStatus(201).Text("id")}";
+        object Hearing(string owner) =>
+            new
+            {
+                owner,
+                title = gateway.Name("NOU"),
+                issuer = "Departementet",
+                deadline = "2099-03-01T12:00",
+            };
+        var (invitedTo, alone) = (
+            await Made(editor, "/v1/activities", Course(other, closed)),
+            await Made(editor, "/v1/activities", Course(other))
+        );
+        var (proposal, draft) = (
+            await Made(former, "/v1/activities", Course(closed)),
+            await Made(former, "/v1/updates", Update(closed, "Utkast"))
+        );
         var news = await Made(editor, "/v1/updates", RunningGateway.Drafted(other, invite: [closed]));
-        var (ownNews, hearing) = (await Made(editor, "/v1/updates", Update(other, "Egen")), await Made(editor, "/v1/consultations", Hearing(other)));
+        var (ownNews, hearing) = (
+            await Made(editor, "/v1/updates", Update(other, "Egen")),
+            await Made(editor, "/v1/consultations", Hearing(other))
+        );
         (await editor.Post($"{hearing}/open", null)).IsStatus(200);
         (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, any)).IsStatus(200);
 
         var partners = new[] { new { id = closed, role = "co-organiser" } };
-        Assert.All(new[]
-        {
-            await editor.Post("/v1/activities", Course(other, closed)),
-            await editor.Patch(alone, new { organisers = new[] { closed } }, any),
-            await editor.Patch(alone, new { profile = new { kind = "course", title = "Kurs", partners } }, any),
-            await former.Post($"{invitedTo}/organisers/{closed}/accept", null),
-            await former.Post($"{proposal}/confirm", null, any),
-            await editor.Post("/v1/updates", RunningGateway.Drafted(other, invite: [closed])),
-            await editor.Patch(ownNews, new { inviteCentres = new[] { closed } }, any),
-            await former.Post($"{news}/consents/{closed}", new { answer = "accept" }),
-            await former.Post($"{draft}/publish", null, any),
-            await former.Post("/v1/consultations", Hearing(closed)),
-            await editor.Post($"{hearing}/response", new
+        Assert.All(
+            new[]
             {
-                lead = other, centres = new[] { closed }, quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
-                sections = new[] { new { title = "En", text = "Tekst." } },
-            }),
-            await former.Post($"/v1/networks/{network}/applications", new { member = closed, role = "member" }),
-        }, it => it.IsProblem(409, "centre.closed"));
+                await editor.Post("/v1/activities", Course(other, closed)),
+                await editor.Patch(alone, new { organisers = new[] { closed } }, any),
+                await editor.Patch(
+                    alone,
+                    new
+                    {
+                        profile = new
+                        {
+                            kind = "course",
+                            title = "Kurs",
+                            partners,
+                        },
+                    },
+                    any
+                ),
+                await former.Post($"{invitedTo}/organisers/{closed}/accept", null),
+                await former.Post($"{proposal}/confirm", null, any),
+                await editor.Post("/v1/updates", RunningGateway.Drafted(other, invite: [closed])),
+                await editor.Patch(ownNews, new { inviteCentres = new[] { closed } }, any),
+                await former.Post($"{news}/consents/{closed}", new { answer = "accept" }),
+                await former.Post($"{draft}/publish", null, any),
+                await former.Post("/v1/consultations", Hearing(closed)),
+                await editor.Post(
+                    $"{hearing}/response",
+                    new
+                    {
+                        lead = other,
+                        centres = new[] { closed },
+                        quorum = new { atLeast = 1, ifMissed = "do-not-submit" },
+                        sections = new[] { new { title = "En", text = "Tekst." } },
+                    }
+                ),
+                await former.Post($"/v1/networks/{network}/applications", new { member = closed, role = "member" }),
+            },
+            it => it.IsProblem(409, "centre.closed")
+        );
 
         // What it has can be changed and left.
         (await editor.Patch(invitedTo, new { organisers = new[] { closed }, welcome = "Anne" }, any)).IsStatus(200);
@@ -86,12 +143,25 @@ public class ClosingACentreForGood(RunningGateway gateway)
     public async Task takes_it_off_a_proposal_that_it_had_accepted_before_people_can_sign_up()
     {
         var (closed, owner, any) = (await gateway.Centre(), await gateway.Centre(), ("If-Match", "*"));
-        var (former, editor, tomorrow) = (await gateway.KeyFor(closed, "editor"), await gateway.KeyFor(owner, "editor"), TestClock.Now.AddDays(1));
-        var proposed = await editor.Post("/v1/activities", new
-        {
-            owner, organisers = new[] { closed }, kind = "course", title = "Kurs", format = "digital", starts = tomorrow, ends = tomorrow.AddHours(1),
-            pools = new { digital = new { } },
-        });
+        var (former, editor, tomorrow) = (
+            await gateway.KeyFor(closed, "editor"),
+            await gateway.KeyFor(owner, "editor"),
+            TestClock.Now.AddDays(1)
+        );
+        var proposed = await editor.Post(
+            "/v1/activities",
+            new
+            {
+                owner,
+                organisers = new[] { closed },
+                kind = "course",
+                title = "Kurs",
+                format = "digital",
+                starts = tomorrow,
+                ends = tomorrow.AddHours(1),
+                pools = new { digital = new { } },
+            }
+        );
         var there = $"/v1/activities/{proposed.Text("id")}";
         (await former.Post($"{there}/organisers/{closed}/accept", null)).IsStatus(200);
         (await gateway.Operator.Post($"/v1/centres/{closed}/close", new { }, any)).IsStatus(200);
@@ -106,28 +176,73 @@ public class ClosingACentreForGood(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var editor = await gateway.KeyFor(centre, "editor");
-        var offering = (await editor.Post("/v1/offerings", new
-        {
-            owner = centre, kind = "open-group", publish = true, access = "walk-in",
-            texts = new[] { new { language = "nb", title = "Kaffe", body = "Kom innom." } },
-            times = new[] { new { days = new[] { "mon" }, starts = "18:00", ends = "20:00" } },
-        })).IsStatus(201).Text("id");
+        var offering = (
+            await editor.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner = centre,
+                    kind = "open-group",
+                    publish = true,
+                    access = "walk-in",
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Kaffe",
+                            body = "Kom innom.",
+                        },
+                    },
+                    times = new[]
+                    {
+                        new
+                        {
+                            days = new[] { "mon" },
+                            starts = "18:00",
+                            ends = "20:00",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
 
         var refused = await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, ("If-Match", "*"));
 
         Assert.Equal("centre.expects_people", refused.IsStatus(409).Text("code"));
         (await editor.Post($"/v1/offerings/{offering}/end", null, ("If-Match", "*"))).IsStatus(200);
         var tomorrow = TestClock.Now.AddDays(1);
-        var activity = (await editor.Post("/v1/activities", new
-        {
-            owner = centre, kind = "course", title = "Kurs", format = "physical", starts = tomorrow, ends = tomorrow.AddHours(1),
-            pools = new { physical = new { capacity = 5 } },
-        })).IsStatus(201).Text("id");
-        (await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
+        var activity = (
+            await editor.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "course",
+                    title = "Kurs",
+                    format = "physical",
+                    starts = tomorrow,
+                    ends = tomorrow.AddHours(1),
+                    pools = new { physical = new { capacity = 5 } },
+                }
+            )
+        ).IsStatus(201).Text("id");
+        (await editor.Post($"/v1/activities/{activity}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(
+            200
+        );
         (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, ("If-Match", "*"))).IsStatus(409);
-        (await editor.Post($"/v1/activities/{activity}/shape", new { to = "cancelled", reason = "Senteret legges ned" }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await editor.Post(
+                $"/v1/activities/{activity}/shape",
+                new { to = "cancelled", reason = "Senteret legges ned" },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
         (await gateway.Operator.Post($"/v1/centres/{centre}/close", new { }, ("If-Match", "*"))).IsStatus(200);
-        Assert.Equal("centre.closed", (await editor.Post($"/v1/offerings/{offering}/publish", null, ("If-Match", "*"))).IsStatus(409).Text("code"));
+        Assert.Equal(
+            "centre.closed",
+            (await editor.Post($"/v1/offerings/{offering}/publish", null, ("If-Match", "*"))).IsStatus(409).Text("code")
+        );
     }
 
     [Fact]
@@ -135,7 +250,17 @@ public class ClosingACentreForGood(RunningGateway gateway)
     {
         var name = gateway.Name("Lillehamer");
         using Visitor visitor = new(gateway.Public.Http.BaseAddress!);
-        var link = (await gateway.Operator.Post("/v1/keys", new { label = "link", role = "operator", purpose = "sign-in-link" })).IsStatus(201).Text("key");
+        var link = (
+            await gateway.Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "link",
+                    role = "operator",
+                    purpose = "sign-in-link",
+                }
+            )
+        ).IsStatus(201).Text("key");
         await visitor.Open($"/logg-inn?kode={link}");
         await visitor.Press("Logg inn");
         await visitor.Open("/drift");
@@ -164,18 +289,33 @@ public class ClosingACentreForGood(RunningGateway gateway)
     }
 
     private static object Update(string owner, string title) =>
-        new { owner, texts = new[] { new { language = "nb", title, body = "Takk for alt." } } };
+        new
+        {
+            owner,
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title,
+                    body = "Takk for alt.",
+                },
+            },
+        };
 
     private async Task<string> Html(string path) => await gateway.Public.Http.GetStringAsync(path);
 
     private async Task<string[]> Centres(string filter)
     {
         List<string> all = [];
-        for (var next = $"/v1/centres?limit=100{filter}"; next is not null;)
+        for (var next = $"/v1/centres?limit=100{filter}"; next is not null; )
         {
             var page = (await gateway.Public.Get(next)).IsStatus(200);
             all.AddRange(page.Items.Select(it => it.GetProperty("id").GetString()!));
-            next = page.Json.TryGetProperty("next", out var more) && more.ValueKind == JsonValueKind.String ? more.GetString() : null;
+            next =
+                page.Json.TryGetProperty("next", out var more) && more.ValueKind == JsonValueKind.String
+                    ? more.GetString()
+                    : null;
         }
 
         return [.. all];

@@ -14,20 +14,45 @@ public class ShowingABoard(RunningGateway gateway)
         var id = gateway.Name("centre");
         var path = $"/v1/centres/{id}";
         Assert.Equal(
-            201, (await gateway.Operator.Put(path, new { kind = "local", name = id, board = new { seats = 5, termEnds } }, ("If-None-Match", "*"))).Status);
+            201,
+            (
+                await gateway.Operator.Put(
+                    path,
+                    new
+                    {
+                        kind = "local",
+                        name = id,
+                        board = new { seats = 5, termEnds },
+                    },
+                    ("If-None-Match", "*")
+                )
+            ).Status
+        );
         var shown = await gateway.Public.Get(path);
         Assert.Equal(state, shown.Json.GetProperty("board").GetProperty("state").GetString());
-        Assert.Equal(state, (await All()).Single(it => it.GetProperty("id").GetString() == id).GetProperty("board").GetProperty("state").GetString());
+        Assert.Equal(
+            state,
+            (await All())
+                .Single(it => it.GetProperty("id").GetString() == id)
+                .GetProperty("board")
+                .GetProperty("state")
+                .GetString()
+        );
 
         // What was shown can be put back as it is.
-        var again = await gateway.Operator.Send("PUT", path, Client.Raw(shown.Json.GetRawText()), ("If-Match", shown.Tag!));
+        var again = await gateway.Operator.Send(
+            "PUT",
+            path,
+            Client.Raw(shown.Json.GetRawText()),
+            ("If-Match", shown.Tag!)
+        );
         Assert.Equal((200, shown.Tag), (again.Status, again.Tag));
     }
 
     private async Task<List<System.Text.Json.JsonElement>> All()
     {
         List<System.Text.Json.JsonElement> all = [];
-        for (var next = "/v1/centres?limit=100"; next is not null;)
+        for (var next = "/v1/centres?limit=100"; next is not null; )
         {
             var page = await gateway.Public.Get(next);
             all.AddRange(page.Items);

@@ -16,7 +16,10 @@ public class GuessedGateway : RunningGateway
 
     protected override void Add(IServiceCollection services) =>
         services.AddSingleton(it => new Credentials(
-            Counting.Of(it.GetRequiredService<IGrainFactory>(), LookedUp), it.GetRequiredService<TokenReader>(), it.GetRequiredService<ApiOperations>()));
+            Counting.Of(it.GetRequiredService<IGrainFactory>(), LookedUp),
+            it.GetRequiredService<TokenReader>(),
+            it.GetRequiredService<ApiOperations>()
+        ));
 }
 
 /// <summary>Each test has a gateway of its own, because what it uses up is the address's.</summary>
@@ -34,7 +37,10 @@ public class GuessingKeys : IAsyncLifetime
         await Guess();
         for (var i = 0; i < 10; i++)
         {
-            (await gateway.Public.With($"rbs_aaaaaaaaaa{i}a_bbbbbbbbbbbb").Get("/v1/topics")).IsProblem(429, "rate.limited");
+            (await gateway.Public.With($"rbs_aaaaaaaaaa{i}a_bbbbbbbbbbbb").Get("/v1/topics")).IsProblem(
+                429,
+                "rate.limited"
+            );
         }
 
         Assert.DoesNotContain(gateway.LookedUp, it => it.Contains("aaaaaaaaaa", StringComparison.Ordinal));
@@ -54,7 +60,15 @@ public class GuessingKeys : IAsyncLifetime
     [Fact]
     public async Task stops_a_key_that_was_revoked_like_any_other()
     {
-        var issued = await gateway.Operator.Post("/v1/keys", new { label = "l", organisation = await gateway.Centre(), role = "reader" });
+        var issued = await gateway.Operator.Post(
+            "/v1/keys",
+            new
+            {
+                label = "l",
+                organisation = await gateway.Centre(),
+                role = "reader",
+            }
+        );
         var key = gateway.Public.With(issued.Text("key"));
         Assert.Equal(200, (await key.Get("/v1/topics")).Status);
         Assert.Equal(204, (await gateway.Operator.Delete($"/v1/keys/{issued.Text("id")}")).Status);
@@ -87,7 +101,10 @@ public class GuessingKeys : IAsyncLifetime
     {
         for (var i = 0; i < 3; i++)
         {
-            (await gateway.Public.With($"rbs_cccccccccc{i}c_bbbbbbbbbbbb").Get("/v1/topics")).IsProblem(401, "auth.invalid_key");
+            (await gateway.Public.With($"rbs_cccccccccc{i}c_bbbbbbbbbbbb").Get("/v1/topics")).IsProblem(
+                401,
+                "auth.invalid_key"
+            );
         }
     }
 }

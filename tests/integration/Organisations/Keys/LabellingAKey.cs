@@ -53,23 +53,42 @@ public class LabellingAKey
     /// <summary>A key of the person, and the one that it was rotated to.</summary>
     private static async Task Issue(SiloHost silo)
     {
-        Assert.True((await silo.Grains.Person(person).Register(new(Caller.System, "register", ""), new("Kari", null), none)).Succeeded);
-        Assert.True((await silo.Grains.Person(person).Grant(new(Caller.System, "grant", ""), kbt, Role.Editor, none)).Succeeded);
+        Assert.True(
+            (
+                await silo.Grains.Person(person).Register(new(Caller.System, "register", ""), new("Kari", null), none)
+            ).Succeeded
+        );
+        Assert.True(
+            (await silo.Grains.Person(person).Grant(new(Caller.System, "grant", ""), kbt, Role.Editor, none)).Succeeded
+        );
         KeyRequest request = new("Ragnhilds PC", kbt, Role.Editor, person, [], null);
-        var issued = await silo.Grains.ApiKey(first).Issue(new(Caller.System, "issue", "digest of Ragnhilds PC"), request, none);
+        var issued = await silo
+            .Grains.ApiKey(first)
+            .Issue(new(Caller.System, "issue", "digest of Ragnhilds PC"), request, none);
         Assert.Equal("Ragnhilds PC", issued.Value!.Request.Label);
-        var rotated = await silo.Grains.ApiKey(first).Rotate(new(Caller.System, "rotate", ""), second, TimeSpan.FromHours(1), none);
+        var rotated = await silo
+            .Grains.ApiKey(first)
+            .Rotate(new(Caller.System, "rotate", ""), second, TimeSpan.FromHours(1), none);
         Assert.Equal("Ragnhilds PC", rotated.Value!.Request.Label);
     }
 
     private static async Task<IEnumerable<string>> Labels(SiloHost silo) =>
-        (await silo.Grains.KeyQueries.List(Caller.System, null, 100, none)).Value.Where(it => it.Request.Person == person).Select(it => it.Request.Label);
+        (await silo.Grains.KeyQueries.List(Caller.System, null, 100, none))
+            .Value.Where(it => it.Request.Person == person)
+            .Select(it => it.Request.Label);
 
     private static async Task<string> History(SiloHost silo)
     {
-        var found = await silo.Grains.AuditQueries.List(Caller.System, new(null, kbt, null, null, null, null), long.MaxValue, 100, none);
+        var found = await silo.Grains.AuditQueries.List(
+            Caller.System,
+            new(null, kbt, null, null, null, null),
+            long.MaxValue,
+            100,
+            none
+        );
         return string.Concat(found.Value!.Entries.Select(it => it.Data));
     }
 
-    private static Task<IReadOnlyList<string>> Traces(SiloHost silo) => EveryTable.With(silo.Get<IDatabase>(), "Ragnhild");
+    private static Task<IReadOnlyList<string>> Traces(SiloHost silo) =>
+        EveryTable.With(silo.Get<IDatabase>(), "Ragnhild");
 }

@@ -11,24 +11,54 @@ public class LimitingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var issued = (await leader.Post("/v1/keys", new { label = "nothing", organisation = centre, role = "leader", scopes = Array.Empty<string>() }))
-            .IsStatus(201);
+        var issued = (
+            await leader.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "nothing",
+                    organisation = centre,
+                    role = "leader",
+                    scopes = Array.Empty<string>(),
+                }
+            )
+        ).IsStatus(201);
         var key = gateway.Public.With(issued.Text("key"));
 
         (await key.Post("/v1/updates", RunningGateway.Drafted(centre))).IsProblem(403, "auth.out_of_scope");
         (await key.Get("/v1/keys")).IsProblem(403, "auth.out_of_scope");
         (await key.Get($"/v1/centres/{centre}/staff")).IsProblem(403, "auth.out_of_scope");
-        Assert.Empty((await key.Get("/v1/keys/current")).IsStatus(200).Json.GetProperty("permissions").EnumerateArray());
-        var listed = (await leader.Get("/v1/keys")).Items.Single(it => it.GetProperty("label").GetString() == "nothing");
-        Assert.Equal(("[]", true), (listed.GetProperty("scopes").GetRawText(), listed.GetProperty("limited").GetBoolean()));
+        Assert.Empty(
+            (await key.Get("/v1/keys/current")).IsStatus(200).Json.GetProperty("permissions").EnumerateArray()
+        );
+        var listed = (await leader.Get("/v1/keys")).Items.Single(it =>
+            it.GetProperty("label").GetString() == "nothing"
+        );
+        Assert.Equal(
+            ("[]", true),
+            (listed.GetProperty("scopes").GetRawText(), listed.GetProperty("limited").GetBoolean())
+        );
     }
 
     [Fact]
     public async Task happens_only_where_scopes_are_given()
     {
         var centre = await gateway.Centre();
-        var issued = (await gateway.Operator.Post("/v1/keys", new { label = "l", organisation = centre, role = "editor" })).IsStatus(201);
-        Assert.Equal(("[]", JsonValueKind.False), (issued.Json.GetProperty("scopes").GetRawText(), issued.Json.GetProperty("limited").ValueKind));
+        var issued = (
+            await gateway.Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = centre,
+                    role = "editor",
+                }
+            )
+        ).IsStatus(201);
+        Assert.Equal(
+            ("[]", JsonValueKind.False),
+            (issued.Json.GetProperty("scopes").GetRawText(), issued.Json.GetProperty("limited").ValueKind)
+        );
         await RunningGateway.Draft(gateway.Public.With(issued.Text("key")), centre);
     }
 
@@ -37,9 +67,29 @@ public class LimitingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var issuer = await gateway.KeyFor(centre, "leader", "keys.write");
-        (await issuer.Post("/v1/keys", new { label = "l", organisation = centre, role = "leader" })).IsProblem(403, "key.beyond_scopes");
-        var nothing = (await issuer.Post("/v1/keys", new { label = "l", organisation = centre, role = "leader", scopes = Array.Empty<string>() }))
-            .IsStatus(201);
+        (
+            await issuer.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = centre,
+                    role = "leader",
+                }
+            )
+        ).IsProblem(403, "key.beyond_scopes");
+        var nothing = (
+            await issuer.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = centre,
+                    role = "leader",
+                    scopes = Array.Empty<string>(),
+                }
+            )
+        ).IsStatus(201);
 
         var next = (await gateway.Operator.Post($"/v1/keys/{nothing.Text("id")}/rotate", null)).IsStatus(201);
 
@@ -49,7 +99,13 @@ public class LimitingAKey(RunningGateway gateway)
     [Fact]
     public async Task is_refused_for_a_sign_in_link()
     {
-        var link = new { label = "l", role = "operator", purpose = "sign-in-link", scopes = Array.Empty<string>() };
+        var link = new
+        {
+            label = "l",
+            role = "operator",
+            purpose = "sign-in-link",
+            scopes = Array.Empty<string>(),
+        };
         (await gateway.Operator.Post("/v1/keys", link)).IsProblem(422, "key.link_with_scopes");
     }
 }

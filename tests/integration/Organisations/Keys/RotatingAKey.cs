@@ -15,11 +15,14 @@ public class RotatingAKey(RunningGateway gateway)
     private static readonly KeyId id = new("key-aaaaaaaaaaaa");
     private static readonly KeyId next = new("key-bbbbbbbbbbbb");
     private static readonly ApiKey issued = ApiKey.None.With(
-        new KeyIssued(new("Nettsiden", kbt, Role.Editor, null, [], noon.AddDays(10)), ApiKey.HashOf("secret"), noon));
+        new KeyIssued(new("Nettsiden", kbt, Role.Editor, null, [], noon.AddDays(10)), ApiKey.HashOf("secret"), noon)
+    );
 
-    private static Decision<KeyEvent> Rotate(ApiKey key, Caller by, DateTimeOffset? now = null) => key.Rotate(by, id, next, TimeSpan.FromHours(2), now ?? noon);
+    private static Decision<KeyEvent> Rotate(ApiKey key, Caller by, DateTimeOffset? now = null) =>
+        key.Rotate(by, id, next, TimeSpan.FromHours(2), now ?? noon);
 
-    private static Caller As(Role role, string organisation = "kbt", KeyId? key = null) => new(null, new OrganisationId(organisation), role, [], key);
+    private static Caller As(Role role, string organisation = "kbt", KeyId? key = null) =>
+        new(null, new OrganisationId(organisation), role, [], key);
 
     [Fact]
     public void is_for_its_leaders_and_for_itself()
@@ -69,10 +72,22 @@ public class RotatingAKey(RunningGateway gateway)
     public async Task gives_another_that_is_good_for_the_same()
     {
         var centre = await gateway.Centre();
-        var first = (await gateway.Operator.Post(
-            "/v1/keys", new { label = "l", organisation = centre, role = "editor", scopes = new[] { "updates.write", "keys.rotate" } })).IsStatus(201);
+        var first = (
+            await gateway.Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = centre,
+                    role = "editor",
+                    scopes = new[] { "updates.write", "keys.rotate" },
+                }
+            )
+        ).IsStatus(201);
         var old = gateway.Public.With(first.Text("key"));
-        var second = (await old.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "turn"))).IsStatus(201);
+        var second = (
+            await old.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "turn"))
+        ).IsStatus(201);
         var fresh = gateway.Public.With(second.Text("key"));
 
         Assert.NotEqual(first.Text("key"), second.Text("key"));
@@ -83,12 +98,24 @@ public class RotatingAKey(RunningGateway gateway)
 
         await RunningGateway.Draft(old, centre);
         await RunningGateway.Draft(fresh, centre);
-        Assert.Equal(second.Text("key"),
-            (await old.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 1 }, ("Idempotency-Key", "turn"))).IsStatus(201).Text("key"));
+        Assert.Equal(
+            second.Text("key"),
+            (
+                await old.Post(
+                    $"/v1/keys/{first.Text("id")}/rotate",
+                    new { overlapHours = 1 },
+                    ("Idempotency-Key", "turn")
+                )
+            )
+                .IsStatus(201)
+                .Text("key")
+        );
         (await old.Post($"/v1/keys/{first.Text("id")}/rotate", null)).IsProblem(409, "key.rotated");
         (await fresh.Post($"/v1/keys/{first.Text("id")}/rotate", null)).IsProblem(404, "key.not_found");
 
-        var listed = (await gateway.Operator.Get("/v1/keys?limit=100")).Items.SingleOrDefault(it => it.GetProperty("id").GetString() == first.Text("id"));
+        var listed = (await gateway.Operator.Get("/v1/keys?limit=100")).Items.SingleOrDefault(it =>
+            it.GetProperty("id").GetString() == first.Text("id")
+        );
         if (listed.ValueKind != System.Text.Json.JsonValueKind.Undefined)
         {
             Assert.Equal(second.Text("id"), listed.GetProperty("successor").GetString());
@@ -100,8 +127,20 @@ public class RotatingAKey(RunningGateway gateway)
     public async Task ends_it_at_once_where_there_is_no_overlap()
     {
         var centre = await gateway.Centre();
-        var first = (await gateway.Operator.Post("/v1/keys", new { label = "l", organisation = centre, role = "reader" })).IsStatus(201);
-        var second = (await gateway.Operator.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 0 })).IsStatus(201);
+        var first = (
+            await gateway.Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = centre,
+                    role = "reader",
+                }
+            )
+        ).IsStatus(201);
+        var second = (
+            await gateway.Operator.Post($"/v1/keys/{first.Text("id")}/rotate", new { overlapHours = 0 })
+        ).IsStatus(201);
         (await gateway.Public.With(first.Text("key")).Get("/v1/centres")).IsProblem(401, "auth.invalid_key");
         (await gateway.Public.With(second.Text("key")).Get("/v1/centres")).IsStatus(200);
         (await gateway.Operator.Post($"/v1/keys/{first.Text("id")}/rotate", null)).IsProblem(409, "key.ended");
@@ -112,17 +151,36 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var first = (await leader.Post("/v1/keys", new { label = "l", organisation = centre, role = "reader" })).IsStatus(201);
-        var replies = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => leader.Post($"/v1/keys/{first.Text("id")}/rotate", null)));
+        var first = (
+            await leader.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = centre,
+                    role = "reader",
+                }
+            )
+        ).IsStatus(201);
+        var replies = await Task.WhenAll(
+            Enumerable.Range(0, 8).Select(_ => leader.Post($"/v1/keys/{first.Text("id")}/rotate", null))
+        );
 
         var winner = Assert.Single(replies, it => it.Status == 201);
         Assert.All(replies.Where(it => it.Status != 201), it => it.IsProblem(409, "key.rotated"));
-        var listed = (await leader.Get("/v1/keys?limit=100")).Items.ToDictionary(it => it.GetProperty("id").GetString()!);
+        var listed = (await leader.Get("/v1/keys?limit=100")).Items.ToDictionary(it =>
+            it.GetProperty("id").GetString()!
+        );
         Assert.Equal(winner.Text("id"), listed[first.Text("id")].GetProperty("successor").GetString());
         (await gateway.Public.With(winner.Text("key")).Get("/v1/centres")).IsStatus(200);
-        var live = listed.Values.Where(
-            it => it.GetProperty("label").GetString() == "l" && it.GetProperty("revoked").ValueKind == System.Text.Json.JsonValueKind.Null);
-        Assert.Equal(new[] { first.Text("id"), winner.Text("id") }.Order(), live.Select(it => it.GetProperty("id").GetString()!).Order());
+        var live = listed.Values.Where(it =>
+            it.GetProperty("label").GetString() == "l"
+            && it.GetProperty("revoked").ValueKind == System.Text.Json.JsonValueKind.Null
+        );
+        Assert.Equal(
+            new[] { first.Text("id"), winner.Text("id") }.Order(),
+            live.Select(it => it.GetProperty("id").GetString()!).Order()
+        );
     }
 
     /// <summary>Whoever took a key may have exchanged it, and that one too, while its leader revokes it.</summary>
@@ -131,11 +189,24 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var taken = (await leader.Post("/v1/keys", new { label = "l", organisation = centre, role = "reader" })).IsStatus(201);
+        var taken = (
+            await leader.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = centre,
+                    role = "reader",
+                }
+            )
+        ).IsStatus(201);
         List<Reply> had = [taken];
         var thief = Task.Run(async () =>
         {
-            while (await gateway.Public.With(had[^1].Text("key")).Post($"/v1/keys/{had[^1].Text("id")}/rotate", null) is { Status: 201 } next)
+            while (
+                await gateway.Public.With(had[^1].Text("key")).Post($"/v1/keys/{had[^1].Text("id")}/rotate", null)
+                    is { Status: 201 } next
+            )
             {
                 had.Add(next);
             }
@@ -155,7 +226,17 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var first = (await leader.Post("/v1/keys", new { label = "l", organisation = centre, role = "reader" })).IsStatus(201);
+        var first = (
+            await leader.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = centre,
+                    role = "reader",
+                }
+            )
+        ).IsStatus(201);
         var second = (await leader.Post($"/v1/keys/{first.Text("id")}/rotate", null)).IsStatus(201);
         (await leader.Delete($"/v1/keys/{first.Text("id")}")).IsStatus(204);
         (await gateway.Public.With(first.Text("key")).Get("/v1/centres")).IsProblem(401, "auth.invalid_key");
@@ -167,10 +248,22 @@ public class RotatingAKey(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var issued = (await leader.Post("/v1/keys", new { label = "l", organisation = centre, role = "reader" })).IsStatus(201);
+        var issued = (
+            await leader.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = centre,
+                    role = "reader",
+                }
+            )
+        ).IsStatus(201);
 
         async Task<System.Text.Json.JsonElement> Listed() =>
-            (await leader.Get("/v1/keys")).Items.Single(it => it.GetProperty("id").GetString() == issued.Text("id")).GetProperty("lastUsed");
+            (await leader.Get("/v1/keys"))
+                .Items.Single(it => it.GetProperty("id").GetString() == issued.Text("id"))
+                .GetProperty("lastUsed");
 
         Assert.Equal(System.Text.Json.JsonValueKind.Null, (await Listed()).ValueKind);
         (await gateway.Public.With(issued.Text("key")).Get("/v1/centres")).IsStatus(200);

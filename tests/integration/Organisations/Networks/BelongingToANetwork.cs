@@ -27,7 +27,10 @@ public class BelongingToANetwork(RunningGateway gateway)
         (await gateway.Operator.Patch(network.Path, new { to = "2020-01-01" }, AnyVersion)).IsStatus(200);
 
         (await network.Municipality.Post("/v1/activities", seminar)).IsStatus(403);
-        (await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).IsProblem(409, "network.closed");
+        (await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).IsProblem(
+            409,
+            "network.closed"
+        );
         var ofCentre = ExampleItems.Activity(network.Centre, network.Id);
         (await network.Coordinator.Post("/v1/activities", ofCentre)).IsProblem(403, "network.not_a_member");
         using var editor = await Visitor.For(gateway, network.Member);
@@ -55,7 +58,10 @@ public class BelongingToANetwork(RunningGateway gateway)
         var news = await centre.Get($"/v1/updates/{editor.Address.Split('?')[0].Split('/')[^1]}");
         Caller by = new(null, new(network.Centre), Role.Editor, [], null);
         ActivityAgain again = new(new(TestClock.Now.AddDays(9), null), null, new(network.Centre));
-        var copy = await gateway.Services.GetRequiredService<IGrainFactory>().Activity(new(id)).Again(by, again, default);
+        var copy = await gateway
+            .Services.GetRequiredService<IGrainFactory>()
+            .Activity(new(id))
+            .Again(by, again, default);
 
         Assert.Equal(belongs ? 1 : 0, news.IsStatus(200).Json.GetProperty("networks").GetArrayLength());
         Assert.Equal(belongs ? network.Id : null, copy.Value!.Profile.Network?.Value);

@@ -18,31 +18,103 @@ public class NamingOthers(RunningGateway gateway)
     private static readonly Dictionary<string, Way> ways = new()
     {
         ["centre as co-publisher"] = new(
-            "updates", Named.Centre, id => new { inviteCentres = new[] { id } }, WaitingTypes.Consent, Decline),
+            "updates",
+            Named.Centre,
+            id => new { inviteCentres = new[] { id } },
+            WaitingTypes.Consent,
+            Decline
+        ),
         ["member as co-publisher"] = new(
-            "updates", Named.Member, id => new { inviteMembers = new[] { id } }, WaitingTypes.Consent, Decline),
+            "updates",
+            Named.Member,
+            id => new { inviteMembers = new[] { id } },
+            WaitingTypes.Consent,
+            Decline
+        ),
         ["centre as organiser"] = new(
-            "activities", Named.Centre, id => new { organisers = new[] { id } }, WaitingTypes.Invitation, Leave),
+            "activities",
+            Named.Centre,
+            id => new { organisers = new[] { id } },
+            WaitingTypes.Invitation,
+            Leave
+        ),
         ["member as organiser"] = new(
-            "activities", Named.Member, id => new { inviteMembers = new[] { id } }, WaitingTypes.Invitation, Leave),
-        ["centre as party and speaker"] = new("consultations", Named.Centre, Patch: null, WaitingTypes.Joined, LeaveText),
-        ["member as party and speaker"] = new("consultations", Named.Member, Patch: null, WaitingTypes.Joined, LeaveText),
+            "activities",
+            Named.Member,
+            id => new { inviteMembers = new[] { id } },
+            WaitingTypes.Invitation,
+            Leave
+        ),
+        ["centre as party and speaker"] = new(
+            "consultations",
+            Named.Centre,
+            Patch: null,
+            WaitingTypes.Joined,
+            LeaveText
+        ),
+        ["member as party and speaker"] = new(
+            "consultations",
+            Named.Member,
+            Patch: null,
+            WaitingTypes.Joined,
+            LeaveText
+        ),
 
         ["centre as partner"] = new("activities", Named.Centre, Partner("supporter"), WaitingTypes.NamedPartner, Leave),
-        ["member as partner"] = new("activities", Named.Member, Partner("co-organiser"), WaitingTypes.NamedPartner, Leave),
+        ["member as partner"] = new(
+            "activities",
+            Named.Member,
+            Partner("co-organiser"),
+            WaitingTypes.NamedPartner,
+            Leave
+        ),
         ["commissioner"] = new(
-            "activities", Named.Member, Partner("commissioner"), WaitingTypes.NamedPartner, Leave, IsPubliclyNamed),
+            "activities",
+            Named.Member,
+            Partner("commissioner"),
+            WaitingTypes.NamedPartner,
+            Leave,
+            IsPubliclyNamed
+        ),
         ["house of an activity"] = new(
-            "activities", Named.Centre, id => new { location = House(id) }, WaitingTypes.NamedHost, Leave, InvitesPeople),
+            "activities",
+            Named.Centre,
+            id => new { location = House(id) },
+            WaitingTypes.NamedHost,
+            Leave,
+            InvitesPeople
+        ),
         ["house of an offering"] = new(
-            "offerings", Named.Centre, id => new { location = House(id), town = "Vadsø", times = RestartedServer.Daily },
-            WaitingTypes.NamedHost, DeclineAsHost, InvitesPeople),
+            "offerings",
+            Named.Centre,
+            id => new
+            {
+                location = House(id),
+                town = "Vadsø",
+                times = RestartedServer.Daily,
+            },
+            WaitingTypes.NamedHost,
+            DeclineAsHost,
+            InvitesPeople
+        ),
 
         // A network has agreed by admitting the owner, so its coordinator gets no task.
         ["network of news"] = new("updates", Named.Network, id => new { networks = new[] { id } }, Told: null, Remove),
         ["network of an activity"] = new("activities", Named.Network, id => new { network = id }, Told: null, Remove),
-        ["network of an offering"] = new("offerings", Named.Network, id => new { shownIn = new[] { id } }, Told: null, Remove),
-        ["network of a joint text"] = new("consultations", Named.Network, id => new { network = id }, Told: null, Remove),
+        ["network of an offering"] = new(
+            "offerings",
+            Named.Network,
+            id => new { shownIn = new[] { id } },
+            Told: null,
+            Remove
+        ),
+        ["network of a joint text"] = new(
+            "consultations",
+            Named.Network,
+            id => new { network = id },
+            Told: null,
+            Remove
+        ),
     };
 
     private enum Named
@@ -100,17 +172,17 @@ public class NamingOthers(RunningGateway gateway)
 
     [PostgresFact, Trait("Size", "long")]
     public Task works_on_postgres_too() => GatewayOnDatabase.Run(DatabaseKind.Postgres, gateway, async other =>
-    {
-        foreach (var name in ways.Keys.Where(it => ways[it].Named == Named.Network))
         {
-            await new NamingOthers(other).has_one_rule_for_networks(name);
-        }
+            foreach (var name in ways.Keys.Where(it => ways[it].Named == Named.Network))
+            {
+                await new NamingOthers(other).has_one_rule_for_networks(name);
+            }
 
-        await new BelongingToANetwork(other).shows_a_rejected_application_only_to_its_two_sides();
-        await new BelongingToANetwork(other).a_former_member_that_applies_again_is_still_shown_as_left();
-        await new BelongingToANetwork(other).refuses_a_centre_the_name_of_a_member_or_a_network();
-        await new CorrectingAnOpEd(other).corrects_the_network_and_erases_the_headline_after_printing();
-    });
+            await new BelongingToANetwork(other).shows_a_rejected_application_only_to_its_two_sides();
+            await new BelongingToANetwork(other).a_former_member_that_applies_again_is_still_shown_as_left();
+            await new BelongingToANetwork(other).refuses_a_centre_the_name_of_a_member_or_a_network();
+            await new CorrectingAnOpEd(other).corrects_the_network_and_erases_the_headline_after_printing();
+        });
 
     private static Func<string, object> Partner(string role) => id => new { partners = new[] { new { id, role } } };
 
@@ -120,7 +192,9 @@ public class NamingOthers(RunningGateway gateway)
         (await reader.Get(item.Path)).IsStatus(200).Json.ToString().Contains(item.NamedId, StringComparison.Ordinal);
 
     private static async Task<bool> InvitesPeople(Client reader, Item item) =>
-        (await reader.Get($"/v1/agenda?centre={item.Owner}")).Items.Any(it => it.GetProperty("state").GetString() == "on");
+        (await reader.Get($"/v1/agenda?centre={item.Owner}")).Items.Any(it =>
+            it.GetProperty("state").GetString() == "on"
+        );
 
     private static async Task DeclineAsHost(Item item) =>
         (await item.Leader.Post($"{item.Path}/hosts/{item.NamedId}", new { agrees = false })).IsStatus(200);
@@ -135,7 +209,9 @@ public class NamingOthers(RunningGateway gateway)
         (await item.Leader.Delete($"{item.Path}/response/centres/{item.NamedId}")).IsStatus(204);
 
     private static async Task Remove(Item item) =>
-        (await item.Leader.Post($"{item.Network.Path}/{item.Kind}/{item.Id}/remove", new { reason = Reason })).IsStatus(204);
+        (await item.Leader.Post($"{item.Network.Path}/{item.Kind}/{item.Id}/remove", new { reason = Reason })).IsStatus(
+            204
+        );
 
     private static async Task Name(Way way, Item item)
     {
@@ -146,7 +222,9 @@ public class NamingOthers(RunningGateway gateway)
         }
 
         (await item.Editor.Put($"{item.Path}/response/centres/{item.NamedId}", new { })).IsStatus(200);
-        (await item.Editor.Put($"{item.Path}/response/speakers", new { speakers = new[] { item.NamedId } })).IsStatus(200);
+        (await item.Editor.Put($"{item.Path}/response/speakers", new { speakers = new[] { item.NamedId } })).IsStatus(
+            200
+        );
     }
 
     private static async Task Join(Item item)
@@ -158,7 +236,8 @@ public class NamingOthers(RunningGateway gateway)
     private static async Task<string?> TaskOf(Item item)
     {
         var tasks = (await item.Leader.Get($"/v1/centres/{item.Organisation}/waiting")).Items;
-        return tasks.Where(it => it.ToString().Contains(item.Id, StringComparison.Ordinal))
+        return tasks
+            .Where(it => it.ToString().Contains(item.Id, StringComparison.Ordinal))
             .Select(it => it.GetProperty("type").GetString())
             .SingleOrDefault();
     }
@@ -168,7 +247,8 @@ public class NamingOthers(RunningGateway gateway)
     {
         var isParty = item.Kind == "consultations" && item.NamedId == item.Organisation;
         var shown = (await item.Editor.Get(isParty ? $"{item.Path}/response" : item.Path)).IsStatus(200);
-        return shown.Json.EnumerateObject()
+        return shown
+            .Json.EnumerateObject()
             .Where(it => it.Name != "removedFrom")
             .Select(it => it.Value.GetRawText())
             .Where(it => !it.Contains("\"declined\"", StringComparison.Ordinal))
@@ -178,10 +258,13 @@ public class NamingOthers(RunningGateway gateway)
     private async Task<bool> IsReasonStored(Item item)
     {
         var stream = $"%:{item.Id}";
-        var found = await gateway.Services.GetRequiredService<IReadModel>().Query(
-            $"SELECT hash FROM content WHERE stream LIKE {stream} AND body LIKE '%i nord%'",
-            row => row.Text("hash"),
-            CancellationToken.None);
+        var found = await gateway
+            .Services.GetRequiredService<IReadModel>()
+            .Query(
+                $"SELECT hash FROM content WHERE stream LIKE {stream} AND body LIKE '%i nord%'",
+                row => row.Text("hash"),
+                CancellationToken.None
+            );
         return !found.IsEmpty;
     }
 
@@ -214,8 +297,13 @@ public class NamingOthers(RunningGateway gateway)
     /// <param name="GetOff">What its leader does to say no.</param>
     /// <param name="Stands">Whether the public can rely on the name, where the owner goes on seeing it.</param>
     private sealed record Way(
-        string Kind, Named Named, Func<string, object>? Patch, string? Told, Func<Item, Task> GetOff,
-        Func<Client, Item, Task<bool>>? Stands = null);
+        string Kind,
+        Named Named,
+        Func<string, object>? Patch,
+        string? Told,
+        Func<Item, Task> GetOff,
+        Func<Client, Item, Task<bool>>? Stands = null
+    );
 
     private sealed record Item(string Kind, string Id, string Owner, Client Editor, SmallNetwork Network, Named What)
     {

@@ -12,7 +12,13 @@ public class OrganisingAsAMember(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var id = await Open(network, network.Coordinator, network.Centre);
         var path = $"/v1/activities/{id}";
-        (await network.Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, SmallNetwork.AnyVersion)).IsStatus(200);
+        (
+            await network.Coordinator.Patch(
+                path,
+                new { inviteMembers = new[] { network.Member } },
+                SmallNetwork.AnyVersion
+            )
+        ).IsStatus(200);
         await SmallNetwork.Expect(gateway, network.Member, isListed: false, path, $"/aktiviteter/{id}");
         using var member = await Visitor.For(gateway, network.Member);
 
@@ -28,7 +34,9 @@ public class OrganisingAsAMember(RunningGateway gateway)
         Assert.Equal("co-organiser", shown.GetProperty("partners")[0].GetProperty("role").GetString());
         await SmallNetwork.Expect(gateway, id, isListed: true, $"/organisasjoner/{network.Member}");
 
-        (await network.Coordinator.Patch(path, new { partners = Array.Empty<object>() }, SmallNetwork.AnyVersion)).IsStatus(200);
+        (
+            await network.Coordinator.Patch(path, new { partners = Array.Empty<object>() }, SmallNetwork.AnyVersion)
+        ).IsStatus(200);
         (await network.Municipality.Post($"{path}/organisers/{network.Member}/accept", null)).IsStatus(409);
         (await network.Municipality.Get($"{path}/registrations")).IsStatus(403);
     }
@@ -39,11 +47,22 @@ public class OrganisingAsAMember(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var id = await Open(network, network.Municipality, network.Member);
         string[] lists = ["/v1/activities?", "/v1/agenda?", "/feeds/activities.rss?", "/calendars/agenda.ics?"];
-        string[] ofNetwork = [$"/calendars/networks/{network.Id}.ics", .. lists.Select(it => $"{it}network={network.Id}")];
-        await SmallNetwork.Expect(gateway, id, isListed: false, ["/calendars/all.ics", "/", .. lists.Select(it => $"{it}tag={network.Id}")]);
+        string[] ofNetwork =
+        [
+            $"/calendars/networks/{network.Id}.ics",
+            .. lists.Select(it => $"{it}network={network.Id}"),
+        ];
+        await SmallNetwork.Expect(
+            gateway,
+            id,
+            isListed: false,
+            ["/calendars/all.ics", "/", .. lists.Select(it => $"{it}tag={network.Id}")]
+        );
         await SmallNetwork.Expect(gateway, id, isListed: true, ofNetwork);
         await SmallNetwork.Expect(gateway, $"Bare {network.Member}", isListed: true, $"/pamelding/{id}");
-        await Tests.Waiting.Until(async () => (await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items.Any());
+        await Tests.Waiting.Until(async () =>
+            (await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items.Any()
+        );
 
         using var coordinator = await Visitor.For(gateway, network.Centre, "leader");
         await coordinator.Follow(network.Id);
@@ -51,13 +70,28 @@ public class OrganisingAsAMember(RunningGateway gateway)
         await coordinator.Press("Ta ut av nettverket", ("grunn", "Reklame"));
 
         await SmallNetwork.Expect(gateway, id, isListed: false, ofNetwork);
-        await SmallNetwork.Expect(gateway, id, isListed: true, [$"/aktiviteter/{id}", .. lists.Select(it => $"{it}member={network.Member}")]);
-        await Tests.Waiting.Until(async () => !(await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items.Any());
+        await SmallNetwork.Expect(
+            gateway,
+            id,
+            isListed: true,
+            [$"/aktiviteter/{id}", .. lists.Select(it => $"{it}member={network.Member}")]
+        );
+        await Tests.Waiting.Until(async () =>
+            !(await gateway.Public.Get($"/v1/feeds/networks/{network.Id}")).Items.Any()
+        );
         var path = $"/v1/activities/{id}";
         Assert.Single((await network.Municipality.Get($"{path}/registrations")).Items);
-        (await network.Municipality.Patch(path, new { network = network.Id }, SmallNetwork.AnyVersion)).IsProblem(409, "network.removed");
-        var renamed = (await network.Municipality.Patch(path, new { title = "Messe" }, SmallNetwork.AnyVersion)).IsStatus(200);
-        Assert.Equal(("member", 0), (renamed.Text("ownerKind"), renamed.Json.GetProperty("organisers").GetArrayLength()));
+        (await network.Municipality.Patch(path, new { network = network.Id }, SmallNetwork.AnyVersion)).IsProblem(
+            409,
+            "network.removed"
+        );
+        var renamed = (
+            await network.Municipality.Patch(path, new { title = "Messe" }, SmallNetwork.AnyVersion)
+        ).IsStatus(200);
+        Assert.Equal(
+            ("member", 0),
+            (renamed.Text("ownerKind"), renamed.Json.GetProperty("organisers").GetArrayLength())
+        );
     }
 
     [Fact]
@@ -66,7 +100,11 @@ public class OrganisingAsAMember(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var id = await Open(network, network.Municipality, network.Member);
 
-        var saved = await network.Municipality.Patch($"/v1/members/{network.Member}", new { telephone = "67 50 40 50" }, SmallNetwork.AnyVersion);
+        var saved = await network.Municipality.Patch(
+            $"/v1/members/{network.Member}",
+            new { telephone = "67 50 40 50" },
+            SmallNetwork.AnyVersion
+        );
 
         saved.IsStatus(200);
         string[] pages = [$"/aktiviteter/{id}", $"/pamelding/{id}/mistet-lenken", $"/organisasjoner/{network.Member}"];
@@ -78,7 +116,10 @@ public class OrganisingAsAMember(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway, membersPublish: false);
 
-        (await network.Municipality.Post("/v1/activities", Seminar(network, network.Member))).IsProblem(403, "activity.needs_network");
+        (await network.Municipality.Post("/v1/activities", Seminar(network, network.Member))).IsProblem(
+            403,
+            "activity.needs_network"
+        );
     }
 
     [Fact]
@@ -86,43 +127,75 @@ public class OrganisingAsAMember(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway);
         var member = network.Municipality;
-        var path = $"/v1/activities/{(await member.Post("/v1/activities", Seminar(network, network.Member))).Text("id")}";
+        var path =
+            $"/v1/activities/{(await member.Post("/v1/activities", Seminar(network, network.Member))).Text("id")}";
         var location = new { kind = "house", centre = network.Centre };
-        var offering = (await network.Coordinator.Post("/v1/offerings", new
-        {
-            owner = network.Centre, kind = "drop-in", access = "walk-in", publish = true, shownIn = new[] { network.Id },
-            texts = new[] { new { language = "nb", title = "Kafé", body = "" } },
-        })).IsStatus(201).Text("id");
+        var offering = (
+            await network.Coordinator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner = network.Centre,
+                    kind = "drop-in",
+                    access = "walk-in",
+                    publish = true,
+                    shownIn = new[] { network.Id },
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Kafé",
+                            body = "",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
         await SmallNetwork.Expect(gateway, offering, isListed: true, $"/v1/offerings?network={network.Id}");
 
-        (await member.Patch(path, new { location }, SmallNetwork.AnyVersion)).IsProblem(409, "activity.house_not_accepted");
-        (await member.Patch(path, new { location, organisers = new[] { network.Centre } }, SmallNetwork.AnyVersion)).IsStatus(200);
-        (await member.Post($"{path}/confirm", null, SmallNetwork.AnyVersion)).IsProblem(409, "activity.house_not_accepted");
+        (await member.Patch(path, new { location }, SmallNetwork.AnyVersion)).IsProblem(
+            409,
+            "activity.house_not_accepted"
+        );
+        (
+            await member.Patch(path, new { location, organisers = new[] { network.Centre } }, SmallNetwork.AnyVersion)
+        ).IsStatus(200);
+        (await member.Post($"{path}/confirm", null, SmallNetwork.AnyVersion)).IsProblem(
+            409,
+            "activity.house_not_accepted"
+        );
         (await network.Coordinator.Post($"{path}/organisers/{network.Centre}/accept", null)).IsStatus(200);
         (await member.Post($"{path}/confirm", null, SmallNetwork.AnyVersion)).IsStatus(200);
-        (await member.Patch(path, new { offering }, SmallNetwork.AnyVersion)).IsProblem(422, "activity.offering_of_member");
+        (await member.Patch(path, new { offering }, SmallNetwork.AnyVersion)).IsProblem(
+            422,
+            "activity.offering_of_member"
+        );
         Assert.Single((await gateway.Public.Get($"/v1/agenda?tag={network.Id}")).Items);
     }
 
-    private static object Seminar(SmallNetwork network, string owner) => new
-    {
-        owner,
-        network = network.Id,
-        tags = new[] { network.Id },
-        kind = "seminar",
-        title = "Fagdag",
-        format = "physical",
-        starts = TestClock.Now.AddHours(48),
-        ends = TestClock.Now.AddHours(50),
-        pools = new { physical = new { capacity = 10 } },
-    };
+    private static object Seminar(SmallNetwork network, string owner) =>
+        new
+        {
+            owner,
+            network = network.Id,
+            tags = new[] { network.Id },
+            kind = "seminar",
+            title = "Fagdag",
+            format = "physical",
+            starts = TestClock.Now.AddHours(48),
+            ends = TestClock.Now.AddHours(50),
+            pools = new { physical = new { capacity = 10 } },
+        };
 
     private static async Task<string> Open(SmallNetwork network, Client client, string owner)
     {
         var id = (await client.Post("/v1/activities", Seminar(network, owner))).IsStatus(201).Text("id");
         (await client.Post($"/v1/activities/{id}/confirm", null, SmallNetwork.AnyVersion)).IsStatus(200);
         (await client.Post($"/v1/activities/{id}/open", null, SmallNetwork.AnyVersion)).IsStatus(200);
-        (await client.Post($"/v1/activities/{id}/registrations", new { mode = "physical", name = "Deltaker En" })).IsStatus(201);
+        (
+            await client.Post($"/v1/activities/{id}/registrations", new { mode = "physical", name = "Deltaker En" })
+        ).IsStatus(201);
         return id;
     }
 }

@@ -12,14 +12,25 @@ public class PublishingAsAMember(RunningGateway gateway)
         var id = await Publish(network);
         var path = $"/v1/updates/{id}";
 
-        (await network.Coordinator.Patch(network.Path, new { membersPublish = false }, SmallNetwork.AnyVersion)).IsStatus(200);
-        (await network.Municipality.Post("/v1/updates", network.Update(network.Member))).IsProblem(403, "network.centres_only");
+        (
+            await network.Coordinator.Patch(network.Path, new { membersPublish = false }, SmallNetwork.AnyVersion)
+        ).IsStatus(200);
+        (await network.Municipality.Post("/v1/updates", network.Update(network.Member))).IsProblem(
+            403,
+            "network.centres_only"
+        );
         (await network.Municipality.Post($"{network.Path}/members/{network.Member}/leave", null)).IsStatus(200);
-        (await network.Municipality.Post("/v1/updates", network.Update(network.Member))).IsProblem(403, "update.not_a_member");
+        (await network.Municipality.Post("/v1/updates", network.Update(network.Member))).IsProblem(
+            403,
+            "update.not_a_member"
+        );
 
-        (await network.Municipality.Patch(path, new { tags = new[] { "rettet" } }, SmallNetwork.AnyVersion)).IsStatus(200);
-        (await network.Municipality.Patch(path, new { networks = Array.Empty<string>() }, SmallNetwork.AnyVersion))
-            .IsProblem(422, "update.owner_not_a_centre");
+        (await network.Municipality.Patch(path, new { tags = new[] { "rettet" } }, SmallNetwork.AnyVersion)).IsStatus(
+            200
+        );
+        (
+            await network.Municipality.Patch(path, new { networks = Array.Empty<string>() }, SmallNetwork.AnyVersion)
+        ).IsProblem(422, "update.owner_not_a_centre");
         await Expect(id, isListed: true, $"/v1/feeds/networks/{network.Id}");
     }
 
@@ -29,18 +40,37 @@ public class PublishingAsAMember(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         var id = await Publish(network);
         var consent = $"/v1/updates/{id}/consents/{network.Centre}";
-        string[] lists = ["/v1/feeds/all?", "/v1/feeds/topics/hope?", "/feeds/all.rss?", "/v1/updates?", "/v1/search?q=veileder&"];
+        string[] lists =
+        [
+            "/v1/feeds/all?",
+            "/v1/feeds/topics/hope?",
+            "/feeds/all.rss?",
+            "/v1/updates?",
+            "/v1/search?q=veileder&",
+        ];
         string[] common = ["/v1/feeds/all", "/nyheter", .. lists.Select(it => $"{it}tag={network.Id}")];
         string[] own =
         [
-            $"/feeds/members/{network.Member}.atom", $"/feeds/networks/{network.Id}.json", $"/nettverk/{network.Id}",
-            $"/organisasjoner/{network.Member}", $"/nyheter/{id}", "/sok?q=veileder", $"/del?member={network.Member}",
-            .. lists.Select(it => $"{it}member={network.Member}"), .. lists.Select(it => $"{it}network={network.Id}"),
+            $"/feeds/members/{network.Member}.atom",
+            $"/feeds/networks/{network.Id}.json",
+            $"/nettverk/{network.Id}",
+            $"/organisasjoner/{network.Member}",
+            $"/nyheter/{id}",
+            "/sok?q=veileder",
+            $"/del?member={network.Member}",
+            .. lists.Select(it => $"{it}member={network.Member}"),
+            .. lists.Select(it => $"{it}network={network.Id}"),
         ];
         await Expect(id, isListed: false, common);
         await Expect(id, isListed: true, own);
 
-        (await network.Municipality.Patch($"/v1/updates/{id}", new { inviteCentres = new[] { network.Centre } }, SmallNetwork.AnyVersion)).IsStatus(200);
+        (
+            await network.Municipality.Patch(
+                $"/v1/updates/{id}",
+                new { inviteCentres = new[] { network.Centre } },
+                SmallNetwork.AnyVersion
+            )
+        ).IsStatus(200);
         (await network.Coordinator.Post(consent, new { answer = "accept" })).IsStatus(200);
         await Expect(id, isListed: true, [.. common, .. own]);
         await Expect(id, isListed: false, "/v1/feeds/joint", $"/v1/feeds/joint?network={network.Id}");
@@ -54,9 +84,18 @@ public class PublishingAsAMember(RunningGateway gateway)
     public async Task lists_members_apart_from_centres()
     {
         var network = await SmallNetwork.Start(gateway);
-        var path = $"/v1/updates/{(await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).Text("id")}";
-        (await network.Coordinator.Patch(path, new { inviteMembers = new[] { "ingen" } }, SmallNetwork.AnyVersion)).IsProblem(422, "member.unknown");
-        (await network.Coordinator.Patch(path, new { inviteMembers = new[] { network.Member } }, SmallNetwork.AnyVersion)).IsStatus(200);
+        var path =
+            $"/v1/updates/{(await network.Coordinator.Post("/v1/updates", network.Update(network.Centre))).Text("id")}";
+        (
+            await network.Coordinator.Patch(path, new { inviteMembers = new[] { "ingen" } }, SmallNetwork.AnyVersion)
+        ).IsProblem(422, "member.unknown");
+        (
+            await network.Coordinator.Patch(
+                path,
+                new { inviteMembers = new[] { network.Member } },
+                SmallNetwork.AnyVersion
+            )
+        ).IsStatus(200);
         Assert.Empty((await gateway.Public.Get(path)).Json.GetProperty("members").EnumerateArray());
         (await network.Municipality.Post($"{path}/consents/{network.Member}", new { answer = "accept" })).IsStatus(200);
         await Publish(network);
@@ -64,7 +103,8 @@ public class PublishingAsAMember(RunningGateway gateway)
         foreach (var list in new[] { "/v1/updates", "/v1/feeds/all" })
         {
             var items = (await gateway.Public.Get($"{list}?member={network.Member}")).Items.Select(it =>
-                $"{it.GetProperty("ownerKind")} {it.GetProperty("centres").GetArrayLength()} {it.GetProperty("members").GetArrayLength()}");
+                $"{it.GetProperty("ownerKind")} {it.GetProperty("centres").GetArrayLength()} {it.GetProperty("members").GetArrayLength()}"
+            );
             Assert.Equal(["member 0 1", "centre 1 1"], items);
         }
     }
@@ -76,7 +116,9 @@ public class PublishingAsAMember(RunningGateway gateway)
     public async Task lets_the_coordinator_remove_its_network_for_good(bool isOfMember, string audience, string state)
     {
         var network = await SmallNetwork.Start(gateway);
-        var (owner, client) = isOfMember ? (network.Member, network.Municipality) : (network.Centre, network.Coordinator);
+        var (owner, client) = isOfMember
+            ? (network.Member, network.Municipality)
+            : (network.Centre, network.Coordinator);
         var id = (await client.Post("/v1/updates", network.Update(owner, audience))).Text("id");
         var remove = $"{network.Path}/updates/{id}/remove";
         var body = new { reason = "Reklame" };
@@ -89,13 +131,18 @@ public class PublishingAsAMember(RunningGateway gateway)
         Assert.Equal(state, update.Text("state"));
         Assert.Equal("Reklame", update.Json.GetProperty("removedFrom")[0].GetProperty("reason").GetString());
         Assert.False((await gateway.Public.Get($"/v1/updates/{id}")).Json.TryGetProperty("removedFrom", out _));
-        Assert.Contains((await client.Get($"/v1/centres/{owner}/waiting")).Items, it => it.GetProperty("type").GetString() == "network.removed");
+        Assert.Contains((await client.Get($"/v1/centres/{owner}/waiting")).Items, it =>
+            it.GetProperty("type").GetString() == "network.removed"
+        );
         await Expect(id, isListed: false, $"/v1/feeds/networks/{network.Id}", $"/v1/feeds/all?network={network.Id}");
-        (await client.Patch($"/v1/updates/{id}", new { networks = new[] { network.Id } }, SmallNetwork.AnyVersion)).IsProblem(409, "network.removed");
+        (
+            await client.Patch($"/v1/updates/{id}", new { networks = new[] { network.Id } }, SmallNetwork.AnyVersion)
+        ).IsProblem(409, "network.removed");
     }
 
     private static async Task<string> Publish(SmallNetwork network) =>
         (await network.Municipality.Post("/v1/updates", network.Update(network.Member))).IsStatus(201).Text("id");
 
-    private Task Expect(string id, bool isListed, params string[] paths) => SmallNetwork.Expect(gateway, id, isListed, paths);
+    private Task Expect(string id, bool isListed, params string[] paths) =>
+        SmallNetwork.Expect(gateway, id, isListed, paths);
 }

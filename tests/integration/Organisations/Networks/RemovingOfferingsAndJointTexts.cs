@@ -16,18 +16,31 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
         await leader.Follow(network.Id);
         await leader.Follow("Nytt tilbud hver uke");
         await leader.Press(
-            "Publiser", ("tittel-nb", "Angstgruppe"), ("dag-0", "tirsdag"), ("kl-fra-0", "10:00"), ("kl-til-0", "12:00"), ("sted", "Hamar"));
-        var id = Assert.Single((await gateway.Public.Get($"/v1/offerings?network={network.Id}")).Items).GetProperty("id").GetString()!;
+            "Publiser",
+            ("tittel-nb", "Angstgruppe"),
+            ("dag-0", "tirsdag"),
+            ("kl-fra-0", "10:00"),
+            ("kl-til-0", "12:00"),
+            ("sted", "Hamar")
+        );
+        var id = Assert
+            .Single((await gateway.Public.Get($"/v1/offerings?network={network.Id}")).Items)
+            .GetProperty("id")
+            .GetString()!;
         string[] lists = [$"/nettverk/{network.Id}", $"/v1/agenda?network={network.Id}"];
         await SmallNetwork.Expect(gateway, id, isListed: true, lists);
         await SmallNetwork.Expect(gateway, "agenda.ics", isListed: false, lists[0]);
-        (await network.Municipality.Post($"{network.Path}/offerings/{id}/remove", new { reason = Reason })).IsStatus(403);
+        (await network.Municipality.Post($"{network.Path}/offerings/{id}/remove", new { reason = Reason })).IsStatus(
+            403
+        );
 
         await Remove(leader, network, id);
 
         await SmallNetwork.Expect(gateway, id, isListed: false, lists);
         var path = $"/v1/offerings/{id}";
-        (await network.Coordinator.Patch(path, new { shownIn = new[] { network.Id } }, SmallNetwork.AnyVersion)).IsProblem(409, "network.removed");
+        (
+            await network.Coordinator.Patch(path, new { shownIn = new[] { network.Id } }, SmallNetwork.AnyVersion)
+        ).IsProblem(409, "network.removed");
         (await network.Coordinator.Patch(path, new { price = "20 kr" }, SmallNetwork.AnyVersion)).IsStatus(200);
         await Acknowledge(leader, network);
     }
@@ -37,18 +50,29 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
     {
         var network = await SmallNetwork.Start(gateway);
         var id = await Submit(network);
-        string[] lists = [$"/nettverk/{network.Id}", $"/v1/responses?network={network.Id}", $"/feeds/networks/{network.Id}.rss"];
+        string[] lists =
+        [
+            $"/nettverk/{network.Id}",
+            $"/v1/responses?network={network.Id}",
+            $"/feeds/networks/{network.Id}.rss",
+        ];
         await Tests.Waiting.Until(IsAnnounced);
         await SmallNetwork.Expect(gateway, "Fylkesplan", isListed: true, lists);
         using var leader = await Visitor.For(gateway, network.Centre, "leader");
 
         await Remove(leader, network, id);
-        (await network.Coordinator.Post($"{network.Path}/consultations/{id}/remove", new { reason = "Igjen" })).IsStatus(204);
+        (
+            await network.Coordinator.Post($"{network.Path}/consultations/{id}/remove", new { reason = "Igjen" })
+        ).IsStatus(204);
 
         await Tests.Waiting.Until(async () => !await IsAnnounced());
         await SmallNetwork.Expect(gateway, "Fylkesplan", isListed: false, lists);
         await SmallNetwork.Expect(gateway, "Fylkesplan", isListed: true, $"/feeds/centres/{network.Centre}.rss");
-        var again = await network.Coordinator.Patch($"/v1/consultations/{id}", new { network = network.Id }, SmallNetwork.AnyVersion);
+        var again = await network.Coordinator.Patch(
+            $"/v1/consultations/{id}",
+            new { network = network.Id },
+            SmallNetwork.AnyVersion
+        );
         again.IsProblem(409, "network.removed");
         await Acknowledge(leader, network);
 
@@ -75,14 +99,32 @@ public class RemovingOfferingsAndJointTexts(RunningGateway gateway)
     {
         var lead = await gateway.PersonFor(network.Centre, "leader");
         var member = await gateway.PersonFor(network.Member, "leader");
-        var hearing = new { owner = network.Centre, network = network.Id, title = "Fylkesplan", issuer = "Fylket", deadline = "2098-06-01T12:00" };
+        var hearing = new
+        {
+            owner = network.Centre,
+            network = network.Id,
+            title = "Fylkesplan",
+            issuer = "Fylket",
+            deadline = "2098-06-01T12:00",
+        };
         var id = (await lead.Post("/v1/consultations", hearing)).IsStatus(201).Text("id");
         (await lead.Post($"/v1/consultations/{id}/open", null)).IsStatus(200);
 
         var response = $"/v1/consultations/{id}/response";
         var quorum = new { atLeast = 1, ifMissed = "do-not-submit" };
         var sections = new[] { new { title = "Bolig", text = "Alle trenger et hjem." } };
-        (await lead.Post(response, new { lead = network.Centre, centres = new[] { network.Member }, quorum, sections })).IsStatus(201);
+        (
+            await lead.Post(
+                response,
+                new
+                {
+                    lead = network.Centre,
+                    centres = new[] { network.Member },
+                    quorum,
+                    sections,
+                }
+            )
+        ).IsStatus(201);
         (await lead.Post($"{response}/freeze", null)).IsStatus(200);
         (await lead.Post($"{response}/signing", null)).IsStatus(200);
 

@@ -13,7 +13,10 @@ public class RunningANetwork(RunningGateway gateway)
         var body = new { kind = "regional", name = gateway.Name("Sammen") };
 
         var replies = await Task.WhenAll(
-            Enumerable.Range(0, 4).Select(_ => leader.Put($"/v1/networks/{gateway.Name("n")}", body, SmallNetwork.IsNew)));
+            Enumerable
+                .Range(0, 4)
+                .Select(_ => leader.Put($"/v1/networks/{gateway.Name("n")}", body, SmallNetwork.IsNew))
+        );
 
         Assert.Single(replies, it => it.Status == 201);
         Assert.All(replies.Where(it => it.Status != 201), it => it.IsProblem(409, "network.name_taken"));
@@ -31,17 +34,28 @@ public class RunningANetwork(RunningGateway gateway)
         (await Rename(gateway.Operator, network.Id)).IsStatus(200);
         (await Rename(network.Municipality, network.Id.ToUpperInvariant())).IsStatus(200);
 
-        Task<Reply> Rename(Client client, string name) => client.Patch($"/v1/members/{network.Member}", new { name }, SmallNetwork.AnyVersion);
+        Task<Reply> Rename(Client client, string name) =>
+            client.Patch($"/v1/members/{network.Member}", new { name }, SmallNetwork.AnyVersion);
     }
 
     [Fact]
     public async Task keeps_new_fields_that_a_put_omits()
     {
         var network = await SmallNetwork.Start(gateway);
-        (await network.Coordinator.Patch(network.Path, new { contact = "Kari" }, SmallNetwork.AnyVersion)).IsStatus(200);
+        (await network.Coordinator.Patch(network.Path, new { contact = "Kari" }, SmallNetwork.AnyVersion)).IsStatus(
+            200
+        );
 
         var put = await network.Coordinator.Put(
-            network.Path, new { kind = "regional", name = network.Id, goals = new[] { "Dele" } }, SmallNetwork.AnyVersion);
+            network.Path,
+            new
+            {
+                kind = "regional",
+                name = network.Id,
+                goals = new[] { "Dele" },
+            },
+            SmallNetwork.AnyVersion
+        );
 
         Assert.Equal("Kari", put.IsStatus(200).Text("contact"));
         Assert.True(put.Json.GetProperty("membersPublish").GetBoolean());
@@ -91,7 +105,12 @@ public class RunningANetwork(RunningGateway gateway)
         var network = await SmallNetwork.Start(gateway);
         using var writer = await Visitor.For(gateway, network.Centre);
         await writer.Open($"/desk/{network.Centre}/saker/ny?nettverk={network.Id}");
-        await writer.Press("Publiser", ("tittel-nb", "Internt referat"), ("tekst-nb", "Mellom oss."), ("bare-medlemmer", "on"));
+        await writer.Press(
+            "Publiser",
+            ("tittel-nb", "Internt referat"),
+            ("tekst-nb", "Mellom oss."),
+            ("bare-medlemmer", "on")
+        );
         using var reader = await Visitor.For(gateway, network.Member, "leader");
 
         Assert.Equal("Internt referat", reader.Page.QuerySelector(".notices a")?.TextContent);

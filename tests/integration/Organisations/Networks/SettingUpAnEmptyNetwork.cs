@@ -15,7 +15,9 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
     public async Task leads_to_five_centres_with_a_joint_update()
     {
         using Visitor admin = new(gateway.Public.Http.BaseAddress!);
-        await admin.Open($"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None)}");
+        await admin.Open(
+            $"/logg-inn?kode={await gateway.Services.GetRequiredService<FirstOperator>().Link(CancellationToken.None)}"
+        );
         await admin.Press("Logg inn");
         Assert.DoesNotContain("Demonettverket", admin.Text, StringComparison.Ordinal);
         await NameTheNetwork(admin);
@@ -31,7 +33,11 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         Assert.Equal("Ta den første sikkerhetskopien", NextStep(admin));
         await admin.Press("Vi tar kopier på en annen måte");
         Assert.Null(NextStep(admin));
-        Assert.Contains("Mangler første innlogging, telefonnummer, adresse og åpningstider", admin.Text, StringComparison.Ordinal);
+        Assert.Contains(
+            "Mangler første innlogging, telefonnummer, adresse og åpningstider",
+            admin.Text,
+            StringComparison.Ordinal
+        );
 
         await PublishTogether(links);
         await admin.Open("/drift");
@@ -96,7 +102,10 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         await admin.Press("Lagre", ("hvem", ids[0]));
         await admin.Press("Lagre", ("hvem", ids[1..]));
         var members = (await gateway.Public.Get("/v1/networks/apne-dorer/members")).Items;
-        Assert.Equal(["member", "member", "coordinator", "member", "member"], members.Select(it => it.GetProperty("role").GetString()));
+        Assert.Equal(
+            ["member", "member", "coordinator", "member", "member"],
+            members.Select(it => it.GetProperty("role").GetString())
+        );
         await admin.Follow("Drift av nettstedet");
     }
 
@@ -119,7 +128,9 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         Assert.Contains("Vi er fem sentre.", writer.Text, StringComparison.Ordinal);
         foreach (var id in ids)
         {
-            await Tests.Waiting.Until(async () => (await gateway.Public.Get($"/v1/feeds/centres/{id}")).Items.Count() == 1);
+            await Tests.Waiting.Until(async () =>
+                (await gateway.Public.Get($"/v1/feeds/centres/{id}")).Items.Count() == 1
+            );
         }
     }
 
@@ -136,7 +147,10 @@ public sealed class SettingUpAnEmptyNetwork(RunningGateway gateway) : IClassFixt
         await admin.Press("Meld ut", ("medlem", "tunet"));
 
         var network = await gateway.Public.Get("/v1/networks/fjorden");
-        Assert.Equal(("Fjordnettverket", "learning", "2099-06-30"), (network.Text("name"), network.Text("kind"), network.Text("to")));
+        Assert.Equal(
+            ("Fjordnettverket", "learning", "2099-06-30"),
+            (network.Text("name"), network.Text("kind"), network.Text("to"))
+        );
         Assert.Equal("left", (await gateway.Operator.Get("/v1/networks/fjorden/members/tunet")).Text("state"));
     }
 

@@ -16,24 +16,49 @@ internal sealed record SmallNetwork(string Id, string Centre, Client Coordinator
         var centre = await gateway.Centre();
         var member = await gateway.Member();
         SmallNetwork network = new(
-            gateway.Name("nettverk"), centre, await gateway.KeyFor(centre, "leader"), member, await gateway.KeyFor(member, "leader"));
-        (await network.Coordinator.Put(network.Path, new { kind = "regional", name = network.Id, membersPublish }, IsNew)).IsStatus(201);
+            gateway.Name("nettverk"),
+            centre,
+            await gateway.KeyFor(centre, "leader"),
+            member,
+            await gateway.KeyFor(member, "leader")
+        );
+        (
+            await network.Coordinator.Put(
+                network.Path,
+                new
+                {
+                    kind = "regional",
+                    name = network.Id,
+                    membersPublish,
+                },
+                IsNew
+            )
+        ).IsStatus(201);
         (await network.Coordinator.Post($"{network.Path}/invitations", new { member })).IsStatus(201);
         (await network.Municipality.Post($"{network.Path}/members/{member}/accept", null)).IsStatus(200);
         return network;
     }
 
     /// <summary>A request that publishes an update, tagged with the network's id.</summary>
-    public object Update(string owner, string audience = "public") => new
-    {
-        owner,
-        texts = new[] { new { language = "nb", title = "Veileder", body = "Tekst." } },
-        networks = new[] { Id },
-        topics = new[] { "hope" },
-        tags = new[] { Id },
-        audience,
-        publish = true,
-    };
+    public object Update(string owner, string audience = "public") =>
+        new
+        {
+            owner,
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title = "Veileder",
+                    body = "Tekst.",
+                },
+            },
+            networks = new[] { Id },
+            topics = new[] { "hope" },
+            tags = new[] { Id },
+            audience,
+            publish = true,
+        };
 
     /// <summary>Asserts that all these public addresses name an item, or that none does.</summary>
     public static async Task Expect(RunningGateway gateway, string id, bool isListed, params string[] paths)

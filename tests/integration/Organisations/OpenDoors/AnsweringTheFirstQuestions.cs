@@ -51,38 +51,98 @@ public class AnsweringTheFirstQuestions
         const string NoCall = "I åpningstiden trenger du ikke å ringe først.";
         const string Cafe = "Bare kom Kafé nå, til 21.";
         clock.Now = At(18).AddSeconds(-1);
-        Assert.Equal(["Stengt nå. Åpner i morgen kl. 9", NoCall, Street, "Bare kom Kafé, i dag kl. 18–21."], await Top(gateway, "huset"));
+        Assert.Equal(
+            ["Stengt nå. Åpner i morgen kl. 9", NoCall, Street, "Bare kom Kafé, i dag kl. 18–21."],
+            await Top(gateway, "huset")
+        );
         Assert.Null((await new AgendaOutputs(gateway).Page("/")).QuerySelector(".map .glow"));
 
         clock.Now = At(18);
         Assert.Equal([Cafe, Street], await Top(gateway, "huset"));
-        Assert.Equal([Cafe, "Til andre tider: Ring før du kommer. Åpner i morgen kl. 9.", Street], await Top(gateway, "ring"));
+        Assert.Equal(
+            [Cafe, "Til andre tider: Ring før du kommer. Åpner i morgen kl. 9.", Street],
+            await Top(gateway, "ring")
+        );
         Assert.Equal(["Ring før du kommer", Street, HelpLine], await Top(gateway, "usjekket"));
         Assert.NotNull((await new AgendaOutputs(gateway).Page("/")).QuerySelector(".map .glow"));
         var door = (await gateway.Public.Get("/v1/doors?centre=huset")).Json.GetProperty("items")[0];
-        Assert.Equal(("has-closed", true), (door.GetProperty("state").GetString(), door.GetProperty("canWalkIn").GetBoolean()));
+        Assert.Equal(
+            ("has-closed", true),
+            (door.GetProperty("state").GetString(), door.GetProperty("canWalkIn").GetBoolean())
+        );
     }
 
-    private static DateTimeOffset At(int hour) => new DateTimeOffset(2026, 11, 3, hour, 0, 0, TimeSpan.FromHours(1)).ToUniversalTime();
+    private static DateTimeOffset At(int hour) =>
+        new DateTimeOffset(2026, 11, 3, hour, 0, 0, TimeSpan.FromHours(1)).ToUniversalTime();
 
     private static async Task AddCentre(RunningGateway gateway, string id, string visits, string checkedOn)
     {
-        var profile = new { kind = "local", name = id, place = "Hamar", contact = new { telephone = "62 00 00 01", address = Street } };
+        var profile = new
+        {
+            kind = "local",
+            name = id,
+            place = "Hamar",
+            contact = new { telephone = "62 00 00 01", address = Street },
+        };
         (await gateway.Operator.Put($"/v1/centres/{id}", profile, ("If-None-Match", "*"))).IsStatus(201);
-        var hours = new { visits, times = new[] { new { days, starts = "09:00", ends = "15:00" } }, @checked = checkedOn };
+        var hours = new
+        {
+            visits,
+            times = new[]
+            {
+                new
+                {
+                    days,
+                    starts = "09:00",
+                    ends = "15:00",
+                },
+            },
+            @checked = checkedOn,
+        };
         (await gateway.Operator.Put($"/v1/centres/{id}/hours", hours, ("If-None-Match", "*"))).IsStatus(201);
     }
 
-    private static async Task AddCafe(RunningGateway gateway, string centre) => (await gateway.Operator.Post("/v1/offerings", new
-    {
-        owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true, location = new { kind = "house", centre },
-        times = new[] { new { days, starts = "18:00", ends = "21:00" } },
-        texts = new[] { new { language = "nb", title = "Kafé", body = "" } },
-    })).IsStatus(201);
+    private static async Task AddCafe(RunningGateway gateway, string centre) =>
+        (
+            await gateway.Operator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner = centre,
+                    kind = "drop-in",
+                    access = "walk-in",
+                    town = "Hamar",
+                    publish = true,
+                    location = new { kind = "house", centre },
+                    times = new[]
+                    {
+                        new
+                        {
+                            days,
+                            starts = "18:00",
+                            ends = "21:00",
+                        },
+                    },
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Kafé",
+                            body = "",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201);
 
     private static async Task<string[]> Top(RunningGateway gateway, string centre)
     {
         var page = await new AgendaOutputs(gateway).Page($"/sentre/{centre}");
-        return [.. page.QuerySelectorAll("main > .night p:not(.buttons)").Select(it => it.TextContent.Replace('\u00a0', ' '))];
+        return
+        [
+            .. page.QuerySelectorAll("main > .night p:not(.buttons)")
+                .Select(it => it.TextContent.Replace('\u00a0', ' ')),
+        ];
     }
 }

@@ -9,12 +9,33 @@ public class AskingFromAPlace(RunningGateway gateway)
     [InlineData("2317Hamar", "Hamar", false, false)]
     [InlineData("hamr", "Hamar", true, false)]
     [InlineData("9170", "Longyearbyen", false, true)]
-    public async Task says_whether_it_guessed_and_whether_all_centres_are_far(string typed, string place, bool guessed, bool far)
+    public async Task says_whether_it_guessed_and_whether_all_centres_are_far(
+        string typed,
+        string place,
+        bool guessed,
+        bool far
+    )
     {
-        await gateway.Operator.Put($"/v1/centres/{gateway.Name("hamar")}", new { kind = "local", name = "Huset", place = "Hamar" }, ("If-None-Match", "*"));
+        await gateway.Operator.Put(
+            $"/v1/centres/{gateway.Name("hamar")}",
+            new
+            {
+                kind = "local",
+                name = "Huset",
+                place = "Hamar",
+            },
+            ("If-None-Match", "*")
+        );
 
         var doors = (await gateway.Public.Get($"/v1/doors?place={typed}")).IsStatus(200);
-        Assert.Equal((place, guessed, far), (doors.Text("place"), doors.Json.GetProperty("guessed").GetBoolean(), doors.Json.GetProperty("far").GetBoolean()));
+        Assert.Equal(
+            (place, guessed, far),
+            (
+                doors.Text("place"),
+                doors.Json.GetProperty("guessed").GetBoolean(),
+                doors.Json.GetProperty("far").GetBoolean()
+            )
+        );
     }
 
     [Fact]
@@ -27,13 +48,32 @@ public class AskingFromAPlace(RunningGateway gateway)
         Assert.Equal(["centre.place_ambiguous"], await TasksWith("Storgata 12, Bø"));
         Assert.Empty(await TasksWith("Storgata 12, 8469 Bø"));
         var doors = await gateway.Public.Get("/v1/doors?place=8469");
-        Assert.InRange(doors.Items.Single(it => it.GetProperty("centre").GetString() == centre).GetProperty("kilometres").GetInt32(), 0, 10);
+        Assert.InRange(
+            doors
+                .Items.Single(it => it.GetProperty("centre").GetString() == centre)
+                .GetProperty("kilometres")
+                .GetInt32(),
+            0,
+            10
+        );
 
         async Task<IEnumerable<string?>> TasksWith(string address)
         {
-            (await gateway.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre, contact = new { address } }, ("If-Match", "*")))
-                .IsStatus(200);
-            return (await editor.Get($"/v1/centres/{centre}/waiting")).Items.Select(it => it.GetProperty("type").GetString());
+            (
+                await gateway.Operator.Put(
+                    $"/v1/centres/{centre}",
+                    new
+                    {
+                        kind = "local",
+                        name = centre,
+                        contact = new { address },
+                    },
+                    ("If-Match", "*")
+                )
+            ).IsStatus(200);
+            return (await editor.Get($"/v1/centres/{centre}/waiting")).Items.Select(it =>
+                it.GetProperty("type").GetString()
+            );
         }
     }
 }

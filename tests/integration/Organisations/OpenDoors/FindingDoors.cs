@@ -24,11 +24,23 @@ public class FindingDoors
         await using var silo = await SiloHost.Start(database, with: new SetClock(monday).Set);
         await silo.Grains.Centre(borkenes).Put(Do("b"), Profile("Bikuben", "Borkenes", null), none);
         await silo.Grains.Centre(hamar).Put(Do("h"), Profile("Sagatun", "Hamar", "62 50 97 55"), none);
-        WeeklyTimes week = new([new([DayOfWeek.Monday], new(8, 0), new(15, 30))], [new(new(2026, 3, 9), null, [], Reason: "Planleggingsdag")]);
-        Assert.True((await silo.Grains.Hours(hamar).Put(Do("w"), new(week, Visits.WalkIn, FirstVisit: "Bare kom", Checked: new(2026, 2, 27)), none)).Succeeded);
+        WeeklyTimes week = new(
+            [new([DayOfWeek.Monday], new(8, 0), new(15, 30))],
+            [new(new(2026, 3, 9), null, [], Reason: "Planleggingsdag")]
+        );
+        Assert.True(
+            (
+                await silo
+                    .Grains.Hours(hamar)
+                    .Put(Do("w"), new(week, Visits.WalkIn, FirstVisit: "Bare kom", Checked: new(2026, 2, 27)), none)
+            ).Succeeded
+        );
 
         var doors = await silo.Grains.DoorQueries.Now(monday, none);
-        Assert.Equal([(hamar, DoorState.Open), (borkenes, DoorState.RingFirst)], doors.Select(it => (it.Centre, it.State)));
+        Assert.Equal(
+            [(hamar, DoorState.Open), (borkenes, DoorState.RingFirst)],
+            doors.Select(it => (it.Centre, it.State))
+        );
         Assert.Equal(hamar, doors[1].Instead!.Centre);
 
         var near = await silo.Grains.DoorQueries.Near("elverum", monday, none);
@@ -37,7 +49,10 @@ public class FindingDoors
 
         var centre = (await silo.Grains.DoorQueries.Of(hamar, monday, none))!;
         Assert.Equal(("Bare kom", 7), (centre.FirstVisit, centre.Days.Length));
-        Assert.Equal("Planleggingsdag", Assert.Single(centre.Exceptions, it => it.Date == new DateOnly(2026, 3, 9)).Reason);
+        Assert.Equal(
+            "Planleggingsdag",
+            Assert.Single(centre.Exceptions, it => it.Date == new DateOnly(2026, 3, 9)).Reason
+        );
         Assert.Null(await silo.Grains.DoorQueries.Of(new("nobody"), monday, none));
     }
 

@@ -12,9 +12,12 @@ namespace NetworkBackend.Tests.OpenDoors;
 [Collection("gateway")]
 public class HavingOneTelephoneNumber(RunningGateway gateway)
 {
-    private const string First = "61 11 11 11", Second = "62 22 22 22", Third = "63 33 33 33";
+    private const string First = "61 11 11 11",
+        Second = "62 22 22 22",
+        Third = "63 33 33 33";
 
-    private static readonly (string, string) create = ("If-None-Match", "*"), any = ("If-Match", "*");
+    private static readonly (string, string) create = ("If-None-Match", "*"),
+        any = ("If-Match", "*");
 
     private IGrainFactory Grains => gateway.Services.GetRequiredService<IGrainFactory>();
 
@@ -23,7 +26,9 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     {
         var centre = await NewCentre();
         var editor = await gateway.KeyFor(centre, "editor");
-        var written = (await editor.Put(HoursOf(centre), new { visits = "walk-in", telephone = Second }, create)).IsStatus(201);
+        var written = (
+            await editor.Put(HoursOf(centre), new { visits = "walk-in", telephone = Second }, create)
+        ).IsStatus(201);
         Assert.Equal((Second, Second), await Numbers(centre));
 
         // The centre's message about this change makes no new version.
@@ -43,14 +48,37 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     {
         var centre = await NewCentre();
         var key = ("Idempotency-Key", gateway.Name("key"));
-        (await gateway.Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = First }, create)).IsStatus(201);
-        (await gateway.Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = Second, @checked = "2099-01-01" }, any)).IsStatus(422);
-        (await gateway.Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = new string('9', 41) }, any)).IsStatus(400);
+        (await gateway.Operator.Put(HoursOf(centre), new { visits = "walk-in", telephone = First }, create)).IsStatus(
+            201
+        );
+        (
+            await gateway.Operator.Put(
+                HoursOf(centre),
+                new
+                {
+                    visits = "walk-in",
+                    telephone = Second,
+                    @checked = "2099-01-01",
+                },
+                any
+            )
+        ).IsStatus(422);
+        (
+            await gateway.Operator.Put(
+                HoursOf(centre),
+                new { visits = "walk-in", telephone = new string('9', 41) },
+                any
+            )
+        ).IsStatus(400);
         Assert.Equal((First, First), await Numbers(centre));
 
-        (await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first", telephone = First }, any, key)).IsStatus(200);
+        (
+            await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first", telephone = First }, any, key)
+        ).IsStatus(200);
         await PutCentre(centre, Third, any);
-        (await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first", telephone = First }, any, key)).IsStatus(200);
+        (
+            await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first", telephone = First }, any, key)
+        ).IsStatus(200);
         Assert.Equal((Third, Third), await Numbers(centre));
     }
 
@@ -72,7 +100,9 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     public async Task keeps_two_stored_ones_until_the_desk_has_an_answer(string right)
     {
         var centre = await CentreWithTwo();
-        (await gateway.Operator.Put(HoursOf(centre), (await gateway.Public.Get(HoursOf(centre))).Json, any)).IsStatus(200);
+        (await gateway.Operator.Put(HoursOf(centre), (await gateway.Public.Get(HoursOf(centre))).Json, any)).IsStatus(
+            200
+        );
         (await gateway.Operator.Put(HoursOf(centre), new { visits = "ring-first" }, any)).IsStatus(200);
         await PutCentre(centre, First, any);
         using var kari = await Visitor.For(gateway, centre);
@@ -110,7 +140,12 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
         var centre = await CentreWithTwo();
         var profile = (await Grains.Centre(new(centre)).Get(CancellationToken.None)).Value!.Profile;
         await Append<Centre, CentreEvent>(
-            new CentreDefinition(), centre, new() { Profile = profile }, 1, new CentreChanged(profile with { Contact = new(Third) }));
+            new CentreDefinition(),
+            centre,
+            new() { Profile = profile },
+            1,
+            new CentreChanged(profile with { Contact = new(Third) })
+        );
 
         Assert.True(await Grains.Teller($"centre/o:{centre}").Tell(CancellationToken.None));
 
@@ -149,30 +184,76 @@ public class HavingOneTelephoneNumber(RunningGateway gateway)
     private async Task<string> CentreWithTwo()
     {
         var centre = await NewCentre();
-        CentreHours hours = new(new([new WeeklyTime([DayOfWeek.Monday], new(9, 0), new(15, 0))], []), Visits.WalkIn, Telephone: Second);
-        await Append<OpeningHours, HoursEvent>(new HoursDefinition(), centre, OpeningHours.None, 0, new HoursWritten(hours));
+        CentreHours hours = new(
+            new([new WeeklyTime([DayOfWeek.Monday], new(9, 0), new(15, 0))], []),
+            Visits.WalkIn,
+            Telephone: Second
+        );
+        await Append<OpeningHours, HoursEvent>(
+            new HoursDefinition(),
+            centre,
+            OpeningHours.None,
+            0,
+            new HoursWritten(hours)
+        );
         return centre;
     }
 
     private async Task PutCentre(string centre, string telephone, (string, string) precondition)
     {
-        var body = new { kind = "local", name = centre, contact = new { telephone, openingHours = "Stengt på mandager" } };
-        (await gateway.Operator.Put($"/v1/centres/{centre}", body, precondition)).IsStatus(precondition == create ? 201 : 200);
+        var body = new
+        {
+            kind = "local",
+            name = centre,
+            contact = new { telephone, openingHours = "Stengt på mandager" },
+        };
+        (await gateway.Operator.Put($"/v1/centres/{centre}", body, precondition)).IsStatus(
+            precondition == create ? 201 : 200
+        );
     }
 
-    private async Task<(string? InCentre, string? InHours)> Numbers(string centre) => (
-        (await gateway.Public.Get($"/v1/centres/{centre}")).Json.GetProperty("contact").GetProperty("telephone").GetString(),
-        (await gateway.Public.Get(HoursOf(centre))).Text("telephone"));
+    private async Task<(string? InCentre, string? InHours)> Numbers(string centre) =>
+        (
+            (await gateway.Public.Get($"/v1/centres/{centre}"))
+                .Json.GetProperty("contact")
+                .GetProperty("telephone")
+                .GetString(),
+            (await gateway.Public.Get(HoursOf(centre))).Text("telephone")
+        );
 
     /// <summary>Appends an event without its grain.</summary>
-    private async Task Append<TState, TEvent>(IAggregateDefinition<TState, TEvent> definition, string centre, TState before, long version, TEvent change)
+    private async Task Append<TState, TEvent>(
+        IAggregateDefinition<TState, TEvent> definition,
+        string centre,
+        TState before,
+        long version,
+        TEvent change
+    )
         where TEvent : class
     {
         var (after, now) = (definition.With(before, change), TestClock.Now);
         NewEvent written = new(
-            EventJson<TEvent>.NameOf(change), EventJson<TEvent>.Write(change), definition.Rows(new(centre, change, before, after, version + 1, now)));
-        Assert.IsType<AppendResult.Appended>(await gateway.Services.GetRequiredService<IEventStore>().Append(
-            new($"{definition.Name}/o:{centre}", version, [written], [], [], definition.MessageFor(before, after), null, Caller.System, now),
-            CancellationToken.None));
+            EventJson<TEvent>.NameOf(change),
+            EventJson<TEvent>.Write(change),
+            definition.Rows(new(centre, change, before, after, version + 1, now))
+        );
+        Assert.IsType<AppendResult.Appended>(
+            await gateway
+                .Services.GetRequiredService<IEventStore>()
+                .Append(
+                    new(
+                        $"{definition.Name}/o:{centre}",
+                        version,
+                        [written],
+                        [],
+                        [],
+                        definition.MessageFor(before, after),
+                        null,
+                        Caller.System,
+                        now
+                    ),
+                    CancellationToken.None
+                )
+        );
     }
 }

@@ -19,7 +19,14 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
         Assert.Equal(["mon tue wed thu fri 09:00–15:00", "sat 12:00–14:30"], await Times(centre));
 
         // Friday closes earlier, the other days later, and Saturday not at all.
-        await person.Press("Lagre", ("til-4", "12:00"), ("fra-alle", "09:00"), ("til-alle", "16:00"), ("fra-5", ""), ("til-5", ""));
+        await person.Press(
+            "Lagre",
+            ("til-4", "12:00"),
+            ("fra-alle", "09:00"),
+            ("til-alle", "16:00"),
+            ("fra-5", ""),
+            ("til-5", "")
+        );
         Assert.Equal(["mon tue wed thu 09:00–16:00", "fri 09:00–12:00"], await Times(centre));
     }
 
@@ -32,7 +39,11 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
         await person.Press("Lagre", ("fra-0", "15:00"), ("til-0", "09:00"), ("forste", "Bare kom"));
         Assert.Contains("Sluttiden må være etter starttiden", person.Text, StringComparison.Ordinal);
         Assert.Equal("15:00", person.Page.QuerySelector("[name='fra-0']")!.GetAttribute("value"));
-        Assert.Contains("Bare kom", person.Page.QuerySelector("[name='forste']")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "Bare kom",
+            person.Page.QuerySelector("[name='forste']")!.TextContent,
+            StringComparison.Ordinal
+        );
         (await gateway.Public.Get($"/v1/centres/{centre}/hours")).IsProblem(404, "hours.not_found");
     }
 
@@ -54,12 +65,21 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
     public async Task loses_no_time_that_the_rows_cannot_show()
     {
         var centre = await gateway.Centre();
-        (await gateway.Operator.Send("PUT", $"/v1/centres/{centre}/hours", Client.Raw("""
-            { "visits": "walk-in", "from": "2026-01-05", "times": [
-              { "days": ["mon", "thu"], "starts": "09:00", "ends": "11:30" }, { "days": ["mon", "fri"], "starts": "12:30", "ends": "15:00" },
-              { "days": ["mon", "sat"], "starts": "18:00", "ends": "24:00" }, { "days": ["sun"], "starts": "16:00", "ends": "08:00", "overnight": true },
-              { "days": ["tue", "wed"], "starts": "20:00", "ends": "02:00", "every": 2 }] }
-            """), ("If-None-Match", "*"))).IsStatus(201);
+        (
+            await gateway.Operator.Send(
+                "PUT",
+                $"/v1/centres/{centre}/hours",
+                Client.Raw(
+                    """
+                    { "visits": "walk-in", "from": "2026-01-05", "times": [
+                      { "days": ["mon", "thu"], "starts": "09:00", "ends": "11:30" }, { "days": ["mon", "fri"], "starts": "12:30", "ends": "15:00" },
+                      { "days": ["mon", "sat"], "starts": "18:00", "ends": "24:00" }, { "days": ["sun"], "starts": "16:00", "ends": "08:00", "overnight": true },
+                      { "days": ["tue", "wed"], "starts": "20:00", "ends": "02:00", "every": 2 }] }
+                    """
+                ),
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
         var before = await Times(centre);
         using var person = await Visitor.For(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
@@ -70,10 +90,17 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
         await person.Press("Lagre", ("til-4", "14:00"), ("dag", "hverdager"), ("fra-ny", "7"), ("til-ny", "8"));
         Assert.Equal(
             [
-                "mon thu 09:00–11:30", "fri 12:30–14:00", "sat 18:00–00:00", "sun 16:00–08:00", "mon 12:30–15:00", "mon 18:00–00:00", "tue wed 20:00–02:00",
+                "mon thu 09:00–11:30",
+                "fri 12:30–14:00",
+                "sat 18:00–00:00",
+                "sun 16:00–08:00",
+                "mon 12:30–15:00",
+                "mon 18:00–00:00",
+                "tue wed 20:00–02:00",
                 "mon tue wed thu fri 07:00–08:00",
             ],
-            await Times(centre));
+            await Times(centre)
+        );
     }
 
     [Fact]
@@ -83,7 +110,11 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
         using var person = await Visitor.For(gateway, centre);
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("dag", "Friday"), ("fra-ny", "16:00"), ("til-ny", "08:00"));
-        await person.Press("Lagre", ("natt", "on"), ("dag", person.Page.QuerySelector("[name=dag] [selected]")!.GetAttribute("value")));
+        await person.Press(
+            "Lagre",
+            ("natt", "on"),
+            ("dag", person.Page.QuerySelector("[name=dag] [selected]")!.GetAttribute("value"))
+        );
         Assert.Equal(["fri 16:00–08:00"], await Times(centre));
     }
 
@@ -96,25 +127,54 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
         await person.Open($"/desk/{centre}/apningstider");
         await person.Press("Lagre", ("fra-alle", "09:00"), ("til-alle", "15:00"));
 
-        await person.PressEnter(("kl-fra", "12:00"), ("kl-til", "16:00"), ("dag-fra", "2099-02-06"), ("dag-til", "2099-02-08"));
+        await person.PressEnter(
+            ("kl-fra", "12:00"),
+            ("kl-til", "16:00"),
+            ("dag-fra", "2099-02-06"),
+            ("dag-til", "2099-02-08")
+        );
         await person.Press("Åpent alle dagene");
         var open = Assert.Single(await Exceptions());
-        Assert.Equal((1, true), (open.GetProperty("times").GetArrayLength(), open.GetProperty("onClosedDays").GetBoolean()));
+        Assert.Equal(
+            (1, true),
+            (open.GetProperty("times").GetArrayLength(), open.GetProperty("onClosedDays").GetBoolean())
+        );
 
         await person.Send(Answer(centre, "2099-02-01", "2099-02-28", "stengt", "Vi pusser opp"));
         await person.Press("Nei, det nye gjelder alle dagene");
         Assert.Equal("Vi pusser opp", Assert.Single(await Exceptions()).GetProperty("reason").GetString());
 
         async Task<JsonElement[]> Exceptions() =>
-            [.. (await gateway.Public.Get($"/v1/centres/{centre}/hours")).Json.GetProperty("exceptions").EnumerateArray()];
+            [
+                .. (await gateway.Public.Get($"/v1/centres/{centre}/hours"))
+                    .Json.GetProperty("exceptions")
+                    .EnumerateArray(),
+            ];
     }
 
     [Fact]
     public async Task is_asked_whether_old_hours_are_right_and_answers_with_one_tap()
     {
         var centre = await gateway.Centre();
-        var week = new[] { new { days = new[] { "mon" }, starts = "08:00", ends = "15:30" } };
-        await gateway.Operator.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in", times = week, @checked = "2026-01-02" }, ("If-None-Match", "*"));
+        var week = new[]
+        {
+            new
+            {
+                days = new[] { "mon" },
+                starts = "08:00",
+                ends = "15:30",
+            },
+        };
+        await gateway.Operator.Put(
+            $"/v1/centres/{centre}/hours",
+            new
+            {
+                visits = "walk-in",
+                times = week,
+                @checked = "2026-01-02",
+            },
+            ("If-None-Match", "*")
+        );
         using var person = await Visitor.For(gateway, centre);
         await person.Follow("Stemmer tidene?");
         await person.Press("Ja, alt stemmer");
@@ -130,32 +190,52 @@ public class KeepingHoursAtTheDesk(RunningGateway gateway)
         await person.Open($"/desk/{centre}/hjelpeord");
         var forms = person.Page.QuerySelectorAll("[name='nummer']");
         var word = gateway.Name("vaffel");
-        await person.Send(new(HttpMethod.Post, $"/desk/{centre}/hjelpeord")
-        {
-            Content = new FormUrlEncodedContent(new Dictionary<string, string>
+        await person.Send(
+            new(HttpMethod.Post, $"/desk/{centre}/hjelpeord")
             {
-                ["nr"] = word, ["versjon"] = person.Page.QuerySelector("[name='versjon']")!.GetAttribute("value")!, ["nummer"] = $"{forms.Length - 1}",
-                ["ord"] = word, ["til-0"] = centre, ["navn-0"] = "",
-            }),
-        });
+                Content = new FormUrlEncodedContent(
+                    new Dictionary<string, string>
+                    {
+                        ["nr"] = word,
+                        ["versjon"] = person.Page.QuerySelector("[name='versjon']")!.GetAttribute("value")!,
+                        ["nummer"] = $"{forms.Length - 1}",
+                        ["ord"] = word,
+                        ["til-0"] = centre,
+                        ["navn-0"] = "",
+                    }
+                ),
+            }
+        );
         Assert.Equal(200, person.Status);
-        var found = Assert.Single(await gateway.Services.GetRequiredService<IGrainFactory>().HelpWordQueries.Find(word, "nn", CancellationToken.None));
+        var found = Assert.Single(
+            await gateway
+                .Services.GetRequiredService<IGrainFactory>()
+                .HelpWordQueries.Find(word, "nn", CancellationToken.None)
+        );
         Assert.Equal((centre, centre), (found.Target, found.Title));
     }
 
     private static HttpRequestMessage Answer(string centre, string from, string until, string answer, string reason) =>
         new(HttpMethod.Post, $"/desk/{centre}/apningstider/unntak")
         {
-            Content = new FormUrlEncodedContent(new Dictionary<string, string>
-            {
-                ["nr"] = from, ["dag-fra"] = from, ["dag-til"] = until, ["svar"] = answer, ["grunn"] = reason,
-            }),
+            Content = new FormUrlEncodedContent(
+                new Dictionary<string, string>
+                {
+                    ["nr"] = from,
+                    ["dag-fra"] = from,
+                    ["dag-til"] = until,
+                    ["svar"] = answer,
+                    ["grunn"] = reason,
+                }
+            ),
         };
 
     private async Task<string[]> Times(string centre) =>
-    [
-        .. from time in (await gateway.Public.Get($"/v1/centres/{centre}/hours")).Json.GetProperty("times").EnumerateArray()
-           let days = string.Join(' ', time.GetProperty("days").EnumerateArray().Select(it => it.GetString()))
-           select $"{days} {time.GetProperty("starts").GetString()}–{time.GetProperty("ends").GetString()}",
-    ];
+        [
+            .. from time in (await gateway.Public.Get($"/v1/centres/{centre}/hours"))
+                .Json.GetProperty("times")
+                .EnumerateArray()
+            let days = string.Join(' ', time.GetProperty("days").EnumerateArray().Select(it => it.GetString()))
+            select $"{days} {time.GetProperty("starts").GetString()}–{time.GetProperty("ends").GetString()}",
+        ];
 }

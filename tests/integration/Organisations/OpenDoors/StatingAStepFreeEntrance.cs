@@ -17,7 +17,11 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
         await person.Open($"/desk/{centre}/apningstider");
         Assert.Contains("Er det aldersgrense?", person.Text, StringComparison.Ordinal);
         (string, string, string)[] answers =
-            [("Yes", "yes", "Inngangen er trinnfri."), ("No", "no", "Inngangen har trinn."), ("NotStated", "not-stated", "Ikke oppgitt om den er trinnfri")];
+        [
+            ("Yes", "yes", "Inngangen er trinnfri."),
+            ("No", "no", "Inngangen har trinn."),
+            ("NotStated", "not-stated", "Ikke oppgitt om den er trinnfri"),
+        ];
 
         foreach (var (chosen, inApi, onPage) in answers)
         {
@@ -35,9 +39,18 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
     {
         var path = $"/v1/centres/{await StepFreeCentre()}/hours";
 
-        Assert.Equal("yes", (await gateway.Operator.Put(path, new { visits = "ring-first" }, anyVersion)).Text("stepFree"));
-        Assert.Equal("yes", (await gateway.Operator.Patch(path, new { visits = "walk-in" }, anyVersion)).Text("stepFree"));
-        Assert.Equal("not-stated", (await gateway.Operator.Patch(path, new { stepFree = "not-stated" }, anyVersion)).Text("stepFree"));
+        Assert.Equal(
+            "yes",
+            (await gateway.Operator.Put(path, new { visits = "ring-first" }, anyVersion)).Text("stepFree")
+        );
+        Assert.Equal(
+            "yes",
+            (await gateway.Operator.Patch(path, new { visits = "walk-in" }, anyVersion)).Text("stepFree")
+        );
+        Assert.Equal(
+            "not-stated",
+            (await gateway.Operator.Patch(path, new { stepFree = "not-stated" }, anyVersion)).Text("stepFree")
+        );
     }
 
     [Fact]
@@ -45,12 +58,36 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
     {
         var centre = await StepFreeCentre();
 
-        var offering = await gateway.Operator.Post("/v1/offerings", new
-        {
-            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true, location = new { kind = "house", centre },
-            times = new[] { new { days = new[] { "mon" }, starts = "18:00", ends = "21:00" } },
-            texts = new[] { new { language = "nb", title = "Loftet", body = "" } },
-        });
+        var offering = await gateway.Operator.Post(
+            "/v1/offerings",
+            new
+            {
+                owner = centre,
+                kind = "drop-in",
+                access = "walk-in",
+                town = "Hamar",
+                publish = true,
+                location = new { kind = "house", centre },
+                times = new[]
+                {
+                    new
+                    {
+                        days = new[] { "mon" },
+                        starts = "18:00",
+                        ends = "21:00",
+                    },
+                },
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Loftet",
+                        body = "",
+                    },
+                },
+            }
+        );
 
         Assert.DoesNotMatch("(?i)trinnfri|uten trapper", await TextOf($"/tilbud/{offering.IsStatus(201).Text("id")}"));
     }
@@ -62,10 +99,16 @@ public class StatingAStepFreeEntrance(RunningGateway gateway)
     private async Task<string> StepFreeCentre()
     {
         var centre = await gateway.Centre();
-        var hours = new { visits = "walk-in", stepFree = "yes", firstVisit = "Heisen er til venstre" };
+        var hours = new
+        {
+            visits = "walk-in",
+            stepFree = "yes",
+            firstVisit = "Heisen er til venstre",
+        };
         (await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, ("If-None-Match", "*"))).IsStatus(201);
         return centre;
     }
 
-    private async Task<string> TextOf(string address) => (await new AgendaOutputs(gateway).Page(address)).QuerySelector("main")!.TextContent;
+    private async Task<string> TextOf(string address) =>
+        (await new AgendaOutputs(gateway).Page(address)).QuerySelector("main")!.TextContent;
 }

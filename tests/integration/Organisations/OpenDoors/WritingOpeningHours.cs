@@ -12,7 +12,15 @@ namespace NetworkBackend.Tests.OpenDoors;
 public class WritingOpeningHours(RunningGateway gateway)
 {
     private static readonly (string, string) create = ("If-None-Match", "*");
-    private static readonly object[] workdays = [new { days = new[] { "mon", "tue", "wed", "thu", "fri" }, starts = "08:00", ends = "15:30" }];
+    private static readonly object[] workdays =
+    [
+        new
+        {
+            days = new[] { "mon", "tue", "wed", "thu", "fri" },
+            starts = "08:00",
+            ends = "15:30",
+        },
+    ];
 
     private static string Today => Oslo.DayOf(TestClock.Now).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
@@ -22,29 +30,66 @@ public class WritingOpeningHours(RunningGateway gateway)
         var centre = await gateway.Centre();
         (await gateway.Public.Get($"/v1/centres/{centre}/hours")).IsProblem(404, "hours.not_found");
         var editor = await gateway.KeyFor(centre, "editor");
-        var written = (await editor.Put($"/v1/centres/{centre}/hours", new
-        {
-            times = workdays, visits = "ring-first", firstVisit = "Bare kom.",
-            exceptions = new[] { new { date = "2099-12-24", until = "2099-12-31", reason = "Stengt i jula" } },
-        }, create)).IsStatus(201);
+        var written = (
+            await editor.Put(
+                $"/v1/centres/{centre}/hours",
+                new
+                {
+                    times = workdays,
+                    visits = "ring-first",
+                    firstVisit = "Bare kom.",
+                    exceptions = new[]
+                    {
+                        new
+                        {
+                            date = "2099-12-24",
+                            until = "2099-12-31",
+                            reason = "Stengt i jula",
+                        },
+                    },
+                },
+                create
+            )
+        ).IsStatus(201);
 
         var read = await gateway.Public.Get($"/v1/centres/{centre}/hours");
         Assert.Equal(written.Tag, read.Tag);
         Assert.Equal("Stengt i jula", read.Json.GetProperty("exceptions")[0].GetProperty("reason").GetString());
-        (await editor.Put($"/v1/centres/{centre}/hours", read.Json, ("If-Match", "\"9\""))).IsProblem(412, "precondition.failed");
-        Assert.Equal(read.Tag, (await editor.Put($"/v1/centres/{centre}/hours", read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag);
+        (await editor.Put($"/v1/centres/{centre}/hours", read.Json, ("If-Match", "\"9\""))).IsProblem(
+            412,
+            "precondition.failed"
+        );
+        Assert.Equal(
+            read.Tag,
+            (await editor.Put($"/v1/centres/{centre}/hours", read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag
+        );
 
         var check = (await editor.Post($"/v1/centres/{centre}/hours/check", null)).IsStatus(200);
         Assert.Equal(Today, check.Text("checked"));
     }
 
     [Theory]
-    [InlineData("""{ "visits": "walk-in", "times": [{ "days": ["mon"], "starts": "12:00", "ends": "10:00" }] }""", "$.times[0].ends")]
-    [InlineData("""{ "visits": "walk-in", "times": [{ "days": [], "starts": "10:00", "ends": "12:00" }] }""", "$.times[0].days")]
-    [InlineData("""{ "visits": "walk-in", "times": [{ "days": ["mon"], "starts": "10:00", "ends": "12:00" }], "from": "2027-02-02", "until": "2027-02-05" }""", "$.times[0].days")]
-    [InlineData("""{ "visits": "walk-in", "times": [{ "days": ["mon"], "starts": "10:00", "ends": "12:00", "every": 2 }] }""", "$.from")]
+    [InlineData(
+        """{ "visits": "walk-in", "times": [{ "days": ["mon"], "starts": "12:00", "ends": "10:00" }] }""",
+        "$.times[0].ends"
+    )]
+    [InlineData(
+        """{ "visits": "walk-in", "times": [{ "days": [], "starts": "10:00", "ends": "12:00" }] }""",
+        "$.times[0].days"
+    )]
+    [InlineData(
+        """{ "visits": "walk-in", "times": [{ "days": ["mon"], "starts": "10:00", "ends": "12:00" }], "from": "2027-02-02", "until": "2027-02-05" }""",
+        "$.times[0].days"
+    )]
+    [InlineData(
+        """{ "visits": "walk-in", "times": [{ "days": ["mon"], "starts": "10:00", "ends": "12:00", "every": 2 }] }""",
+        "$.from"
+    )]
     [InlineData("""{ "visits": "walk-in", "from": "2027-02-31" }""", "$.from")]
-    [InlineData("""{ "visits": "walk-in", "exceptions": [{ "date": "2027-02-01" }, { "date": "2027-02-31" }] }""", "$.exceptions[1].date")]
+    [InlineData(
+        """{ "visits": "walk-in", "exceptions": [{ "date": "2027-02-01" }, { "date": "2027-02-31" }] }""",
+        "$.exceptions[1].date"
+    )]
     public async Task names_the_field_that_makes_no_sense_and_stores_nothing(string body, string field)
     {
         var centre = await gateway.Centre();
@@ -59,8 +104,17 @@ public class WritingOpeningHours(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var other = await gateway.KeyFor(await gateway.Centre(), "leader");
-        (await other.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in" }, create)).IsProblem(403, "hours.not_editor");
-        (await gateway.Operator.Put($"/v1/centres/{gateway.Name("nobody")}/hours", new { visits = "walk-in" }, create)).IsProblem(404, "centre.not_found");
+        (await other.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in" }, create)).IsProblem(
+            403,
+            "hours.not_editor"
+        );
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{gateway.Name("nobody")}/hours",
+                new { visits = "walk-in" },
+                create
+            )
+        ).IsProblem(404, "centre.not_found");
     }
 
     /// <summary>Programs from before the hours replace a centre as a whole.</summary>
@@ -68,17 +122,58 @@ public class WritingOpeningHours(RunningGateway gateway)
     public async Task survives_an_older_program_that_replaces_the_centre()
     {
         var centre = await gateway.Centre();
-        await gateway.Operator.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in", times = workdays, @checked = Today }, create);
+        await gateway.Operator.Put(
+            $"/v1/centres/{centre}/hours",
+            new
+            {
+                visits = "walk-in",
+                times = workdays,
+                @checked = Today,
+            },
+            create
+        );
         var read = await gateway.Public.Get($"/v1/centres/{centre}");
         Assert.Equal("Mandag til fredag kl. 8–15.30", HoursOf(read.Json));
 
-        Assert.Equal(read.Tag, (await gateway.Operator.Put($"/v1/centres/{centre}", read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag);
-        (await gateway.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = "Nytt navn", contact = new { } }, ("If-Match", "*"))).IsStatus(200);
-        Assert.Equal("08:00", (await gateway.Public.Get($"/v1/centres/{centre}/hours")).Json.GetProperty("times")[0].GetProperty("starts").GetString());
+        Assert.Equal(
+            read.Tag,
+            (await gateway.Operator.Put($"/v1/centres/{centre}", read.Json, ("If-Match", read.Tag!))).IsStatus(200).Tag
+        );
+        (
+            await gateway.Operator.Put(
+                $"/v1/centres/{centre}",
+                new
+                {
+                    kind = "local",
+                    name = "Nytt navn",
+                    contact = new { },
+                },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
+        Assert.Equal(
+            "08:00",
+            (await gateway.Public.Get($"/v1/centres/{centre}/hours"))
+                .Json.GetProperty("times")[0]
+                .GetProperty("starts")
+                .GetString()
+        );
 
         // What was computed did not become a text of its own: it follows the hours.
-        var saturday = new[] { new { days = new[] { "sat" }, starts = "10:00", ends = "12:00" } };
-        await gateway.Operator.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in", times = saturday }, ("If-Match", "*"));
+        var saturday = new[]
+        {
+            new
+            {
+                days = new[] { "sat" },
+                starts = "10:00",
+                ends = "12:00",
+            },
+        };
+        await gateway.Operator.Put(
+            $"/v1/centres/{centre}/hours",
+            new { visits = "walk-in", times = saturday },
+            ("If-Match", "*")
+        );
         Assert.Equal("Lørdag kl. 10–12", HoursOf((await gateway.Public.Get($"/v1/centres/{centre}")).Json));
     }
 
@@ -86,8 +181,26 @@ public class WritingOpeningHours(RunningGateway gateway)
     public async Task leaves_the_centres_own_text_as_it_was_written()
     {
         var centre = await gateway.Centre();
-        await gateway.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = "A", contact = new { openingHours = "Hver dag" } }, ("If-Match", "*"));
-        await gateway.Operator.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in", times = workdays, @checked = Today }, create);
+        await gateway.Operator.Put(
+            $"/v1/centres/{centre}",
+            new
+            {
+                kind = "local",
+                name = "A",
+                contact = new { openingHours = "Hver dag" },
+            },
+            ("If-Match", "*")
+        );
+        await gateway.Operator.Put(
+            $"/v1/centres/{centre}/hours",
+            new
+            {
+                visits = "walk-in",
+                times = workdays,
+                @checked = Today,
+            },
+            create
+        );
         Assert.Equal("Hver dag", HoursOf((await gateway.Public.Get($"/v1/centres/{centre}")).Json));
     }
 
@@ -95,14 +208,34 @@ public class WritingOpeningHours(RunningGateway gateway)
     public async Task keeps_texts_out_of_the_event_log_and_erases_earlier_ones()
     {
         var centre = await gateway.Centre();
-        await gateway.Operator.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in", firstVisit = "Spør etter Kari" }, create);
-        await gateway.Operator.Put($"/v1/centres/{centre}/hours", new { visits = "walk-in", firstVisit = "Ring på" }, ("If-Match", "*"));
+        await gateway.Operator.Put(
+            $"/v1/centres/{centre}/hours",
+            new { visits = "walk-in", firstVisit = "Spør etter Kari" },
+            create
+        );
+        await gateway.Operator.Put(
+            $"/v1/centres/{centre}/hours",
+            new { visits = "walk-in", firstVisit = "Ring på" },
+            ("If-Match", "*")
+        );
 
         var readModel = (IReadModel)gateway.Services.GetService(typeof(IReadModel))!;
         var stream = $"hours/o:{centre}";
-        Assert.Equal("Ring på", Assert.Single(
-            await readModel.Query($"SELECT body FROM content WHERE stream = {stream}", row => row.Text("body"), CancellationToken.None)));
-        var events = await readModel.Query($"SELECT payload FROM journal WHERE stream = {stream}", row => row.Text("payload"), CancellationToken.None);
+        Assert.Equal(
+            "Ring på",
+            Assert.Single(
+                await readModel.Query(
+                    $"SELECT body FROM content WHERE stream = {stream}",
+                    row => row.Text("body"),
+                    CancellationToken.None
+                )
+            )
+        );
+        var events = await readModel.Query(
+            $"SELECT payload FROM journal WHERE stream = {stream}",
+            row => row.Text("payload"),
+            CancellationToken.None
+        );
         Assert.Equal(2, events.Length);
         Assert.All(events, it => Assert.DoesNotContain("Kari", it, StringComparison.Ordinal));
     }
@@ -111,12 +244,29 @@ public class WritingOpeningHours(RunningGateway gateway)
     public async Task shows_the_nearest_door_first()
     {
         var centre = gateway.Name("elverum");
-        await gateway.Operator.Put($"/v1/centres/{centre}", new { kind = "local", name = centre, place = "Elverum" }, create);
+        await gateway.Operator.Put(
+            $"/v1/centres/{centre}",
+            new
+            {
+                kind = "local",
+                name = centre,
+                place = "Elverum",
+            },
+            create
+        );
         var near = (await gateway.Public.Get("/v1/doors?place=elverum")).IsStatus(200);
         Assert.Equal("Elverum", near.Text("place"));
-        Assert.Equal((centre, 0), (near.Items.First().GetProperty("centre").GetString(), near.Items.First().GetProperty("kilometres").GetInt32()));
+        Assert.Equal(
+            (centre, 0),
+            (
+                near.Items.First().GetProperty("centre").GetString(),
+                near.Items.First().GetProperty("kilometres").GetInt32()
+            )
+        );
         (await gateway.Public.Get("/v1/doors?place=Atlantis")).IsProblem(404, "doors.no_such_place");
-        Assert.Contains((await gateway.Public.Get("/v1/doors")).Items, it => it.GetProperty("centre").GetString() == centre);
+        Assert.Contains((await gateway.Public.Get("/v1/doors")).Items, it =>
+            it.GetProperty("centre").GetString() == centre
+        );
     }
 
     [Fact]
@@ -127,12 +277,28 @@ public class WritingOpeningHours(RunningGateway gateway)
         Assert.Contains(words["entries"]!.AsArray(), it => it!["words"]!.AsArray().Any(one => (string)one! == "rus"));
         var editor = await gateway.KeyFor(await gateway.Centre(), "editor");
         var word = gateway.Name("kaffe");
-        words["entries"]!.AsArray().Add(JsonNode.Parse($$"""{ "words": ["{{word}}"], "leadsTo": [{ "kind": "telephone", "target": "116 123", "title": "Snakk" }] }"""));
+        words["entries"]!
+            .AsArray()
+            .Add(
+                JsonNode.Parse(
+                    $$"""{ "words": ["{{word}}"], "leadsTo": [{ "kind": "telephone", "target": "116 123", "title": "Snakk" }] }"""
+                )
+            );
         (await editor.Put("/v1/help-words", words, ("If-Match", "*"))).IsStatus(200);
-        var found = await gateway.Services.GetRequiredService<IGrainFactory>().HelpWordQueries.Find(word, "nb", CancellationToken.None);
+        var found = await gateway
+            .Services.GetRequiredService<IGrainFactory>()
+            .HelpWordQueries.Find(word, "nb", CancellationToken.None);
         Assert.Equal("Snakk", Assert.Single(found).Title);
 
-        var code = new[] { new { kind = "page", target = "javascript:alert(1)", title = "X" } };
+        var code = new[]
+        {
+            new
+            {
+                kind = "page",
+                target = "javascript:alert(1)",
+                title = "X",
+            },
+        };
         var script = new { entries = new[] { new { words = new[] { word }, leadsTo = code } } };
         (await editor.Put("/v1/help-words", script, ("If-Match", "*"))).IsProblem(422, "help.target");
         var reader = await gateway.KeyFor(await gateway.Centre(), "reader");
@@ -141,5 +307,6 @@ public class WritingOpeningHours(RunningGateway gateway)
         (await editorOfMember.Put("/v1/help-words", words, ("If-Match", "*"))).IsProblem(403, "help.not_editor");
     }
 
-    private static string? HoursOf(JsonElement centre) => centre.GetProperty("contact").GetProperty("openingHours").GetString();
+    private static string? HoursOf(JsonElement centre) =>
+        centre.GetProperty("contact").GetProperty("openingHours").GetString();
 }

@@ -13,11 +13,27 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         var (person, key) = await Colleague(centre);
         var stranger = await gateway.KeyFor(other, "leader");
 
-        var refused = (await stranger.Put($"/v1/centres/{other}/staff/{person}", new { role = "reader" })).IsProblem(404, "person.not_found");
+        var refused = (await stranger.Put($"/v1/centres/{other}/staff/{person}", new { role = "reader" })).IsProblem(
+            404,
+            "person.not_found"
+        );
         Assert.Contains("ask the operator", refused.Text("detail"), StringComparison.Ordinal);
-        var nobody = (await stranger.Put($"/v1/centres/{other}/staff/per-{new string('a', 32)}", new { role = "reader" })).IsProblem(404, "person.not_found");
+        var nobody = (
+            await stranger.Put($"/v1/centres/{other}/staff/per-{new string('a', 32)}", new { role = "reader" })
+        ).IsProblem(404, "person.not_found");
         Assert.Equal(nobody.Text("detail"), refused.Text("detail"));
-        (await stranger.Post("/v1/keys", new { label = "l", organisation = other, role = "reader", person })).IsProblem(409, "key.beyond_person");
+        (
+            await stranger.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    organisation = other,
+                    role = "reader",
+                    person,
+                }
+            )
+        ).IsProblem(409, "key.beyond_person");
         (await stranger.Get($"/v1/persons/{person}")).IsProblem(404, "person.not_found");
         (await key.Get($"/v1/persons/{person}")).IsStatus(200);
     }
@@ -29,7 +45,16 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         var (person, key) = await Colleague(centre);
         (await gateway.Operator.Put($"/v1/centres/{other}/staff/{person}", new { role = "editor" })).IsStatus(200);
-        var issued = await (await gateway.KeyFor(other, "leader")).Post("/v1/keys", new { label = "l", organisation = other, role = "editor", person });
+        var issued = await (await gateway.KeyFor(other, "leader")).Post(
+            "/v1/keys",
+            new
+            {
+                label = "l",
+                organisation = other,
+                role = "editor",
+                person,
+            }
+        );
         var made = gateway.Public.With(issued.IsStatus(201).Text("key"));
 
         var token = gateway.Staff.Token(new { sub = gateway.Name("subject"), aud = "https://network.example" });
@@ -37,12 +62,20 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
         {
             (await client.Get($"/v1/persons/{person}")).IsProblem(403, "person.acts_elsewhere");
             (await client.Get($"/v1/persons/{person}/export")).IsProblem(403, "person.acts_elsewhere");
-            (await client.Patch($"/v1/persons/{person}", new { email = "x@senteret.example" })).IsProblem(403, "person.acts_elsewhere");
+            (await client.Patch($"/v1/persons/{person}", new { email = "x@senteret.example" })).IsProblem(
+                403,
+                "person.acts_elsewhere"
+            );
             (await client.Post($"/v1/persons/{person}/erase", null)).IsProblem(403, "person.acts_elsewhere");
-            (await client.Post($"/v1/persons/{person}/identities", new { token })).IsProblem(403, "person.acts_elsewhere");
+            (await client.Post($"/v1/persons/{person}/identities", new { token })).IsProblem(
+                403,
+                "person.acts_elsewhere"
+            );
         }
 
-        var seen = (await (await gateway.KeyFor(centre, "leader")).Get($"/v1/persons/{person}")).IsStatus(200).Json.GetRawText();
+        var seen = (await (await gateway.KeyFor(centre, "leader")).Get($"/v1/persons/{person}"))
+            .IsStatus(200)
+            .Json.GetRawText();
         Assert.Contains(centre, seen, StringComparison.Ordinal);
         Assert.DoesNotContain(other, seen, StringComparison.Ordinal);
         await RunningGateway.Draft(made, other);
@@ -56,11 +89,24 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var (person, key) = await Colleague(centre);
-        (await gateway.Operator.Post("/v1/keys", new { label = "l", role = "operator", person })).IsStatus(201);
+        (
+            await gateway.Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "l",
+                    role = "operator",
+                    person,
+                }
+            )
+        ).IsStatus(201);
 
         (await key.Post($"/v1/persons/{person}/erase", null)).IsProblem(403, "person.acts_elsewhere");
         var leader = await gateway.KeyFor(centre, "leader");
-        (await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "leader" })).IsProblem(403, "staff.needs_operator");
+        (await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "leader" })).IsProblem(
+            403,
+            "staff.needs_operator"
+        );
         (await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" })).IsStatus(200);
     }
 
@@ -76,7 +122,10 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
 
         (await former.Get($"/v1/persons/{person}")).IsProblem(404, "person.not_found");
         (await former.Patch($"/v1/persons/{person}", new { name = "K" })).IsProblem(404, "person.not_found");
-        (await former.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" })).IsProblem(404, "person.not_found");
+        (await former.Put($"/v1/centres/{centre}/staff/{person}", new { role = "reader" })).IsProblem(
+            404,
+            "person.not_found"
+        );
         (await former.Delete($"/v1/centres/{other}/staff/{person}")).IsProblem(403, "staff.not_leader");
     }
 
@@ -84,9 +133,20 @@ public class BelongingToOneOrganisation(RunningGateway gateway)
     private async Task<(string Person, Client Key)> Colleague(string centre)
     {
         var leader = await gateway.KeyFor(centre, "leader");
-        var person = (await leader.Post("/v1/persons", new { name = "Kari Nordmann", email = "kari@senteret.example" })).IsStatus(201).Text("id");
+        var person = (await leader.Post("/v1/persons", new { name = "Kari Nordmann", email = "kari@senteret.example" }))
+            .IsStatus(201)
+            .Text("id");
         (await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).IsStatus(200);
-        var key = await leader.Post("/v1/keys", new { label = "l", organisation = centre, role = "editor", person });
+        var key = await leader.Post(
+            "/v1/keys",
+            new
+            {
+                label = "l",
+                organisation = centre,
+                role = "editor",
+                person,
+            }
+        );
         return (person, gateway.Public.With(key.IsStatus(201).Text("key")));
     }
 }

@@ -9,17 +9,25 @@ public class KeepingALeader(RunningGateway gateway)
     public async Task holds_on_request_when_all_step_down_at_once()
     {
         var staff = $"/v1/centres/{await gateway.Centre()}/staff";
-        var leaders = await Task.WhenAll(Enumerable.Range(0, 4).Select(async _ =>
-        {
-            var path = $"{staff}/{(await gateway.Operator.Post("/v1/persons", new { name = "Leder" })).Text("id")}";
-            (await gateway.Operator.Put(path, new { role = "leader" })).IsStatus(200);
-            return path;
-        }));
+        var leaders = await Task.WhenAll(
+            Enumerable
+                .Range(0, 4)
+                .Select(async _ =>
+                {
+                    var path =
+                        $"{staff}/{(await gateway.Operator.Post("/v1/persons", new { name = "Leder" })).Text("id")}";
+                    (await gateway.Operator.Put(path, new { role = "leader" })).IsStatus(200);
+                    return path;
+                })
+        );
 
         var replies = await Task.WhenAll(leaders.Select(it => gateway.Operator.Delete($"{it}?keepLeader=true")));
         Assert.Single(replies, it => it.Status != 204).IsProblem(409, "staff.last_leader");
         var last = $"{staff}/{Assert.Single((await gateway.Operator.Get(staff)).Items).GetProperty("person")}";
-        (await gateway.Operator.Put($"{last}?keepLeader=true", new { role = "editor" })).IsProblem(409, "staff.last_leader");
+        (await gateway.Operator.Put($"{last}?keepLeader=true", new { role = "editor" })).IsProblem(
+            409,
+            "staff.last_leader"
+        );
         (await gateway.Operator.Put($"{last}?keepLeader=true", new { role = "leader" })).IsStatus(200);
         (await gateway.Operator.Delete(last)).IsStatus(204);
     }

@@ -11,8 +11,14 @@ public class LookingAfterPeople(RunningGateway gateway)
     {
         var (centre, person, key) = await Editor();
         var listed = Assert.Single((await key.Get($"/v1/centres/{centre}/staff")).Items);
-        Assert.Equal((person, "Kari Nordmann", "editor"),
-            (listed.GetProperty("person").GetString(), listed.GetProperty("name").GetString(), listed.GetProperty("role").GetString()));
+        Assert.Equal(
+            (person, "Kari Nordmann", "editor"),
+            (
+                listed.GetProperty("person").GetString(),
+                listed.GetProperty("name").GetString(),
+                listed.GetProperty("role").GetString()
+            )
+        );
 
         (await gateway.Public.Get($"/v1/centres/{centre}/staff")).IsProblem(401, "auth.required");
         var stranger = await gateway.KeyFor(await gateway.Centre(), "leader");
@@ -26,7 +32,10 @@ public class LookingAfterPeople(RunningGateway gateway)
         var leader = await gateway.KeyFor(centre, "leader");
         Assert.Equal("Kari Nordmann", (await key.Get($"/v1/persons/{person}")).Text("name"));
         Assert.Equal("Kari Nordmann", (await leader.Get($"/v1/persons/{person}")).Text("name"));
-        (await (await gateway.KeyFor(centre, "editor")).Get($"/v1/persons/{person}")).IsProblem(404, "person.not_found");
+        (await (await gateway.KeyFor(centre, "editor")).Get($"/v1/persons/{person}")).IsProblem(
+            404,
+            "person.not_found"
+        );
     }
 
     [Fact]
@@ -44,9 +53,15 @@ public class LookingAfterPeople(RunningGateway gateway)
             items.AddRange(export.Items);
         }
 
-        Assert.Equal(["update.drafted", "person.authority_granted", "person.registered"], items.Select(it => it.GetProperty("type").GetString()));
+        Assert.Equal(
+            ["update.drafted", "person.authority_granted", "person.registered"],
+            items.Select(it => it.GetProperty("type").GetString())
+        );
         Assert.Equal($"update/u:{draft.Text("id")}", items[0].GetProperty("of").GetString());
-        (await (await gateway.KeyFor(centre, "leader")).Get($"/v1/persons/{person}/export")).IsProblem(403, "person.not_oneself");
+        (await (await gateway.KeyFor(centre, "leader")).Get($"/v1/persons/{person}/export")).IsProblem(
+            403,
+            "person.not_oneself"
+        );
     }
 
     [Fact]
@@ -54,32 +69,55 @@ public class LookingAfterPeople(RunningGateway gateway)
     {
         var (centre, person, key) = await Editor();
         var published = await RunningGateway.Published(key, centre);
-        (await (await gateway.KeyFor(centre, "leader")).Post($"/v1/persons/{person}/erase", null)).IsProblem(403, "person.not_oneself");
+        (await (await gateway.KeyFor(centre, "leader")).Post($"/v1/persons/{person}/erase", null)).IsProblem(
+            403,
+            "person.not_oneself"
+        );
 
         var erased = await key.Post($"/v1/persons/{person}/erase", null);
         Assert.Equal((200, JsonValueKind.Null), (erased.Status, erased.Json.GetProperty("name").ValueKind));
         (await key.Get($"/v1/persons/{person}")).IsProblem(401, "auth.invalid_key");
         var known = await gateway.Operator.Get($"/v1/persons/{person}");
-        Assert.Equal((JsonValueKind.Null, JsonValueKind.Null, 0),
-            (known.Json.GetProperty("name").ValueKind, known.Json.GetProperty("email").ValueKind, known.Json.GetProperty("authorities").GetArrayLength()));
+        Assert.Equal(
+            (JsonValueKind.Null, JsonValueKind.Null, 0),
+            (
+                known.Json.GetProperty("name").ValueKind,
+                known.Json.GetProperty("email").ValueKind,
+                known.Json.GetProperty("authorities").GetArrayLength()
+            )
+        );
         Assert.Empty((await gateway.Operator.Get($"/v1/centres/{centre}/staff")).Items);
         Assert.Equal(200, (await gateway.Public.Get($"/v1/updates/{published.Text("id")}")).Status);
         Assert.Equal(200, (await gateway.Operator.Post($"/v1/persons/{person}/erase", null)).Status);
-        (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).IsProblem(409, "person.erased");
+        (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).IsProblem(
+            409,
+            "person.erased"
+        );
     }
 
     [Fact]
     public async Task corrects_who_somebody_is_who_acts_for_nobody_else()
     {
         var (centre, person, key) = await Editor();
-        var (leader, stranger) = (await gateway.KeyFor(centre, "leader"), await gateway.KeyFor(await gateway.Centre(), "leader"));
+        var (leader, stranger) = (
+            await gateway.KeyFor(centre, "leader"),
+            await gateway.KeyFor(await gateway.Centre(), "leader")
+        );
         var corrected = (await leader.Patch($"/v1/persons/{person}", new { name = "Kari Nordman" })).IsStatus(200);
         Assert.Equal(("Kari Nordman", "kari@senteret.example"), (corrected.Text("name"), corrected.Text("email")));
-        Assert.Equal(JsonValueKind.Null, (await key.Patch($"/v1/persons/{person}", new { email = "" })).IsStatus(200).Json.GetProperty("email").ValueKind);
+        Assert.Equal(
+            JsonValueKind.Null,
+            (await key.Patch($"/v1/persons/{person}", new { email = "" }))
+                .IsStatus(200)
+                .Json.GetProperty("email")
+                .ValueKind
+        );
         (await leader.Patch($"/v1/persons/{person}", new { email = "kari" })).IsProblem(422, "person.email");
         (await stranger.Patch($"/v1/persons/{person}", new { name = "K" })).IsProblem(404, "person.not_found");
 
-        (await gateway.Operator.Put($"/v1/centres/{await gateway.Centre()}/staff/{person}", new { role = "reader" })).IsStatus(200);
+        (
+            await gateway.Operator.Put($"/v1/centres/{await gateway.Centre()}/staff/{person}", new { role = "reader" })
+        ).IsStatus(200);
         (await leader.Patch($"/v1/persons/{person}", new { name = "K" })).IsProblem(403, "person.not_oneself");
         (await key.Patch($"/v1/persons/{person}", new { name = "K" })).IsProblem(403, "person.acts_elsewhere");
         (await gateway.Operator.Patch($"/v1/persons/{person}", new { name = "Kari Nordmann" })).IsStatus(200);
@@ -91,8 +129,13 @@ public class LookingAfterPeople(RunningGateway gateway)
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Feil Person" })).Text("id");
-        (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Post($"/v1/persons/{person}/erase", null)).IsProblem(404, "person.not_found");
-        Assert.Equal(JsonValueKind.Null, (await leader.Post($"/v1/persons/{person}/erase", null)).IsStatus(200).Json.GetProperty("name").ValueKind);
+        (
+            await (await gateway.KeyFor(await gateway.Centre(), "leader")).Post($"/v1/persons/{person}/erase", null)
+        ).IsProblem(404, "person.not_found");
+        Assert.Equal(
+            JsonValueKind.Null,
+            (await leader.Post($"/v1/persons/{person}/erase", null)).IsStatus(200).Json.GetProperty("name").ValueKind
+        );
         (await leader.Patch($"/v1/persons/{person}", new { name = "K" })).IsProblem(409, "person.erased");
     }
 
@@ -101,9 +144,20 @@ public class LookingAfterPeople(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var leader = await gateway.KeyFor(centre, "leader");
-        var person = (await leader.Post("/v1/persons", new { name = "Kari Nordmann", email = "kari@senteret.example" })).Text("id");
+        var person = (
+            await leader.Post("/v1/persons", new { name = "Kari Nordmann", email = "kari@senteret.example" })
+        ).Text("id");
         Assert.Equal(200, (await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" })).Status);
-        var key = await leader.Post("/v1/keys", new { label = "test", organisation = centre, role = "editor", person });
+        var key = await leader.Post(
+            "/v1/keys",
+            new
+            {
+                label = "test",
+                organisation = centre,
+                role = "editor",
+                person,
+            }
+        );
         return (centre, person, gateway.Public.With(key.Text("key")));
     }
 }

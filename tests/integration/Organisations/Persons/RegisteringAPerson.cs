@@ -29,7 +29,10 @@ public class RegisteringAPerson(RunningGateway gateway)
     [Fact]
     public async Task takes_a_name_and_an_address_as_they_are_pasted()
     {
-        var person = await gateway.Operator.Post("/v1/persons", new { name = " Kari\u00A0 Nordmann\n", email = "mailto:kari@senteret.example " });
+        var person = await gateway.Operator.Post(
+            "/v1/persons",
+            new { name = " Kari\u00A0 Nordmann\n", email = "mailto:kari@senteret.example " }
+        );
         Assert.Equal(("Kari Nordmann", "kari@senteret.example"), (person.Text("name"), person.Text("email")));
     }
 
@@ -38,7 +41,15 @@ public class RegisteringAPerson(RunningGateway gateway)
     {
         var member = gateway.Name("member");
         var made = await gateway.Operator.Put(
-            $"/v1/members/{member}", new { kind = "ngo", name = "Rød  Kors", organisationNumber = "910\u00A0000 004" }, ("If-None-Match", "*"));
+            $"/v1/members/{member}",
+            new
+            {
+                kind = "ngo",
+                name = "Rød  Kors",
+                organisationNumber = "910\u00A0000 004",
+            },
+            ("If-None-Match", "*")
+        );
         Assert.Equal((201, "Rød Kors", "910000004"), (made.Status, made.Text("name"), made.Text("organisationNumber")));
     }
 }

@@ -10,7 +10,8 @@ namespace NetworkBackend.Tests.Persons;
 [Collection("gateway")]
 public class SigningInWhereOneWasInvited(RunningGateway gateway)
 {
-    private string TokenOf(string subject) => gateway.Staff.Token(new { sub = subject, aud = "https://network.example" });
+    private string TokenOf(string subject) =>
+        gateway.Staff.Token(new { sub = subject, aud = "https://network.example" });
 
     private Client As(string subject) => gateway.Public.With(TokenOf(subject));
 
@@ -25,9 +26,21 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
     private async Task Link(string centre, string person, string subject)
     {
         var invitation = await (await gateway.KeyFor(centre, "leader")).Post(
-            "/v1/keys", new { label = "l", organisation = centre, role = "editor", person, scopes = new[] { "identities.write" } });
-        (await gateway.Public.With(invitation.IsStatus(201).Text("key")).Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) }))
-            .IsStatus(201);
+            "/v1/keys",
+            new
+            {
+                label = "l",
+                organisation = centre,
+                role = "editor",
+                person,
+                scopes = new[] { "identities.write" },
+            }
+        );
+        (
+            await gateway
+                .Public.With(invitation.IsStatus(201).Text("key"))
+                .Post($"/v1/persons/{person}/identities", new { token = TokenOf(subject) })
+        ).IsStatus(201);
     }
 
     private async Task<string> Colleague(string centre)
@@ -50,13 +63,19 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
         {
             (await As(subject).Get($"/v1/centres/{first}/staff")).IsStatus(200);
             (await As(subject).Get($"/v1/centres/{second}/staff")).IsProblem(403, "staff.not_yours");
-            (await As(subject).Get($"/v1/centres/{second}/staff", ("Acting-For", second))).IsProblem(403, "auth.not_acting_there");
+            (await As(subject).Get($"/v1/centres/{second}/staff", ("Acting-For", second))).IsProblem(
+                403,
+                "auth.not_acting_there"
+            );
         }
 
         (await gateway.Operator.Post($"/v1/persons/{person}/identities", new { token = TokenOf(hers) })).IsStatus(201);
         (await As(hers).Get($"/v1/centres/{second}/staff", ("Acting-For", second))).IsStatus(200);
         (await As(hers).Get($"/v1/centres/{first}/staff", ("Acting-For", first))).IsStatus(200);
-        (await As(leaders).Get($"/v1/centres/{second}/staff", ("Acting-For", second))).IsProblem(403, "auth.not_acting_there");
+        (await As(leaders).Get($"/v1/centres/{second}/staff", ("Acting-For", second))).IsProblem(
+            403,
+            "auth.not_acting_there"
+        );
     }
 
     [Fact]
@@ -82,8 +101,18 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
         var (hers, leaders) = (await Link(centre, person), await Link(centre, person));
         var starts = TestClock.Now.AddDays(1);
         var activity = await gateway.Operator.Post(
-            "/v1/activities", new { owner = host, kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(1),
-                pools = new { physical = new { } } });
+            "/v1/activities",
+            new
+            {
+                owner = host,
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts,
+                ends = starts.AddHours(1),
+                pools = new { physical = new { } },
+            }
+        );
         var there = $"/v1/activities/{activity.IsStatus(201).Text("id")}";
         (await gateway.Operator.Post($"{there}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
         (await gateway.Operator.Post($"{there}/open", null, ("If-Match", "*"))).IsStatus(200);
@@ -106,15 +135,28 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
         await database.Write(async session =>
         {
             var position = 0L;
-            foreach (var (person, organisation) in new (string, string?)[] { ("one", "kbt"), ("one", "kbt"), ("two", "kbt"), ("two", "varres"), ("all", null) })
+            foreach (
+                var (person, organisation) in new (string, string?)[]
+                {
+                    ("one", "kbt"),
+                    ("one", "kbt"),
+                    ("two", "kbt"),
+                    ("two", "varres"),
+                    ("all", null),
+                }
+            )
             {
                 position++;
-                await session.Execute($"""
+                await session.Execute(
+                    $"""
                     INSERT INTO journal (position, stream, version, type, payload, organisation, role, at, hash)
                     VALUES ({position}, {$"person/p:{person}"}, {position}, {"person.identity_linked"}, {"{}"}, {organisation}, {"reader"},
                       {TestClock.Now}, {Array.Empty<byte>()})
-                    """);
-                await session.Execute($"INSERT INTO identity (identity, person, issuer) VALUES ({$"{position}"}, {person}, {"staff"})");
+                    """
+                );
+                await session.Execute(
+                    $"INSERT INTO identity (identity, person, issuer) VALUES ({$"{position}"}, {person}, {"staff"})"
+                );
             }
 
             await session.Commit();
@@ -123,7 +165,10 @@ public class SigningInWhereOneWasInvited(RunningGateway gateway)
 
         await new Migrations(database, all, TestClock.Provider).Apply();
         var rows = await database.Read(
-            new("SELECT organisation, credential FROM identity ORDER BY identity", []), row => (row.TextOrNull("organisation"), row.Text("credential")), default);
+            new("SELECT organisation, credential FROM identity ORDER BY identity", []),
+            row => (row.TextOrNull("organisation"), row.Text("credential")),
+            default
+        );
         Assert.Equal(["kbt", "kbt", "", "", null], rows.Select(it => it.Item1));
         Assert.Equal(5, rows.Select(it => it.Item2).Distinct().Count());
     }

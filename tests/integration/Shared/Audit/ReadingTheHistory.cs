@@ -15,16 +15,26 @@ public class ReadingTheHistory(RunningGateway gateway)
 
         var items = (await gateway.Operator.Get($"/v1/audit?stream=update/{draft.Text("id")}")).Items.ToList();
 
-        Assert.Equal(["update.published", "update.centres_invited", "update.drafted"], items.Select(it => it.GetProperty("type").GetString()));
+        Assert.Equal(
+            ["update.published", "update.centres_invited", "update.drafted"],
+            items.Select(it => it.GetProperty("type").GetString())
+        );
         Assert.Equal(
             [
                 $"An operator, or the installation itself, published the update {draft.Text("id")}.",
                 $"A machine client of {owner}, as editor, invited {invited} to co-publish the update {draft.Text("id")}.",
                 $"A machine client of {owner}, as editor, created the update {draft.Text("id")} for {owner}.",
             ],
-            items.Select(it => it.GetProperty("sentence").GetString()));
-        Assert.Equal((owner, "editor", $"update/{draft.Text("id")}"),
-            (items[1].GetProperty("organisation").GetString(), items[1].GetProperty("role").GetString(), items[1].GetProperty("stream").GetString()));
+            items.Select(it => it.GetProperty("sentence").GetString())
+        );
+        Assert.Equal(
+            (owner, "editor", $"update/{draft.Text("id")}"),
+            (
+                items[1].GetProperty("organisation").GetString(),
+                items[1].GetProperty("role").GetString(),
+                items[1].GetProperty("stream").GetString()
+            )
+        );
         Assert.Equal(invited, items[1].GetProperty("data").GetProperty("centres")[0].GetString());
     }
 
@@ -33,10 +43,20 @@ public class ReadingTheHistory(RunningGateway gateway)
     {
         var owner = await gateway.Centre();
         var draft = await RunningGateway.Draft(gateway.Operator, owner, title: "Overskriften");
-        var published = await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
-        await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/withdraw", new { reason = "Begrunnelsen" }, ("If-Match", published.Tag!));
+        var published = await gateway.Operator.Post(
+            $"/v1/updates/{draft.Text("id")}/publish",
+            null,
+            ("If-Match", draft.Tag!)
+        );
+        await gateway.Operator.Post(
+            $"/v1/updates/{draft.Text("id")}/withdraw",
+            new { reason = "Begrunnelsen" },
+            ("If-Match", published.Tag!)
+        );
 
-        var said = System.Text.Encoding.UTF8.GetString((await gateway.Operator.Get($"/v1/audit?stream=update/{draft.Text("id")}")).Body);
+        var said = System.Text.Encoding.UTF8.GetString(
+            (await gateway.Operator.Get($"/v1/audit?stream=update/{draft.Text("id")}")).Body
+        );
 
         Assert.Contains("update.withdrawn", said, StringComparison.Ordinal);
         Assert.DoesNotContain("Overskriften", said, StringComparison.Ordinal);
@@ -51,13 +71,23 @@ public class ReadingTheHistory(RunningGateway gateway)
         var update = $"update/{draft.Text("id")}";
 
         Assert.Equal(
-            [("key", "key.issued"), (update, "update.centres_invited"), (update, "update.drafted"), ("key", "key.issued"),
-                ($"centre/{owner}", "centre.created")],
-            Seen(await (await gateway.KeyFor(owner, "leader")).Get("/v1/audit")));
+            [
+                ("key", "key.issued"),
+                (update, "update.centres_invited"),
+                (update, "update.drafted"),
+                ("key", "key.issued"),
+                ($"centre/{owner}", "centre.created"),
+            ],
+            Seen(await (await gateway.KeyFor(owner, "leader")).Get("/v1/audit"))
+        );
         Assert.Equal(
             [("key", "key.issued"), (update, "update.centres_invited"), ($"centre/{invited}", "centre.created")],
-            Seen(await (await gateway.KeyFor(invited, "leader")).Get("/v1/audit")));
-        Assert.Equal([("key", "key.issued"), ($"centre/{other}", "centre.created")], Seen(await (await gateway.KeyFor(other, "leader")).Get("/v1/audit")));
+            Seen(await (await gateway.KeyFor(invited, "leader")).Get("/v1/audit"))
+        );
+        Assert.Equal(
+            [("key", "key.issued"), ($"centre/{other}", "centre.created")],
+            Seen(await (await gateway.KeyFor(other, "leader")).Get("/v1/audit"))
+        );
     }
 
     [Fact]
@@ -67,8 +97,10 @@ public class ReadingTheHistory(RunningGateway gateway)
         var leader = await gateway.KeyFor(owner, "leader");
         await RunningGateway.Published(leader, owner);
 
-        Assert.Equal((await leader.Get("/v1/audit")).Items.Select(it => it.GetRawText()),
-            (await gateway.Operator.Get($"/v1/audit?organisation={owner}")).Items.Select(it => it.GetRawText()));
+        Assert.Equal(
+            (await leader.Get("/v1/audit")).Items.Select(it => it.GetRawText()),
+            (await gateway.Operator.Get($"/v1/audit?organisation={owner}")).Items.Select(it => it.GetRawText())
+        );
     }
 
     [Fact]
@@ -87,7 +119,10 @@ public class ReadingTheHistory(RunningGateway gateway)
         (await (await gateway.KeyFor(owner, "editor")).Get("/v1/audit")).IsProblem(403, "audit.not_leader");
         (await (await gateway.KeyFor(owner, "reader")).Get("/v1/audit")).IsProblem(403, "audit.not_leader");
         (await gateway.Public.Get("/v1/audit")).IsProblem(401, "auth.required");
-        (await (await gateway.KeyFor(owner, "leader", "updates.write")).Get("/v1/audit")).IsProblem(403, "auth.out_of_scope");
+        (await (await gateway.KeyFor(owner, "leader", "updates.write")).Get("/v1/audit")).IsProblem(
+            403,
+            "auth.out_of_scope"
+        );
     }
 
     [Fact]
@@ -97,17 +132,46 @@ public class ReadingTheHistory(RunningGateway gateway)
         var leader = await gateway.KeyFor(centre, "leader");
         var person = (await leader.Post("/v1/persons", new { name = "Kari Nordmann" })).Text("id");
         await leader.Put($"/v1/centres/{centre}/staff/{person}", new { role = "editor" });
-        var key = gateway.Public.With((await leader.Post("/v1/keys", new { label = "l", organisation = centre, role = "editor", person })).Text("key"));
+        var key = gateway.Public.With(
+            (
+                await leader.Post(
+                    "/v1/keys",
+                    new
+                    {
+                        label = "l",
+                        organisation = centre,
+                        role = "editor",
+                        person,
+                    }
+                )
+            ).Text("key")
+        );
         await key.Post($"/v1/persons/{person}/erase", null);
 
         var history = await leader.Get("/v1/audit");
 
         Assert.Equal(
-            ["person.erased", "key.issued", "person.authority_granted", "person.registered", "key.issued", "centre.created"],
-            history.Items.Select(it => it.GetProperty("type").GetString()));
-        Assert.Equal($"An editor of {centre} ({person}) erased the personal data of the person {person}.", history.Items.First().GetProperty("sentence").GetString());
+            [
+                "person.erased",
+                "key.issued",
+                "person.authority_granted",
+                "person.registered",
+                "key.issued",
+                "centre.created",
+            ],
+            history.Items.Select(it => it.GetProperty("type").GetString())
+        );
+        Assert.Equal(
+            $"An editor of {centre} ({person}) erased the personal data of the person {person}.",
+            history.Items.First().GetProperty("sentence").GetString()
+        );
         Assert.DoesNotContain("Kari", System.Text.Encoding.UTF8.GetString(history.Body), StringComparison.Ordinal);
-        Assert.Equal([person], (await gateway.Operator.Get($"/v1/audit?person={person}")).Items.Select(it => it.GetProperty("person").GetString()));
+        Assert.Equal(
+            [person],
+            (await gateway.Operator.Get($"/v1/audit?person={person}")).Items.Select(it =>
+                it.GetProperty("person").GetString()
+            )
+        );
     }
 
     [Fact]
@@ -115,23 +179,37 @@ public class ReadingTheHistory(RunningGateway gateway)
     {
         var (centre, network) = (await gateway.Centre(), await gateway.Network());
         await gateway.Member();
-        await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = centre, role = "coordinator" });
+        await gateway.Operator.Post(
+            $"/v1/networks/{network}/invitations",
+            new { member = centre, role = "coordinator" }
+        );
         await gateway.Operator.Post("/v1/persons", new { name = "Kari" });
         await gateway.KeyFor(centre, "leader");
         var published = await RunningGateway.Published(gateway.Operator, centre);
         var all = await All(gateway.Operator, "/v1/audit?limit=100");
-        var streams = all.Select(it => it.GetProperty("stream").GetString()!).Append($"feed/centres/{centre}").GroupBy(it => it.Split('/')[0])
-            .Select(it => it.Last()).ToList();
+        var streams = all.Select(it => it.GetProperty("stream").GetString()!)
+            .Append($"feed/centres/{centre}")
+            .GroupBy(it => it.Split('/')[0])
+            .Select(it => it.Last())
+            .ToList();
 
         // What others who share the gateway have done besides may be there too.
-        Assert.Empty(new[] { "centre", "feed", "key", "member", "membership", "network", "person", "update" }.Except(streams.Select(it => it.Split('/')[0])));
+        Assert.Empty(
+            new[] { "centre", "feed", "key", "member", "membership", "network", "person", "update" }.Except(
+                streams.Select(it => it.Split('/')[0])
+            )
+        );
         foreach (var stream in streams)
         {
-            Assert.All((await gateway.Operator.Get($"/v1/audit?stream={stream}")).Items, it => Assert.Equal(stream, it.GetProperty("stream").GetString()));
+            Assert.All((await gateway.Operator.Get($"/v1/audit?stream={stream}")).Items, it =>
+                Assert.Equal(stream, it.GetProperty("stream").GetString())
+            );
             Assert.NotEmpty((await gateway.Operator.Get($"/v1/audit?stream={stream}")).Items);
         }
 
-        Assert.DoesNotContain(all, it => it.GetProperty("type").GetString()!.StartsWith("feed.", StringComparison.Ordinal));
+        Assert.DoesNotContain(all, it =>
+            it.GetProperty("type").GetString()!.StartsWith("feed.", StringComparison.Ordinal)
+        );
         Assert.Contains(all, it => it.GetProperty("stream").GetString() == $"update/{published.Text("id")}");
     }
 
@@ -152,7 +230,10 @@ public class ReadingTheHistory(RunningGateway gateway)
         Assert.True(whole.Count >= 3);
         Assert.Equal(whole.OrderDescending(), whole);
         Assert.Equal(whole, (await All(leader, $"/v1/audit?limit=1{filter}")).Select(Position));
-        Assert.Equal(whole, (await All(gateway.Operator, $"/v1/audit?limit=1&organisation={owner}{filter}")).Select(Position));
+        Assert.Equal(
+            whole,
+            (await All(gateway.Operator, $"/v1/audit?limit=1&organisation={owner}{filter}")).Select(Position)
+        );
     }
 
     [Fact]
@@ -163,7 +244,10 @@ public class ReadingTheHistory(RunningGateway gateway)
         var next = (await gateway.Operator.Get($"/v1/audit?organisation={owner}&limit=1")).Text("next");
 
         Assert.Equal(200, (await gateway.Operator.Get(next)).Status);
-        (await gateway.Operator.Get(next.Replace(owner, "another", StringComparison.Ordinal))).IsProblem(400, "cursor.invalid");
+        (await gateway.Operator.Get(next.Replace(owner, "another", StringComparison.Ordinal))).IsProblem(
+            400,
+            "cursor.invalid"
+        );
         (await gateway.Operator.Get("/v1/audit?organisation=Not%20One")).IsProblem(400, "query.invalid");
     }
 
@@ -171,7 +255,10 @@ public class ReadingTheHistory(RunningGateway gateway)
     public async Task leaves_out_what_was_done_at_other_times()
     {
         var owner = await gateway.Centre();
-        var first = (await gateway.Operator.Get($"/v1/audit?stream=centre/{owner}")).Items.Single().GetProperty("at").GetString()!;
+        var first = (await gateway.Operator.Get($"/v1/audit?stream=centre/{owner}"))
+            .Items.Single()
+            .GetProperty("at")
+            .GetString()!;
         await RunningGateway.Published(gateway.Operator, owner);
 
         Assert.Equal(3, (await gateway.Operator.Get($"/v1/audit?organisation={owner}&from={first}")).Items.Count());
@@ -179,21 +266,27 @@ public class ReadingTheHistory(RunningGateway gateway)
         Assert.Single((await gateway.Operator.Get($"/v1/audit?stream=centre/{owner}&from={first}")).Items);
         Assert.Empty((await gateway.Operator.Get($"/v1/audit?stream=centre/{owner}&to={first}")).Items);
         Assert.Empty((await gateway.Operator.Get($"/v1/audit?organisation={owner}&from=2100-01-01T00:00:00Z")).Items);
-        Assert.Equal(3, (await gateway.Operator.Get($"/v1/audit?organisation={owner}&from=0001-01-01T00:00:00Z")).Items.Count());
+        Assert.Equal(
+            3,
+            (await gateway.Operator.Get($"/v1/audit?organisation={owner}&from=0001-01-01T00:00:00Z")).Items.Count()
+        );
     }
 
     private static long Position(JsonElement it) => it.GetProperty("position").GetInt64();
 
     private static List<(string Stream, string Type)> Seen(Reply reply) =>
-    [
-        .. reply.Items.Select(it => (Stream: it.GetProperty("stream").GetString()!, Type: it.GetProperty("type").GetString()!))
-            .Select(it => (it.Stream.StartsWith("key/", StringComparison.Ordinal) ? "key" : it.Stream, it.Type)),
-    ];
+        [
+            .. reply
+                .Items.Select(it =>
+                    (Stream: it.GetProperty("stream").GetString()!, Type: it.GetProperty("type").GetString()!)
+                )
+                .Select(it => (it.Stream.StartsWith("key/", StringComparison.Ordinal) ? "key" : it.Stream, it.Type)),
+        ];
 
     private static async Task<List<JsonElement>> All(Client client, string there)
     {
         List<JsonElement> found = [];
-        for (string? next = there; next is not null;)
+        for (string? next = there; next is not null; )
         {
             var page = await client.Get(next);
             found.AddRange(page.Items);

@@ -20,16 +20,32 @@ public class VerifyingAnotherPlace
         foreach (var id in new[] { "upd-mine00000001", "upd-others000001" })
         {
             var draft = new UpdateDraft(new OrganisationId("kbt"), new([new("nb", id, "")], [], [], []), []);
-            Assert.True((await silo.Grains.Update(new(id)).Draft(new(Caller.System, id, id), draft, CancellationToken.None)).Succeeded);
+            Assert.True(
+                (
+                    await silo.Grains.Update(new(id)).Draft(new(Caller.System, id, id), draft, CancellationToken.None)
+                ).Succeeded
+            );
         }
 
         var verifier = silo.Get<JournalVerifier>();
         var whole = await verifier.Verify("update/u:upd-mine00000001", null, CancellationToken.None);
-        foreach (var place in ImmutableArray.Create("0 1 update/u:upd-others000001", "0 900 feed/f:all", "1 0 ", "2 0 ", "3 0 ", "4 0 "))
+        foreach (
+            var place in ImmutableArray.Create(
+                "0 1 update/u:upd-others000001",
+                "0 900 feed/f:all",
+                "1 0 ",
+                "2 0 ",
+                "3 0 ",
+                "4 0 "
+            )
+        )
         {
             Assert.Equal(whole, await verifier.Verify("update/u:upd-mine00000001", place, CancellationToken.None));
         }
 
-        Assert.Equal("Version 900 is missing.", (await verifier.Verify(null, "0 900 feed/f:all", CancellationToken.None)).Broken?.Problem);
+        Assert.Equal(
+            "Version 900 is missing.",
+            (await verifier.Verify(null, "0 900 feed/f:all", CancellationToken.None)).Broken?.Problem
+        );
     }
 }

@@ -23,7 +23,15 @@ public class VerifyingSliceBySlice
 
         var slices = await Slices(storage, null);
 
-        Assert.Equal(await storage.Verify(), new Verification(slices.Sum(it => it.Events), slices.Sum(it => it.Streams), slices.Sum(it => it.Texts), null));
+        Assert.Equal(
+            await storage.Verify(),
+            new Verification(
+                slices.Sum(it => it.Events),
+                slices.Sum(it => it.Streams),
+                slices.Sum(it => it.Texts),
+                null
+            )
+        );
         Assert.True(slices.Count >= 6, $"only {slices.Count} slices");
         Assert.Contains(slices, it => it.From == "update/u:2");
         Assert.All(slices, it => Assert.InRange(it.Events, 0, 1000));
@@ -35,7 +43,10 @@ public class VerifyingSliceBySlice
         await using var database = await Databases.Fresh(kind);
         await using var storage = await Written(database);
 
-        Assert.Equal([(1000, 1), (1000, 0), (500, 0)], (await Slices(storage, "update/u:2")).Select(it => ((int)it.Events, (int)it.Streams)));
+        Assert.Equal(
+            [(1000, 1), (1000, 0), (500, 0)],
+            (await Slices(storage, "update/u:2")).Select(it => ((int)it.Events, (int)it.Streams))
+        );
         Assert.Equal(1, (await Slices(storage, "update/u:1")).Sum(it => it.Texts));
     }
 
@@ -64,8 +75,10 @@ public class VerifyingSliceBySlice
             all.Add(kind, "DELETE FROM journal WHERE stream = 'update/u:2' AND version = 1001");
             all.Add(kind, "DELETE FROM journal WHERE stream = 'update/u:2' AND version = 2500");
             all.Add(kind, "DELETE FROM journal WHERE position > 2000; UPDATE journal_head SET position = 2000");
-            all.Add(kind,
-                "UPDATE journal SET position = -1 WHERE position = 1; UPDATE journal SET position = 1 WHERE stream = 'update/u:3'; UPDATE journal SET position = 2502 WHERE position = -1");
+            all.Add(
+                kind,
+                "UPDATE journal SET position = -1 WHERE position = 1; UPDATE journal SET position = 1 WHERE stream = 'update/u:3'; UPDATE journal SET position = 2502 WHERE position = -1"
+            );
             all.Add(kind, "UPDATE content SET title = 'En annen'");
         }
 
@@ -91,9 +104,10 @@ public class VerifyingSliceBySlice
         List<VerifiedSlice> slices = [];
         do
         {
-            slices.Add(await storage.Get<IVerification>().Verify(stream, slices.LastOrDefault()?.Next, CancellationToken.None));
-        }
-        while (slices[^1].Next is not null);
+            slices.Add(
+                await storage.Get<IVerification>().Verify(stream, slices.LastOrDefault()?.Next, CancellationToken.None)
+            );
+        } while (slices[^1].Next is not null);
         return slices;
     }
 
@@ -101,7 +115,13 @@ public class VerifyingSliceBySlice
     private static async Task<OpenStorage> Written(FreshDatabase database)
     {
         var storage = await Open(database.Options with { SlicePatience = TimeSpan.Zero });
-        await storage.Append(Request("update/u:1", 0) with { Events = [new("a", $$"""{"text":"{{text.Hash}}"}""", [])], Texts = [text] });
+        await storage.Append(
+            Request("update/u:1", 0) with
+            {
+                Events = [new("a", $$"""{"text":"{{text.Hash}}"}""", [])],
+                Texts = [text],
+            }
+        );
         await storage.Append(Request("update/u:2", 0, [.. Enumerable.Repeat("a", Long)]));
         await storage.Get<Anchors>().Write(CancellationToken.None);
         await storage.Append(Request("update/u:3", 0, "a"));

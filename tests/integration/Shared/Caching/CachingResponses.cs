@@ -34,8 +34,12 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     public async Task leaves_out_credentials_and_unlisted_activities()
     {
         await centre.Create();
-        (await gateway.Operator.Patch($"/v1/activities/{centre.Activity}", new { listed = false }, ("If-Match", "*"))).IsStatus(200);
-        foreach (var path in new[] { $"/aktiviteter/{centre.Activity}", $"/calendars/activities/{centre.Activity}.ics" })
+        (
+            await gateway.Operator.Patch($"/v1/activities/{centre.Activity}", new { listed = false }, ("If-Match", "*"))
+        ).IsStatus(200);
+        foreach (
+            var path in new[] { $"/aktiviteter/{centre.Activity}", $"/calendars/activities/{centre.Activity}.ics" }
+        )
         {
             (await gateway.Public.Get(path)).IsStatus(200);
             Assert.False(IsCached(path));
@@ -53,7 +57,11 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
     {
         var limiter = gateway.Services.GetRequiredService<RenderLimiter>().For(OutputSize.Document, isSearch: false)!;
         await Warm("/feeds/all.atom");
-        IDisposable?[] turns = [await limiter.Enter(new("one", 0, 0), default), await limiter.Enter(new("other", 0, 0), default)];
+        IDisposable?[] turns =
+        [
+            await limiter.Enter(new("one", 0, 0), default),
+            await limiter.Enter(new("other", 0, 0), default),
+        ];
         var uncached = gateway.Public.Get("/feeds/all.atom", ("Host", "elsewhere.example"));
         await Waiting.Until(() => limiter.Spenders > turns.Length);
 
@@ -114,11 +122,12 @@ public class CachingResponses(TimelessGateway gateway) : IClassFixture<TimelessG
         await editor.Delete(webhook);
     }
 
-    private Task Warm(string path) => Waiting.Until(async () =>
-    {
-        (await gateway.Public.Get(path)).IsStatus(200);
-        return IsCached(path);
-    });
+    private Task Warm(string path) =>
+        Waiting.Until(async () =>
+        {
+            (await gateway.Public.Get(path)).IsStatus(200);
+            return IsCached(path);
+        });
 
     private bool IsCached(string path)
     {

@@ -24,21 +24,50 @@ internal sealed class ChangingCentre(RunningGateway gateway)
     public string Activity { get; private set; } = "";
 
     public string[] Outputs =>
-    [
-        .. formats.SelectMany(it => new[]
-        {
-            $"/feeds/centres/{centre}.{it}", $"/feeds/all.{it}?topic=hope", $"/feeds/activities.{it}", $"/feeds/responses.{it}",
-        }),
-        "/feeds.opml", "/feeds.html", "/v1/feeds/all", "/v1/feeds/all?topic=hope", "/v1/wall", "/v1/tags", "/v1/updates",
-        "/v1/agenda", "/v1/activities", "/v1/offerings", "/v1/doors", "/v1/responses", "/v1/consultations", "/v1/search?q=sak",
-        "/feeds/consultations.rss", "/calendars/consultations.ics",
-        "/calendars/all.ics", $"/calendars/agenda.ics?centre={centre}&to={Day(7)}", $"/calendars/centres/{centre}.ics",
-        $"/calendars/centres/{centre}/offerings.ics", $"/calendars/activities/{Activity}.ics",
-        "/", "/nn/sentre", $"/sentre/{centre}", "/tilbud", "/nyheter", "/aktiviteter", "/sok?q=sak", "/sitemap.xml",
-        $"/updates/{update}.html",
-    ];
+        [
+            .. formats.SelectMany(it =>
+                new[]
+                {
+                    $"/feeds/centres/{centre}.{it}",
+                    $"/feeds/all.{it}?topic=hope",
+                    $"/feeds/activities.{it}",
+                    $"/feeds/responses.{it}",
+                }
+            ),
+            "/feeds.opml",
+            "/feeds.html",
+            "/v1/feeds/all",
+            "/v1/feeds/all?topic=hope",
+            "/v1/wall",
+            "/v1/tags",
+            "/v1/updates",
+            "/v1/agenda",
+            "/v1/activities",
+            "/v1/offerings",
+            "/v1/doors",
+            "/v1/responses",
+            "/v1/consultations",
+            "/v1/search?q=sak",
+            "/feeds/consultations.rss",
+            "/calendars/consultations.ics",
+            "/calendars/all.ics",
+            $"/calendars/agenda.ics?centre={centre}&to={Day(7)}",
+            $"/calendars/centres/{centre}.ics",
+            $"/calendars/centres/{centre}/offerings.ics",
+            $"/calendars/activities/{Activity}.ics",
+            "/",
+            "/nn/sentre",
+            $"/sentre/{centre}",
+            "/tilbud",
+            "/nyheter",
+            "/aktiviteter",
+            "/sok?q=sak",
+            "/sitemap.xml",
+            $"/updates/{update}.html",
+        ];
 
-    public Func<Task<Reply>>[] Changes => [Rename, Move, CancelDate, CloseDay, Publish, Mirror, Revise, Pin, RetitleActivity];
+    public Func<Task<Reply>>[] Changes =>
+        [Rename, Move, CancelDate, CloseDay, Publish, Mirror, Revise, Pin, RetitleActivity];
 
     /// <summary>Earlier names and addresses, which no output may show any more.</summary>
     public List<string> Outdated { get; } = [];
@@ -51,16 +80,45 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         (await Rename()).IsStatus(200);
         (await WriteHours(isNew)).IsStatus(201);
         update = (await Publish()).Text("id");
-        offering = (await gateway.Operator.Post("/v1/offerings", new
-        {
-            owner = centre, kind = "drop-in", access = "walk-in", town = "Hamar", publish = true, texts = Texts(),
-            times = new[] { new { days = week, starts = "12:00", ends = "14:00" } },
-        })).IsStatus(201).Text("id");
-        Activity = (await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = centre, kind = "course", title = "Kurs", format = "physical", place = Address,
-            starts = $"{Day(3)}T17:00", ends = $"{Day(3)}T19:00", pools = new { physical = new { capacity = 1 } },
-        })).IsStatus(201).Text("id");
+        offering = (
+            await gateway.Operator.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner = centre,
+                    kind = "drop-in",
+                    access = "walk-in",
+                    town = "Hamar",
+                    publish = true,
+                    texts = Texts(),
+                    times = new[]
+                    {
+                        new
+                        {
+                            days = week,
+                            starts = "12:00",
+                            ends = "14:00",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
+        Activity = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = centre,
+                    kind = "course",
+                    title = "Kurs",
+                    format = "physical",
+                    place = Address,
+                    starts = $"{Day(3)}T17:00",
+                    ends = $"{Day(3)}T19:00",
+                    pools = new { physical = new { capacity = 1 } },
+                }
+            )
+        ).IsStatus(201).Text("id");
         (await gateway.Operator.Post($"/v1/activities/{Activity}/confirm", new { }, any)).IsStatus(200);
         (await gateway.Operator.Post($"/v1/activities/{Activity}/open", new { }, any)).IsStatus(200);
     }
@@ -72,7 +130,8 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         return gateway.Operator.Patch($"/v1/centres/{centre}", new { name }, any);
     }
 
-    public Task<Reply> Withdraw() => gateway.Operator.Post($"/v1/updates/{update}/withdraw", new { reason = "Feil" }, any);
+    public Task<Reply> Withdraw() =>
+        gateway.Operator.Post($"/v1/updates/{update}/withdraw", new { reason = "Feil" }, any);
 
     private Task<Reply> Move()
     {
@@ -81,7 +140,8 @@ internal sealed class ChangingCentre(RunningGateway gateway)
         return WriteHours(any);
     }
 
-    private Task<Reply> Mirror() => gateway.Operator.Put($"/v1/external-updates/{centre}/post", new { texts = Texts() });
+    private Task<Reply> Mirror() =>
+        gateway.Operator.Put($"/v1/external-updates/{centre}/post", new { texts = Texts() });
 
     private Task<Reply> CancelDate() =>
         gateway.Operator.Put($"/v1/offerings/{offering}/dates/{Day(1)}", new { reason = gateway.Name("Sykdom") });
@@ -89,7 +149,16 @@ internal sealed class ChangingCentre(RunningGateway gateway)
     private Task<Reply> CloseDay() => WriteHours(any);
 
     private Task<Reply> Publish() =>
-        gateway.Operator.Post("/v1/updates", new { owner = centre, publish = true, topics = hope, texts = Texts() });
+        gateway.Operator.Post(
+            "/v1/updates",
+            new
+            {
+                owner = centre,
+                publish = true,
+                topics = hope,
+                texts = Texts(),
+            }
+        );
 
     private Task<Reply> Revise() => gateway.Operator.Patch($"/v1/updates/{update}", new { texts = Texts() }, any);
 
@@ -104,13 +173,37 @@ internal sealed class ChangingCentre(RunningGateway gateway)
 
     private Task<Reply> WriteHours((string, string) condition)
     {
-        var times = new[] { new { days = week, starts = "08:00", ends = "15:00" } };
+        var times = new[]
+        {
+            new
+            {
+                days = week,
+                starts = "08:00",
+                ends = "15:00",
+            },
+        };
         var exceptions = new[] { new { date = Day(2), reason = gateway.Name("Maling") } };
-        var hours = new { visits = "walk-in", times, exceptions, address = Address, @checked = Day(0) };
+        var hours = new
+        {
+            visits = "walk-in",
+            times,
+            exceptions,
+            address = Address,
+            @checked = Day(0),
+        };
         return gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, condition);
     }
 
-    private object[] Texts() => [new { language = "nb", title = gateway.Name("Sak nummer"), body = "Velkommen." }];
+    private object[] Texts() =>
+        [
+            new
+            {
+                language = "nb",
+                title = gateway.Name("Sak nummer"),
+                body = "Velkommen.",
+            },
+        ];
 
-    private static string Day(int ahead) => RandomNetwork.Text(DateOnly.FromDateTime(TestClock.OrdinaryDay.Date).AddDays(ahead));
+    private static string Day(int ahead) =>
+        RandomNetwork.Text(DateOnly.FromDateTime(TestClock.OrdinaryDay.Date).AddDays(ahead));
 }

@@ -12,7 +12,10 @@ internal sealed class FullQueue : IAsyncDisposable
     public FullQueue(RunningGateway gateway, OutputSize size)
     {
         var slots = gateway.Services.GetRequiredService<RenderLimiter>().For(size, isSearch: false)!;
-        turns = [.. Enumerable.Range(0, RenderLimiter.MostClients).Select(it => slots.Enter(new($"{it}", 0, 0), default))];
+        turns =
+        [
+            .. Enumerable.Range(0, RenderLimiter.MostClients).Select(it => slots.Enter(new($"{it}", 0, 0), default)),
+        ];
     }
 
     public async ValueTask DisposeAsync() => await Task.WhenAll(turns.Select(async it => (await it)?.Dispose()));

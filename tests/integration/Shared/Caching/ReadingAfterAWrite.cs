@@ -15,19 +15,20 @@ public class ReadingAfterAWrite
     private int round;
 
     [Theory, OnDatabases]
-    public Task includes_it_in_every_output_of_another_gateway(DatabaseKind kind) => TwoGateways.Run(kind, async gateways =>
-    {
-        ChangingCentre centre = new(gateways.First);
-        await centre.Create();
-        var changes = Enumerable.Repeat(centre.Changes, Trials.Size(1, 5, 30)).SelectMany(it => it).ToArray();
-        random.Shuffle(changes);
-        foreach (var change in changes.Append(centre.Withdraw))
+    public Task includes_it_in_every_output_of_another_gateway(DatabaseKind kind) =>
+        TwoGateways.Run(kind, async gateways =>
         {
-            // Some changes come in the second of the one before.
-            gateways.Clock.Now += TimeSpan.FromSeconds(random.Next(2) == 0 ? 0.1 : 3);
-            await Check(gateways.Second, centre, change);
-        }
-    });
+            ChangingCentre centre = new(gateways.First);
+            await centre.Create();
+            var changes = Enumerable.Repeat(centre.Changes, Trials.Size(1, 5, 30)).SelectMany(it => it).ToArray();
+            random.Shuffle(changes);
+            foreach (var change in changes.Append(centre.Withdraw))
+            {
+                // Some changes come in the second of the one before.
+                gateways.Clock.Now += TimeSpan.FromSeconds(random.Next(2) == 0 ? 0.1 : 3);
+                await Check(gateways.Second, centre, change);
+            }
+        });
 
     private async Task Check(Client reader, ChangingCentre centre, Func<Task<Reply>> change)
     {
@@ -44,9 +45,14 @@ public class ReadingAfterAWrite
         foreach (var (path, old) in paths.Zip(before))
         {
             var byTag = await reader.Get(path, ("Host", Host), ("If-None-Match", old.Tag!));
-            var byDate = await reader.Get(path, ("Host", Host), ("If-Modified-Since", old.Header("Last-Modified") ?? "none"));
+            var byDate = await reader.Get(
+                path,
+                ("Host", Host),
+                ("If-Modified-Since", old.Header("Last-Modified") ?? "none")
+            );
             var plain = await reader.Get(path, ("Host", Host));
-            var expected = TextOf(await reader.Get(path, ("Host", newHost))).Replace(newHost, Host, StringComparison.Ordinal);
+            var expected = TextOf(await reader.Get(path, ("Host", newHost)))
+                .Replace(newHost, Host, StringComparison.Ordinal);
             var isSame = TextOf(old) == expected;
             var what = $"{path} after {change.Method.Name}, with seed {Trials.Seed}";
 
@@ -62,5 +68,7 @@ public class ReadingAfterAWrite
 
     /// <summary>Calendars fold their lines, also within a host name.</summary>
     private static string TextOf(Reply reply) =>
-        reply.Status == 200 ? Encoding.UTF8.GetString(reply.Body).Replace("\r\n ", "", StringComparison.Ordinal) : $"{reply.Status}";
+        reply.Status == 200
+            ? Encoding.UTF8.GetString(reply.Body).Replace("\r\n ", "", StringComparison.Ordinal)
+            : $"{reply.Status}";
 }

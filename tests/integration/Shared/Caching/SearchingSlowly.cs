@@ -13,7 +13,14 @@ public class SearchingSlowly
     private const int Connections = 4;
     private const int Readers = 20;
 
-    private static readonly string[] searched = ["/sok", "/nn/sok", "/v1/search", "/v1/agenda", "/feeds/activities.rss"];
+    private static readonly string[] searched =
+    [
+        "/sok",
+        "/nn/sok",
+        "/v1/search",
+        "/v1/agenda",
+        "/feeds/activities.rss",
+    ];
     private static readonly string[] others = ["/", "/nyheter", "/sentre", "/feeds/all.rss", "/v1/updates"];
 
     [PostgresFact]
@@ -39,11 +46,20 @@ public class SearchingSlowly
         await using var transaction = await connection.BeginTransactionAsync();
         await using NpgsqlCommand hold = new("LOCK search_document", connection);
         await using NpgsqlCommand blocked = new(
-            "SELECT count(*) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))", connection);
+            "SELECT count(*) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))",
+            connection
+        );
         await hold.ExecuteNonQueryAsync();
 
-        var searches = searched.SelectMany(path => Enumerable.Range(1, Readers).Select(
-            reader => gateway.Public.Get($"{path}?q=kaffe{reader}", ("X-Forwarded-For", $"192.0.2.{reader}")))).ToArray();
+        var searches = searched
+            .SelectMany(path =>
+                Enumerable
+                    .Range(1, Readers)
+                    .Select(reader =>
+                        gateway.Public.Get($"{path}?q=kaffe{reader}", ("X-Forwarded-For", $"192.0.2.{reader}"))
+                    )
+            )
+            .ToArray();
         var slots = gateway.Services.GetRequiredService<RenderLimiter>().For(OutputSize.Page, isSearch: true)!;
 
         // On a stalled machine, searches give up meanwhile.
@@ -69,6 +85,9 @@ public class SearchingSlowly
         internal override GatewayOptions Options => base.Options with { TrustedProxies = ["127.0.0.0/8"] };
 
         protected override SiloSettings Settings(SiloSettings usual) =>
-            usual with { Database = $"{database.Options.Database};Maximum Pool Size={Connections}" };
+            usual with
+            {
+                Database = $"{database.Options.Database};Maximum Pool Size={Connections}",
+            };
     }
 }

@@ -42,7 +42,12 @@ internal sealed record TwoGateways(RunningGateway First, Client Second, SetClock
 
         // A busy machine must not count as an outage.
         var patience = TimeSpan.FromMinutes(1);
-        builder.Services.AddGateway(first.Options with { Outages = new() { ForPage = patience, ForProbe = patience } });
+        builder.Services.AddGateway(
+            first.Options with
+            {
+                Outages = new() { ForPage = patience, ForProbe = patience },
+            }
+        );
         var app = builder.Build();
         app.MapGateway();
         return app;

@@ -28,8 +28,14 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
     public async Task FillUp()
     {
         var there = grains.Activity(Small);
-        Command somebody = new(new(new("per-00000001"), centre, Role.Reader, [], null), $"aftermath-{seed}-somebody", "");
-        Assert.True((await there.Register(somebody, new(AttendanceMode.Physical, 1, null, null, null), none)).Succeeded);
+        Command somebody = new(
+            new(new("per-00000001"), centre, Role.Reader, [], null),
+            $"aftermath-{seed}-somebody",
+            ""
+        );
+        Assert.True(
+            (await there.Register(somebody, new(AttendanceMode.Physical, 1, null, null, null), none)).Succeeded
+        );
         Assert.Equal(ActivityState.Full, (await there.Get(Caller.Public, none)).Value!.State);
     }
 
@@ -40,9 +46,18 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
         var there = await Confirmed(id, new(null, null, "2025"));
         var (evaluation, proceedings) = (grains.Evaluation(id), grains.Proceedings(id));
         Assert.True(
-            (await evaluation.Plan(ByCentre, 0, new([new("overall", null, null, [])], new(TestClock.Now.AddDays(1), null), 3),
-                none)).Succeeded);
-        Assert.True((await proceedings.Write(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none)).Succeeded);
+            (
+                await evaluation.Plan(
+                    ByCentre,
+                    0,
+                    new([new("overall", null, null, [])], new(TestClock.Now.AddDays(1), null), 3),
+                    none
+                )
+            ).Succeeded
+        );
+        Assert.True(
+            (await proceedings.Write(ByCentre, PartId.OfQuestion(1), 0, new("Hva er mulig?", "Mye."), none)).Succeeded
+        );
         Assert.True((await there.Hold(ByCentre, null, none)).Succeeded);
         Assert.True((await there.Report(ByCentre, null, none)).Succeeded);
         foreach (var code in (await evaluation.MakeCodes(ByCentre, 4, none)).Value)
@@ -50,17 +65,46 @@ internal sealed class Aftermath(IGrainFactory grains, int seed)
             Assert.True((await evaluation.Answer(ByCentre, code, [new("overall", 4, null)], none)).Succeeded);
         }
 
-        Assert.True((await proceedings.Write(ByCentre, PartId.Minutes, 0, new("Referat", "Vi ble enige."), none)).Succeeded);
+        Assert.True(
+            (await proceedings.Write(ByCentre, PartId.Minutes, 0, new("Referat", "Vi ble enige."), none)).Succeeded
+        );
         Assert.True((await evaluation.Close(ByCentre, none)).Succeeded);
     }
 
     private async Task<IActivityGrain> Confirmed(ActivityId id, ActivityTime time)
     {
         var there = grains.Activity(id);
-        ActivityProfile profile = new(ActivityKind.Course, "Kurs", "nb", null, null, null, "Trondheim", null, FundingStatus.Secured, ["hope"], []);
+        ActivityProfile profile = new(
+            ActivityKind.Course,
+            "Kurs",
+            "nb",
+            null,
+            null,
+            null,
+            "Trondheim",
+            null,
+            FundingStatus.Secured,
+            ["hope"],
+            []
+        );
         Assert.True(
-            (await there.Propose(ByCentre, new(centre, profile, ActivityFormat.Physical, time, [], [], new(new(1, []), null, null), SeatRules.Usual),
-                none)).Succeeded);
+            (
+                await there.Propose(
+                    ByCentre,
+                    new(
+                        centre,
+                        profile,
+                        ActivityFormat.Physical,
+                        time,
+                        [],
+                        [],
+                        new(new(1, []), null, null),
+                        SeatRules.Usual
+                    ),
+                    none
+                )
+            ).Succeeded
+        );
         Assert.True((await there.Confirm(ByCentre, null, none)).Succeeded);
         return there;
     }

@@ -18,7 +18,10 @@ public partial class FollowingChanges(RunningGateway gateway)
         var page = await gateway.Public.Get(next);
         var seqs = page.Items.Select(it => it.GetProperty("seq").GetInt64()).ToArray();
         Assert.Equal(seqs.Order(), seqs);
-        Assert.Contains(page.Items, it => it.GetProperty("type").GetString() == "update.published" && it.GetProperty("id").GetString() == update.Text("id"));
+        Assert.Contains(page.Items, it =>
+            it.GetProperty("type").GetString() == "update.published"
+            && it.GetProperty("id").GetString() == update.Text("id")
+        );
     }
 
     [Fact]
@@ -30,16 +33,26 @@ public partial class FollowingChanges(RunningGateway gateway)
     }
 
     [Fact]
-    public async Task says_which_types_there_are() => Assert.EndsWith(
-        string.Join(", ", ChangeTypes.Known),
-        (await gateway.Public.Get("/v1/changes?types=foo")).IsProblem(400, "query.invalid").Json.GetProperty("errors").GetProperty("types")[0].GetString(),
-        StringComparison.Ordinal);
+    public async Task says_which_types_there_are() =>
+        Assert.EndsWith(
+            string.Join(", ", ChangeTypes.Known),
+            (await gateway.Public.Get("/v1/changes?types=foo"))
+                .IsProblem(400, "query.invalid")
+                .Json.GetProperty("errors")
+                .GetProperty("types")[0]
+                .GetString(),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void knows_every_type_that_there_is()
     {
         var told =
-            from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, "grains"), "*.cs", SearchOption.AllDirectories)
+            from file in Directory.EnumerateFiles(
+                Path.Combine(Repository.Root, "grains"),
+                "*.cs",
+                SearchOption.AllDirectories
+            )
             let text = File.ReadAllText(file)
             where text.Contains("PublicChanges.Of(", StringComparison.Ordinal)
             from Match place in PlaceOfAType().Matches(text)

@@ -10,12 +10,18 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
     public async Task tells_members_of_each_change_and_of_nothing_public()
     {
         var (network, owner) = (await gateway.Network(), await gateway.Centre());
-        var (editor, reader) = (await Member(network, owner, "editor"), await Member(network, await gateway.Centre(), "reader"));
+        var (editor, reader) = (
+            await Member(network, owner, "editor"),
+            await Member(network, await gateway.Centre(), "reader")
+        );
         var mine = await Publish(editor, owner, "members", network);
         await Publish(editor, owner, "public", network);
         var there = $"/v1/updates/{mine.Text("id")}";
         var revised = await editor.Patch(there, new { tags = new[] { "ny" } }, ("If-Match", mine.Tag!));
-        Assert.Equal(200, (await editor.Post($"{there}/withdraw", new { reason = "Feil" }, ("If-Match", revised.Tag!))).Status);
+        Assert.Equal(
+            200,
+            (await editor.Post($"{there}/withdraw", new { reason = "Feil" }, ("If-Match", revised.Tag!))).Status
+        );
 
         var page = await reader.Get(Of(network));
 
@@ -24,8 +30,16 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
         Assert.Equal("no-cache, private", page.Header("Cache-Control"));
         Assert.Empty((await reader.Get(page.Text("next"))).Items);
         Assert.Equal(["update.withdrawn"], (await reader.Get($"{Of(network)}?coalesce=true")).Items.Select(TypeOf));
-        Assert.Equal(["update.revised"], (await reader.Get($"{Of(network)}?types=update.published,update.revised&coalesce=true")).Items.Select(TypeOf));
-        (await reader.Get(page.Text("next").Replace(Of(network), "/v1/changes", StringComparison.Ordinal))).IsProblem(400, "cursor.invalid");
+        Assert.Equal(
+            ["update.revised"],
+            (await reader.Get($"{Of(network)}?types=update.published,update.revised&coalesce=true")).Items.Select(
+                TypeOf
+            )
+        );
+        (await reader.Get(page.Text("next").Replace(Of(network), "/v1/changes", StringComparison.Ordinal))).IsProblem(
+            400,
+            "cursor.invalid"
+        );
     }
 
     [Fact]
@@ -56,10 +70,25 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
         await Join(other, owner);
         var update = await Publish(editor, owner, "members", one, other);
 
-        Assert.Equal(200, (await editor.Patch($"/v1/updates/{update.Text("id")}", new { networks = new[] { other } }, ("If-Match", update.Tag!))).Status);
+        Assert.Equal(
+            200,
+            (
+                await editor.Patch(
+                    $"/v1/updates/{update.Text("id")}",
+                    new { networks = new[] { other } },
+                    ("If-Match", update.Tag!)
+                )
+            ).Status
+        );
 
-        Assert.Equal([("update.published", false), ("update.revised", true)], (await editor.Get(Of(one))).Items.Select(it => (TypeOf(it), IsGone(it))));
-        Assert.Equal([("update.published", false), ("update.revised", false)], (await editor.Get(Of(other))).Items.Select(it => (TypeOf(it), IsGone(it))));
+        Assert.Equal(
+            [("update.published", false), ("update.revised", true)],
+            (await editor.Get(Of(one))).Items.Select(it => (TypeOf(it), IsGone(it)))
+        );
+        Assert.Equal(
+            [("update.published", false), ("update.revised", false)],
+            (await editor.Get(Of(other))).Items.Select(it => (TypeOf(it), IsGone(it)))
+        );
     }
 
     [Fact]
@@ -68,11 +97,27 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
         var (network, owner, asked) = (await gateway.Network(), await gateway.Centre(), await gateway.Centre());
         var editor = await Member(network, owner, "editor");
         var update = await Publish(editor, owner, "members", network);
-        Assert.Equal(200, (await editor.Patch($"/v1/updates/{update.Text("id")}", new { inviteCentres = new[] { asked } }, ("If-Match", update.Tag!))).Status);
+        Assert.Equal(
+            200,
+            (
+                await editor.Patch(
+                    $"/v1/updates/{update.Text("id")}",
+                    new { inviteCentres = new[] { asked } },
+                    ("If-Match", update.Tag!)
+                )
+            ).Status
+        );
         Assert.Single((await editor.Get(Of(network))).Items);
 
         Assert.Equal(
-            200, (await (await gateway.KeyFor(asked, "editor")).Post($"/v1/updates/{update.Text("id")}/consents/{asked}", new { answer = "accept" })).Status);
+            200,
+            (
+                await (await gateway.KeyFor(asked, "editor")).Post(
+                    $"/v1/updates/{update.Text("id")}/consents/{asked}",
+                    new { answer = "accept" }
+                )
+            ).Status
+        );
 
         Assert.Equal("update.centres_changed", TypeOf((await editor.Get(Of(network))).Items.Last()));
     }
@@ -91,13 +136,37 @@ public class FollowingWhatIsForMembers(RunningGateway gateway)
 
     private async Task Join(string network, string organisation) =>
         Assert.Equal(
-            200, (await gateway.Operator.Put(
-                $"/v1/networks/{network}/members:sync", new { members = new[] { new { member = organisation, role = "member" } } })).Status);
+            200,
+            (
+                await gateway.Operator.Put(
+                    $"/v1/networks/{network}/members:sync",
+                    new { members = new[] { new { member = organisation, role = "member" } } }
+                )
+            ).Status
+        );
 
     private static async Task<Reply> Publish(Client editor, string owner, string audience, params string[] networks)
     {
         var draft = await editor.Post(
-            "/v1/updates", new { owner, audience, networks, texts = new[] { new { language = "nb", title = "Innad", body = "For oss." } } });
-        return (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(200);
+            "/v1/updates",
+            new
+            {
+                owner,
+                audience,
+                networks,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Innad",
+                        body = "For oss.",
+                    },
+                },
+            }
+        );
+        return (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).IsStatus(
+            200
+        );
     }
 }

@@ -19,7 +19,8 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
     private static readonly Dictionary<DatabaseKind, string> slow = new()
     {
         [DatabaseKind.Postgres] = "SELECT pg_sleep(0.5)",
-        [DatabaseKind.Sqlite] = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2000000) SELECT COUNT(*) FROM n",
+        [DatabaseKind.Sqlite] =
+            "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2000000) SELECT COUNT(*) FROM n",
     };
 
     [Theory, OnDatabases]
@@ -32,7 +33,10 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
         await using var bystander = await Bystander.Stand(database);
 
         var writing = Task.WhenAll(
-            Enumerable.Range(0, Writers).Select(writer => Task.Run(() => Write(processes[writer % 8], kind, writer, new(seed + writer)))));
+            Enumerable
+                .Range(0, Writers)
+                .Select(writer => Task.Run(() => Write(processes[writer % 8], kind, writer, new(seed + writer))))
+        );
         var all = Follow(processes[0], false, writing);
         var coalesced = Follow(processes[1], true, writing);
         await writing;
@@ -40,7 +44,10 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
         var inTheEnd = await Read(processes[0], 0, false);
         Assert.Equal(Writers * ChangesEach, inTheEnd.Count);
         Assert.Equal(inTheEnd, await all);
-        Assert.Equal(await Read(processes[0], 0, true), (await coalesced).GroupBy(it => it.Id).Select(it => it.Last()).OrderBy(it => it.Seq));
+        Assert.Equal(
+            await Read(processes[0], 0, true),
+            (await coalesced).GroupBy(it => it.Id).Select(it => it.Last()).OrderBy(it => it.Seq)
+        );
         foreach (var process in processes)
         {
             await process.DisposeAsync();
@@ -55,7 +62,12 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
         for (var version = 0; version < ChangesEach; version++)
         {
             Statement change = PublicChanges.Of(
-                "update.revised", "update", random.Next(2) == 0 ? "upd-everybodys" : $"upd-{writer}", version, TestClock.Provider.Now());
+                "update.revised",
+                "update",
+                random.Next(2) == 0 ? "upd-everybodys" : $"upd-{writer}",
+                version,
+                TestClock.Provider.Now()
+            );
             Statement[] rows = writer == 0 && version % 6 == 3 ? [change, new(slow[kind], [])] : [change];
             var request = Request($"update/u:{writer}", version) with { Events = [new("a", "{}", [.. rows])] };
             Assert.IsType<AppendResult.Appended>(await process.Append(request));
@@ -82,7 +94,11 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
         List<ChangeEntry> read = [];
         while (true)
         {
-            var page = await ChangeSequence.Read(storage.Rows, new(read.Count == 0 ? after : read[^1].Seq, [], null, isCoalesced, 100), CancellationToken.None);
+            var page = await ChangeSequence.Read(
+                storage.Rows,
+                new(read.Count == 0 ? after : read[^1].Seq, [], null, isCoalesced, 100),
+                CancellationToken.None
+            );
             read.AddRange(page);
             if (page.IsEmpty)
             {
@@ -104,7 +120,9 @@ public class FollowingWhileManyWrite(ITestOutputHelper output)
             var source = NpgsqlDataSource.Create(database.Options.Database!);
             var connection = await source.OpenConnectionAsync();
             await using NpgsqlCommand command = new(
-                "BEGIN ISOLATION LEVEL REPEATABLE READ; CREATE TABLE bystander (id int); SELECT COUNT(*) FROM journal", connection);
+                "BEGIN ISOLATION LEVEL REPEATABLE READ; CREATE TABLE bystander (id int); SELECT COUNT(*) FROM journal",
+                connection
+            );
             await command.ExecuteNonQueryAsync();
             return new(source, connection);
         }

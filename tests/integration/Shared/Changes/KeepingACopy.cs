@@ -42,13 +42,15 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
     {
         var seed = Environment.TickCount & 0xffff;
         output.WriteLine($"seed {seed}");
-        const string All = "/v1/changes?limit=100", Coalesced = "/v1/changes?coalesce=true&limit=50";
+        const string All = "/v1/changes?limit=100",
+            Coalesced = "/v1/changes?coalesce=true&limit=50";
         var happening = Happen(seed);
         var copies = await Task.WhenAll(
             Follow(new(), All, null, happening),
             Follow(new(), All, new(seed), happening),
             Follow(new(), Coalesced, new(seed + 1), happening),
-            FromAnExport(new(seed + 2), happening));
+            FromAnExport(new(seed + 2), happening)
+        );
         await happening;
 
         var there = await Everything();
@@ -57,7 +59,10 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
     }
 
     /// <summary>Where two copies differ.</summary>
-    private static IEnumerable<string> Differences(IReadOnlyDictionary<string, string> there, IReadOnlyDictionary<string, string> copy) =>
+    private static IEnumerable<string> Differences(
+        IReadOnlyDictionary<string, string> there,
+        IReadOnlyDictionary<string, string> copy
+    ) =>
         from address in there.Keys.Union(copy.Keys)
         let now = there.GetValueOrDefault(address, "nothing")
         let kept = copy.GetValueOrDefault(address, "nothing")
@@ -83,9 +88,7 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
             Mirror mirror = new(gateway.Public, disk, start, Die);
             try
             {
-                while (await mirror.Step())
-                {
-                }
+                while (await mirror.Step()) { }
 
                 if (isOver)
                 {
@@ -115,9 +118,14 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
             foreach (var part in page.Items)
             {
                 var type = part.GetProperty("type").GetString()!;
-                foreach (var thing in Exported.Lines(await gateway.Public.Get(part.GetProperty("address").GetString()!)))
+                foreach (
+                    var thing in Exported.Lines(await gateway.Public.Get(part.GetProperty("address").GetString()!))
+                )
                 {
-                    var id = type == "membership" ? $"{thing.GetProperty("network")}/{thing.GetProperty("member")}" : thing.GetProperty("id").GetString()!;
+                    var id =
+                        type == "membership"
+                            ? $"{thing.GetProperty("network")}/{thing.GetProperty("member")}"
+                            : thing.GetProperty("id").GetString()!;
                     disk.Things[Mirror.AddressesOf(type, id)[0]] = Mirror.Told(thing);
                     foreach (var beside in Mirror.AddressesOf(type, id).Skip(1))
                     {
@@ -140,15 +148,29 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
     private async Task<SortedDictionary<string, string>> Everything()
     {
         SortedDictionary<string, string> all = new(StringComparer.Ordinal);
-        foreach (var (list, resource) in new[]
-            { ("centres", "centre"), ("members", "member"), ("networks", "network"), ("updates", "update"), ("consultations", "consultation"),
-                ("activities", "activity"), ("offerings", "offering") })
+        foreach (
+            var (list, resource) in new[]
+            {
+                ("centres", "centre"),
+                ("members", "member"),
+                ("networks", "network"),
+                ("updates", "update"),
+                ("consultations", "consultation"),
+                ("activities", "activity"),
+                ("offerings", "offering"),
+            }
+        )
         {
             foreach (var id in await Listed($"/v1/{list}?limit=100", it => it.GetProperty("id").GetString()!))
             {
                 await Read(all, resource, id);
-                foreach (var member in resource == "network" ? await Listed($"/v1/networks/{id}/members?limit=100", it => it.GetProperty("member").GetString()!)
-                    : [])
+                foreach (
+                    var member in resource == "network"
+                        ? await Listed($"/v1/networks/{id}/members?limit=100", it =>
+                            it.GetProperty("member").GetString()!
+                        )
+                        : []
+                )
                 {
                     await Read(all, "membership", $"{id}/{member}");
                 }
@@ -189,15 +211,21 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
         Aftermath aftermath = new(Grains, seed);
         await aftermath.Open();
         await Task.WhenAll(
-            new RandomStory(Grains, seed).Go(steps), new RandomStory(Grains, seed + 1).Go(steps), new RandomActivity(Grains, seed).Go(steps / 4),
-            new RandomResponse(Grains, seed).Go(steps / 4), aftermath.Report(), ComeAndGo(new(seed), steps / 4));
+            new RandomStory(Grains, seed).Go(steps),
+            new RandomStory(Grains, seed + 1).Go(steps),
+            new RandomActivity(Grains, seed).Go(steps / 4),
+            new RandomResponse(Grains, seed).Go(steps / 4),
+            aftermath.Report(),
+            ComeAndGo(new(seed), steps / 4)
+        );
         await aftermath.FillUp();
     }
 
     /// <summary>Organisations are changed, join a network, change their role there, and leave.</summary>
     private async Task ComeAndGo(Random random, int steps)
     {
-        OrganisationId[] members = [new("napha"), new("trondheim"), new("usn")], centres = [new("kbt"), new("sagatun"), new("varres")];
+        OrganisationId[] members = [new("napha"), new("trondheim"), new("usn")],
+            centres = [new("kbt"), new("sagatun"), new("varres")];
         NetworkId[] networks = [new("knutepunkt"), new("recoverynettverk-midt")];
         string[] roles = ["member", "coordinator", "observer"];
         for (var i = 0; i < steps; i++)
@@ -208,11 +236,23 @@ public class KeepingACopy(BusyGateway gateway, ITestOutputHelper output) : IClas
             _ = random.Next(5) switch
             {
                 0 => (await membership.Leave(command, CancellationToken.None)).Refusal?.Code,
-                1 => (await membership.Sync(command, roles[random.Next(roles.Length)], null, CancellationToken.None)).Code,
-                2 when (await Grains.Network(network).Get(CancellationToken.None)).Value is { } it =>
-                    (await Grains.Network(network).Put(command, it.Profile with { Goals = [$"Mål {i}"] }, CancellationToken.None)).Refusal?.Code,
-                _ when (await Grains.Centre(centre).Get(CancellationToken.None)).Value is { } it =>
-                    (await Grains.Centre(centre).Put(command, it.Profile with { Summary = $"Nå {i}" }, CancellationToken.None)).Refusal?.Code,
+                1 => (
+                    await membership.Sync(command, roles[random.Next(roles.Length)], null, CancellationToken.None)
+                ).Code,
+                2 when (await Grains.Network(network).Get(CancellationToken.None)).Value is { } it => (
+                    await Grains
+                        .Network(network)
+                        .Put(command, it.Profile with { Goals = [$"Mål {i}"] }, CancellationToken.None)
+                )
+                    .Refusal
+                    ?.Code,
+                _ when (await Grains.Centre(centre).Get(CancellationToken.None)).Value is { } it => (
+                    await Grains
+                        .Centre(centre)
+                        .Put(command, it.Profile with { Summary = $"Nå {i}" }, CancellationToken.None)
+                )
+                    .Refusal
+                    ?.Code,
                 _ => null,
             };
         }

@@ -26,16 +26,28 @@ public class TakingALongExport
         var watch = Stopwatch.StartNew();
         for (var isEnd = false; !isEnd; parts++)
         {
-            var slice = await silo.Grains.ExportQueries.Read<CentreView>(new(long.MaxValue, last, null), CancellationToken.None);
+            var slice = await silo.Grains.ExportQueries.Read<CentreView>(
+                new(long.MaxValue, last, null),
+                CancellationToken.None
+            );
             Assert.InRange(slice.Items.Length, 1, 1000);
             Assert.All(slice.Items, it => Assert.True(string.CompareOrdinal(last, last = it.Id.Value) < 0));
-            (count, isEnd, most) = (count + slice.Items.Length, slice.IsEnd, Math.Max(most, GC.GetTotalMemory(forceFullCollection: parts % 100 == 0)));
+            (count, isEnd, most) = (
+                count + slice.Items.Length,
+                slice.IsEnd,
+                Math.Max(most, GC.GetTotalMemory(forceFullCollection: parts % 100 == 0))
+            );
         }
 
         Assert.Equal(many, count);
-        var madeUp = await silo.Grains.ExportQueries.Read<CentreView>(new(long.MaxValue, null, "zzz"), CancellationToken.None);
+        var madeUp = await silo.Grains.ExportQueries.Read<CentreView>(
+            new(long.MaxValue, null, "zzz"),
+            CancellationToken.None
+        );
         Assert.Equal((1000, false), (madeUp.Items.Length, madeUp.IsEnd));
-        Trials.Note($"export, {kind}: {count} things in {parts} parts, {watch.Elapsed.TotalSeconds:0.0} s, at most {most >> 20} MB of memory in use");
+        Trials.Note(
+            $"export, {kind}: {count} things in {parts} parts, {watch.Elapsed.TotalSeconds:0.0} s, at most {most >> 20} MB of memory in use"
+        );
     }
 
     /// <summary>As many centres as the journal would have, each with one event.</summary>
@@ -49,10 +61,14 @@ public class TakingALongExport
             {
                 await session.Execute(
                     $"""
-                    WITH RECURSIVE n(i) AS (SELECT {(long)from} UNION ALL SELECT i + 1 FROM n WHERE i < {(long)Math.Min(many, from + AtOnce - 1)})
+                    WITH RECURSIVE n(i) AS (SELECT {(long)from} UNION ALL SELECT i + 1 FROM n WHERE i < {(long)
+                        Math.Min(many, from + AtOnce - 1)})
                     INSERT INTO journal (position, stream, version, type, payload, role, at, hash)
-                    SELECT 1000 + i, 'centre/o:many-' || CAST(10000000 + i AS TEXT), 1, {type}, {payload}, 'operator', {noon}, {new byte[32]} FROM n
-                    """);
+                    SELECT 1000 + i, 'centre/o:many-' || CAST(10000000 + i AS TEXT), 1, {type}, {payload}, 'operator', {noon}, {new byte[
+                        32
+                    ]} FROM n
+                    """
+                );
                 await session.Commit();
                 return true;
             });

@@ -20,16 +20,27 @@ public class TakingAnExport(RunningGateway gateway)
 
         foreach (var (part, reply) in parts)
         {
-            Assert.Equal((part.GetProperty("sha256").GetString(), part.GetProperty("bytes").GetInt32()), (Exported.Hash(reply), reply.Body.Length));
+            Assert.Equal(
+                (part.GetProperty("sha256").GetString(), part.GetProperty("bytes").GetInt32()),
+                (Exported.Hash(reply), reply.Body.Length)
+            );
             Assert.StartsWith(part.GetProperty("sha256").GetString()![..24], reply.Tag![1..], StringComparison.Ordinal);
             Assert.Equal(part.GetProperty("count").GetInt32(), Exported.Lines(reply).Count());
             var last = Exported.Lines(reply).Last();
-            var url = Regex.Replace(part.GetProperty("url").GetString()!, "{([a-z]+)}", it => last.GetProperty(it.Groups[1].Value).GetString()!);
+            var url = Regex.Replace(part.GetProperty("url").GetString()!, "{([a-z]+)}", it =>
+                last.GetProperty(it.Groups[1].Value).GetString()!
+            );
             (await gateway.Public.Get(url)).IsStatus(200);
         }
 
-        Assert.Equal((await gateway.Public.Get($"/v1/centres/{centre}")).Json.ToString(), Line(parts, "centre", centre));
-        Assert.Equal((await gateway.Public.Get($"/v1/updates/{update.Text("id")}")).Json.ToString(), Line(parts, "update", update.Text("id")));
+        Assert.Equal(
+            (await gateway.Public.Get($"/v1/centres/{centre}")).Json.ToString(),
+            Line(parts, "centre", centre)
+        );
+        Assert.Equal(
+            (await gateway.Public.Get($"/v1/updates/{update.Text("id")}")).Json.ToString(),
+            Line(parts, "update", update.Text("id"))
+        );
         Assert.Null(Line(parts, "update", draft.Text("id")));
     }
 
@@ -42,7 +53,21 @@ public class TakingAnExport(RunningGateway gateway)
         var before = await Parts(export);
 
         await gateway.Operator.Patch(
-            $"/v1/updates/{update.Text("id")}", new { texts = new[] { new { language = "nb", title = "Siden", body = "" } } }, ("If-Match", update.Tag!));
+            $"/v1/updates/{update.Text("id")}",
+            new
+            {
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Siden",
+                        body = "",
+                    },
+                },
+            },
+            ("If-Match", update.Tag!)
+        );
         var later = await RunningGateway.Published(gateway.Operator, centre, "Senere");
 
         foreach (var (part, reply) in before)
@@ -52,8 +77,10 @@ public class TakingAnExport(RunningGateway gateway)
 
         Assert.Equal(
             [("update.revised", update.Text("id")), ("update.published", later.Text("id"))],
-            (await gateway.Public.Get(export.Text("changes"))).Items.Select(it => (it.GetProperty("type").GetString()!, it.GetProperty("id").GetString()!))
-                .Where(it => it.Item2 == update.Text("id") || it.Item2 == later.Text("id")));
+            (await gateway.Public.Get(export.Text("changes")))
+                .Items.Select(it => (it.GetProperty("type").GetString()!, it.GetProperty("id").GetString()!))
+                .Where(it => it.Item2 == update.Text("id") || it.Item2 == later.Text("id"))
+        );
     }
 
     [Fact]
@@ -62,15 +89,39 @@ public class TakingAnExport(RunningGateway gateway)
         var (centre, withoutHours) = (await gateway.Centre(), await gateway.Centre());
         var path = $"/v1/centres/{centre}/hours";
         var changes = (await gateway.Public.Get("/v1/export?limit=1")).Text("changes");
-        var times = new[] { new { days = new[] { "mon" }, starts = "08:00", ends = "15:00" } };
-        (await gateway.Operator.Put(path, new { times, visits = "walk-in", firstVisit = "Bare kom." }, ("If-None-Match", "*"))).IsStatus(201);
+        var times = new[]
+        {
+            new
+            {
+                days = new[] { "mon" },
+                starts = "08:00",
+                ends = "15:00",
+            },
+        };
+        (
+            await gateway.Operator.Put(
+                path,
+                new
+                {
+                    times,
+                    visits = "walk-in",
+                    firstVisit = "Bare kom.",
+                },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
 
         var parts = await Parts(await gateway.Public.Get("/v1/export"));
         Assert.Equal((await gateway.Public.Get(path)).Json.ToString(), Line(parts, "hours", centre));
         Assert.Null(Line(parts, "hours", withoutHours));
 
-        var change = Assert.Single((await gateway.Public.Get(changes)).Items, it => it.GetProperty("id").GetString() == centre);
-        Assert.Equal(("hours.changed", $"/v1/centres/{centre}"), (change.GetProperty("type").GetString(), change.GetProperty("url").GetString()));
+        var change = Assert.Single((await gateway.Public.Get(changes)).Items, it =>
+            it.GetProperty("id").GetString() == centre
+        );
+        Assert.Equal(
+            ("hours.changed", $"/v1/centres/{centre}"),
+            (change.GetProperty("type").GetString(), change.GetProperty("url").GetString())
+        );
         Assert.Equal(path, Assert.Single(change.GetProperty("related").EnumerateArray()).GetString());
     }
 
@@ -82,7 +133,10 @@ public class TakingAnExport(RunningGateway gateway)
         await gateway.Centre();
 
         var after = await gateway.Public.Get($"/v1/changes?limit=1&after={position}");
-        Assert.Equal(after.Body, (await gateway.Public.Get($"/v1/changes?limit=1&cursor={position}")).IsStatus(200).Body);
+        Assert.Equal(
+            after.Body,
+            (await gateway.Public.Get($"/v1/changes?limit=1&cursor={position}")).IsStatus(200).Body
+        );
         (await gateway.Public.Get($"/v1/changes?cursor={position}&after={position}")).IsProblem(400, "query.invalid");
     }
 
@@ -91,33 +145,86 @@ public class TakingAnExport(RunningGateway gateway)
     {
         var centre = await gateway.Centre();
         var (withdrawn, redacted) = (
-            await RunningGateway.Published(gateway.Operator, centre, "Trukket"), await RunningGateway.Published(gateway.Operator, centre, "Sladdet"));
-        var before = (await Parts(await gateway.Public.Get("/v1/export"))).Where(it => it.Part.GetProperty("type").GetString() == "update").ToList();
+            await RunningGateway.Published(gateway.Operator, centre, "Trukket"),
+            await RunningGateway.Published(gateway.Operator, centre, "Sladdet")
+        );
+        var before = (await Parts(await gateway.Public.Get("/v1/export")))
+            .Where(it => it.Part.GetProperty("type").GetString() == "update")
+            .ToList();
         Assert.Contains("Trukket", Text(before), StringComparison.Ordinal);
         Assert.Contains("Sladdet", Text(before), StringComparison.Ordinal);
 
         Assert.Equal(
-            200, (await gateway.Operator.Post($"/v1/updates/{withdrawn.Text("id")}/withdraw", new { reason = "Feil" }, ("If-Match", withdrawn.Tag!))).Status);
-        Assert.Equal(200, (await gateway.Operator.Post($"/v1/updates/{redacted.Text("id")}/redactions", new { revision = 1, reason = "Et navn" })).Status);
+            200,
+            (
+                await gateway.Operator.Post(
+                    $"/v1/updates/{withdrawn.Text("id")}/withdraw",
+                    new { reason = "Feil" },
+                    ("If-Match", withdrawn.Tag!)
+                )
+            ).Status
+        );
+        Assert.Equal(
+            200,
+            (
+                await gateway.Operator.Post(
+                    $"/v1/updates/{redacted.Text("id")}/redactions",
+                    new { revision = 1, reason = "Et navn" }
+                )
+            ).Status
+        );
 
-        var after = await Task.WhenAll(before.Select(async it => (it.Part, Reply: await gateway.Public.Get(it.Part.GetProperty("address").GetString()!))));
+        var after = await Task.WhenAll(
+            before.Select(async it =>
+                (it.Part, Reply: await gateway.Public.Get(it.Part.GetProperty("address").GetString()!))
+            )
+        );
         Assert.DoesNotContain("Trukket", Text(after), StringComparison.Ordinal);
         Assert.DoesNotContain("Sladdet", Text(after), StringComparison.Ordinal);
         Assert.Contains(after, it => Exported.Hash(it.Reply) != it.Part.GetProperty("sha256").GetString());
-        Assert.All(after, it => Assert.StartsWith(Exported.Hash(it.Reply)[..24], it.Reply.Tag![1..], StringComparison.Ordinal));
+        Assert.All(after, it =>
+            Assert.StartsWith(Exported.Hash(it.Reply)[..24], it.Reply.Tag![1..], StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public async Task has_nothing_that_is_for_members_only()
     {
         var (network, owner) = (await gateway.Network(), await gateway.Centre());
-        await gateway.Operator.Put($"/v1/networks/{network}/members:sync", new { members = new[] { new { member = owner, role = "member" } } });
+        await gateway.Operator.Put(
+            $"/v1/networks/{network}/members:sync",
+            new { members = new[] { new { member = owner, role = "member" } } }
+        );
         var draft = await gateway.Operator.Post(
-            "/v1/updates", new { owner, audience = "members", networks = new[] { network },
-                texts = new[] { new { language = "nb", title = "Bare innad", body = "" } } });
-        Assert.Equal(200, (await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).Status);
+            "/v1/updates",
+            new
+            {
+                owner,
+                audience = "members",
+                networks = new[] { network },
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Bare innad",
+                        body = "",
+                    },
+                },
+            }
+        );
+        Assert.Equal(
+            200,
+            (
+                await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))
+            ).Status
+        );
 
-        Assert.DoesNotContain("Bare innad", Text(await Parts(await gateway.Operator.Get("/v1/export"))), StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "Bare innad",
+            Text(await Parts(await gateway.Operator.Get("/v1/export"))),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -125,7 +232,8 @@ public class TakingAnExport(RunningGateway gateway)
     [InlineData("/v1/export/update", 400, "cursor.invalid")]
     [InlineData("/v1/export/update?cursor=AQID", 400, "cursor.invalid")]
     [InlineData("/v1/export/update?part=1", 400, "query.invalid")]
-    public async Task refuses_what_is_no_part(string address, int status, string code) => (await gateway.Public.Get(address)).IsProblem(status, code);
+    public async Task refuses_what_is_no_part(string address, int status, string code) =>
+        (await gateway.Public.Get(address)).IsProblem(status, code);
 
     [Fact]
     public async Task begins_anew_after_a_restore()
@@ -140,8 +248,12 @@ public class TakingAnExport(RunningGateway gateway)
         string.Concat(parts.SelectMany(it => Exported.Lines(it.Reply)).Select(it => it.GetRawText()));
 
     private static string? Line(IEnumerable<(JsonElement Part, Reply Reply)> parts, string type, string id) =>
-        parts.Where(it => it.Part.GetProperty("type").GetString() == type).SelectMany(it => Exported.Lines(it.Reply)).Where(
-            it => it.GetProperty("id").GetString() == id).Select(it => it.ToString()).SingleOrDefault();
+        parts
+            .Where(it => it.Part.GetProperty("type").GetString() == type)
+            .SelectMany(it => Exported.Lines(it.Reply))
+            .Where(it => it.GetProperty("id").GetString() == id)
+            .Select(it => it.ToString())
+            .SingleOrDefault();
 
     /// <summary>All parts of an export, each read.</summary>
     private async Task<List<(JsonElement Part, Reply Reply)>> Parts(Reply page)

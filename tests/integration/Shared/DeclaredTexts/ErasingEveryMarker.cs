@@ -26,24 +26,38 @@ public class ErasingEveryMarker
         ["series keys"] = ["ActivityProfile.series"],
         ["descriptions of hearings, names and goals of networks"] =
         [
-            "ConsultationProfile.title", "ConsultationProfile.issuer", "ConsultationProfile.reference", "ConsultationProfile.questions",
-            "ConsultationDocument.title", "ConsultationDocument.url", "NetworkProfile.name", "NetworkProfile.goals",
+            "ConsultationProfile.title",
+            "ConsultationProfile.issuer",
+            "ConsultationProfile.reference",
+            "ConsultationProfile.questions",
+            "ConsultationDocument.title",
+            "ConsultationDocument.url",
+            "NetworkProfile.name",
+            "NetworkProfile.goals",
         ],
         ["names of organisations and sources"] = ["MemberProfile.name", "SourceDraft.label"],
         ["questions of evaluations"] = ["PlannedQuestion.text", "PlannedQuestion.options"],
         ["URLs of sources, webhooks and published responses"] =
-            ["SourceDraft.address", "WebhookDraft.address", "WebhookDraft.selection", "SubmissionChange.publishedUrl"],
+        [
+            "SourceDraft.address",
+            "WebhookDraft.address",
+            "WebhookDraft.selection",
+            "SubmissionChange.publishedUrl",
+        ],
         ["reasons for erasures"] = ["CommandText.redactionReason"],
     };
 
     [Fact]
     public void leaves_out_only_what_the_manual_lists()
     {
-        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "privacy", "erasure.md")).Split("## What stays")[1].Split("\n## ")[0];
+        var manual = File.ReadAllText(Path.Combine(Repository.Root, "docs", "privacy", "erasure.md"))
+            .Split("## What stays")[1]
+            .Split("\n## ")[0];
         Assert.All(staying.Keys, it => Assert.Contains(it, manual, StringComparison.Ordinal));
         Assert.Equal(
             staying.Values.SelectMany(it => it).Order(),
-            Markers.Declared.Where(it => it.Field.ErasedBy == ErasedBy.Nothing).Select(it => it.Place).Order());
+            Markers.Declared.Where(it => it.Field.ErasedBy == ErasedBy.Nothing).Select(it => it.Place).Order()
+        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -81,7 +95,10 @@ public class ErasingEveryMarker
             }
 
             var files = await FilesOf(database);
-            IsEmpty($"In files after {what}", markers.FoundIn(files.Select(it => (it, File.ReadAllText(it, Encoding.Latin1)))));
+            IsEmpty(
+                $"In files after {what}",
+                markers.FoundIn(files.Select(it => (it, File.ReadAllText(it, Encoding.Latin1))))
+            );
         }
     }
 

@@ -20,23 +20,54 @@ internal sealed partial class MarkedStory
         plan = markers.Fill(NewActivityFields.All, plan) with
         {
             Profile = markers.Fill(ActivityProfileFields.All, plan.Profile),
-            Programme = [new(plan.Time.Starts!, plan.Time.Ends!, session.Title, session.Track, session.Room, [speaker])],
+            Programme =
+            [
+                new(plan.Time.Starts!, plan.Time.Ends!, session.Title, session.Track, session.Room, [speaker]),
+            ],
         };
         await Done(activity.Propose(By(), plan, default));
         await Change(id, ActivityChange.None with { IsUnlisted = true });
         await Change(id, ActivityChange.None with { IsUnlisted = false });
-        await Done(activity.Reshape(By(), null, markers.Fill(ShapeChangeFields.All, To(ActivityShape.Postponed)), isDryRun: false, default));
-        await Done(activity.Reshape(By(), null, markers.Fill(ShapeChangeFields.All, To(ActivityShape.Physical)), isDryRun: false, default));
+        await Done(
+            activity.Reshape(
+                By(),
+                null,
+                markers.Fill(ShapeChangeFields.All, To(ActivityShape.Postponed)),
+                isDryRun: false,
+                default
+            )
+        );
+        await Done(
+            activity.Reshape(
+                By(),
+                null,
+                markers.Fill(ShapeChangeFields.All, To(ActivityShape.Physical)),
+                isDryRun: false,
+                default
+            )
+        );
         var participant = await EnterAndTell(activity);
         await Type($"/desk/sagatun/aktiviteter/{id}", plan.Profile.Summary);
 
         clock.Now += TimeSpan.FromDays(2);
         await Done(activity.Hold(By(), null, default));
-        await Done(Grains.Proceedings(id).Write(By(), PartId.Minutes, 0, markers.Fill(PartTextFields.All, new PartText("", "")), default));
-        EvaluationAnswer Answer(string key) => markers.Fill(EvaluationAnswerFields.All, new EvaluationAnswer(key, null, null));
+        await Done(
+            Grains
+                .Proceedings(id)
+                .Write(By(), PartId.Minutes, 0, markers.Fill(PartTextFields.All, new PartText("", "")), default)
+        );
+        EvaluationAnswer Answer(string key) =>
+            markers.Fill(EvaluationAnswerFields.All, new EvaluationAnswer(key, null, null));
         foreach (var (index, code) in (await Done(evaluation.HandOutCodes(By(), 3, default))).Index())
         {
-            await Done(evaluation.Answer(By(Caller.Public), code, index == 0 ? [Answer("best"), Answer("better")] : [Answer("best")], default));
+            await Done(
+                evaluation.Answer(
+                    By(Caller.Public),
+                    code,
+                    index == 0 ? [Answer("best"), Answer("better")] : [Answer("best")],
+                    default
+                )
+            );
         }
 
         await Done(evaluation.Close(By(), default));
@@ -45,13 +76,34 @@ internal sealed partial class MarkedStory
         {
             await Done(Grains.Activity(id).EraseEntry(By(), participant, default));
             await Done(Grains.Activity(id).Reshape(By(), null, To(ActivityShape.Physical), isDryRun: false, default));
-            await Change(id, ActivityChange.None with
-            {
-                Profile = Cleared(ActivityProfileFields.All, plan.Profile) with { Title = "Kurs" }, Meeting = "", Welcome = "", ErasesEarlier = true,
-                Programme = [plan.Programme[0] with { Title = "Innlegg", Track = null, Room = null, Speakers = [] }],
-            });
-            await Done(Grains.Proceedings(id).Write(By(), PartId.Minutes, 1, new("Referat", "Uten navn.") { ErasesEarlier = true }, default));
-            var named = (await Done(Grains.Evaluation(id).Results(leader, default))).Questions.SelectMany(it => it.Texts).First();
+            await Change(
+                id,
+                ActivityChange.None with
+                {
+                    Profile = Cleared(ActivityProfileFields.All, plan.Profile) with { Title = "Kurs" },
+                    Meeting = "",
+                    Welcome = "",
+                    ErasesEarlier = true,
+                    Programme =
+                    [
+                        plan.Programme[0] with
+                        {
+                            Title = "Innlegg",
+                            Track = null,
+                            Room = null,
+                            Speakers = [],
+                        },
+                    ],
+                }
+            );
+            await Done(
+                Grains
+                    .Proceedings(id)
+                    .Write(By(), PartId.Minutes, 1, new("Referat", "Uten navn.") { ErasesEarlier = true }, default)
+            );
+            var named = (await Done(Grains.Evaluation(id).Results(leader, default)))
+                .Questions.SelectMany(it => it.Texts)
+                .First();
             await Done(Grains.Evaluation(id).RedactWords(By(), named, [named], Why, default));
             await Done(Grains.Evaluation(id).Redact(By(), text: null, Why, default));
         };
@@ -61,7 +113,11 @@ internal sealed partial class MarkedStory
     private async Task<Func<Task>> Evening()
     {
         ActivityId id = new("act-kkkkkkkkkkkk");
-        await Done(Grains.Activity(id).Propose(By(), Tomorrow() with { Rules = SeatRules.Usual with { RetentionDays = 0 } }, default));
+        await Done(
+            Grains
+                .Activity(id)
+                .Propose(By(), Tomorrow() with { Rules = SeatRules.Usual with { RetentionDays = 0 } }, default)
+        );
         await EnterAndTell(Grains.Activity(id));
         return () =>
         {
@@ -70,10 +126,13 @@ internal sealed partial class MarkedStory
         };
     }
 
-    private NewActivity Tomorrow() => Conference with
-    {
-        Organisers = [], Time = new(new(clock.Now.AddHours(24), null), new(clock.Now.AddHours(26), null), null), Then = ActivityStep.Open,
-    };
+    private NewActivity Tomorrow() =>
+        Conference with
+        {
+            Organisers = [],
+            Time = new(new(clock.Now.AddHours(24), null), new(clock.Now.AddHours(26), null), null),
+            Then = ActivityStep.Open,
+        };
 
     private async Task Change(ActivityId id, ActivityChange change)
     {
@@ -83,9 +142,17 @@ internal sealed partial class MarkedStory
 
     private async Task<RegistrationId> EnterAndTell(IActivityGrain activity)
     {
-        var details = markers.Fill(RegistrantDetailsFields.All, new RegistrantDetails(Name: null, Email: null, Phone: null, Note: null, ExternalId: null));
-        var answers = markers.Fill(SignUpAnswersFields.All, new SignUpAnswers(Food: null, Overnight: null, Transport: null));
-        var entered = await Done(activity.Enter(By(), Come() with { Details = details with { Answers = answers } }, default));
+        var details = markers.Fill(
+            RegistrantDetailsFields.All,
+            new RegistrantDetails(Name: null, Email: null, Phone: null, Note: null, ExternalId: null)
+        );
+        var answers = markers.Fill(
+            SignUpAnswersFields.All,
+            new SignUpAnswers(Food: null, Overnight: null, Transport: null)
+        );
+        var entered = await Done(
+            activity.Enter(By(), Come() with { Details = details with { Answers = answers } }, default)
+        );
         await Done(activity.SendMessage(By(), markers.For(CommandTextFields.Message), default));
         return entered.Id;
     }

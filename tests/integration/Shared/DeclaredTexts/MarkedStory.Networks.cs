@@ -14,23 +14,39 @@ internal sealed partial class MarkedStory
         NetworkId id = new("merket-nettverk");
         OrganisationId member = new("merket-kommune");
         UpdateId update = new("upd-nnnnnnnnnnnn");
-        var network = markers.Fill(NetworkProfileFields.All, new NetworkProfile(NetworkKind.Regional, "Merket", [], From: null, To: null));
-        var profile = markers.Fill(MemberProfileFields.All, new MemberProfile("ngo", "Laget", OrganisationNumber: null, Municipality: null));
+        var network = markers.Fill(
+            NetworkProfileFields.All,
+            new NetworkProfile(NetworkKind.Regional, "Merket", [], From: null, To: null)
+        );
+        var profile = markers.Fill(
+            MemberProfileFields.All,
+            new MemberProfile("ngo", "Laget", OrganisationNumber: null, Municipality: null)
+        );
         await Done(Grains.Network(id).Put(By(), network, default));
         await Done(Grains.Member(member).Put(By(Caller.System), profile, default));
-        await Done(Grains.Update(update).Draft(By(), new(Sagatun, new([clean], [], [], [id]), [], Publish: true), default));
-        await Done(Grains.Update(update).RemoveNetwork(By(), new(id, markers.For(NetworkRemovalFields.Reason)), default));
+        await Done(
+            Grains.Update(update).Draft(By(), new(Sagatun, new([clean], [], [], [id]), [], Publish: true), default)
+        );
+        await Done(
+            Grains.Update(update).RemoveNetwork(By(), new(id, markers.For(NetworkRemovalFields.Reason)), default)
+        );
         ActivityId activity = new("act-nnnnnnnnnnnn");
         var plan = Tomorrow();
-        await Done(Grains.Activity(activity).Propose(By(), plan with { Profile = plan.Profile with { Network = id } }, default));
-        await Done(Grains.Activity(activity).RemoveNetwork(By(), new(id, markers.For(NetworkRemovalFields.Reason)), default));
+        await Done(
+            Grains.Activity(activity).Propose(By(), plan with { Profile = plan.Profile with { Network = id } }, default)
+        );
+        await Done(
+            Grains.Activity(activity).RemoveNetwork(By(), new(id, markers.For(NetworkRemovalFields.Reason)), default)
+        );
         await Type($"/desk/sagatun/nettverk/{id}/rett", network.Contact);
         await Type($"/desk/{member}/organisasjonen", profile.RecoveryContacts);
 
         return async () =>
         {
             await Done(Grains.Network(id).Put(By(), Cleared(NetworkProfileFields.All, network), default));
-            await Done(Grains.Member(member).Put(By(Caller.System), Cleared(MemberProfileFields.All, profile), default));
+            await Done(
+                Grains.Member(member).Put(By(Caller.System), Cleared(MemberProfileFields.All, profile), default)
+            );
             await Done(Grains.Update(update).RedactComments(By(), Sagatun, default));
             await Done(Grains.Activity(activity).Redact(By(), Why, default));
         };

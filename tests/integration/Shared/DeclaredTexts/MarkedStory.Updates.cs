@@ -14,35 +14,95 @@ namespace NetworkBackend.Tests.DeclaredTexts;
 /// <summary>News, drafts and a joint response.</summary>
 internal sealed partial class MarkedStory
 {
-    private static UpdateChange Saying(UpdateText text) => new([text], Topics: null, Tags: null, Networks: null, Invite: null);
+    private static UpdateChange Saying(UpdateText text) =>
+        new([text], Topics: null, Tags: null, Networks: null, Invite: null);
 
     private async Task<Func<Task>> Report()
     {
-        var (id, picture, file) = (new UpdateId("upd-mmmmmmmmmmmm"), new PictureId("pic-mmmmmmmmmmmm"), new FileId("fil-mmmmmmmmmmmm"));
-        await Done(Grains.Picture(picture).Store(By(), Sagatun, markers.Fill(PictureCaptionFields.All, new PictureCaption("")), [new(1, 1, [0])], default));
-        await KeepingFiles.Store(_silo, file.Value, markers.For("name and text of a file"), KeepingFiles.Content()[..10]);
-        var content = markers.Fill(UpdateContentFields.All, new UpdateContent([Text()], [], [], [], Picture: picture)) with
+        var (id, picture, file) = (
+            new UpdateId("upd-mmmmmmmmmmmm"),
+            new PictureId("pic-mmmmmmmmmmmm"),
+            new FileId("fil-mmmmmmmmmmmm")
+        );
+        await Done(
+            Grains
+                .Picture(picture)
+                .Store(
+                    By(),
+                    Sagatun,
+                    markers.Fill(PictureCaptionFields.All, new PictureCaption("")),
+                    [new(1, 1, [0])],
+                    default
+                )
+        );
+        await KeepingFiles.Store(
+            _silo,
+            file.Value,
+            markers.For("name and text of a file"),
+            KeepingFiles.Content()[..10]
+        );
+        var content = markers.Fill(
+            UpdateContentFields.All,
+            new UpdateContent([Text()], [], [], [], Picture: picture)
+        ) with
         {
-            Media = [markers.Fill(MediaLinkFields.All, new MediaLink(MediaKind.Film, ""))], Material = new(MaterialKind.Report, []),
+            Media = [markers.Fill(MediaLinkFields.All, new MediaLink(MediaKind.Film, ""))],
+            Material = new(MaterialKind.Report, []),
         };
         content = content.WithPictures([markers.Fill(UpdatePictureFields.All, new UpdatePicture(picture))]);
         var (update, recommendations, last) = (Grains.Update(id), Grains.Recommendations(id), Text());
         await Done(update.Draft(By(), new(Sagatun, content, [Kbt]) { Files = [file] }, default));
         await Done(update.Revise(By(), Saying(Text()) with { Then = Publication.Now }, default));
-        await Done(update.Answer(By(Editor(Kbt)), markers.Fill(InvitationAnswerFields.All, new InvitationAnswer(Kbt, ConsentAnswer.Accept)), default));
+        await Done(
+            update.Answer(
+                By(Editor(Kbt)),
+                markers.Fill(InvitationAnswerFields.All, new InvitationAnswer(Kbt, ConsentAnswer.Accept)),
+                default
+            )
+        );
         await Done(update.Revise(By(), Saying(last), default));
         await Type($"/desk/sagatun/saker/{id}", last.Body);
 
         WrittenRecommendation advice = new(Number: null, "Spør oss.", Service: null, "Klinikken");
         RecommendationAnswer answer = new(ServiceAnswer.WillDo, "Ja.", NextMonth);
         await Done(recommendations.Write(By(), [markers.Fill(WrittenRecommendationFields.All, advice)], default));
-        await Done(recommendations.Answer(By(), 1, markers.Fill(RecommendationAnswerFields.All, answer), erasesEarlier: false, default));
-        await Done(recommendations.See(By(), 1, markers.For(CommandTextFields.Observation), NextMonth, erasesEarlier: false, default));
+        await Done(
+            recommendations.Answer(
+                By(),
+                1,
+                markers.Fill(RecommendationAnswerFields.All, answer),
+                erasesEarlier: false,
+                default
+            )
+        );
+        await Done(
+            recommendations.See(
+                By(),
+                1,
+                markers.For(CommandTextFields.Observation),
+                NextMonth,
+                erasesEarlier: false,
+                default
+            )
+        );
         return async () =>
         {
             (update, recommendations) = (Grains.Update(id), Grains.Recommendations(id));
             await Done(update.Revise(By(), Saying(clean) with { OriginalUrl = "" }, default));
-            await Done(update.Revise(By(), Saying(clean) with { HasNoPicture = true, Byline = "", Files = [], Media = [], ErasesEarlier = true }, default));
+            await Done(
+                update.Revise(
+                    By(),
+                    Saying(clean) with
+                    {
+                        HasNoPicture = true,
+                        Byline = "",
+                        Files = [],
+                        Media = [],
+                        ErasesEarlier = true,
+                    },
+                    default
+                )
+            );
             await Done(update.RedactComments(By(), Kbt, default));
             await Done(recommendations.Write(By(), [advice with { Number = 1, ErasesEarlier = true }], default));
             await Done(recommendations.Answer(By(), 1, answer, erasesEarlier: true, default));
@@ -52,13 +112,24 @@ internal sealed partial class MarkedStory
 
     private async Task<Func<Task>> Drafts()
     {
-        UpdateId corrected = new("upd-cccccccccccc"), withdrawn = new("upd-wwwwwwwwwwww"), imported = new("upd-iiiiiiiiiiii");
+        UpdateId corrected = new("upd-cccccccccccc"),
+            withdrawn = new("upd-wwwwwwwwwwww"),
+            imported = new("upd-iiiiiiiiiiii");
         await Done(Grains.Update(corrected).Draft(By(), new(Sagatun, new([Text()], [], [], []), []), default));
         await Done(Grains.Update(corrected).Revise(By(), Saying(clean) with { Then = Publication.Now }, default));
-        await Done(Grains.Update(withdrawn).Draft(By(), new(Sagatun, new([Text()], [], [], []), [], Publish: true), default));
+        await Done(
+            Grains.Update(withdrawn).Draft(By(), new(Sagatun, new([Text()], [], [], []), [], Publish: true), default)
+        );
         await Done(Grains.Update(withdrawn).Withdraw(By(), markers.For(CommandTextFields.WithdrawalReason), default));
         await Type($"/desk/sagatun/saker/{withdrawn}", markers.For("addition to an erased update"), staysOpen: false);
-        ImportedNews news = new(Sagatun, new("src-mmmmmmmmmmmm"), Text(), $"https://example.org/{markers.For("link of imported news")}", null, IsHeld: false);
+        ImportedNews news = new(
+            Sagatun,
+            new("src-mmmmmmmmmmmm"),
+            Text(),
+            $"https://example.org/{markers.For("link of imported news")}",
+            null,
+            IsHeld: false
+        );
         await Done(Grains.Update(imported).Import(By(Caller.System), news, default));
         return async () =>
         {
@@ -75,12 +146,33 @@ internal sealed partial class MarkedStory
         ConsultationId id = new("con-mmmmmmmmmmmm");
         var hearing = Grains.Consultation(id);
         SectionText Section() => markers.Fill(SectionTextFields.All, new SectionText("", null, null));
-        await Done(hearing.Discover(By(), new(Sagatun, new("NOU", "Departementet", null, [], []), new(clock.Now.AddDays(200), null), PlanRule.Usual), default));
-        NewResponse response = new(Sagatun, [Sagatun, Kbt], "nb", new(1, [], IfMissed.DoNotSubmit), false, [Section()]) { OpensConsultation = true };
+        await Done(
+            hearing.Discover(
+                By(),
+                new(
+                    Sagatun,
+                    new("NOU", "Departementet", null, [], []),
+                    new(clock.Now.AddDays(200), null),
+                    PlanRule.Usual
+                ),
+                default
+            )
+        );
+        NewResponse response = new(Sagatun, [Sagatun, Kbt], "nb", new(1, [], IfMissed.DoNotSubmit), false, [Section()])
+        {
+            OpensConsultation = true,
+        };
         await Done(hearing.BeginResponse(By(), response, default));
         await Done(hearing.Comment(By(), 1, null, markers.For(CommandTextFields.Comment), default));
         await Done(hearing.ConcludeThread(By(), 1, 1, markers.For(CommandTextFields.Comment), default));
-        await Done(hearing.Propose(By(), 1, markers.Fill(ProposedAmendmentFields.All, new ProposedAmendment(1, 0, 0, "")), default));
+        await Done(
+            hearing.Propose(
+                By(),
+                1,
+                markers.Fill(ProposedAmendmentFields.All, new ProposedAmendment(1, 0, 0, "")),
+                default
+            )
+        );
         await Done(hearing.RejectAmendment(By(), 1, markers.For(CommandTextFields.ResponseReason), default));
         await Done(hearing.Freeze(By(), default));
         await Done(hearing.Reopen(By(), markers.For(CommandTextFields.ResponseReason), default));
@@ -93,14 +185,41 @@ internal sealed partial class MarkedStory
         await Done(hearing.Judge(By(leader with { Organisation = Kbt }), Kbt, dissent, default));
         await Done(hearing.Judge(By(), Sagatun, signed, default));
         var contact = markers.Fill(ResponseContactFields.All, new ResponseContact(null, null, null));
-        await Done(hearing.Submit(
-            By(), new(ResponseFormat.Markdown, "E-post", Receipt: null, Reference: null, PublishedUrl: null, At: null, contact), default));
+        await Done(
+            hearing.Submit(
+                By(),
+                new(
+                    ResponseFormat.Markdown,
+                    "E-post",
+                    Receipt: null,
+                    Reference: null,
+                    PublishedUrl: null,
+                    At: null,
+                    contact
+                ),
+                default
+            )
+        );
         SubmissionChange sent = new("Skjema", "Mottatt", "26/1", PublishedUrl: null);
         var outcome = markers.Fill(OutcomePointFields.All, new OutcomePoint("", OutcomeOfPoint.Adopted, null));
-        await Done(hearing.ChangeSubmission(By(), null, markers.Fill(SubmissionChangeFields.All, sent) with { Outcome = [outcome] }, default));
+        await Done(
+            hearing.ChangeSubmission(
+                By(),
+                null,
+                markers.Fill(SubmissionChangeFields.All, sent) with
+                {
+                    Outcome = [outcome],
+                },
+                default
+            )
+        );
         return async () =>
         {
-            await Done(Grains.Consultation(id).ChangeSubmission(By(), null, sent with { Outcome = [], ErasesEarlier = true }, default));
+            await Done(
+                Grains
+                    .Consultation(id)
+                    .ChangeSubmission(By(), null, sent with { Outcome = [], ErasesEarlier = true }, default)
+            );
             await Redact(ResponsePart.Section, number: 1);
             await Redact(ResponsePart.Section, number: 1, version: 2);
             await Redact(ResponsePart.Comment, number: 1);

@@ -25,13 +25,15 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
 {
     private const string Why = "Et navn";
 
-    private static readonly PersonId colleague = new("per-mmmmmmmmmmmm"), typist = new("per-tttttttttttt");
+    private static readonly PersonId colleague = new("per-mmmmmmmmmmmm"),
+        typist = new("per-tttttttttttt");
     private static readonly OfferingId group = new("off-mmmmmmmmmmmm");
     private static readonly PageId page = new("merket");
     private static readonly UpdateText clean = new("nb", "Rettet", "Uten navn.");
     private static readonly Caller leader = new(typist, Sagatun, Role.Leader, [], null);
 
-    private readonly List<Func<Task>> _erasures = [], _openPages = [];
+    private readonly List<Func<Task>> _erasures = [],
+        _openPages = [];
     private SiloHost _silo = null!;
 
     private IGrainFactory Grains => _silo.Grains;
@@ -41,8 +43,26 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     public async Task Write(SiloHost silo)
     {
         _silo = silo;
-        await Done(Grains.Person(typist).RegisterAs(By(Caller.System), new("Eva Prøve", null), new(Sagatun, Role.Leader), default));
-        foreach (var chapter in new[] { Centre, Network, Offerings, Site, Colleague, Report, Drafts, Response, Course, Evening })
+        await Done(
+            Grains
+                .Person(typist)
+                .RegisterAs(By(Caller.System), new("Eva Prøve", null), new(Sagatun, Role.Leader), default)
+        );
+        foreach (
+            var chapter in new[]
+            {
+                Centre,
+                Network,
+                Offerings,
+                Site,
+                Colleague,
+                Report,
+                Drafts,
+                Response,
+                Course,
+                Evening,
+            }
+        )
         {
             _erasures.Add(await chapter());
         }
@@ -61,7 +81,12 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
             await typeAgain();
         }
 
-        var unsaved = await Grains.UnsavedTexts.Read(leader, Sagatun, new($"/desk/sagatun/tilbud/{group}", "1"), default);
+        var unsaved = await Grains.UnsavedTexts.Read(
+            leader,
+            Sagatun,
+            new($"/desk/sagatun/tilbud/{group}", "1"),
+            default
+        );
         Assert.Equal("[…] og mitt eget tillegg", unsaved!.Fields[0].Values[0]);
     }
 
@@ -71,10 +96,19 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         // What the clock had erased is erased by the clock again.
         var now = silo.Get<TimeProvider>().GetUtcNow();
         await Waiting.Until(async () =>
-            (await silo.Get<IReadModel>().Query($"SELECT stream FROM due WHERE at <= {now}", row => row.Text("stream"), default)).IsEmpty);
-        Assert.Equal("Uten tittel", (await Done(silo.Grains.Offering(group).Get(Caller.Public, default))).Facts.Texts.Single().Title);
+            (
+                await silo.Get<IReadModel>()
+                    .Query($"SELECT stream FROM due WHERE at <= {now}", row => row.Text("stream"), default)
+            ).IsEmpty
+        );
+        Assert.Equal(
+            "Uten tittel",
+            (await Done(silo.Grains.Offering(group).Get(Caller.Public, default))).Facts.Texts.Single().Title
+        );
         Assert.Equal("Uten tittel", (await Done(silo.Grains.Page(page).Get(default))).Texts.Single().Title);
-        Assert.Contains(await Done(silo.Grains.WaitingQueries.List(leader, Sagatun, after: null, 100, default)), it => it.Type == "restore.texts");
+        Assert.Contains(await Done(silo.Grains.WaitingQueries.List(leader, Sagatun, after: null, 100, default)), it =>
+            it.Type == "restore.texts"
+        );
         Assert.Contains(await silo.Grains.HelpWordQueries.Find("krise", "nb", default), it => it.Target == "116 123");
         Assert.NotEmpty(await silo.Grains.HelpWordQueries.Find("rus", "nb", default));
     }
@@ -83,10 +117,21 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     {
         // Not one that takes part in the rest: a submitted response keeps the names of its signatories.
         OrganisationId id = new("merket");
-        CentreProfile profile = new(CentreKind.Local, "Huset", Summary: null, Place: null, Region: null, Site: null, [], [], Board: null);
+        CentreProfile profile = new(
+            CentreKind.Local,
+            "Huset",
+            Summary: null,
+            Place: null,
+            Region: null,
+            Site: null,
+            [],
+            [],
+            Board: null
+        );
         var marked = markers.Fill(CentreProfileFields.All, profile) with
         {
-            Board = markers.Fill(BoardFields.All, new Board(null, 5, null)), Contact = markers.Fill(CentreContactFields.All, CentreContact.None),
+            Board = markers.Fill(BoardFields.All, new Board(null, 5, null)),
+            Contact = markers.Fill(CentreContactFields.All, CentreContact.None),
         };
         CentreHours hours = new(WeeklyTimes.None, Visits.WalkIn);
         var markedHours = markers.Fill(CentreHoursFields.All, hours) with { Week = Week() };
@@ -96,18 +141,44 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         await Type($"/desk/{id}/apningstider#uke", markedHours.FirstVisit);
         return async () =>
         {
-            await Done(Grains.Centre(id).Edit(
-                By(Editor(id)), Cleared(CentreProfileFields.All, marked) with { Name = "Huset" }, pictureAlt: null, erasesEarlier: true, default));
+            await Done(
+                Grains
+                    .Centre(id)
+                    .Edit(
+                        By(Editor(id)),
+                        Cleared(CentreProfileFields.All, marked) with
+                        {
+                            Name = "Huset",
+                        },
+                        pictureAlt: null,
+                        erasesEarlier: true,
+                        default
+                    )
+            );
             await Done(Grains.Hours(id).Put(By(Editor(id)), Cleared(CentreHoursFields.All, markedHours), default));
         };
     }
 
     private async Task<Func<Task>> Offerings()
     {
-        OfferingId ended = new("off-eeeeeeeeeeee"), corrected = new("off-cccccccccccc");
-        OfferingFacts Marked() => markers.Fill(OfferingFactsFields.All, new OfferingFacts(
-            OfferingKind.DropIn, [Text()], [], [], [], Price: null, Week(), OfferingAccess.WalkIn,
-            markers.Fill(OfferingPlaceFields.All, new OfferingPlace("Hamar", null, null, [])), FirstTime: null));
+        OfferingId ended = new("off-eeeeeeeeeeee"),
+            corrected = new("off-cccccccccccc");
+        OfferingFacts Marked() =>
+            markers.Fill(
+                OfferingFactsFields.All,
+                new OfferingFacts(
+                    OfferingKind.DropIn,
+                    [Text()],
+                    [],
+                    [],
+                    [],
+                    Price: null,
+                    Week(),
+                    OfferingAccess.WalkIn,
+                    markers.Fill(OfferingPlaceFields.All, new OfferingPlace("Hamar", null, null, [])),
+                    FirstTime: null
+                )
+            );
         var facts = Marked();
         await Done(Grains.Offering(group).Create(By(), Sagatun, facts, publish: true, default));
         await Done(Grains.Offering(ended).Create(By(), Sagatun, Marked(), publish: true, default));
@@ -117,8 +188,16 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
         await Type($"/desk/sagatun/tilbud/{group}", facts.FirstTime);
         return async () =>
         {
-            await Done(Grains.Offering(group).Change(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default));
-            await Done(Grains.Offering(corrected).Correct(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default));
+            await Done(
+                Grains
+                    .Offering(group)
+                    .Change(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default)
+            );
+            await Done(
+                Grains
+                    .Offering(corrected)
+                    .Correct(By(), Cleared(OfferingFactsFields.All, facts) with { Texts = [clean] }, default)
+            );
             await Done(Grains.Offering(ended).Redact(By(), Why, default));
         };
     }
@@ -127,7 +206,10 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     {
         var (text, words) = (Text(), await Done(Grains.HelpWords.Get(default)));
         var target = markers.Fill(HelpTargetFields.All, new HelpTarget(HelpKind.Page, "", ""));
-        var entry = markers.Fill(HelpEntryFields.All, new HelpEntry([], [target with { Target = $"/{target.Target}" }]));
+        var entry = markers.Fill(
+            HelpEntryFields.All,
+            new HelpEntry([], [target with { Target = $"/{target.Target}" }])
+        );
         await Done(Grains.Page(page).Revise(By(Caller.System), new([Text()]), default));
         await Done(Grains.Page(page).Revise(By(Caller.System), new([text]), default));
         await Done(Grains.HelpWords.Write(By(), [entry], default));
@@ -143,10 +225,28 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     private async Task<Func<Task>> Colleague()
     {
         var details = markers.Fill(PersonDetailsFields.All, new PersonDetails("", null));
-        await Done(Grains.Colleagues.Add(
-            By(Caller.System), new(colleague, details, new(Sagatun, Role.Editor), new("key-mmmmmmmmmmmm"), markers.For(KeyRequestFields.Label)), default));
+        await Done(
+            Grains.Colleagues.Add(
+                By(Caller.System),
+                new(
+                    colleague,
+                    details,
+                    new(Sagatun, Role.Editor),
+                    new("key-mmmmmmmmmmmm"),
+                    markers.For(KeyRequestFields.Label)
+                ),
+                default
+            )
+        );
         var self = Editor(Sagatun) with { Person = colleague };
-        await Done(Grains.Attention.ChooseMail(self, Sagatun, new(MailPace.Daily, $"{markers.For("address for tasks")}@example.org", "nb"), default));
+        await Done(
+            Grains.Attention.ChooseMail(
+                self,
+                Sagatun,
+                new(MailPace.Daily, $"{markers.For("address for tasks")}@example.org", "nb"),
+                default
+            )
+        );
         await Type("/desk/sagatun/saker/ny", markers.For("unsaved text"), self);
         return () => Done(Grains.Person(colleague).Erase(By(Caller.System), default));
     }
@@ -154,29 +254,43 @@ internal sealed partial class MarkedStory(Markers markers, SetClock clock)
     /// <summary>Somebody has a form with a copy of a text, and words of their own. If it stays open, they type on after the erasure.</summary>
     private async Task Type(string form, string? copied, Caller? by = null, bool staysOpen = true)
     {
-        UnsavedText text = new(new(form, "1"), form, copied!, 1, default, [new("tekst", [$"{copied} og mitt eget tillegg"], null)])
+        UnsavedText text = new(
+            new(form, "1"),
+            form,
+            copied!,
+            1,
+            default,
+            [new("tekst", [$"{copied} og mitt eget tillegg"], null)]
+        )
         {
             Bases = [TypedField.DigestOf([copied])],
         };
         await Keep(text);
         _openPages.AddRange(staysOpen ? [() => Keep(text with { Version = 2 })] : []);
 
-        async Task Keep(UnsavedText typed) => Assert.True(await Grains.UnsavedTexts.Keep(by ?? leader, Sagatun, typed, null, default));
+        async Task Keep(UnsavedText typed) =>
+            Assert.True(await Grains.UnsavedTexts.Keep(by ?? leader, Sagatun, typed, null, default));
     }
 
     private UpdateText Text() => markers.Fill(UpdateTextFields.All, clean);
 
-    private WeeklyTimes Week() => WeeklyTimes.None with { Exceptions = [markers.Fill(WeeklyExceptionFields.All, new WeeklyException(NextMonth, null, []))] };
+    private WeeklyTimes Week() =>
+        WeeklyTimes.None with
+        {
+            Exceptions = [markers.Fill(WeeklyExceptionFields.All, new WeeklyException(NextMonth, null, []))],
+        };
 
     /// <summary>The record as a form with emptied inputs sends it.</summary>
-    private static T Cleared<T>(ImmutableArray<TextField<T>> fields, T record) where T : class =>
-        fields.Erasable().Aggregate(record, (cleared, field) => field.With(cleared, null));
+    private static T Cleared<T>(ImmutableArray<TextField<T>> fields, T record)
+        where T : class => fields.Erasable().Aggregate(record, (cleared, field) => field.With(cleared, null));
 
     private static Command By(Caller? by = null) => new(by ?? leader, Guid.NewGuid().ToString(), "");
 
     private static async Task<T> Done<T>(Task<Outcome<T>> command)
     {
         var outcome = await command;
-        return outcome.Succeeded ? outcome.Value : throw new InvalidOperationException($"{outcome.Refusal.Code}: {outcome.Refusal.Detail}");
+        return outcome.Succeeded
+            ? outcome.Value
+            : throw new InvalidOperationException($"{outcome.Refusal.Code}: {outcome.Refusal.Detail}");
     }
 }

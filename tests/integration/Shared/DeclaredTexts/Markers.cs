@@ -23,15 +23,17 @@ internal sealed class Markers
     public IEnumerable<string> Places => _written.Select(it => it.Place);
 
     /// <summary>The record with a marker in each erasable text that it declares, whichever these are.</summary>
-    public T Fill<T>(ImmutableArray<TextField<T>> fields, T record) where T : class =>
+    public T Fill<T>(ImmutableArray<TextField<T>> fields, T record)
+        where T : class =>
         fields.Erasable().Where(IsOwn).Aggregate(record, (marked, field) => field.With(marked, For(field)));
 
-    public string For(TextField field) => field.Kind switch
-    {
-        TextKind.Url => $"https://example.org/{For(PlaceOf(field))}",
-        TextKind.Email => $"{For(PlaceOf(field))}@example.org",
-        _ => For(PlaceOf(field)),
-    };
+    public string For(TextField field) =>
+        field.Kind switch
+        {
+            TextKind.Url => $"https://example.org/{For(PlaceOf(field))}",
+            TextKind.Email => $"{For(PlaceOf(field))}@example.org",
+            _ => For(PlaceOf(field)),
+        };
 
     /// <summary>A marker for a text that is not declared. The search neither stems nor splits it.</summary>
     public string For(string place)
@@ -50,7 +52,9 @@ internal sealed class Markers
         select $"{marker.Place} ({marker.Word}) in {content.Name}";
 
     public IEnumerable<string> MissingIn(IEnumerable<(string Name, string Text)> contents) =>
-        _written.Where(marker => !contents.Any(it => it.Text.Contains(marker.Word, StringComparison.OrdinalIgnoreCase))).Select(it => it.Place);
+        _written
+            .Where(marker => !contents.Any(it => it.Text.Contains(marker.Word, StringComparison.OrdinalIgnoreCase)))
+            .Select(it => it.Place);
 
     private static bool IsOwn(TextField field) => !field.Path.Contains('.', StringComparison.Ordinal);
 

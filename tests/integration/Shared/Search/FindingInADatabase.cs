@@ -23,7 +23,15 @@ public class FindingInADatabase
         SearchIndex index = new(storage.Database);
         Random random = new(Trials.Seed);
         Dictionary<string, (SearchDocument Sheet, long Number)> model = [];
-        string[] questions = [.. Corpus.Queries.Select(it => it.Query), "kurs*", "\"psykisk helse\"", "\"i hamar\" vafler", "se*", "senter brukerstyrt kurs"];
+        string[] questions =
+        [
+            .. Corpus.Queries.Select(it => it.Query),
+            "kurs*",
+            "\"psykisk helse\"",
+            "\"i hamar\" vafler",
+            "se*",
+            "senter brukerstyrt kurs",
+        ];
         for (var round = 0; round < Trials.Size(5, 10, 60); round++)
         {
             for (var i = 0; i < 40; i++)
@@ -34,8 +42,13 @@ public class FindingInADatabase
             foreach (var question in questions)
             {
                 var wanted = SearchCriterion.In(question);
-                var expected = model.Values.Select(it => (it.Number, Tier: InMemory.Tier(wanted, TermsOf(it.Sheet)))).Where(it => it.Tier is not null)
-                    .OrderBy(it => it.Tier).ThenByDescending(it => it.Number).Select(it => (it.Tier!.Value, it.Number)).ToArray();
+                var expected = model
+                    .Values.Select(it => (it.Number, Tier: InMemory.Tier(wanted, TermsOf(it.Sheet))))
+                    .Where(it => it.Tier is not null)
+                    .OrderBy(it => it.Tier)
+                    .ThenByDescending(it => it.Number)
+                    .Select(it => (it.Tier!.Value, it.Number))
+                    .ToArray();
                 Assert.Equal(expected, await Found(index, wanted, random.Next(1, 30)));
             }
         }
@@ -47,21 +60,38 @@ public class FindingInADatabase
     {
         await using var database = await Databases.Fresh(kind);
         await using var storage = await OpenStorage.Open(database);
-        SearchDocument sheet = new() { Kind = ThingKind.Activity, Dated = noon, Texts = [new("nb", null, "Tur", "")] };
+        SearchDocument sheet = new()
+        {
+            Kind = ThingKind.Activity,
+            Dated = noon,
+            Texts = [new("nb", null, "Tur", "")],
+        };
         var number = SearchDocument.Number(noon, ThingKind.Activity, "act-0");
         await Write(storage, SearchDocument.Rows("activity/a:act-0", "act-0", null, sheet));
         foreach (var taken in new[] { number + 1, number + 2, number + 4 })
         {
             await Write(
-                storage, [
+                storage,
+                [
                     Statement.Of(
-                        $"INSERT INTO search_document (number, kind, id, texts, labels, terms) VALUES ({taken}, 'activity', {$"taken-{taken}"}, '[]', '{{}}', 'ttur')")]);
+                        $"INSERT INTO search_document (number, kind, id, texts, labels, terms) VALUES ({taken}, 'activity', {$"taken-{taken}"}, '[]', '{{}}', 'ttur')"
+                    ),
+                ]
+            );
         }
 
         await Write(storage, [Statement.Of($"UPDATE search_document SET id = 'act-other' WHERE id = 'act-0'")]);
         await Write(storage, SearchDocument.Rows("activity/a:act-0", "act-0", null, sheet));
-        Assert.Equal(number + 3, Assert.Single(
-            await storage.Rows.Query($"SELECT number FROM search_document WHERE id = 'act-0'", row => row.Long("number"), none)));
+        Assert.Equal(
+            number + 3,
+            Assert.Single(
+                await storage.Rows.Query(
+                    $"SELECT number FROM search_document WHERE id = 'act-0'",
+                    row => row.Long("number"),
+                    none
+                )
+            )
+        );
     }
 
     [Theory, MemberData(nameof(Databases.All), MemberType = typeof(Databases))]
@@ -71,20 +101,32 @@ public class FindingInADatabase
         await using var storage = await OpenStorage.Open(database);
         for (var i = 0; i < 5; i++)
         {
-            SearchDocument sheet = new() { Kind = ThingKind.Activity, Dated = i == 4 ? null : noon.AddMilliseconds(i), Texts = [new("nb", null, "Tur", "")] };
+            SearchDocument sheet = new()
+            {
+                Kind = ThingKind.Activity,
+                Dated = i == 4 ? null : noon.AddMilliseconds(i),
+                Texts = [new("nb", null, "Tur", "")],
+            };
             await Write(storage, SearchDocument.Rows($"activity/a:act-{i}", $"act-{i}", null, sheet));
         }
 
         SearchIndex index = new(storage.Database);
-        foreach (var (from, to, ids) in new (DateTimeOffset?, DateTimeOffset?, string[])[]
+        foreach (
+            var (from, to, ids) in new (DateTimeOffset?, DateTimeOffset?, string[])[]
             {
-                (null, null, ["act-4", "act-3", "act-2", "act-1", "act-0"]), (noon.AddMilliseconds(1), null, ["act-3", "act-2", "act-1"]),
+                (null, null, ["act-4", "act-3", "act-2", "act-1", "act-0"]),
+                (noon.AddMilliseconds(1), null, ["act-3", "act-2", "act-1"]),
                 (null, noon.AddMilliseconds(2), ["act-1", "act-0"]),
                 (noon.AddMilliseconds(1), noon.AddMilliseconds(3), ["act-2", "act-1"]),
-                (noon.AddYears(-50), noon.AddYears(50), ["act-3", "act-2", "act-1", "act-0"]), (noon.AddYears(7000), null, []),
-            })
+                (noon.AddYears(-50), noon.AddYears(50), ["act-3", "act-2", "act-1", "act-0"]),
+                (noon.AddYears(7000), null, []),
+            }
+        )
         {
-            Assert.Equal(ids, await index.Find(new Clause.Term("ttur"), new(long.MaxValue, from, to), 10, row => row.Text("id"), none));
+            Assert.Equal(
+                ids,
+                await index.Find(new Clause.Term("ttur"), new(long.MaxValue, from, to), 10, row => row.Text("id"), none)
+            );
         }
     }
 
@@ -98,31 +140,52 @@ public class FindingInADatabase
         [
             $"{string.Concat(Enumerable.Repeat("vi er i gang med et kurs ", 400))}i Lillehammer",
             $"{string.Concat(Enumerable.Repeat("kurs ", 17_000))} i Lillehammer",
-            "i Lillehammer", $"{string.Concat(Enumerable.Repeat("vi er i gang med et kurs ", 400))}ved Lillehammer",
+            "i Lillehammer",
+            $"{string.Concat(Enumerable.Repeat("vi er i gang med et kurs ", 400))}ved Lillehammer",
         ];
         for (var i = 0; i < texts.Length; i++)
         {
-            await Write(storage, SearchDocument.Rows(
-                $"activity/a:act-{i}", $"act-{i}", null,
-                new() { Kind = ThingKind.Activity, Dated = noon.AddDays(i), Texts = [new("nb", null, "Tur", texts[i])] }));
+            await Write(
+                storage,
+                SearchDocument.Rows(
+                    $"activity/a:act-{i}",
+                    $"act-{i}",
+                    null,
+                    new()
+                    {
+                        Kind = ThingKind.Activity,
+                        Dated = noon.AddDays(i),
+                        Texts = [new("nb", null, "Tur", texts[i])],
+                    }
+                )
+            );
         }
 
         SearchIndex index = new(storage.Database);
-        Clause clause = new Clause.All(
-            [new Clause.Term("ttur"), new Clause.Except(new Clause.Phrase(["bi", "blillehammer"]), new Clause.Phrase(["tsom", "ttur"]))]);
+        Clause clause = new Clause.All([
+            new Clause.Term("ttur"),
+            new Clause.Except(new Clause.Phrase(["bi", "blillehammer"]), new Clause.Phrase(["tsom", "ttur"])),
+        ]);
         foreach (var ids in new string[][] { ["act-2", "act-1", "act-0"], ["act-2"] })
         {
-            Assert.Equal(ids, await index.Find(clause, new(long.MaxValue, null, null), ids.Length, row => row.Text("id"), none));
+            Assert.Equal(
+                ids,
+                await index.Find(clause, new(long.MaxValue, null, null), ids.Length, row => row.Text("id"), none)
+            );
         }
     }
 
-    private static async Task<List<(int Tier, long Number)>> Found(SearchIndex index, ImmutableArray<SearchCriterion> wanted, int page)
+    private static async Task<List<(int Tier, long Number)>> Found(
+        SearchIndex index,
+        ImmutableArray<SearchCriterion> wanted,
+        int page
+    )
     {
         List<(int Tier, long Number)> all = [];
         var tiers = SearchTiers.Of(wanted);
         for (var tier = 0; tier < tiers.Length; tier++)
         {
-            for (var below = long.MaxValue; tiers[tier] is { } clause;)
+            for (var below = long.MaxValue; tiers[tier] is { } clause; )
             {
                 var some = await index.Find(clause, new(below, null, null), page, row => row.Long("number"), none);
                 all.AddRange(some.Select(it => (tier, it)));
@@ -138,17 +201,25 @@ public class FindingInADatabase
         return all;
     }
 
-    private static async Task Step(OpenStorage storage, Random random, Dictionary<string, (SearchDocument Sheet, long Number)> model)
+    private static async Task Step(
+        OpenStorage storage,
+        Random random,
+        Dictionary<string, (SearchDocument Sheet, long Number)> model
+    )
     {
         var id = $"act-{random.Next(150)}";
         var before = model.TryGetValue(id, out var known) ? known.Sheet : null;
         var text = Corpus.Documents[random.Next(Corpus.Documents.Length)];
         var other = Corpus.Documents[random.Next(Corpus.Documents.Length)];
-        SearchDocument? after = random.Next(4) == 0 ? null : new()
-        {
-            Kind = ThingKind.Activity, Dated = random.Next(10) == 0 ? null : noon.AddDays(random.Next(30)),
-            Texts = [new("nb", null, text.Title, random.Next(2) == 0 ? text.Text : other.Text)],
-        };
+        SearchDocument? after =
+            random.Next(4) == 0
+                ? null
+                : new()
+                {
+                    Kind = ThingKind.Activity,
+                    Dated = random.Next(10) == 0 ? null : noon.AddDays(random.Next(30)),
+                    Texts = [new("nb", null, text.Title, random.Next(2) == 0 ? text.Text : other.Text)],
+                };
         await Write(storage, SearchDocument.Rows($"activity/a:{id}", id, before, after));
         if (after is null)
         {
@@ -156,7 +227,13 @@ public class FindingInADatabase
         }
         else
         {
-            var number = Assert.Single(await storage.Rows.Query($"SELECT number FROM search_document WHERE id = {id}", row => row.Long("number"), none));
+            var number = Assert.Single(
+                await storage.Rows.Query(
+                    $"SELECT number FROM search_document WHERE id = {id}",
+                    row => row.Long("number"),
+                    none
+                )
+            );
             Assert.InRange(number - SearchDocument.Number(after.Dated, ThingKind.Activity, id), 0, 3);
             model[id] = (after, number);
         }
@@ -164,10 +241,11 @@ public class FindingInADatabase
 
     private static string TermsOf(SearchDocument sheet) => SearchTerms.Of(sheet.Texts[0].Title!, sheet.Texts[0].Text!);
 
-    private static Task<bool> Write(OpenStorage storage, IEnumerable<Statement> rows) => storage.Database.Write(async session =>
-    {
-        await session.Execute([.. rows]);
-        await session.Commit();
-        return true;
-    });
+    private static Task<bool> Write(OpenStorage storage, IEnumerable<Statement> rows) =>
+        storage.Database.Write(async session =>
+        {
+            await session.Execute([.. rows]);
+            await session.Commit();
+            return true;
+        });
 }

@@ -10,25 +10,54 @@ public class Searching(RunningGateway gateway)
     public async Task finds_a_word_in_another_form_and_marks_it()
     {
         var (owner, editor) = await Centre();
-        var id = await Published(editor, owner, "Felles høringssvar", "Fem sentre svarer **sammen** på høringen om helsepersonell.");
+        var id = await Published(
+            editor,
+            owner,
+            "Felles høringssvar",
+            "Fem sentre svarer **sammen** på høringen om helsepersonell."
+        );
         var found = Assert.Single((await Found($"q=høringssvaret&centre={owner}")).Items);
-        Assert.Equal(("update", id, $"/v1/updates/{id}", "nb"),
-            (found.GetProperty("kind").GetString(), found.GetProperty("id").GetString(), found.GetProperty("url").GetString(),
-            found.GetProperty("language").GetString()));
+        Assert.Equal(
+            ("update", id, $"/v1/updates/{id}", "nb"),
+            (
+                found.GetProperty("kind").GetString(),
+                found.GetProperty("id").GetString(),
+                found.GetProperty("url").GetString(),
+                found.GetProperty("language").GetString()
+            )
+        );
         Assert.Equal(["høringssvar"], Marked(found.GetProperty("title")));
-        Assert.Equal("Fem sentre svarer sammen på høringen om helsepersonell.", found.GetProperty("snippet").GetProperty("text").GetString());
+        Assert.Equal(
+            "Fem sentre svarer sammen på høringen om helsepersonell.",
+            found.GetProperty("snippet").GetProperty("text").GetString()
+        );
     }
 
     [Fact]
     public async Task marks_the_right_word_after_line_breaks_from_windows()
     {
         var (owner, editor) = await Centre();
-        var created = await editor.Post("/v1/activities", new
-        {
-            owner, kind = "course", title = "Kurs", summary = "Én.\r\nTo.\r\nTa med termos", format = "physical",
-            starts = "2099-01-19T18:00", ends = "2099-01-19T20:00", pools = new { physical = new { } },
-        });
-        (await editor.Post($"/v1/activities/{created.Text("id")}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
+        var created = await editor.Post(
+            "/v1/activities",
+            new
+            {
+                owner,
+                kind = "course",
+                title = "Kurs",
+                summary = "Én.\r\nTo.\r\nTa med termos",
+                format = "physical",
+                starts = "2099-01-19T18:00",
+                ends = "2099-01-19T20:00",
+                pools = new { physical = new { } },
+            }
+        );
+        (
+            await editor.Post(
+                $"/v1/activities/{created.Text("id")}/confirm",
+                new { announce = false },
+                ("If-Match", "*")
+            )
+        ).IsStatus(200);
 
         var found = Assert.Single((await Found($"q=termos&centre={owner}")).Items);
 
@@ -90,11 +119,30 @@ public class Searching(RunningGateway gateway)
         Assert.Equal([id], Ids(await Found($"q=fjellturen&centre={owner}")));
 
         var revised = await editor.Patch(
-            $"/v1/updates/{id}", new { texts = new[] { new { language = "nb", title = "Sjøturen", body = "Vi padler." } } }, ("If-Match", published.Tag!));
+            $"/v1/updates/{id}",
+            new
+            {
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Sjøturen",
+                        body = "Vi padler.",
+                    },
+                },
+            },
+            ("If-Match", published.Tag!)
+        );
         Assert.Empty((await Found($"q=fjellturen&centre={owner}")).Items);
         Assert.Equal([id], Ids(await Found($"q=sjøturen padler&centre={owner}")));
 
-        Assert.Equal(200, (await editor.Post($"/v1/updates/{id}/withdraw", new { reason = "Avlyst" }, ("If-Match", revised.Tag!))).Status);
+        Assert.Equal(
+            200,
+            (
+                await editor.Post($"/v1/updates/{id}/withdraw", new { reason = "Avlyst" }, ("If-Match", revised.Tag!))
+            ).Status
+        );
         Assert.Empty((await Found($"q=sjøturen&centre={owner}")).Items);
         Assert.Empty((await gateway.Operator.Get($"/v1/search?q=sjøturen&centre={owner}")).Items);
     }
@@ -105,16 +153,45 @@ public class Searching(RunningGateway gateway)
         var (owner, editor) = await Centre();
         var update = await RunningGateway.Draft(editor, owner, "Hemmeligheten");
         var id = update.Text("id");
-        update = await editor.Patch($"/v1/updates/{id}", new
-        {
-            texts = new[] { new { language = "nb", title = "Hemmeligheten", body = "Hele historien." },
-                new { language = "en", title = "The secret", body = "The whole story." } },
-        }, ("If-Match", update.Tag!));
+        update = await editor.Patch(
+            $"/v1/updates/{id}",
+            new
+            {
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Hemmeligheten",
+                        body = "Hele historien.",
+                    },
+                    new
+                    {
+                        language = "en",
+                        title = "The secret",
+                        body = "The whole story.",
+                    },
+                },
+            },
+            ("If-Match", update.Tag!)
+        );
         update = await editor.Post($"/v1/updates/{id}/publish", null, ("If-Match", update.Tag!));
         Assert.Equal([id], Ids(await Found($"q=historien&centre={owner}")));
         Assert.Equal(
-            200, (await editor.Post($"/v1/updates/{id}/redactions", new { revision = 1, languages = new[] { "nb" }, reason = "Navn" },
-                ("If-Match", update.Tag!))).Status);
+            200,
+            (
+                await editor.Post(
+                    $"/v1/updates/{id}/redactions",
+                    new
+                    {
+                        revision = 1,
+                        languages = new[] { "nb" },
+                        reason = "Navn",
+                    },
+                    ("If-Match", update.Tag!)
+                )
+            ).Status
+        );
         Assert.Empty((await Found($"q=historien&centre={owner}")).Items);
         Assert.Equal([id], Ids(await Found($"q=story&centre={owner}")));
     }
@@ -127,18 +204,54 @@ public class Searching(RunningGateway gateway)
         var (member, reader) = await Centre();
         foreach (var it in new[] { owner, member })
         {
-            Assert.Equal(201, (await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = it })).Status);
-            Assert.Equal(200, (await gateway.Operator.Post($"/v1/networks/{network}/members/{it}/accept", new { })).Status);
+            Assert.Equal(
+                201,
+                (await gateway.Operator.Post($"/v1/networks/{network}/invitations", new { member = it })).Status
+            );
+            Assert.Equal(
+                200,
+                (await gateway.Operator.Post($"/v1/networks/{network}/members/{it}/accept", new { })).Status
+            );
         }
 
         var draft = await editor.Post(
-            "/v1/updates", new { owner, texts = new[] { new { language = "nb", title = "Internbudsjett", body = "" } }, networks = new[] { network },
-                audience = "members" });
-        Assert.Equal(200, (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).Status);
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Internbudsjett",
+                        body = "",
+                    },
+                },
+                networks = new[] { network },
+                audience = "members",
+            }
+        );
+        Assert.Equal(
+            200,
+            (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).Status
+        );
         var (_, stranger) = await Centre();
-        foreach (var (who, finds) in new[] { (gateway.Public, false), (stranger, false), (reader, true), (editor, true), (gateway.Operator, true) })
+        foreach (
+            var (who, finds) in new[]
+            {
+                (gateway.Public, false),
+                (stranger, false),
+                (reader, true),
+                (editor, true),
+                (gateway.Operator, true),
+            }
+        )
         {
-            Assert.Equal(finds ? [draft.Text("id")] : [], Ids(await who.Get($"/v1/search?q=internbudsjett&network={network}")));
+            Assert.Equal(
+                finds ? [draft.Text("id")] : [],
+                Ids(await who.Get($"/v1/search?q=internbudsjett&network={network}"))
+            );
         }
 
         Assert.Equal(200, (await gateway.Operator.Post($"/v1/networks/{network}/members/{member}/leave", null)).Status);
@@ -151,19 +264,61 @@ public class Searching(RunningGateway gateway)
         var name = gateway.Name("Nordlysstua").Replace("-", "", StringComparison.Ordinal);
         var id = gateway.Name("nordlys");
         Assert.Equal(
-            201, (await gateway.Operator.Put($"/v1/centres/{id}", new { kind = "local", name, summary = "Åpent hus" }, ("If-None-Match", "*"))).Status);
+            201,
+            (
+                await gateway.Operator.Put(
+                    $"/v1/centres/{id}",
+                    new
+                    {
+                        kind = "local",
+                        name,
+                        summary = "Åpent hus",
+                    },
+                    ("If-None-Match", "*")
+                )
+            ).Status
+        );
         Assert.Equal(
-            201, (await gateway.Operator.Put($"/v1/networks/{id}", new { kind = "regional", name = $"Nettverket {name}" }, ("If-None-Match", "*"))).Status);
+            201,
+            (
+                await gateway.Operator.Put(
+                    $"/v1/networks/{id}",
+                    new { kind = "regional", name = $"Nettverket {name}" },
+                    ("If-None-Match", "*")
+                )
+            ).Status
+        );
         var leader = await gateway.KeyFor(id, "leader");
-        var activity = await leader.Post("/v1/activities", new
-        {
-            owner = id, kind = "seminar", title = $"Fagdag ved {name}", format = "digital", starts = "2099-09-15T09:00", ends = "2099-09-15T16:00",
-            pools = new { digital = new { } },
-        });
+        var activity = await leader.Post(
+            "/v1/activities",
+            new
+            {
+                owner = id,
+                kind = "seminar",
+                title = $"Fagdag ved {name}",
+                format = "digital",
+                starts = "2099-09-15T09:00",
+                ends = "2099-09-15T16:00",
+                pools = new { digital = new { } },
+            }
+        );
         Assert.Equal(["centre", "network"], Kinds(await Found($"q={name}")).Order());
-        Assert.Equal(200, (await leader.Post($"/v1/activities/{activity.Text("id")}/confirm", null, ("If-Match", activity.Tag!))).Status);
+        Assert.Equal(
+            200,
+            (
+                await leader.Post($"/v1/activities/{activity.Text("id")}/confirm", null, ("If-Match", activity.Tag!))
+            ).Status
+        );
         var hearing = await leader.Post(
-            "/v1/consultations", new { owner = id, title = $"Høring om {name}", issuer = "Departementet", deadline = "2099-10-01T12:00" });
+            "/v1/consultations",
+            new
+            {
+                owner = id,
+                title = $"Høring om {name}",
+                issuer = "Departementet",
+                deadline = "2099-10-01T12:00",
+            }
+        );
         Assert.Equal(201, hearing.Status);
         var all = await Found($"q={name}");
         Assert.Equal("centre", Kinds(all)[0]);
@@ -182,11 +337,18 @@ public class Searching(RunningGateway gateway)
         List<string> made = [];
         for (var i = 0; i < 7; i++)
         {
-            made.Add(await Published(editor, owner, i % 2 == 0 ? "Vaffeldag" : "Onsdag", i % 2 == 0 ? "Velkommen." : "En vaffeldag for alle."));
+            made.Add(
+                await Published(
+                    editor,
+                    owner,
+                    i % 2 == 0 ? "Vaffeldag" : "Onsdag",
+                    i % 2 == 0 ? "Velkommen." : "En vaffeldag for alle."
+                )
+            );
         }
 
         List<string> seen = [];
-        for (string? next = $"/v1/search?q=vaffeldag&centre={owner}&limit=2"; next is not null;)
+        for (string? next = $"/v1/search?q=vaffeldag&centre={owner}&limit=2"; next is not null; )
         {
             var page = await gateway.Public.Get(next);
             Assert.InRange(page.Items.Count(), 1, 2);
@@ -202,15 +364,43 @@ public class Searching(RunningGateway gateway)
     {
         var (owner, editor) = await Centre();
         var draft = await editor.Post(
-            "/v1/updates", new { owner, texts = new[] { new { language = "nn", title = "Haustfest", body = "Velkomen." } }, topics = new[] { "hope" } });
-        Assert.Equal(200, (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).Status);
-        foreach (var (filter, finds) in new[]
+            "/v1/updates",
+            new
             {
-                ("", true), ("&lang=nn", true), ("&lang=nb", false), ("&topic=hope", true), ("&topic=identity", false), ("&kind=update", true),
+                owner,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nn",
+                        title = "Haustfest",
+                        body = "Velkomen.",
+                    },
+                },
+                topics = new[] { "hope" },
+            }
+        );
+        Assert.Equal(
+            200,
+            (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).Status
+        );
+        foreach (
+            var (filter, finds) in new[]
+            {
+                ("", true),
+                ("&lang=nn", true),
+                ("&lang=nb", false),
+                ("&topic=hope", true),
+                ("&topic=identity", false),
+                ("&kind=update", true),
                 ("&kind=centre", false),
-                ("&from=2020-01-01T00:00:00Z", true), ("&from=2099-01-01T00:00:00Z", false), ("&to=2099-01-01T00:00:00Z", true),
-                ("&to=2020-01-01T00:00:00Z", false), ("&network=nowhere", false),
-            })
+                ("&from=2020-01-01T00:00:00Z", true),
+                ("&from=2099-01-01T00:00:00Z", false),
+                ("&to=2099-01-01T00:00:00Z", true),
+                ("&to=2020-01-01T00:00:00Z", false),
+                ("&network=nowhere", false),
+            }
+        )
         {
             Assert.Equal(finds ? [draft.Text("id")] : [], Ids(await Found($"q=haustfest&centre={owner}{filter}")));
         }
@@ -224,7 +414,8 @@ public class Searching(RunningGateway gateway)
     [InlineData("q=%2C.%3B!%F0%9F%99%82", "query.invalid")]
     [InlineData("q=%22%22", "query.invalid")]
     [InlineData("q=k*", "query.invalid")]
-    public async Task says_what_is_wrong_with_a_question(string query, string code) => (await gateway.Public.Get($"/v1/search?{query}")).IsProblem(400, code);
+    public async Task says_what_is_wrong_with_a_question(string query, string code) =>
+        (await gateway.Public.Get($"/v1/search?{query}")).IsProblem(400, code);
 
     [Theory]
     [InlineData("'; DROP TABLE search_document; --")]
@@ -235,7 +426,10 @@ public class Searching(RunningGateway gateway)
     [InlineData("\u0301\u0301 e\u0301 \u200b\u00ad x\u00ady")]
     [InlineData("* ** *kurs kurs* k*u*r*s** ku*")]
     public async Task takes_whatever_people_send_as_words(string words) =>
-        Assert.Contains((await gateway.Public.Get($"/v1/search?q={Uri.EscapeDataString(words)}")).Status, new[] { 200, 400 });
+        Assert.Contains(
+            (await gateway.Public.Get($"/v1/search?q={Uri.EscapeDataString(words)}")).Status,
+            new[] { 200, 400 }
+        );
 
     [Fact]
     public async Task takes_as_many_words_as_a_question_holds()
@@ -251,8 +445,13 @@ public class Searching(RunningGateway gateway)
     private static string[] Marked(System.Text.Json.JsonElement marked)
     {
         var text = marked.GetProperty("text").GetString()!;
-        return [.. marked.GetProperty("marks").EnumerateArray().Select(
-            it => text.Substring(it.GetProperty("start").GetInt32(), it.GetProperty("length").GetInt32()))];
+        return
+        [
+            .. marked
+                .GetProperty("marks")
+                .EnumerateArray()
+                .Select(it => text.Substring(it.GetProperty("start").GetInt32(), it.GetProperty("length").GetInt32())),
+        ];
     }
 
     private async Task<Reply> Found(string query)
@@ -270,8 +469,26 @@ public class Searching(RunningGateway gateway)
 
     private static async Task<string> Published(Client editor, string owner, string title, string body)
     {
-        var draft = await editor.Post("/v1/updates", new { owner, texts = new[] { new { language = "nb", title, body } } });
-        Assert.Equal(200, (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).Status);
+        var draft = await editor.Post(
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title,
+                        body,
+                    },
+                },
+            }
+        );
+        Assert.Equal(
+            200,
+            (await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!))).Status
+        );
         return draft.Text("id");
     }
 }

@@ -24,7 +24,11 @@ public class TakingTextsApartAnew
         {
             UpdateContent content = new([new("nb", "Tur", "")], [], [], []) { Byline = "Styret" };
             var update = silo.Get<IGrainFactory>().Update(new("upd-withabyline1"));
-            Assert.True((await update.Draft(new(Caller.System, "byline", ""), new(new("kbt"), content, Invite: []), none)).Succeeded);
+            Assert.True(
+                (
+                    await update.Draft(new(Caller.System, "byline", ""), new(new("kbt"), content, Invite: []), none)
+                ).Succeeded
+            );
             newest = await Terms(silo);
             await PutOlder(silo);
             Assert.NotEqual(newest, await Terms(silo));
@@ -40,24 +44,35 @@ public class TakingTextsApartAnew
     /// <summary>As the older program left it, the index included.</summary>
     private static async Task PutOlder(SiloHost silo)
     {
-        await silo.Get<IDatabase>().Write(async session =>
-        {
-            await session.Script(
-                "UPDATE content SET terms = 'bolder' WHERE stream LIKE 'update/%' AND terms <> ''; UPDATE installation SET value = '1' WHERE name = 'search-form'");
-            await session.Commit();
-            return true;
-        });
+        await silo.Get<IDatabase>()
+            .Write(async session =>
+            {
+                await session.Script(
+                    "UPDATE content SET terms = 'bolder' WHERE stream LIKE 'update/%' AND terms <> ''; UPDATE installation SET value = '1' WHERE name = 'search-form'"
+                );
+                await session.Commit();
+                return true;
+            });
         await silo.Get<ReadModelRebuild>().Run(none);
     }
 
     /// <summary>The terms of every text, and of all that can be found.</summary>
     private static async Task<string[]> Terms(SiloHost silo) =>
-    [
-        .. await silo.Get<IDatabase>()
-            .Read(new Statement("SELECT hash, stream, terms FROM content WHERE stream LIKE 'update/%' ORDER BY hash, stream", []),
-            row => $"{row.Text("hash")} {row.Text("stream")} {row.Text("terms")}", none),
-        .. await silo.Get<IDatabase>()
-            .Read(new Statement("SELECT kind, id, terms FROM search_document ORDER BY kind, id", []),
-            row => $"{row.Text("kind")} {row.Text("id")} {row.Text("terms")}", none),
-    ];
+        [
+            .. await silo.Get<IDatabase>()
+                .Read(
+                    new Statement(
+                        "SELECT hash, stream, terms FROM content WHERE stream LIKE 'update/%' ORDER BY hash, stream",
+                        []
+                    ),
+                    row => $"{row.Text("hash")} {row.Text("stream")} {row.Text("terms")}",
+                    none
+                ),
+            .. await silo.Get<IDatabase>()
+                .Read(
+                    new Statement("SELECT kind, id, terms FROM search_document ORDER BY kind, id", []),
+                    row => $"{row.Text("kind")} {row.Text("id")} {row.Text("terms")}",
+                    none
+                ),
+        ];
 }

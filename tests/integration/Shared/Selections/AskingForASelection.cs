@@ -47,10 +47,18 @@ public sealed class AskingForASelection(RunningGateway gateway)
     public async Task says_what_would_be_right(string address, int status, string expected) =>
         Assert.Contains(expected, await Text(address, status), StringComparison.Ordinal);
 
-    [Theory, InlineData("/feeds/all.rss?topic=rus"), InlineData("/v1/agenda?place=xyzzyqwerty"), InlineData("/feeds/centres/nobody.rss")]
+    [
+        Theory,
+        InlineData("/feeds/all.rss?topic=rus"),
+        InlineData("/v1/agenda?place=xyzzyqwerty"),
+        InlineData("/feeds/centres/nobody.rss")
+    ]
     [InlineData("/feeds/all.rss?from=2027-01-02&to=2027-01-01")]
     public async Task refuses_a_webhook_that_would_stay_silent(string selection) =>
-        (await gateway.Operator.Post("/v1/webhooks", new { url = "http://127.0.0.1:1024/", selection })).IsProblem(422, "webhook.selection_invalid");
+        (await gateway.Operator.Post("/v1/webhooks", new { url = "http://127.0.0.1:1024/", selection })).IsProblem(
+            422,
+            "webhook.selection_invalid"
+        );
 
     [Fact]
     public async Task has_the_title_of_a_group_only_in_the_calendar_for_partners()
@@ -58,11 +66,29 @@ public sealed class AskingForASelection(RunningGateway gateway)
         var centre = await gateway.Centre();
         await FollowingASelection.Offer(gateway.Operator, centre, "angst");
 
-        var calendar = (await Text($"/calendars/agenda.ics?centre={centre}&tag=Angst")).Replace("\r\n ", "", StringComparison.Ordinal);
+        var calendar = (await Text($"/calendars/agenda.ics?centre={centre}&tag=Angst")).Replace(
+            "\r\n ",
+            "",
+            StringComparison.Ordinal
+        );
         Assert.Matches($"SUMMARY.*:Angstringen\r\nDESCRIPTION.*:{centre}.*/tilbud/{centre}-off-", calendar);
-        Assert.Matches(@"(?s)viser hva gruppene heter.*/calendars/agenda\.ics\?tag=angst", await Text("/del?list=activities&tag=angst"));
+        Assert.Matches(
+            @"(?s)viser hva gruppene heter.*/calendars/agenda\.ics\?tag=angst",
+            await Text("/del?list=activities&tag=angst")
+        );
         Assert.DoesNotMatch("(?i)<link>[^<]*angst", await Text($"/feeds/activities.rss?centre={centre}&tag=angst"));
-        foreach (var page in new[] { "/tilbud", "/aktiviteter", "/nyheter", "/horingssvar", $"/sentre/{centre}", "/feeds/activities.html", "/feeds.html" })
+        foreach (
+            var page in new[]
+            {
+                "/tilbud",
+                "/aktiviteter",
+                "/nyheter",
+                "/horingssvar",
+                $"/sentre/{centre}",
+                "/feeds/activities.html",
+                "/feeds.html",
+            }
+        )
         {
             var html = await Text(page);
             Assert.DoesNotContain("agenda.ics", html, StringComparison.Ordinal);
@@ -76,7 +102,9 @@ public sealed class AskingForASelection(RunningGateway gateway)
         var (staff, centre) = (gateway.Operator, await gateway.Centre());
         var corrected = await FollowingASelection.Publish(staff, centre, "Kari");
         var withdrawn = await FollowingASelection.Publish(staff, centre, "Kari");
-        (await staff.Patch($"/v1/updates/{corrected}", new { tags = Array.Empty<string>() }, ("If-Match", "*"))).IsStatus(200);
+        (
+            await staff.Patch($"/v1/updates/{corrected}", new { tags = Array.Empty<string>() }, ("If-Match", "*"))
+        ).IsStatus(200);
         await FollowingASelection.Withdraw(staff, withdrawn);
 
         var feed = $"/feeds/all.atom?centre={centre}";
@@ -96,7 +124,9 @@ public sealed class AskingForASelection(RunningGateway gateway)
         await FollowingASelection.Offer(gateway.Operator, centre, "tur");
         var path = $"feeds/activities.atom?centre={centre}";
         var feed = await gateway.Public.Get($"/{path}");
-        Assert.Empty(FeedRules.BrokenByAtom(feed.Body, $"{gateway.Public.Http.BaseAddress}{path}", feed.Header("Content-Type")));
+        Assert.Empty(
+            FeedRules.BrokenByAtom(feed.Body, $"{gateway.Public.Http.BaseAddress}{path}", feed.Header("Content-Type"))
+        );
     }
 
     [Fact]
@@ -116,9 +146,13 @@ public sealed class AskingForASelection(RunningGateway gateway)
         string[] centres = [await gateway.Centre(), await gateway.Centre(), await gateway.Centre()];
         var first = await gateway.Public.Get($"/v1/doors?centre={string.Join(',', centres)}&limit=2");
         var second = await gateway.Public.Get(first.Text("next"));
-        Assert.Equal(centres.Order(), first.Items.Concat(second.Items).Select(it => it.GetProperty("centre").GetString()).Order());
+        Assert.Equal(
+            centres.Order(),
+            first.Items.Concat(second.Items).Select(it => it.GetProperty("centre").GetString()).Order()
+        );
         Assert.Null(second.Text("next"));
     }
 
-    private async Task<string> Text(string address, int status = 200) => Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(status).Body);
+    private async Task<string> Text(string address, int status = 200) =>
+        Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(status).Body);
 }

@@ -13,14 +13,30 @@ public sealed class FollowingASelection(RunningGateway shared)
 
     [Theory, OnDatabases]
     public Task tells_webhooks_and_subscribers(DatabaseKind kind) =>
-        GatewayOnDatabase.Run(kind, shared, it => Task.WhenAll(
-            NewsByWebhook(it), AgendaByWebhook(it), NewsByWebSub(it), AgendaByWebSub(it), OpenConsultations(it)));
+        GatewayOnDatabase.Run(kind, shared, it =>
+            Task.WhenAll(
+                NewsByWebhook(it),
+                AgendaByWebhook(it),
+                NewsByWebSub(it),
+                AgendaByWebSub(it),
+                OpenConsultations(it)
+            )
+        );
 
     private static async Task NewsByWebhook(RunningGateway gateway)
     {
         await using var receiver = await Receiver.Start();
-        var (staff, owner, other, tag) = (gateway.Operator, await gateway.Centre(), await gateway.Centre(), gateway.Name("rus"));
-        var (earlier, late, unrelated) = (await Publish(staff, owner, tag, other), await Publish(staff, owner, tag, other), await Publish(staff, owner, "mat"));
+        var (staff, owner, other, tag) = (
+            gateway.Operator,
+            await gateway.Centre(),
+            await gateway.Centre(),
+            gateway.Name("rus")
+        );
+        var (earlier, late, unrelated) = (
+            await Publish(staff, owner, tag, other),
+            await Publish(staff, owner, tag, other),
+            await Publish(staff, owner, "mat")
+        );
         await Accept(earlier);
         var webhook = await Register(staff, receiver, $"/feeds/joint.rss?centre={owner}&tag={tag}");
 
@@ -30,7 +46,9 @@ public sealed class FollowingASelection(RunningGateway shared)
         await Expect(receiver, $"update.withdrawn {earlier} True", $"update.centres_changed {late} False");
         (await staff.Patch($"/v1/updates/{late}", new { tags = Array.Empty<string>() }, anyVersion)).IsStatus(200);
         await Expect(receiver, $"update.revised {late} True");
-        (await staff.Post($"/v1/updates/{late}/redactions", new { revision = 2, reason = "Et navn" }, anyVersion)).IsStatus(200);
+        (
+            await staff.Post($"/v1/updates/{late}/redactions", new { revision = 2, reason = "Et navn" }, anyVersion)
+        ).IsStatus(200);
         var seq = await Expect(receiver, $"update.redacted {late} True");
         await Waiting.Until(async () => !(await staff.Get($"{webhook}/deliveries?state=pending")).Items.Any());
         Assert.InRange((await staff.Post($"{webhook}/replay", new { since = seq - 1 })).Status, 200, 202);
@@ -47,7 +65,8 @@ public sealed class FollowingASelection(RunningGateway shared)
         Assert.False(whole.Json.TryGetProperty("selection", out _));
         await staff.Delete(webhook);
 
-        async Task Accept(string id) => (await staff.Post($"/v1/updates/{id}/consents/{other}", new { answer = "accept" })).IsStatus(200);
+        async Task Accept(string id) =>
+            (await staff.Post($"/v1/updates/{id}/consents/{other}", new { answer = "accept" })).IsStatus(200);
     }
 
     private static async Task AgendaByWebhook(RunningGateway gateway)
@@ -60,16 +79,33 @@ public sealed class FollowingASelection(RunningGateway shared)
 
         await Offer(staff, owner, "mat");
         (await staff.Post($"/v1/offerings/{earlier}/pause", null)).IsStatus(200);
-        await Expect(receiver, $"offering.changed {earlier} True", $"offering.published {await Offer(staff, owner, tag)} False");
+        await Expect(
+            receiver,
+            $"offering.changed {earlier} True",
+            $"offering.published {await Offer(staff, owner, tag)} False"
+        );
 
-        var course = "/v1/activities/" + (await staff.Post("/v1/activities", new
-        {
-            owner, kind = "course", title = "Uten emne", format = "physical", place = "Hamar", starts = "2099-03-03T12:00", ends = "2099-03-03T13:00",
-            pools = new { physical = new { capacity = 1 } },
-        })).IsStatus(201).Text("id");
+        var course = "/v1/activities/" + (
+                await staff.Post(
+                    "/v1/activities",
+                    new
+                    {
+                        owner,
+                        kind = "course",
+                        title = "Uten emne",
+                        format = "physical",
+                        place = "Hamar",
+                        starts = "2099-03-03T12:00",
+                        ends = "2099-03-03T13:00",
+                        pools = new { physical = new { capacity = 1 } },
+                    }
+                )
+            ).IsStatus(201).Text("id");
         (await staff.Post($"{course}/confirm", null, anyVersion)).IsStatus(200);
         (await staff.Post($"{course}/open", null, anyVersion)).IsStatus(200);
-        var seated = (await staff.Post($"{course}/registrations", new { name = "Kari", mode = "physical" })).IsStatus(201).Text("id");
+        var seated = (await staff.Post($"{course}/registrations", new { name = "Kari", mode = "physical" }))
+            .IsStatus(201)
+            .Text("id");
         (await staff.Post($"{course}/registrations", new { name = "Ola", mode = "physical" })).IsStatus(201);
         (await staff.Post($"{course}/registrations/{seated}/cancel", null)).IsStatus(200);
         await Waiting.Until(() => !receiver.Told.IsEmpty);
@@ -84,7 +120,15 @@ public sealed class FollowingASelection(RunningGateway shared)
         var (older, newer) = (await Publish(staff, owner, tag), await Publish(staff, owner, tag));
         await Subscribe(gateway, subscriber, $"feeds/all.atom?tag={tag}&limit=1&centre={owner}", newer);
 
-        var texts = new[] { new { language = "nb", title = "Rettet", body = "Tekst." } };
+        var texts = new[]
+        {
+            new
+            {
+                language = "nb",
+                title = "Rettet",
+                body = "Tekst.",
+            },
+        };
         (await staff.Patch($"/v1/updates/{older}", new { texts }, anyVersion)).IsStatus(200);
         await Receives(subscriber, "Rettet");
         (await staff.Patch($"/v1/updates/{newer}", new { tags = Array.Empty<string>() }, anyVersion)).IsStatus(200);
@@ -109,11 +153,20 @@ public sealed class FollowingASelection(RunningGateway shared)
         await using var receiver = await Receiver.Start();
         await using var subscriber = await Subscriber.Start();
         var staff = gateway.Operator;
-        var text = new { kind = "op-ed", owner = await gateway.Centre(), title = "Bolig", issuer = "Avsenderen", deadline = "2097-05-06T12:00" };
+        var text = new
+        {
+            kind = "op-ed",
+            owner = await gateway.Centre(),
+            title = "Bolig",
+            issuer = "Avsenderen",
+            deadline = "2097-05-06T12:00",
+        };
         var webhook = await Register(staff, receiver, $"/{Feed}");
 
         var opEd = (await staff.Post("/v1/consultations", text)).IsStatus(201).Text("id");
-        var hearing = (await staff.Post("/v1/consultations", text with { kind = "oral-hearing" })).IsStatus(201).Text("id");
+        var hearing = (await staff.Post("/v1/consultations", text with { kind = "oral-hearing" }))
+            .IsStatus(201)
+            .Text("id");
         await Subscribe(gateway, subscriber, Feed, hearing);
         await Expect(receiver, $"consultation.discovered {hearing} False");
         Assert.DoesNotContain(subscriber.Has, it => it.Text.Contains(opEd, StringComparison.Ordinal));
@@ -126,8 +179,11 @@ public sealed class FollowingASelection(RunningGateway shared)
 
     private static async Task Subscribe(RunningGateway gateway, Subscriber subscriber, string path, string expected)
     {
-        using FormUrlEncodedContent form = new(
-            [new("hub.mode", "subscribe"), new("hub.topic", $"{gateway.Public.Http.BaseAddress}{path}"), new("hub.callback", subscriber.NewCallback())]);
+        using FormUrlEncodedContent form = new([
+            new("hub.mode", "subscribe"),
+            new("hub.topic", $"{gateway.Public.Http.BaseAddress}{path}"),
+            new("hub.callback", subscriber.NewCallback()),
+        ]);
         (await new Client(gateway.Public.Http, null).Send("POST", "/websub", form)).IsStatus(202);
         await Receives(subscriber, expected);
     }
@@ -141,25 +197,76 @@ public sealed class FollowingASelection(RunningGateway shared)
         await Waiting.Until(() => receiver.Told.Count >= expected.Length);
         var told = receiver.Told.OrderBy(it => it.Seq).ToArray();
         receiver.Told.Clear();
-        Assert.Equal(expected, told.Select(it => $"{it.Data.GetProperty("type")} {it.Data.GetProperty("id")} {it.Data.GetProperty("deleted")}"));
+        Assert.Equal(
+            expected,
+            told.Select(it =>
+                $"{it.Data.GetProperty("type")} {it.Data.GetProperty("id")} {it.Data.GetProperty("deleted")}"
+            )
+        );
         return told[^1].Seq;
     }
 
     private static async Task<string> Register(Client staff, Receiver receiver, string selection) =>
-        (await staff.Post("/v1/webhooks", new { url = receiver.Address(), selection })).IsStatus(201).Header("Location")!;
+        (await staff.Post("/v1/webhooks", new { url = receiver.Address(), selection }))
+            .IsStatus(201)
+            .Header("Location")!;
 
     internal static async Task Withdraw(Client staff, string id) =>
         (await staff.Post($"/v1/updates/{id}/withdraw", new { reason = "Feil" }, anyVersion)).IsStatus(200);
 
-    internal static async Task<string> Publish(Client staff, string owner, string tag, params string[] inviteCentres) => (await staff.Post("/v1/updates", new
-    {
-        owner, inviteCentres, publish = true, tags = new[] { tag }, texts = new[] { new { language = "nb", title = "Nytt", body = "Tekst." } },
-    })).IsStatus(201).Text("id");
+    internal static async Task<string> Publish(Client staff, string owner, string tag, params string[] inviteCentres) =>
+        (
+            await staff.Post(
+                "/v1/updates",
+                new
+                {
+                    owner,
+                    inviteCentres,
+                    publish = true,
+                    tags = new[] { tag },
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Nytt",
+                            body = "Tekst.",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
 
-    internal static async Task<string> Offer(Client staff, string owner, string tag) => (await staff.Post("/v1/offerings", new
-    {
-        owner, kind = "self-help-group", access = "walk-in", town = "Hamar", publish = true, tags = new[] { tag },
-        texts = new[] { new { language = "nb", title = "Angstringen", body = "" } },
-        times = new[] { new { days = new[] { "tue" }, starts = "11:00", ends = "13:00" } },
-    })).IsStatus(201).Text("id");
+    internal static async Task<string> Offer(Client staff, string owner, string tag) => (
+            await staff.Post(
+                "/v1/offerings",
+                new
+                {
+                    owner,
+                    kind = "self-help-group",
+                    access = "walk-in",
+                    town = "Hamar",
+                    publish = true,
+                    tags = new[] { tag },
+                    texts = new[]
+                    {
+                        new
+                        {
+                            language = "nb",
+                            title = "Angstringen",
+                            body = "",
+                        },
+                    },
+                    times = new[]
+                    {
+                        new
+                        {
+                            days = new[] { "tue" },
+                            starts = "11:00",
+                            ends = "13:00",
+                        },
+                    },
+                }
+            )
+        ).IsStatus(201).Text("id");
 }

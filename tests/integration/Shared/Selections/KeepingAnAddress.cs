@@ -20,7 +20,16 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
         await Move(centre, $"Nye {region}");
         await Move(centre, $"Store {region}");
 
-        foreach (var list in new[] { "/feeds/all.rss", "/feeds/activities.rss", "/calendars/agenda.ics", "/v1/updates", "/v1/offerings" })
+        foreach (
+            var list in new[]
+            {
+                "/feeds/all.rss",
+                "/feeds/activities.rss",
+                "/calendars/agenda.ics",
+                "/v1/updates",
+                "/v1/offerings",
+            }
+        )
         {
             Assert.Contains(centre, await Text($"{list}?region={region.ToLowerInvariant()}"), StringComparison.Ordinal);
         }
@@ -42,14 +51,27 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
 
         foreach (var format in new[] { "rss", "atom", "json", "html" })
         {
-            foreach (var feed in new[] { $"centres/{old}.{format}", $"all.{format}?centre={old}", $"activities.{format}?centre={old}" })
+            foreach (
+                var feed in new[]
+                {
+                    $"centres/{old}.{format}",
+                    $"all.{format}?centre={old}",
+                    $"activities.{format}?centre={old}",
+                }
+            )
             {
                 Assert.Contains($"{centres[2]} i stedet", await Text($"/feeds/{feed}"), StringComparison.Ordinal);
             }
         }
 
         var atom = await gateway.Public.Get($"/feeds/centres/{old}.atom");
-        Assert.Empty(FeedRules.BrokenByAtom(atom.Body, $"{gateway.Public.Http.BaseAddress}feeds/centres/{old}.atom", atom.Header("Content-Type")));
+        Assert.Empty(
+            FeedRules.BrokenByAtom(
+                atom.Body,
+                $"{gateway.Public.Http.BaseAddress}feeds/centres/{old}.atom",
+                atom.Header("Content-Type")
+            )
+        );
         Assert.Single((await gateway.Public.Get($"/v1/feeds/centres/{old}")).Items);
         await Text($"/calendars/centres/{old}.ics");
         await Text($"/calendars/centres/{old}/offerings.ics");
@@ -66,10 +88,22 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
     public async Task answers_for_a_network_that_is_renamed_and_closed()
     {
         var network = await gateway.Network();
-        var ended = new { name = $"Tidligere {network}", from = "2020-01-01", to = "2020-12-31" };
+        var ended = new
+        {
+            name = $"Tidligere {network}",
+            from = "2020-01-01",
+            to = "2020-12-31",
+        };
         (await gateway.Operator.Patch($"/v1/networks/{network}", ended, anyVersion)).IsStatus(200);
 
-        foreach (var address in new[] { $"/feeds/networks/{network}.rss", $"/feeds/all.rss?network={network}", $"/calendars/networks/{network}.ics" })
+        foreach (
+            var address in new[]
+            {
+                $"/feeds/networks/{network}.rss",
+                $"/feeds/all.rss?network={network}",
+                $"/calendars/networks/{network}.ics",
+            }
+        )
         {
             Assert.Contains(ended.name, await Text(address), StringComparison.Ordinal);
         }
@@ -78,5 +112,6 @@ public sealed class KeepingAnAddress(RunningGateway gateway)
     private async Task Move(string centre, string region) =>
         (await gateway.Operator.Patch($"/v1/centres/{centre}", new { region }, anyVersion)).IsStatus(200);
 
-    private async Task<string> Text(string address) => Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body);
+    private async Task<string> Text(string address) =>
+        Encoding.UTF8.GetString((await gateway.Public.Get(address)).IsStatus(200).Body);
 }

@@ -31,9 +31,21 @@ public sealed class SelectingAmongManyUpdates
         }
 
         await ListRows.Fill(storage.Database, items.Where(HasWord).SelectMany(DocumentOf));
-        foreach (var (tags, words) in new (string[], string?)[] { (["a"], null), (["a", "b"], null), (["a"], "vafler"), (["a", "b"], "vaffel") })
+        foreach (
+            var (tags, words) in new (string[], string?)[]
+            {
+                (["a"], null),
+                (["a", "b"], null),
+                (["a"], "vafler"),
+                (["a", "b"], "vaffel"),
+            }
+        )
         {
-            Selection period = new() { From = start.AddMinutes(random.Next(50)), To = start.AddMinutes(random.Next(600, 800)) };
+            Selection period = new()
+            {
+                From = start.AddMinutes(random.Next(50)),
+                To = start.AddMinutes(random.Next(600, 800)),
+            };
             WordFilter? filter = words is null ? null : new(new SearchIndex(storage.Database), ThingKind.Update, words);
             var expected =
                 from item in items
@@ -54,8 +66,7 @@ public sealed class SelectingAmongManyUpdates
         {
             (var page, cursor) = await query.Page(cursor, limit: 3, CancellationToken.None);
             found.AddRange(page.Select(it => it.Item.Id));
-        }
-        while (cursor is not null);
+        } while (cursor is not null);
         return found;
     }
 
@@ -69,19 +80,28 @@ public sealed class SelectingAmongManyUpdates
             Labels =
             [
                 .. from tag in "abc"
-                   where random.Next(2) == 0
-                   select new HeldLabel(new(Criterion.Tag, $"{tag}"), published.AddMinutes(random.Next(2) * random.Next(600)).UtcTicks),
+                where random.Next(2) == 0
+                select new HeldLabel(
+                    new(Criterion.Tag, $"{tag}"),
+                    published.AddMinutes(random.Next(2) * random.Next(600)).UtcTicks
+                ),
             ],
         };
     }
 
     private static bool HasWord(NewsItem item) => item.Place % 23 == 0;
 
-    private static IEnumerable<Statement> DocumentOf(NewsItem item) => SearchDocument.Rows(
-        "update", item.Id.Value, before: null,
-        new()
-        {
-            Kind = ThingKind.Update, Dated = item.Published, Tags = [.. item.Labels.Select(it => it.Label.Value)],
-            Texts = [new("nb", Hash: null, "Vafler", "En vaffel til alle")],
-        });
+    private static IEnumerable<Statement> DocumentOf(NewsItem item) =>
+        SearchDocument.Rows(
+            "update",
+            item.Id.Value,
+            before: null,
+            new()
+            {
+                Kind = ThingKind.Update,
+                Dated = item.Published,
+                Tags = [.. item.Labels.Select(it => it.Label.Value)],
+                Texts = [new("nb", Hash: null, "Vafler", "En vaffel til alle")],
+            }
+        );
 }

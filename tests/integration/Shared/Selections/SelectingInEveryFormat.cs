@@ -73,10 +73,17 @@ public sealed partial class SelectingInEveryFormat
         await CompareDates();
         await Compare(PublicList.Of(FeedId.All), ["report", "film"], firstDay);
         await Compare(PublicList.Of(FeedId.Joint), ["report", "film"], firstDay);
-        var tags = content.Items.SelectMany(it => it.Values.Keys).Where(it => it.Parameter == "tag").CountBy(it => it.Value);
+        var tags = content
+            .Items.SelectMany(it => it.Values.Keys)
+            .Where(it => it.Parameter == "tag")
+            .CountBy(it => it.Value);
         Assert.Equal(
             tags.ToDictionary(),
-            (await partner.Get("/v1/tags")).Items.ToDictionary(it => it.GetProperty("tag").GetString()!, it => it.GetProperty("updates").GetInt32()));
+            (await partner.Get("/v1/tags")).Items.ToDictionary(
+                it => it.GetProperty("tag").GetString()!,
+                it => it.GetProperty("updates").GetInt32()
+            )
+        );
     }
 
     /// <summary>All were accepted today, days after their publication. Readers that go by dates would skip them with that date.</summary>
@@ -85,17 +92,26 @@ public sealed partial class SelectingInEveryFormat
         foreach (var query in new[] { "", $"?from={firstDay:O}" })
         {
             var rss = FeedRules.Parse((await partner.Get($"/feeds/joint.rss{query}")).Body).Descendants("item").First();
-            var atom = FeedRules.Parse((await partner.Get($"/feeds/joint.atom{query}")).Body).Descendants(FeedRules.Atom + "entry").First();
+            var atom = FeedRules
+                .Parse((await partner.Get($"/feeds/joint.atom{query}")).Body)
+                .Descendants(FeedRules.Atom + "entry")
+                .First();
             var json = (await partner.Get($"/feeds/joint.json{query}")).Items.First();
             var published = content.Items.Single(it => it.Id == Id().Match(json.GetRawText()).Value).Day;
             string[] times =
             [
-                rss.Element("pubDate")!.Value, atom.Element(FeedRules.Atom + "updated")!.Value, $"{json.GetProperty("date_modified")}",
-                atom.Element(FeedRules.Atom + "published")!.Value, $"{json.GetProperty("date_published")}",
+                rss.Element("pubDate")!.Value,
+                atom.Element(FeedRules.Atom + "updated")!.Value,
+                $"{json.GetProperty("date_modified")}",
+                atom.Element(FeedRules.Atom + "published")!.Value,
+                $"{json.GetProperty("date_published")}",
             ];
             Assert.Equal(
                 [content.Today, content.Today, content.Today, published, published],
-                times.Select(it => DateOnly.FromDateTime(DateTimeOffset.Parse(it, CultureInfo.InvariantCulture).UtcDateTime)));
+                times.Select(it =>
+                    DateOnly.FromDateTime(DateTimeOffset.Parse(it, CultureInfo.InvariantCulture).UtcDateTime)
+                )
+            );
         }
     }
 
@@ -120,7 +136,10 @@ public sealed partial class SelectingInEveryFormat
     {
         var all = await Read($"/v1/feeds/all?from={firstDay:O}");
         var newest = (await partner.Get("/v1/feeds/all?limit=100")).Items;
-        var announcements = newest.Where(it => it.TryGetProperty("activity", out _)).Select(it => $"{it.GetProperty("update")}").ToArray();
+        var announcements = newest
+            .Where(it => it.TryGetProperty("activity", out _))
+            .Select(it => $"{it.GetProperty("update")}")
+            .ToArray();
 
         Assert.NotEmpty(announcements);
         await CompareFormats(PublicList.Of(FeedId.All), "withActivities=false&", [.. all.Except(announcements)]);
@@ -132,17 +151,30 @@ public sealed partial class SelectingInEveryFormat
     private async Task Compare(PublicList list, string[] kinds, DateOnly since)
     {
         var names = list.Rules.Parameters;
-        var mixed = Enumerable.Range(0, Trials.Size(4, 60, 300)).Select(_ => names.Where(_ => random.Next(6) == 0).ToArray());
+        var mixed = Enumerable
+            .Range(0, Trials.Size(4, 60, 300))
+            .Select(_ => names.Where(_ => random.Next(6) == 0).ToArray());
         foreach (var parameters in names.Select(it => new[] { it }).Prepend([]).Concat(mixed))
         {
-            (string Name, string Value)[] chosen = [.. parameters.SelectMany(name => ValuesOf(name, kinds, since).Select(it => (name, it)))];
-            var query = string.Concat(chosen.GroupBy(it => it.Name, it => Uri.EscapeDataString(it.Value))
-                .Select(it => $"{it.Key}={string.Join(separated.Contains(it.Key) ? "," : $"&{it.Key}=", it)}&"));
-            var selection = (list.Feed == FeedId.Joint ? chosen.Append((Name: "joint", Value: "yes")) : chosen).ToLookup(it => it.Name, it => it.Value);
-            var found = content.Items.Where(it => it.List == (list.Feed is null ? list.Name : "news") && it.Entered(selection) is not null);
-            var sorted = list == PublicList.Agenda
-                ? found.OrderBy(it => it.Day).ThenBy(it => it.Id, StringComparer.Ordinal)
-                : found.OrderByDescending(it => it.Entered(selection));
+            (string Name, string Value)[] chosen =
+            [
+                .. parameters.SelectMany(name => ValuesOf(name, kinds, since).Select(it => (name, it))),
+            ];
+            var query = string.Concat(
+                chosen
+                    .GroupBy(it => it.Name, it => Uri.EscapeDataString(it.Value))
+                    .Select(it => $"{it.Key}={string.Join(separated.Contains(it.Key) ? "," : $"&{it.Key}=", it)}&")
+            );
+            var selection = (
+                list.Feed == FeedId.Joint ? chosen.Append((Name: "joint", Value: "yes")) : chosen
+            ).ToLookup(it => it.Name, it => it.Value);
+            var found = content.Items.Where(it =>
+                it.List == (list.Feed is null ? list.Name : "news") && it.Entered(selection) is not null
+            );
+            var sorted =
+                list == PublicList.Agenda
+                    ? found.OrderBy(it => it.Day).ThenBy(it => it.Id, StringComparer.Ordinal)
+                    : found.OrderByDescending(it => it.Entered(selection));
             await CompareFormats(list, query, [.. sorted.Select(it => it.Id)]);
             await CompareOtherLists(list, parameters, query, [.. found.Select(it => it.Id).Order()]);
         }
@@ -151,10 +183,19 @@ public sealed partial class SelectingInEveryFormat
     private async Task CompareFormats(PublicList list, string query, string[] expected)
     {
         // The Atom document of a whole feed has archives instead of pages.
-        var isWhole = list.Feed is not null && SelectionReader.Split(query).All(it => it.Key is "lang" or "placeholder");
-        var isOnlyForFeeds = list == PublicList.Agenda && SelectionReader.Split(query).Any(it => it.Key is "anyTime" or "placeholder");
-        var json = list.Feed is null ? $"/v1/{list.Name.Replace("activities", "agenda", StringComparison.Ordinal)}" : $"/v1/feeds/{list.Name}";
-        foreach (var path in formats.Where(it => !isWhole || it != "atom").Select(it => $"/feeds/{list.Name}.{it}").Concat(isOnlyForFeeds ? [] : [json]))
+        var isWhole =
+            list.Feed is not null && SelectionReader.Split(query).All(it => it.Key is "lang" or "placeholder");
+        var isOnlyForFeeds =
+            list == PublicList.Agenda && SelectionReader.Split(query).Any(it => it.Key is "anyTime" or "placeholder");
+        var json = list.Feed is null
+            ? $"/v1/{list.Name.Replace("activities", "agenda", StringComparison.Ordinal)}"
+            : $"/v1/feeds/{list.Name}";
+        foreach (
+            var path in formats
+                .Where(it => !isWhole || it != "atom")
+                .Select(it => $"/feeds/{list.Name}.{it}")
+                .Concat(isOnlyForFeeds ? [] : [json])
+        )
         {
             Same(expected, await Read($"{path}?{query}limit={Trials.Size(6, 9, 9)}"), $"{path}?{query}");
         }
@@ -176,8 +217,16 @@ public sealed partial class SelectingInEveryFormat
 
         if (list == PublicList.Agenda && !parameters.Except(["centre", "region", "topic", "tag", "lang"]).Any())
         {
-            string[] both = [.. await Read($"/v1/activities?{query}limit=3"), .. await Read($"/v1/offerings?{query}limit=3")];
-            Same(expected, both.Except(content.Items.Where(it => it.IsAnyTime).Select(it => it.Id)).Order(), $"activities and offerings, {query}");
+            string[] both =
+            [
+                .. await Read($"/v1/activities?{query}limit=3"),
+                .. await Read($"/v1/offerings?{query}limit=3"),
+            ];
+            Same(
+                expected,
+                both.Except(content.Items.Where(it => it.IsAnyTime).Select(it => it.Id)).Order(),
+                $"activities and offerings, {query}"
+            );
         }
     }
 
@@ -188,7 +237,9 @@ public sealed partial class SelectingInEveryFormat
             return [$"{since.AddDays(random.Next(2) + (name == "to" ? 1 : 0)):O}"];
         }
 
-        var count = name is "place" or "q" or "lang" or "online" or "anyTime" or "placeholder" or "withActivities" ? 1 : random.Next(1, 3);
+        var count = name is "place" or "q" or "lang" or "online" or "anyTime" or "placeholder" or "withActivities"
+            ? 1
+            : random.Next(1, 3);
         var values = random.GetItems(name == "kind" ? kinds : RandomContent.Choices[name], count);
         return values.Select(it => content.One(it, it.ToUpperInvariant()));
     }
@@ -211,7 +262,10 @@ public sealed partial class SelectingInEveryFormat
         var text = Encoding.UTF8.GetString(reply.Body);
         if (text[0] == '{')
         {
-            var link = reply.Json.EnumerateObject().Where(it => it.Name is "next" or "next_url").Select(it => it.Value.GetString());
+            var link = reply
+                .Json.EnumerateObject()
+                .Where(it => it.Name is "next" or "next_url")
+                .Select(it => it.Value.GetString());
             return (reply.Items.Select(it => it.GetRawText()), link.SingleOrDefault());
         }
 
@@ -219,8 +273,11 @@ public sealed partial class SelectingInEveryFormat
         return (StartOfItem().Split(text).Skip(1), next.Success ? WebUtility.HtmlDecode(next.Groups[1].Value) : null);
     }
 
-    private static void Same(IEnumerable<string> expected, IEnumerable<string> found, string where) => Assert.True(
-        expected.SequenceEqual(found), $"Seed {Trials.Seed}, {where}\nexpected {string.Join(' ', expected)}\nfound    {string.Join(' ', found)}");
+    private static void Same(IEnumerable<string> expected, IEnumerable<string> found, string where) =>
+        Assert.True(
+            expected.SequenceEqual(found),
+            $"Seed {Trials.Seed}, {where}\nexpected {string.Join(' ', expected)}\nfound    {string.Join(' ', found)}"
+        );
 
     [GeneratedRegex(@"\b(upd|act|off|con)-[a-z0-9]{8,}")]
     private static partial Regex Id();

@@ -19,21 +19,41 @@ public sealed class UpgradingWithHashtags
         await using var silo = await SiloHost.Start(database);
         UpdateId id = new("upd-withhashtag1");
         UpdateContent content = new([new("nb", "Tur", "")], Topics: [], Tags: ["#fjelltur"], Networks: []);
-        await silo.Grains.Update(id).Draft(new(Caller.System, "draft", ""), new(new("kbt"), content, Invite: []), default);
+        await silo
+            .Grains.Update(id)
+            .Draft(new(Caller.System, "draft", ""), new(new("kbt"), content, Invite: []), default);
 
         Assert.False(await RebuildsAfter(silo, "SELECT 1"));
         Assert.True(await RebuildsAfter(silo, "UPDATE update_label SET value = '#fjelltur' WHERE value = 'fjelltur'"));
         foreach (var tag in new[] { "#fjelltur", "fjelltur" })
         {
-            UpdateFilter filter = new(Owner: null, Centre: null, Network: null, Topic: null, tag, UpdateState.Draft, From: null, To: null);
+            UpdateFilter filter = new(
+                Owner: null,
+                Centre: null,
+                Network: null,
+                Topic: null,
+                tag,
+                UpdateState.Draft,
+                From: null,
+                To: null
+            );
             var found = await silo.Grains.UpdateQueries.List(Caller.System, filter, null, 5, default);
             Assert.Equal(id, Assert.Single(found).Update.Id);
         }
 
-        Assert.True(await RebuildsAfter(silo, "INSERT INTO activity_label SELECT 'any.tag', '#tur', dated, activity FROM activity_label LIMIT 1"));
+        Assert.True(
+            await RebuildsAfter(
+                silo,
+                "INSERT INTO activity_label SELECT 'any.tag', '#tur', dated, activity FROM activity_label LIMIT 1"
+            )
+        );
 
-        var offering = (await silo.Grains.OfferingQueries.List(Caller.System, new("eksempel-mjosa"), null, 1, default))[0];
-        await silo.Grains.Offering(offering.Id).Change(new(Caller.System, "tag", ""), offering.Facts with { Tags = ["#tur"] }, default);
+        var offering = (await silo.Grains.OfferingQueries.List(Caller.System, new("eksempel-mjosa"), null, 1, default))[
+            0
+        ];
+        await silo
+            .Grains.Offering(offering.Id)
+            .Change(new(Caller.System, "tag", ""), offering.Facts with { Tags = ["#tur"] }, default);
         Assert.True(await RebuildsAfter(silo, "SELECT 1"));
     }
 

@@ -36,7 +36,16 @@ internal sealed record Joining(string How);
 /// <param name="Position">The position it was answered with.</param>
 /// <param name="View">The update it was answered with.</param>
 internal sealed record Act(
-    int Number, string Stream, OrganisationId By, object Asked, long Sent, long Answered, Refusal? Refusal, long Position, UpdateView? View)
+    int Number,
+    string Stream,
+    OrganisationId By,
+    object Asked,
+    long Sent,
+    long Answered,
+    Refusal? Refusal,
+    long Position,
+    UpdateView? View
+)
 {
     public string Id => Book.IdOf(Number);
 
@@ -45,7 +54,8 @@ internal sealed record Act(
     /// <summary>True when every feed had heard of it as it was answered.</summary>
     public bool Told => View is not null;
 
-    public override string ToString() => $"{Number} {Asked.GetType().Name} of {By} on {Stream} [{Sent}, {Answered}] {Refusal?.Code ?? $"at {Position}"}";
+    public override string ToString() =>
+        $"{Number} {Asked.GetType().Name} of {By} on {Stream} [{Sent}, {Answered}] {Refusal?.Code ?? $"at {Position}"}";
 }
 
 /// <summary>An update as somebody saw it.</summary>
@@ -57,8 +67,14 @@ internal sealed record Act(
 /// <param name="Audience">For a view: who may read it.</param>
 /// <param name="Order">What the list it stands in is ordered by, highest first.</param>
 internal sealed record Shown(
-    UpdateId Update, int Revision, ImmutableArray<string> Titles, ImmutableArray<OrganisationId> Centres, ImmutableArray<NetworkId> Networks,
-    Audience? Audience, long Order);
+    UpdateId Update,
+    int Revision,
+    ImmutableArray<string> Titles,
+    ImmutableArray<OrganisationId> Centres,
+    ImmutableArray<NetworkId> Networks,
+    Audience? Audience,
+    long Order
+);
 
 /// <summary>What somebody saw somewhere, and between when.</summary>
 /// <param name="Observer">Who looked; each looks at one thing after the other.</param>
@@ -69,7 +85,16 @@ internal sealed record Shown(
 /// <param name="Ended">After the answer.</param>
 /// <param name="Version">The version that the answer has; 0 where it has none.</param>
 /// <param name="Entries">What was there.</param>
-internal sealed record Seen(int Observer, OrganisationId? As, string Source, FeedId? Feed, long Began, long Ended, long Version, ImmutableArray<Shown> Entries);
+internal sealed record Seen(
+    int Observer,
+    OrganisationId? As,
+    string Source,
+    FeedId? Feed,
+    long Began,
+    long Ended,
+    long Version,
+    ImmutableArray<Shown> Entries
+);
 
 /// <summary>Everything that was asked and everything that was seen.</summary>
 internal sealed class Book(int seed)
@@ -89,27 +114,62 @@ internal sealed class Book(int seed)
 
     public static PersonId PersonOf(int number) => new($"per-{number:d12}");
 
-    public static int? NumberOf(string? person) => person is null || !person.StartsWith("per-", StringComparison.Ordinal) ? null : int.Parse(person[4..], null);
+    public static int? NumberOf(string? person) =>
+        person is null || !person.StartsWith("per-", StringComparison.Ordinal) ? null : int.Parse(person[4..], null);
 
     public static bool IsOurs(UpdateId update) => update.Value.StartsWith("upd-history", StringComparison.Ordinal);
 
     public static UpdateId Update(int number) => new($"upd-history{number:d4}");
 
-    public async Task<Act> Send(OrganisationId by, Role role, UpdateId update, object asked, long? expected, Func<Command, Task<Outcome<UpdateView>>> send)
+    public async Task<Act> Send(
+        OrganisationId by,
+        Role role,
+        UpdateId update,
+        object asked,
+        long? expected,
+        Func<Command, Task<Outcome<UpdateView>>> send
+    )
     {
         var (command, sent) = Begin(by, role, expected);
         var outcome = await UntilAnswered(() => send(command));
         return Note(
-            new(NumberOf(command.By.Person!.Value.Value)!.Value, $"update/u:{update}", by, asked, sent, Now(), outcome.Refusal, outcome.Position,
-                outcome.Value));
+            new(
+                NumberOf(command.By.Person!.Value.Value)!.Value,
+                $"update/u:{update}",
+                by,
+                asked,
+                sent,
+                Now(),
+                outcome.Refusal,
+                outcome.Position,
+                outcome.Value
+            )
+        );
     }
 
-    public async Task Send(OrganisationId by, NetworkId network, OrganisationId member, Joining asked, Func<Command, Task<Outcome<MembershipView>>> send)
+    public async Task Send(
+        OrganisationId by,
+        NetworkId network,
+        OrganisationId member,
+        Joining asked,
+        Func<Command, Task<Outcome<MembershipView>>> send
+    )
     {
         var (command, sent) = Begin(by, Role.Leader, null);
         var outcome = await UntilAnswered(() => send(command));
-        Note(new(NumberOf(command.By.Person!.Value.Value)!.Value, $"membership/m:{network}/{member}", by, asked, sent, Now(), outcome.Refusal, outcome.Position,
-            null));
+        Note(
+            new(
+                NumberOf(command.By.Person!.Value.Value)!.Value,
+                $"membership/m:{network}/{member}",
+                by,
+                asked,
+                sent,
+                Now(),
+                outcome.Refusal,
+                outcome.Position,
+                null
+            )
+        );
     }
 
     private (Command Command, long Sent) Begin(OrganisationId by, Role role, long? expected)

@@ -32,12 +32,16 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
             var seed = Trials.Seed + tried.Count;
             tried.Add(await Try(kind, seed));
             var wrong = tried[^1].Wrong;
-            Assert.True(wrong.Count == 0, $"NETWORK_TEST_SEED={seed} on {kind}: {wrong.Count} things are wrong\n{string.Join('\n', wrong.Take(20))}");
+            Assert.True(
+                wrong.Count == 0,
+                $"NETWORK_TEST_SEED={seed} on {kind}: {wrong.Count} things are wrong\n{string.Join('\n', wrong.Take(20))}"
+            );
         }
 
         Assert.True(EnoughHappened(tried), "what these histories are about did not come up");
         var (commands, looks) = (tried.Sum(it => it.Book.Acts.Count), tried.Sum(it => it.Book.Seen.Count));
-        var summary = $"histories of many at once on {kind}: {tried.Count} from seed {Trials.Seed}, {commands} commands, {looks} looks";
+        var summary =
+            $"histories of many at once on {kind}: {tried.Count} from seed {Trials.Seed}, {commands} commands, {looks} looks";
         output.WriteLine(summary);
         Trials.Note(summary);
     }
@@ -60,9 +64,16 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
         }
 
         List<Belonging> belongings = [];
-        foreach (var (network, member) in Scene.Networks.SelectMany(_ => Scene.Organisations, (network, member) => (network, member)))
+        foreach (
+            var (network, member) in Scene.Networks.SelectMany(
+                _ => Scene.Organisations,
+                (network, member) => (network, member)
+            )
+        )
         {
-            belongings.Add(new(network, member, await store.Read($"membership/m:{network}/{member}", 0, 10_000, none), acts));
+            belongings.Add(
+                new(network, member, await store.Read($"membership/m:{network}/{member}", 0, 10_000, none), acts)
+            );
         }
 
         Ending ending = new(silo.Grains, timelines, belongings);
@@ -84,8 +95,16 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
     {
         using CancellationTokenSource over = new();
         Known known = new();
-        var watching = Task.WhenAll(Enumerable.Range(0, Watchers).Select(it => Task.Run(() => new Watcher(silo.Grains, book, it, known).Go(over.Token))));
-        await Task.WhenAll(Enumerable.Range(0, Visitors).Select(it => Task.Run(() => new Visitor(silo.Grains, book, it, known).Go(Steps, Visitors))));
+        var watching = Task.WhenAll(
+            Enumerable
+                .Range(0, Watchers)
+                .Select(it => Task.Run(() => new Watcher(silo.Grains, book, it, known).Go(over.Token)))
+        );
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, Visitors)
+                .Select(it => Task.Run(() => new Visitor(silo.Grains, book, it, known).Go(Steps, Visitors)))
+        );
         await over.CancelAsync();
         await watching;
     }
@@ -103,7 +122,11 @@ public sealed class ManyAtOnce(ITestOutputHelper output)
     }
 
     /// <summary>Every accepted command is known to the journal, where it was sent, and changed nothing if it has no event; a refused one is not.</summary>
-    private static async Task<List<string>> OfCommands(IEventStore store, IEnumerable<Act> acts, Dictionary<UpdateId, Timeline> timelines)
+    private static async Task<List<string>> OfCommands(
+        IEventStore store,
+        IEnumerable<Act> acts,
+        Dictionary<UpdateId, Timeline> timelines
+    )
     {
         var recorded = timelines.Values.SelectMany(it => it.Recorded).Select(it => it.Number).ToHashSet();
         List<string> wrong = [];

@@ -49,13 +49,20 @@ internal sealed class Timeline
                 scheduled = act.Asked is Scheduling ? act : scheduled;
                 timeline.Check(act, model, last);
             }
-            else if (number is null && scheduled is not null && last.Type is "update.published" or "update.schedule_missed")
+            else if (
+                number is null
+                && scheduled is not null
+                && last.Type is "update.published" or "update.schedule_missed"
+            )
             {
                 // By itself: some time after it was scheduled, and nobody was answered.
-                var after = last.Type == "update.published" ? model.After(new Publishing()) : model.After(new Unscheduling());
+                var after =
+                    last.Type == "update.published" ? model.After(new Publishing()) : model.After(new Unscheduling());
                 timeline._steps.Add((new(scheduled!.Sent, long.MaxValue, false), after, last.Version));
-                timeline.Note(model.PublishAt is null || model.PublishAt > last.At.AddMilliseconds(1),
-                    $"came out by itself at {last.At:O} and was to at {model.PublishAt:O}");
+                timeline.Note(
+                    model.PublishAt is null || model.PublishAt > last.At.AddMilliseconds(1),
+                    $"came out by itself at {last.At:O} and was to at {model.PublishAt:O}"
+                );
             }
             else
             {
@@ -67,7 +74,8 @@ internal sealed class Timeline
     }
 
     /// <summary>True when something may have been so when somebody looked, who saw it in a feed or elsewhere.</summary>
-    public bool MayBe(Func<Model, bool> what, Seen seen) => MayBe(_steps.Select(it => (it.Effect, what(it.After))), seen);
+    public bool MayBe(Func<Model, bool> what, Seen seen) =>
+        MayBe(_steps.Select(it => (it.Effect, what(it.After))), seen);
 
     /// <summary>The same for any effects. What was answered before the look is over, where feeds show it once they have heard.</summary>
     public static bool MayBe(IEnumerable<(Effect Effect, bool IsSo)> effects, Seen seen)
@@ -94,7 +102,10 @@ internal sealed class Timeline
         Note(act.Refusal is null && act.Position != last.Position, $"{act} was recorded at {last.Position}");
         Note(after.IsSameAs(before), $"{act} was recorded, and changes nothing");
         Note(after.IsForMembers && after.Content.Networks.IsEmpty, $"{act} leaves it for the members of no network");
-        Note(before.State == UpdateState.Published && before.IsForMembers != after.IsForMembers, $"{act} changed the audience of what is out");
+        Note(
+            before.State == UpdateState.Published && before.IsForMembers != after.IsForMembers,
+            $"{act} changed the audience of what is out"
+        );
     }
 
     private void Note(bool isWrong, string what)
@@ -131,14 +142,21 @@ internal sealed class Belonging
 {
     private readonly List<(Effect Effect, bool IsMember)> _effects = [];
 
-    public Belonging(NetworkId network, OrganisationId member, ImmutableArray<RecordedEvent> events, IReadOnlyDictionary<int, Act> acts)
+    public Belonging(
+        NetworkId network,
+        OrganisationId member,
+        ImmutableArray<RecordedEvent> events,
+        IReadOnlyDictionary<int, Act> acts
+    )
     {
         (Network, Member) = (network, member);
         foreach (var it in events)
         {
             var act = Book.NumberOf(it.Person) is { } number ? acts[number] : null;
             var effect = act is null ? Effect.AtTheStart : new(act.Sent, act.Answered, true);
-            _effects.Add((effect, it.Type == "membership.agreed" || (it.Type == "membership.role_changed" && IsMember)));
+            _effects.Add(
+                (effect, it.Type == "membership.agreed" || (it.Type == "membership.role_changed" && IsMember))
+            );
             Recorded.AddRange(act is null ? [] : [act]);
             if (act is not null && (act.Refusal is not null || act.Position != it.Position))
             {

@@ -8,7 +8,8 @@ namespace NetworkBackend.Tests.Silo.Histories;
 internal sealed class Verdict(IReadOnlyDictionary<UpdateId, Timeline> timelines, IReadOnlyList<Belonging> belongings)
 {
     /// <summary>Everything that somebody saw and that should not have been there.</summary>
-    public IEnumerable<string> On(IEnumerable<Seen> seen) => seen.GroupBy(it => it.Observer).SelectMany(it => OfObserver([.. it]));
+    public IEnumerable<string> On(IEnumerable<Seen> seen) =>
+        seen.GroupBy(it => it.Observer).SelectMany(it => OfObserver([.. it]));
 
     private IEnumerable<string> OfObserver(IReadOnlyList<Seen> seen)
     {
@@ -47,7 +48,10 @@ internal sealed class Verdict(IReadOnlyDictionary<UpdateId, Timeline> timelines,
             yield return "an update twice";
         }
 
-        if (seen.Feed is not null && seen.Entries.Zip(seen.Entries.Skip(1)).Any(it => it.First.Order <= it.Second.Order))
+        if (
+            seen.Feed is not null
+            && seen.Entries.Zip(seen.Entries.Skip(1)).Any(it => it.First.Order <= it.Second.Order)
+        )
         {
             yield return "places out of order";
         }
@@ -66,7 +70,10 @@ internal sealed class Verdict(IReadOnlyDictionary<UpdateId, Timeline> timelines,
             yield return $"{centre} behind {entry.Update} without its consent";
         }
 
-        if (seen.Feed?.Value.Split('/') is ["centres", var id] && !history.MayBe(it => it.Behind.Contains(new(id)), seen))
+        if (
+            seen.Feed?.Value.Split('/') is ["centres", var id]
+            && !history.MayBe(it => it.Behind.Contains(new(id)), seen)
+        )
         {
             yield return $"{entry.Update} in the feed of a centre that does not stand behind it";
         }
@@ -82,15 +89,28 @@ internal sealed class Verdict(IReadOnlyDictionary<UpdateId, Timeline> timelines,
             yield return $"{entry.Update}, which is for others only";
         }
 
-        foreach (var title in entry.Titles.Where(
-            title => !history.MayBe(it => it.Said.Any(said => said.Revision == entry.Revision && said.Text.Title == title), seen)))
+        foreach (
+            var title in entry.Titles.Where(title =>
+                !history.MayBe(
+                    it => it.Said.Any(said => said.Revision == entry.Revision && said.Text.Title == title),
+                    seen
+                )
+            )
+        )
         {
             yield return $"'{title}' in revision {entry.Revision} of {entry.Update}, which does not say it";
         }
 
-        foreach (var title in entry.Titles.Where(
-            title => !history.MayBe(it => it.Content.Texts.Concat(it.Said.Select(said => said.Text)).Any(
-                text => text.Title == title && !it.Redacted.Contains(text)), seen)))
+        foreach (
+            var title in entry.Titles.Where(title =>
+                !history.MayBe(
+                    it =>
+                        it.Content.Texts.Concat(it.Said.Select(said => said.Text))
+                            .Any(text => text.Title == title && !it.Redacted.Contains(text)),
+                    seen
+                )
+            )
+        )
         {
             yield return $"'{title}' of {entry.Update}, which is redacted";
         }
@@ -111,8 +131,10 @@ internal sealed class Verdict(IReadOnlyDictionary<UpdateId, Timeline> timelines,
 
         ImmutableArray<NetworkId> networks = seen.Feed is { MembersOf: { } one } ? [one] : entry.Networks;
         return (seen.Feed is null || history.MayBe(it => it.IsForMembers, seen))
-            && seen.As is { } by && belongings.Any(it => it.Member == by && networks.Contains(it.Network) && it.MayBe(seen));
+            && seen.As is { } by
+            && belongings.Any(it => it.Member == by && networks.Contains(it.Network) && it.MayBe(seen));
     }
 
-    private static string Say(Seen it, string what) => $"{(it.As is { } by ? by.Value : "the public")} saw in {it.Source} [{it.Began}, {it.Ended}]: {what}";
+    private static string Say(Seen it, string what) =>
+        $"{(it.As is { } by ? by.Value : "the public")} saw in {it.Source} [{it.Began}, {it.Ended}]: {what}";
 }

@@ -13,7 +13,8 @@ internal static class Scene
 
     public static OrganisationId Kbt { get; } = new("kbt"); // coordinates both networks, and stays
 
-    public static ImmutableArray<OrganisationId> Centres { get; } = [Kbt, new("sagatun"), new("varres"), new("rom-agder"), new("bikuben")];
+    public static ImmutableArray<OrganisationId> Centres { get; } =
+    [Kbt, new("sagatun"), new("varres"), new("rom-agder"), new("bikuben")];
 
     public static ImmutableArray<NetworkId> Networks { get; } = [new("knutepunkt"), new("recoverynettverk-midt")];
 
@@ -21,12 +22,17 @@ internal static class Scene
 
     public static ImmutableArray<(NetworkId Network, OrganisationId Member)> ComingAndGoing { get; } =
     [
-        (new("knutepunkt"), new("bikuben")), (new("knutepunkt"), new("napha")), (new("knutepunkt"), new("usn")),
-        (new("recoverynettverk-midt"), new("varres")), (new("recoverynettverk-midt"), new("sagatun")), (new("recoverynettverk-midt"), new("trondheim")),
+        (new("knutepunkt"), new("bikuben")),
+        (new("knutepunkt"), new("napha")),
+        (new("knutepunkt"), new("usn")),
+        (new("recoverynettverk-midt"), new("varres")),
+        (new("recoverynettverk-midt"), new("sagatun")),
+        (new("recoverynettverk-midt"), new("trondheim")),
     ];
 
     /// <summary>Everybody who looks at something for an organisation.</summary>
-    public static ImmutableArray<OrganisationId> Organisations { get; } = [.. Centres, new("napha"), new("usn"), new("trondheim")];
+    public static ImmutableArray<OrganisationId> Organisations { get; } =
+    [.. Centres, new("napha"), new("usn"), new("trondheim")];
 }
 
 /// <summary>The updates that were written so far.</summary>
@@ -64,7 +70,9 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
     /// <summary>Does so many things, and writes the updates that are its own on the way.</summary>
     public async Task Go(int steps, int visitors)
     {
-        Queue<UpdateId> toWrite = new(Enumerable.Range(0, Scene.Updates).Where(it => it % visitors == number).Select(Book.Update));
+        Queue<UpdateId> toWrite = new(
+            Enumerable.Range(0, Scene.Updates).Where(it => it % visitors == number).Select(Book.Update)
+        );
         for (var i = 0; i < steps; i++)
         {
             if (toWrite.Count > 0 && _random.Next(5) == 0)
@@ -108,8 +116,14 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
             < 17 => await Revise(id, update),
             17 or 18 => await Schedule(id, update),
             19 => await Send(id, new Unscheduling(), null, command => update.Unschedule(command, none)),
-            20 or 21 => await Redact(id, update, new(1 + _random.Next(4), _random.Next(3) == 0 ? ["nb"] : [], "Et navn")),
-            22 when _random.Next(2) == 0 => await Send(id, new Withdrawing(), Expected(id), command => update.Withdraw(command, "Feil", none)),
+            20 or 21 => await Redact(
+                id,
+                update,
+                new(1 + _random.Next(4), _random.Next(3) == 0 ? ["nb"] : [], "Et navn")
+            ),
+            22 when _random.Next(2) == 0 => await Send(id, new Withdrawing(), Expected(id), command =>
+                update.Withdraw(command, "Feil", none)
+            ),
             _ => await Answer(id, update, ConsentAnswer.Accept),
         };
     }
@@ -121,8 +135,13 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
     {
         var content = Content();
         UpdateChange change = new(
-            Perhaps(content.Texts), Perhaps(content.Topics), Perhaps(content.Tags), Perhaps(content.Networks), Perhaps(Some(Scene.Centres)),
-            _random.Next(4) == 0 ? content.Audience : null);
+            Perhaps(content.Texts),
+            Perhaps(content.Topics),
+            Perhaps(content.Tags),
+            Perhaps(content.Networks),
+            Perhaps(Some(Scene.Centres)),
+            _random.Next(4) == 0 ? content.Audience : null
+        );
         return Send(id, change, Expected(id), command => update.Revise(command, change, none));
     }
 
@@ -136,7 +155,12 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
     private Task<Act> Redact(UpdateId id, IUpdateGrain update, RedactionRequest request) =>
         Send(id, request, null, command => update.Redact(command, request, none));
 
-    private async Task<Act> Send(UpdateId id, object asked, long? expected, Func<Command, Task<Outcomes.Outcome<UpdateView>>> send)
+    private async Task<Act> Send(
+        UpdateId id,
+        object asked,
+        long? expected,
+        Func<Command, Task<Outcomes.Outcome<UpdateView>>> send
+    )
     {
         var act = await book.Send(_centre, Role.Editor, id, asked, expected, send);
         if (act.View is { } view)
@@ -154,7 +178,9 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
         return _random.Next(5) switch
         {
             0 => book.Send(member, network, member, new("leave"), command => membership.Leave(command, none)),
-            1 or 2 => book.Send(Scene.Kbt, network, member, new("invite"), command => membership.Invite(command, "member", none)),
+            1 or 2 => book.Send(Scene.Kbt, network, member, new("invite"), command =>
+                membership.Invite(command, "member", none)
+            ),
             _ => book.Send(member, network, member, new("accept"), command => membership.Accept(command, null, none)),
         };
     }
@@ -164,11 +190,19 @@ internal sealed class Visitor(IGrainFactory grains, Book book, int number, Known
         var networks = Some(Scene.Networks);
         var title = $"Nytt {number} {_texts++}";
         return new(
-            [new("nb", title, "Tekst."), .. _random.Next(3) == 0 ? [new UpdateText("en", $"{title} en", "Text.")] : Array.Empty<UpdateText>()],
-            Some(Scene.Topics), ["benk"], networks, !networks.IsEmpty && _random.Next(2) == 0 ? Audience.Members : Audience.Public);
+            [
+                new("nb", title, "Tekst."),
+                .. _random.Next(3) == 0 ? [new UpdateText("en", $"{title} en", "Text.")] : Array.Empty<UpdateText>(),
+            ],
+            Some(Scene.Topics),
+            ["benk"],
+            networks,
+            !networks.IsEmpty && _random.Next(2) == 0 ? Audience.Members : Audience.Public
+        );
     }
 
-    private long? Expected(UpdateId id) => _random.Next(3) == 0 && _versions.TryGetValue(id, out var version) ? version : null;
+    private long? Expected(UpdateId id) =>
+        _random.Next(3) == 0 && _versions.TryGetValue(id, out var version) ? version : null;
 
     private ImmutableArray<T> Some<T>(ImmutableArray<T> of) => [.. of.Where(_ => _random.Next(2) == 0)];
 

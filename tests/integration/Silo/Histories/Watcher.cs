@@ -17,7 +17,11 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
 
     public static ImmutableArray<FeedId> PublicFeeds { get; } =
     [
-        FeedId.All, FeedId.Joint, .. Scene.Centres.Select(FeedId.OfCentre), .. Scene.Networks.Select(FeedId.OfNetwork), .. Scene.Topics.Select(FeedId.OfTopic),
+        FeedId.All,
+        FeedId.Joint,
+        .. Scene.Centres.Select(FeedId.OfCentre),
+        .. Scene.Networks.Select(FeedId.OfNetwork),
+        .. Scene.Topics.Select(FeedId.OfTopic),
     ];
 
     public static ImmutableArray<FeedId> MembersFeeds { get; } = [.. Scene.Networks.Select(FeedId.OfMembers)];
@@ -27,19 +31,21 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
     {
         for (var i = 1; !over.IsCancellationRequested; i++)
         {
-            await (number switch
-            {
-                0 => Standing(FeedId.All, over),
-                1 => Standing(FeedId.Joint, over),
-                2 => Standing(FeedId.OfCentre(Any(Scene.Centres)), over),
-                3 or 4 => Window(Any(PublicFeeds), null),
-                5 => Page(Any(PublicFeeds)),
-                6 or 7 => Members(Any(MembersFeeds), Any(Scene.Organisations)),
-                8 => List(null),
-                9 => List(Any(Scene.Organisations)),
-                10 => View(null),
-                _ => View(Any(Scene.Organisations)),
-            });
+            await (
+                number switch
+                {
+                    0 => Standing(FeedId.All, over),
+                    1 => Standing(FeedId.Joint, over),
+                    2 => Standing(FeedId.OfCentre(Any(Scene.Centres)), over),
+                    3 or 4 => Window(Any(PublicFeeds), null),
+                    5 => Page(Any(PublicFeeds)),
+                    6 or 7 => Members(Any(MembersFeeds), Any(Scene.Organisations)),
+                    8 => List(null),
+                    9 => List(Any(Scene.Organisations)),
+                    10 => View(null),
+                    _ => View(Any(Scene.Organisations)),
+                }
+            );
             await (i % AtATime == 0 ? Task.Delay(1, none) : Task.CompletedTask); // those who act need the processor too
         }
     }
@@ -106,11 +112,23 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
     private async Task List(OrganisationId? by)
     {
         UpdateFilter filter = new(
-            null, _random.Next(3) == 0 ? Any(Scene.Centres) : null, _random.Next(3) == 0 ? Any(Scene.Networks) : null,
+            null,
+            _random.Next(3) == 0 ? Any(Scene.Centres) : null,
+            _random.Next(3) == 0 ? Any(Scene.Networks) : null,
             _random.Next(3) == 0 ? Any(Scene.Topics) : null,
-            null, null, null, null);
+            null,
+            null,
+            null,
+            null
+        );
         var began = book.Now();
-        var list = await grains.UpdateQueries.List(by is { } it ? Reader(it) : Caller.Public, filter, null, Whole, none);
+        var list = await grains.UpdateQueries.List(
+            by is { } it ? Reader(it) : Caller.Public,
+            filter,
+            null,
+            Whole,
+            none
+        );
         Note(by, "list", null, began, 0, list.Select(it => Of(it.Update, it.Texts.Select(text => text.Title))));
     }
 
@@ -125,24 +143,51 @@ internal sealed class Watcher(IGrainFactory grains, Book book, int number, Known
         var outcome = await grains.Update(id).Get(by is { } it ? Reader(it) : Caller.Public, none);
         if (outcome.Succeeded)
         {
-            Note(by, $"view {id}", null, began, outcome.Value.Version, [Of(outcome.Value, outcome.Value.Content.Texts.Select(text => text.Title))]);
+            Note(
+                by,
+                $"view {id}",
+                null,
+                began,
+                outcome.Value.Version,
+                [Of(outcome.Value, outcome.Value.Content.Texts.Select(text => text.Title))]
+            );
         }
     }
 
     private void Note(FeedId feed, OrganisationId? by, long began, FeedWindow window) =>
         Note(by, $"window {feed}", feed, began, window.Version, window.Entries.Select(Of));
 
-    private void Note(OrganisationId? by, string source, FeedId? feed, long began, long version, IEnumerable<Shown> entries) =>
-        book.Seen.Enqueue(new(number, by, source, feed, began, book.Now(), version, [.. entries.Where(it => Book.IsOurs(it.Update))]));
+    private void Note(
+        OrganisationId? by,
+        string source,
+        FeedId? feed,
+        long began,
+        long version,
+        IEnumerable<Shown> entries
+    ) =>
+        book.Seen.Enqueue(
+            new(number, by, source, feed, began, book.Now(), version, [.. entries.Where(it => Book.IsOurs(it.Update))])
+        );
 
     public static Caller Reader(OrganisationId of) => new(null, of, Role.Reader, [], null);
 
-    private static Shown Of(FeedEntry it) => new(it.Update, it.Revision, [.. it.Texts.Select(text => text.Title)], it.Centres, [], null, it.Place);
+    private static Shown Of(FeedEntry it) =>
+        new(it.Update, it.Revision, [.. it.Texts.Select(text => text.Title)], it.Centres, [], null, it.Place);
 
-    private static Shown Of(UpdateView it, IEnumerable<string> titles) => new(
-        it.Id, it.Revision, [.. titles],
-        [.. it.Centres.Where(centre => centre.Consent is ConsentState.Owner or ConsentState.Accepted).Select(centre => centre.Id)],
-        it.Content.Networks, it.Content.Audience, 0);
+    private static Shown Of(UpdateView it, IEnumerable<string> titles) =>
+        new(
+            it.Id,
+            it.Revision,
+            [.. titles],
+            [
+                .. it
+                    .Centres.Where(centre => centre.Consent is ConsentState.Owner or ConsentState.Accepted)
+                    .Select(centre => centre.Id),
+            ],
+            it.Content.Networks,
+            it.Content.Audience,
+            0
+        );
 
     private T Any<T>(ImmutableArray<T> of) => of[_random.Next(of.Length)];
 }

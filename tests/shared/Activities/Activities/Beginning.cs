@@ -14,7 +14,16 @@ internal static class Beginning
         for (var ahead = TimeSpan.FromSeconds(2); ; ahead *= 2)
         {
             var starts = clock.GetUtcNow() + ahead;
-            var moved = await gateway.Operator.Post($"{address}/shape", new { to, starts, reason = "Vi begynner tidligere" }, ("If-Match", "*"));
+            var moved = await gateway.Operator.Post(
+                $"{address}/shape",
+                new
+                {
+                    to,
+                    starts,
+                    reason = "Vi begynner tidligere",
+                },
+                ("If-Match", "*")
+            );
             if (moved.Status == 200 || moved.Code != "shape.needs_date")
             {
                 moved.IsStatus(200);

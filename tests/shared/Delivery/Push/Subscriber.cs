@@ -18,7 +18,8 @@ internal sealed record Received(byte[] Body, string? Type, string? Link, string?
     public string Text => Encoding.UTF8.GetString(Body);
 
     /// <summary>True where it is signed with a secret (WebSub, 7.1).</summary>
-    public bool IsSignedWith(string secret) => Signature == $"sha256={Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(secret), Body))}";
+    public bool IsSignedWith(string secret) =>
+        Signature == $"sha256={Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(secret), Body))}";
 }
 
 /// <summary>A subscriber as WebSub has it, on this machine; or one that behaves as a test wants.</summary>
@@ -95,7 +96,14 @@ internal sealed class Subscriber : IAsyncDisposable
         (http.Response.StatusCode, http.Response.Headers.RetryAfter) = (status, RetryAfter);
         if (status is >= 200 and < 300)
         {
-            Has.Enqueue(new(body1.ToArray(), http.Request.ContentType, http.Request.Headers.Link, http.Request.Headers["X-Hub-Signature"].SingleOrDefault()));
+            Has.Enqueue(
+                new(
+                    body1.ToArray(),
+                    http.Request.ContentType,
+                    http.Request.Headers.Link,
+                    http.Request.Headers["X-Hub-Signature"].SingleOrDefault()
+                )
+            );
         }
     }
 }

@@ -17,7 +17,15 @@ namespace NetworkBackend.Tests.Webhooks;
 /// <param name="Type">Its Content-Type.</param>
 /// <param name="Body">Its bytes.</param>
 /// <param name="Status">What was answered.</param>
-internal sealed record Delivered(string Path, string Id, string Timestamp, string Signature, string? Type, byte[] Body, int Status)
+internal sealed record Delivered(
+    string Path,
+    string Id,
+    string Timestamp,
+    string Signature,
+    string? Type,
+    byte[] Body,
+    int Status
+)
 {
     /// <summary>Its webhook-endpoint.</summary>
     public string? Endpoint { get; init; }
@@ -32,7 +40,8 @@ internal sealed record Delivered(string Path, string Id, string Timestamp, strin
     public int SignedWith(string secret)
     {
         var signed = Encoding.UTF8.GetBytes($"{Id}.{Timestamp}.{Encoding.UTF8.GetString(Body)}");
-        var wanted = $"v1,{Convert.ToBase64String(HMACSHA256.HashData(Convert.FromBase64String(secret["whsec_".Length..]), signed))}";
+        var wanted =
+            $"v1,{Convert.ToBase64String(HMACSHA256.HashData(Convert.FromBase64String(secret["whsec_".Length..]), signed))}";
         return Signature.Split(' ').Count(it => it == wanted);
     }
 }
@@ -88,10 +97,24 @@ internal sealed class Receiver : IAsyncDisposable
         using MemoryStream body = new();
         await http.Request.Body.CopyToAsync(body);
         string Header(string name) => http.Request.Headers[name].ToString();
-        Delivered it = new(http.Request.Path, Header("webhook-id"), Header("webhook-timestamp"), Header("webhook-signature"), http.Request.ContentType,
-            body.ToArray(), 0) { Endpoint = Header("webhook-endpoint") };
+        Delivered it = new(
+            http.Request.Path,
+            Header("webhook-id"),
+            Header("webhook-timestamp"),
+            Header("webhook-signature"),
+            http.Request.ContentType,
+            body.ToArray(),
+            0
+        )
+        {
+            Endpoint = Header("webhook-endpoint"),
+        };
         it = it with { Status = await Answers(it) };
-        (http.Response.StatusCode, http.Response.Headers.RetryAfter, http.Response.Headers.Location) = (it.Status, RetryAfter, Location);
+        (http.Response.StatusCode, http.Response.Headers.RetryAfter, http.Response.Headers.Location) = (
+            it.Status,
+            RetryAfter,
+            Location
+        );
         Tried.Enqueue(it);
         if (it.Status is >= 200 and < 300)
         {

@@ -155,7 +155,18 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
         var first = sent.First! with { Replayed = true };
         if (first.Status == HttpStatusCode.Accepted || again.Status == HttpStatusCode.Accepted)
         {
-            (first, again) = (first with { Status = HttpStatusCode.OK, Body = "" }, again with { Status = HttpStatusCode.OK, Body = "" });
+            (first, again) = (
+                first with
+                {
+                    Status = HttpStatusCode.OK,
+                    Body = "",
+                },
+                again with
+                {
+                    Status = HttpStatusCode.OK,
+                    Body = "",
+                }
+            );
         }
 
         if (first != again)
@@ -167,10 +178,26 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
     private Posting Next()
     {
         var number = Interlocked.Increment(ref _made);
-        var (centre, invited) = (keys.Keys.ElementAt(number % keys.Count), keys.Keys.ElementAt((number + 1) % keys.Count));
+        var (centre, invited) = (
+            keys.Keys.ElementAt(number % keys.Count),
+            keys.Keys.ElementAt((number + 1) % keys.Count)
+        );
         var body = JsonSerializer.Serialize(
-            new { owner = centre, inviteCentres = new[] { invited },
-                texts = new[] { new { language = "nb", title = $"Nr. {number}", body = $"Sak {number} fra {centre}." } } });
+            new
+            {
+                owner = centre,
+                inviteCentres = new[] { invited },
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = $"Nr. {number}",
+                        body = $"Sak {number} fra {centre}.",
+                    },
+                },
+            }
+        );
         Posting posting = new(new(centre, "/v1/updates", $"{name}-{number}-draft", null, body), invited);
         _postings.Enqueue(posting);
         return posting;
@@ -183,11 +210,22 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
         try
         {
             await Answer(draft, clients);
-            posting.Publish ??= new(draft.Centre, $"/v1/updates/{posting.Id}/publish", $"{draft.Key}-publish", draft.First!.ETag, "{}");
+            posting.Publish ??= new(
+                draft.Centre,
+                $"/v1/updates/{posting.Id}/publish",
+                $"{draft.Key}-publish",
+                draft.First!.ETag,
+                "{}"
+            );
             await Answer(posting.Publish, clients);
             var invited = posting.Invited;
-            posting.Accept ??= new(invited, $"/v1/updates/{posting.Id}/consents/{invited}", $"{draft.Key}-accept", posting.Publish.First!.ETag,
-                """{ "answer": "accept" }""");
+            posting.Accept ??= new(
+                invited,
+                $"/v1/updates/{posting.Id}/consents/{invited}",
+                $"{draft.Key}-accept",
+                posting.Publish.First!.ETag,
+                """{ "answer": "accept" }"""
+            );
             await Answer(posting.Accept, clients);
             return null;
         }
@@ -219,7 +257,10 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
 
     private static async Task<Answered> Send(Sent sent, Dictionary<string, HttpClient> clients)
     {
-        using HttpRequestMessage request = new(HttpMethod.Post, sent.Path) { Content = new StringContent(sent.Body, Encoding.UTF8, "application/json") };
+        using HttpRequestMessage request = new(HttpMethod.Post, sent.Path)
+        {
+            Content = new StringContent(sent.Body, Encoding.UTF8, "application/json"),
+        };
         request.Headers.Add("Idempotency-Key", sent.Key);
         if (sent.IfMatch is { } tag)
         {
@@ -233,8 +274,10 @@ internal sealed class Ledger(IReadOnlyDictionary<string, string> keys, string na
             response.Headers.ETag?.ToString(),
             response.Headers.Location?.ToString(),
             Header(response, "X-Position"),
-            Header(response, "Idempotency-Replayed") == "true");
+            Header(response, "Idempotency-Replayed") == "true"
+        );
     }
 
-    private static string? Header(HttpResponseMessage response, string name) => response.Headers.TryGetValues(name, out var values) ? values.Single() : null;
+    private static string? Header(HttpResponseMessage response, string name) =>
+        response.Headers.TryGetValues(name, out var values) ? values.Single() : null;
 }

@@ -4,7 +4,14 @@ using System.Text.Json;
 namespace NetworkBackend.Tests.Faults.Kills;
 
 /// <summary>What the server answered to one request.</summary>
-internal sealed record Answered(HttpStatusCode Status, string Body, string? ETag, string? Location, string? Position, bool Replayed);
+internal sealed record Answered(
+    HttpStatusCode Status,
+    string Body,
+    string? ETag,
+    string? Location,
+    string? Position,
+    bool Replayed
+);
 
 /// <summary>One request as it can be sent any number of times.</summary>
 internal sealed record Sent(string Centre, string Path, string Key, string? IfMatch, string Body)
@@ -39,7 +46,8 @@ internal sealed class Posting(Sent draft, string invited)
 
     /// <summary>True when it must be in a centre's feed, by the answers of one kind or of any.</summary>
     public bool IsOf(string centre, bool told) =>
-        centre == draft.Centre || (centre == invited && Accept?.First is { } answer && (!told || answer.Status == HttpStatusCode.OK));
+        centre == draft.Centre
+        || (centre == invited && Accept?.First is { } answer && (!told || answer.Status == HttpStatusCode.OK));
 
     public string Id => JsonDocument.Parse(draft.First!.Body).RootElement.GetProperty("id").GetString()!;
 

@@ -25,7 +25,15 @@ internal sealed class Rounds : IDisposable
         foreach (var centre in centres)
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, centre)).StatusCode);
-            var issued = await server.Operator.PostAsJsonAsync("/v1/keys", new { label = "writer", organisation = centre, role = "editor" });
+            var issued = await server.Operator.PostAsJsonAsync(
+                "/v1/keys",
+                new
+                {
+                    label = "writer",
+                    organisation = centre,
+                    role = "editor",
+                }
+            );
             keys[centre] = (await issued.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString()!;
         }
 
@@ -63,16 +71,26 @@ internal sealed class Rounds : IDisposable
     public void Dispose() => Ledger.Dispose();
 
     /// <summary>One line that says what was tried.</summary>
-    public string Summary(int seed, int faults) => string.Create(
-        CultureInfo.InvariantCulture,
-        $"seed {seed}: {faults} faults, {Ledger.Postings.Count} updates, {Ledger.Unknown} requests without an answer, 0 lost, 0 twice (N = {Ledger.Postings.Count}: at most {3.0 / Ledger.Postings.Count:P3} at 95 %)");
+    public string Summary(int seed, int faults) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"seed {seed}: {faults} faults, {Ledger.Postings.Count} updates, {Ledger.Unknown} requests without an answer, 0 lost, 0 twice (N = {Ledger.Postings.Count}: at most {3.0 / Ledger.Postings.Count:P3} at 95 %)"
+        );
 
     /// <summary>What may be there.</summary>
     private HashSet<string> Known() => [.. Ledger.Postings.Where(it => it.Draft.First is not null).Select(it => it.Id)];
 
     private async Task<IReadOnlyList<string>> Check(IServed server, bool told, IReadOnlySet<string> known)
     {
-        List<string> wrong = [.. await Compare(server, [.. Ledger.Postings.Where(it => told ? it.IsTold : it.IsAcknowledged)], told, known)];
+        List<string> wrong =
+        [
+            .. await Compare(
+                server,
+                [.. Ledger.Postings.Where(it => told ? it.IsTold : it.IsAcknowledged)],
+                told,
+                known
+            ),
+        ];
         wrong.AddRange(await Ledger.Resend(server.With));
         if (wrong.Count == 0)
         {
@@ -82,13 +100,22 @@ internal sealed class Rounds : IDisposable
         return wrong;
     }
 
-    private static async Task<IEnumerable<string>> Compare(IServed server, List<Posting> expected, bool told, IReadOnlySet<string>? known)
+    private static async Task<IEnumerable<string>> Compare(
+        IServed server,
+        List<Posting> expected,
+        bool told,
+        IReadOnlySet<string>? known
+    )
     {
-        var wrong = Reader.Differences("all", [.. expected.Select(it => it.Id)], await Reader.Feed(server.Client, "all"), known).ToList();
+        var wrong = Reader
+            .Differences("all", [.. expected.Select(it => it.Id)], await Reader.Feed(server.Client, "all"), known)
+            .ToList();
         foreach (var centre in centres)
         {
             var own = expected.Where(it => it.IsOf(centre, told)).Select(it => it.Id).ToList();
-            wrong.AddRange(Reader.Differences(centre, own, await Reader.Feed(server.Client, $"centres/{centre}"), known));
+            wrong.AddRange(
+                Reader.Differences(centre, own, await Reader.Feed(server.Client, $"centres/{centre}"), known)
+            );
         }
 
         return wrong;

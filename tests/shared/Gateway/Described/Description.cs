@@ -33,8 +33,8 @@ internal sealed class Description
         Operations =
         [
             .. from path in document.GetProperty("paths").EnumerateObject()
-               from operation in path.Value.EnumerateObject()
-               select new DescribedOperation(operation.Name.ToUpperInvariant(), path.Name, operation.Value),
+            from operation in path.Value.EnumerateObject()
+            select new DescribedOperation(operation.Name.ToUpperInvariant(), path.Name, operation.Value),
         ];
     }
 
@@ -60,7 +60,8 @@ internal sealed class Description
 
     /// <summary>True for a file, which has no members.</summary>
     public bool IsFile(JsonElement media) =>
-        schema.Resolve(media.GetProperty("schema")).TryGetProperty("format", out var format) && format.GetString() == "binary";
+        schema.Resolve(media.GetProperty("schema")).TryGetProperty("format", out var format)
+        && format.GetString() == "binary";
 
     /// <summary>Where an exchange is not as it is described.</summary>
     public IEnumerable<string> Drift(Sent sent, Reply reply)
@@ -70,9 +71,14 @@ internal sealed class Description
             return [];
         }
 
-        var response = Responses(operation).Where(it => it.Status == $"{reply.Status}").Select(it => (JsonElement?)it.Response).SingleOrDefault();
+        var response = Responses(operation)
+            .Where(it => it.Status == $"{reply.Status}")
+            .Select(it => (JsonElement?)it.Response)
+            .SingleOrDefault();
         var errors = response is { } described
-            ? OfAnswer(described, reply, sent.Method).Concat(reply.Status < 300 ? OfRequest(operation, sent) : []).ToArray()
+            ? OfAnswer(described, reply, sent.Method)
+                .Concat(reply.Status < 300 ? OfRequest(operation, sent) : [])
+                .ToArray()
             : ["the status is not described"];
         if (reply.Status < 300 && errors.Length == 0)
         {
@@ -85,14 +91,19 @@ internal sealed class Description
     private IEnumerable<string> OfAnswer(JsonElement described, Reply reply, string method)
     {
         var fields = described.TryGetProperty("headers", out var headers)
-            ? headers.EnumerateObject().ToDictionary(it => it.Name, it => schema.Resolve(it.Value)) : [];
+            ? headers.EnumerateObject().ToDictionary(it => it.Name, it => schema.Resolve(it.Value))
+            : [];
         foreach (var (name, value) in reply.Headers.Where(it => IsOurs(it.Key)))
         {
             if (!fields.TryGetValue(name, out var field))
             {
                 yield return $"the field {name} is not described";
             }
-            else if (field.GetProperty("schema").TryGetProperty("type", out var type) && type.GetString() == "integer" && !long.TryParse(value, out var _))
+            else if (
+                field.GetProperty("schema").TryGetProperty("type", out var type)
+                && type.GetString() == "integer"
+                && !long.TryParse(value, out var _)
+            )
             {
                 yield return $"the field {name} is no number";
             }
@@ -113,7 +124,8 @@ internal sealed class Description
             yield break;
         }
 
-        var body = !content.TryGetProperty(reply.Header("Content-Type")!, out var media) ? ["the type is not described"]
+        var body =
+            !content.TryGetProperty(reply.Header("Content-Type")!, out var media) ? ["the type is not described"]
             : IsFile(media) ? []
             : schema.Errors(Body(reply), media.GetProperty("schema"));
         foreach (var error in body)
@@ -131,19 +143,30 @@ internal sealed class Description
 
         var query = ParameterNames(sent.Address);
         var known = operation.Operation.TryGetProperty("parameters", out var parameters)
-            ? parameters.EnumerateArray().Where(it => it.GetProperty("in").GetString() == "query").Select(it => it.GetProperty("name").GetString()!)
+            ? parameters
+                .EnumerateArray()
+                .Where(it => it.GetProperty("in").GetString() == "query")
+                .Select(it => it.GetProperty("name").GetString()!)
             : [];
 
         // Pages for people ignore what they do not know: links are passed on with all sorts of additions.
         var errors = (operation.Path.EndsWith(".html", StringComparison.Ordinal) ? [] : query.Except(known)).Select(
-            it => $"the parameter {it} is not described");
-        if (sent.Body is not { Length: > 0 } body || !operation.Operation.TryGetProperty("requestBody", out var described))
+            it => $"the parameter {it} is not described"
+        );
+        if (
+            sent.Body is not { Length: > 0 } body
+            || !operation.Operation.TryGetProperty("requestBody", out var described)
+        )
         {
             return errors;
         }
 
         return described.GetProperty("content").TryGetProperty(sent.ContentType!.Split(';')[0], out var media)
-            ? errors.Concat(schema.Errors(JsonSerializer.Deserialize<JsonElement>(body), media.GetProperty("schema")).Select(error => $"sent {error}"))
+            ? errors.Concat(
+                schema
+                    .Errors(JsonSerializer.Deserialize<JsonElement>(body), media.GetProperty("schema"))
+                    .Select(error => $"sent {error}")
+            )
             : errors.Append($"the type {sent.ContentType} is not described");
     }
 
@@ -165,12 +188,18 @@ internal sealed class Description
     {
         var path = sent.Address.Split('?')[0].Split('/');
         var method = sent.Method == "HEAD" ? "GET" : sent.Method;
-        return Operations.Where(it => it.Method == method && Matches(it.Segments, path)).MinBy(it => it.Path.Count(c => c == '{'));
+        return Operations
+            .Where(it => it.Method == method && Matches(it.Segments, path))
+            .MinBy(it => it.Path.Count(c => c == '{'));
     }
 
     private static bool Matches(string[] template, string[] path) =>
         template.Length == path.Length
-            && template.Zip(path).All(it => it.First == it.Second || (it.First.Contains('{', StringComparison.Ordinal) && Fits(it.First, it.Second)));
+        && template
+            .Zip(path)
+            .All(it =>
+                it.First == it.Second || (it.First.Contains('{', StringComparison.Ordinal) && Fits(it.First, it.Second))
+            );
 
     /// <summary>True where each word in braces stands for something, and the rest for itself.</summary>
     private static bool Fits(string template, string segment) => templates.GetOrAdd(template, Pattern).IsMatch(segment);
@@ -178,16 +207,19 @@ internal sealed class Description
     private static Regex Pattern(string template) =>
         new($"^{string.Join(".+", template.Split('{', '}').Where((_, i) => i % 2 == 0).Select(Regex.Escape))}$");
 
-    private bool IsOurs(string field) => Document.GetProperty("components").GetProperty("headers").EnumerateObject().Any(it => it.NameEquals(field));
+    private bool IsOurs(string field) =>
+        Document.GetProperty("components").GetProperty("headers").EnumerateObject().Any(it => it.NameEquals(field));
 
-    private static JsonElement Body(Reply reply) => reply.Header("Content-Encoding") is null ? reply.Json : Unpacked(reply);
+    private static JsonElement Body(Reply reply) =>
+        reply.Header("Content-Encoding") is null ? reply.Json : Unpacked(reply);
 
     private static JsonElement Unpacked(Reply reply)
     {
         using var packed = new MemoryStream(reply.Body);
-        using Stream stream = reply.Header("Content-Encoding") == "br"
-            ? new System.IO.Compression.BrotliStream(packed, System.IO.Compression.CompressionMode.Decompress)
-            : new System.IO.Compression.GZipStream(packed, System.IO.Compression.CompressionMode.Decompress);
+        using Stream stream =
+            reply.Header("Content-Encoding") == "br"
+                ? new System.IO.Compression.BrotliStream(packed, System.IO.Compression.CompressionMode.Decompress)
+                : new System.IO.Compression.GZipStream(packed, System.IO.Compression.CompressionMode.Decompress);
         return JsonSerializer.Deserialize<JsonElement>(stream);
     }
 }

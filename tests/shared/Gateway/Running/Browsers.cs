@@ -9,9 +9,13 @@ internal static class Browsers
         var isRead = method is "GET" or "HEAD";
         (string Field, string? Value)[] rules =
         [
-            ("X-Content-Type-Options", "nosniff"), ("Referrer-Policy", "no-referrer"),
+            ("X-Content-Type-Options", "nosniff"),
+            ("Referrer-Policy", "no-referrer"),
             ("Cross-Origin-Resource-Policy", isRead ? "cross-origin" : "same-origin"),
-            ("Access-Control-Allow-Credentials", null), ("Set-Cookie", null), ("Server", null), ("X-Powered-By", null),
+            ("Access-Control-Allow-Credentials", null),
+            ("Set-Cookie", null),
+            ("Server", null),
+            ("X-Powered-By", null),
             .. method == "OPTIONS" ? [] : new[] { ("Access-Control-Allow-Origin", isRead ? "*" : null) },
         ];
         foreach (var (field, value) in rules.Where(it => reply.Header(it.Field) != it.Value))
@@ -20,8 +24,11 @@ internal static class Browsers
         }
 
         var policy = reply.Header("Content-Security-Policy") ?? "";
-        if (!policy.Contains("default-src 'none'", StringComparison.Ordinal) || !policy.Contains("frame-ancestors 'none'", StringComparison.Ordinal)
-            || policy.Contains("script-src", StringComparison.Ordinal))
+        if (
+            !policy.Contains("default-src 'none'", StringComparison.Ordinal)
+            || !policy.Contains("frame-ancestors 'none'", StringComparison.Ordinal)
+            || policy.Contains("script-src", StringComparison.Ordinal)
+        )
         {
             yield return $"{method}, {reply.Status}: the policy is '{policy}'";
         }

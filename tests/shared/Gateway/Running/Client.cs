@@ -17,15 +17,20 @@ internal sealed class Client(HttpClient http, string? key, Description? descript
 
     public Client With(Description described) => new(http, key, described);
 
-    public Task<Reply> Get(string path, params (string Name, string Value)[] headers) => Send("GET", path, null, headers);
+    public Task<Reply> Get(string path, params (string Name, string Value)[] headers) =>
+        Send("GET", path, null, headers);
 
-    public Task<Reply> Put(string path, object? body, params (string Name, string Value)[] headers) => Send("PUT", path, Json(body), headers);
+    public Task<Reply> Put(string path, object? body, params (string Name, string Value)[] headers) =>
+        Send("PUT", path, Json(body), headers);
 
-    public Task<Reply> Post(string path, object? body, params (string Name, string Value)[] headers) => Send("POST", path, Json(body), headers);
+    public Task<Reply> Post(string path, object? body, params (string Name, string Value)[] headers) =>
+        Send("POST", path, Json(body), headers);
 
-    public Task<Reply> Patch(string path, object? body, params (string Name, string Value)[] headers) => Send("PATCH", path, Json(body), headers);
+    public Task<Reply> Patch(string path, object? body, params (string Name, string Value)[] headers) =>
+        Send("PATCH", path, Json(body), headers);
 
-    public Task<Reply> Delete(string path, params (string Name, string Value)[] headers) => Send("DELETE", path, null, headers);
+    public Task<Reply> Delete(string path, params (string Name, string Value)[] headers) =>
+        Send("DELETE", path, null, headers);
 
     /// <summary>Where a list that always has a next page goes on once all of it was read.</summary>
     public async Task<string> ToTheEnd(string next)
@@ -42,7 +47,12 @@ internal sealed class Client(HttpClient http, string? key, Description? descript
     }
 
     /// <summary>A request with a body of any kind.</summary>
-    public async Task<Reply> Send(string method, string path, HttpContent? body, params (string Name, string Value)[] headers)
+    public async Task<Reply> Send(
+        string method,
+        string path,
+        HttpContent? body,
+        params (string Name, string Value)[] headers
+    )
     {
         using var request = new HttpRequestMessage(new(method), path) { Content = body };
         if (key is not null)
@@ -59,23 +69,32 @@ internal sealed class Client(HttpClient http, string? key, Description? descript
             }
         }
 
-        var sent = new Sent(method, path, body is StringContent or JsonContent ? await body.ReadAsByteArrayAsync() : null,
-            body?.Headers.ContentType?.ToString());
+        var sent = new Sent(
+            method,
+            path,
+            body is StringContent or JsonContent ? await body.ReadAsByteArrayAsync() : null,
+            body?.Headers.ContentType?.ToString()
+        );
         using var response = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
         var isEndless = response.Content.Headers.ContentType?.MediaType == "text/event-stream";
         var reply = new Reply(
             (int)response.StatusCode,
             isEndless ? [] : await response.Content.ReadAsByteArrayAsync(),
-            response.Headers.Concat(response.Content.Headers).ToDictionary(it => it.Key, it => string.Join(", ", it.Value), StringComparer.OrdinalIgnoreCase));
+            response
+                .Headers.Concat(response.Content.Headers)
+                .ToDictionary(it => it.Key, it => string.Join(", ", it.Value), StringComparer.OrdinalIgnoreCase)
+        );
         Assert.All(description?.Drift(isEndless ? sent with { Method = "HEAD" } : sent, reply) ?? [], Assert.Fail);
         Assert.All(Browsers.Faults(method, reply), Assert.Fail);
         return reply;
     }
 
     /// <summary>A body of JSON as it is written.</summary>
-    public static StringContent Raw(string json, string type = "application/json") => new(json, Encoding.UTF8, new MediaTypeHeaderValue(type));
+    public static StringContent Raw(string json, string type = "application/json") =>
+        new(json, Encoding.UTF8, new MediaTypeHeaderValue(type));
 
-    private static JsonContent? Json(object? body) => body is null ? null : JsonContent.Create(body, options: JsonSerializerOptions.Web);
+    private static JsonContent? Json(object? body) =>
+        body is null ? null : JsonContent.Create(body, options: JsonSerializerOptions.Web);
 }
 
 /// <summary>What came back.</summary>
@@ -94,7 +113,11 @@ internal sealed record Reply(int Status, byte[] Body, IReadOnlyDictionary<string
     public IEnumerable<JsonElement> Items => Json.GetProperty("items").EnumerateArray();
 
     /// <summary>The body but for what differs from answer to answer.</summary>
-    public string Said() => string.Join('\n', Json.EnumerateObject().Where(it => it.Name is not ("traceId" or "instance")).Select(it => it.ToString()));
+    public string Said() =>
+        string.Join(
+            '\n',
+            Json.EnumerateObject().Where(it => it.Name is not ("traceId" or "instance")).Select(it => it.ToString())
+        );
 
     public Reply IsStatus(int status)
     {

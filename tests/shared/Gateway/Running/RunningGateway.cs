@@ -41,13 +41,15 @@ public partial class RunningGateway : IAsyncLifetime
 
     internal IServiceProvider Services => app!.Services;
 
-    internal IEnumerable<RouteEndpoint> Endpoints => ((IEndpointRouteBuilder)app!).DataSources.SelectMany(source => source.Endpoints).OfType<RouteEndpoint>();
+    internal IEnumerable<RouteEndpoint> Endpoints =>
+        ((IEndpointRouteBuilder)app!).DataSources.SelectMany(source => source.Endpoints).OfType<RouteEndpoint>();
 
     /// <summary>The pages and forms of the desk.</summary>
     internal ImmutableArray<DeskPage> DeskPages => Services.GetRequiredService<DeskPages>().All;
 
     /// <summary>The address of an endpoint, with the names of its parameters.</summary>
-    internal static string AddressOf(RouteEndpoint endpoint) => Constraint().Replace(endpoint.RoutePattern.RawText!.TrimEnd('/'), "}");
+    internal static string AddressOf(RouteEndpoint endpoint) =>
+        Constraint().Replace(endpoint.RoutePattern.RawText!.TrimEnd('/'), "}");
 
     /// <summary>Everything that can be asked, e.g. <c>GET /v1/centres/{id}</c>.</summary>
     internal IEnumerable<(string Request, Operation Operation)> Requests =>
@@ -79,22 +81,28 @@ public partial class RunningGateway : IAsyncLifetime
     protected virtual SiloSettings Settings(SiloSettings usual) => usual;
 
     /// <summary>Puts services of the test's own in the place of others.</summary>
-    protected virtual void Add(IServiceCollection services)
-    {
-    }
+    protected virtual void Add(IServiceCollection services) { }
 
     public async Task InitializeAsync()
     {
         var builder = WebApplication.CreateSlimBuilder();
         Uri address = new($"http://127.0.0.1:{Ports.Take()}");
         builder.WebHost.UseUrls(address.AbsoluteUri);
-        SiloSettings usual = new() { DataFolder = folder, SourcesAllowLoopback = true, PublicAddress = address, DemoFile = DemoFile };
+        SiloSettings usual = new()
+        {
+            DataFolder = folder,
+            SourcesAllowLoopback = true,
+            PublicAddress = address,
+            DemoFile = DemoFile,
+        };
         builder.AddTestSilo(await OnChosenDatabase(Settings(usual)));
         builder.Services.AddGateway((Options with { Issuers = await WriteIssuers() }).WithIssuers());
         builder.Services.AddSingleton<IMailSender>(Post);
 
         // It would make calls at times that no test chooses. Without its copy, every page is the real one, however slow the machine is.
-        builder.Services.Remove(builder.Services.Single(it => !it.IsKeyedService && it.ImplementationType == typeof(DoorCopyService)));
+        builder.Services.Remove(
+            builder.Services.Single(it => !it.IsKeyedService && it.ImplementationType == typeof(DoorCopyService))
+        );
         Add(builder.Services);
         var built = builder.Build();
         built.MapGateway();
@@ -150,7 +158,10 @@ public partial class RunningGateway : IAsyncLifetime
     {
         var started = await NetworkSilo.Begin(running.Services, CancellationToken.None);
         var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false };
-        var somebody = new Client(new(handler, disposeHandler: true) { BaseAddress = new(running.Urls.Single()) }, null);
+        var somebody = new Client(
+            new(handler, disposeHandler: true) { BaseAddress = new(running.Urls.Single()) },
+            null
+        );
         Description = new(await Describe(somebody));
         Public = somebody.With(Description);
         Operator = Public.With((await File.ReadAllTextAsync(started.OperatorKeyFile)).Trim());
@@ -166,7 +177,8 @@ public partial class RunningGateway : IAsyncLifetime
               { "name": "staff", "issuer": "{{Staff.Address}}", "about": "persons", "audience": "https://network.example" },
               { "name": "machines", "issuer": "{{Machines.Address}}", "about": "organisations", "audience": "https://network.example", "scopePrefix": "network" }
             ]
-            """);
+            """
+        );
         return file;
     }
 
@@ -186,7 +198,11 @@ public partial class RunningGateway : IAsyncLifetime
     internal async Task<string> Network()
     {
         var id = Name("network");
-        var reply = await Operator.Put($"/v1/networks/{id}", new { kind = "regional", name = id }, ("If-None-Match", "*"));
+        var reply = await Operator.Put(
+            $"/v1/networks/{id}",
+            new { kind = "regional", name = id },
+            ("If-None-Match", "*")
+        );
         Assert.Equal(201, reply.Status);
         return id;
     }
@@ -204,7 +220,22 @@ public partial class RunningGateway : IAsyncLifetime
     internal async Task<Client> KeyFor(string organisation, string role, params string[] scopes)
     {
         var reply = await Operator.Post(
-            "/v1/keys", scopes.Length == 0 ? new { label = "test", organisation, role } : new { label = "test", organisation, role, scopes });
+            "/v1/keys",
+            scopes.Length == 0
+                ? new
+                {
+                    label = "test",
+                    organisation,
+                    role,
+                }
+                : new
+                {
+                    label = "test",
+                    organisation,
+                    role,
+                    scopes,
+                }
+        );
         Assert.Equal(201, reply.Status);
         return Public.With(reply.Text("key"));
     }
@@ -214,24 +245,63 @@ public partial class RunningGateway : IAsyncLifetime
     {
         var person = (await Operator.Post("/v1/persons", new { name = Name("Person") })).Text("id");
         Assert.Equal(200, (await Operator.Put($"/v1/centres/{organisation}/staff/{person}", new { role })).Status);
-        var reply = await Operator.Post("/v1/keys", new { label = "test", organisation, role, person });
+        var reply = await Operator.Post(
+            "/v1/keys",
+            new
+            {
+                label = "test",
+                organisation,
+                role,
+                person,
+            }
+        );
         Assert.Equal(201, reply.Status);
         return Public.With(reply.Text("key"));
     }
 
     /// <summary>A draft of a centre, perhaps with other centres invited.</summary>
-    internal static async Task<Reply> Draft(Client editor, string owner, string title = "Nytt", string[]? invite = null, string[]? topics = null)
+    internal static async Task<Reply> Draft(
+        Client editor,
+        string owner,
+        string title = "Nytt",
+        string[]? invite = null,
+        string[]? topics = null
+    )
     {
         var reply = await editor.Post("/v1/updates", Drafted(owner, title, invite, topics));
         Assert.Equal(201, reply.Status);
         return reply;
     }
 
-    internal static object Drafted(string owner, string title = "Nytt", string[]? invite = null, string[]? topics = null) =>
-        new { owner, texts = new[] { new { language = "nb", title, body = "Tekst." } }, inviteCentres = invite ?? [], topics = topics ?? [] };
+    internal static object Drafted(
+        string owner,
+        string title = "Nytt",
+        string[]? invite = null,
+        string[]? topics = null
+    ) =>
+        new
+        {
+            owner,
+            texts = new[]
+            {
+                new
+                {
+                    language = "nb",
+                    title,
+                    body = "Tekst.",
+                },
+            },
+            inviteCentres = invite ?? [],
+            topics = topics ?? [],
+        };
 
     /// <summary>A published update of a centre.</summary>
-    internal static async Task<Reply> Published(Client editor, string owner, string title = "Nytt", string[]? topics = null)
+    internal static async Task<Reply> Published(
+        Client editor,
+        string owner,
+        string title = "Nytt",
+        string[]? topics = null
+    )
     {
         var draft = await Draft(editor, owner, title, topics: topics);
         var reply = await editor.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));

@@ -38,12 +38,16 @@ internal sealed class TestIssuer : IAsyncDisposable
     public ScriptedServer Server => server;
 
     /// <summary>From now on it shows these keys, and no others.</summary>
-    public void Shows(params string[] kids) => Shows(new JsonObject { ["keys"] = new JsonArray([.. kids.Select(kid => (JsonNode)Public(kid))]) });
+    public void Shows(params string[] kids) =>
+        Shows(new JsonObject { ["keys"] = new JsonArray([.. kids.Select(kid => (JsonNode)Public(kid))]) });
 
     public void Shows(JsonObject set)
     {
-        server.Answers(WellKnown, "200 OK\nContent-Type: application/json",
-            Bytes(new JsonObject { ["issuer"] = Address, ["jwks_uri"] = server.At("/keys").AbsoluteUri }));
+        server.Answers(
+            WellKnown,
+            "200 OK\nContent-Type: application/json",
+            Bytes(new JsonObject { ["issuer"] = Address, ["jwks_uri"] = server.At("/keys").AbsoluteUri })
+        );
         server.Answers("/keys", "200 OK\nContent-Type: application/json", Bytes(set));
     }
 
@@ -53,7 +57,11 @@ internal sealed class TestIssuer : IAsyncDisposable
         var parameters = keys[kid].ExportParameters(false);
         return new()
         {
-            ["kty"] = "RSA", ["use"] = "sig", ["alg"] = "RS256", ["kid"] = kid, ["n"] = Base64UrlEncoder.Encode(parameters.Modulus!),
+            ["kty"] = "RSA",
+            ["use"] = "sig",
+            ["alg"] = "RS256",
+            ["kid"] = kid,
+            ["n"] = Base64UrlEncoder.Encode(parameters.Modulus!),
             ["e"] = Base64UrlEncoder.Encode(parameters.Exponent!),
         };
     }
@@ -75,7 +83,11 @@ internal sealed class TestIssuer : IAsyncDisposable
             payload.Remove(absent);
         }
 
-        return Signed(payload, new(new RsaSecurityKey(keys[kid]) { KeyId = named ?? kid }, SecurityAlgorithms.RsaSha256), type);
+        return Signed(
+            payload,
+            new(new RsaSecurityKey(keys[kid]) { KeyId = named ?? kid }, SecurityAlgorithms.RsaSha256),
+            type
+        );
     }
 
     public static string Signed(JsonObject payload, SigningCredentials with, string? type = null)
@@ -86,8 +98,13 @@ internal sealed class TestIssuer : IAsyncDisposable
             header["typ"] = type;
         }
 
-        var text = $"{Base64UrlEncoder.Encode(header.ToJsonString())}.{Base64UrlEncoder.Encode(payload.ToJsonString())}";
-        using var signer = with.Key.CryptoProviderFactory.CreateForSigning(with.Key, with.Algorithm, cacheProvider: false);
+        var text =
+            $"{Base64UrlEncoder.Encode(header.ToJsonString())}.{Base64UrlEncoder.Encode(payload.ToJsonString())}";
+        using var signer = with.Key.CryptoProviderFactory.CreateForSigning(
+            with.Key,
+            with.Algorithm,
+            cacheProvider: false
+        );
         return $"{text}.{Base64UrlEncoder.Encode(signer.Sign(Encoding.ASCII.GetBytes(text)))}";
     }
 

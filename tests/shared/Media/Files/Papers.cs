@@ -31,10 +31,17 @@ internal static class Papers
         ];
         foreach (var (number, text) in pages.Index())
         {
-            var lines = string.Concat(text.Split('\n').Where(it => it != Scan).Select(it => $"({it.Replace("(", "\\(").Replace(")", "\\)")}) Tj T*\n"));
-            var drawn = $"{(text.Contains(Scan, StringComparison.Ordinal) ? "q 595 0 0 842 0 0 cm /I Do Q " : "")}BT /F1 12 Tf 16 TL 50 780 Td\n{lines}ET";
-            objects.Add("<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F1 3 0 R >> /XObject << /I 6 0 R >> >> "
-                + $"/Contents {objects.Count + 2} 0 R {(number == 0 && annotation.Length > 0 ? "/Annots [5 0 R]" : "")} >>");
+            var lines = string.Concat(
+                text.Split('\n')
+                    .Where(it => it != Scan)
+                    .Select(it => $"({it.Replace("(", "\\(").Replace(")", "\\)")}) Tj T*\n")
+            );
+            var drawn =
+                $"{(text.Contains(Scan, StringComparison.Ordinal) ? "q 595 0 0 842 0 0 cm /I Do Q " : "")}BT /F1 12 Tf 16 TL 50 780 Td\n{lines}ET";
+            objects.Add(
+                "<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F1 3 0 R >> /XObject << /I 6 0 R >> >> "
+                    + $"/Contents {objects.Count + 2} 0 R {(number == 0 && annotation.Length > 0 ? "/Annots [5 0 R]" : "")} >>"
+            );
             objects.Add($"<< /Length {drawn.Length} >>\nstream\n{drawn}\nendstream");
         }
 
@@ -49,15 +56,22 @@ internal static class Papers
         var table = file.Length;
         file.Append(CultureInfo.InvariantCulture, $"xref\n0 {objects.Count + 1}\n0000000000 65535 f \n");
         places.ForEach(it => file.Append(CultureInfo.InvariantCulture, $"{it:0000000000} 00000 n \n"));
-        file.Append(CultureInfo.InvariantCulture, $"trailer\n<< /Size {objects.Count + 1} /Root 1 0 R /Info 4 0 R >>\nstartxref\n{table}\n%%EOF\n");
+        file.Append(
+            CultureInfo.InvariantCulture,
+            $"trailer\n<< /Size {objects.Count + 1} /Root 1 0 R /Info 4 0 R >>\nstartxref\n{table}\n%%EOF\n"
+        );
         return Encoding.Latin1.GetBytes(file.ToString());
     }
 
     /// <summary>A Word document with a paragraph for each text.</summary>
-    public static byte[] Word(params string[] paragraphs) => Zip("word/document.xml", $"""
+    public static byte[] Word(params string[] paragraphs) =>
+        Zip(
+            "word/document.xml",
+            $"""
         <w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:body>{string.Concat(
             paragraphs.Select(it => $"<w:p><w:r><w:t>{WebUtility.HtmlEncode(it)}</w:t></w:r></w:p>"))}</w:body></w:document>
-        """);
+        """
+        );
 
     /// <summary>An archive with one file.</summary>
     public static byte[] Zip(string name, string content) => Zip((name, content));

@@ -15,7 +15,34 @@ internal static class Drawings
         // An Exif segment with one entry, the orientation: 6, a quarter turn to the right.
         byte[] exif =
         [
-            0xff, 0xe1, 0, 34, .. "Exif\0\0"u8, .. "MM\0*"u8, 0, 0, 0, 8, 0, 1, 0x01, 0x12, 0, 3, 0, 0, 0, 1, 0, 6, 0, 0, 0, 0, 0, 0,
+            0xff,
+            0xe1,
+            0,
+            34,
+            .. "Exif\0\0"u8,
+            .. "MM\0*"u8,
+            0,
+            0,
+            0,
+            8,
+            0,
+            1,
+            0x01,
+            0x12,
+            0,
+            3,
+            0,
+            0,
+            0,
+            1,
+            0,
+            6,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
         ];
         var plain = Jpeg(width, height);
         return [.. plain[..2], .. exif, .. plain[2..]];
@@ -30,7 +57,16 @@ internal static class Drawings
     {
         var file = Jpeg(64, 64);
         var size = file.AsSpan().IndexOf((ReadOnlySpan<byte>)[0xff, 0xc0]);
-        byte[] claimed = [0xff, frame, .. file[(size + 2)..(size + 5)], (byte)(height >> 8), (byte)height, (byte)(width >> 8), (byte)width];
+        byte[] claimed =
+        [
+            0xff,
+            frame,
+            .. file[(size + 2)..(size + 5)],
+            (byte)(height >> 8),
+            (byte)height,
+            (byte)(width >> 8),
+            (byte)width,
+        ];
         var scan = file.AsSpan().IndexOf((ReadOnlySpan<byte>)[0xff, 0xda]);
         byte[] components = componentsInScan == 3 ? file[scan..(scan + 14)] : [0xff, 0xda, 0, 8, 1, 1, 0, 0, 63, 0];
         return [.. file[..size], .. claimed, .. file[(size + 9)..scan], .. components, .. file[(scan + 14)..]];

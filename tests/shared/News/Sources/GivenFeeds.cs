@@ -11,13 +11,17 @@ internal static class GivenFeeds
     public static readonly Uri Address = new("https://example.org/nytt/feed.xml");
     public static readonly DateTimeOffset Now = new(2026, 11, 2, 12, 0, 0, TimeSpan.Zero);
 
-    public static ParsedFeed Read(string text, string? contentType = null) => Read(Encoding.UTF8.GetBytes(text), contentType);
+    public static ParsedFeed Read(string text, string? contentType = null) =>
+        Read(Encoding.UTF8.GetBytes(text), contentType);
 
-    public static ParsedFeed Read(byte[] bytes, string? contentType = null) => FeedReader.Read(bytes, contentType, Address, Now);
+    public static ParsedFeed Read(byte[] bytes, string? contentType = null) =>
+        FeedReader.Read(bytes, contentType, Address, Now);
 
     /// <summary>What FetchRSS wrote about a centre.</summary>
     public static byte[] FetchRss(string name) =>
-        File.ReadAllBytes(Path.Combine(Repository.Root, "tests", "shared", "News", "Sources", "Data", $"fetchrss-{name}.xml"));
+        File.ReadAllBytes(
+            Path.Combine(Repository.Root, "tests", "shared", "News", "Sources", "Data", $"fetchrss-{name}.xml")
+        );
 
     public static string Rss(string items, string channel = "<title>Nytt</title><link>https://example.org/</link>") =>
         $"<?xml version=\"1.0\"?><rss version=\"2.0\"><channel>{channel}{items}</channel></rss>";

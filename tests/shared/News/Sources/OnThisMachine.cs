@@ -9,13 +9,20 @@ namespace NetworkBackend.Tests.Sources;
 internal static class OnThisMachine
 {
     public static IServiceCollection Stay(IServiceCollection services) =>
-        services.AddSingleton(it => new CheckedConnections(it.GetRequiredService<OutboundOptions>()) { Resolve = Resolve, Open = Open });
+        services.AddSingleton(it => new CheckedConnections(it.GetRequiredService<OutboundOptions>())
+        {
+            Resolve = Resolve,
+            Open = Open,
+        });
 
     public static ValueTask Open(Socket socket, IPAddress[] addresses, int port, CancellationToken cancellation) =>
-        addresses.All(IPAddress.IsLoopback) ? socket.ConnectAsync(addresses, port, cancellation)
+        addresses.All(IPAddress.IsLoopback)
+            ? socket.ConnectAsync(addresses, port, cancellation)
             : throw new InvalidOperationException($"A test would connect to {addresses[0]}.");
 
     /// <summary>Knows the names of this machine only, and asks no name server.</summary>
     public static Task<IPAddress[]> Resolve(string host, CancellationToken cancellation) =>
-        host == "localhost" ? Task.FromResult<IPAddress[]>([IPAddress.Loopback]) : throw new SocketException((int)SocketError.HostNotFound);
+        host == "localhost"
+            ? Task.FromResult<IPAddress[]>([IPAddress.Loopback])
+            : throw new SocketException((int)SocketError.HostNotFound);
 }

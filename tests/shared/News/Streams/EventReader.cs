@@ -30,7 +30,12 @@ internal sealed class EventReader : IAsyncDisposable
     /// <summary>True once the server has ended it.</summary>
     public bool IsOver => _reading.IsCompleted;
 
-    public static async Task<EventReader> Begin(HttpClient client, string address, string? last = null, string? key = null)
+    public static async Task<EventReader> Begin(
+        HttpClient client,
+        string address,
+        string? last = null,
+        string? key = null
+    )
     {
         using HttpRequestMessage request = new(HttpMethod.Get, address);
         request.Headers.Accept.ParseAdd("text/event-stream"); // as browsers do
@@ -45,7 +50,10 @@ internal sealed class EventReader : IAsyncDisposable
         }
 
         var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
-        Assert.Equal((200, "text/event-stream"), ((int)response.StatusCode, response.Content.Headers.ContentType?.MediaType));
+        Assert.Equal(
+            (200, "text/event-stream"),
+            ((int)response.StatusCode, response.Content.Headers.ContentType?.MediaType)
+        );
         EventReader reader = new(response, await response.Content.ReadAsStreamAsync());
         await Waiting.Until(() => reader.LastId.Length > 0 || !reader.Has.IsEmpty || reader.IsOver);
         return reader;
@@ -57,7 +65,8 @@ internal sealed class EventReader : IAsyncDisposable
     /// <summary>Waits until it has so many.</summary>
     public Task Count(int count) => Waiting.Until(() => Has.Count >= count);
 
-    public Task Until(string type, Func<JsonElement, bool> holds) => Waiting.Until(() => Has.Any(it => it.Type == type && holds(it.Data)));
+    public Task Until(string type, Func<JsonElement, bool> holds) =>
+        Waiting.Until(() => Has.Any(it => it.Type == type && holds(it.Data)));
 
     public async ValueTask DisposeAsync()
     {
@@ -82,7 +91,8 @@ internal sealed class EventReader : IAsyncDisposable
                 Has.Enqueue((item.EventType, item.EventId, JsonSerializer.Deserialize<JsonElement>(item.Data)));
             }
         }
-        catch (Exception e) when (e is OperationCanceledException or IOException or HttpRequestException or ObjectDisposedException)
+        catch (Exception e)
+            when (e is OperationCanceledException or IOException or HttpRequestException or ObjectDisposedException)
         {
             // One of the two has left.
         }

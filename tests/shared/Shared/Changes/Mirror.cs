@@ -42,22 +42,23 @@ internal sealed class Mirror(Client client, Disk disk, string start, Action die)
     }
 
     /// <summary>Where a thing is read.</summary>
-    public static string[] AddressesOf(string resource, string id) => resource switch
-    {
-        "centre" => [$"/v1/centres/{id}", .. AddressesOf("hours", id)],
-        "hours" => [$"/v1/centres/{id}/hours"],
-        "member" => [$"/v1/members/{id}"],
-        "network" => [$"/v1/networks/{id}"],
-        "membership" => [$"/v1/networks/{id.Split('/')[0]}/members/{id.Split('/')[1]}"],
-        "update" => [$"/v1/updates/{id}", .. AddressesOf("recommendations", id)],
-        "recommendations" => [$"/v1/updates/{id}/recommendations"],
-        "offering" => [$"/v1/offerings/{id}"],
-        "consultation" => [$"/v1/consultations/{id}", $"/v1/consultations/{id}/submission"],
-        "activity" => [$"/v1/activities/{id}", .. AddressesOf("proceedings", id), .. AddressesOf("evaluation", id)],
-        "proceedings" => [$"/v1/activities/{id}/minutes", $"/v1/activities/{id}/groupwork"],
-        "evaluation" => [$"/v1/activities/{id}/evaluation", $"/v1/activities/{id}/evaluation/results"],
-        _ => throw new ArgumentException($"docs/api/changes.md does not say where a {resource} is read"),
-    };
+    public static string[] AddressesOf(string resource, string id) =>
+        resource switch
+        {
+            "centre" => [$"/v1/centres/{id}", .. AddressesOf("hours", id)],
+            "hours" => [$"/v1/centres/{id}/hours"],
+            "member" => [$"/v1/members/{id}"],
+            "network" => [$"/v1/networks/{id}"],
+            "membership" => [$"/v1/networks/{id.Split('/')[0]}/members/{id.Split('/')[1]}"],
+            "update" => [$"/v1/updates/{id}", .. AddressesOf("recommendations", id)],
+            "recommendations" => [$"/v1/updates/{id}/recommendations"],
+            "offering" => [$"/v1/offerings/{id}"],
+            "consultation" => [$"/v1/consultations/{id}", $"/v1/consultations/{id}/submission"],
+            "activity" => [$"/v1/activities/{id}", .. AddressesOf("proceedings", id), .. AddressesOf("evaluation", id)],
+            "proceedings" => [$"/v1/activities/{id}/minutes", $"/v1/activities/{id}/groupwork"],
+            "evaluation" => [$"/v1/activities/{id}/evaluation", $"/v1/activities/{id}/evaluation/results"],
+            _ => throw new ArgumentException($"docs/api/changes.md does not say where a {resource} is read"),
+        };
 
     /// <summary>What is told of a representation: all but counts of people, which change without a word.</summary>
     public static string Told(JsonElement thing)
@@ -78,7 +79,12 @@ internal sealed class Mirror(Client client, Disk disk, string start, Action die)
     {
         var type = change.GetProperty("type").GetString();
         var isGone = change.GetProperty("deleted").GetBoolean() && type != "update.redacted";
-        foreach (var address in AddressesOf(change.GetProperty("resource").GetString()!, change.GetProperty("id").GetString()!))
+        foreach (
+            var address in AddressesOf(
+                change.GetProperty("resource").GetString()!,
+                change.GetProperty("id").GetString()!
+            )
+        )
         {
             var reply = isGone ? null : await client.Get(address);
             die();

@@ -60,32 +60,56 @@ internal static class AResponse
         Tvang skal *ikke* utvides. <b>Aldri</b>.
         """;
 
-    public static ExportedResponse Rich { get; } = new(
-        "nb",
-        "Felles høringssvar: Ny lov om psykisk helse",
-        "Helse- og omsorgsdepartementet",
-        "23/1234-5",
-        "KBT",
-        new ResponseDay(true, new(2027, 1, 14, 23, 30, 0, TimeSpan.Zero)),
-        [new(1, "Tjenestene", Services), new(2, "Tvang & samtykke", "Kort tekst.\n\nTil slutt en vei inn: [rådet](https://example.org/r_å_d)."),
-            new(3, "Tomt", "")],
-        [
-            Verdict("KBT", ResponseVerdict.Sign),
-            Verdict("VÅRRES regionalt brukerstyrt senter", ResponseVerdict.Sign),
-            Verdict("Sagatun Recovery", ResponseVerdict.SignExcept, "Del 2 går for langt.\n\n- for mye\n- for fort", 2, 3),
-            Verdict("ROM-Agder", ResponseVerdict.SignExcept, "", 2),
-            Verdict("BIKUBEN Regionalt Brukerstyrt Senter Nord-Norge", ResponseVerdict.Dissent, Words),
-            Verdict("Havang Brukerstyrt Senter", ResponseVerdict.Abstain),
-            Verdict("Stabburshella", ResponseVerdict.NoComment),
-        ]);
+    public static ExportedResponse Rich { get; } =
+        new(
+            "nb",
+            "Felles høringssvar: Ny lov om psykisk helse",
+            "Helse- og omsorgsdepartementet",
+            "23/1234-5",
+            "KBT",
+            new ResponseDay(true, new(2027, 1, 14, 23, 30, 0, TimeSpan.Zero)),
+            [
+                new(1, "Tjenestene", Services),
+                new(2, "Tvang & samtykke", "Kort tekst.\n\nTil slutt en vei inn: [rådet](https://example.org/r_å_d)."),
+                new(3, "Tomt", ""),
+            ],
+            [
+                Verdict("KBT", ResponseVerdict.Sign),
+                Verdict("VÅRRES regionalt brukerstyrt senter", ResponseVerdict.Sign),
+                Verdict(
+                    "Sagatun Recovery",
+                    ResponseVerdict.SignExcept,
+                    "Del 2 går for langt.\n\n- for mye\n- for fort",
+                    2,
+                    3
+                ),
+                Verdict("ROM-Agder", ResponseVerdict.SignExcept, "", 2),
+                Verdict("BIKUBEN Regionalt Brukerstyrt Senter Nord-Norge", ResponseVerdict.Dissent, Words),
+                Verdict("Havang Brukerstyrt Senter", ResponseVerdict.Abstain),
+                Verdict("Stabburshella", ResponseVerdict.NoComment),
+            ]
+        );
 
-    public static OrganisationVerdict Verdict(string organisation, ResponseVerdict verdict, string words = "", params int[] except) =>
-        new(organisation, verdict, new(2027, 1, 12, 9, 0, 0, TimeSpan.Zero), [.. except], words);
+    public static OrganisationVerdict Verdict(
+        string organisation,
+        ResponseVerdict verdict,
+        string words = "",
+        params int[] except
+    ) => new(organisation, verdict, new(2027, 1, 12, 9, 0, 0, TimeSpan.Zero), [.. except], words);
 
     /// <summary>One with a single section.</summary>
-    public static ExportedResponse With(string text) => Rich with { Sections = [new(1, "Tekst", text)], Verdicts = [Verdict("KBT", ResponseVerdict.Sign)] };
+    public static ExportedResponse With(string text) =>
+        Rich with
+        {
+            Sections = [new(1, "Tekst", text)],
+            Verdicts = [Verdict("KBT", ResponseVerdict.Sign)],
+        };
 
     /// <summary>One in which an organisation dissents.</summary>
     public static ExportedResponse Dissenting(string words) =>
-        Rich with { Sections = [new(1, "Tekst", "x")], Verdicts = [Verdict("KBT", ResponseVerdict.Dissent, words)] };
+        Rich with
+        {
+            Sections = [new(1, "Tekst", "x")],
+            Verdicts = [Verdict("KBT", ResponseVerdict.Dissent, words)],
+        };
 }

@@ -81,16 +81,27 @@ internal sealed class HeldStore : IEventStore
         }
     }
 
-    public Task<ImmutableArray<RecordedEvent>> Read(string stream, long after, int limit, CancellationToken cancellation) => FailingReads-- > 0
-        ? Task.FromException<ImmutableArray<RecordedEvent>>(new StorageException("storage.unavailable", "not now"))
-        : Task.FromResult(Database.Read(stream, after, limit));
+    public Task<ImmutableArray<RecordedEvent>> Read(
+        string stream,
+        long after,
+        int limit,
+        CancellationToken cancellation
+    ) =>
+        FailingReads-- > 0
+            ? Task.FromException<ImmutableArray<RecordedEvent>>(new StorageException("storage.unavailable", "not now"))
+            : Task.FromResult(Database.Read(stream, after, limit));
 
-    public Task<RecordedCommand?> FindCommand(string id, CancellationToken cancellation) => Task.FromResult(Database.Find(id));
+    public Task<RecordedCommand?> FindCommand(string id, CancellationToken cancellation) =>
+        Task.FromResult(Database.Find(id));
 
-    public Task<ImmutableDictionary<string, StoredText>> ReadTexts(string stream, IReadOnlyCollection<string> hashes, CancellationToken cancellation) =>
-        Task.FromResult(Database.Texts(stream, hashes));
+    public Task<ImmutableDictionary<string, StoredText>> ReadTexts(
+        string stream,
+        IReadOnlyCollection<string> hashes,
+        CancellationToken cancellation
+    ) => Task.FromResult(Database.Texts(stream, hashes));
 
-    public Task<ImmutableArray<OutboxMessage>> ReadOutbox(string stream, CancellationToken cancellation) => Task.FromResult(Database.Untold(stream));
+    public Task<ImmutableArray<OutboxMessage>> ReadOutbox(string stream, CancellationToken cancellation) =>
+        Task.FromResult(Database.Untold(stream));
 
     public Task<ImmutableArray<string>> StreamsWithOutbox(string? after, int limit, CancellationToken cancellation) =>
         Task.FromResult(Database.StreamsWithOutbox(after, limit));

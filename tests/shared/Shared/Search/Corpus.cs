@@ -7,10 +7,14 @@ namespace NetworkBackend.Tests.Search;
 internal static class Corpus
 {
     public static ImmutableArray<(string Id, string Language, string Title, string Text)> Documents { get; } =
-        [.. Lines("documents.txt").Select(it => it.Split(" | ")).Select(it => (it[0], it[1], it[2], it[3]))];
+    [.. Lines("documents.txt").Select(it => it.Split(" | ")).Select(it => (it[0], it[1], it[2], it[3]))];
 
     public static ImmutableArray<(string Query, string[] Ids)> Queries { get; } =
-        [.. Lines("queries.txt").Select(it => it.Split("=>")).Select(it => (it[0].Trim(), it[1].Split(' ', StringSplitOptions.RemoveEmptyEntries)))];
+    [
+        .. Lines("queries.txt")
+            .Select(it => it.Split("=>"))
+            .Select(it => (it[0].Trim(), it[1].Split(' ', StringSplitOptions.RemoveEmptyEntries))),
+    ];
 
     /// <summary>Compounds, with the parts that they are looked for by.</summary>
     public static ImmutableArray<(string Word, string[] Parts)> Compounds { get; } = Words("compounds.txt");
@@ -22,5 +26,6 @@ internal static class Corpus
         [.. Lines(file).Select(it => it.Split(' ')).Select(it => (it[0], it[1..]))];
 
     private static IEnumerable<string> Lines(string file) =>
-        File.ReadLines(Path.Combine(Repository.Root, "tests", "shared", "Shared", "Search", "Corpus", file)).Where(it => it.Length > 0 && it[0] != '#');
+        File.ReadLines(Path.Combine(Repository.Root, "tests", "shared", "Shared", "Search", "Corpus", file))
+            .Where(it => it.Length > 0 && it[0] != '#');
 }

@@ -30,9 +30,10 @@ internal sealed class RandomTexts(int seed)
         for (var i = 0; i < edits; i++)
         {
             var (from, to) = Range(text, 40);
-            text = _random.Next(8) == 0
-                ? Moved(text, from, to)
-                : $"{text[..from]}{(_random.Next(3) == 0 ? "" : Text(_random.Next(1, 6)))}{text[to..]}";
+            text =
+                _random.Next(8) == 0
+                    ? Moved(text, from, to)
+                    : $"{text[..from]}{(_random.Next(3) == 0 ? "" : Text(_random.Next(1, 6)))}{text[to..]}";
         }
 
         return text;
@@ -62,5 +63,6 @@ internal sealed class RandomTexts(int seed)
         return text.ToString();
     }
 
-    private static int Whole(string text, int at) => at > 0 && at < text.Length && char.IsLowSurrogate(text[at]) ? at - 1 : at;
+    private static int Whole(string text, int at) =>
+        at > 0 && at < text.Length && char.IsLowSurrogate(text[at]) ? at - 1 : at;
 }

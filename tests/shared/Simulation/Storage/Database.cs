@@ -34,18 +34,25 @@ internal sealed class Database(Bug bug = Bug.None)
 
     public RecordedCommand? Find(string id) => _commands.GetValueOrDefault(id);
 
-    public ImmutableArray<RecordedEvent> Read(string stream, long after, int limit) => [.. Events(stream).Skip((int)after).Take(limit).Select(it => it.Event)];
+    public ImmutableArray<RecordedEvent> Read(string stream, long after, int limit) =>
+        [.. Events(stream).Skip((int)after).Take(limit).Select(it => it.Event)];
 
     public ImmutableDictionary<string, StoredText> Texts(string stream, IEnumerable<string> hashes) =>
-        hashes.Where(it => _texts.ContainsKey((stream, it))).ToImmutableDictionary(it => it, it => _texts[(stream, it)]);
+        hashes
+            .Where(it => _texts.ContainsKey((stream, it)))
+            .ToImmutableDictionary(it => it, it => _texts[(stream, it)]);
 
     public ImmutableArray<OutboxMessage> Untold(string stream) =>
         [.. _untold.Where(it => it.Key.Stream == stream).Select(it => new OutboxMessage(it.Key.Version, it.Value))];
 
     public ImmutableArray<string> StreamsWithOutbox(string? after, int limit) =>
-    [
-        .. _untold.Where(it => string.CompareOrdinal(it.Key.Stream, after) > 0).Select(it => it.Key.Stream).Distinct().Take(limit),
-    ];
+        [
+            .. _untold
+                .Where(it => string.CompareOrdinal(it.Key.Stream, after) > 0)
+                .Select(it => it.Key.Stream)
+                .Distinct()
+                .Take(limit),
+        ];
 
     public void Told(string stream, long version) => _untold.Remove((stream, version));
 
@@ -81,19 +88,34 @@ internal sealed class Database(Bug bug = Bug.None)
     }
 
     public void Remember(AppendRequest request, long position) =>
-        _commands[request.Command!.Id] = new(request.Command.Id, request.Stream, request.Command.Fingerprint, VersionOf(request.Stream), position);
+        _commands[request.Command!.Id] = new(
+            request.Command.Id,
+            request.Stream,
+            request.Command.Fingerprint,
+            VersionOf(request.Stream),
+            position
+        );
 
-    private bool IsCurrent(AppendRequest request) => (VersionOf(request.Stream) == request.Expected || request.Expected == AppendRequest.AnyVersion)
-        && (bug == Bug.PipelineNotChecked || request.Follows is not { } follows || (Events(request.Stream)[^1] is var head
-            && head.Command == follows.Command && (bug == Bug.PipelineCheckedByCommand || head.Event.At == follows.At)));
+    private bool IsCurrent(AppendRequest request) =>
+        (VersionOf(request.Stream) == request.Expected || request.Expected == AppendRequest.AnyVersion)
+        && (
+            bug == Bug.PipelineNotChecked
+            || request.Follows is not { } follows
+            || (
+                Events(request.Stream)[^1] is var head
+                && head.Command == follows.Command
+                && (bug == Bug.PipelineCheckedByCommand || head.Event.At == follows.At)
+            )
+        );
 
-    private bool Fits(string stream, FeedEvent change) => change switch
-    {
-        EntryJoined it => Row(stream, it.Update.Value) is not { } row || (row.Gone && row.Source < it.Source),
-        EntryChanged it => Row(stream, it.Update.Value) is { Gone: false } row && row.Source < it.Source,
-        EntryLeft it => Row(stream, it.Update.Value) is { Gone: false } row && row.Source < it.Source,
-        _ => throw new InvalidOperationException($"no row for {change.GetType().Name}"),
-    };
+    private bool Fits(string stream, FeedEvent change) =>
+        change switch
+        {
+            EntryJoined it => Row(stream, it.Update.Value) is not { } row || (row.Gone && row.Source < it.Source),
+            EntryChanged it => Row(stream, it.Update.Value) is { Gone: false } row && row.Source < it.Source,
+            EntryLeft it => Row(stream, it.Update.Value) is { Gone: false } row && row.Source < it.Source,
+            _ => throw new InvalidOperationException($"no row for {change.GetType().Name}"),
+        };
 
     private FeedRow? Row(string stream, string update) => _rows.GetValueOrDefault((stream, update));
 
@@ -108,7 +130,17 @@ internal sealed class Database(Bug bug = Bug.None)
         foreach (var it in request.Events)
         {
             written.Add(
-                new(++_position, stream.Count + 1, it.Type, it.Payload, request.By.Person?.Value, request.By.Organisation?.Value, "editor", request.At));
+                new(
+                    ++_position,
+                    stream.Count + 1,
+                    it.Type,
+                    it.Payload,
+                    request.By.Person?.Value,
+                    request.By.Organisation?.Value,
+                    "editor",
+                    request.At
+                )
+            );
             stream.Add(new(written[^1], request.Command?.Id));
         }
 
@@ -146,7 +178,16 @@ internal sealed class Database(Bug bug = Bug.None)
         }
 
         var version = bug == Bug.FeedVersionsInMemory ? request.Expected : stream.Count + 1;
-        RecordedEvent recorded = new(++_position, version, it.Type, it.Payload, it.By.Person?.Value, it.By.Organisation?.Value, "operator", request.At);
+        RecordedEvent recorded = new(
+            ++_position,
+            version,
+            it.Type,
+            it.Payload,
+            it.By.Person?.Value,
+            it.By.Organisation?.Value,
+            "operator",
+            request.At
+        );
         stream.Add(new(recorded, request.Command?.Id));
         WriteRow(it.Stream, EventJson<FeedEvent>.Read(it.Type, it.Payload), version, request.At);
         Committed?.Invoke(request with { Stream = it.Stream, Command = null, Shared = [] }, [recorded]);
@@ -157,8 +198,26 @@ internal sealed class Database(Bug bug = Bug.None)
         var (update, row) = change switch
         {
             EntryJoined it => (it.Update.Value, new FeedRow(version, version, it.Revision, it.Source, false, at)),
-            EntryChanged it => (it.Update.Value, Row(stream, it.Update.Value)! with { Seq = version, Revision = it.Revision, Source = it.Source, At = at }),
-            EntryLeft it => (it.Update.Value, Row(stream, it.Update.Value)! with { Seq = version, Source = it.Source, Gone = true, At = at }),
+            EntryChanged it => (
+                it.Update.Value,
+                Row(stream, it.Update.Value)! with
+                {
+                    Seq = version,
+                    Revision = it.Revision,
+                    Source = it.Source,
+                    At = at,
+                }
+            ),
+            EntryLeft it => (
+                it.Update.Value,
+                Row(stream, it.Update.Value)! with
+                {
+                    Seq = version,
+                    Source = it.Source,
+                    Gone = true,
+                    At = at,
+                }
+            ),
             _ => throw new InvalidOperationException($"no row for {change.GetType().Name}"),
         };
         _rows[(stream, update)] = row;

@@ -23,7 +23,12 @@ internal static class PythonsCsv
             var path = Path.Combine(folder, "file.csv");
             await File.WriteAllBytesAsync(path, file);
             ProcessStartInfo start = new(
-                Python, [Path.Combine(Repository.Root, "tests", "system", "Activities", "Evidence", "read_csv.py"), path]) { RedirectStandardOutput = true };
+                Python,
+                [Path.Combine(Repository.Root, "tests", "system", "Activities", "Evidence", "read_csv.py"), path]
+            )
+            {
+                RedirectStandardOutput = true,
+            };
             using var process = Process.Start(start)!;
             using CancellationTokenSource enough = new(patience);
             var said = await process.StandardOutput.ReadToEndAsync(enough.Token);
@@ -41,5 +46,6 @@ internal static class PythonsCsv
 /// <summary>A test that needs Python, and is left out with a word where it is not.</summary>
 public sealed class PythonFactAttribute : FactAttribute
 {
-    public PythonFactAttribute() => Skip = PythonsCsv.IsHere ? null : "there is no Python here (apt-get install python3)";
+    public PythonFactAttribute() =>
+        Skip = PythonsCsv.IsHere ? null : "there is no Python here (apt-get install python3)";
 }

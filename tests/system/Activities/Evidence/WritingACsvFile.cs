@@ -22,7 +22,9 @@ public class WritingACsvFile
     [PythonFact]
     public async Task is_read_as_it_was_meant_by_a_program_that_knows_nothing_of_it()
     {
-        var rows = await PythonsCsv.Read(CsvFile.Of(["name", "number"], names.Select(it => new object[] { it.Name, -7L })));
+        var rows = await PythonsCsv.Read(
+            CsvFile.Of(["name", "number"], names.Select(it => new object[] { it.Name, -7L }))
+        );
 
         Assert.Equal(["name", "number"], rows[0]);
         Assert.Equal(names.Select(it => it.Cell), rows.Skip(1).Select(it => it[0]));
@@ -30,13 +32,28 @@ public class WritingACsvFile
     }
 
     [Fact]
-    public void has_lines_and_quotes_as_the_standard_wants_them() => Assert.Equal(
-        "name,number\r\n\"Senteret \"\"Håp\"\"\",12\r\n", Encoding.UTF8.GetString(CsvFile.Of(["name", "number"], [["Senteret \"Håp\"", 12]])));
+    public void has_lines_and_quotes_as_the_standard_wants_them() =>
+        Assert.Equal(
+            "name,number\r\n\"Senteret \"\"Håp\"\"\",12\r\n",
+            Encoding.UTF8.GetString(
+                CsvFile.Of(
+                    ["name", "number"],
+                    [
+                        ["Senteret \"Håp\"", 12],
+                    ]
+                )
+            )
+        );
 
     [Fact]
     public void is_opened_by_Excel_with_Norwegian_settings()
     {
-        var file = CsvFile.ForExcel(["År", "Navn"], [[2027, "Kafé; =1+1"]]);
+        var file = CsvFile.ForExcel(
+            ["År", "Navn"],
+            [
+                [2027, "Kafé; =1+1"],
+            ]
+        );
         Assert.Equal([0xEF, 0xBB, 0xBF], file.Take(3));
         Assert.Equal("År;Navn\r\n2027;\"Kafé;' =1+1\"\r\n", Encoding.UTF8.GetString(file.AsSpan(3)));
     }
@@ -45,9 +62,13 @@ public class WritingACsvFile
     [Theory, InlineData(','), InlineData(';'), InlineData('\t'), InlineData('|')]
     public void begins_no_formula_wherever_it_is_split(char separator)
     {
-        var file = Encoding.UTF8.GetString(CsvFile.Of(["name", "other"], names.Select(it => new object[] { it.Name, it.Name })));
+        var file = Encoding.UTF8.GetString(
+            CsvFile.Of(["name", "other"], names.Select(it => new object[] { it.Name, it.Name }))
+        );
         var parts = file.Split(separator, '\r', '\n').Select(it => it.Trim('"', ' ', '\u00A0', '\u200B')).ToArray();
         Assert.True(parts.Length > names.Length);
-        Assert.DoesNotContain(parts, it => it.Length > 0 && "=+-@\uFF1D\uFF0B\uFF0D\uFF20".Contains(it[0], StringComparison.Ordinal));
+        Assert.DoesNotContain(parts, it =>
+            it.Length > 0 && "=+-@\uFF1D\uFF0B\uFF0D\uFF20".Contains(it[0], StringComparison.Ordinal)
+        );
     }
 }

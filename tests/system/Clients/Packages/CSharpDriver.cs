@@ -9,14 +9,26 @@ namespace NetworkBackend.Tests.Clients.Packages;
 /// <summary>The same steps as <c>clients/typescript/test/driver.ts</c>, with a client from <see cref="IHttpClientFactory"/>.</summary>
 internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
 {
-    private readonly NetworkClient _client = new ServiceCollection().AddNetworkClient(new() { Url = server.AbsoluteUri, Key = key, MaxRetries = 30 })
-        .Services.BuildServiceProvider().GetRequiredService<NetworkClient>();
+    private readonly NetworkClient _client = new ServiceCollection()
+        .AddNetworkClient(
+            new()
+            {
+                Url = server.AbsoluteUri,
+                Key = key,
+                MaxRetries = 30,
+            }
+        )
+        .Services.BuildServiceProvider()
+        .GetRequiredService<NetworkClient>();
 
-    public Task Publish(string[] titles) => Task.WhenAll(titles.Select(async title =>
-    {
-        var update = await _client.Updates.CreateAsync(Draft(title) with { Publish = true });
-        await _client.Updates.PutTextAsync(update, "nb", new(title, "Rettet."));
-    }));
+    public Task Publish(string[] titles) =>
+        Task.WhenAll(
+            titles.Select(async title =>
+            {
+                var update = await _client.Updates.CreateAsync(Draft(title) with { Publish = true });
+                await _client.Updates.PutTextAsync(update, "nb", new(title, "Rettet."));
+            })
+        );
 
     public Task Sync(string folder) => _client.Changes.SyncAsync(new FolderStore(folder));
 
@@ -31,7 +43,11 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
     public async Task CallAsLeader(string activityWithOneSeat)
     {
         await Task.WhenAll(CallErasure(), CallResponses(), CallNetworks(), CallOffers(activityWithOneSeat));
-        Assert.StartsWith("rbs_", await _client.Keys.RotateAsync((await _client.Keys.CurrentAsync()).Id!), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "rbs_",
+            await _client.Keys.RotateAsync((await _client.Keys.CurrentAsync()).Id!),
+            StringComparison.Ordinal
+        );
     }
 
     private static NewUpdate Draft(string title) => new("kbt", [new("nb", title, "Tekst.")]);
@@ -54,7 +70,11 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
         await _client.Uploads.EraseFileAsync((await _client.Uploads.FileAsync(content, file))!.Id);
         Assert.Null(await _client.Uploads.FileAsync(content, file));
 
-        var update = await _client.ExternalUpdates.PutAsync("kbt", "csharp", new(Draft("Navn").Texts) { Publish = false });
+        var update = await _client.ExternalUpdates.PutAsync(
+            "kbt",
+            "csharp",
+            new(Draft("Navn").Texts) { Publish = false }
+        );
         Assert.Empty((await _client.Updates.RedactAsync(update.Id, new(Revision: 1, "Etter ønske"))).Texts);
         Assert.True((await _client.ExternalUpdates.GetAsync("kbt", "csharp")).Locked);
     }
@@ -63,7 +83,10 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
     {
         var consultation = (await _client.Feeds.ResponsesAsync().FirstAsync()).Consultation;
         var letter = await _client.Responses.LetterAsync(consultation);
-        Assert.Equal((await _client.Responses.GetAsync(consultation)).Sha256, Convert.ToHexStringLower(SHA256.HashData(letter.Content.Span)));
+        Assert.Equal(
+            (await _client.Responses.GetAsync(consultation)).Sha256,
+            Convert.ToHexStringLower(SHA256.HashData(letter.Content.Span))
+        );
         Assert.Matches(@"\.\w+ \w+/", $"{letter.Name} {letter.MediaType}");
     }
 
@@ -96,17 +119,27 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
     private async Task CallDrafts()
     {
         var refusal = await Assert.ThrowsAsync<ApiException>(() => _client.Updates.CreateAsync(Draft("")));
-        Assert.StartsWith($"400 body.invalid: {refusal.Detail}\n  $.texts[0].title: must", refusal.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"400 body.invalid: {refusal.Detail}\n  $.texts[0].title: must",
+            refusal.Message,
+            StringComparison.Ordinal
+        );
         var created = await _client.Updates.CreateAsync(Draft("Slettes"));
         await _client.Updates.DeleteDraftAsync(created);
-        Assert.False(await _client.ListAsync<JsonElement>("/v1/updates?state=draft").AnyAsync(it => it.GetProperty("id").ValueEquals(created.Id)));
+        Assert.False(
+            await _client
+                .ListAsync<JsonElement>("/v1/updates?state=draft")
+                .AnyAsync(it => it.GetProperty("id").ValueEquals(created.Id))
+        );
     }
 
     private async Task CallRegistrations(string activity)
     {
         var registrations = _client.Registrations;
         var id = (await registrations.CreateAsync(activity, new("physical") { Name = "Deltaker En" })).Id;
-        var second = Assert.Single(await registrations.CreateManyAsync(activity, [new("physical") { Name = "Deltaker To" }]));
+        var second = Assert.Single(
+            await registrations.CreateManyAsync(activity, [new("physical") { Name = "Deltaker To" }])
+        );
         Assert.Equal("registered", second.Registration?.State);
         Assert.Equal(2, await registrations.ListAsync(activity).CountAsync());
         await registrations.ChangeAsync(activity, id, new() { Note = "Kommer sent." });
@@ -123,7 +156,10 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
         var created = await webhooks.CreateAsync(new($"{server}receiver", Selection: selection));
         Assert.Equal("delivered", (await webhooks.TestAsync(created.Id)).State);
         Assert.NotEqual(created.Secret, Assert.IsType<string>((await webhooks.RotateAsync(created.Id)).Secret));
-        Assert.Equal("disabled", (await webhooks.ChangeAsync(await webhooks.GetAsync(created.Id), new(Disabled: true))).State);
+        Assert.Equal(
+            "disabled",
+            (await webhooks.ChangeAsync(await webhooks.GetAsync(created.Id), new(Disabled: true))).State
+        );
         await webhooks.DeleteAsync(created.Id);
         Assert.False(await webhooks.ListAsync().AnyAsync(it => it.Id == created.Id));
     }
@@ -131,11 +167,16 @@ internal sealed class CSharpDriver(Uri server, string key) : IClientDriver
     private async Task CallLists(string activity)
     {
         Selection centres = new() { Centre = ["kbt", "sagatun"], Limit = 100 };
-        var news = await _client.Feeds.NewsAsync("all", centres with { From = DateTimeOffset.UnixEpoch, Limit = 2 }).Select(it => it.Id).ToListAsync();
+        var news = await _client
+            .Feeds.NewsAsync("all", centres with { From = DateTimeOffset.UnixEpoch, Limit = 2 })
+            .Select(it => it.Id)
+            .ToListAsync();
         Assert.True(news.Count > 2);
         Assert.Equal(news, await _client.Feeds.NewsAsync("all", centres).Select(it => it.Id).ToListAsync());
         DateOnly day = new(2099, 5, 6);
-        Assert.True(await _client.Feeds.AgendaAsync(new() { From = day, To = day }).AnyAsync(it => it.Activity == activity));
+        Assert.True(
+            await _client.Feeds.AgendaAsync(new() { From = day, To = day }).AnyAsync(it => it.Activity == activity)
+        );
         Assert.False(await _client.Feeds.ResponsesAsync(new() { From = day }).AnyAsync());
         Assert.Empty((await _client.Changes.PagesAsync().LastAsync()).Items);
     }

@@ -6,9 +6,11 @@ public class CheckingTheTypeScriptClient
     public Task passes_the_linter() => OtherProgram.Run(TypeScriptDriver.Folder, "npm", "run", "--silent", "lint");
 
     [NodeFact]
-    public Task passes_the_compiler_and_its_unit_tests() => TypeScriptDriver.Node(
-    [
-        "--test",
-        .. Directory.GetFiles(Path.Combine(TypeScriptDriver.Folder, "test"), "*.test.ts").Select(it => $"build/test/{Path.GetFileNameWithoutExtension(it)}.js"),
-    ]);
+    public Task passes_the_compiler_and_its_unit_tests() =>
+        TypeScriptDriver.Node([
+            "--test",
+            .. Directory
+                .GetFiles(Path.Combine(TypeScriptDriver.Folder, "test"), "*.test.ts")
+                .Select(it => $"build/test/{Path.GetFileNameWithoutExtension(it)}.js"),
+        ]);
 }

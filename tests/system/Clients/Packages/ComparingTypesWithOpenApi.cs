@@ -48,11 +48,17 @@ public class ComparingTypesWithOpenApi(Sandbox sandbox)
     };
 
     [Fact]
-    public Task finds_no_difference_in_csharp() => AssertMatch(schemas.Keys.Append(typeof(Selection)).ToDictionary(it => it.Name, it => TypeShape.Of(it)));
+    public Task finds_no_difference_in_csharp() =>
+        AssertMatch(schemas.Keys.Append(typeof(Selection)).ToDictionary(it => it.Name, it => TypeShape.Of(it)));
 
     [NodeFact]
-    public async Task finds_no_difference_in_typescript() => await AssertMatch(
-        JsonSerializer.Deserialize<Dictionary<string, TypeShape>>(await TypeScriptDriver.Node("build/test/fields.js"), JsonSerializerOptions.Web)!);
+    public async Task finds_no_difference_in_typescript() =>
+        await AssertMatch(
+            JsonSerializer.Deserialize<Dictionary<string, TypeShape>>(
+                await TypeScriptDriver.Node("build/test/fields.js"),
+                JsonSerializerOptions.Web
+            )!
+        );
 
     [Fact]
     public async Task would_notice_one()
@@ -60,27 +66,38 @@ public class ComparingTypesWithOpenApi(Sandbox sandbox)
         var api = await Describe();
         Assert.Equal(
             [".id is string", ".colour does not exist", ".published is null or string", ".page may be absent"],
-            Differences(api, TypeShape.Of(typeof(WrongUpdate)), "UpdateResponse", name: ""));
-        Assert.Contains(".owner is required", Differences(api, TypeShape.Of(typeof(UpdateChange)), "UpdateRequest", name: ""));
+            Differences(api, TypeShape.Of(typeof(WrongUpdate)), "UpdateResponse", name: "")
+        );
+        Assert.Contains(
+            ".owner is required",
+            Differences(api, TypeShape.Of(typeof(UpdateChange)), "UpdateRequest", name: "")
+        );
     }
 
     private async Task AssertMatch(Dictionary<string, TypeShape> shapes)
     {
         var api = await Describe();
         Assert.Equal(schemas.Keys.Select(it => it.Name).Append(nameof(Selection)).Order(), shapes.Keys.Order());
-        string[] differences = [.. schemas.SelectMany(it => Differences(api, shapes[it.Key.Name], it.Value, it.Key.Name))];
+        string[] differences =
+        [
+            .. schemas.SelectMany(it => Differences(api, shapes[it.Key.Name], it.Value, it.Key.Name)),
+        ];
         Assert.True(differences.Length == 0, string.Join("; ", differences));
 
         // Between them, the feeds of the agenda and of news take every part of a selection.
-        var parameters = api.Operations.Where(it => it.Name is "getAgendaFeed" or "getFeed")
+        var parameters = api
+            .Operations.Where(it => it.Name is "getAgendaFeed" or "getFeed")
             .SelectMany(it => it.Operation.GetProperty("parameters").EnumerateArray());
-        var inQuery = parameters.Where(it => it.GetProperty("in").ValueEquals("query")).Select(it => it.GetProperty("name").GetString());
+        var inQuery = parameters
+            .Where(it => it.GetProperty("in").ValueEquals("query"))
+            .Select(it => it.GetProperty("name").GetString());
         Assert.Equal(inQuery.Distinct().Order(), shapes[nameof(Selection)].Fields.Keys.Append("cursor").Order());
     }
 
     private static List<string> Differences(Description api, TypeShape shape, string schema, string name)
     {
-        var isRequest = schema.EndsWith("Request", StringComparison.Ordinal) || schema.EndsWith("Patch", StringComparison.Ordinal);
+        var isRequest =
+            schema.EndsWith("Request", StringComparison.Ordinal) || schema.EndsWith("Patch", StringComparison.Ordinal);
         return api.Document.GetProperty("components").GetProperty("schemas").TryGetProperty(schema, out var described)
             ? shape.Differences(api, described, isRequest, name)
             : [$"there is no schema {schema}"];

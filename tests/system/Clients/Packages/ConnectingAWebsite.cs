@@ -12,10 +12,12 @@ public class ConnectingAWebsite(Sandbox sandbox)
     private Uri Server => sandbox.Server.Address;
 
     [Fact]
-    public Task doubles_nothing_and_brings_nothing_back_in_csharp() => Mirror("speil-cs", key => new CSharpDriver(Server, key));
+    public Task doubles_nothing_and_brings_nothing_back_in_csharp() =>
+        Mirror("speil-cs", key => new CSharpDriver(Server, key));
 
     [NodeFact]
-    public Task doubles_nothing_and_brings_nothing_back_in_typescript() => Mirror("speil-ts", key => new TypeScriptDriver(Server, key));
+    public Task doubles_nothing_and_brings_nothing_back_in_typescript() =>
+        Mirror("speil-ts", key => new TypeScriptDriver(Server, key));
 
     [Fact]
     public async Task makes_a_leaders_calls_in_csharp() =>
@@ -42,18 +44,31 @@ public class ConnectingAWebsite(Sandbox sandbox)
         Assert.NotEmpty(program);
         Assert.Contains(program, Unindented(file), StringComparison.Ordinal);
 
-        static string Unindented(string path) => Regex.Replace(File.ReadAllText(Path.Combine(Repository.Root, path)), "(?m)^ +", "");
+        static string Unindented(string path) =>
+            Regex.Replace(File.ReadAllText(Path.Combine(Repository.Root, path)), "(?m)^ +", "");
     }
 
     private async Task Mirror(string owner, Func<string, IClientDriver> driver)
     {
         using var leader = await LeaderOfNew(owner);
-        Post[] posts = [PostOf(1), PostOf(2), PostOf(3), PostOf(4) with { Id = "https://senteret.example/bl%c3%a5/", Image = null }];
+        Post[] posts =
+        [
+            PostOf(1),
+            PostOf(2),
+            PostOf(3),
+            PostOf(4) with
+            {
+                Id = "https://senteret.example/bl%c3%a5/",
+                Image = null,
+            },
+        ];
         var key = await KeyFrom("Lag nøkkel", ("navn", "Nettsted"), ("formal", "nettsted"));
         await driver(key).Mirror(owner, posts);
         var position = await sandbox.Public.ToTheEnd("/v1/changes?limit=100");
         await driver(key).Mirror(owner, posts);
-        Assert.DoesNotContain((await sandbox.Public.Get(position)).Items, it => $"{it}".Contains("-ext", StringComparison.Ordinal));
+        Assert.DoesNotContain((await sandbox.Public.Get(position)).Items, it =>
+            $"{it}".Contains("-ext", StringComparison.Ordinal)
+        );
 
         key = await KeyFrom("Bytt nøkkel");
         NetworkClient client = new(Server.AbsoluteUri, key);
@@ -61,8 +76,9 @@ public class ConnectingAWebsite(Sandbox sandbox)
         await leader.Open($"/desk/{owner}/saker/{(await client.ExternalUpdates.GetAsync(owner, "3")).Id}/fjern");
         await leader.Press("Trekk saken tilbake", ("grunn", "Etter ønske"));
         Post[] bad = [PostOf(5) with { Title = "" }, PostOf(6) with { Image = new("logo.svg", "", [.. "<svg/>"u8]) }];
-        var failure = await Assert.ThrowsAnyAsync<Exception>(
-            () => driver(key).Mirror(owner, [.. bad, posts[0] with { Title = "Rettet" }, posts[1], posts[2]]));
+        var failure = await Assert.ThrowsAnyAsync<Exception>(() =>
+            driver(key).Mirror(owner, [.. bad, posts[0] with { Title = "Rettet" }, posts[1], posts[2]])
+        );
         Assert.Matches("(?s)Post 5: .*Post 6: ", failure.Message);
 
         var feed = await client.Feeds.NewsAsync($"centres/{owner}").ToListAsync();
@@ -88,12 +104,28 @@ public class ConnectingAWebsite(Sandbox sandbox)
         }
     }
 
-    private static Post PostOf(int number) => new(
-        $"{number}", $"Sak {number}", "Tekst.", $"https://senteret.example/?p={number}", new(2021, number, 1, 12, 0, 0, TimeSpan.Zero),
-        new($"https://senteret.example/{number}.png", Alt: "", Drawings.Png(8, 6)));
+    private static Post PostOf(int number) =>
+        new(
+            $"{number}",
+            $"Sak {number}",
+            "Tekst.",
+            $"https://senteret.example/?p={number}",
+            new(2021, number, 1, 12, 0, 0, TimeSpan.Zero),
+            new($"https://senteret.example/{number}.png", Alt: "", Drawings.Png(8, 6))
+        );
 
     private async Task<string> LeaderKey() =>
-        (await sandbox.Operator.Post("/v1/keys", new { label = "client", organisation = "kbt", role = "leader" })).Text("key");
+        (
+            await sandbox.Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "client",
+                    organisation = "kbt",
+                    role = "leader",
+                }
+            )
+        ).Text("key");
 
     private async Task<Visitor> LeaderOfNew(string organisation)
     {
@@ -101,7 +133,17 @@ public class ConnectingAWebsite(Sandbox sandbox)
         await sandbox.Operator.Put(centre, new { kind = "local", name = organisation }, ("If-None-Match", "*"));
         var person = (await sandbox.Operator.Post("/v1/persons", new { name = "Leder" })).Text("id");
         await sandbox.Operator.Put($"{centre}/staff/{person}", new { role = "leader" });
-        var link = await sandbox.Operator.Post("/v1/keys", new { label = "link", organisation, person, role = "leader", purpose = "sign-in-link" });
+        var link = await sandbox.Operator.Post(
+            "/v1/keys",
+            new
+            {
+                label = "link",
+                organisation,
+                person,
+                role = "leader",
+                purpose = "sign-in-link",
+            }
+        );
         Visitor leader = new(Server);
         await leader.Open($"/logg-inn?kode={link.Text("key")}");
         await leader.Press("Logg inn");

@@ -18,8 +18,14 @@ public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
     [NodeFact, Trait("Size", "long")]
     public async Task takes_twenty_lines_in_each_language()
     {
-        var setup = Blocks("## An integration in twenty lines", port: 0)[0].Replace("--clients", $"--clients --to {_folder}", StringComparison.Ordinal);
-        var variables = await OtherProgram.Run(Repository.Root, "bash", "-ec", $"{setup}declare -p packages version API_URL KBT_KEY SAGATUN_KEY");
+        var setup = Blocks("## An integration in twenty lines", port: 0)[0]
+            .Replace("--clients", $"--clients --to {_folder}", StringComparison.Ordinal);
+        var variables = await OtherProgram.Run(
+            Repository.Root,
+            "bash",
+            "-ec",
+            $"{setup}declare -p packages version API_URL KBT_KEY SAGATUN_KEY"
+        );
 
         // NuGet would keep an earlier build of the same version. Everything else comes from the caches that the build has filled.
         variables += $$"""
@@ -47,7 +53,11 @@ public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
         try
         {
             var copied = await CopiedFile(program);
-            Assert.Contains("Velkommen klokka 12.", await File.ReadAllTextAsync(Path.Combine(project, copied)), StringComparison.Ordinal);
+            Assert.Contains(
+                "Velkommen klokka 12.",
+                await File.ReadAllTextAsync(Path.Combine(project, copied)),
+                StringComparison.Ordinal
+            );
             var newest = (await sandbox.Public.Get("/v1/feeds/joint")).Items.First();
             Assert.Equal(Path.GetFileNameWithoutExtension(copied), newest.GetProperty("update").GetString());
             await sandbox.AssertCopiesEqualApi(Path.Combine(project, "copy"));
@@ -64,12 +74,25 @@ public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
     {
         var now = TestClock.Real.GetUtcNow().ToUnixTimeSeconds();
         var wrong = $"v1,{new string('A', 43)}=";
-        foreach (var (time, signature) in new[] { ($"{now}", wrong), ($"{now}", "v1,"), ($"{long.MaxValue}", wrong), ("", "") })
+        foreach (
+            var (time, signature) in new[]
+            {
+                ($"{now}", wrong),
+                ($"{now}", "v1,"),
+                ($"{long.MaxValue}", wrong),
+                ("", ""),
+            }
+        )
         {
             using HttpRequestMessage forged = new(HttpMethod.Post, $"http://127.0.0.1:{port}/")
             {
                 Content = new StringContent("""{ "id": "chg-0-1", "data": {} }"""),
-                Headers = { { "webhook-id", "chg-0-1" }, { "webhook-timestamp", time }, { "webhook-signature", signature } },
+                Headers =
+                {
+                    { "webhook-id", "chg-0-1" },
+                    { "webhook-timestamp", time },
+                    { "webhook-signature", signature },
+                },
             };
             using var response = await sandbox.Server.Client.SendAsync(forged);
             Assert.Equal((time, signature, 400), (time, signature, (int)response.StatusCode));
@@ -100,7 +123,12 @@ public sealed partial class FollowingTheGuide(Sandbox sandbox) : IDisposable
             .Replace("http://127.0.0.1:8081", sandbox.Server.Address.AbsoluteUri.TrimEnd('/'))
             .Replace("sandbox/operator.key", sandbox.Server.KeyFile)
             .ToString();
-        return [.. CodeBlock().Matches(guide, guide.IndexOf(heading, StringComparison.Ordinal)).Select(it => it.Groups[1].Value)];
+        return
+        [
+            .. CodeBlock()
+                .Matches(guide, guide.IndexOf(heading, StringComparison.Ordinal))
+                .Select(it => it.Groups[1].Value),
+        ];
     }
 
     [GeneratedRegex(@"```\w+\n(.*?)```", RegexOptions.Singleline)]

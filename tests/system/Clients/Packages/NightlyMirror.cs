@@ -41,12 +41,16 @@ internal static class NightlyMirror
             var picture = post.Image is { } image
                 ? await client.Uploads.PictureAsync(image.Content, new(owner, image.Alt, image.Url))
                 : null;
-            var update = await client.ExternalUpdates.PutAsync(owner, post.Id, new([new("nb", post.Title, post.Body)])
-            {
-                Picture = picture?.Id,
-                OriginalUrl = post.Url,
-                OriginalDate = post.Date,
-            });
+            var update = await client.ExternalUpdates.PutAsync(
+                owner,
+                post.Id,
+                new([new("nb", post.Title, post.Body)])
+                {
+                    Picture = picture?.Id,
+                    OriginalUrl = post.Url,
+                    OriginalDate = post.Date,
+                }
+            );
             if (update.Result == "ignored")
             {
                 await Console.Error.WriteLineAsync($"Post {post.Id} was ignored: see {update.Id}.");

@@ -47,17 +47,39 @@ public sealed class Sandbox : IAsyncLifetime
         await Start();
     }
 
-    internal async Task<string> EditorKey() =>
-        (await Operator.Post("/v1/keys", new { label = "client", organisation = "kbt", role = "editor" })).IsStatus(201).Text("key");
+    internal async Task<string> EditorKey() => (
+            await Operator.Post(
+                "/v1/keys",
+                new
+                {
+                    label = "client",
+                    organisation = "kbt",
+                    role = "editor",
+                }
+            )
+        ).IsStatus(201).Text("key");
 
     internal async Task<string> OpenActivity(int capacity = 20)
     {
-        var id = (await Operator.Post("/v1/activities", new
-        {
-            owner = "kbt", kind = "course", title = "Kurs", place = "Hamar", format = "physical",
-            starts = "2099-05-06T10:00", ends = "2099-05-06T12:00", pools = new { physical = new { capacity } },
-        })).IsStatus(201).Text("id");
-        (await Operator.Post($"/v1/activities/{id}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(200);
+        var id = (
+            await Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = "kbt",
+                    kind = "course",
+                    title = "Kurs",
+                    place = "Hamar",
+                    format = "physical",
+                    starts = "2099-05-06T10:00",
+                    ends = "2099-05-06T12:00",
+                    pools = new { physical = new { capacity } },
+                }
+            )
+        ).IsStatus(201).Text("id");
+        (await Operator.Post($"/v1/activities/{id}/confirm", new { announce = false }, ("If-Match", "*"))).IsStatus(
+            200
+        );
         (await Operator.Post($"/v1/activities/{id}/open", null, ("If-Match", "*"))).IsStatus(200);
         return id;
     }
@@ -65,7 +87,7 @@ public sealed class Sandbox : IAsyncLifetime
     internal async Task<List<JsonElement>> List(string path, string filter = "")
     {
         List<JsonElement> items = [];
-        for (var next = $"{path}?limit=100{filter}"; next is not null;)
+        for (var next = $"{path}?limit=100{filter}"; next is not null; )
         {
             var page = (await Public.Get(next)).IsStatus(200);
             items.AddRange(page.Items);
@@ -89,9 +111,14 @@ public sealed class Sandbox : IAsyncLifetime
 
         foreach (var folder in folders)
         {
-            var copy = Directory.GetFiles(folder, "*.json", SearchOption.AllDirectories)
-                .Select(it => $"{it[folder.Length..]} {Mirror.Told(JsonElement.Parse(File.ReadAllText(it)))}").ToHashSet();
-            var differences = expected.Except(copy).Select(it => $"lacks {it}").Concat(copy.Except(expected).Select(it => $"has {it}"));
+            var copy = Directory
+                .GetFiles(folder, "*.json", SearchOption.AllDirectories)
+                .Select(it => $"{it[folder.Length..]} {Mirror.Told(JsonElement.Parse(File.ReadAllText(it)))}")
+                .ToHashSet();
+            var differences = expected
+                .Except(copy)
+                .Select(it => $"lacks {it}")
+                .Concat(copy.Except(expected).Select(it => $"has {it}"));
             Assert.True(expected.SetEquals(copy), $"{folder} {string.Join('\n', differences)}");
         }
 
@@ -101,7 +128,9 @@ public sealed class Sandbox : IAsyncLifetime
     private async Task<List<string>> PublicPaths()
     {
         List<string> paths = [.. (await List("/v1/pages")).Select(it => $"/v1/pages/{it.GetProperty("id")}")];
-        foreach (var resource in new[] { "centre", "member", "network", "update", "consultation", "activity", "offering" })
+        foreach (
+            var resource in new[] { "centre", "member", "network", "update", "consultation", "activity", "offering" }
+        )
         {
             var items = await List(resource == "activity" ? "/v1/activities" : $"/v1/{resource}s");
             paths.AddRange(items.SelectMany(it => Mirror.AddressesOf(resource, it.GetProperty("id").GetString()!)));
@@ -112,11 +141,17 @@ public sealed class Sandbox : IAsyncLifetime
         {
             foreach (var (resource, list) in new[] { ("update", "/v1/updates"), ("activity", "/v1/activities") })
             {
-                paths.AddRange((await List(list, filter)).SelectMany(it => Mirror.AddressesOf(resource, it.GetProperty("id").GetString()!)));
+                paths.AddRange(
+                    (await List(list, filter)).SelectMany(it =>
+                        Mirror.AddressesOf(resource, it.GetProperty("id").GetString()!)
+                    )
+                );
             }
         }
 
-        foreach (var members in (await List("/v1/networks")).Select(it => $"/v1/networks/{it.GetProperty("id")}/members"))
+        foreach (
+            var members in (await List("/v1/networks")).Select(it => $"/v1/networks/{it.GetProperty("id")}/members")
+        )
         {
             paths.AddRange((await List(members)).Select(it => $"{members}/{it.GetProperty("member")}"));
         }

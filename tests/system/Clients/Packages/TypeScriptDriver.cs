@@ -6,7 +6,9 @@ namespace NetworkBackend.Tests.Clients.Packages;
 /// <summary>Runs <c>clients/typescript/test/driver.ts</c>.</summary>
 internal sealed class TypeScriptDriver(Uri server, string key) : IClientDriver
 {
-    private static readonly Lazy<Task> compiled = new(() => OtherProgram.Run(Folder, "node", "node_modules/typescript/bin/tsc", "-p", "test"));
+    private static readonly Lazy<Task> compiled = new(() =>
+        OtherProgram.Run(Folder, "node", "node_modules/typescript/bin/tsc", "-p", "test")
+    );
 
     public static string Folder => Path.Combine(Repository.Root, "clients", "typescript");
 
@@ -14,7 +16,8 @@ internal sealed class TypeScriptDriver(Uri server, string key) : IClientDriver
 
     public Task Sync(string folder) => Run("sync", folder);
 
-    public Task Mirror(string owner, Post[] posts) => Run("mirror", owner, JsonSerializer.Serialize(posts, JsonSerializerOptions.Web));
+    public Task Mirror(string owner, Post[] posts) =>
+        Run("mirror", owner, JsonSerializer.Serialize(posts, JsonSerializerOptions.Web));
 
     public Task CallAsLeader(string activityWithOneSeat) => Run("call-as-leader", activityWithOneSeat);
 
@@ -27,14 +30,17 @@ internal sealed class TypeScriptDriver(Uri server, string key) : IClientDriver
         return await OtherProgram.Run(Folder, "node", arguments);
     }
 
-    private Task<string> Run(string command, params string[] arguments) => Node(["build/test/driver.js", command, server.AbsoluteUri, key, .. arguments]);
+    private Task<string> Run(string command, params string[] arguments) =>
+        Node(["build/test/driver.js", command, server.AbsoluteUri, key, .. arguments]);
 }
 
 /// <summary>A test that needs the tools of the TypeScript client.</summary>
 internal sealed class NodeFactAttribute : FactAttribute
 {
-    public NodeFactAttribute() => Skip = Directory.Exists(Path.Combine(TypeScriptDriver.Folder, "node_modules")) ? null
-        : "the tools of the TypeScript client are not installed (bash tests/system/Clients/install.sh TypeScript)";
+    public NodeFactAttribute() =>
+        Skip = Directory.Exists(Path.Combine(TypeScriptDriver.Folder, "node_modules"))
+            ? null
+            : "the tools of the TypeScript client are not installed (bash tests/system/Clients/install.sh TypeScript)";
 }
 
 internal sealed class NodeTheoryAttribute : TheoryAttribute

@@ -6,7 +6,14 @@ using NetworkBackend.Tests.Gateway.Described;
 namespace NetworkBackend.Tests.Clients.Packages;
 
 /// <summary>What a type of either client says about its JSON.</summary>
-internal sealed record TypeShape(string Kind, bool MayBeNull, bool MayBeAbsent, string[] Values, TypeShape? Item, Dictionary<string, TypeShape> Fields)
+internal sealed record TypeShape(
+    string Kind,
+    bool MayBeNull,
+    bool MayBeAbsent,
+    string[] Values,
+    TypeShape? Item,
+    Dictionary<string, TypeShape> Fields
+)
 {
     public static TypeShape Of(Type declared, bool isNullable = false)
     {
@@ -21,9 +28,14 @@ internal sealed record TypeShape(string Kind, bool MayBeNull, bool MayBeAbsent, 
             _ => "string",
         };
         return new(
-            kind, MayBeNull: isNullable, MayBeAbsent: isNullable, Values: [], Item: kind == "array" ? Of(info.ElementType!) : null,
+            kind,
+            MayBeNull: isNullable,
+            MayBeAbsent: isNullable,
+            Values: [],
+            Item: kind == "array" ? Of(info.ElementType!) : null,
             info.Properties.Where(it => it is { Get: not null, IsExtensionData: false })
-                .ToDictionary(it => it.Name, it => Of(it.PropertyType, it.IsGetNullable)));
+                .ToDictionary(it => it.Name, it => Of(it.PropertyType, it.IsGetNullable))
+        );
     }
 
     /// <summary>Where it contradicts a schema. It may lack fields, except those that a request requires.</summary>
@@ -38,28 +50,44 @@ internal sealed record TypeShape(string Kind, bool MayBeNull, bool MayBeAbsent, 
             return [$"{path} is {string.Join(" or ", kinds)}"];
         }
 
-        List<string> differences = [.. Item?.Differences(api, schema.GetProperty("items"), isRequest, $"{path}[]") ?? []];
-        differences.AddRange(Values.Where(it => values.Length > 0 && !values.Contains(it)).Select(it => $"{path} is never {it}"));
-        differences.AddRange(required.Where(it => isRequest && Fields.GetValueOrDefault(it)?.MayBeAbsent != false).Select(it => $"{path}.{it} is required"));
+        List<string> differences =
+        [
+            .. Item?.Differences(api, schema.GetProperty("items"), isRequest, $"{path}[]") ?? [],
+        ];
+        differences.AddRange(
+            Values.Where(it => values.Length > 0 && !values.Contains(it)).Select(it => $"{path} is never {it}")
+        );
+        differences.AddRange(
+            required
+                .Where(it => isRequest && Fields.GetValueOrDefault(it)?.MayBeAbsent != false)
+                .Select(it => $"{path}.{it} is required")
+        );
         foreach (var (name, field) in Fields)
         {
-            differences.AddRange(schema.GetProperty("properties").TryGetProperty(name, out var property) switch
-            {
-                false => [$"{path}.{name} does not exist"],
-                true when !isRequest && !field.MayBeAbsent && !required.Contains(name) => [$"{path}.{name} may be absent"],
-                true => field.Differences(api, property, isRequest, $"{path}.{name}"),
-            });
+            differences.AddRange(
+                schema.GetProperty("properties").TryGetProperty(name, out var property) switch
+                {
+                    false => [$"{path}.{name} does not exist"],
+                    true when !isRequest && !field.MayBeAbsent && !required.Contains(name) =>
+                    [
+                        $"{path}.{name} may be absent",
+                    ],
+                    true => field.Differences(api, property, isRequest, $"{path}.{name}"),
+                }
+            );
         }
 
         return differences;
     }
 
-    private static string[] Texts(JsonElement schema, string keyword) => [.. List(schema, keyword).Select(it => it.ToString())];
+    private static string[] Texts(JsonElement schema, string keyword) =>
+        [.. List(schema, keyword).Select(it => it.ToString())];
 
-    private static JsonElement[] List(JsonElement schema, string keyword) => schema.TryGetProperty(keyword, out var value) switch
-    {
-        false => [],
-        true when value.ValueKind == JsonValueKind.Array => [.. value.EnumerateArray()],
-        true => [value],
-    };
+    private static JsonElement[] List(JsonElement schema, string keyword) =>
+        schema.TryGetProperty(keyword, out var value) switch
+        {
+            false => [],
+            true when value.ValueKind == JsonValueKind.Array => [.. value.EnumerateArray()],
+            true => [value],
+        };
 }

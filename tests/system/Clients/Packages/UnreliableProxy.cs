@@ -67,7 +67,11 @@ internal sealed class UnreliableProxy(Func<Uri> server, params NetworkFault[] fa
 
         var body = await response.Content.ReadAsByteArrayAsync();
         http.Response.StatusCode = (int)response.StatusCode;
-        foreach (var (name, values) in response.Headers.Concat(response.Content.Headers).Where(it => it.Key != "Transfer-Encoding"))
+        foreach (
+            var (name, values) in response
+                .Headers.Concat(response.Content.Headers)
+                .Where(it => it.Key != "Transfer-Encoding")
+        )
         {
             http.Response.Headers[name] = values.ToArray();
         }
@@ -75,7 +79,9 @@ internal sealed class UnreliableProxy(Func<Uri> server, params NetworkFault[] fa
         if (body.Length > 0)
         {
             http.Response.ContentLength = body.Length;
-            await http.Response.Body.WriteAsync(body.AsMemory(0, fault == NetworkFault.HalfResponse ? body.Length / 2 : body.Length));
+            await http.Response.Body.WriteAsync(
+                body.AsMemory(0, fault == NetworkFault.HalfResponse ? body.Length / 2 : body.Length)
+            );
         }
     }
 
@@ -92,11 +98,16 @@ internal sealed class UnreliableProxy(Func<Uri> server, params NetworkFault[] fa
     {
         using MemoryStream body = new();
         await incoming.Body.CopyToAsync(body);
-        using HttpRequestMessage request = new(new(incoming.Method), new Uri(server(), incoming.GetEncodedPathAndQuery()));
+        using HttpRequestMessage request = new(
+            new(incoming.Method),
+            new Uri(server(), incoming.GetEncodedPathAndQuery())
+        );
         request.Content = new ByteArrayContent(body.ToArray());
         foreach (var (name, value) in incoming.Headers.Where(it => it.Key != "Host"))
         {
-            _ = request.Headers.TryAddWithoutValidation(name, $"{value}") || request.Content.Headers.TryAddWithoutValidation(name, $"{value}");
+            _ =
+                request.Headers.TryAddWithoutValidation(name, $"{value}")
+                || request.Content.Headers.TryAddWithoutValidation(name, $"{value}");
         }
 
         try

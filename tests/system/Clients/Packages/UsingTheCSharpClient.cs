@@ -25,8 +25,14 @@ public sealed class UsingTheCSharpClient : IDisposable
     [Fact]
     public async Task repeats_a_write_with_the_same_key_and_body_and_never_before_retry_after()
     {
-        var client = ClientWith(
-            [Refusal(429, "rate.limited", retryAfter: 7), new IOException(), Page(502), Refusal(409, "idempotency.in_progress"), "{}", "{}"]);
+        var client = ClientWith([
+            Refusal(429, "rate.limited", retryAfter: 7),
+            new IOException(),
+            Page(502),
+            Refusal(409, "idempotency.in_progress"),
+            "{}",
+            "{}",
+        ]);
         using StreamContent upload = new(new MemoryStream("bytes"u8.ToArray()));
         ApiRequest request = new(HttpMethod.Post, "/v1/files", upload);
         await client.SendAsync(request);
@@ -42,11 +48,24 @@ public sealed class UsingTheCSharpClient : IDisposable
     [Fact]
     public async Task stops_at_the_limit_at_a_refusal_at_a_long_retry_after_and_when_cancelled()
     {
-        var client = ClientWith([new TaskCanceledException(), new IOException(), Refusal(409, "no"), Refusal(503, "away", retryAfter: 3600)], maxRetries: 1);
+        var client = ClientWith(
+            [
+                new TaskCanceledException(),
+                new IOException(),
+                Refusal(409, "no"),
+                Refusal(503, "away", retryAfter: 3600),
+            ],
+            maxRetries: 1
+        );
         await Assert.ThrowsAsync<ConnectionException>(() => client.Updates.GetAsync("a"));
         Assert.Equal("no", (await Assert.ThrowsAsync<ApiException>(() => client.Updates.GetAsync("a"))).Code);
-        Assert.Equal(TimeSpan.FromHours(1), (await Assert.ThrowsAsync<ApiException>(() => client.Updates.GetAsync("a"))).RetryAfter);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => client.Updates.GetAsync("a", new(canceled: true)));
+        Assert.Equal(
+            TimeSpan.FromHours(1),
+            (await Assert.ThrowsAsync<ApiException>(() => client.Updates.GetAsync("a"))).RetryAfter
+        );
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            client.Updates.GetAsync("a", new(canceled: true))
+        );
     }
 
     [Theory]
@@ -85,15 +104,26 @@ public sealed class UsingTheCSharpClient : IDisposable
         Assert.Equal("/v1/updates/..%2Fkeys%3Fx", _server.Requests[0].Message.RequestUri!.PathAndQuery);
         Assert.Equal(
             "https://api.example/feeds/all.rss?centre=a,b&tag=x%26y&tag=z&from=2027-01-11",
-            client.Feeds.Url("/feeds/all.rss", new() { Centre = ["a", "b"], Tag = ["x&y", "z"], From = new DateOnly(2027, 1, 11) }));
+            client.Feeds.Url(
+                "/feeds/all.rss",
+                new()
+                {
+                    Centre = ["a", "b"],
+                    Tag = ["x&y", "z"],
+                    From = new DateOnly(2027, 1, 11),
+                }
+            )
+        );
     }
 
     [Fact]
     public async Task has_the_export_and_nothing_else_after_a_restore()
     {
         var store = await StoreWithOneUpdate();
-        const string Parts = """{ "items": [{ "address": "/v1/export/new", "url": "/v1/things/{id}" }], "changes": "/v1/changes?after=new" }""";
-        await ClientWith([Refusal(410, "changes.resync"), Parts, """{ "id": "a" }""", """{ "items": [] }"""]).Changes.SyncAsync(store);
+        const string Parts =
+            """{ "items": [{ "address": "/v1/export/new", "url": "/v1/things/{id}" }], "changes": "/v1/changes?after=new" }""";
+        await ClientWith([Refusal(410, "changes.resync"), Parts, """{ "id": "a" }""", """{ "items": [] }"""])
+            .Changes.SyncAsync(store);
 
         Assert.Equal(["/v1/things/a"], await store.PathsAsync(default));
         Assert.Equal("/v1/changes?after=new", await store.ReadCursorAsync(default));
@@ -104,7 +134,10 @@ public sealed class UsingTheCSharpClient : IDisposable
     public async Task deletes_nothing_at_the_404_of_a_proxy_and_nothing_outside_its_folder()
     {
         var store = await StoreWithOneUpdate();
-        var client = ClientWith(["""{ "items": [{ "url": "/v1/updates/old" }], "next": "/v1/changes?after=new" }""", Page(404)]);
+        var client = ClientWith([
+            """{ "items": [{ "url": "/v1/updates/old" }], "next": "/v1/changes?after=new" }""",
+            Page(404),
+        ]);
         await Assert.ThrowsAsync<ApiException>(() => client.Changes.SyncAsync(store));
 
         Assert.Equal(["/v1/updates/old"], await store.PathsAsync(default));
@@ -115,18 +148,22 @@ public sealed class UsingTheCSharpClient : IDisposable
     [Fact]
     public void accepts_any_signature_of_a_delivery_that_is_unchanged_and_fresh()
     {
-        const string Secret = Api.Webhooks.WebhookRequests.ExampleSecret, Body = """{"id":"å"}""";
+        const string Secret = Api.Webhooks.WebhookRequests.ExampleSecret,
+            Body = """{"id":"å"}""";
         var now = TestClock.Real.GetUtcNow();
-        static HeaderDictionary Signed(DateTimeOffset at) => new()
-        {
-            ["webhook-id"] = "1",
-            ["webhook-timestamp"] = $"{at.ToUnixTimeSeconds()}",
-            ["webhook-signature"] = $"v1,{new string('A', 43)}= {new StandardWebhook(Secret).Sign("1", at, Body)}",
-        };
+        static HeaderDictionary Signed(DateTimeOffset at) =>
+            new()
+            {
+                ["webhook-id"] = "1",
+                ["webhook-timestamp"] = $"{at.ToUnixTimeSeconds()}",
+                ["webhook-signature"] = $"v1,{new string('A', 43)}= {new StandardWebhook(Secret).Sign("1", at, Body)}",
+            };
 
         Assert.Equal("å", WebhookReceiver.Verify(Secret, Body, Signed(now)).Id);
         Assert.Throws<WebhookVerificationException>(() => WebhookReceiver.Verify(Secret, $"{Body} ", Signed(now)));
-        Assert.Throws<WebhookVerificationException>(() => WebhookReceiver.Verify(Secret, Body, Signed(now.AddMinutes(-10))));
+        Assert.Throws<WebhookVerificationException>(() =>
+            WebhookReceiver.Verify(Secret, Body, Signed(now.AddMinutes(-10)))
+        );
     }
 
     private async Task<FolderStore> StoreWithOneUpdate()
@@ -140,16 +177,27 @@ public sealed class UsingTheCSharpClient : IDisposable
     private NetworkClient ClientWith(List<object> answers, int maxRetries = 10)
     {
         answers.ForEach(_server.Answers.Enqueue);
-        return new(new() { Url = "https://api.example", Key = Key, MaxRetries = maxRetries, Clock = _clock }, new HttpClient(_server));
+        return new(
+            new()
+            {
+                Url = "https://api.example",
+                Key = Key,
+                MaxRetries = maxRetries,
+                Clock = _clock,
+            },
+            new HttpClient(_server)
+        );
     }
 
-    private static HttpResponseMessage Page(int status) => new((HttpStatusCode)status) { Content = new StringContent("<html>") };
+    private static HttpResponseMessage Page(int status) =>
+        new((HttpStatusCode)status) { Content = new StringContent("<html>") };
 
-    private static HttpResponseMessage Refusal(int status, string code, int retryAfter = 0) => new((HttpStatusCode)status)
-    {
-        Content = new StringContent(JsonSerializer.Serialize(new { code, detail = "Do this." })),
-        Headers = { RetryAfter = new(TimeSpan.FromSeconds(retryAfter)) },
-    };
+    private static HttpResponseMessage Refusal(int status, string code, int retryAfter = 0) =>
+        new((HttpStatusCode)status)
+        {
+            Content = new StringContent(JsonSerializer.Serialize(new { code, detail = "Do this." })),
+            Headers = { RetryAfter = new(TimeSpan.FromSeconds(retryAfter)) },
+        };
 
     /// <summary>Answers in turn with a response, an exception, or 200 and a text.</summary>
     private sealed class FakeServer : HttpMessageHandler
@@ -158,10 +206,15 @@ public sealed class UsingTheCSharpClient : IDisposable
 
         public List<(HttpRequestMessage Message, string? Body)> Requests { get; } = [];
 
-        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
         {
             cancellationToken.ThrowIfCancellationRequested();
-            Requests.Add((request, request.Content is null ? null : await request.Content.ReadAsStringAsync(cancellationToken)));
+            Requests.Add(
+                (request, request.Content is null ? null : await request.Content.ReadAsStringAsync(cancellationToken))
+            );
             return Answers.Dequeue() switch
             {
                 Exception failure => throw failure,

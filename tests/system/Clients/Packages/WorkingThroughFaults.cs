@@ -16,10 +16,12 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public Task every_call_in_csharp_survives_a_lost_response() => CallEverything((url, key) => new CSharpDriver(url, key));
+    public Task every_call_in_csharp_survives_a_lost_response() =>
+        CallEverything((url, key) => new CSharpDriver(url, key));
 
     [NodeFact]
-    public Task every_call_in_typescript_survives_a_lost_response() => CallEverything((url, key) => new TypeScriptDriver(url, key));
+    public Task every_call_in_typescript_survives_a_lost_response() =>
+        CallEverything((url, key) => new TypeScriptDriver(url, key));
 
     [NodeFact]
     public Task publishes_each_update_once_and_keeps_an_equal_copy() => PublishAndCopy(shared, kills: 0);
@@ -65,7 +67,8 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         {
             // Among the first responses, while the other writes of the round are under way.
             var untilKill = kills == 0 ? 0 : random.Next(1, 2 * each);
-            proxy.AfterWrite = () => Interlocked.Decrement(ref untilKill) == 0 ? sandbox.KillAndRestart() : Task.CompletedTask;
+            proxy.AfterWrite = () =>
+                Interlocked.Decrement(ref untilKill) == 0 ? sandbox.KillAndRestart() : Task.CompletedTask;
             string[] batch = [.. Enumerable.Range(titles.Count, 2 * each).Select(it => $"Én gang {it}")];
             titles.AddRange(batch);
             await Task.WhenAll(drivers[0].Publish(batch[..each]), drivers[1].Publish(batch[each..]), Sync(drivers));
@@ -83,7 +86,9 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         Assert.Equal(titles.Select(it => $"{it}, revision 2").Order(), published.Order());
         var paths = await sandbox.AssertCopiesEqualApi(Copies);
         Assert.True(proxy.Injected >= 2 * titles.Count);
-        Trials.Note($"clients, seed {Trials.Seed}: {titles.Count} updates once, {proxy.Injected} faults, {kills} kills, copies equal at {paths} paths");
+        Trials.Note(
+            $"clients, seed {Trials.Seed}: {titles.Count} updates once, {proxy.Injected} faults, {kills} kills, copies equal at {paths} paths"
+        );
     }
 
     /// <summary>Returns the second half, for when the copies have all of it: a withdrawal, a redaction, an unlisting and new opening hours.</summary>
@@ -96,11 +101,25 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         {
             var staff = sandbox.Operator;
             (await staff.Post($"/v1/updates/{withdrawn}/withdraw", new { reason = "Feil" }, anyVersion)).IsStatus(200);
-            (await staff.Put($"/v1/updates/{redacted}/texts/nb", new { title = "Uten navn", body = "" }, anyVersion)).IsStatus(200);
-            (await staff.Post($"/v1/updates/{redacted}/redactions", new { revision = 1, reason = "Et navn" })).IsStatus(200);
+            (
+                await staff.Put($"/v1/updates/{redacted}/texts/nb", new { title = "Uten navn", body = "" }, anyVersion)
+            ).IsStatus(200);
+            (await staff.Post($"/v1/updates/{redacted}/redactions", new { revision = 1, reason = "Et navn" })).IsStatus(
+                200
+            );
             (await staff.Patch($"/v1/activities/{unlisted}", new { listed = false }, anyVersion)).IsStatus(200);
-            var times = new[] { new { days = new[] { "mon" }, starts = "08:00", ends = "09:00" } };
-            (await staff.Put("/v1/centres/eksempel-mjosa/hours", new { times, visits = "walk-in" }, anyVersion)).IsStatus(200);
+            var times = new[]
+            {
+                new
+                {
+                    days = new[] { "mon" },
+                    starts = "08:00",
+                    ends = "09:00",
+                },
+            };
+            (
+                await staff.Put("/v1/centres/eksempel-mjosa/hours", new { times, visits = "walk-in" }, anyVersion)
+            ).IsStatus(200);
         };
     }
 
@@ -109,16 +128,57 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
     {
         const string Network = "/v1/networks/fjorden";
         var staff = sandbox.Operator;
-        (await staff.Put(Network, new { kind = "regional", name = "Fjorden", membersPublish = true }, ("If-None-Match", "*"))).IsStatus(201);
-        (await staff.Put($"{Network}/members:sync", new { members = new[] { new { member = "klepp", role = "member" } } })).IsStatus(200);
-        var texts = new[] { new { language = "nb", title = "Veileder", body = "Tekst." } };
-        var guide = new { owner = "klepp", networks = new[] { "fjorden" }, texts, publish = true };
-        var update = (await staff.Post("/v1/updates", guide)).IsStatus(201).Text("id");
-        var activity = (await staff.Post("/v1/activities", new
+        (
+            await staff.Put(
+                Network,
+                new
+                {
+                    kind = "regional",
+                    name = "Fjorden",
+                    membersPublish = true,
+                },
+                ("If-None-Match", "*")
+            )
+        ).IsStatus(201);
+        (
+            await staff.Put(
+                $"{Network}/members:sync",
+                new { members = new[] { new { member = "klepp", role = "member" } } }
+            )
+        ).IsStatus(200);
+        var texts = new[]
         {
-            owner = "klepp", network = "fjorden", kind = "seminar", title = "Fagdag", format = "physical",
-            starts = "2099-09-15T07:00:00Z", ends = "2099-09-15T14:00:00Z", pools = new { physical = new { capacity = 10 } },
-        })).IsStatus(201).Text("id");
+            new
+            {
+                language = "nb",
+                title = "Veileder",
+                body = "Tekst.",
+            },
+        };
+        var guide = new
+        {
+            owner = "klepp",
+            networks = new[] { "fjorden" },
+            texts,
+            publish = true,
+        };
+        var update = (await staff.Post("/v1/updates", guide)).IsStatus(201).Text("id");
+        var activity = (
+            await staff.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = "klepp",
+                    network = "fjorden",
+                    kind = "seminar",
+                    title = "Fagdag",
+                    format = "physical",
+                    starts = "2099-09-15T07:00:00Z",
+                    ends = "2099-09-15T14:00:00Z",
+                    pools = new { physical = new { capacity = 10 } },
+                }
+            )
+        ).IsStatus(201).Text("id");
         (await staff.Post($"/v1/activities/{activity}/confirm", null, anyVersion)).IsStatus(200);
         return async () =>
         {
@@ -129,7 +189,9 @@ public sealed class WorkingThroughFaults(Sandbox shared) : IDisposable
         };
     }
 
-    private static IClientDriver[] Drivers(Uri server, string key) => [new CSharpDriver(server, key), new TypeScriptDriver(server, key)];
+    private static IClientDriver[] Drivers(Uri server, string key) =>
+        [new CSharpDriver(server, key), new TypeScriptDriver(server, key)];
 
-    private Task Sync(IClientDriver[] drivers) => Task.WhenAll(drivers.Zip(Copies, (driver, folder) => driver.Sync(folder)));
+    private Task Sync(IClientDriver[] drivers) =>
+        Task.WhenAll(drivers.Zip(Copies, (driver, folder) => driver.Sync(folder)));
 }

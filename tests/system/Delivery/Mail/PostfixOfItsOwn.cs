@@ -66,8 +66,10 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
     private Process? process;
 
     /// <summary>Null if it can run here; otherwise the reason.</summary>
-    public static string? Missing { get; } = !File.Exists("/usr/sbin/postfix") ? "there is no Postfix here (apt-get install postfix)"
-        : Environment.IsPrivilegedProcess ? null : "Postfix starts as root only";
+    public static string? Missing { get; } =
+        !File.Exists("/usr/sbin/postfix") ? "there is no Postfix here (apt-get install postfix)"
+        : Environment.IsPrivilegedProcess ? null
+        : "Postfix starts as root only";
 
     /// <summary>The value of <c>--smtp</c>.</summary>
     public string Address => $"smtp://127.0.0.1:{port}?from=nettverk@example.org";
@@ -84,7 +86,9 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
 
     /// <summary>The messages in somebody's mailbox.</summary>
     public string[] MessagesTo(string name) =>
-        Directory.Exists(In($"mail/{name}/new")) ? [.. Directory.GetFiles(In($"mail/{name}/new")).Select(File.ReadAllText)] : [];
+        Directory.Exists(In($"mail/{name}/new"))
+            ? [.. Directory.GetFiles(In($"mail/{name}/new")).Select(File.ReadAllText)]
+            : [];
 
     public async ValueTask DisposeAsync()
     {
@@ -121,8 +125,12 @@ internal sealed class PostfixOfItsOwn : IAsyncDisposable
         await Write("key.pem", key.ExportPkcs8PrivateKeyPem());
     }
 
-    private Task Write(string name, string text) => File.WriteAllTextAsync(
-        In($"etc/{name}"), text.Replace("{folder}", folder, StringComparison.Ordinal).Replace("{port}", $"{port}", StringComparison.Ordinal));
+    private Task Write(string name, string text) =>
+        File.WriteAllTextAsync(
+            In($"etc/{name}"),
+            text.Replace("{folder}", folder, StringComparison.Ordinal)
+                .Replace("{port}", $"{port}", StringComparison.Ordinal)
+        );
 
     private async Task<bool> Listens()
     {

@@ -25,7 +25,12 @@ public class SendingThroughPostfix
         await using (var first = await Server.On(database))
         {
             var there = await Open(first.Operator);
-            foreach (var address in guests.Select(it => $"{it}@example.org").Prepend("nobody@example.org").Prepend("kari@gmial.example"))
+            foreach (
+                var address in guests
+                    .Select(it => $"{it}@example.org")
+                    .Prepend("nobody@example.org")
+                    .Prepend("kari@gmial.example")
+            )
             {
                 await Enter(first.Operator, there, address);
             }
@@ -33,9 +38,12 @@ public class SendingThroughPostfix
             await first.Kill();
         }
 
-        await using (var dying = Server.Begin(
-            [.. Server.Places(database), "--port", "0", "--empty", .. switches],
-            new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-mail-recorded:kill:4" }))
+        await using (
+            var dying = Server.Begin(
+                [.. Server.Places(database), "--port", "0", "--empty", .. switches],
+                new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-mail-recorded:kill:4" }
+            )
+        )
         {
             Assert.NotEqual(0, await dying.Ended());
         }
@@ -53,13 +61,16 @@ public class SendingThroughPostfix
         foreach (var guest in guests)
         {
             Assert.Single(postfix.MessagesTo(guest).Select(IdOf).Distinct());
-            Assert.All(postfix.MessagesTo(guest), it => Assert.Contains("https://network.example.org/pamelding/", it, StringComparison.Ordinal));
+            Assert.All(postfix.MessagesTo(guest), it =>
+                Assert.Contains("https://network.example.org/pamelding/", it, StringComparison.Ordinal)
+            );
         }
 
         int Delivered() => guests.Sum(it => postfix.MessagesTo(it).Length);
     }
 
-    private static string IdOf(string message) => message.Split('\n').Single(it => it.StartsWith("Message-Id:", StringComparison.OrdinalIgnoreCase));
+    private static string IdOf(string message) =>
+        message.Split('\n').Single(it => it.StartsWith("Message-Id:", StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Five minutes pass for the messages that are tried again.</summary>
     private static async Task EndWaits(FreshDatabase database)
@@ -78,12 +89,26 @@ public class SendingThroughPostfix
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(by, "kbt")).StatusCode);
         var starts = TestClock.Now.AddDays(30);
         using var made = await by.PostAsJsonAsync(
-            "/v1/activities", new { owner = "kbt", kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(3),
-                pools = new { physical = new { capacity = 50 } } });
-        var there = $"/v1/activities/{(await made.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()}";
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts,
+                ends = starts.AddHours(3),
+                pools = new { physical = new { capacity = 50 } },
+            }
+        );
+        var there =
+            $"/v1/activities/{(await made.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()}";
         foreach (var step in new[] { "confirm", "open" })
         {
-            using HttpRequestMessage request = new(HttpMethod.Post, $"{there}/{step}") { Content = JsonContent.Create(new { }) };
+            using HttpRequestMessage request = new(HttpMethod.Post, $"{there}/{step}")
+            {
+                Content = JsonContent.Create(new { }),
+            };
             request.Headers.TryAddWithoutValidation("If-Match", "*");
             using var answer = await by.SendAsync(request);
             Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
@@ -94,7 +119,15 @@ public class SendingThroughPostfix
 
     private static async Task Enter(HttpClient by, string there, string email)
     {
-        using var answer = await by.PostAsJsonAsync($"{there}/registrations", new { mode = "physical", name = email.Split('@')[0], email });
+        using var answer = await by.PostAsJsonAsync(
+            $"{there}/registrations",
+            new
+            {
+                mode = "physical",
+                name = email.Split('@')[0],
+                email,
+            }
+        );
         Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
     }
 }

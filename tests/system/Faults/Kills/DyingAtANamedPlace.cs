@@ -19,7 +19,10 @@ public partial class DyingAtANamedPlace
     public static TheoryData<string, DatabaseKind> Places()
     {
         TheoryData<string, DatabaseKind> places = [];
-        foreach (var name in NamesInCode().Where(it => !IsOfOthers(it) && (Trials.AreLong || it.EndsWith("-commit", StringComparison.Ordinal))))
+        foreach (
+            var name in NamesInCode()
+                .Where(it => !IsOfOthers(it) && (Trials.AreLong || it.EndsWith("-commit", StringComparison.Ordinal)))
+        )
         {
             foreach (var kind in Databases.OfThisRun)
             {
@@ -34,7 +37,11 @@ public partial class DyingAtANamedPlace
     public async Task loses_nothing_and_does_nothing_twice(string name, DatabaseKind kind)
     {
         await using var database = await Databases.Fresh(kind);
-        await using var dying = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{name}:kill:25" }, Rounds.Switches);
+        await using var dying = await Server.On(
+            database,
+            new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{name}:kill:25" },
+            Rounds.Switches
+        );
         using var rounds = await Rounds.Prepare(dying, name);
         await rounds.Write(dying, 200);
         Assert.NotEqual(0, await dying.Ended());
@@ -46,18 +53,37 @@ public partial class DyingAtANamedPlace
     }
 
     [Fact]
-    public void is_possible_at_every_place_that_matters() => Assert.Superset(
-        new HashSet<string> { "before-transaction", "in-transaction", "before-commit", "after-commit", "before-tell", "after-tell" },
-        NamesInCode().ToHashSet());
+    public void is_possible_at_every_place_that_matters() =>
+        Assert.Superset(
+            new HashSet<string>
+            {
+                "before-transaction",
+                "in-transaction",
+                "before-commit",
+                "after-commit",
+                "before-tell",
+                "after-tell",
+            },
+            NamesInCode().ToHashSet()
+        );
 
     [Fact]
     public void is_tried_by_somebody_at_every_place()
     {
-        var tests = string.Concat(new[] { "Backups", "Moves", "Mail", "Releases" }
-            .SelectMany(Repository.TestFiles)
-            .Concat(new[] { nameof(DyingWhileNewsIsTaken), nameof(DyingWhileSubscribersAreTold), nameof(DyingWhileWebhooksAreTold),
-                nameof(DyingWhileAnActivityIsTold) }.Select(it => Path.Combine(Repository.Root, "tests", "system", "Faults", "Kills", $"{it}.cs")))
-            .Select(File.ReadAllText));
+        var tests = string.Concat(
+            new[] { "Backups", "Moves", "Mail", "Releases" }
+                .SelectMany(Repository.TestFiles)
+                .Concat(
+                    new[]
+                    {
+                        nameof(DyingWhileNewsIsTaken),
+                        nameof(DyingWhileSubscribersAreTold),
+                        nameof(DyingWhileWebhooksAreTold),
+                        nameof(DyingWhileAnActivityIsTold),
+                    }.Select(it => Path.Combine(Repository.Root, "tests", "system", "Faults", "Kills", $"{it}.cs"))
+                )
+                .Select(File.ReadAllText)
+        );
         Assert.All(NamesInCode().Where(IsOfOthers), it => Assert.Contains(it, tests, StringComparison.Ordinal));
     }
 
@@ -65,7 +91,11 @@ public partial class DyingAtANamedPlace
 
     private static IEnumerable<string> NamesInCode() =>
         from folder in new[] { "grains", "silo", "api" }
-        from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), "*.cs", SearchOption.AllDirectories)
+        from file in Directory.EnumerateFiles(
+            Path.Combine(Repository.Root, folder),
+            "*.cs",
+            SearchOption.AllDirectories
+        )
         where !file.Contains("/obj/", StringComparison.Ordinal)
         from Match match in Reach().Matches(File.ReadAllText(file))
         group match by match.Groups[1].Value into places

@@ -34,8 +34,13 @@ public class DyingInTheMiddleOfAList
             await database.HasToldAll();
         }
 
-        var list = new { members = Enumerable.Range(0, Entries).Select(it => new { member = $"m-{it}", role = "member" }) };
-        await using (var dying = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = place }))
+        var list = new
+        {
+            members = Enumerable.Range(0, Entries).Select(it => new { member = $"m-{it}", role = "member" }),
+        };
+        await using (
+            var dying = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = place })
+        )
         {
             await Assert.ThrowsAsync<HttpRequestException>(() => Put(dying, leader, list));
             Assert.NotEqual(0, await dying.Ended());
@@ -45,7 +50,13 @@ public class DyingInTheMiddleOfAList
         await using (var next = await Server.On(database))
         {
             var (answer, replayed) = await Put(next, leader, list);
-            Assert.Equal((Entries, false), (JsonDocument.Parse(answer).RootElement.GetProperty("counts").GetProperty("invited").GetInt32(), replayed));
+            Assert.Equal(
+                (Entries, false),
+                (
+                    JsonDocument.Parse(answer).RootElement.GetProperty("counts").GetProperty("invited").GetInt32(),
+                    replayed
+                )
+            );
             Assert.Equal((answer, true), await Put(next, leader, list));
         }
 
@@ -56,7 +67,11 @@ public class DyingInTheMiddleOfAList
     {
         async Task Make(string path, object body)
         {
-            using var request = new HttpRequestMessage(HttpMethod.Put, path) { Content = JsonContent.Create(body), Headers = { { "If-None-Match", "*" } } };
+            using var request = new HttpRequestMessage(HttpMethod.Put, path)
+            {
+                Content = JsonContent.Create(body),
+                Headers = { { "If-None-Match", "*" } },
+            };
             (await server.Operator.SendAsync(request)).EnsureSuccessStatusCode();
         }
 
@@ -67,17 +82,32 @@ public class DyingInTheMiddleOfAList
             await Make($"/v1/members/m-{i}", new { kind = "ngo", name = "N" });
         }
 
-        (await server.Operator.PutAsJsonAsync("/v1/networks/net/members:sync", new { members = new[] { new { member = "kbt", role = "coordinator" } } }))
-            .EnsureSuccessStatusCode();
-        var issued = await server.Operator.PostAsJsonAsync("/v1/keys", new { label = "leader", organisation = "kbt", role = "leader" });
+        (
+            await server.Operator.PutAsJsonAsync(
+                "/v1/networks/net/members:sync",
+                new { members = new[] { new { member = "kbt", role = "coordinator" } } }
+            )
+        ).EnsureSuccessStatusCode();
+        var issued = await server.Operator.PostAsJsonAsync(
+            "/v1/keys",
+            new
+            {
+                label = "leader",
+                organisation = "kbt",
+                role = "leader",
+            }
+        );
         return (await issued.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("key").GetString()!;
     }
 
     private static async Task<(string Answer, bool Replayed)> Put(Server server, string leader, object list)
     {
         using var client = server.With(leader);
-        using var request = new HttpRequestMessage(
-            HttpMethod.Put, "/v1/networks/net/members:sync") { Content = JsonContent.Create(list), Headers = { { "Idempotency-Key", "list" } } };
+        using var request = new HttpRequestMessage(HttpMethod.Put, "/v1/networks/net/members:sync")
+        {
+            Content = JsonContent.Create(list),
+            Headers = { { "Idempotency-Key", "list" } },
+        };
         var reply = (await client.SendAsync(request)).EnsureSuccessStatusCode();
         return (await reply.Content.ReadAsStringAsync(), reply.Headers.Contains("Idempotency-Replayed"));
     }
@@ -85,7 +115,10 @@ public class DyingInTheMiddleOfAList
     private static async Task<long> Invited(FreshDatabase database)
     {
         await using var storage = await OpenStorage.Open(database);
-        return (await storage.Numbers("SELECT COUNT(*) AS number FROM journal WHERE type = 'membership.invited' AND stream <> 'membership/m:net/kbt'"))
-            .Single();
+        return (
+            await storage.Numbers(
+                "SELECT COUNT(*) AS number FROM journal WHERE type = 'membership.invited' AND stream <> 'membership/m:net/kbt'"
+            )
+        ).Single();
     }
 }

@@ -17,7 +17,17 @@ public class DyingInTheMiddleOfASubmission
     public static TheoryData<string, DatabaseKind> Places()
     {
         TheoryData<string, DatabaseKind> places = [];
-        foreach (var place in new[] { "before-transaction", "in-transaction", "before-commit", "after-commit", "before-tell", "after-tell" })
+        foreach (
+            var place in new[]
+            {
+                "before-transaction",
+                "in-transaction",
+                "before-commit",
+                "after-commit",
+                "before-tell",
+                "after-tell",
+            }
+        )
         {
             foreach (var kind in Databases.OfThisRun)
             {
@@ -39,7 +49,12 @@ public class DyingInTheMiddleOfASubmission
             await database.HasToldAll();
         }
 
-        await using (var dying = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill:1" }))
+        await using (
+            var dying = await Server.On(
+                database,
+                new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill:1" }
+            )
+        )
         {
             using var by = dying.With(there.Key);
             await dying.DiesOf(() => Submit(by, there.Address));
@@ -48,16 +63,25 @@ public class DyingInTheMiddleOfASubmission
         await using var next = await Server.On(database);
         using var again = next.With(there.Key);
         var before = await again.GetAsync($"{there.Address}/submission");
-        Assert.Equal(place is "after-commit" or "before-tell" or "after-tell" ? HttpStatusCode.OK : HttpStatusCode.NotFound, before.StatusCode);
+        Assert.Equal(
+            place is "after-commit" or "before-tell" or "after-tell" ? HttpStatusCode.OK : HttpStatusCode.NotFound,
+            before.StatusCode
+        );
         var answer = await Json(await Submit(again, there.Address));
         if (before.IsSuccessStatusCode)
         {
-            Assert.Equal((await Json(before)).GetProperty("sha256").GetString(), answer.GetProperty("sha256").GetString());
+            Assert.Equal(
+                (await Json(before)).GetProperty("sha256").GetString(),
+                answer.GetProperty("sha256").GetString()
+            );
         }
 
         var file = await next.Client.GetByteArrayAsync($"{there.Address}/submission/file");
         Assert.Equal(answer.GetProperty("sha256").GetString(), Convert.ToHexStringLower(SHA256.HashData(file)));
-        Assert.Equal(HttpStatusCode.Conflict, (await again.PostAsJsonAsync($"{there.Address}/response/submit", sent)).StatusCode);
+        Assert.Equal(
+            HttpStatusCode.Conflict,
+            (await again.PostAsJsonAsync($"{there.Address}/response/submit", sent)).StatusCode
+        );
         await IsInEachFeedOnce(next, answer.GetProperty("update").GetString()!);
     }
 
@@ -67,7 +91,14 @@ public class DyingInTheMiddleOfASubmission
         foreach (var feed in new[] { "joint", "all", "centres/kbt", "centres/varres" })
         {
             int times;
-            while ((times = (await server.Client.GetStringAsync($"/v1/feeds/{feed}", patience.Token)).Split($"\"{update}\"").Length - 1) == 0)
+            while (
+                (
+                    times =
+                        (await server.Client.GetStringAsync($"/v1/feeds/{feed}", patience.Token))
+                            .Split($"\"{update}\"")
+                            .Length - 1
+                ) == 0
+            )
             {
                 await Task.Delay(100, patience.Token); // the courier tells what the process that died did not
             }
@@ -83,23 +114,59 @@ public class DyingInTheMiddleOfASubmission
         foreach (var centre in new[] { "kbt", "varres" })
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, centre)).StatusCode);
-            keys[centre] = (await Posted(server.Operator, "/v1/keys", new { label = "leader", organisation = centre, role = "leader" })).GetProperty("key")
-                .GetString()!;
+            keys[centre] = (
+                await Posted(
+                    server.Operator,
+                    "/v1/keys",
+                    new
+                    {
+                        label = "leader",
+                        organisation = centre,
+                        role = "leader",
+                    }
+                )
+            ).GetProperty("key").GetString()!;
         }
 
-        using HttpClient kbt = server.With(keys["kbt"]), varres = server.With(keys["varres"]);
-        var found = await Posted(kbt, "/v1/consultations", new { owner = "kbt", title = "NOU", issuer = "Departementet", deadline = "2099-03-01T12:00" });
+        using HttpClient kbt = server.With(keys["kbt"]),
+            varres = server.With(keys["varres"]);
+        var found = await Posted(
+            kbt,
+            "/v1/consultations",
+            new
+            {
+                owner = "kbt",
+                title = "NOU",
+                issuer = "Departementet",
+                deadline = "2099-03-01T12:00",
+            }
+        );
         var there = $"/v1/consultations/{found.GetProperty("id").GetString()}";
         await Posted(kbt, $"{there}/open", null);
         object[] sections = [new { title = "En", text = "Vi støtter det." }];
-        await Posted(kbt, $"{there}/response",
-            new { lead = "kbt", centres = new[] { "varres" }, quorum = new { atLeast = 2, ifMissed = "do-not-submit" }, sections });
+        await Posted(
+            kbt,
+            $"{there}/response",
+            new
+            {
+                lead = "kbt",
+                centres = new[] { "varres" },
+                quorum = new { atLeast = 2, ifMissed = "do-not-submit" },
+                sections,
+            }
+        );
         await Posted(kbt, $"{there}/response/freeze", null);
         var signing = await Posted(kbt, $"{there}/response/signing", null);
-        var read = signing.GetProperty("sections").EnumerateArray().Select(it => new { section = 1, hash = it.GetProperty("hash").GetString() }).ToArray();
+        var read = signing
+            .GetProperty("sections")
+            .EnumerateArray()
+            .Select(it => new { section = 1, hash = it.GetProperty("hash").GetString() })
+            .ToArray();
         foreach (var (by, centre) in new[] { (kbt, "kbt"), (varres, "varres") })
         {
-            (await by.PutAsJsonAsync($"{there}/response/verdicts/{centre}", new { verdict = "sign", read })).EnsureSuccessStatusCode();
+            (
+                await by.PutAsJsonAsync($"{there}/response/verdicts/{centre}", new { verdict = "sign", read })
+            ).EnsureSuccessStatusCode();
         }
 
         return (keys["kbt"], there);
@@ -107,8 +174,11 @@ public class DyingInTheMiddleOfASubmission
 
     private static async Task<HttpResponseMessage> Submit(HttpClient by, string there)
     {
-        using HttpRequestMessage request = new(
-            HttpMethod.Post, $"{there}/response/submit") { Content = JsonContent.Create(sent), Headers = { { "Idempotency-Key", "submit-1" } } };
+        using HttpRequestMessage request = new(HttpMethod.Post, $"{there}/response/submit")
+        {
+            Content = JsonContent.Create(sent),
+            Headers = { { "Idempotency-Key", "submit-1" } },
+        };
         var answer = await by.SendAsync(request);
         Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
         return answer;
@@ -116,11 +186,15 @@ public class DyingInTheMiddleOfASubmission
 
     private static async Task<JsonElement> Posted(HttpClient by, string address, object? body)
     {
-        using HttpRequestMessage request = new(HttpMethod.Post, address) { Content = body is null ? null : JsonContent.Create(body, body.GetType()) };
+        using HttpRequestMessage request = new(HttpMethod.Post, address)
+        {
+            Content = body is null ? null : JsonContent.Create(body, body.GetType()),
+        };
         using var answer = await by.SendAsync(request);
         answer.EnsureSuccessStatusCode();
         return await Json(answer);
     }
 
-    private static async Task<JsonElement> Json(HttpResponseMessage answer) => await answer.Content.ReadFromJsonAsync<JsonElement>();
+    private static async Task<JsonElement> Json(HttpResponseMessage answer) =>
+        await answer.Content.ReadFromJsonAsync<JsonElement>();
 }

@@ -47,27 +47,52 @@ public class DyingWhileAnActivityIsTold
             Assert.Equal([1, 1, 1, 1], await Revisions(between));
         }
 
-        await Dies(database, "before-tell:kill:1", there.Key, $"{there.Address}/shape", new { to = "cancelled", reason = "Ingen penger" });
+        await Dies(
+            database,
+            "before-tell:kill:1",
+            there.Key,
+            $"{there.Address}/shape",
+            new { to = "cancelled", reason = "Ingen penger" }
+        );
         await using var last = await Server.On(database);
         await database.HasToldAll();
         Assert.Equal([2, 2, 2, 2], await Revisions(last));
-        Assert.Contains("Avlyst: Fagdag", await last.Client.GetStringAsync("/v1/feeds/centres/varres"), StringComparison.Ordinal);
-        Assert.DoesNotContain("Fagdag", await last.Client.GetStringAsync("/v1/feeds/centres/bikuben"), StringComparison.Ordinal);
+        Assert.Contains(
+            "Avlyst: Fagdag",
+            await last.Client.GetStringAsync("/v1/feeds/centres/varres"),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain(
+            "Fagdag",
+            await last.Client.GetStringAsync("/v1/feeds/centres/bikuben"),
+            StringComparison.Ordinal
+        );
     }
 
     private static async Task Dies(FreshDatabase database, string place, string key, string address, object? body)
     {
-        await using var dying = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = place });
+        await using var dying = await Server.On(
+            database,
+            new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = place }
+        );
         using var by = dying.With(key);
         await dying.DiesOf(() => Post(by, address, body));
     }
 
     /// <summary>The revision in each feed; each has one item.</summary>
-    private static async Task<IEnumerable<int>> Revisions(Server server) => await Task.WhenAll(feeds.Select(it => Revision(server, it)));
+    private static async Task<IEnumerable<int>> Revisions(Server server) =>
+        await Task.WhenAll(feeds.Select(it => Revision(server, it)));
 
     private static async Task<int> Revision(Server server, string feed) =>
-        Assert.Single(JsonDocument.Parse(await server.Client.GetStringAsync($"/v1/feeds/{feed}")).RootElement.GetProperty("items").EnumerateArray())
-            .GetProperty("revision").GetInt32();
+        Assert
+            .Single(
+                JsonDocument
+                    .Parse(await server.Client.GetStringAsync($"/v1/feeds/{feed}"))
+                    .RootElement.GetProperty("items")
+                    .EnumerateArray()
+            )
+            .GetProperty("revision")
+            .GetInt32();
 
     /// <summary>A day of kbt that varres takes part in and bikuben does not; gives a key of kbt and the address.</summary>
     private static async Task<(string Key, string Address)> Arranged(Server server)
@@ -76,17 +101,38 @@ public class DyingWhileAnActivityIsTold
         foreach (var centre in new[] { "kbt", "varres", "bikuben" })
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, centre)).StatusCode);
-            keys[centre] = (await Post(server.Operator, "/v1/keys", new { label = "leader", organisation = centre, role = "leader" })).GetProperty("key")
-                .GetString()!;
+            keys[centre] = (
+                await Post(
+                    server.Operator,
+                    "/v1/keys",
+                    new
+                    {
+                        label = "leader",
+                        organisation = centre,
+                        role = "leader",
+                    }
+                )
+            ).GetProperty("key").GetString()!;
         }
 
-        using HttpClient kbt = server.With(keys["kbt"]), varres = server.With(keys["varres"]), bikuben = server.With(keys["bikuben"]);
-        var day = await Post(kbt, "/v1/activities", new
-        {
-            owner = "kbt", kind = "seminar", title = "Fagdag", format = "digital", organisers = new[] { "varres", "bikuben" }, starts = "2099-09-15T09:00",
-            ends = "2099-09-15T16:00",
-            pools = new { digital = new { } },
-        });
+        using HttpClient kbt = server.With(keys["kbt"]),
+            varres = server.With(keys["varres"]),
+            bikuben = server.With(keys["bikuben"]);
+        var day = await Post(
+            kbt,
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "seminar",
+                title = "Fagdag",
+                format = "digital",
+                organisers = new[] { "varres", "bikuben" },
+                starts = "2099-09-15T09:00",
+                ends = "2099-09-15T16:00",
+                pools = new { digital = new { } },
+            }
+        );
         var there = $"/v1/activities/{day.GetProperty("id").GetString()}";
         await Post(varres, $"{there}/organisers/varres/accept", null);
         await Post(bikuben, $"{there}/organisers/bikuben/leave", null);
@@ -95,8 +141,11 @@ public class DyingWhileAnActivityIsTold
 
     private static async Task<JsonElement> Post(HttpClient by, string address, object? body)
     {
-        using HttpRequestMessage request =
-            new(HttpMethod.Post, address) { Content = body is null ? null : JsonContent.Create(body, body.GetType()), Headers = { { "If-Match", "*" } } };
+        using HttpRequestMessage request = new(HttpMethod.Post, address)
+        {
+            Content = body is null ? null : JsonContent.Create(body, body.GetType()),
+            Headers = { { "If-Match", "*" } },
+        };
         using var answer = await by.SendAsync(request);
         Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
         return await answer.Content.ReadFromJsonAsync<JsonElement>();

@@ -19,7 +19,9 @@ public class DyingWhileNewsIsTaken
     public static TheoryData<string, int, DatabaseKind> Places()
     {
         TheoryData<string, int, DatabaseKind> places = [];
-        foreach (var (place, visit) in new[] { ("before-import", 1), ("before-import", 2), ("before-poll-recorded", 1) })
+        foreach (
+            var (place, visit) in new[] { ("before-import", 1), ("before-import", 2), ("before-poll-recorded", 1) }
+        )
         {
             foreach (var kind in Databases.OfThisRun)
             {
@@ -35,14 +37,21 @@ public class DyingWhileNewsIsTaken
     {
         await using var elsewhere = ScriptedServer.Start();
         await using var database = await Databases.Fresh(kind);
-        string key, source;
+        string key,
+            source;
         await using (var first = await Server.On(database, loopback))
         {
             (key, source) = await Registered(first, elsewhere);
         }
 
         Serve(elsewhere);
-        await using (var dying = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill:{visit}" }, loopback))
+        await using (
+            var dying = await Server.On(
+                database,
+                new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill:{visit}" },
+                loopback
+            )
+        )
         {
             using var by = dying.With(key);
             await Assert.ThrowsAsync<HttpRequestException>(() => by.PostAsync($"/v1/sources/{source}/poll", null));
@@ -65,23 +74,56 @@ public class DyingWhileNewsIsTaken
     }
 
     private static async Task<string[]> Titles(Server server) =>
-        [.. JsonDocument.Parse(await server.Client.GetStringAsync("/v1/feeds/centres/kbt")).RootElement.GetProperty("items").EnumerateArray().Select(
-            it => it.GetProperty("title").GetString()!).Order()];
+        [
+            .. JsonDocument
+                .Parse(await server.Client.GetStringAsync("/v1/feeds/centres/kbt"))
+                .RootElement.GetProperty("items")
+                .EnumerateArray()
+                .Select(it => it.GetProperty("title").GetString()!)
+                .Order(),
+        ];
 
-    private static void Serve(ScriptedServer elsewhere) => elsewhere.Answers("/feed", "200 OK\nETag: \"1\"", Encoding.UTF8.GetBytes(GivenFeeds.Rss(
-        Item(1, "Kafé", "Torsdagskaféen åpner dørene klokken tolv, og kaffen er gratis.")
-        + Item(2, "Kurs", "Et kurs i egenmestring begynner til høsten; meld deg på hos oss.")
-        + Item(3, "Tur", "Vi går tur i marka hver lørdag formiddag i all slags vær."))));
+    private static void Serve(ScriptedServer elsewhere) =>
+        elsewhere.Answers(
+            "/feed",
+            "200 OK\nETag: \"1\"",
+            Encoding.UTF8.GetBytes(
+                GivenFeeds.Rss(
+                    Item(1, "Kafé", "Torsdagskaféen åpner dørene klokken tolv, og kaffen er gratis.")
+                        + Item(2, "Kurs", "Et kurs i egenmestring begynner til høsten; meld deg på hos oss.")
+                        + Item(3, "Tur", "Vi går tur i marka hver lørdag formiddag i all slags vær.")
+                )
+            )
+        );
 
     private static string Item(int number, string title, string text) =>
-        GivenFeeds.Item(title, text, $"<link>https://example.org/{number}</link><pubDate>{TestClock.Now.AddDays(-number):R}</pubDate>");
+        GivenFeeds.Item(
+            title,
+            text,
+            $"<link>https://example.org/{number}</link><pubDate>{TestClock.Now.AddDays(-number):R}</pubDate>"
+        );
 
     private static async Task<(string Key, string Source)> Registered(Server server, ScriptedServer elsewhere)
     {
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
-        var key = (await Posted(server.Operator, "/v1/keys", new { label = "leader", organisation = "kbt", role = "leader" })).GetProperty("key").GetString()!;
+        var key = (
+            await Posted(
+                server.Operator,
+                "/v1/keys",
+                new
+                {
+                    label = "leader",
+                    organisation = "kbt",
+                    role = "leader",
+                }
+            )
+        ).GetProperty("key").GetString()!;
         using var by = server.With(key);
-        var source = await Posted(by, "/v1/centres/kbt/sources", new { address = elsewhere.At("/feed").AbsoluteUri, label = "Nettsiden" });
+        var source = await Posted(
+            by,
+            "/v1/centres/kbt/sources",
+            new { address = elsewhere.At("/feed").AbsoluteUri, label = "Nettsiden" }
+        );
         return (key, source.GetProperty("id").GetString()!);
     }
 

@@ -40,32 +40,55 @@ public class DyingWhilePeopleRegister
             await database.HasToldAll();
         }
 
-        await Kill(database, place, there.People[0], by => Post(by, $"{there.Address}/registrations", new { mode = "physical" }, "register-1"));
+        await Kill(database, place, there.People[0], by =>
+            Post(by, $"{there.Address}/registrations", new { mode = "physical" }, "register-1")
+        );
 
         await using var next = await Server.On(database);
-        using HttpClient one = next.With(there.People[0]), two = next.With(there.People[1]);
+        using HttpClient one = next.With(there.People[0]),
+            two = next.With(there.People[1]);
         var before = await Own(one, there);
         Assert.Equal(place == "after-commit" ? 1 : 0, before.Length);
         var again = await Post(one, $"{there.Address}/registrations", new { mode = "physical" }, "register-1");
         Assert.Equal((HttpStatusCode.Created, "registered"), (again.Status, Text(again.Json, "state")));
         Assert.Equal(Text(again.Json, "id"), Text(Assert.Single(await Own(one, there)), "id"));
         Assert.All(before, it => Assert.Equal(Text(again.Json, "id"), Text(it, "id")));
-        Assert.Equal("registration.exists", Text((await Post(one, $"{there.Address}/registrations", new { mode = "physical" }, "register-2")).Json, "code"));
-        Assert.Equal("waitlisted", Text((await Post(two, $"{there.Address}/registrations", new { mode = "physical" }, "register-1")).Json, "state"));
+        Assert.Equal(
+            "registration.exists",
+            Text(
+                (await Post(one, $"{there.Address}/registrations", new { mode = "physical" }, "register-2")).Json,
+                "code"
+            )
+        );
+        Assert.Equal(
+            "waitlisted",
+            Text(
+                (await Post(two, $"{there.Address}/registrations", new { mode = "physical" }, "register-1")).Json,
+                "state"
+            )
+        );
         Assert.Equal((1, 1), await Counts(next, there, "physical"));
     }
 
     [Theory, MemberData(nameof(Places))]
     public async Task has_changed_its_shape_for_all_or_for_none(string place, DatabaseKind kind)
     {
-        object digital = new { to = "digital", digital = new { capacity = 9 }, reason = "Ingen sal" };
+        object digital = new
+        {
+            to = "digital",
+            digital = new { capacity = 9 },
+            reason = "Ingen sal",
+        };
         await using var database = await Databases.Fresh(kind);
         Prepared there;
         string[] registrations;
         await using (var first = await Server.On(database))
         {
             there = await Prepare(first, seats: 2, people: 3);
-            registrations = [.. await Task.WhenAll(there.People.Select((key, i) => Registered(first, there, key, $"register-{i}")))];
+            registrations =
+            [
+                .. await Task.WhenAll(there.People.Select((key, i) => Registered(first, there, key, $"register-{i}"))),
+            ];
             await database.HasToldAll();
         }
 
@@ -86,20 +109,31 @@ public class DyingWhilePeopleRegister
     private static async Task Stands(Server server, Prepared there, string[] registrations, bool isDone)
     {
         var activity = await server.Client.GetFromJsonAsync<JsonElement>(there.Address);
-        Assert.Equal((isDone ? "digital" : "physical", isDone ? 1 : 0), (Text(activity, "format"), activity.GetProperty("sequence").GetInt32()));
+        Assert.Equal(
+            (isDone ? "digital" : "physical", isDone ? 1 : 0),
+            (Text(activity, "format"), activity.GetProperty("sequence").GetInt32())
+        );
         Assert.Equal(isDone ? (3, 0) : (2, 1), await Counts(server, there, isDone ? "digital" : "physical"));
         foreach (var (key, registration) in there.People.Zip(registrations))
         {
             using var by = server.With(key);
-            var notices = await by.GetFromJsonAsync<JsonElement>($"{there.Address}/registrations/{registration}/notices");
-            Assert.Equal(isDone ? 1 : 0, notices.GetProperty("items").EnumerateArray().Count(it => Text(it, "type") == "activity.reshaped"));
+            var notices = await by.GetFromJsonAsync<JsonElement>(
+                $"{there.Address}/registrations/{registration}/notices"
+            );
+            Assert.Equal(
+                isDone ? 1 : 0,
+                notices.GetProperty("items").EnumerateArray().Count(it => Text(it, "type") == "activity.reshaped")
+            );
             Assert.Equal(isDone ? "digital" : "physical", Text((await Own(by, there))[0], "mode"));
         }
     }
 
     private static async Task Kill(FreshDatabase database, string place, string key, Func<HttpClient, Task> act)
     {
-        await using var dying = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill:1" });
+        await using var dying = await Server.On(
+            database,
+            new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill:1" }
+        );
         using var by = dying.With(key);
         await Assert.ThrowsAsync<HttpRequestException>(() => act(by));
         Assert.NotEqual(0, await dying.Ended());
@@ -110,11 +144,38 @@ public class DyingWhilePeopleRegister
     {
         var by = server.Operator;
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(by, "kbt")).StatusCode);
-        var editor = Text((await Post(by, "/v1/keys", new { label = "editor", organisation = "kbt", role = "editor" }, "editor")).Json, "key");
+        var editor = Text(
+            (
+                await Post(
+                    by,
+                    "/v1/keys",
+                    new
+                    {
+                        label = "editor",
+                        organisation = "kbt",
+                        role = "editor",
+                    },
+                    "editor"
+                )
+            ).Json,
+            "key"
+        );
         var starts = TestClock.Now.AddDays(30);
         var activity = await Post(
-            by, "/v1/activities", new { owner = "kbt", kind = "course", title = "Kurs", format = "physical", starts, ends = starts.AddHours(3),
-                pools = new { physical = new { capacity = seats } } }, "activity");
+            by,
+            "/v1/activities",
+            new
+            {
+                owner = "kbt",
+                kind = "course",
+                title = "Kurs",
+                format = "physical",
+                starts,
+                ends = starts.AddHours(3),
+                pools = new { physical = new { capacity = seats } },
+            },
+            "activity"
+        );
         var there = $"/v1/activities/{Text(activity.Json, "id")}";
         foreach (var step in new[] { "confirm", "open" })
         {
@@ -125,8 +186,28 @@ public class DyingWhilePeopleRegister
         for (var i = 0; i < people; i++)
         {
             var person = Text((await Post(by, "/v1/persons", new { name = "Kari" }, $"person-{i}")).Json, "id");
-            (await by.PutAsJsonAsync($"/v1/centres/kbt/staff/{person}", new { role = "reader" })).EnsureSuccessStatusCode();
-            keys.Add(Text((await Post(by, "/v1/keys", new { label = "reader", organisation = "kbt", role = "reader", person }, $"key-{i}")).Json, "key"));
+            (
+                await by.PutAsJsonAsync($"/v1/centres/kbt/staff/{person}", new { role = "reader" })
+            ).EnsureSuccessStatusCode();
+            keys.Add(
+                Text(
+                    (
+                        await Post(
+                            by,
+                            "/v1/keys",
+                            new
+                            {
+                                label = "reader",
+                                organisation = "kbt",
+                                role = "reader",
+                                person,
+                            },
+                            $"key-{i}"
+                        )
+                    ).Json,
+                    "key"
+                )
+            );
         }
 
         return new(there, editor, keys);
@@ -139,19 +220,31 @@ public class DyingWhilePeopleRegister
     }
 
     private static async Task<JsonElement[]> Own(HttpClient by, Prepared there) =>
-        [.. (await by.GetFromJsonAsync<JsonElement>($"{there.Address}/registrations/own")).GetProperty("items").EnumerateArray()];
+        [
+            .. (await by.GetFromJsonAsync<JsonElement>($"{there.Address}/registrations/own"))
+                .GetProperty("items")
+                .EnumerateArray(),
+        ];
 
     private static async Task<(int Taken, int Waiting)> Counts(Server server, Prepared there, string mode)
     {
-        var pool = (await server.Client.GetFromJsonAsync<JsonElement>(there.Address)).GetProperty("pools").GetProperty(mode);
+        var pool = (await server.Client.GetFromJsonAsync<JsonElement>(there.Address))
+            .GetProperty("pools")
+            .GetProperty(mode);
         return (pool.GetProperty("taken").GetInt32(), pool.GetProperty("waiting").GetInt32());
     }
 
-    private static async Task<(HttpStatusCode Status, JsonElement Json)> Post(HttpClient by, string address, object body, string command)
+    private static async Task<(HttpStatusCode Status, JsonElement Json)> Post(
+        HttpClient by,
+        string address,
+        object body,
+        string command
+    )
     {
         using HttpRequestMessage request = new(HttpMethod.Post, address)
         {
-            Content = JsonContent.Create(body, body.GetType()), Headers = { { "Idempotency-Key", command }, { "If-Match", "*" } },
+            Content = JsonContent.Create(body, body.GetType()),
+            Headers = { { "Idempotency-Key", command }, { "If-Match", "*" } },
         };
         using var answer = await by.SendAsync(request);
         return (answer.StatusCode, await answer.Content.ReadFromJsonAsync<JsonElement>());

@@ -35,7 +35,13 @@ public class DyingWhileSubscribersAreTold
     {
         await using var subscriber = await Subscriber.Start();
         await using var database = await Databases.Fresh(kind);
-        await using (var dying = await Server.On(database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill" }, loopback))
+        await using (
+            var dying = await Server.On(
+                database,
+                new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = $"{place}:kill" },
+                loopback
+            )
+        )
         {
             Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(dying.Operator, "kbt")).StatusCode);
             await Asks(dying, subscriber);
@@ -74,11 +80,15 @@ public class DyingWhileSubscribersAreTold
 
     private static async Task Asks(Server server, Subscriber subscriber)
     {
-        using FormUrlEncodedContent form = new(new Dictionary<string, string>(StringComparer.Ordinal)
-        {
-            ["hub.mode"] = "subscribe", ["hub.topic"] = $"{server.Client.BaseAddress}feeds/centres/kbt.rss", ["hub.callback"] = subscriber.NewCallback(),
-            ["hub.secret"] = "hemmelig",
-        });
+        using FormUrlEncodedContent form = new(
+            new Dictionary<string, string>(StringComparer.Ordinal)
+            {
+                ["hub.mode"] = "subscribe",
+                ["hub.topic"] = $"{server.Client.BaseAddress}feeds/centres/kbt.rss",
+                ["hub.callback"] = subscriber.NewCallback(),
+                ["hub.secret"] = "hemmelig",
+            }
+        );
         using var answer = await server.Client.PostAsync("/websub", form);
         Assert.Equal(HttpStatusCode.Accepted, answer.StatusCode);
     }
@@ -86,7 +96,21 @@ public class DyingWhileSubscribersAreTold
     private static async Task Published(HttpClient by, string title)
     {
         using var drafted = await by.PostAsJsonAsync(
-            "/v1/updates", new { owner = "kbt", texts = new[] { new { language = "nb", title, body = "Kom innom." } } });
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title,
+                        body = "Kom innom.",
+                    },
+                },
+            }
+        );
         Assert.Equal(HttpStatusCode.Created, drafted.StatusCode);
         using HttpRequestMessage publish = new(HttpMethod.Post, $"{drafted.Headers.Location!.OriginalString}/publish");
         publish.Headers.TryAddWithoutValidation("If-Match", drafted.Headers.ETag!.ToString());

@@ -20,8 +20,13 @@ public class DyingWhileWebhooksAreTold
     {
         await using var receiver = await Receiver.Start();
         await using var database = await Databases.Fresh(kind);
-        await using (var dying = await Server.On(
-            database, new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-webhook-recorded:kill:3" }, loopback))
+        await using (
+            var dying = await Server.On(
+                database,
+                new Dictionary<string, string> { ["NETWORK_FAILURE_POINT"] = "before-webhook-recorded:kill:3" },
+                loopback
+            )
+        )
         {
             await Begin(dying, receiver);
             await Assert.ThrowsAnyAsync<HttpRequestException>(async () =>
@@ -65,10 +70,13 @@ public class DyingWhileWebhooksAreTold
     private static async Task Complete(Server next, Receiver receiver)
     {
         List<long> wanted = [];
-        for (var place = "/v1/changes?types=update.published&limit=100"; ;)
+        for (var place = "/v1/changes?types=update.published&limit=100"; ; )
         {
             var page = await next.Client.GetFromJsonAsync<JsonElement>(place);
-            var items = page.GetProperty("items").EnumerateArray().Select(it => it.GetProperty("seq").GetInt64()).ToArray();
+            var items = page.GetProperty("items")
+                .EnumerateArray()
+                .Select(it => it.GetProperty("seq").GetInt64())
+                .ToArray();
             if (items.Length == 0)
             {
                 break;
@@ -86,14 +94,35 @@ public class DyingWhileWebhooksAreTold
     {
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         using var answer = await server.Operator.PostAsJsonAsync(
-            "/v1/webhooks", new { url = receiver.Address(), organisation = "kbt", types = new[] { "update.published" } });
+            "/v1/webhooks",
+            new
+            {
+                url = receiver.Address(),
+                organisation = "kbt",
+                types = new[] { "update.published" },
+            }
+        );
         Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
     }
 
     private static async Task Published(HttpClient by, string title)
     {
         using var drafted = await by.PostAsJsonAsync(
-            "/v1/updates", new { owner = "kbt", texts = new[] { new { language = "nb", title, body = "Kom innom." } } });
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title,
+                        body = "Kom innom.",
+                    },
+                },
+            }
+        );
         using HttpRequestMessage publish = new(HttpMethod.Post, $"{drafted.Headers.Location!.OriginalString}/publish");
         publish.Headers.TryAddWithoutValidation("If-Match", drafted.Headers.ETag!.ToString());
         using var published = await by.SendAsync(publish);

@@ -13,7 +13,16 @@ public class KillingPostgres
         var random = new Random(Trials.Seed);
         using PostgresOfItsOwn postgres = new();
         await postgres.Start();
-        await using var server = Server.Begin(["--data", postgres.Data, "--port", "0", "--empty", "--database", postgres.Connection, .. Rounds.Switches]);
+        await using var server = Server.Begin([
+            "--data",
+            postgres.Data,
+            "--port",
+            "0",
+            "--empty",
+            "--database",
+            postgres.Connection,
+            .. Rounds.Switches,
+        ]);
         await server.Started();
         using var rounds = await Rounds.Prepare(server, "postmaster");
         var writing = rounds.Write(server, int.MaxValue);

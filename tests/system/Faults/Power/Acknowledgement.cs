@@ -17,18 +17,23 @@ internal sealed record Acknowledgement(string Stream, long Position, IReadOnlyLi
 
     /// <summary>What the answers to these requests say.</summary>
     public static IReadOnlyList<Acknowledgement> Of(IEnumerable<Posting> postings) =>
-    [
-        .. from posting in postings
-           from sent in posting.Requests
-           let answer = sent.First
-           where answer is not null
-           select new Acknowledgement(Update + posting.Id, long.Parse(answer.Position!, CultureInfo.InvariantCulture), Hearing(posting, sent)),
-    ];
+        [
+            .. from posting in postings
+            from sent in posting.Requests
+            let answer = sent.First
+            where answer is not null
+            select new Acknowledgement(
+                Update + posting.Id,
+                long.Parse(answer.Position!, CultureInfo.InvariantCulture),
+                Hearing(posting, sent)
+            ),
+        ];
 
-    private static string[] Hearing(Posting posting, Sent sent) => sent switch
-    {
-        { First.Status: not HttpStatusCode.OK } => [],
-        _ when sent == posting.Publish => ["all", $"centres/{posting.Draft.Centre}"],
-        _ => [$"centres/{posting.Invited}"],
-    };
+    private static string[] Hearing(Posting posting, Sent sent) =>
+        sent switch
+        {
+            { First.Status: not HttpStatusCode.OK } => [],
+            _ when sent == posting.Publish => ["all", $"centres/{posting.Draft.Centre}"],
+            _ => [$"centres/{posting.Invited}"],
+        };
 }

@@ -53,8 +53,11 @@ internal sealed class Blackouts(DatabaseKind kind, PowerDisk disk, Server server
         Assert.NotEqual(0, Lossy);
     }
 
-    public override string ToString() => string.Create(
-        CultureInfo.InvariantCulture, $"{Cuts} cuts, {Answered} requests answered, something lost after {Lossy} of the cuts ({MostLost} at most)");
+    public override string ToString() =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Cuts} cuts, {Answered} requests answered, something lost after {Lossy} of the cuts ({MostLost} at most)"
+        );
 
     private async Task<IReadOnlyList<string>> After(Cut cut, IReadOnlyCollection<Sent> answered, bool whole)
     {

@@ -20,12 +20,22 @@ internal sealed class Computer : IAsyncDisposable
     /// <summary>What leads to its database.</summary>
     public StorageOptions Options { get; }
 
-    private string[] Places => ["--data", Options.DataFolder, .. Options.Database is { } connection ? ["--database", connection] : Array.Empty<string>()];
+    private string[] Places =>
+        [
+            "--data",
+            Options.DataFolder,
+            .. Options.Database is { } connection ? ["--database", connection] : Array.Empty<string>(),
+        ];
 
     /// <summary>Starts what the program needs.</summary>
     /// <exception cref="InvalidDataException">PostgreSQL does not start on what is there.</exception>
     public static async Task<Computer> Boot(DatabaseKind kind, string place) =>
-        new(place, kind == DatabaseKind.Sqlite ? null : await PostgresOnDisk.Start(Directory.CreateDirectory(Path.Combine(place, "postgres")).FullName));
+        new(
+            place,
+            kind == DatabaseKind.Sqlite
+                ? null
+                : await PostgresOnDisk.Start(Directory.CreateDirectory(Path.Combine(place, "postgres")).FullName)
+        );
 
     /// <summary>Starts the program.</summary>
     public async Task<Server> Run()

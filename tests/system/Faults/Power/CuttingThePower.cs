@@ -11,9 +11,10 @@ public class CuttingThePower
     [Theory, OnDatabases]
     public async Task loses_nothing_that_was_acknowledged_and_does_nothing_twice(DatabaseKind kind)
     {
-        var (servers, cuts) = kind == DatabaseKind.Sqlite
-            ? Trials.Size((1, 5), (4, 30), (20, 50))
-            : Trials.Size((1, 2), (2, 15), (10, 20));
+        var (servers, cuts) =
+            kind == DatabaseKind.Sqlite
+                ? Trials.Size((1, 5), (4, 30), (20, 50))
+                : Trials.Size((1, 2), (2, 15), (10, 20));
         Random random = new(Trials.Seed + (int)kind);
         var answered = 0;
         for (var i = 0; i < servers; i++)
@@ -26,9 +27,12 @@ public class CuttingThePower
         }
 
         var all = servers * cuts;
-        Trials.Note(string.Create(
-            CultureInfo.InvariantCulture,
-            $"power cuts, {kind}: seed {Trials.Seed}: {all} cuts, the whole program started after {servers} of them, {answered} requests answered, 0 lost, 0 twice (N = {all}: at most {Math.Min(1, 3.0 / all):P2} of cuts at 95 %)"));
+        Trials.Note(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"power cuts, {kind}: seed {Trials.Seed}: {all} cuts, the whole program started after {servers} of them, {answered} requests answered, 0 lost, 0 twice (N = {all}: at most {Math.Min(1, 3.0 / all):P2} of cuts at 95 %)"
+            )
+        );
     }
 
     /// <summary>
@@ -78,7 +82,10 @@ public class CuttingThePower
         foreach (var secret in (string[])["operator.key", "journal.key", "keys.secret"])
         {
             var file = Path.Combine(computer.Options.DataFolder, secret);
-            Assert.Equal(await File.ReadAllTextAsync(file), await File.ReadAllTextAsync(file.Replace(disk.Place, cut.Place, StringComparison.Ordinal)));
+            Assert.Equal(
+                await File.ReadAllTextAsync(file),
+                await File.ReadAllTextAsync(file.Replace(disk.Place, cut.Place, StringComparison.Ordinal))
+            );
         }
     }
 }

@@ -31,11 +31,17 @@ public class CuttingThePowerOfCarelessSqlite
             var (cuts, losing, most) = await Losses(disk, storage, options, losing => losing > 0 && !Trials.AreLong);
             Assert.NotEqual(0, losing);
             Trials.Note(
-                $"power cuts, control, Sqlite with synchronous = NORMAL: {cuts} cuts, something lost after {losing} of the cuts ({most} appends at most)");
+                $"power cuts, control, Sqlite with synchronous = NORMAL: {cuts} cuts, something lost after {losing} of the cuts ({most} appends at most)"
+            );
         }
     }
 
-    private static async Task<(int Cuts, int Losing, int Most)> Losses(PowerDisk disk, OpenStorage storage, StorageOptions options, Func<int, bool> enough)
+    private static async Task<(int Cuts, int Losing, int Most)> Losses(
+        PowerDisk disk,
+        OpenStorage storage,
+        StorageOptions options,
+        Func<int, bool> enough
+    )
     {
         const int most = 10;
         ConcurrentQueue<Acknowledgement> acknowledged = [];
@@ -45,26 +51,38 @@ public class CuttingThePowerOfCarelessSqlite
             using CancellationTokenSource stop = new();
             var series = Guid.NewGuid().ToString("N");
             var writing = Task.WhenAll(
-                Enumerable.Range(0, Writers).Select(it => Task.Run(() => Write(storage, $"control/{series}-{it}", acknowledged, stop.Token))));
+                Enumerable
+                    .Range(0, Writers)
+                    .Select(it => Task.Run(() => Write(storage, $"control/{series}-{it}", acknowledged, stop.Token)))
+            );
             await Task.Delay(50);
             var before = acknowledged.ToList();
             await using var cut = await disk.Cut();
             await stop.CancelAsync();
             await writing;
 
-            var lost = Recovered.CountLost(await Recovered.Wrong(options with { DataFolder = Path.Combine(cut.Place, "data") }, before));
+            var lost = Recovered.CountLost(
+                await Recovered.Wrong(options with { DataFolder = Path.Combine(cut.Place, "data") }, before)
+            );
             (losing, mostLost) = (losing + Math.Sign(lost), Math.Max(mostLost, lost));
         }
 
         return (cuts, losing, mostLost);
     }
 
-    private static async Task Write(OpenStorage storage, string stream, ConcurrentQueue<Acknowledgement> acknowledged, CancellationToken stop)
+    private static async Task Write(
+        OpenStorage storage,
+        string stream,
+        ConcurrentQueue<Acknowledgement> acknowledged,
+        CancellationToken stop
+    )
     {
         for (var version = 0; !stop.IsCancellationRequested; version++)
         {
             var command = new NewCommand(string.Create(CultureInfo.InvariantCulture, $"{stream}-{version}"), "");
-            var appended = Assert.IsType<AppendResult.Appended>(await storage.Append(Request(stream, version, "a") with { Command = command }));
+            var appended = Assert.IsType<AppendResult.Appended>(
+                await storage.Append(Request(stream, version, "a") with { Command = command })
+            );
             acknowledged.Enqueue(new(stream, appended.Position, []));
         }
     }

@@ -9,8 +9,7 @@ internal sealed class PostgresOnDisk : IAsyncDisposable
 {
     // Without syncs while it is made, and then all of it at once. The pid file is of a server that lives on here; after a power cut nothing does.
     // Checkpoints come often, so that power is cut in the middle of them too.
-    private const string Keeper =
-        """
+    private const string Keeper = """
         trap : HUP INT TERM
         owner=$(id -u postgres 2>/dev/null || id -u nobody); group=$(id -g postgres 2>/dev/null || id -g nobody)
         as="setpriv --reuid $owner --regid $group --clear-groups"
@@ -33,7 +32,8 @@ internal sealed class PostgresOnDisk : IAsyncDisposable
     private readonly string _folder;
     private readonly string _port;
 
-    private PostgresOnDisk(Process keeper, string folder, string port) => (_keeper, _folder, _port) = (keeper, folder, port);
+    private PostgresOnDisk(Process keeper, string folder, string port) =>
+        (_keeper, _folder, _port) = (keeper, folder, port);
 
     public string Connection => $"Host=127.0.0.1;Port={_port};Username=postgres;Database=postgres;Timeout=60";
 
@@ -42,7 +42,11 @@ internal sealed class PostgresOnDisk : IAsyncDisposable
     public static async Task<PostgresOnDisk> Start(string folder)
     {
         var port = Ports.Take().ToString(CultureInfo.InvariantCulture);
-        ProcessStartInfo start = new("/bin/sh", ["-c", Keeper]) { RedirectStandardInput = true, RedirectStandardOutput = true };
+        ProcessStartInfo start = new("/bin/sh", ["-c", Keeper])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        };
         start.Environment["folder"] = folder;
         start.Environment["binaries"] = PostgresServer.RequiredBinaries;
         start.Environment["port"] = port;
@@ -60,9 +64,27 @@ internal sealed class PostgresOnDisk : IAsyncDisposable
     /// <summary>What its own tools find wrong in any table, index or page. Ends it.</summary>
     public async Task<IReadOnlyList<string>> Check()
     {
-        var tables = await Run("pg_amcheck", "-h", "127.0.0.1", "-p", _port, "-U", "postgres", "--install-missing", "--heapallindexed", "postgres");
+        var tables = await Run(
+            "pg_amcheck",
+            "-h",
+            "127.0.0.1",
+            "-p",
+            _port,
+            "-U",
+            "postgres",
+            "--install-missing",
+            "--heapallindexed",
+            "postgres"
+        );
         await End("INT");
-        return [.. new[] { tables, await Run("pg_checksums", "--check", "-D", Path.Combine(_folder, "data")) }.OfType<string>()];
+        return
+        [
+            .. new[]
+            {
+                tables,
+                await Run("pg_checksums", "--check", "-D", Path.Combine(_folder, "data")),
+            }.OfType<string>(),
+        ];
     }
 
     public async ValueTask DisposeAsync()
@@ -82,8 +104,11 @@ internal sealed class PostgresOnDisk : IAsyncDisposable
 
     private static async Task<string?> Run(string program, params string[] arguments)
     {
-        ProcessStartInfo start = new(
-            Path.Combine(PostgresServer.RequiredBinaries, program), arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
+        ProcessStartInfo start = new(Path.Combine(PostgresServer.RequiredBinaries, program), arguments)
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         using var process = Process.Start(start)!;
         var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.WaitForExitAsync();

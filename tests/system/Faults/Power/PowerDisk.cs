@@ -13,8 +13,7 @@ internal sealed class PowerDisk : IAsyncDisposable
 {
     // A shell does what is asked for on its input, a line each, and takes all of it away when that closes: when the test is done, or the process is gone
     // however that ended. Whatever an earlier one left behind, because its shell died as well, goes at the start.
-    private const string Keeper =
-        """
+    private const string Keeper = """
         trap : HUP INT TERM
         clear() {
           for place in "$1"/cuts/* "$1/disk" "$1/outer"; do ! mountpoint -q "$place" || umount "$place" || umount -l "$place"; done
@@ -37,7 +36,13 @@ internal sealed class PowerDisk : IAsyncDisposable
         cd / && clear "$folder"; rm -f "$folder.log"
         """;
 
-    private static readonly string[] needed = ["/usr/sbin/mkfs.xfs", "/usr/sbin/mkfs.ext4", "/usr/bin/mount", "/dev/loop-control"];
+    private static readonly string[] needed =
+    [
+        "/usr/sbin/mkfs.xfs",
+        "/usr/sbin/mkfs.ext4",
+        "/usr/bin/mount",
+        "/dev/loop-control",
+    ];
     private static int made;
     private readonly Process _keeper;
     private readonly string _folder;
@@ -56,8 +61,15 @@ internal sealed class PowerDisk : IAsyncDisposable
             throw new SkippedException("power cuts need root, loop devices, e2fsprogs and xfsprogs");
         }
 
-        var folder = Path.Combine(InMemory() ?? Path.GetTempPath(), $"network-power-{Environment.ProcessId}-{Interlocked.Increment(ref made)}");
-        ProcessStartInfo start = new("/bin/sh", ["-c", Keeper]) { RedirectStandardInput = true, RedirectStandardOutput = true };
+        var folder = Path.Combine(
+            InMemory() ?? Path.GetTempPath(),
+            $"network-power-{Environment.ProcessId}-{Interlocked.Increment(ref made)}"
+        );
+        ProcessStartInfo start = new("/bin/sh", ["-c", Keeper])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        };
         start.Environment["folder"] = folder;
         PowerDisk disk = new(Process.Start(start)!, folder);
         if (await disk._keeper.StandardOutput.ReadLineAsync() is "done")

@@ -145,7 +145,7 @@ public sealed class PromotingAStandby : IAsyncLifetime
     private async Task<List<string>> ListedCentres()
     {
         List<string> ids = [];
-        for (var path = "/v1/centres?limit=100"; path is not null;)
+        for (var path = "/v1/centres?limit=100"; path is not null; )
         {
             var page = await _cluster.Operator.GetFromJsonAsync<JsonElement>(path);
             ids.AddRange(page.GetProperty("items").EnumerateArray().Select(it => it.GetProperty("id").ToString()));

@@ -14,10 +14,12 @@ internal sealed class ReplicatedPostgres : IAsyncDisposable
     public PostgresOfItsOwn Standby { get; } = new();
 
     /// <summary>Names both hosts, and sets no option.</summary>
-    public ClusterDatabase Database => new(
-        $"Host=127.0.0.1:{Primary.Port},127.0.0.1:{Standby.Port};Database=postgres;Username=postgres",
-        Primary.Data,
-        owner: null);
+    public ClusterDatabase Database =>
+        new(
+            $"Host=127.0.0.1:{Primary.Port},127.0.0.1:{Standby.Port};Database=postgres;Username=postgres",
+            Primary.Data,
+            owner: null
+        );
 
     public async Task Start()
     {

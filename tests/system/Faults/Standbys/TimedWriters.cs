@@ -23,7 +23,8 @@ internal sealed class TimedWriters : IAsyncDisposable
     private readonly Task[] _writers;
 
     /// <param name="client">The operator's client, which repeats requests during an outage.</param>
-    public TimedWriters(HttpClient client) => _writers = [.. Enumerable.Range(0, Writers).Select(it => Run(client, it))];
+    public TimedWriters(HttpClient client) =>
+        _writers = [.. Enumerable.Range(0, Writers).Select(it => Run(client, it))];
 
     public string[] Acknowledged => [.. _acknowledged.Select(it => it.Id)];
 

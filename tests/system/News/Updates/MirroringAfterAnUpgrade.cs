@@ -25,10 +25,25 @@ public class MirroringAfterAnUpgrade
         var before = await FeedIds();
         object[] texts =
         [
-            new { language = "nb", title = "Speilet", body = "Speilet: **alle** er velkomne." },
-            new { language = "nn", title = "Speilet (nn)", body = "Speilet: **alle** er velkomne, på nynorsk." },
+            new
+            {
+                language = "nb",
+                title = "Speilet",
+                body = "Speilet: **alle** er velkomne.",
+            },
+            new
+            {
+                language = "nn",
+                title = "Speilet (nn)",
+                body = "Speilet: **alle** er velkomne, på nynorsk.",
+            },
         ];
-        var post = new { texts, originalUrl = "https://senteret.example/speilet", originalDate = "2021-05-17" };
+        var post = new
+        {
+            texts,
+            originalUrl = "https://senteret.example/speilet",
+            originalDate = "2021-05-17",
+        };
 
         Assert.Equal("unchanged", await Send("kbt/post-17", post));
         Assert.Equal("changed", await Send("kbt/ny-17", post with { texts = texts[..1] }));

@@ -24,8 +24,10 @@ public sealed class CompilingEarlierSource
         await OtherProgram.Run(folder, "dotnet", "tool", "restore");
 
         // Only the compiler calls the generators.
-        var assemblies = Directory.GetFiles(Path.Combine(folder, "built"), "NetworkBackend.*.dll")
-            .Where(it => Path.GetFileName(it) != "NetworkBackend.Generators.dll").ToList();
+        var assemblies = Directory
+            .GetFiles(Path.Combine(folder, "built"), "NetworkBackend.*.dll")
+            .Where(it => Path.GetFileName(it) != "NetworkBackend.Generators.dll")
+            .ToList();
         List<string> breaks = [];
         foreach (var assembly in assemblies)
         {
@@ -44,9 +46,14 @@ public sealed class CompilingEarlierSource
     [InlineData("CP0002", "Updates.IUpdateGrain.Get(System.String)", false)]
     [InlineData("CP0017", $"{Standing},System.Boolean,System.Boolean)", false)]
     public void allows_only_added_grain_methods_and_optional_parameters(
-        string diagnostic, string member, bool passes) =>
+        string diagnostic,
+        string member,
+        bool passes
+    ) =>
         Assert.Equal(
-            passes, SourceCompatibility.Allows(typeof(PoolView).Assembly, diagnostic, $"M:NetworkBackend.{member}"));
+            passes,
+            SourceCompatibility.Allows(typeof(PoolView).Assembly, diagnostic, $"M:NetworkBackend.{member}")
+        );
 
     [Fact, Obsolete("It calls obsolete members.")]
     public void takes_records_apart_as_earlier_releases_did()
@@ -64,12 +71,20 @@ public sealed class CompilingEarlierSource
         await OtherProgram.Run(Repository.Root, "git", "archive", "-o", archive, release.Commit, "--", ".", ":!tests");
         await OtherProgram.Run(folder, "tar", "-xf", archive);
 
-        var projects = new[] { "clients/dotnet", "grains.interfaces", "lib" }
-            .SelectMany(it => Directory.GetFiles(Path.Combine(folder, it), "*.csproj", SearchOption.AllDirectories));
+        var projects = new[] { "clients/dotnet", "grains.interfaces", "lib" }.SelectMany(it =>
+            Directory.GetFiles(Path.Combine(folder, it), "*.csproj", SearchOption.AllDirectories)
+        );
         XElement solution = new("Solution", projects.Select(it => new XElement("Project", new XAttribute("Path", it))));
         await File.WriteAllTextAsync(Path.Combine(folder, "offered.slnx"), solution.ToString());
         await OtherProgram.Run(
-            folder, "dotnet", "build", "offered.slnx", "-m:1", "-p:RunAnalyzers=false", $"-p:OutDir={folder}/built/");
+            folder,
+            "dotnet",
+            "build",
+            "offered.slnx",
+            "-m:1",
+            "-p:RunAnalyzers=false",
+            $"-p:OutDir={folder}/built/"
+        );
     }
 
     private static async Task<IEnumerable<string>> Breaks(string earlier, string folder)
@@ -77,12 +92,21 @@ public sealed class CompilingEarlierSource
         var current = Assembly.Load(Path.GetFileNameWithoutExtension(earlier));
         var report = $"{earlier}.findings.xml";
         await OtherProgram.Run(
-            folder, "dotnet", "apicompat", "--left", earlier, "--right", current.Location,
-            "--enable-rule-cannot-change-parameter-name", "--generate-suppression-file", "--suppression-output-file", report);
+            folder,
+            "dotnet",
+            "apicompat",
+            "--left",
+            earlier,
+            "--right",
+            current.Location,
+            "--enable-rule-cannot-change-parameter-name",
+            "--generate-suppression-file",
+            "--suppression-output-file",
+            report
+        );
 
         var findings = File.Exists(report) ? XDocument.Load(report).Descendants("Suppression") : [];
-        return
-            from finding in findings
+        return from finding in findings
             let diagnostic = finding.Element("DiagnosticId")!.Value
             let target = finding.Element("Target")!.Value
             where !SourceCompatibility.Allows(current, diagnostic, target)

@@ -22,9 +22,9 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
         return
         [
             .. from old in Operations(before)
-               where !IsAnnounced(old.Operation)
-               from wrong in now.TryGetValue(old.Address, out var left) ? OfOperation(old.Operation, left) : ["is gone"]
-               select $"{old.Address}: {wrong}",
+            where !IsAnnounced(old.Operation)
+            from wrong in now.TryGetValue(old.Address, out var left) ? OfOperation(old.Operation, left) : ["is gone"]
+            select $"{old.Address}: {wrong}",
         ];
     }
 
@@ -36,11 +36,16 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
 
     /// <summary>The description alone would not be enough: who calls an operation by a program reads answers.</summary>
     private bool IsAnnounced(JsonElement operation) =>
-        operation.TryGetProperty("deprecated", out var deprecated) && deprecated.ValueKind == JsonValueKind.True
-        && Successes(operation, before).All(
-            it => it.Response.TryGetProperty("headers", out var fields) && Deprecation.Fields.All(it => fields.TryGetProperty(it, out var _)));
+        operation.TryGetProperty("deprecated", out var deprecated)
+        && deprecated.ValueKind == JsonValueKind.True
+        && Successes(operation, before)
+            .All(it =>
+                it.Response.TryGetProperty("headers", out var fields)
+                && Deprecation.Fields.All(it => fields.TryGetProperty(it, out var _))
+            );
 
-    private IEnumerable<string> OfOperation(JsonElement old, JsonElement now) => [.. OfParameters(old, now), .. OfBody(old, now), .. OfAnswers(old, now)];
+    private IEnumerable<string> OfOperation(JsonElement old, JsonElement now) =>
+        [.. OfParameters(old, now), .. OfBody(old, now), .. OfAnswers(old, now)];
 
     private IEnumerable<string> OfParameters(JsonElement old, JsonElement now)
     {
@@ -59,7 +64,11 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
             }
         }
 
-        foreach (var (name, _) in has.Where(it => IsTrue(it.Value, "required") && !(had.TryGetValue(it.Key, out var known) && IsTrue(known, "required"))))
+        foreach (
+            var (name, _) in has.Where(it =>
+                IsTrue(it.Value, "required") && !(had.TryGetValue(it.Key, out var known) && IsTrue(known, "required"))
+            )
+        )
         {
             yield return $"{name} is needed now";
         }
@@ -68,17 +77,28 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
     /// <summary>By where they are and their names; those of the address by their place, for nobody writes their names.</summary>
     private static Dictionary<string, JsonElement> Parameters(JsonElement operation, JsonElement document)
     {
-        var all = (operation.TryGetProperty("parameters", out var listed) ? listed.EnumerateArray() : []).Select(it => Resolved(it, document))
+        var all = (operation.TryGetProperty("parameters", out var listed) ? listed.EnumerateArray() : [])
+            .Select(it => Resolved(it, document))
             .ToLookup(it => it.GetProperty("in").GetString()!);
-        return all.SelectMany(group => group.Select(
-            (it, i) => KeyValuePair.Create(group.Key == "path" ? $"path {i + 1}" : $"{group.Key} {it.GetProperty("name").GetString()}", it))).ToDictionary();
+        return all.SelectMany(group =>
+                group.Select(
+                    (it, i) =>
+                        KeyValuePair.Create(
+                            group.Key == "path" ? $"path {i + 1}" : $"{group.Key} {it.GetProperty("name").GetString()}",
+                            it
+                        )
+                )
+            )
+            .ToDictionary();
     }
 
     private IEnumerable<string> OfBody(JsonElement old, JsonElement now)
     {
         if (!old.TryGetProperty("requestBody", out var had))
         {
-            return now.TryGetProperty("requestBody", out var added) && IsTrue(Resolved(added, after), "required") ? ["a body is needed now"] : [];
+            return now.TryGetProperty("requestBody", out var added) && IsTrue(Resolved(added, after), "required")
+                ? ["a body is needed now"]
+                : [];
         }
 
         if (!now.TryGetProperty("requestBody", out var has))
@@ -105,7 +125,10 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
                 continue;
             }
 
-            foreach (var field in Members(had, "headers").Keys.Except(Members(left, "headers").Keys, StringComparer.OrdinalIgnoreCase))
+            foreach (
+                var field in Members(had, "headers")
+                    .Keys.Except(Members(left, "headers").Keys, StringComparer.OrdinalIgnoreCase)
+            )
             {
                 yield return $"{status} has no field {field} any more";
             }
@@ -117,17 +140,28 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
         }
     }
 
-    private static IEnumerable<(string Status, JsonElement Response)> Successes(JsonElement operation, JsonElement document) =>
+    private static IEnumerable<(string Status, JsonElement Response)> Successes(
+        JsonElement operation,
+        JsonElement document
+    ) =>
         from response in operation.GetProperty("responses").EnumerateObject()
         where response.Name[0] is '2'
         select (response.Name, Resolved(response.Value, document));
 
     private static IEnumerable<string> OfContent(
-        JsonElement old, JsonElement now, string at, Func<JsonElement, JsonElement, string, IEnumerable<string>> compare)
+        JsonElement old,
+        JsonElement now,
+        string at,
+        Func<JsonElement, JsonElement, string, IEnumerable<string>> compare
+    )
     {
         var (had, has) = (Members(old, "content"), Members(now, "content"));
-        return had.SelectMany(it => !has.TryGetValue(it.Key, out var left) ? [$"{at} is not {it.Key} any more"]
-            : it.Value.TryGetProperty("schema", out var schema) && left.TryGetProperty("schema", out var other) ? compare(schema, other, at) : []);
+        return had.SelectMany(it =>
+            !has.TryGetValue(it.Key, out var left) ? [$"{at} is not {it.Key} any more"]
+            : it.Value.TryGetProperty("schema", out var schema) && left.TryGetProperty("schema", out var other)
+                ? compare(schema, other, at)
+            : []
+        );
     }
 
     /// <summary>What somebody sends: everything that was taken has to be taken.</summary>
@@ -145,7 +179,9 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
             .. OfWords(had, has, at),
             .. OfLimits(had, has, at),
             .. has.Required.Except(had.Required).Select(it => $"{at}.{it} is needed now"),
-            .. had.Properties.Where(it => !has.Properties.ContainsKey(it.Key) && has.IsClosed).Select(it => $"{at}.{it.Key} is not taken any more"),
+            .. had
+                .Properties.Where(it => !has.Properties.ContainsKey(it.Key) && has.IsClosed)
+                .Select(it => $"{at}.{it.Key} is not taken any more"),
             .. Within(had, has, at, OfRequest),
         ];
     }
@@ -164,7 +200,10 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
             .. has.Types.Except(had.Types).Select(it => $"{at} may be {it} now"),
             .. had.Format != has.Format ? new[] { $"{at} is {has.Format ?? "no " + had.Format} now" } : [],
             .. had.Properties.Keys.Except(has.Properties.Keys).Select(it => $"{at}.{it} is not there any more"),
-            .. had.Required.Intersect(has.Properties.Keys).Except(has.Required).Select(it => $"{at}.{it} may be left out now"),
+            .. had
+                .Required.Intersect(has.Properties.Keys)
+                .Except(has.Required)
+                .Select(it => $"{at}.{it} may be left out now"),
             .. Within(had, has, at, OfAnswer),
         ];
     }
@@ -173,46 +212,74 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
     private bool IsKnown(JsonElement old, JsonElement now, bool isRequest) =>
         NameOf(old).Length > 0 && NameOf(now).Length > 0 && !compared.Add((NameOf(old), NameOf(now), isRequest));
 
-    private static IEnumerable<string> Within(Shape had, Shape has, string at, Func<JsonElement, JsonElement, string, IEnumerable<string>> compare) =>
-    [
-        .. had.Properties.SelectMany(it => has.Properties.TryGetValue(it.Key, out var left) ? compare(it.Value, left, $"{at}.{it.Key}") : []),
-        .. had.Items is { } items && has.Items is { } others ? compare(items, others, $"{at}[]") : [],
-    ];
+    private static IEnumerable<string> Within(
+        Shape had,
+        Shape has,
+        string at,
+        Func<JsonElement, JsonElement, string, IEnumerable<string>> compare
+    ) =>
+        [
+            .. had.Properties.SelectMany(it =>
+                has.Properties.TryGetValue(it.Key, out var left) ? compare(it.Value, left, $"{at}.{it.Key}") : []
+            ),
+            .. had.Items is { } items && has.Items is { } others ? compare(items, others, $"{at}[]") : [],
+        ];
 
     private static IEnumerable<string> OfWords(Shape had, Shape has, string at) =>
-        has.Words is null ? [] : had.Words is null ? [$"{at} takes only some words now"]
-            : had.Words.Except(has.Words).Select(it => $"{at} may not be {it} any more");
+        has.Words is null ? []
+        : had.Words is null ? [$"{at} takes only some words now"]
+        : had.Words.Except(has.Words).Select(it => $"{at} may not be {it} any more");
 
     /// <summary>True for the same pattern, also with further alternatives after it.</summary>
-    private static bool Includes(string pattern, string? earlier) => earlier is not null && $"{pattern}|".StartsWith($"{earlier}|", StringComparison.Ordinal);
+    private static bool Includes(string pattern, string? earlier) =>
+        earlier is not null && $"{pattern}|".StartsWith($"{earlier}|", StringComparison.Ordinal);
 
     private static IEnumerable<string> OfLimits(Shape had, Shape has, string at) =>
-    [
-        .. had.Format != has.Format && has.Format is not null ? new[] { $"{at} is {has.Format} now" } : [],
-        .. has.Pattern is not null && !Includes(has.Pattern, had.Pattern) ? new[] { $"{at} has to match {has.Pattern} now" } : [],
-        .. from limit in has.Greatest
-            where !(had.Greatest.TryGetValue(limit.Key, out var was) && was <= limit.Value) select $"{at} has a {limit.Key} of {limit.Value} now",
-        .. from limit in has.Least where limit.Value > had.Least.GetValueOrDefault(limit.Key, decimal.MinValue)
-            && (limit.Value > 0 || limit.Key == "minimum") select $"{at} has a {limit.Key} of {limit.Value} now",
-    ];
+        [
+            .. had.Format != has.Format && has.Format is not null ? new[] { $"{at} is {has.Format} now" } : [],
+            .. has.Pattern is not null && !Includes(has.Pattern, had.Pattern)
+                ? new[] { $"{at} has to match {has.Pattern} now" }
+                : [],
+            .. from limit in has.Greatest
+            where !(had.Greatest.TryGetValue(limit.Key, out var was) && was <= limit.Value)
+            select $"{at} has a {limit.Key} of {limit.Value} now",
+            .. from limit in has.Least
+            where
+                limit.Value > had.Least.GetValueOrDefault(limit.Key, decimal.MinValue)
+                && (limit.Value > 0 || limit.Key == "minimum")
+            select $"{at} has a {limit.Key} of {limit.Value} now",
+        ];
 
     private static Dictionary<string, JsonElement> Members(JsonElement of, string name) =>
-        of.TryGetProperty(name, out var found) ? found.EnumerateObject().ToDictionary(it => it.Name, it => it.Value, StringComparer.OrdinalIgnoreCase) : [];
+        of.TryGetProperty(name, out var found)
+            ? found.EnumerateObject().ToDictionary(it => it.Name, it => it.Value, StringComparer.OrdinalIgnoreCase)
+            : [];
 
-    private static bool IsTrue(JsonElement of, string name) => of.TryGetProperty(name, out var found) && found.ValueKind == JsonValueKind.True;
+    private static bool IsTrue(JsonElement of, string name) =>
+        of.TryGetProperty(name, out var found) && found.ValueKind == JsonValueKind.True;
 
-    private static string NameOf(JsonElement schema) => schema.TryGetProperty("$ref", out var reference) ? reference.GetString()! : "";
+    private static string NameOf(JsonElement schema) =>
+        schema.TryGetProperty("$ref", out var reference) ? reference.GetString()! : "";
 
     private static JsonElement Resolved(JsonElement it, JsonElement document) =>
-        it.TryGetProperty("$ref", out var reference) ? reference.GetString()![2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part)) : it;
+        it.TryGetProperty("$ref", out var reference)
+            ? reference.GetString()![2..].Split('/').Aggregate(document, (at, part) => at.GetProperty(part))
+            : it;
 
     [GeneratedRegex(@"\{[^}]*\}")]
     private static partial Regex Names();
 
     /// <summary>What a schema comes to, whether it says so itself, refers to another, or lets null be beside that.</summary>
     private sealed record Shape(
-        IReadOnlySet<string> Types, string? Format, string? Pattern, IReadOnlyList<string>? Words, IReadOnlySet<string> Required, Dictionary<string,
-        JsonElement> Properties, JsonElement? Items, bool IsClosed)
+        IReadOnlySet<string> Types,
+        string? Format,
+        string? Pattern,
+        IReadOnlyList<string>? Words,
+        IReadOnlySet<string> Required,
+        Dictionary<string, JsonElement> Properties,
+        JsonElement? Items,
+        bool IsClosed
+    )
     {
         private static readonly string[] most = ["maxLength", "maximum", "maxItems"];
         private static readonly string[] fewest = ["minLength", "minimum", "minItems"];
@@ -224,33 +291,57 @@ internal sealed partial class Contract(JsonElement before, JsonElement after)
         public static Shape Of(JsonElement schema, JsonElement document)
         {
             var it = Resolved(schema, document);
-            if (it.TryGetProperty("oneOf", out var one) && one.EnumerateArray().Where(part => !IsNull(part)).ToArray() is [var only])
+            if (
+                it.TryGetProperty("oneOf", out var one)
+                && one.EnumerateArray().Where(part => !IsNull(part)).ToArray() is [var only]
+            )
             {
                 var shape = Of(only, document);
                 return shape with { Types = shape.Types.Append("null").ToHashSet() };
             }
 
             return new(
-                TypesOf(it), Text(it, "format"), Text(it, "pattern"),
+                TypesOf(it),
+                Text(it, "format"),
+                Text(it, "pattern"),
                 it.TryGetProperty("enum", out var words)
-                    ? [.. words.EnumerateArray().Where(word => word.ValueKind != JsonValueKind.Null).Select(word => word.ToString())] : null,
-                it.TryGetProperty("required", out var required) ? required.EnumerateArray().Select(name => name.GetString()!).ToHashSet() : [],
-                Members(it, "properties"), it.TryGetProperty("items", out var items) ? items : null,
-                it.TryGetProperty("additionalProperties", out var more) && more.ValueKind == JsonValueKind.False)
+                    ?
+                    [
+                        .. words
+                            .EnumerateArray()
+                            .Where(word => word.ValueKind != JsonValueKind.Null)
+                            .Select(word => word.ToString()),
+                    ]
+                    : null,
+                it.TryGetProperty("required", out var required)
+                    ? required.EnumerateArray().Select(name => name.GetString()!).ToHashSet()
+                    : [],
+                Members(it, "properties"),
+                it.TryGetProperty("items", out var items) ? items : null,
+                it.TryGetProperty("additionalProperties", out var more) && more.ValueKind == JsonValueKind.False
+            )
             {
-                Greatest = Numbers(it, most), Least = Numbers(it, fewest),
+                Greatest = Numbers(it, most),
+                Least = Numbers(it, fewest),
             };
         }
 
         private static bool IsNull(JsonElement schema) =>
-            schema.TryGetProperty("type", out var type) && type.ValueKind == JsonValueKind.String && type.GetString() == "null";
+            schema.TryGetProperty("type", out var type)
+            && type.ValueKind == JsonValueKind.String
+            && type.GetString() == "null";
 
-        private static HashSet<string> TypesOf(JsonElement schema) => !schema.TryGetProperty("type", out var type) ? []
-            : type.ValueKind == JsonValueKind.Array ? [.. type.EnumerateArray().Select(it => it.GetString()!)] : [type.GetString()!];
+        private static HashSet<string> TypesOf(JsonElement schema) =>
+            !schema.TryGetProperty("type", out var type) ? []
+            : type.ValueKind == JsonValueKind.Array ? [.. type.EnumerateArray().Select(it => it.GetString()!)]
+            : [type.GetString()!];
 
-        private static string? Text(JsonElement schema, string name) => schema.TryGetProperty(name, out var text) ? text.GetString() : null;
+        private static string? Text(JsonElement schema, string name) =>
+            schema.TryGetProperty(name, out var text) ? text.GetString() : null;
 
         private static Dictionary<string, decimal> Numbers(JsonElement schema, string[] names) =>
-            names.Where(it => schema.TryGetProperty(it, out var _)).ToDictionary(it => it, it => schema.GetProperty(it).GetDecimal());
+            names
+                .Where(it => schema.TryGetProperty(it, out var _))
+                .ToDictionary(it => it, it => schema.GetProperty(it).GetDecimal());
     }
 }

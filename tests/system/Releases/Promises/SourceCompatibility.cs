@@ -36,8 +36,11 @@ internal static class SourceCompatibility
             MissingMember when HasExtension(type, name, parameters) => true,
 
             // A record's Deconstruct grows with each optional parameter.
-            MissingMember when name == "Deconstruct" =>
-                Takes(type, ".ctor", parameters.Replace("@", "", StringComparison.Ordinal)),
+            MissingMember when name == "Deconstruct" => Takes(
+                type,
+                ".ctor",
+                parameters.Replace("@", "", StringComparison.Ordinal)
+            ),
             MissingMember => Takes(type, name, parameters),
             _ => false,
         };
@@ -46,22 +49,27 @@ internal static class SourceCompatibility
     private static bool Takes(Type type, string name, string parameters) =>
         type.GetMember(name).OfType<MethodBase>().Any(it => Accept(it.GetParameters(), parameters));
 
-    private static bool HasExtension(Type type, string name, string parameters) => type.Assembly.GetExportedTypes()
-        .Where(it => it.Namespace == type.Namespace)
-        .SelectMany(it => it.GetMember(name).OfType<MethodInfo>())
-        .Where(it => it.IsDefined(typeof(ExtensionAttribute)))
-        .Select(it => it.GetParameters())
-        .Any(it => it[0].ParameterType == type && Accept(it[1..], parameters));
+    private static bool HasExtension(Type type, string name, string parameters) =>
+        type
+            .Assembly.GetExportedTypes()
+            .Where(it => it.Namespace == type.Namespace)
+            .SelectMany(it => it.GetMember(name).OfType<MethodInfo>())
+            .Where(it => it.IsDefined(typeof(ExtensionAttribute)))
+            .Select(it => it.GetParameters())
+            .Any(it => it[0].ParameterType == type && Accept(it[1..], parameters));
 
-    private static bool Accept(ParameterInfo[] current, string earlier) => Enumerable.Range(0, current.Length + 1)
-        .Where(count => current[count..].All(it => it.IsOptional))
-        .Any(count => string.Join(',', current[..count].Select(it => IdOf(it.ParameterType))) == earlier);
+    private static bool Accept(ParameterInfo[] current, string earlier) =>
+        Enumerable
+            .Range(0, current.Length + 1)
+            .Where(count => current[count..].All(it => it.IsOptional))
+            .Any(count => string.Join(',', current[..count].Select(it => IdOf(it.ParameterType))) == earlier);
 
-    private static string IdOf(Type type) => type switch
-    {
-        { IsByRef: true } => $"{IdOf(type.GetElementType()!)}@",
-        { IsGenericType: true } =>
-            $"{type.Namespace}.{type.Name.Split('`')[0]}{{{string.Join(',', type.GenericTypeArguments.Select(IdOf))}}}",
-        _ => $"{type.FullName}".Replace('+', '.'),
-    };
+    private static string IdOf(Type type) =>
+        type switch
+        {
+            { IsByRef: true } => $"{IdOf(type.GetElementType()!)}@",
+            { IsGenericType: true } =>
+                $"{type.Namespace}.{type.Name.Split('`')[0]}{{{string.Join(',', type.GenericTypeArguments.Select(IdOf))}}}",
+            _ => $"{type.FullName}".Replace('+', '.'),
+        };
 }

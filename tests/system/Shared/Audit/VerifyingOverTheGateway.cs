@@ -36,25 +36,56 @@ public class VerifyingOverTheGateway
         await Run(reached, Keep);
         (string Sql, string? Stream, long? Version, string Problem)[] tamperings =
         [
-            ($"UPDATE journal SET payload = '{{}}' WHERE stream = '{internally}' AND version = 3", thing, 3, "was changed after it was written"),
-            ("UPDATE journal SET person = 'per-aaaaaaaaaaaa' WHERE stream = 'centre/o:kbt'", "centre/kbt", 1, "was changed after it was written"),
-            ($"DELETE FROM journal WHERE stream = '{internally}' AND version = 2", thing, 3, "Version 2 is missing before version 3."),
-            ($"UPDATE journal SET version = 9 WHERE stream = '{internally}' AND version = 1; UPDATE journal SET version = 1 WHERE stream = '{internally}' AND version = 2; UPDATE journal SET version = 2 WHERE stream = '{internally}' AND version = 9", thing, 1, "was changed after it was written"),
-            ($"UPDATE content SET body = 'Noe annet' WHERE stream = '{internally}'", thing, null, "was changed after it was written."),
+            (
+                $"UPDATE journal SET payload = '{{}}' WHERE stream = '{internally}' AND version = 3",
+                thing,
+                3,
+                "was changed after it was written"
+            ),
+            (
+                "UPDATE journal SET person = 'per-aaaaaaaaaaaa' WHERE stream = 'centre/o:kbt'",
+                "centre/kbt",
+                1,
+                "was changed after it was written"
+            ),
+            (
+                $"DELETE FROM journal WHERE stream = '{internally}' AND version = 2",
+                thing,
+                3,
+                "Version 2 is missing before version 3."
+            ),
+            (
+                $"UPDATE journal SET version = 9 WHERE stream = '{internally}' AND version = 1; UPDATE journal SET version = 1 WHERE stream = '{internally}' AND version = 2; UPDATE journal SET version = 2 WHERE stream = '{internally}' AND version = 9",
+                thing,
+                1,
+                "was changed after it was written"
+            ),
+            (
+                $"UPDATE content SET body = 'Noe annet' WHERE stream = '{internally}'",
+                thing,
+                null,
+                "was changed after it was written."
+            ),
         ];
         foreach (var (sql, stream, version, problem) in tamperings)
         {
             await Run(reached, sql);
             IsBroken(await Verify(server, ""), stream, version, problem);
             IsBroken(await Verify(server, $"?stream={stream}"), stream, version, problem);
-            Assert.Equal(JsonValueKind.Null, (await Verify(server, "?stream=centre/sagatun")).GetProperty("broken").ValueKind);
+            Assert.Equal(
+                JsonValueKind.Null,
+                (await Verify(server, "?stream=centre/sagatun")).GetProperty("broken").ValueKind
+            );
             await Run(reached, PutBack);
         }
 
         await Run(reached, "DELETE FROM journal WHERE position = (SELECT position FROM journal_head)");
         IsBroken(await Verify(server, ""), null, null, "An event is missing: positions have no gaps.");
         await Run(reached, PutBack);
-        await Run(reached, "DELETE FROM journal WHERE position = (SELECT position FROM journal_head); UPDATE journal_head SET position = position - 1");
+        await Run(
+            reached,
+            "DELETE FROM journal WHERE position = (SELECT position FROM journal_head); UPDATE journal_head SET position = position - 1"
+        );
         IsBroken(await Verify(server, ""), null, null, "but there is an anchor at");
         await Run(reached, PutBack);
         Assert.Equal(JsonValueKind.Null, (await Verify(server, "")).GetProperty("broken").ValueKind);
@@ -66,7 +97,22 @@ public class VerifyingOverTheGateway
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "kbt")).StatusCode);
         Assert.Equal(HttpStatusCode.Created, (await Story.PutCentre(server.Operator, "sagatun")).StatusCode);
         var draft = await server.Operator.PostAsJsonAsync(
-            "/v1/updates", new { owner = "kbt", texts = new[] { new { language = "nb", title = "Nytt", body = "Noe" } }, inviteCentres = new[] { "sagatun" } });
+            "/v1/updates",
+            new
+            {
+                owner = "kbt",
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Nytt",
+                        body = "Noe",
+                    },
+                },
+                inviteCentres = new[] { "sagatun" },
+            }
+        );
         var id = (await draft.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("id").GetString()!;
         using var publish = new HttpRequestMessage(HttpMethod.Post, $"/v1/updates/{id}/publish");
         publish.Headers.IfMatch.Add(draft.Headers.ETag!);
@@ -78,22 +124,32 @@ public class VerifyingOverTheGateway
         await server.Operator.GetFromJsonAsync<JsonElement>($"/v1/audit/verify{query}");
 
     private static (long Events, long Streams) Checked(JsonElement found) =>
-        (found.GetProperty("checked").GetProperty("events").GetInt64(), found.GetProperty("checked").GetProperty("streams").GetInt64());
+        (
+            found.GetProperty("checked").GetProperty("events").GetInt64(),
+            found.GetProperty("checked").GetProperty("streams").GetInt64()
+        );
 
     private static void IsBroken(JsonElement found, string? stream, long? version, string problem)
     {
         var broken = found.GetProperty("broken");
-        Assert.Contains(problem, broken.ValueKind == JsonValueKind.Null ? "nothing was found" : broken.GetProperty("problem").GetString(),
-            StringComparison.Ordinal);
+        Assert.Contains(
+            problem,
+            broken.ValueKind == JsonValueKind.Null ? "nothing was found" : broken.GetProperty("problem").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.Equal(stream, broken.GetProperty("stream").GetString());
-        Assert.Equal(version, broken.GetProperty("version") is { ValueKind: JsonValueKind.Number } number ? number.GetInt64() : null);
+        Assert.Equal(
+            version,
+            broken.GetProperty("version") is { ValueKind: JsonValueKind.Number } number ? number.GetInt64() : null
+        );
         Assert.Equal(JsonValueKind.Null, found.GetProperty("next").ValueKind);
     }
 
-    private static Task<bool> Run(IDatabase database, string sql) => database.Write(async session =>
-    {
-        await session.Script(sql);
-        await session.Commit();
-        return true;
-    });
+    private static Task<bool> Run(IDatabase database, string sql) =>
+        database.Write(async session =>
+        {
+            await session.Script(sql);
+            await session.Commit();
+            return true;
+        });
 }

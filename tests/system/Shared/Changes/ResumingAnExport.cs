@@ -41,7 +41,8 @@ public class ResumingAnExport
             await Change(cluster.Operator);
         }
 
-        using HttpClient one = At(cluster.GatewayPorts[0]), other = At(cluster.GatewayPorts[1]);
+        using HttpClient one = At(cluster.GatewayPorts[0]),
+            other = At(cluster.GatewayPorts[1]);
         var begun = await Page(one, "/v1/export?limit=1");
         List<Part> all = [.. begun.Parts, .. await Rest(one, begun.Next)];
         await cluster.Gateway(0).Kill();
@@ -51,7 +52,8 @@ public class ResumingAnExport
         await AllAreWhole(other, all);
     }
 
-    private static HttpClient At(int port) => new(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new($"http://127.0.0.1:{port}") };
+    private static HttpClient At(int port) =>
+        new(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new($"http://127.0.0.1:{port}") };
 
     /// <summary>Something that the export does not have.</summary>
     private static async Task Change(HttpClient by)
@@ -59,7 +61,10 @@ public class ResumingAnExport
         var id = $"ny-{Guid.NewGuid():n}"[..20];
         foreach (var address in new[] { $"/v1/centres/{id}", $"/v1/networks/{id}" })
         {
-            using HttpRequestMessage request = new(HttpMethod.Put, address) { Content = JsonContent.Create(new { kind = "regional", name = id }) };
+            using HttpRequestMessage request = new(HttpMethod.Put, address)
+            {
+                Content = JsonContent.Create(new { kind = "regional", name = id }),
+            };
             request.Headers.TryAddWithoutValidation("If-None-Match", "*");
             Assert.Equal(HttpStatusCode.Created, (await by.SendAsync(request)).StatusCode);
         }
@@ -68,7 +73,10 @@ public class ResumingAnExport
     private static async Task<(List<Part> Parts, string? Next)> Page(HttpClient client, string address)
     {
         var page = await client.GetFromJsonAsync<JsonElement>(address);
-        return (page.GetProperty("items").Deserialize<List<Part>>(JsonSerializerOptions.Web)!, page.GetProperty("next").GetString());
+        return (
+            page.GetProperty("items").Deserialize<List<Part>>(JsonSerializerOptions.Web)!,
+            page.GetProperty("next").GetString()
+        );
     }
 
     private static async Task<List<Part>> Rest(HttpClient client, string? next)
@@ -88,7 +96,10 @@ public class ResumingAnExport
         Assert.True(parts.Count > 1);
         foreach (var part in parts)
         {
-            Assert.Equal(part.Sha256, Convert.ToHexStringLower(SHA256.HashData(await client.GetByteArrayAsync(part.Address))));
+            Assert.Equal(
+                part.Sha256,
+                Convert.ToHexStringLower(SHA256.HashData(await client.GetByteArrayAsync(part.Address)))
+            );
         }
     }
 

@@ -20,10 +20,21 @@ internal static class LibreOffice
             await File.WriteAllBytesAsync(file, document);
             await Convert(folder, file, "pdf");
             await Convert(folder, file, "html:HTML (StarWriter)");
-            await Run("pdftotext", "-layout", "-enc", "UTF-8", Path.Combine(folder, "response.pdf"), Path.Combine(folder, "response.txt"));
+            await Run(
+                "pdftotext",
+                "-layout",
+                "-enc",
+                "UTF-8",
+                Path.Combine(folder, "response.pdf"),
+                Path.Combine(folder, "response.txt")
+            );
             return (
-                (await File.ReadAllTextAsync(Path.Combine(folder, "response.txt"))).Split('\f', StringSplitOptions.RemoveEmptyEntries),
-                await File.ReadAllTextAsync(Path.Combine(folder, "response.html")));
+                (await File.ReadAllTextAsync(Path.Combine(folder, "response.txt"))).Split(
+                    '\f',
+                    StringSplitOptions.RemoveEmptyEntries
+                ),
+                await File.ReadAllTextAsync(Path.Combine(folder, "response.html"))
+            );
         }
         finally
         {
@@ -33,15 +44,30 @@ internal static class LibreOffice
 
     /// <summary>With a profile of its own, so that it is not the one of somebody who has it open.</summary>
     private static Task Convert(string folder, string file, string kind) =>
-        Run("soffice", $"-env:UserInstallation=file://{folder}/profile", "--headless", "--norestore", "--convert-to", kind, "--outdir", folder, file);
+        Run(
+            "soffice",
+            $"-env:UserInstallation=file://{folder}/profile",
+            "--headless",
+            "--norestore",
+            "--convert-to",
+            kind,
+            "--outdir",
+            folder,
+            file
+        );
 
     private static async Task Run(string program, params string[] arguments)
     {
-        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true })!;
+        using var process = Process.Start(
+            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true }
+        )!;
         using CancellationTokenSource enough = new(patience);
         try
         {
-            var (said, wrong) = (process.StandardOutput.ReadToEndAsync(enough.Token), process.StandardError.ReadToEndAsync(enough.Token));
+            var (said, wrong) = (
+                process.StandardOutput.ReadToEndAsync(enough.Token),
+                process.StandardError.ReadToEndAsync(enough.Token)
+            );
             await process.WaitForExitAsync(enough.Token);
             Assert.True(process.ExitCode == 0, $"{program} ended with {process.ExitCode}: {await said} {await wrong}");
         }
@@ -55,5 +81,7 @@ internal static class LibreOffice
     }
 
     private static bool Has(string program) =>
-        (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator).Any(it => it.Length > 0 && File.Exists(Path.Combine(it, program)));
+        (Environment.GetEnvironmentVariable("PATH") ?? "")
+            .Split(Path.PathSeparator)
+            .Any(it => it.Length > 0 && File.Exists(Path.Combine(it, program)));
 }

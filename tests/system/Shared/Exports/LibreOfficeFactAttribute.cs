@@ -4,5 +4,7 @@ namespace NetworkBackend.Tests.Exports;
 public sealed class LibreOfficeFactAttribute : FactAttribute
 {
     public LibreOfficeFactAttribute() =>
-        Skip = LibreOffice.IsHere ? null : "there is no LibreOffice here (apt-get install libreoffice-writer-nogui poppler-utils)";
+        Skip = LibreOffice.IsHere
+            ? null
+            : "there is no LibreOffice here (apt-get install libreoffice-writer-nogui poppler-utils)";
 }

@@ -26,7 +26,13 @@ public class AMillionCommands
                 (0 or 1, > 0) => it.Cancel(id, true, now),
                 (2, > 0) => it.AcceptOffer(id, now),
                 (3, _) => it.Due(now),
-                _ => it.Register(Person(++number), Id(number), Come(AttendanceMode.Physical, random.Next(5) == 0 ? random.Next(1, 5) : 1), [], now),
+                _ => it.Register(
+                    Person(++number),
+                    Id(number),
+                    Come(AttendanceMode.Physical, random.Next(5) == 0 ? random.Next(1, 5) : 1),
+                    [],
+                    now
+                ),
             };
             foreach (var change in decision.Events)
             {
@@ -41,19 +47,26 @@ public class AMillionCommands
                 var pool = it.Seats.Physical!;
                 Assert.Equal(held, pool.Taken + pool.Offered);
                 var first = it.Seats.All.Values.FirstOrDefault(one => one.Waits);
-                Assert.True(first is null || first.Party > capacity - held,
-                    $"seed {Trials.Seed}, command {i}: {first?.Party} wait and {capacity - held} seats are free");
+                Assert.True(
+                    first is null || first.Party > capacity - held,
+                    $"seed {Trials.Seed}, command {i}: {first?.Party} wait and {capacity - held} seats are free"
+                );
             }
         }
 
         Trials.Note(
-            $"seats: {commands} random commands on {capacity} seats (seed {Trials.Seed}): {number} came, {book.Values.Count(one => Holds(one.State))} have seats");
+            $"seats: {commands} random commands on {capacity} seats (seed {Trials.Seed}): {number} came, {book.Values.Count(one => Holds(one.State))} have seats"
+        );
 
         void Book(ActivityEvent change)
         {
             if (change is Registered came)
             {
-                Set(came.Registration, came.Party, came.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered);
+                Set(
+                    came.Registration,
+                    came.Party,
+                    came.Waits ? RegistrationState.Waitlisted : RegistrationState.Registered
+                );
                 active.Add(came.Registration);
             }
 
@@ -74,5 +87,6 @@ public class AMillionCommands
         }
     }
 
-    private static bool Holds(RegistrationState state) => state is RegistrationState.Registered or RegistrationState.Offered;
+    private static bool Holds(RegistrationState state) =>
+        state is RegistrationState.Registered or RegistrationState.Offered;
 }

@@ -11,7 +11,9 @@ public class AnsweringForACentre
     [Fact]
     public void acknowledges_only_the_revision_that_was_shown_and_accepts_no_invitation_with_it()
     {
-        var postponed = Confirmed.After(it => it.Reshape(Editor(Sagatun), null, To(ActivityShape.Postponed), "reason", Noon));
+        var postponed = Confirmed.After(it =>
+            it.Reshape(Editor(Sagatun), null, To(ActivityShape.Postponed), "reason", Noon)
+        );
         Assert.Equal("so", Word(postponed.Acknowledge(Editor(Kbt), Kbt, Confirmed.Revision)));
         Assert.Equal("yes", Word(postponed.Acknowledge(Editor(Kbt), Kbt, postponed.Revision)));
         Assert.Equal("so", Word(postponed.Acknowledge(Editor(Varres), Varres, postponed.Revision)));
@@ -44,8 +46,18 @@ public class AnsweringForACentre
         var accepted = Proposed.After(it => it.Accept(Editor(Kbt), Kbt));
         Assert.Equal([Sagatun, Kbt], accepted.Organisers);
         Assert.Equal("so", Word(accepted.Accept(Editor(Kbt), Kbt)));
-        Assert.Equal("yes", Word(
-            accepted.Change(Editor(Kbt), null, new(Profile with { Title = "Ny" }, null, null, null, null, null), ActivityContext.Nothing, Noon)));
+        Assert.Equal(
+            "yes",
+            Word(
+                accepted.Change(
+                    Editor(Kbt),
+                    null,
+                    new(Profile with { Title = "Ny" }, null, null, null, null, null),
+                    ActivityContext.Nothing,
+                    Noon
+                )
+            )
+        );
     }
 
     [Fact]
@@ -61,9 +73,15 @@ public class AnsweringForACentre
     [Theory, InlineData("proposed"), InlineData("confirmed"), InlineData("open"), InlineData("postponed")]
     public void with_no_can_be_taken_back_for_as_long_as_it_is_to_come(string when)
     {
-        var declined = Proposed.After(it => it.Leave(Editor(Varres), Varres)).After(
-            it => when == "proposed" ? Decision.AlreadySo : it.Confirm(Editor(Sagatun), null, Noon));
-        declined = when switch { "open" => declined.After(it => it.Open(Editor(Sagatun), null, Noon)), "postponed" => declined.Halted(), _ => declined };
+        var declined = Proposed
+            .After(it => it.Leave(Editor(Varres), Varres))
+            .After(it => when == "proposed" ? Decision.AlreadySo : it.Confirm(Editor(Sagatun), null, Noon));
+        declined = when switch
+        {
+            "open" => declined.After(it => it.Open(Editor(Sagatun), null, Noon)),
+            "postponed" => declined.Halted(),
+            _ => declined,
+        };
         Assert.Equal([Sagatun, Varres], declined.After(it => it.Accept(Editor(Varres), Varres)).Organisers);
         Assert.Equal("role.editor_required", Word(declined.Accept(Reader(Varres), Varres)));
     }
@@ -74,7 +92,9 @@ public class AnsweringForACentre
         var left = Confirmed.After(it => it.Leave(Editor(Kbt), Kbt));
         Assert.Equal("organiser.has_left", Word(left.Accept(Editor(Kbt), Kbt)));
         Assert.Equal("organiser.has_left", Word(left.Accept(Caller.System, Kbt)));
-        var asked = left.After(it => it.Change(Editor(Sagatun), null, new(null, null, null, [Kbt], null, null), ActivityContext.Nothing, Noon));
+        var asked = left.After(it =>
+            it.Change(Editor(Sagatun), null, new(null, null, null, [Kbt], null, null), ActivityContext.Nothing, Noon)
+        );
         Assert.Equal([Sagatun, Kbt], asked.After(it => it.Accept(Editor(Kbt), Kbt)).Organisers);
     }
 
@@ -83,7 +103,10 @@ public class AnsweringForACentre
     {
         var left = Proposed.After(it => it.Accept(Editor(Kbt), Kbt)).After(it => it.Leave(Editor(Kbt), Kbt));
         Assert.Equal([Sagatun, Kbt], left.After(it => it.Accept(Editor(Kbt), Kbt)).Organisers);
-        Assert.Equal("organiser.has_left", Word(left.After(it => it.Confirm(Editor(Sagatun), null, Noon)).Accept(Editor(Kbt), Kbt)));
+        Assert.Equal(
+            "organiser.has_left",
+            Word(left.After(it => it.Confirm(Editor(Sagatun), null, Noon)).Accept(Editor(Kbt), Kbt))
+        );
     }
 
     [Fact]

@@ -11,7 +11,9 @@ public class AskingWhereItStands
     [Fact]
     public void has_the_seat_among_all_registrations_that_somebody_has_had()
     {
-        var again = opened.After(it => it.Cancel(Id(1), isOwn: true, Noon)).After(it => it.Register(Person(1), Id(3), Come(), [Id(1)], Noon));
+        var again = opened
+            .After(it => it.Cancel(Id(1), isOwn: true, Noon))
+            .After(it => it.Register(Person(1), Id(3), Come(), [Id(1)], Noon));
         Assert.Equal(Id(3), again.StandingOf(Person(1), [Id(1), Id(3)], Noon).Seat);
         Assert.Null(again.StandingOf(Person(1), [Id(1)], Noon).Seat);
         Assert.Null(again.StandingOf(Person(9), [], Noon).Seat);
@@ -19,7 +21,9 @@ public class AskingWhereItStands
 
     [Fact]
     public void has_none_for_who_waits() =>
-        Assert.Null(Opened.Reshaped(To(ActivityShape.Physical, 1)).Come([1, 2]).StandingOf(Person(2), [Id(2)], Noon).Seat);
+        Assert.Null(
+            Opened.Reshaped(To(ActivityShape.Physical, 1)).Come([1, 2]).StandingOf(Person(2), [Id(2)], Noon).Seat
+        );
 
     [Fact]
     public void knows_organisers_from_others()
@@ -34,7 +38,9 @@ public class AskingWhereItStands
     public void counts_as_organisers_those_who_said_yes()
     {
         Assert.All([Reader(Sagatun), Reader(Kbt)], it => Assert.True(opened.StandingOf(it, [], Noon).IsOrganiser));
-        Assert.All([Editor(Varres), Editor(Bikuben), Person(1)], it => Assert.False(opened.StandingOf(it, [], Noon).IsOrganiser));
+        Assert.All([Editor(Varres), Editor(Bikuben), Person(1)], it =>
+            Assert.False(opened.StandingOf(it, [], Noon).IsOrganiser)
+        );
     }
 
     [Fact]

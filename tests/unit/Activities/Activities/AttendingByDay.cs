@@ -10,10 +10,13 @@ public class AttendingByDay
     private static readonly DateTime first = new(2027, 1, 12, 18, 0, 0);
     private static readonly DateOnly[] days = [.. Enumerable.Range(12, 4).Select(day => new DateOnly(2027, 1, day))];
 
-    private static readonly Activity course = Open(Conference with
-    {
-        Time = new(At(0), new(null, new(2027, 1, 16, 1, 0, 0)), null), CertificateAfter = 3,
-    });
+    private static readonly Activity course = Open(
+        Conference with
+        {
+            Time = new(At(0), new(null, new(2027, 1, 16, 1, 0, 0)), null),
+            CertificateAfter = 3,
+        }
+    );
 
     [Fact]
     public void has_the_days_from_the_first_to_the_last() => Assert.Equal(days, course.Days.AsEnumerable());
@@ -21,20 +24,39 @@ public class AttendingByDay
     [Fact]
     public void has_the_days_of_the_programme_if_it_has_several()
     {
-        var weekly = Open(Conference with
-        {
-            Time = new(At(0), new(null, first.AddDays(21).AddHours(7)), null),
-            Programme = [.. new[] { 0, 7, 14, 21 }.Select(
-                day => new ProgrammeSession(At(day), new(null, first.AddDays(day).AddHours(7)), "Kveld", null, null, []))],
-        });
-        Assert.Equal([days[0], days[0].AddDays(7), days[0].AddDays(14), days[0].AddDays(21)], weekly.Days.AsEnumerable());
+        var weekly = Open(
+            Conference with
+            {
+                Time = new(At(0), new(null, first.AddDays(21).AddHours(7)), null),
+                Programme =
+                [
+                    .. new[] { 0, 7, 14, 21 }.Select(day => new ProgrammeSession(
+                        At(day),
+                        new(null, first.AddDays(day).AddHours(7)),
+                        "Kveld",
+                        null,
+                        null,
+                        []
+                    )),
+                ],
+            }
+        );
+        Assert.Equal(
+            [days[0], days[0].AddDays(7), days[0].AddDays(14), days[0].AddDays(21)],
+            weekly.Days.AsEnumerable()
+        );
     }
 
     [Theory, InlineData(18, 26), InlineData(9, 16), InlineData(20, 32)]
-    public void is_one_day_also_past_midnight(int from, int to) => Assert.Empty(Open(Conference with
-    {
-        Time = new(new(null, first.Date.AddHours(from)), new(null, first.Date.AddHours(to)), null),
-    }).Days);
+    public void is_one_day_also_past_midnight(int from, int to) =>
+        Assert.Empty(
+            Open(
+                Conference with
+                {
+                    Time = new(new(null, first.Date.AddHours(from)), new(null, first.Date.AddHours(to)), null),
+                }
+            ).Days
+        );
 
     [Fact]
     public void means_without_a_day_the_one_that_it_is()
@@ -49,17 +71,22 @@ public class AttendingByDay
     [Fact]
     public void gives_a_certificate_from_the_limit_on()
     {
-        var two = course.After(it => it.Attend(Editor(Sagatun), Id(1), Time(0))).After(it => it.Attend(Editor(Sagatun), Id(1), Time(3), days[1]));
+        var two = course
+            .After(it => it.Attend(Editor(Sagatun), Id(1), Time(0)))
+            .After(it => it.Attend(Editor(Sagatun), Id(1), Time(3), days[1]));
         Assert.Equal(
             ("certificate.too_few_days", "The person was there on 2 of 4 days. The certificate needs 3."),
-            (two.CannotCertify(Id(1))?.Code, two.CannotCertify(Id(1))?.Detail));
+            (two.CannotCertify(Id(1))?.Code, two.CannotCertify(Id(1))?.Detail)
+        );
         Assert.Null(two.After(it => it.Attend(Editor(Sagatun), Id(1), Time(3))).CannotCertify(Id(1)));
     }
 
     [Fact]
     public void takes_back_one_day_and_then_the_attendance()
     {
-        var two = course.After(it => it.Attend(Editor(Sagatun), Id(1), Time(0))).After(it => it.Attend(Editor(Sagatun), Id(1), Time(1)));
+        var two = course
+            .After(it => it.Attend(Editor(Sagatun), Id(1), Time(0)))
+            .After(it => it.Attend(Editor(Sagatun), Id(1), Time(1)));
         Assert.Equal("so", Word(two.TakeBackAttendance(Editor(Sagatun), Id(1), days[3])));
         var one = two.After(it => it.TakeBackAttendance(Editor(Sagatun), Id(1)));
         Assert.Equal([days[0]], DaysOf(one));
@@ -72,23 +99,37 @@ public class AttendingByDay
     [Fact]
     public void refuses_other_days_and_those_to_come()
     {
-        Assert.Equal("registration.not_a_day", Word(course.Attend(Editor(Sagatun), Id(1), Time(9), days[3].AddDays(1))));
+        Assert.Equal(
+            "registration.not_a_day",
+            Word(course.Attend(Editor(Sagatun), Id(1), Time(9), days[3].AddDays(1)))
+        );
         Assert.Equal("activity.not_begun", Word(course.Attend(Editor(Sagatun), Id(1), Time(0), days[1])));
     }
 
     [Fact]
     public void needs_no_more_days_than_there_are()
     {
-        Assert.Equal("certificate.after", Word(course.Change(new(null, null, null, null, null, null) { CertificateAfter = 5 })));
-        Assert.Null(course.After(it => it.Change(new(null, null, null, null, null, null) { CertificateAfter = 0 })).CertificateAfter);
+        Assert.Equal(
+            "certificate.after",
+            Word(course.Change(new(null, null, null, null, null, null) { CertificateAfter = 5 }))
+        );
+        Assert.Null(
+            course
+                .After(it => it.Change(new(null, null, null, null, null, null) { CertificateAfter = 0 }))
+                .CertificateAfter
+        );
     }
 
     private static DateOnly[] DaysOf(Activity it) => [.. it.DaysOf(it.Of(1))];
 
-    private static Activity Open(NewActivity activity) => Propose(activity).After(it => it.Confirm(Editor(Sagatun), null, Noon))
-        .After(it => it.Open(Editor(Sagatun), null, Noon)).Come([1, 2]);
+    private static Activity Open(NewActivity activity) =>
+        Propose(activity)
+            .After(it => it.Confirm(Editor(Sagatun), null, Noon))
+            .After(it => it.Open(Editor(Sagatun), null, Noon))
+            .Come([1, 2]);
 
     private static Moment At(int day) => new(null, first.AddDays(day));
 
-    private static DateTimeOffset Time(int day, double hours = 0) => new(first.AddDays(day).AddHours(hours), TimeSpan.FromHours(1));
+    private static DateTimeOffset Time(int day, double hours = 0) =>
+        new(first.AddDays(day).AddHours(hours), TimeSpan.FromHours(1));
 }

@@ -31,14 +31,16 @@ public class BeingAskedToChoose
     [Fact]
     public void or_lets_them_give_way_where_that_was_said()
     {
-        var digital = full.Reshaped(To(ActivityShape.Digital, digital: 2) with { Unanswered = Unanswered.Release }).After(
-            it => it.Choose(Id(3), AttendanceMode.Digital, Noon));
+        var digital = full.Reshaped(To(ActivityShape.Digital, digital: 2) with { Unanswered = Unanswered.Release })
+            .After(it => it.Choose(Id(3), AttendanceMode.Digital, Noon));
         Assert.Equal(
             [
-                (Id(1), RegistrationState.Cancelled, SeatCause.NotChosen), (Id(2), RegistrationState.Cancelled, SeatCause.NotChosen),
+                (Id(1), RegistrationState.Cancelled, SeatCause.NotChosen),
+                (Id(2), RegistrationState.Cancelled, SeatCause.NotChosen),
                 (Id(3), RegistrationState.Offered, SeatCause.NotChosen),
             ],
-            digital.Due(end).Seated().Select(it => (it.Registration, it.State, it.Cause)));
+            digital.Due(end).Seated().Select(it => (it.Registration, it.State, it.Cause))
+        );
     }
 
     [Fact]
@@ -80,11 +82,14 @@ public class BeingAskedToChoose
     {
         var late = end.AddMinutes(-1);
         var change = To(ActivityShape.Digital, digital: 9) with { Unanswered = Unanswered.Release };
-        var again = full.Reshaped(To(ActivityShape.Digital)).After(it => it.Choose(Id(1), AttendanceMode.Digital, Noon)).Reshaped(change, late);
+        var again = full.Reshaped(To(ActivityShape.Digital))
+            .After(it => it.Choose(Id(1), AttendanceMode.Digital, Noon))
+            .Reshaped(change, late);
         Assert.Equal([null, late.AddDays(7), late.AddDays(7)], again.Seats.All.Values.Select(it => it.ChooseUntil));
         Assert.Equal("so", Word(again.Due(end)));
         Assert.Equal("so", Word(again.Reshape(change, late)));
     }
 
-    private static Activity Smaller(Unanswered unanswered = Unanswered.Keep) => full.Reshaped(To(ActivityShape.Physical, 2) with { Unanswered = unanswered });
+    private static Activity Smaller(Unanswered unanswered = Unanswered.Keep) =>
+        full.Reshaped(To(ActivityShape.Physical, 2) with { Unanswered = unanswered });
 }

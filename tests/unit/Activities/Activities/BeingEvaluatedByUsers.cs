@@ -8,15 +8,36 @@ public class BeingEvaluatedByUsers
 {
     private const string Organises = "activity.commissioner_organises";
 
-    private static readonly ActivityProfile evaluation = Profile with { Partners = [new(Bikuben, PartnerRole.Commissioner)] };
+    private static readonly ActivityProfile evaluation = Profile with
+    {
+        Partners = [new(Bikuben, PartnerRole.Commissioner)],
+    };
     private static readonly Activity opened = With(evaluation, Opened);
 
     [Theory]
-    [InlineData("sagatun", Organises), InlineData("kbt", Organises), InlineData("varres", Organises), InlineData("bikuben", "yes")]
+    [
+        InlineData("sagatun", Organises),
+        InlineData("kbt", Organises),
+        InlineData("varres", Organises),
+        InlineData("bikuben", "yes")
+    ]
     public void is_for_nobody_who_organises_it_or_is_asked_to(string service, string outcome)
     {
         var profile = Profile with { Partners = [new(new(service), PartnerRole.Commissioner)] };
-        Assert.Equal(outcome, Word(Activity.None.Propose(Editor(Sagatun), Conference with { Profile = profile }, ActivityContext.Nothing, Noon)));
+        Assert.Equal(
+            outcome,
+            Word(
+                Activity.None.Propose(
+                    Editor(Sagatun),
+                    Conference with
+                    {
+                        Profile = profile,
+                    },
+                    ActivityContext.Nothing,
+                    Noon
+                )
+            )
+        );
         Assert.Equal(outcome, Word(Opened.Change(To(profile))));
     }
 
@@ -24,8 +45,22 @@ public class BeingEvaluatedByUsers
     public void shows_no_names_in_another_role_either()
     {
         Assert.Equal(Organises, Word(opened.Change(To(evaluation) with { Organisers = [Bikuben] })));
-        Assert.Equal(Organises, Word(opened.Change(To(evaluation with { Partners = [.. evaluation.Partners, new(Bikuben, PartnerRole.CoOrganiser)] }))));
-        Assert.Equal("yes", Word(opened.Change(To(evaluation with { Partners = [.. evaluation.Partners, new(Bikuben, PartnerRole.Funder)] }))));
+        Assert.Equal(
+            Organises,
+            Word(
+                opened.Change(
+                    To(evaluation with { Partners = [.. evaluation.Partners, new(Bikuben, PartnerRole.CoOrganiser)] })
+                )
+            )
+        );
+        Assert.Equal(
+            "yes",
+            Word(
+                opened.Change(
+                    To(evaluation with { Partners = [.. evaluation.Partners, new(Bikuben, PartnerRole.Funder)] })
+                )
+            )
+        );
     }
 
     [Fact]
@@ -51,7 +86,10 @@ public class BeingEvaluatedByUsers
         Assert.Equal("yes", Word(opened.Change(To(Profile))));
         Assert.Equal("activity.commissioner_stays", Word(opened.Come(1).Change(To(Profile))));
         Assert.Equal("yes", Word(Opened.Come(1).Change(To(evaluation))));
-        Assert.Equal("activity.has_begun", Word(Opened.Change(Editor(Sagatun), null, To(evaluation), ActivityContext.Nothing, Starts)));
+        Assert.Equal(
+            "activity.has_begun",
+            Word(Opened.Change(Editor(Sagatun), null, To(evaluation), ActivityContext.Nothing, Starts))
+        );
         Assert.Equal("so", Word(opened.Change(Editor(Sagatun), null, To(evaluation), ActivityContext.Nothing, Starts)));
     }
 

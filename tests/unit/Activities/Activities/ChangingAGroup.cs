@@ -6,13 +6,19 @@ namespace NetworkBackend.Tests.Activities;
 /// <summary>Four seats: a group of two, one alone, and a group of three that waits.</summary>
 public class ChangingAGroup
 {
-    private static readonly Activity full = OpenWith(new(new(4, []), null, null)).Come(1, party: 2).Come(2).Come(3, party: 3);
+    private static readonly Activity full = OpenWith(new(new(4, []), null, null))
+        .Come(1, party: 2)
+        .Come(2)
+        .Come(3, party: 3);
 
     [Fact]
     public void keeps_the_seat_and_takes_free_ones()
     {
         var grown = full.After(it => it.Resize(Id(2), 2, Noon));
-        Assert.Equal((2, RegistrationState.Registered, 4), (grown.Of(2).Party, grown.Of(2).State, grown.Seats.Physical!.Taken));
+        Assert.Equal(
+            (2, RegistrationState.Registered, 4),
+            (grown.Of(2).Party, grown.Of(2).State, grown.Seats.Physical!.Taken)
+        );
         Assert.Equal("registration.group_full", Word(grown.Resize(Id(2), 3, Noon)));
         Assert.Equal("registration.party_too_large", Word(grown.Resize(Id(2), 5, Noon)));
     }
@@ -30,7 +36,10 @@ public class ChangingAGroup
     public void gives_what_becomes_free_to_the_next()
     {
         var left = full.After(it => it.Cancel(Id(2), true, Noon)).Resize(Id(1), 1, Noon);
-        Assert.Equal([(Id(1), RegistrationState.Registered), (Id(3), RegistrationState.Offered)], left.Seated().Select(it => (it.Registration, it.State)));
+        Assert.Equal(
+            [(Id(1), RegistrationState.Registered), (Id(3), RegistrationState.Offered)],
+            left.Seated().Select(it => (it.Registration, it.State))
+        );
     }
 
     [Fact]
@@ -39,13 +48,19 @@ public class ChangingAGroup
 
     [Fact]
     public void is_refused_while_the_activity_is_postponed() =>
-        Assert.Equal("registration.not_open", Word((full with { Halt = ActivityHalt.Postponed }).Resize(Id(1), 1, Noon)));
+        Assert.Equal(
+            "registration.not_open",
+            Word((full with { Halt = ActivityHalt.Postponed }).Resize(Id(1), 1, Noon))
+        );
 
     [Fact]
     public void twice_changes_nothing_and_nobody_who_left_can()
     {
         Assert.Equal("so", Word(full.Resize(Id(1), 2, Noon)));
-        Assert.Equal("registration.is_over", Word(full.After(it => it.Cancel(Id(1), true, Noon)).Resize(Id(1), 1, Noon)));
+        Assert.Equal(
+            "registration.is_over",
+            Word(full.After(it => it.Cancel(Id(1), true, Noon)).Resize(Id(1), 1, Noon))
+        );
         Assert.Equal("registration.not_found", Word(full.Resize(Id(9), 1, Noon)));
     }
 }

@@ -7,17 +7,32 @@ namespace NetworkBackend.Tests.Activities;
 public class ChangingAnActivity
 {
     private static readonly ActivityChange nothing = new(null, null, null, null, null, null);
-    private static readonly ActivityChange title = nothing with { Profile = Profile with { Title = "Ingenting uten oss" } };
+    private static readonly ActivityChange title = nothing with
+    {
+        Profile = Profile with { Title = "Ingenting uten oss" },
+    };
     private static readonly ActivityTime later = new(new(Starts.AddDays(1), null), new(Ends.AddDays(1), null), null);
 
     [Fact]
     public void is_for_editors_of_its_organisers()
     {
         Assert.Equal("yes", Word(Confirmed.Change(Editor(Kbt), null, title, ActivityContext.Nothing, Noon)));
-        Assert.Equal("role.editor_required", Word(Confirmed.Change(Reader(Kbt), null, title, ActivityContext.Nothing, Noon)));
-        Assert.Equal("activity.not_organiser", Word(Confirmed.Change(Editor(Varres), null, title, ActivityContext.Nothing, Noon)));
-        Assert.Equal("activity.not_organiser", Word(Confirmed.Change(Editor(Bikuben), null, title, ActivityContext.Nothing, Noon)));
-        Assert.Equal("activity.not_found", Word(Proposed.Change(Editor(Bikuben), null, title, ActivityContext.Nothing, Noon)));
+        Assert.Equal(
+            "role.editor_required",
+            Word(Confirmed.Change(Reader(Kbt), null, title, ActivityContext.Nothing, Noon))
+        );
+        Assert.Equal(
+            "activity.not_organiser",
+            Word(Confirmed.Change(Editor(Varres), null, title, ActivityContext.Nothing, Noon))
+        );
+        Assert.Equal(
+            "activity.not_organiser",
+            Word(Confirmed.Change(Editor(Bikuben), null, title, ActivityContext.Nothing, Noon))
+        );
+        Assert.Equal(
+            "activity.not_found",
+            Word(Proposed.Change(Editor(Bikuben), null, title, ActivityContext.Nothing, Noon))
+        );
     }
 
     [Fact]
@@ -26,14 +41,20 @@ public class ChangingAnActivity
         var stale = Confirmed.Change(Editor(Kbt), Confirmed.Revision - 1, title, ActivityContext.Nothing, Noon);
         Assert.Equal("precondition.failed", Word(stale));
         Assert.Equal(Confirmed.Revision, stale.Refusal!.CurrentVersion);
-        Assert.Equal("yes", Word(Confirmed.Change(Editor(Kbt), Confirmed.Revision, title, ActivityContext.Nothing, Noon)));
+        Assert.Equal(
+            "yes",
+            Word(Confirmed.Change(Editor(Kbt), Confirmed.Revision, title, ActivityContext.Nothing, Noon))
+        );
     }
 
     [Fact]
     public void of_the_same_changes_nothing()
     {
         Assert.Equal("so", Word(Opened.After(Opened.Change(title)).Change(title)));
-        Assert.Equal("so", Word(Opened.Change(new(Profile, Time, [], [Kbt, Varres], Conference.Pools, Conference.Rules))));
+        Assert.Equal(
+            "so",
+            Word(Opened.Change(new(Profile, Time, [], [Kbt, Varres], Conference.Pools, Conference.Rules)))
+        );
     }
 
     [Fact]
@@ -56,8 +77,11 @@ public class ChangingAnActivity
     [Fact]
     public void says_when_exactly_what_is_past_was()
     {
-        var past = Propose(Conference with { Time = new(null, null, "2025-09") }).After(it => it.Confirm(Editor(Sagatun), null, Noon));
-        var known = past.After(past.Change(nothing with { Time = new(new(Starts.AddYears(-1), null), new(Ends.AddYears(-1), null), null) }));
+        var past = Propose(Conference with { Time = new(null, null, "2025-09") })
+            .After(it => it.Confirm(Editor(Sagatun), null, Noon));
+        var known = past.After(
+            past.Change(nothing with { Time = new(new(Starts.AddYears(-1), null), new(Ends.AddYears(-1), null), null) })
+        );
         Assert.Equal(Starts.AddYears(-1), known.Times.Starts);
         Assert.Equal(past.Sequence + 1, known.Sequence);
     }
@@ -69,15 +93,24 @@ public class ChangingAnActivity
         var planned = Proposed.After(Proposed.Change(nothing with { Programme = [session] }));
         Assert.Equal("activity.session_outside", Word(planned.Change(nothing with { Time = later })));
         Assert.Equal("so", Word(planned.Change(nothing with { Programme = [session] })));
-        Assert.Equal("activity.session_outside", Word(Opened.Change(nothing with { Programme = [session with { Ends = new(Ends.AddMinutes(1), null) }] })));
+        Assert.Equal(
+            "activity.session_outside",
+            Word(Opened.Change(nothing with { Programme = [session with { Ends = new(Ends.AddMinutes(1), null) }] }))
+        );
     }
 
     [Fact]
     public void is_checked_like_a_proposal()
     {
-        Assert.Equal("activity.not_one_line", Word(Opened.Change(nothing with { Profile = Profile with { Title = "" } })));
+        Assert.Equal(
+            "activity.not_one_line",
+            Word(Opened.Change(nothing with { Profile = Profile with { Title = "" } }))
+        );
         Assert.Equal("activity.owner_invited", Word(Opened.Change(nothing with { Organisers = [Sagatun] })));
-        Assert.Equal("activity.not_a_centre", Word(Opened.Change(Editor(Sagatun), null, title, new([Bikuben], [], true), Noon)));
+        Assert.Equal(
+            "activity.not_a_centre",
+            Word(Opened.Change(Editor(Sagatun), null, title, new([Bikuben], [], true), Noon))
+        );
         Assert.Equal("seats.pools", Word(Opened.Change(nothing with { Pools = new(null, new(9, []), null) })));
     }
 
@@ -90,7 +123,9 @@ public class ChangingAnActivity
         var left = Confirmed.After(it => it.Leave(Editor(Kbt), Kbt)).After(it => it.Leave(Editor(Varres), Varres));
         var asked = left.After(left.Change(nothing with { Organisers = [Kbt, Varres, Bikuben] }));
         Assert.Equal(
-            [new(Kbt, ConsentState.Invited), new(Varres, ConsentState.Invited), new(Bikuben, ConsentState.Invited)], asked.Others.AsEnumerable());
+            [new(Kbt, ConsentState.Invited), new(Varres, ConsentState.Invited), new(Bikuben, ConsentState.Invited)],
+            asked.Others.AsEnumerable()
+        );
         Assert.Equal("so", Word(asked.Change(nothing with { Organisers = [Kbt, Varres, Bikuben] })));
     }
 
@@ -101,7 +136,10 @@ public class ChangingAnActivity
         var three = Opened.Come([1, 2, 3]);
         Assert.Equal("yes", Word(three.Change(nothing with { Pools = new(new(3, []), null, null) })));
         Assert.Equal("seats.fewer", Word(three.Change(nothing with { Pools = new(new(2, []), null, null) })));
-        Assert.Equal("seats.fewer", Word(three.Change(nothing with { Pools = new(new(3, [new(Kbt, 1)]), null, ReleaseOfShares) })));
+        Assert.Equal(
+            "seats.fewer",
+            Word(three.Change(nothing with { Pools = new(new(3, [new(Kbt, 1)]), null, ReleaseOfShares) }))
+        );
     }
 
     [Fact]
@@ -109,15 +147,24 @@ public class ChangingAnActivity
     {
         var held = OpenWith(new(new(2, [new(Kbt, 1)]), null, ReleaseOfShares)).Come([1, 2]);
         Assert.Equal(RegistrationState.Waitlisted, held.Of(2).State);
-        Assert.Equal(RegistrationState.Offered, held.After(held.Change(nothing with { Pools = new(new(2, []), null, null) })).Of(2).State);
+        Assert.Equal(
+            RegistrationState.Offered,
+            held.After(held.Change(nothing with { Pools = new(new(2, []), null, null) })).Of(2).State
+        );
     }
 
     [Fact]
     public void is_not_stopped_by_a_share_of_a_centre_that_left()
     {
-        var left = OpenWith(new(new(9, [new(Kbt, 2), new(Varres, 2)]), null, ReleaseOfShares)).After(it => it.Leave(Editor(Kbt), Kbt));
+        var left = OpenWith(new(new(9, [new(Kbt, 2), new(Varres, 2)]), null, ReleaseOfShares))
+            .After(it => it.Leave(Editor(Kbt), Kbt));
         Assert.Equal("yes", Word(left.Change(title)));
-        Assert.Equal("yes", Word(left.Change(nothing with { Pools = new(new(12, [new(Kbt, 2), new(Varres, 2)]), null, ReleaseOfShares) })));
+        Assert.Equal(
+            "yes",
+            Word(
+                left.Change(nothing with { Pools = new(new(12, [new(Kbt, 2), new(Varres, 2)]), null, ReleaseOfShares) })
+            )
+        );
         Assert.Equal("yes", Word(left.Reshape(To(ActivityShape.Physical).At(Starts.AddDays(1)))));
     }
 

@@ -6,12 +6,33 @@ namespace NetworkBackend.Tests.Activities;
 public class ComparingNames
 {
     [Theory]
-    [InlineData("Tor", "Thor"), InlineData("Krai Hansen", "Kari Hansen"), InlineData("Bjørn Dal", "Bjørn Dahl"), InlineData("Kristian Moe", "Christian Moe")]
-    [InlineData("Kari", "Kari Hansen"), InlineData("Hansen, Kari", "Kari Hansen"), InlineData("Haakon Nordman", "Håkon Nordmann")]
-    public void knows_another_spelling(string one, string other) => Assert.True(Contact.IsRespelled(one, other) && Contact.IsRespelled(other, one));
+    [
+        InlineData("Tor", "Thor"),
+        InlineData("Krai Hansen", "Kari Hansen"),
+        InlineData("Bjørn Dal", "Bjørn Dahl"),
+        InlineData("Kristian Moe", "Christian Moe")
+    ]
+    [
+        InlineData("Kari", "Kari Hansen"),
+        InlineData("Hansen, Kari", "Kari Hansen"),
+        InlineData("Haakon Nordman", "Håkon Nordmann")
+    ]
+    public void knows_another_spelling(string one, string other) =>
+        Assert.True(Contact.IsRespelled(one, other) && Contact.IsRespelled(other, one));
 
     [Theory]
-    [InlineData("Kari Hansen", "Ola Hansen"), InlineData("Ola Hansen", "Olga Hansen"), InlineData("Kari Hansen", "Karl Hansen"), InlineData("Tor", "Tora")]
-    [InlineData("Kristin Moe", "Kristian Moe"), InlineData("Kari Berg", "Kari Hansen"), InlineData("Hansen", "Kari Hansen"), InlineData("–", "Kari")]
-    public void knows_somebody_else(string one, string other) => Assert.False(Contact.IsRespelled(one, other) || Contact.IsRespelled(other, one));
+    [
+        InlineData("Kari Hansen", "Ola Hansen"),
+        InlineData("Ola Hansen", "Olga Hansen"),
+        InlineData("Kari Hansen", "Karl Hansen"),
+        InlineData("Tor", "Tora")
+    ]
+    [
+        InlineData("Kristin Moe", "Kristian Moe"),
+        InlineData("Kari Berg", "Kari Hansen"),
+        InlineData("Hansen", "Kari Hansen"),
+        InlineData("–", "Kari")
+    ]
+    public void knows_somebody_else(string one, string other) =>
+        Assert.False(Contact.IsRespelled(one, other) || Contact.IsRespelled(other, one));
 }

@@ -12,10 +12,15 @@ namespace NetworkBackend.Tests.Activities;
 public class ComparingSchedules
 {
     private static readonly WatchedFacts house = new(Kbt, Times: null, "Hamar", "Innlandet", "Storgata 12, 2317 Hamar");
-    private static readonly Surroundings surroundings = Surroundings.None with { House = it => it == Kbt ? house.AsHouse() : null };
+    private static readonly Surroundings surroundings = Surroundings.None with
+    {
+        House = it => it == Kbt ? house.AsHouse() : null,
+    };
 
     private static readonly Activity open = OpenWith(new(new(5, []), PoolPlan.Unlimited, null), ActivityFormat.Hybrid)
-        .After(it => it.Change(At("Storstua, Storgata 12, Hamar"))).Come(1).Come(2, AttendanceMode.Digital);
+        .After(it => it.Change(At("Storstua, Storgata 12, Hamar")))
+        .Come(1)
+        .Come(2, AttendanceMode.Digital);
 
     [Fact]
     public void tells_of_a_new_place_those_who_go_there_and_the_other_organisers()
@@ -33,8 +38,20 @@ public class ComparingSchedules
         var profile = open.Facts!.Profile;
 
         Assert.Empty(Told(Edit(open, At("Storstuen, Storgata 12, Hamar") with { IsPlaceCorrection = true })));
-        Assert.Empty(Told(Edit(open, ActivityChange.None with { Profile = profile with { Title = "Ny", Location = Location.At(Kbt) } })));
-        Assert.Empty(Told(open.WithNotices(open.Reshape(To(ActivityShape.Hybrid, 9)), Editor(Kbt), surroundings, Noon)));
+        Assert.Empty(
+            Told(
+                Edit(
+                    open,
+                    ActivityChange.None with
+                    {
+                        Profile = profile with { Title = "Ny", Location = Location.At(Kbt) },
+                    }
+                )
+            )
+        );
+        Assert.Empty(
+            Told(open.WithNotices(open.Reshape(To(ActivityShape.Hybrid, 9)), Editor(Kbt), surroundings, Noon))
+        );
     }
 
     [Theory]
@@ -55,12 +72,42 @@ public class ComparingSchedules
     }
 
     [Theory]
-    [InlineData("Storgata 12", "Storgt. 12", "Hamar", false, 0), InlineData("Strogata 12", "Storgata 12", "Hamar", true, 0)]
+    [
+        InlineData("Storgata 12", "Storgt. 12", "Hamar", false, 0),
+        InlineData("Strogata 12", "Storgata 12", "Hamar", true, 0)
+    ]
     [InlineData(null, "Nyveien 5", "Hamar", false, 1), InlineData(null, null, "Elverum", false, 1)]
-    public void raises_the_sequence_with_each_address_and_tells_only_of_a_move(string? from, string? to, string town, bool isCorrection, int told)
+    public void raises_the_sequence_with_each_address_and_tells_only_of_a_move(
+        string? from,
+        string? to,
+        string town,
+        bool isCorrection,
+        int told
+    )
     {
-        var inHouse = open.After(Edit(open, ActivityChange.None with { Profile = Profile with { Place = "Salen", Location = Location.At(Kbt) } }));
-        WatchedChange change = new(Kbt, Offering: null, house with { Address = from }, house with { Address = to, Town = town }, isCorrection);
+        var inHouse = open.After(
+            Edit(
+                open,
+                ActivityChange.None with
+                {
+                    Profile = Profile with { Place = "Salen", Location = Location.At(Kbt) },
+                }
+            )
+        );
+        WatchedChange change = new(
+            Kbt,
+            Offering: null,
+            house with
+            {
+                Address = from,
+            },
+            house with
+            {
+                Address = to,
+                Town = town,
+            },
+            isCorrection
+        );
 
         var followed = inHouse.Follow(change, surroundings, Noon);
 
@@ -72,8 +119,11 @@ public class ComparingSchedules
     public void tells_a_member_that_co_organises_which_stays_when_it_accepts_again()
     {
         OrganisationId member = new("kommunen");
-        var joint = open.With(new MembersInvited([member])).With(new MemberAnswered(member, ConsentState.Accepted, Noon));
-        var moved = joint.After(Edit(joint, ActivityChange.None with { Profile = joint.Facts!.Profile with { Place = "Elverum" } }));
+        var joint = open.With(new MembersInvited([member]))
+            .With(new MemberAnswered(member, ConsentState.Accepted, Noon));
+        var moved = joint.After(
+            Edit(joint, ActivityChange.None with { Profile = joint.Facts!.Profile with { Place = "Elverum" } })
+        );
         var seen = moved.After(moved.Answer(Editor(member), member, agrees: true, surroundings, Noon));
 
         Assert.Contains(member, moved.Unaware);
@@ -84,16 +134,32 @@ public class ComparingSchedules
 
     [Theory, InlineData(15, 2), InlineData(16, 0)]
     public void tells_of_a_closing_only_on_its_own_day(int day, int told) =>
-        Assert.Equal(told, Told(Follow(open, house with { Times = WeeklyTimes.None.With(new(new(2026, 9, day), null, [])) })).Count());
+        Assert.Equal(
+            told,
+            Told(Follow(open, house with { Times = WeeklyTimes.None.With(new(new(2026, 9, day), null, [])) })).Count()
+        );
 
     [Fact]
     public void tells_of_a_house_that_closes_down() => Assert.Equal(Those(1, 2), Told(Follow(open, after: null)));
 
     [Theory]
-    [InlineData("Studio 2", true), InlineData("Storgata 12", true), InlineData("Elverum", false), InlineData("Parkveien 3", false)]
+    [
+        InlineData("Studio 2", true),
+        InlineData("Storgata 12", true),
+        InlineData("Elverum", false),
+        InlineData("Parkveien 3", false)
+    ]
     public void leaves_a_house_for_a_place_that_is_clearly_another(string place, bool stays)
     {
-        var inHouse = open.After(Edit(open, ActivityChange.None with { Profile = Profile with { Place = "Salen", Location = Location.At(Kbt) } }));
+        var inHouse = open.After(
+            Edit(
+                open,
+                ActivityChange.None with
+                {
+                    Profile = Profile with { Place = "Salen", Location = Location.At(Kbt) },
+                }
+            )
+        );
 
         Assert.Equal(stays, inHouse.After(Edit(inHouse, At(place))).Facts!.Profile.Location is not null);
     }
@@ -107,11 +173,24 @@ public class ComparingSchedules
         Assert.Equal("yes", Word(twice.CompleteFollowUp(Editor(Kbt), new(Id(1), FollowUpKind.Change), changesSeen: 2)));
     }
 
-    private static ActivityChange At(string place) => ActivityChange.None with { Profile = Profile with { Place = place } };
+    private static ActivityChange At(string place) =>
+        ActivityChange.None with
+        {
+            Profile = Profile with { Place = place },
+        };
 
     private static Decision<ActivityEvent> Edit(Activity activity, ActivityChange change)
     {
-        var edit = activity.Change(Editor(Sagatun), null, change, ActivityContext.Nothing with { Surroundings = surroundings }, Noon);
+        var edit = activity.Change(
+            Editor(Sagatun),
+            null,
+            change,
+            ActivityContext.Nothing with
+            {
+                Surroundings = surroundings,
+            },
+            Noon
+        );
         return activity.WithNotices(edit, Editor(Sagatun), surroundings, Noon, change.IsPlaceCorrection);
     }
 

@@ -64,23 +64,27 @@ public class ConfirmingAndOpening
     [Fact]
     public void is_full_while_what_is_free_is_kept_for_a_large_party()
     {
-        var kept = OpenWith(new(new(3, []), null, null), rules: SeatRules.Usual with { MostPasses = 0 }).Come(1).Come(2).Come(3, party: 2);
+        var kept = OpenWith(new(new(3, []), null, null), rules: SeatRules.Usual with { MostPasses = 0 })
+            .Come(1)
+            .Come(2)
+            .Come(3, party: 2);
         Assert.Equal(ActivityState.Full, kept.State);
         Assert.Equal(1, kept.Seats.Physical!.FreeFor(kept.Of(3)));
     }
 
     private static Activity InPeriod(string period) => Propose(Conference with { Time = new(null, null, period) });
 
-    private static Activity At(string state) => state switch
-    {
-        "unknown" => Activity.None,
-        "proposed" => Proposed,
-        "proposed, postponed" => Proposed.Halted(),
-        "confirmed" => Confirmed,
-        "confirmed, cancelled" => Confirmed.Halted(ActivityShape.Cancelled),
-        "open" => Opened,
-        "open, postponed" => Opened.Halted(),
-        "held" => Opened.Held(),
-        _ => Opened.Held().After(it => it.Report(Editor(Sagatun), null, Ends)),
-    };
+    private static Activity At(string state) =>
+        state switch
+        {
+            "unknown" => Activity.None,
+            "proposed" => Proposed,
+            "proposed, postponed" => Proposed.Halted(),
+            "confirmed" => Confirmed,
+            "confirmed, cancelled" => Confirmed.Halted(ActivityShape.Cancelled),
+            "open" => Opened,
+            "open, postponed" => Opened.Halted(),
+            "held" => Opened.Held(),
+            _ => Opened.Held().After(it => it.Report(Editor(Sagatun), null, Ends)),
+        };
 }

@@ -9,7 +9,8 @@ public class ErasingParticipants
     private static readonly Activity one = OpenWith(new(new(1, []), null, null));
     private static readonly DateTimeOffset inAWeek = Noon.AddDays(7);
 
-    private static ActivityChange Keep(int days) => new(null, null, null, null, null, SeatRules.Usual with { RetentionDays = days });
+    private static ActivityChange Keep(int days) =>
+        new(null, null, null, null, null, SeatRules.Usual with { RetentionDays = days });
 
     [Fact]
     public void comes_no_later_once_somebody_has_registered()
@@ -37,7 +38,14 @@ public class ErasingParticipants
     [Fact]
     public void comes_as_promised_for_those_who_signed_off_before_the_time_was_recorded()
     {
-        SeatChange earlier = new(Id(1), RegistrationState.Cancelled, AttendanceMode.Physical, SeatCause.Withdrawal, null, null);
+        SeatChange earlier = new(
+            Id(1),
+            RegistrationState.Cancelled,
+            AttendanceMode.Physical,
+            SeatCause.Withdrawal,
+            null,
+            null
+        );
         var left = one.Come([1, 2]).With(new SeatsChanged([earlier]));
         Assert.Equal((Ends.AddDays(90), Ends.AddDays(90)), (left.NextDue, left.ForgetsAt(left.Of(1))));
     }
@@ -62,7 +70,10 @@ public class ErasingParticipants
     public void gives_the_seat_of_an_erased_colleague_to_whoever_waits()
     {
         var released = one.Come([1, 2]).After(it => it.Release([Id(1)], Noon));
-        Assert.Equal((RegistrationState.Cancelled, RegistrationState.Offered), (released.Of(1).State, released.Of(2).State));
+        Assert.Equal(
+            (RegistrationState.Cancelled, RegistrationState.Offered),
+            (released.Of(1).State, released.Of(2).State)
+        );
         Assert.Equal("so", Word(released.Release([Id(1)], Noon)));
         Assert.Equal("so", Word(one.Come(1).Release([Id(1)], Starts)));
     }
@@ -71,6 +82,9 @@ public class ErasingParticipants
     public void is_remembered_by_a_snapshot()
     {
         var left = one.Come(1).After(it => it.Cancel(Id(1), true, Noon));
-        Assert.Equal(inAWeek, Shared.Journals.JournalJson.Read<Activity>(Shared.Journals.JournalJson.Write(left)).NextDue);
+        Assert.Equal(
+            inAWeek,
+            Shared.Journals.JournalJson.Read<Activity>(Shared.Journals.JournalJson.Write(left)).NextDue
+        );
     }
 }

@@ -11,8 +11,13 @@ namespace NetworkBackend.Tests.Activities;
 public class EveryRefusal
 {
     /// <summary>What the grain alone can say: who there is, whose list it is, and that it looks again.</summary>
-    private static readonly string[] ofTheGrain = [
-        "registration.no_such_person", "registration.not_organiser", "registration.meanwhile", "registration.no_contact"];
+    private static readonly string[] ofTheGrain =
+    [
+        "registration.no_such_person",
+        "registration.not_organiser",
+        "registration.meanwhile",
+        "registration.no_contact",
+    ];
 
     /// <summary>The same for minutes and notes.</summary>
     private const string OfTheTexts = "proceedings.written_meanwhile";
@@ -20,12 +25,21 @@ public class EveryRefusal
     private static readonly IReadOnlyList<string> codes = [.. CodesOf(typeof(ActivityRefusals)).Distinct()];
 
     [Theory]
-    [InlineData(typeof(ActivityRefusals), "Activities"), InlineData(typeof(ProceedingsRefusals), "Proceedings"),
-        InlineData(typeof(EvaluationRefusals), "Evaluations")]
-    public void has_a_test(Type refusals, string folder) => Assert.Empty(WithoutTest(
-        CodesOf(refusals).Distinct().Except(ofTheGrain).Where(it => it != OfTheTexts),
-        Repository.TestFiles(folder)
-            .Where(it => Path.GetFileName(it) != "EveryRefusal.cs").Select(File.ReadAllText)));
+    [
+        InlineData(typeof(ActivityRefusals), "Activities"),
+        InlineData(typeof(ProceedingsRefusals), "Proceedings"),
+        InlineData(typeof(EvaluationRefusals), "Evaluations")
+    ]
+    public void has_a_test(Type refusals, string folder) =>
+        Assert.Empty(
+            WithoutTest(
+                CodesOf(refusals).Distinct().Except(ofTheGrain).Where(it => it != OfTheTexts),
+                Repository
+                    .TestFiles(folder)
+                    .Where(it => Path.GetFileName(it) != "EveryRefusal.cs")
+                    .Select(File.ReadAllText)
+            )
+        );
 
     [Fact]
     public void would_be_noticed_if_it_were_otherwise()
@@ -38,9 +52,13 @@ public class EveryRefusal
     [Fact]
     public void and_every_cause_of_a_seat_is_given_by_somebody()
     {
-        var code = Directory.EnumerateFiles(Path.Combine(Repository.Root, "grains", "Activities"), "*.cs", SearchOption.AllDirectories).Select(File.ReadAllText)
+        var code = Directory
+            .EnumerateFiles(Path.Combine(Repository.Root, "grains", "Activities"), "*.cs", SearchOption.AllDirectories)
+            .Select(File.ReadAllText)
             .ToArray();
-        Assert.All(Enum.GetNames<SeatCause>(), name => Assert.Contains(code, text => text.Contains($"SeatCause.{name}", StringComparison.Ordinal)));
+        Assert.All(Enum.GetNames<SeatCause>(), name =>
+            Assert.Contains(code, text => text.Contains($"SeatCause.{name}", StringComparison.Ordinal))
+        );
     }
 
     private static List<string> WithoutTest(IEnumerable<string> codes, IEnumerable<string> tests)
@@ -57,6 +75,8 @@ public class EveryRefusal
     private static IEnumerable<string> CodesOf(Type refusals) =>
         from method in refusals.GetMethods(BindingFlags.Public | BindingFlags.Static)
         where method.ReturnType == typeof(Refusal)
-        let arguments = method.GetParameters().Select(it => it.ParameterType.IsValueType ? Activator.CreateInstance(it.ParameterType) : "")
+        let arguments = method
+            .GetParameters()
+            .Select(it => it.ParameterType.IsValueType ? Activator.CreateInstance(it.ParameterType) : "")
         select ((Refusal)method.Invoke(null, [.. arguments])!).Code;
 }

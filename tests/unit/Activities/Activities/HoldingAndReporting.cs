@@ -45,7 +45,8 @@ public class HoldingAndReporting
         Assert.Equal("so", Word(held.Hold(Editor(Sagatun), null, Ends, new(70, null))));
         Assert.Equal("so", Word(held.Hold(Editor(Sagatun), null, Ends)));
         Assert.Equal("registration.no_such_mode", Word(held.Hold(Editor(Sagatun), null, Ends, new(70, 5))));
-        var corrected = held.After(it => it.Report(Editor(Kbt), null, Ends)).After(it => it.Hold(Editor(Sagatun), null, Ends, new(71, null)));
+        var corrected = held.After(it => it.Report(Editor(Kbt), null, Ends))
+            .After(it => it.Hold(Editor(Sagatun), null, Ends, new(71, null)));
         Assert.Equal((ActivityState.Reported, 71), (corrected.State, PoolViews.Of(corrected)[0].Attended));
     }
 
@@ -61,7 +62,8 @@ public class HoldingAndReporting
     [Fact]
     public void is_known_of_what_took_place_in_a_period()
     {
-        var past = Propose(Conference with { Time = new(null, null, "2022-09") }).After(it => it.Confirm(Editor(Sagatun), null, Noon));
+        var past = Propose(Conference with { Time = new(null, null, "2022-09") })
+            .After(it => it.Confirm(Editor(Sagatun), null, Noon));
         Assert.Equal(ActivityState.Held, past.After(it => it.Hold(Editor(Sagatun), null, Noon)).State);
     }
 
@@ -84,7 +86,9 @@ public class HoldingAndReporting
         var back = there.After(it => it.TakeBackAttendance(Editor(Kbt), Id(1)));
         Assert.Equal(RegistrationState.Registered, back.Of(1).State);
         Assert.Equal("so", Word(back.TakeBackAttendance(Editor(Kbt), Id(1))));
-        var reported = there.After(it => it.Hold(Editor(Kbt), null, Ends)).After(it => it.Report(Editor(Kbt), null, Ends));
+        var reported = there
+            .After(it => it.Hold(Editor(Kbt), null, Ends))
+            .After(it => it.Report(Editor(Kbt), null, Ends));
         Assert.Equal("activity.is_over", Word(reported.TakeBackAttendance(Editor(Kbt), Id(1))));
     }
 
@@ -98,7 +102,9 @@ public class HoldingAndReporting
     [Fact]
     public void counts_those_who_waited_and_came_anyway()
     {
-        var full = OpenWith(new(new(1, []), null, null)).Come([1, 2, 3]).After(it => it.Attend(Editor(Sagatun), Id(1), Starts));
+        var full = OpenWith(new(new(1, []), null, null))
+            .Come([1, 2, 3])
+            .After(it => it.Attend(Editor(Sagatun), Id(1), Starts));
         var there = full.After(it => it.Attend(Editor(Sagatun), Id(2), Starts));
         Assert.Equal((RegistrationState.Attended, SeatCause.CameAnyway), (there.Of(2).State, there.Of(2).Cause));
         Assert.Equal((2, 1), (there.Seats.Physical!.Attended, there.Seats.Physical.Waiting));
@@ -111,10 +117,13 @@ public class HoldingAndReporting
     [Fact]
     public void tells_nobody_of_a_seat_whose_tick_is_taken_back()
     {
-        var moved = OpenWith(new(new(1, []), null, null), rules: SeatRules.Usual with { OfferHours = 0 }).Come([1, 2])
+        var moved = OpenWith(new(new(1, []), null, null), rules: SeatRules.Usual with { OfferHours = 0 })
+            .Come([1, 2])
             .After(it => it.Cancel(Id(1), true, Noon));
         Assert.Equal((RegistrationState.Registered, SeatCause.Withdrawal), (moved.Of(2).State, moved.Of(2).Cause));
-        var back = moved.After(it => it.Attend(Editor(Sagatun), Id(2), Starts)).After(it => it.TakeBackAttendance(Editor(Sagatun), Id(2)));
+        var back = moved
+            .After(it => it.Attend(Editor(Sagatun), Id(2), Starts))
+            .After(it => it.TakeBackAttendance(Editor(Sagatun), Id(2)));
         Assert.Equal((RegistrationState.Registered, SeatCause.Free), (back.Of(2).State, back.Of(2).Cause));
     }
 
@@ -146,22 +155,37 @@ public class HoldingAndReporting
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
     public void ends_what_was_held_and_waited_for_where_it_did_not_take_place(ActivityShape shape)
     {
-        var halted = OpenWith(new(new(2, []), null, null)).Come([1, 2, 3, 4]).After(it => it.Cancel(Id(1), true, Noon)).Halted(shape);
+        var halted = OpenWith(new(new(2, []), null, null))
+            .Come([1, 2, 3, 4])
+            .After(it => it.Cancel(Id(1), true, Noon))
+            .Halted(shape);
         var due = halted.ForgetAt!.Value;
         var decision = halted.Due(due);
         Assert.Equal(
-            [(Id(2), RegistrationState.Cancelled, SeatCause.Erased), (Id(3), RegistrationState.Cancelled, SeatCause.Erased),
-                (Id(4), RegistrationState.Cancelled, SeatCause.Erased)],
-            decision.Seated().Select(it => (it.Registration, it.State, it.Cause)));
+            [
+                (Id(2), RegistrationState.Cancelled, SeatCause.Erased),
+                (Id(3), RegistrationState.Cancelled, SeatCause.Erased),
+                (Id(4), RegistrationState.Cancelled, SeatCause.Erased),
+            ],
+            decision.Seated().Select(it => (it.Registration, it.State, it.Cause))
+        );
         Assert.IsType<RegistrantsForgotten>(decision.Events[^1]);
         var after = halted.After(decision);
-        Assert.Equal((0, 0, 0), (after.Seats.Physical!.Taken, after.Seats.Physical.Offered, after.Seats.Physical.Waiting));
+        Assert.Equal(
+            (0, 0, 0),
+            (after.Seats.Physical!.Taken, after.Seats.Physical.Offered, after.Seats.Physical.Waiting)
+        );
         Assert.Null(after.NextDue);
         Assert.Empty(after.Reshaped(To(ActivityShape.Physical).At(due.AddDays(30)), due).Line());
     }
 
     /// <summary>Nobody said whether it was held, until somebody puts it off or moves it.</summary>
-    [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Physical), InlineData(ActivityShape.Digital)]
+    [
+        Theory,
+        InlineData(ActivityShape.Postponed),
+        InlineData(ActivityShape.Physical),
+        InlineData(ActivityShape.Digital)
+    ]
     public void keeps_the_counts_of_what_may_have_taken_place_until_it_gets_another_shape(ActivityShape shape)
     {
         var due = Ends.AddDays(SeatRules.Usual.RetentionDays);
@@ -169,7 +193,10 @@ public class HoldingAndReporting
         Assert.Equal(1, forgotten.Seats.Physical!.Taken);
         var change = To(shape);
         var decision = forgotten.Reshape(shape == ActivityShape.Postponed ? change : change.At(due.AddDays(30)), due);
-        Assert.Equal((Id(1), RegistrationState.Cancelled, SeatCause.Erased), decision.Seated().Select(it => (it.Registration, it.State, it.Cause)).Single());
+        Assert.Equal(
+            (Id(1), RegistrationState.Cancelled, SeatCause.Erased),
+            decision.Seated().Select(it => (it.Registration, it.State, it.Cause)).Single()
+        );
     }
 
     /// <summary>What was moved has new people, and they are forgotten in turn.</summary>

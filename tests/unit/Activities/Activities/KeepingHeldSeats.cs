@@ -6,7 +6,9 @@ namespace NetworkBackend.Tests.Activities;
 /// <summary>Three seats, one of them held for kbt: two people have the others, the third waits, and kbt's own has its seat.</summary>
 public class KeepingHeldSeats
 {
-    private static readonly Activity held = OpenWith(new(new(3, [new(Kbt, 1)]), null, ReleaseOfShares)).Come([1, 2, 3]).Come(4, shareOf: Kbt);
+    private static readonly Activity held = OpenWith(new(new(3, [new(Kbt, 1)]), null, ReleaseOfShares))
+        .Come([1, 2, 3])
+        .Come(4, shareOf: Kbt);
 
     [Fact]
     public void moves_their_release_along_with_the_date()
@@ -31,8 +33,14 @@ public class KeepingHeldSeats
     {
         var digital = held.Reshaped(To(ActivityShape.Digital) with { Digital = new(3, [new(Kbt, 1)]) });
         Assert.Equal(
-            [RegistrationState.Registered, RegistrationState.Registered, RegistrationState.Waitlisted, RegistrationState.Registered],
-            Enumerable.Range(1, 4).Select(it => digital.Of(it).State));
+            [
+                RegistrationState.Registered,
+                RegistrationState.Registered,
+                RegistrationState.Waitlisted,
+                RegistrationState.Registered,
+            ],
+            Enumerable.Range(1, 4).Select(it => digital.Of(it).State)
+        );
     }
 
     [Fact]

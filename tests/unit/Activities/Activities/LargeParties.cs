@@ -34,7 +34,10 @@ public class LargeParties
     {
         var kept = Begin(0).After(it => it.Cancel(Id(1), true, Noon)).After(it => it.Cancel(Id(2), true, Noon));
         var seated = kept.Cancel(Id(3), true, Noon).Seated();
-        Assert.Equal([(Id(3), RegistrationState.Cancelled), (Id(5), RegistrationState.Registered)], seated.Select(it => (it.Registration, it.State)));
+        Assert.Equal(
+            [(Id(3), RegistrationState.Cancelled), (Id(5), RegistrationState.Registered)],
+            seated.Select(it => (it.Registration, it.State))
+        );
     }
 
     [Fact]
@@ -56,7 +59,10 @@ public class LargeParties
     {
         var smaller = Begin(0).Reshaped(To(ActivityShape.Physical, 2));
         Assert.Equal(Those(3, 4, 5), smaller.Line().Take(3));
-        var left = smaller.After(it => it.Cancel(Id(1), true, Noon)).After(it => it.Cancel(Id(2), true, Noon)).After(it => it.Cancel(Id(3), true, Noon));
+        var left = smaller
+            .After(it => it.Cancel(Id(1), true, Noon))
+            .After(it => it.Cancel(Id(2), true, Noon))
+            .After(it => it.Cancel(Id(3), true, Noon));
         Assert.Equal(RegistrationState.Registered, left.Of(6).State);
         Assert.Equal(RegistrationState.Waitlisted, left.Of(5).State);
     }
@@ -64,7 +70,11 @@ public class LargeParties
     [Fact]
     public void count_their_passes_anew_for_the_next_in_front()
     {
-        var it = Begin(1).Come(20, party: 3).Come([21, 22]).After(now => now.Cancel(Id(1), true, Noon)).After(now => now.Cancel(Id(5), true, Noon));
+        var it = Begin(1)
+            .Come(20, party: 3)
+            .Come([21, 22])
+            .After(now => now.Cancel(Id(1), true, Noon))
+            .After(now => now.Cancel(Id(5), true, Noon));
         Assert.Equal(RegistrationState.Waitlisted, it.Of(20).State);
         it = it.After(now => now.Cancel(Id(2), true, Noon));
         Assert.Equal(RegistrationState.Registered, it.Of(7).State);
@@ -76,11 +86,19 @@ public class LargeParties
     {
         var kept = Begin(0).After(it => it.Cancel(Id(1), true, Noon));
         var eased = kept.Change(new(null, null, null, null, null, kept.Rules with { MostPasses = 1 }));
-        Assert.Equal([(Id(6), RegistrationState.Registered, SeatCause.MoreSeats)], eased.Seated().Select(it => (it.Registration, it.State, it.Cause)));
-        Assert.Equal("so", Word(kept.After(eased).Change(new(null, null, null, null, null, kept.Rules with { MostPasses = 1 }))));
+        Assert.Equal(
+            [(Id(6), RegistrationState.Registered, SeatCause.MoreSeats)],
+            eased.Seated().Select(it => (it.Registration, it.State, it.Cause))
+        );
+        Assert.Equal(
+            "so",
+            Word(kept.After(eased).Change(new(null, null, null, null, null, kept.Rules with { MostPasses = 1 })))
+        );
     }
 
     private static Activity Begin(int mostPasses) =>
-        OpenWith(new(new(4, []), null, null), rules: SeatRules.Usual with { OfferHours = 0, MostPasses = mostPasses }).Come([1, 2, 3, 4]).Come(5, party: 3)
+        OpenWith(new(new(4, []), null, null), rules: SeatRules.Usual with { OfferHours = 0, MostPasses = mostPasses })
+            .Come([1, 2, 3, 4])
+            .Come(5, party: 3)
             .Come([6, 7, 8, 9]);
 }

@@ -8,10 +8,20 @@ public class MovingTheDate
 {
     private static readonly DateTimeOffset november = new(2026, 11, 17, 8, 0, 0, TimeSpan.Zero);
 
-    private static readonly Activity planned = Propose(Conference with
-    {
-        Programme = [Session(Starts, Starts.AddMinutes(30), "Åpning"), Session(Ends.AddHours(-1), Ends, "Veien videre")], Pools = new(new(2, []), null, null),
-    }).After(it => it.Confirm(Editor(Sagatun), null, Noon)).After(it => it.Open(Editor(Sagatun), null, Noon)).Come([1, 2, 3]);
+    private static readonly Activity planned = Propose(
+            Conference with
+            {
+                Programme =
+                [
+                    Session(Starts, Starts.AddMinutes(30), "Åpning"),
+                    Session(Ends.AddHours(-1), Ends, "Veien videre"),
+                ],
+                Pools = new(new(2, []), null, null),
+            }
+        )
+        .After(it => it.Confirm(Editor(Sagatun), null, Noon))
+        .After(it => it.Open(Editor(Sagatun), null, Noon))
+        .Come([1, 2, 3]);
 
     [Fact]
     public void keeps_the_hours_that_clocks_show()
@@ -19,8 +29,12 @@ public class MovingTheDate
         var moved = planned.Reshaped(To(ActivityShape.Physical).At(november));
         Assert.Equal(new PlannedTime(november, november.AddHours(7), null), moved.Times);
         Assert.Equal(
-            [(november, november.AddMinutes(30), "Åpning"), (november.AddHours(6), november.AddHours(7), "Veien videre")],
-            moved.Facts!.Programme.Select(it => (it.Starts, it.Ends, it.Title)));
+            [
+                (november, november.AddMinutes(30), "Åpning"),
+                (november.AddHours(6), november.AddHours(7), "Veien videre"),
+            ],
+            moved.Facts!.Programme.Select(it => (it.Starts, it.Ends, it.Title))
+        );
     }
 
     /// <summary>
@@ -31,9 +45,17 @@ public class MovingTheDate
     {
         var (second, saturday) = (Starts.AddDays(1), new DateTimeOffset(2026, 10, 24, 7, 0, 0, TimeSpan.Zero));
         var twoDays = Propose(
-            Conference with { Time = new(new(Starts, null), new(Ends.AddDays(1), null), null), Programme = [Session(second, second.AddHours(1), "Dag to")] });
+            Conference with
+            {
+                Time = new(new(Starts, null), new(Ends.AddDays(1), null), null),
+                Programme = [Session(second, second.AddHours(1), "Dag to")],
+            }
+        );
         var moved = twoDays.Reshaped(To(ActivityShape.Physical).At(saturday));
-        Assert.Equal((saturday.AddHours(25), saturday.AddHours(26)), (moved.Facts!.Programme[0].Starts, moved.Facts.Programme[0].Ends));
+        Assert.Equal(
+            (saturday.AddHours(25), saturday.AddHours(26)),
+            (moved.Facts!.Programme[0].Starts, moved.Facts.Programme[0].Ends)
+        );
         Assert.Equal(saturday.AddHours(32), moved.Times.Ends);
     }
 
@@ -42,9 +64,16 @@ public class MovingTheDate
     {
         var decision = planned.Reshape(To(ActivityShape.Physical).At(november));
         Assert.Equal(
-            [(Id(1), RegistrationState.Registered), (Id(2), RegistrationState.Registered), (Id(3), RegistrationState.Waitlisted)],
-            decision.Seated().Select(it => (it.Registration, it.State)));
-        Assert.All(decision.Seated(), it => Assert.Equal((Noon.AddDays(7), SeatCause.Reshaped), (it.ChooseUntil, it.Cause)));
+            [
+                (Id(1), RegistrationState.Registered),
+                (Id(2), RegistrationState.Registered),
+                (Id(3), RegistrationState.Waitlisted),
+            ],
+            decision.Seated().Select(it => (it.Registration, it.State))
+        );
+        Assert.All(decision.Seated(), it =>
+            Assert.Equal((Noon.AddDays(7), SeatCause.Reshaped), (it.ChooseUntil, it.Cause))
+        );
     }
 
     [Fact]
@@ -52,11 +81,19 @@ public class MovingTheDate
     {
         Assert.Equal("so", Word(planned.Reshape(To(ActivityShape.Physical).At(Starts))));
         Assert.Equal("so", Word(planned.Reshape(To(ActivityShape.Physical).At(Starts, Ends))));
-        Assert.Equal("so", Word(planned.Reshaped(To(ActivityShape.Physical).At(november)).Reshape(To(ActivityShape.Physical).At(november))));
+        Assert.Equal(
+            "so",
+            Word(
+                planned
+                    .Reshaped(To(ActivityShape.Physical).At(november))
+                    .Reshape(To(ActivityShape.Physical).At(november))
+            )
+        );
     }
 
     [Fact]
-    public void raises_the_sequence_once() => Assert.Equal(planned.Sequence + 1, planned.Reshaped(To(ActivityShape.Digital).At(november)).Sequence);
+    public void raises_the_sequence_once() =>
+        Assert.Equal(planned.Sequence + 1, planned.Reshaped(To(ActivityShape.Digital).At(november)).Sequence);
 
     [Fact]
     public void comes_with_the_shape_in_one_step()
@@ -69,20 +106,29 @@ public class MovingTheDate
     [Fact]
     public void goes_back_to_just_where_it_was()
     {
-        var back = planned.Reshaped(To(ActivityShape.Physical).At(november)).Reshaped(To(ActivityShape.Physical).At(Starts));
+        var back = planned
+            .Reshaped(To(ActivityShape.Physical).At(november))
+            .Reshaped(To(ActivityShape.Physical).At(Starts));
         Assert.Equal(planned.Times, back.Times);
         Assert.Equal(planned.Facts, back.Facts);
     }
 
     [Fact]
     public void is_refused_where_the_programme_would_not_fit() =>
-        Assert.Equal("activity.session_outside", Word(planned.Reshape(To(ActivityShape.Physical).At(november, november.AddHours(5)))));
+        Assert.Equal(
+            "activity.session_outside",
+            Word(planned.Reshape(To(ActivityShape.Physical).At(november, november.AddHours(5))))
+        );
 
     [Fact]
     public void moves_what_is_public_and_only_a_period()
     {
-        var past = Propose(Conference with { Time = new(null, null, "2025") }).After(it => it.Confirm(Editor(Sagatun), null, Noon));
-        Assert.Equal(new PlannedTime(november, november.AddHours(7), null), past.Reshaped(To(ActivityShape.Physical).At(november, november.AddHours(7))).Times);
+        var past = Propose(Conference with { Time = new(null, null, "2025") })
+            .After(it => it.Confirm(Editor(Sagatun), null, Noon));
+        Assert.Equal(
+            new PlannedTime(november, november.AddHours(7), null),
+            past.Reshaped(To(ActivityShape.Physical).At(november, november.AddHours(7))).Times
+        );
     }
 
     private static ProgrammeSession Session(DateTimeOffset starts, DateTimeOffset ends, string title) =>

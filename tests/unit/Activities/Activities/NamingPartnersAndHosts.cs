@@ -62,7 +62,10 @@ public class NamingPartnersAndHosts
     [Fact]
     public void keeps_a_partner_off_until_it_agrees()
     {
-        var naming = ActivityChange.None with { Profile = Profile with { Partners = [new(Bikuben, PartnerRole.Funder)] } };
+        var naming = ActivityChange.None with
+        {
+            Profile = Profile with { Partners = [new(Bikuben, PartnerRole.Funder)] },
+        };
         var named = Edit(Opened, naming.Profile);
 
         var left = named.After(Say(named, Bikuben, agrees: false));
@@ -70,7 +73,10 @@ public class NamingPartnersAndHosts
         Assert.Empty(left.Facts!.Profile.Partners);
         Assert.Equal("activity.partner_declined", Word(left.Change(naming)));
         Assert.Equal("yes", Word(left.After(Say(left, Bikuben, agrees: true)).Change(naming)));
-        Assert.Equal("organiser.not_your_centre", Word(left.Answer(Editor(Sagatun), Bikuben, agrees: true, houses, Noon)));
+        Assert.Equal(
+            "organiser.not_your_centre",
+            Word(left.Answer(Editor(Sagatun), Bikuben, agrees: true, houses, Noon))
+        );
     }
 
     [Fact]
@@ -81,7 +87,10 @@ public class NamingPartnersAndHosts
         var left = named.After(Say(named, Bikuben, agrees: false));
 
         Assert.Empty(View(left).ShownPartners());
-        Assert.Equal("activity.commissioner_organises", Word(left.Change(ActivityChange.None with { Organisers = [Bikuben] })));
+        Assert.Equal(
+            "activity.commissioner_organises",
+            Word(left.Change(ActivityChange.None with { Organisers = [Bikuben] }))
+        );
         Assert.Equal("activity.commissioner_stays", Word(left.Change(ActivityChange.None with { Profile = Profile })));
     }
 
@@ -163,7 +172,12 @@ public class NamingPartnersAndHosts
         Assert.Empty(Checked(named, Say(named, Bikuben, agrees: true)).Unaware);
     }
 
-    private static ActivityProfile In(OrganisationId house) => Profile with { Place = "Salen", Location = Location.At(house) };
+    private static ActivityProfile In(OrganisationId house) =>
+        Profile with
+        {
+            Place = "Salen",
+            Location = Location.At(house),
+        };
 
     private static Decision<ActivityEvent> Say(Activity activity, OrganisationId who, bool agrees) =>
         activity.Answer(Editor(who), who, agrees, houses, Noon);
@@ -174,7 +188,8 @@ public class NamingPartnersAndHosts
     private static Activity Checked(Activity activity, Decision<ActivityEvent> decision) =>
         activity.After(checks.Apply(activity, decision, Noon));
 
-    private static ActivityView View(Activity activity) => ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Caller.Public);
+    private static ActivityView View(Activity activity) =>
+        ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Caller.Public);
 
     private static OccurrenceCause? Cause(Activity activity) =>
         ActivityOccurrences.Of(houses.Placed(View(activity)), Noon).Single().Cause;

@@ -5,11 +5,14 @@ namespace NetworkBackend.Tests.Activities;
 
 public class OffersRunningOut
 {
-    private static readonly Activity offered = OpenWith(new(new(1, []), null, null)).Come([1, 2, 3]).After(it => it.Cancel(Id(1), true, Noon));
+    private static readonly Activity offered = OpenWith(new(new(1, []), null, null))
+        .Come([1, 2, 3])
+        .After(it => it.Cancel(Id(1), true, Noon));
     private static readonly DateTimeOffset end = Noon.AddHours(48);
 
     [Fact]
-    public void are_waited_for() => Assert.Equal((end, 1, 0), (offered.NextDue, offered.Seats.Physical!.Offered, offered.Seats.Physical.Taken));
+    public void are_waited_for() =>
+        Assert.Equal((end, 1, 0), (offered.NextDue, offered.Seats.Physical!.Offered, offered.Seats.Physical.Taken));
 
     [Fact]
     public void are_taken_before_that_and_once()
@@ -33,10 +36,26 @@ public class OffersRunningOut
         Assert.Equal("so", Word(offered.Due(end.AddTicks(-1))));
         Assert.Equal(
             [
-                new(Id(2), RegistrationState.Cancelled, AttendanceMode.Physical, SeatCause.OfferExpired, null, null, Left: end),
-                new(Id(3), RegistrationState.Offered, AttendanceMode.Physical, SeatCause.OfferExpired, end.AddHours(48), null),
+                new(
+                    Id(2),
+                    RegistrationState.Cancelled,
+                    AttendanceMode.Physical,
+                    SeatCause.OfferExpired,
+                    null,
+                    null,
+                    Left: end
+                ),
+                new(
+                    Id(3),
+                    RegistrationState.Offered,
+                    AttendanceMode.Physical,
+                    SeatCause.OfferExpired,
+                    end.AddHours(48),
+                    null
+                ),
             ],
-            offered.Due(end).Seated());
+            offered.Due(end).Seated()
+        );
     }
 
     [Fact]
@@ -127,8 +146,10 @@ public class OffersRunningOut
     [Fact]
     public void run_out_together_in_the_order_in_which_they_were_made()
     {
-        var it = OpenWith(new(new(2, []), null, null)).Come([1, 2, 3, 4, 5, 6]).After(it => it.Cancel(Id(2), true, Noon)).After(
-            it => it.Cancel(Id(1), true, Noon.AddHours(1)));
+        var it = OpenWith(new(new(2, []), null, null))
+            .Come([1, 2, 3, 4, 5, 6])
+            .After(it => it.Cancel(Id(2), true, Noon))
+            .After(it => it.Cancel(Id(1), true, Noon.AddHours(1)));
         Assert.Equal(Those(3, 4, 5, 6), it.Due(end.AddHours(1)).Seated().Select(change => change.Registration));
     }
 }

@@ -18,13 +18,32 @@ public class PlanningSeats
     [InlineData(ActivityFormat.Hybrid, 250, null, "seats.pools")]
     [InlineData(ActivityFormat.Physical, 0, null, "seats.capacity")]
     [InlineData(ActivityFormat.Hybrid, 250, -1, "seats.capacity")]
-    public void is_for_the_modes_that_it_has(ActivityFormat format, int? physical, int? digital, string outcome) => Assert.Equal(outcome, Decide(
-        Conference with { Format = format, Pools = new(physical is null ? null : new(physical, []), digital is null ? null : new(digital, []), null) }));
+    public void is_for_the_modes_that_it_has(ActivityFormat format, int? physical, int? digital, string outcome) =>
+        Assert.Equal(
+            outcome,
+            Decide(
+                Conference with
+                {
+                    Format = format,
+                    Pools = new(
+                        physical is null ? null : new(physical, []),
+                        digital is null ? null : new(digital, []),
+                        null
+                    ),
+                }
+            )
+        );
 
     [Theory]
     [InlineData("what there is", 10, "2026-08-01T00:00Z", "kbt:6 varres:4", "yes")]
     [InlineData("more than there is", 10, "2026-08-01T00:00Z", "kbt:6 varres:5", "seats.shares")]
-    [InlineData("more than can be counted", 10, "2026-08-01T00:00Z", "kbt:2147483647 varres:2147483647", "seats.shares")]
+    [InlineData(
+        "more than can be counted",
+        10,
+        "2026-08-01T00:00Z",
+        "kbt:2147483647 varres:2147483647",
+        "seats.shares"
+    )]
     [InlineData("of as many as come", null, "2026-08-01T00:00Z", "kbt:6", "seats.shares")]
     [InlineData("of nothing", 10, "2026-08-01T00:00Z", "kbt:0", "seats.shares")]
     [InlineData("twice", 10, "2026-08-01T00:00Z", "kbt:3 kbt:3", "seats.shares")]
@@ -34,10 +53,25 @@ public class PlanningSeats
     [InlineData("until it begins", 10, "2026-09-15T07:00Z", "kbt:3", "seats.shares_until")]
     public void keeps_shares(string which, int? capacity, string? until, string shares, string outcome)
     {
-        ImmutableArray<SeatShare> kept = [
-            .. shares.Split(' ').Select(it => it.Split(':')).Select(it => new SeatShare(new OrganisationId(it[0]), Number(it[1])))];
+        ImmutableArray<SeatShare> kept =
+        [
+            .. shares
+                .Split(' ')
+                .Select(it => it.Split(':'))
+                .Select(it => new SeatShare(new OrganisationId(it[0]), Number(it[1]))),
+        ];
         var found = Decide(
-            Conference with { Pools = new(new(capacity, kept), null, until is null ? null : Moment.TryParse(until, out var moment) ? moment : null) });
+            Conference with
+            {
+                Pools = new(
+                    new(capacity, kept),
+                    null,
+                    until is null ? null
+                        : Moment.TryParse(until, out var moment) ? moment
+                        : null
+                ),
+            }
+        );
         Assert.True(outcome == found, $"{which}: {found}");
     }
 
@@ -63,5 +97,6 @@ public class PlanningSeats
 
     private static int Number(string text) => int.Parse(text, System.Globalization.CultureInfo.InvariantCulture);
 
-    private static string Decide(NewActivity activity) => Word(Activity.None.Propose(Editor(activity.Owner), activity, ActivityContext.Nothing, Noon));
+    private static string Decide(NewActivity activity) =>
+        Word(Activity.None.Propose(Editor(activity.Owner), activity, ActivityContext.Nothing, Noon));
 }

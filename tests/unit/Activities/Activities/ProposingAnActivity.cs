@@ -11,8 +11,14 @@ public class ProposingAnActivity
     [Fact]
     public void is_for_the_editors_of_its_owner()
     {
-        Assert.Equal("activity.not_owner", Word(Activity.None.Propose(Editor(Kbt), Conference, ActivityContext.Nothing, Noon)));
-        Assert.Equal("role.editor_required", Word(Activity.None.Propose(Reader(Sagatun), Conference, ActivityContext.Nothing, Noon)));
+        Assert.Equal(
+            "activity.not_owner",
+            Word(Activity.None.Propose(Editor(Kbt), Conference, ActivityContext.Nothing, Noon))
+        );
+        Assert.Equal(
+            "role.editor_required",
+            Word(Activity.None.Propose(Reader(Sagatun), Conference, ActivityContext.Nothing, Noon))
+        );
         Assert.Equal("yes", Word(Activity.None.Propose(Caller.System, Conference, ActivityContext.Nothing, Noon)));
         Assert.Equal("yes", Decide(Conference));
     }
@@ -20,15 +26,22 @@ public class ProposingAnActivity
     [Fact]
     public void happens_once()
     {
-        Assert.Equal("activity.exists", Word(Proposed.Propose(Editor(Sagatun), Conference, ActivityContext.Nothing, Noon)));
-        Assert.Equal("activity.not_found", Word(Proposed.Propose(Editor(Bikuben), Conference with { Owner = Bikuben }, ActivityContext.Nothing, Noon)));
+        Assert.Equal(
+            "activity.exists",
+            Word(Proposed.Propose(Editor(Sagatun), Conference, ActivityContext.Nothing, Noon))
+        );
+        Assert.Equal(
+            "activity.not_found",
+            Word(Proposed.Propose(Editor(Bikuben), Conference with { Owner = Bikuben }, ActivityContext.Nothing, Noon))
+        );
     }
 
     [Fact]
     public void asks_each_of_the_others_once() =>
         Assert.Equal(
             [new(Kbt, ConsentState.Invited), new(Varres, ConsentState.Invited)],
-            Propose(Conference with { Organisers = [Kbt, Varres, Kbt] }).Others.AsEnumerable());
+            Propose(Conference with { Organisers = [Kbt, Varres, Kbt] }).Others.AsEnumerable()
+        );
 
     [Fact]
     public void needs_nobody_else() => Assert.Empty(Propose(Conference with { Organisers = [] }).Others);
@@ -41,7 +54,14 @@ public class ProposingAnActivity
         var partners = Enum.GetValues<PartnerRole>().Select(role => new ActivityPartner(new(role.ToString()), role));
         Assert.All(Enum.GetValues<FundingStatus>(), funding =>
         {
-            var profile = Profile with { Kind = kind, Funding = funding, Partners = [.. partners], Summary = "Om å lytte", Url = "https://sagatun.no/k" };
+            var profile = Profile with
+            {
+                Kind = kind,
+                Funding = funding,
+                Partners = [.. partners],
+                Summary = "Om å lytte",
+                Url = "https://sagatun.no/k",
+            };
             Assert.Equal(profile, Propose(Conference with { Profile = profile }).Facts!.Profile);
         });
     }
@@ -69,7 +89,16 @@ public class ProposingAnActivity
             "half an address" => Profile with { Url = "sagatun.no" },
             _ => Profile,
         };
-        Assert.Equal(outcome, Decide(Conference with { Profile = profile, Organisers = with == "its owner asked" ? [Kbt, Sagatun] : [Kbt] }));
+        Assert.Equal(
+            outcome,
+            Decide(
+                Conference with
+                {
+                    Profile = profile,
+                    Organisers = with == "its owner asked" ? [Kbt, Sagatun] : [Kbt],
+                }
+            )
+        );
     }
 
     [Theory]
@@ -101,14 +130,36 @@ public class ProposingAnActivity
         var (moment, before, after) = (MomentOf(time)!, MomentOf("2026-03-02T12:00")!, MomentOf("2026-12-01T12:00")!);
         NewActivity[] tries =
         [
-            Conference with { Time = new(moment, after, null) },
-            Conference with { Time = new(before, moment, null) },
-            Conference with { Time = new(before, after, null), Programme = [Session(time, "2026-11-01T12:00")] },
-            Conference with { Time = new(before, after, null), Programme = [Session("2026-03-20T12:00", time)] },
-            Conference with { Time = new(after, MomentOf("2026-12-01T13:00"), null), Pools = new(new(250, []), null, moment) },
+            Conference with
+            {
+                Time = new(moment, after, null),
+            },
+            Conference with
+            {
+                Time = new(before, moment, null),
+            },
+            Conference with
+            {
+                Time = new(before, after, null),
+                Programme = [Session(time, "2026-11-01T12:00")],
+            },
+            Conference with
+            {
+                Time = new(before, after, null),
+                Programme = [Session("2026-03-20T12:00", time)],
+            },
+            Conference with
+            {
+                Time = new(after, MomentOf("2026-12-01T13:00"), null),
+                Pools = new(new(250, []), null, moment),
+            },
         ];
         Assert.All(tries, it => Assert.Equal(code, Decide(it)));
-        Assert.Contains(instead, Activity.None.Propose(Editor(Sagatun), tries[0], ActivityContext.Nothing, Noon).Refusal!.Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            instead,
+            Activity.None.Propose(Editor(Sagatun), tries[0], ActivityContext.Nothing, Noon).Refusal!.Detail,
+            StringComparison.Ordinal
+        );
         Assert.Equal("yes", Decide(Conference with { Time = new(MomentOf($"{time}+01:00"), after, null) }));
     }
 
@@ -116,7 +167,13 @@ public class ProposingAnActivity
     public void keeps_instants_of_what_clocks_in_Norway_show() =>
         Assert.Equal(
             new PlannedTime(Starts, Ends, null),
-            Propose(Conference with { Time = new(MomentOf("2026-09-15T09:00"), MomentOf("2026-09-15T16:00"), null) }).Times);
+            Propose(
+                Conference with
+                {
+                    Time = new(MomentOf("2026-09-15T09:00"), MomentOf("2026-09-15T16:00"), null),
+                }
+            ).Times
+        );
 
     [Theory]
     [InlineData("2026-09-15T09:00", "2026-09-15T16:00", "Åpning", "yes")]
@@ -130,15 +187,26 @@ public class ProposingAnActivity
 
     [Fact]
     public void has_a_programme_only_when_it_is_known_when() =>
-        Assert.Equal("activity.needs_times",
-            Decide(Conference with { Time = new(null, null, "2026-09"), Programme = [Session("2026-09-15T09:00", "2026-09-15T10:00")] }));
+        Assert.Equal(
+            "activity.needs_times",
+            Decide(
+                Conference with
+                {
+                    Time = new(null, null, "2026-09"),
+                    Programme = [Session("2026-09-15T09:00", "2026-09-15T10:00")],
+                }
+            )
+        );
 
     [Fact]
     public void invalid_practical_details_are_refused()
     {
         Assert.Equal("activity.url", Decide(Conference with { Meeting = "example.org/rom" }));
         Assert.Equal("activity.not_one_line", Decide(Conference with { Welcome = "To\nlinjer" }));
-        Assert.Equal("activity.not_one_line", Decide(Conference with { Profile = Profile with { Price = "To\nlinjer" } }));
+        Assert.Equal(
+            "activity.not_one_line",
+            Decide(Conference with { Profile = Profile with { Price = "To\nlinjer" } })
+        );
         Assert.Equal("certificate.after", Decide(Conference with { CertificateAfter = 2 }));
     }
 
@@ -148,11 +216,19 @@ public class ProposingAnActivity
         Assert.Equal("activity.not_a_centre", Decide(Conference, new([new("trondheim")], [], true)));
         Assert.Equal("activity.not_an_organisation", Decide(Conference, new([], [new("napha")], true)));
         Assert.Equal("activity.no_such_network", Decide(Conference, new([], [], false)));
-        Assert.Contains("napha, fhi", Activity.None.Propose(Editor(Sagatun), Conference, new([], [new("napha"), new("fhi")], true), Noon).Refusal!.Detail,
-            StringComparison.Ordinal);
+        Assert.Contains(
+            "napha, fhi",
+            Activity
+                .None.Propose(Editor(Sagatun), Conference, new([], [new("napha"), new("fhi")], true), Noon)
+                .Refusal!.Detail,
+            StringComparison.Ordinal
+        );
     }
 
-    private static Moment? MomentOf(string? text) => text is null ? null : Moment.TryParse(text, out var moment) ? moment : throw new FormatException(text);
+    private static Moment? MomentOf(string? text) =>
+        text is null ? null
+        : Moment.TryParse(text, out var moment) ? moment
+        : throw new FormatException(text);
 
     private static ProgrammeSession Session(string starts, string ends) =>
         new(MomentOf(starts)!, MomentOf(ends)!, "Åpning", null, "Salen", [new("Leder", Kbt)]);

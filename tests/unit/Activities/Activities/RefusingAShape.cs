@@ -13,25 +13,45 @@ public class RefusingAShape
         DayMove oneDay = new(new(2026, 9, 15), time);
         var move = To(ActivityShape.Physical);
 
-        Assert.All(
-            [move with { Starts = time }, move with { Ends = time }, move with { Days = [oneDay] }],
-            it => Assert.Equal("shape.year", Word(Confirmed.Reshape(it))));
+        Assert.All([move with { Starts = time }, move with { Ends = time }, move with { Days = [oneDay] }], it =>
+            Assert.Equal("shape.year", Word(Confirmed.Reshape(it)))
+        );
     }
 
     [Fact]
     public void is_for_those_who_do_not_arrange_it_or_have_not_read_it()
     {
-        Assert.Equal("activity.not_organiser", Word(Opened.Reshape(Editor(Varres), null, To(ActivityShape.Digital), "hash", Noon)));
-        Assert.Equal("role.editor_required", Word(Opened.Reshape(Reader(Kbt), null, To(ActivityShape.Digital), "hash", Noon)));
-        Assert.Equal("precondition.failed", Word(Opened.Reshape(Editor(Kbt), Opened.Revision - 1, To(ActivityShape.Digital), "hash", Noon)));
-        Assert.Equal("yes", Word(Opened.Reshape(Editor(Kbt), Opened.Revision, To(ActivityShape.Digital), "hash", Noon)));
+        Assert.Equal(
+            "activity.not_organiser",
+            Word(Opened.Reshape(Editor(Varres), null, To(ActivityShape.Digital), "hash", Noon))
+        );
+        Assert.Equal(
+            "role.editor_required",
+            Word(Opened.Reshape(Reader(Kbt), null, To(ActivityShape.Digital), "hash", Noon))
+        );
+        Assert.Equal(
+            "precondition.failed",
+            Word(Opened.Reshape(Editor(Kbt), Opened.Revision - 1, To(ActivityShape.Digital), "hash", Noon))
+        );
+        Assert.Equal(
+            "yes",
+            Word(Opened.Reshape(Editor(Kbt), Opened.Revision, To(ActivityShape.Digital), "hash", Noon))
+        );
     }
 
-    [Theory, InlineData(ActivityShape.Digital), InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
+    [
+        Theory,
+        InlineData(ActivityShape.Digital),
+        InlineData(ActivityShape.Postponed),
+        InlineData(ActivityShape.Cancelled)
+    ]
     public void is_for_what_was_held(ActivityShape shape)
     {
         Assert.Equal("activity.is_over", Word(Opened.Held().Reshape(To(shape))));
-        Assert.Equal("activity.is_over", Word(Opened.Held().After(it => it.Report(Editor(Sagatun), null, Ends)).Reshape(To(shape))));
+        Assert.Equal(
+            "activity.is_over",
+            Word(Opened.Held().After(it => it.Report(Editor(Sagatun), null, Ends)).Reshape(To(shape)))
+        );
     }
 
     [Theory, InlineData(""), InlineData(" \n")]
@@ -61,15 +81,24 @@ public class RefusingAShape
     [Fact]
     public void is_for_shares_of_strangers_and_without_a_date()
     {
-        Assert.Equal("seats.shares", Word(Opened.Reshape(To(ActivityShape.Physical) with { Physical = new(9, [new(Bikuben, 1)]) })));
-        Assert.Equal("seats.shares_until", Word(Opened.Reshape(To(ActivityShape.Physical) with { Physical = new(9, [new(Kbt, 1)]) })));
+        Assert.Equal(
+            "seats.shares",
+            Word(Opened.Reshape(To(ActivityShape.Physical) with { Physical = new(9, [new(Bikuben, 1)]) }))
+        );
+        Assert.Equal(
+            "seats.shares_until",
+            Word(Opened.Reshape(To(ActivityShape.Physical) with { Physical = new(9, [new(Kbt, 1)]) }))
+        );
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
     public void is_for_a_date_of_what_has_none(ActivityShape shape)
     {
         Assert.Equal("shape.date_of_nothing", Word(Opened.Reshape(To(shape).At(Starts.AddDays(1)))));
-        Assert.Equal("shape.date_of_nothing", Word(Opened.Reshape(To(shape) with { Ends = new(Ends.AddDays(1), null) })));
+        Assert.Equal(
+            "shape.date_of_nothing",
+            Word(Opened.Reshape(To(shape) with { Ends = new(Ends.AddDays(1), null) }))
+        );
     }
 
     [Fact]
@@ -81,8 +110,14 @@ public class RefusingAShape
         Assert.Equal("activity.ends_before", Word(Opened.Reshape(moved.At(Starts, Starts))));
         Assert.Equal("time.skipped_hour", Word(Opened.Reshape(moved with { Starts = Local("2027-03-28T02:30") })));
         Assert.Equal("time.doubled_hour", Word(Opened.Reshape(moved with { Starts = Local("2026-10-25T02:30") })));
-        Assert.Equal("time.doubled_hour", Word(Opened.Reshape(moved with { Starts = Local("2026-10-24T09:00"), Ends = Local("2026-10-25T02:30") })));
-        Assert.Equal("activity.no_time", Word(Propose(Conference with { Time = new(null, null, "2026-09") }).Reshape(moved.At(Starts))));
+        Assert.Equal(
+            "time.doubled_hour",
+            Word(Opened.Reshape(moved with { Starts = Local("2026-10-24T09:00"), Ends = Local("2026-10-25T02:30") }))
+        );
+        Assert.Equal(
+            "activity.no_time",
+            Word(Propose(Conference with { Time = new(null, null, "2026-09") }).Reshape(moved.At(Starts)))
+        );
     }
 
     /// <summary>Its day has come while it was postponed: it cannot be open again for a time that is past.</summary>
@@ -93,5 +128,6 @@ public class RefusingAShape
         Assert.Equal("yes", Word(Opened.Halted().Reshape(To(ActivityShape.Physical).At(Starts.AddDays(30)), Starts)));
     }
 
-    private static Moment Local(string text) => Moment.TryParse(text, out var moment) ? moment : throw new FormatException(text);
+    private static Moment Local(string text) =>
+        Moment.TryParse(text, out var moment) ? moment : throw new FormatException(text);
 }

@@ -12,8 +12,14 @@ public class Registering
     {
         var come = two.Come([1, 2, 3, 4]);
         Assert.Equal(
-            [RegistrationState.Registered, RegistrationState.Registered, RegistrationState.Waitlisted, RegistrationState.Waitlisted],
-            come.Seats.All.Values.Select(it => it.State));
+            [
+                RegistrationState.Registered,
+                RegistrationState.Registered,
+                RegistrationState.Waitlisted,
+                RegistrationState.Waitlisted,
+            ],
+            come.Seats.All.Values.Select(it => it.State)
+        );
         Assert.Equal([null, null, 1, 2], come.Seats.All.Values.Select(come.Seats.PlaceOf));
         Assert.Equal((2, 0, 2), (come.Seats.Physical!.Taken, come.Seats.Physical.Offered, come.Seats.Physical.Waiting));
     }
@@ -51,7 +57,10 @@ public class Registering
     {
         var come = two.Come(1);
         Assert.Equal("registration.exists", Word(come.Register(Person(1), Id(2), Come(), [Id(1)], Noon)));
-        Assert.Equal("yes", Word(come.After(it => it.Cancel(Id(1), true, Noon)).Register(Person(1), Id(2), Come(), [Id(1)], Noon)));
+        Assert.Equal(
+            "yes",
+            Word(come.After(it => it.Cancel(Id(1), true, Noon)).Register(Person(1), Id(2), Come(), [Id(1)], Noon))
+        );
     }
 
     [Theory]
@@ -65,8 +74,12 @@ public class Registering
     {
         var it = state switch
         {
-            "proposed" => Proposed, "confirmed" => Confirmed, "open" => Opened, "held" => Opened.Held(),
-            "postponed" => Opened.Halted(), _ => Opened.Halted(ActivityShape.Cancelled),
+            "proposed" => Proposed,
+            "confirmed" => Confirmed,
+            "open" => Opened,
+            "held" => Opened.Held(),
+            "postponed" => Opened.Halted(),
+            _ => Opened.Halted(ActivityShape.Cancelled),
         };
         Assert.Equal(outcome, Word(it.Register(Person(1, Kbt), Id(1), Come(), [], Noon)));
     }
@@ -80,7 +93,10 @@ public class Registering
 
     [Fact]
     public void is_for_a_mode_that_there_is() =>
-        Assert.Equal("registration.no_such_mode", Word(two.Register(Person(1), Id(1), Come(AttendanceMode.Digital), [], Noon)));
+        Assert.Equal(
+            "registration.no_such_mode",
+            Word(two.Register(Person(1), Id(1), Come(AttendanceMode.Digital), [], Noon))
+        );
 
     [Theory]
     [InlineData(2, 10, 2, "yes")]
@@ -96,14 +112,17 @@ public class Registering
     [Fact]
     public void takes_as_many_as_come_where_there_is_no_end_of_seats()
     {
-        var come = OpenWith(new(null, PoolPlan.Unlimited, null), ActivityFormat.Digital).Come(Enumerable.Range(1, 300), AttendanceMode.Digital);
+        var come = OpenWith(new(null, PoolPlan.Unlimited, null), ActivityFormat.Digital)
+            .Come(Enumerable.Range(1, 300), AttendanceMode.Digital);
         Assert.Equal((300, ActivityState.Open), (come.Seats.Digital!.Taken, come.State));
     }
 
     [Fact]
     public void keeps_the_modes_apart()
     {
-        var come = OpenWith(new(new(1, []), new(1, []), null), ActivityFormat.Hybrid).Come([1, 2]).Come(3, AttendanceMode.Digital);
+        var come = OpenWith(new(new(1, []), new(1, []), null), ActivityFormat.Hybrid)
+            .Come([1, 2])
+            .Come(3, AttendanceMode.Digital);
         Assert.Equal(Those(2), come.Line());
         Assert.Empty(come.Line(AttendanceMode.Digital));
         Assert.Equal(ActivityState.Full, come.State);
@@ -112,7 +131,10 @@ public class Registering
     /// <summary>No event says who, and what stands in it is all that there is.</summary>
     [Fact]
     public void says_nothing_of_whose_it_is() =>
-        Assert.Equal([new Registered(Id(1), AttendanceMode.Physical, 1, null, false)], two.Register(Person(1), Id(1), Come(), [], Noon).Events.AsEnumerable());
+        Assert.Equal(
+            [new Registered(Id(1), AttendanceMode.Physical, 1, null, false)],
+            two.Register(Person(1), Id(1), Come(), [], Noon).Events.AsEnumerable()
+        );
 
     [Fact]
     public void sign_up_on_another_website_refuses_a_visitor_but_not_an_organiser()
@@ -121,7 +143,10 @@ public class Registering
         var elsewhere = two.After(it => it.Change(change));
 
         Assert.Equal("registration.not_open", Word(elsewhere.Register(Person(1), Id(1), Come(), [], Noon)));
-        Assert.Equal("yes", Word(elsewhere.Register(Editor(Sagatun), Id(1), Come() with { Person = Person(1).Person }, [], Noon)));
+        Assert.Equal(
+            "yes",
+            Word(elsewhere.Register(Editor(Sagatun), Id(1), Come() with { Person = Person(1).Person }, [], Noon))
+        );
     }
 
     [Fact]

@@ -20,7 +20,9 @@ public class RunningACourse
         Then = ActivityStep.Open,
     };
 
-    private static readonly Activity course = Propose(plan).Come([1, 2, 3]).After(it => it.Attend(Editor(Sagatun), Id(1), Starts));
+    private static readonly Activity course = Propose(plan)
+        .Come([1, 2, 3])
+        .After(it => it.Attend(Editor(Sagatun), Id(1), Starts));
 
     [Fact]
     public void lets_people_leave_with_their_days_and_offers_the_seat_until_the_next_day()
@@ -35,7 +37,11 @@ public class RunningACourse
     }
 
     [Theory]
-    [InlineData(null, -1, "yes"), InlineData(null, 6, "registration.not_open"), InlineData(-2, -1, "registration.not_open")]
+    [
+        InlineData(null, -1, "yes"),
+        InlineData(null, 6, "registration.not_open"),
+        InlineData(-2, -1, "registration.not_open")
+    ]
     [InlineData(6, 6, "yes"), InlineData(6, 7, "registration.not_open"), InlineData(99, 21, "registration.not_open")]
     public void closes_public_sign_up_at_the_start_or_on_the_day_set(int? lastDay, int today, string word)
     {
@@ -60,11 +66,20 @@ public class RunningACourse
 
         Assert.Equal([0, 9, 14], Days(changed));
         Assert.Equal(Ends.AddDays(14), changed.Times.Ends);
-        Assert.Equal(["act-aaaaaaaa-20260922", "act-aaaaaaaa-20261006"], ActivityOccurrences.Dropped(Placed(changed), monday).Select(it => it.Id));
+        Assert.Equal(
+            ["act-aaaaaaaa-20260922", "act-aaaaaaaa-20261006"],
+            ActivityOccurrences.Dropped(Placed(changed), monday).Select(it => it.Id)
+        );
     }
 
     [Theory]
-    [InlineData(21, -1, 21, -1), InlineData(21, 1, 21, 1), InlineData(14, 0, 14, 0), InlineData(10, 0, 7, 0), InlineData(28, 0, 21, 0)]
+    [
+        InlineData(21, -1, 21, -1),
+        InlineData(21, 1, 21, 1),
+        InlineData(14, 0, 14, 0),
+        InlineData(10, 0, 7, 0),
+        InlineData(28, 0, 21, 0)
+    ]
     public void ends_its_last_day_by_the_new_end(int day, int hours, int lastDay, int lastHours)
     {
         var changed = course.Reshaped(same with { Ends = new(Ends.AddDays(day).AddHours(hours), null) }, monday);
@@ -85,17 +100,37 @@ public class RunningACourse
         Assert.Equal((first.AddDays(day), true), (dropped.Day, dropped.IsCancelled));
         Assert.Equal(
             ActivityOccurrences.Of(Placed(Propose(plan)), Noon).Select(it => (it.Day, it.Id)),
-            ActivityOccurrences.Of(Placed(changed), Noon).Append(dropped).Select(it => (it.Day, it.Id)).Order());
+            ActivityOccurrences.Of(Placed(changed), Noon).Append(dropped).Select(it => (it.Day, it.Id)).Order()
+        );
     }
 
     [Theory]
-    [InlineData(0, 9, "activity.day_was_held"), InlineData(7, 14, "shape.days"), InlineData(8, 9, "shape.days"), InlineData(7, 2, "shape.needs_date")]
+    [
+        InlineData(0, 9, "activity.day_was_held"),
+        InlineData(7, 14, "shape.days"),
+        InlineData(8, 9, "shape.days"),
+        InlineData(7, 2, "shape.needs_date")
+    ]
     public void refuses_an_impossible_day(int day, int to, string code) =>
         Assert.Equal(code, Word(course.Reshape(same with { Days = [Move(day, to)] }, monday)));
 
     [Fact]
-    public void keeps_held_days_in_an_edited_programme() => Assert.Equal("activity.day_was_held", Word(course.Change(
-        Editor(Sagatun), null, ActivityChange.None with { Programme = plan.Programme[1..] }, ActivityContext.Nothing, monday)));
+    public void keeps_held_days_in_an_edited_programme() =>
+        Assert.Equal(
+            "activity.day_was_held",
+            Word(
+                course.Change(
+                    Editor(Sagatun),
+                    null,
+                    ActivityChange.None with
+                    {
+                        Programme = plan.Programme[1..],
+                    },
+                    ActivityContext.Nothing,
+                    monday
+                )
+            )
+        );
 
     [Fact]
     public void keeps_the_place_and_the_state_of_held_days()
@@ -108,8 +143,15 @@ public class RunningACourse
     }
 
     [Fact]
-    public void takes_no_seat_from_those_who_attend() => Assert.Equal(
-        "shape.attended", Word(course.After(it => it.Attend(Editor(Sagatun), Id(2), Starts)).Reshape(To(ActivityShape.Physical, 1), monday)));
+    public void takes_no_seat_from_those_who_attend() =>
+        Assert.Equal(
+            "shape.attended",
+            Word(
+                course
+                    .After(it => it.Attend(Editor(Sagatun), Id(2), Starts))
+                    .Reshape(To(ActivityShape.Physical, 1), monday)
+            )
+        );
 
     [Theory, InlineData(0, false), InlineData(20, false), InlineData(21, true)]
     public void is_held_only_once_its_last_day_has_begun(int today, bool isHeld)
@@ -117,7 +159,11 @@ public class RunningACourse
         var now = Starts.AddDays(today);
         CommandChecks checks = new(Editor(Sagatun), Closed: [], OpenNetworks: [], Surroundings.None);
 
-        var decision = checks.Apply(course, course.Hold(checks.By, null, now, new(9, null), asksParticipants: true), now);
+        var decision = checks.Apply(
+            course,
+            course.Hold(checks.By, null, now, new(9, null), asksParticipants: true),
+            now
+        );
 
         var after = course.After(decision);
         Assert.Equal(isHeld, after.State == ActivityState.Held);
@@ -162,7 +208,10 @@ public class RunningACourse
 
         Assert.Equal(first.AddDays(30), open.Halted().Reshaped(same.At(Starts.AddDays(30)), monday).Facts!.SignUpUntil);
         Assert.Equal(first.AddDays(30), draft.After(draft.Change(edit)).Facts!.SignUpUntil);
-        Assert.Equal(first.AddDays(2), draft.After(draft.Change(edit with { SignUpUntil = first.AddDays(2) })).Facts!.SignUpUntil);
+        Assert.Equal(
+            first.AddDays(2),
+            draft.After(draft.Change(edit with { SignUpUntil = first.AddDays(2) })).Facts!.SignUpUntil
+        );
         Assert.Equal(first, open.Reshaped(same with { Days = [Move(0, 1)] }).Facts!.SignUpUntil);
     }
 
@@ -185,10 +234,12 @@ public class RunningACourse
     }
 
     [Fact]
-    public void a_week_later_is_mailed_with_the_next_day_first() => Assert.Equal(
-        "Endret: avtale 22.9.2026 (tid). Neste gang: 29.9.2026 kl. 9.00–16.00. Utgår: 22.9.2026. "
-            + "Siste gang er nå 13.10.2026 kl. 9.00–16.00. Se hva som gjelder nå:",
-        Headline(same.At(Starts.AddDays(14))).Lead);
+    public void a_week_later_is_mailed_with_the_next_day_first() =>
+        Assert.Equal(
+            "Endret: avtale 22.9.2026 (tid). Neste gang: 29.9.2026 kl. 9.00–16.00. Utgår: 22.9.2026. "
+                + "Siste gang er nå 13.10.2026 kl. 9.00–16.00. Se hva som gjelder nå:",
+            Headline(same.At(Starts.AddDays(14))).Lead
+        );
 
     [Fact]
     public void each_change_is_mailed_with_the_next_day_and_the_difference()
@@ -199,7 +250,13 @@ public class RunningACourse
             (same.At(monday.AddHours(2)), "Neste gang: 21.9.2026 kl. 11.00–18.00. Flere dager er endret."),
             (same with { Days = [Move(14, 15)] }, $"{Next} Utgår: 29.9.2026. Nytt i planen: 30.9.2026 kl. 9.00–16.00."),
             (same with { Days = [Move(7, null)] }, "Utgår: avtale 22.9.2026. Neste gang: 29.9.2026 kl. 9.00–16.00."),
-            (same with { Ends = new(Ends.AddDays(21).AddHours(1), null) }, "Siste gang er nå 6.10.2026 kl. 9.00–17.00."),
+            (
+                same with
+                {
+                    Ends = new(Ends.AddDays(21).AddHours(1), null),
+                },
+                "Siste gang er nå 6.10.2026 kl. 9.00–17.00."
+            ),
             (same with { AddedDay = Session(28) }, $"{Next} Siste gang er nå 13.10.2026"),
             (same with { Place = "Elverum" }, $"(sted). {Next} Se"),
         ];
@@ -224,7 +281,8 @@ public class RunningACourse
     [Theory, InlineData(1, false), InlineData(3, true)]
     public void participants_choose_again_only_if_all_coming_days_move(int days, bool isAsked)
     {
-        var moves = Enumerable.Range(1, days)
+        var moves = Enumerable
+            .Range(1, days)
             .Select(it => Move(7 * it, (7 * it) + 1) with { Ends = Session((7 * it) + 1).Ends });
 
         Assert.Equal(isAsked, course.Reshaped(same with { Days = [.. moves] }, monday).Of(2).ChooseUntil is not null);
@@ -233,15 +291,36 @@ public class RunningACourse
     [Fact]
     public void logs_for_a_restore_only_what_sends_people_wrong()
     {
-        ShapeChange[] moves = [same with { Days = [Move(7, 8)] }, same with { Place = "Elverum" }, To(ActivityShape.Digital)];
-        ShapeChange[] others = [same with { Days = [Move(7, null)] }, To(ActivityShape.Hybrid), To(ActivityShape.Cancelled)];
+        ShapeChange[] moves =
+        [
+            same with
+            {
+                Days = [Move(7, 8)],
+            },
+            same with
+            {
+                Place = "Elverum",
+            },
+            To(ActivityShape.Digital),
+        ];
+        ShapeChange[] others =
+        [
+            same with
+            {
+                Days = [Move(7, null)],
+            },
+            To(ActivityShape.Hybrid),
+            To(ActivityShape.Cancelled),
+        ];
 
         Assert.Equal(moves, moves.Concat(others).Where(IsLogged));
 
         static bool IsLogged(ShapeChange change)
         {
             var decision = course.Reshape(change, monday);
-            var steps = new ActivityRemovals().In(new(course, decision.Events, course.After(decision), Editor(Sagatun), first));
+            var steps = new ActivityRemovals().In(
+                new(course, decision.Events, course.After(decision), Editor(Sagatun), first)
+            );
             return steps.Any(it => it.Step == "moved");
         }
     }
@@ -260,15 +339,21 @@ public class RunningACourse
             activity = changed;
         }
 
-        MailedSchedule schedule = new([.. ActivityOccurrences.Of(Placed(activity), monday)], monday) { Untold = untold };
+        MailedSchedule schedule = new([.. ActivityOccurrences.Of(Placed(activity), monday)], monday)
+        {
+            Untold = untold,
+        };
         return ChangeHeadline.Of(schedule, new("nb"))!;
     }
 
-    private static ProgrammeSession Session(int day) => new(new(Starts.AddDays(day), null), new(Ends.AddDays(day), null), "Kveld", null, null, []);
+    private static ProgrammeSession Session(int day) =>
+        new(new(Starts.AddDays(day), null), new(Ends.AddDays(day), null), "Kveld", null, null, []);
 
-    private static DayMove Move(int day, int? to) => new(first.AddDays(day), to is { } days ? new(Starts.AddDays(days), null) : null);
+    private static DayMove Move(int day, int? to) =>
+        new(first.AddDays(day), to is { } days ? new(Starts.AddDays(days), null) : null);
 
-    private static IEnumerable<int> Days(Activity activity) => activity.Days.Select(it => it.DayNumber - first.DayNumber);
+    private static IEnumerable<int> Days(Activity activity) =>
+        activity.Days.Select(it => it.DayNumber - first.DayNumber);
 
     private static PlacedActivity Placed(Activity activity) =>
         Surroundings.None.Placed(ActivityViews.Of(new("act-aaaaaaaa"), activity, null, Reader(Sagatun)));

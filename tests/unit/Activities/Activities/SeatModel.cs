@@ -83,14 +83,20 @@ internal sealed class SeatModel(int mostPasses)
         {
             while (Everybodys(mode) < 0)
             {
-                var last = _guests.Where(it => it.Mode == mode && it.Holds && Held(mode, Share(mode, it)) > Kept(mode, Share(mode, it))).MaxBy(it => it.Order)!;
+                var last = _guests
+                    .Where(it =>
+                        it.Mode == mode && it.Holds && Held(mode, Share(mode, it)) > Kept(mode, Share(mode, it))
+                    )
+                    .MaxBy(it => it.Order)!;
                 last.State = RegistrationState.Waitlisted;
             }
         }
     }
 
     private void Forget() =>
-        _passes.RemoveWhere(pass => !Plans.ContainsKey(pass.Mode) || First(pass.Mode, pass.Share) is not { } first || first.Order >= pass.By);
+        _passes.RemoveWhere(pass =>
+            !Plans.ContainsKey(pass.Mode) || First(pass.Mode, pass.Share) is not { } first || first.Order >= pass.By
+        );
 
     /// <summary>Other pools. Who belongs to a share that there is not any more, is one of all.</summary>
     public void Plan(IEnumerable<(AttendanceMode Mode, PoolPlan Plan)> plans)
@@ -101,8 +107,13 @@ internal sealed class SeatModel(int mostPasses)
             Plans.Add(mode, plan);
         }
 
-        var kept = _passes.Where(it => Plans.ContainsKey(it.Mode)).Select(
-            it => Plans[it.Mode].Shares.Any(share => share.Centre.Value == it.Share) ? it : it with { Share = "" }).Distinct().ToArray();
+        var kept = _passes
+            .Where(it => Plans.ContainsKey(it.Mode))
+            .Select(it =>
+                Plans[it.Mode].Shares.Any(share => share.Centre.Value == it.Share) ? it : it with { Share = "" }
+            )
+            .Distinct()
+            .ToArray();
         _passes.Clear();
         _passes.UnionWith(kept);
         Forget();
@@ -124,7 +135,10 @@ internal sealed class SeatModel(int mostPasses)
                 yield return $"more than {plan.Capacity} {mode} seats are held";
             }
 
-            if (Line(mode).FirstOrDefault(it => it.Party <= Free(mode, Share(mode, it)) && !InFront(it).Any()) is { } waits)
+            if (
+                Line(mode).FirstOrDefault(it => it.Party <= Free(mode, Share(mode, it)) && !InFront(it).Any()) is
+                { } waits
+            )
             {
                 yield return $"{waits.Id} waits while there are seats for it, and nobody is before it";
             }
@@ -168,7 +182,10 @@ internal sealed class SeatModel(int mostPasses)
                 _passes.Add((guest.Mode, share, guest.Order));
             }
 
-            foreach (var waits in Line(guest.Mode).Where(it => it.Order < guest.Order && Share(guest.Mode, it) == share && CanEverFit(it)))
+            foreach (
+                var waits in Line(guest.Mode)
+                    .Where(it => it.Order < guest.Order && Share(guest.Mode, it) == share && CanEverFit(it))
+            )
             {
                 waits.PassedBy.Add(guest.Order);
             }
@@ -186,28 +203,39 @@ internal sealed class SeatModel(int mostPasses)
         guest.State = RegistrationState.Registered;
         var fewer = shares.Where(it => Free(guest.Mode, it) < before[it]).ToArray();
         guest.State = state;
-        return fewer.All(share => First(guest.Mode, share) is not { } first || first == guest || first.Order >= guest.Order
-            || _passes.Count(it => it.Mode == guest.Mode && it.Share == share && it.By > first.Order) < mostPasses);
+        return fewer.All(share =>
+            First(guest.Mode, share) is not { } first
+            || first == guest
+            || first.Order >= guest.Order
+            || _passes.Count(it => it.Mode == guest.Mode && it.Share == share && it.By > first.Order) < mostPasses
+        );
     }
 
     /// <summary>Others who wait for the same seats, came before, and could be given them some day.</summary>
-    private IEnumerable<Guest> InFront(Guest guest) => Line(guest.Mode).Where(it => it.Order < guest.Order && CanEverFit(it));
+    private IEnumerable<Guest> InFront(Guest guest) =>
+        Line(guest.Mode).Where(it => it.Order < guest.Order && CanEverFit(it));
 
-    private Guest? First(AttendanceMode mode, string share) => Line(mode).FirstOrDefault(it => Share(mode, it) == share && CanEverFit(it));
+    private Guest? First(AttendanceMode mode, string share) =>
+        Line(mode).FirstOrDefault(it => Share(mode, it) == share && CanEverFit(it));
 
     private IEnumerable<Guest> Line(AttendanceMode mode) =>
         _guests.Where(it => it.Mode == mode && it.State == RegistrationState.Waitlisted).OrderBy(it => it.Order);
 
     private bool CanEverFit(Guest guest) =>
         Plans[guest.Mode] is var plan
-            && (plan.Capacity is not { } seats || guest.Party <= seats - plan.Shares.Sum(it => it.Seats) + Kept(guest.Mode, Share(guest.Mode, guest)));
+        && (
+            plan.Capacity is not { } seats
+            || guest.Party <= seats - plan.Shares.Sum(it => it.Seats) + Kept(guest.Mode, Share(guest.Mode, guest))
+        );
 
     private string Share(AttendanceMode mode, Guest guest) =>
         guest.Share is { } centre && Plans[mode].Shares.Any(it => it.Centre == centre) ? centre.Value : "";
 
-    private int Kept(AttendanceMode mode, string share) => Plans[mode].Shares.Where(it => it.Centre.Value == share).Sum(it => it.Seats);
+    private int Kept(AttendanceMode mode, string share) =>
+        Plans[mode].Shares.Where(it => it.Centre.Value == share).Sum(it => it.Seats);
 
-    private int Held(AttendanceMode mode, string share) => _guests.Where(it => it.Mode == mode && it.Holds && Share(mode, it) == share).Sum(it => it.Party);
+    private int Held(AttendanceMode mode, string share) =>
+        _guests.Where(it => it.Mode == mode && it.Holds && Share(mode, it) == share).Sum(it => it.Party);
 
     private int Everybodys(AttendanceMode mode)
     {
@@ -225,7 +253,9 @@ internal sealed class SeatModel(int mostPasses)
     }
 
     private int Free(AttendanceMode mode, string share) =>
-        Plans[mode].Capacity is null ? int.MaxValue : Everybodys(mode) + Math.Max(0, Kept(mode, share) - Held(mode, share));
+        Plans[mode].Capacity is null
+            ? int.MaxValue
+            : Everybodys(mode) + Math.Max(0, Kept(mode, share) - Held(mode, share));
 }
 
 /// <summary>Somebody who registered, in the model.</summary>

@@ -117,6 +117,7 @@ public class SeeingAParticipant
 
         Assert.All(
             [access.ForList, access.ForEntering, access.ForOthers, access.ForOwn, access.ForWaitlistHistory],
-            it => Assert.Equal(ActivityRefusals.NotFound, it));
+            it => Assert.Equal(ActivityRefusals.NotFound, it)
+        );
     }
 }

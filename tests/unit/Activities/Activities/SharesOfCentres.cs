@@ -6,7 +6,9 @@ namespace NetworkBackend.Tests.Activities;
 /// <summary>Six seats, of which two are kept for kbt and one for sagatun until 1 August.</summary>
 public class SharesOfCentres
 {
-    private static readonly Activity shared = OpenWith(new(new(6, [new(Kbt, 2), new(Sagatun, 1)]), null, ReleaseOfShares));
+    private static readonly Activity shared = OpenWith(
+        new(new(6, [new(Kbt, 2), new(Sagatun, 1)]), null, ReleaseOfShares)
+    );
     private static readonly DateTimeOffset release = ReleaseOfShares.Instant!.Value;
 
     [Fact]
@@ -26,7 +28,10 @@ public class SharesOfCentres
         var full = shared.Come([1, 2, 3, 4]);
         Assert.Equal(ActivityState.Full, full.State);
         Assert.Equal(RegistrationState.Registered, full.Come(5, shareOf: Sagatun).Of(5).State);
-        Assert.Equal(RegistrationState.Waitlisted, full.Come(5, shareOf: Sagatun).Come(6, shareOf: Sagatun).Of(6).State);
+        Assert.Equal(
+            RegistrationState.Waitlisted,
+            full.Come(5, shareOf: Sagatun).Come(6, shareOf: Sagatun).Of(6).State
+        );
     }
 
     [Fact]
@@ -36,19 +41,28 @@ public class SharesOfCentres
         Assert.Equal("registration.share_of_others", Word(shared.Register(Person(1), Id(1), ofKbt, [], Noon)));
         Assert.Equal("registration.share_of_others", Word(shared.Register(Person(1, Bikuben), Id(1), ofKbt, [], Noon)));
         Assert.Equal("yes", Word(shared.Register(Person(1, Kbt), Id(1), ofKbt, [], Noon)));
-        Assert.Equal("yes", Word(shared.Register(Editor(Sagatun), Id(1), ofKbt with { Person = Person(1).Person }, [], Noon)));
+        Assert.Equal(
+            "yes",
+            Word(shared.Register(Editor(Sagatun), Id(1), ofKbt with { Person = Person(1).Person }, [], Noon))
+        );
     }
 
     [Fact]
     public void are_there_for_whom_they_are_kept() =>
-        Assert.Equal("registration.no_such_share", Word(shared.Register(Person(1, Varres), Id(1), Come(shareOf: Varres), [], Noon)));
+        Assert.Equal(
+            "registration.no_such_share",
+            Word(shared.Register(Person(1, Varres), Id(1), Come(shareOf: Varres), [], Noon))
+        );
 
     [Fact]
     public void bound_the_parties_that_could_ever_sit()
     {
         Assert.Equal("registration.party_too_large", Word(shared.Register(Person(1), Id(1), Come(party: 4), [], Noon)));
         Assert.Equal("yes", Word(shared.Register(Person(1, Kbt), Id(1), Come(party: 5, shareOf: Kbt), [], Noon)));
-        Assert.Equal("registration.party_too_large", Word(shared.Register(Person(1, Kbt), Id(1), Come(party: 6, shareOf: Kbt), [], Noon)));
+        Assert.Equal(
+            "registration.party_too_large",
+            Word(shared.Register(Person(1, Kbt), Id(1), Come(party: 6, shareOf: Kbt), [], Noon))
+        );
     }
 
     [Fact]
@@ -60,8 +74,12 @@ public class SharesOfCentres
         var released = waits.Due(release);
         Assert.IsType<SharesReleased>(released.Events[0]);
         Assert.Equal(
-            [4, 5, 6], released.Seated().Where(it => it is { State: RegistrationState.Offered, Cause: SeatCause.SharesReleased }).Select(
-                it => int.Parse(it.Registration.Value[4..], null)));
+            [4, 5, 6],
+            released
+                .Seated()
+                .Where(it => it is { State: RegistrationState.Offered, Cause: SeatCause.SharesReleased })
+                .Select(it => int.Parse(it.Registration.Value[4..], null))
+        );
         Assert.Equal("so", Word(waits.After(released).Due(release)));
     }
 
@@ -71,7 +89,10 @@ public class SharesOfCentres
         var released = shared.Come(1, shareOf: Kbt).After(it => it.Due(release));
         Assert.Equal(RegistrationState.Registered, released.Of(1).State);
         Assert.Equal((5, null), (released.Seats.Physical!.FreeFor(released.Of(1)), released.SharesUntil));
-        Assert.Equal("registration.no_such_share", Word(released.Register(Person(2, Kbt), Id(2), Come(shareOf: Kbt), [], release)));
+        Assert.Equal(
+            "registration.no_such_share",
+            Word(released.Register(Person(2, Kbt), Id(2), Come(shareOf: Kbt), [], release))
+        );
     }
 
     [Fact]

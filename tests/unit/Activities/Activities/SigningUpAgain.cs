@@ -33,7 +33,10 @@ public class SigningUpAgain
     [Fact]
     public void is_a_follow_up_while_two_entries_go_on()
     {
-        ParticipantFollowUp[] stored = [.. Those(1, 2, 3).Select(it => new ParticipantFollowUp(it, FollowUpKind.Duplicate))];
+        ParticipantFollowUp[] stored =
+        [
+            .. Those(1, 2, 3).Select(it => new ParticipantFollowUp(it, FollowUpKind.Duplicate)),
+        ];
         var two = again.Again(3).After(it => it.Cancel(Id(1), true, Noon));
 
         Assert.Equal(Those(2, 3), two.OpenAmong(stored, Noon).Select(it => it.Id));
@@ -44,7 +47,11 @@ public class SigningUpAgain
     [Fact]
     public void becomes_real_at_the_upgrade_in_the_order_of_sign_up()
     {
-        var stored = open.Concealed(2, party: 2).Concealed(3).Concealed(4).Concealed(5).After(it => it.Cancel(Id(5), true, Noon));
+        var stored = open.Concealed(2, party: 2)
+            .Concealed(3)
+            .Concealed(4)
+            .Concealed(5)
+            .After(it => it.Cancel(Id(5), true, Noon));
         Assert.True(stored.NextDue <= Noon);
 
         var decision = stored.Due(Noon);
@@ -78,7 +85,10 @@ public class SigningUpAgain
 
     [Fact]
     public void is_remembered_in_snapshots() =>
-        Assert.Equal(again.Of(2), Assert.Single(JournalJson.Read<Seats>(JournalJson.Write(again.Seats)).LaterSignUps(Id(1))));
+        Assert.Equal(
+            again.Of(2),
+            Assert.Single(JournalJson.Read<Seats>(JournalJson.Write(again.Seats)).LaterSignUps(Id(1)))
+        );
 }
 
 internal static class Repeating
@@ -89,5 +99,10 @@ internal static class Repeating
 
     /// <summary>The same as releases before 0.6.0 recorded it.</summary>
     public static Activity Concealed(this Activity it, int number, int party = 1) =>
-        it.With(new Registered(Id(number), AttendanceMode.Physical, party, ShareOf: null, Waits: false, Id(1)) { IsConcealed = true });
+        it.With(
+            new Registered(Id(number), AttendanceMode.Physical, party, ShareOf: null, Waits: false, Id(1))
+            {
+                IsConcealed = true,
+            }
+        );
 }

@@ -14,19 +14,36 @@ public class StartingItAgain
     {
         Profile = Profile with
         {
-            Kind = ActivityKind.Course, Summary = "Fire torsdager", Url = "https://example.org/mote", Funding = FundingStatus.Secured,
+            Kind = ActivityKind.Course,
+            Summary = "Fire torsdager",
+            Url = "https://example.org/mote",
+            Funding = FundingStatus.Secured,
             Partners = [new(Bikuben, PartnerRole.CoOrganiser)],
         },
         Time = new(new(null, first), new(null, first.AddDays(21).AddHours(2)), null),
-        Programme = [.. Enumerable.Range(0, 4).Select(week => new ProgrammeSession(
-            new(null, first.AddDays(7 * week)), new(null, first.AddDays(7 * week).AddHours(2)), $"Del {week + 1}", null, "Salen", []))],
+        Programme =
+        [
+            .. Enumerable
+                .Range(0, 4)
+                .Select(week => new ProgrammeSession(
+                    new(null, first.AddDays(7 * week)),
+                    new(null, first.AddDays(7 * week).AddHours(2)),
+                    $"Del {week + 1}",
+                    null,
+                    "Salen",
+                    []
+                )),
+        ],
         Pools = new(new(12, [new(Kbt, 3)]), null, new(new DateTimeOffset(2027, 3, 1, 0, 0, 0, TimeSpan.Zero), null)),
         Meeting = "https://example.org/hemmelig",
         IsUnlisted = true,
     };
 
-    private static readonly Activity held = Propose(course).After(it => it.Accept(Editor(Kbt), Kbt)).After(it => it.Confirm(Editor(Sagatun), null, Noon))
-        .After(it => it.Open(Editor(Sagatun), null, Noon)).Come([1, 2]);
+    private static readonly Activity held = Propose(course)
+        .After(it => it.Accept(Editor(Kbt), Kbt))
+        .After(it => it.Confirm(Editor(Sagatun), null, Noon))
+        .After(it => it.Open(Editor(Sagatun), null, Noon))
+        .Come([1, 2]);
 
     [Fact]
     public void has_the_same_rhythm_at_the_same_time_of_the_day()
@@ -35,7 +52,8 @@ public class StartingItAgain
         var again = Again(Sagatun, autumn);
         Assert.Equal(
             Enumerable.Range(0, 4).Select(week => autumn.AddDays(7 * week)),
-            again.Facts!.Programme.Select(it => Oslo.Local(it.Starts).DateTime));
+            again.Facts!.Programme.Select(it => Oslo.Local(it.Starts).DateTime)
+        );
         Assert.Equal(autumn.AddDays(21).AddHours(2), Oslo.Local(again.Times.Ends!.Value).DateTime);
     }
 
@@ -43,11 +61,21 @@ public class StartingItAgain
     public void takes_texts_and_seats_along_and_never_people()
     {
         var again = Again(Sagatun, first.AddDays(70));
-        Assert.Equal(("Fire torsdager", "Gardermoen", 12, true),
-            (again.Facts!.Profile.Summary, again.Facts.Profile.Place, again.Seats.Physical!.Plan.Capacity, again.Facts.IsUnlisted));
+        Assert.Equal(
+            ("Fire torsdager", "Gardermoen", 12, true),
+            (
+                again.Facts!.Profile.Summary,
+                again.Facts.Profile.Place,
+                again.Seats.Physical!.Plan.Capacity,
+                again.Facts.IsUnlisted
+            )
+        );
         Assert.Empty(again.Seats.All);
         Assert.Empty(again.Others);
-        Assert.Equal((null, null, FundingStatus.NotNeeded), (again.Facts.Meeting, again.Facts.Profile.Url, again.Facts.Profile.Funding));
+        Assert.Equal(
+            (null, null, FundingStatus.NotNeeded),
+            (again.Facts.Meeting, again.Facts.Profile.Url, again.Facts.Profile.Funding)
+        );
         Assert.Equal(ActivityState.Proposed, again.State);
     }
 
@@ -60,9 +88,11 @@ public class StartingItAgain
     }
 
     [Fact]
-    public void is_for_organisers() => Assert.Equal("activity.not_organiser", held.Again(Editor(Bikuben), At(first)).Refusal?.Code);
+    public void is_for_organisers() =>
+        Assert.Equal("activity.not_organiser", held.Again(Editor(Bikuben), At(first)).Refusal?.Code);
 
     private static ActivityAgain At(DateTime starts) => new(new(null, starts));
 
-    private static Activity Again(OrganisationId by, DateTime starts) => Propose(held.Again(Editor(by), At(starts)).Plan!);
+    private static Activity Again(OrganisationId by, DateTime starts) =>
+        Propose(held.Again(Editor(by), At(starts)).Plan!);
 }

@@ -18,12 +18,19 @@ public class SwitchingModes
                 (Id(1), RegistrationState.Registered, AttendanceMode.Digital, SeatCause.Switched),
                 (Id(3), RegistrationState.Offered, AttendanceMode.Physical, SeatCause.Switched),
             ],
-            seated.Select(it => (it.Registration, it.State, it.Mode, it.Cause)));
+            seated.Select(it => (it.Registration, it.State, it.Mode, it.Cause))
+        );
     }
 
     [Fact]
     public void twice_changes_nothing() =>
-        Assert.Equal("so", Word(full.After(it => it.Choose(Id(1), AttendanceMode.Digital, Noon)).Choose(Id(1), AttendanceMode.Digital, Noon)));
+        Assert.Equal(
+            "so",
+            Word(
+                full.After(it => it.Choose(Id(1), AttendanceMode.Digital, Noon))
+                    .Choose(Id(1), AttendanceMode.Digital, Noon)
+            )
+        );
 
     [Fact]
     public void never_loses_a_seat_that_is_held()
@@ -36,7 +43,8 @@ public class SwitchingModes
     [Fact]
     public void comes_last_in_the_other_line()
     {
-        var switched = full.Come([11, 12, 13], AttendanceMode.Digital).After(it => it.Choose(Id(3), AttendanceMode.Digital, Noon));
+        var switched = full.Come([11, 12, 13], AttendanceMode.Digital)
+            .After(it => it.Choose(Id(3), AttendanceMode.Digital, Noon));
         Assert.Equal(Those(13, 3), switched.Line(AttendanceMode.Digital));
         Assert.Empty(switched.Line());
         var back = switched.Come(4).After(it => it.Choose(Id(3), AttendanceMode.Physical, Noon));
@@ -47,8 +55,10 @@ public class SwitchingModes
     public void from_an_offer_passes_it_on()
     {
         var offered = full.Come(4).After(it => it.Cancel(Id(1), true, Noon));
-        Assert.Equal([(Id(3), RegistrationState.Registered), (Id(4), RegistrationState.Offered)],
-            offered.Choose(Id(3), AttendanceMode.Digital, Noon).Seated().Select(it => (it.Registration, it.State)));
+        Assert.Equal(
+            [(Id(3), RegistrationState.Registered), (Id(4), RegistrationState.Offered)],
+            offered.Choose(Id(3), AttendanceMode.Digital, Noon).Seated().Select(it => (it.Registration, it.State))
+        );
     }
 
     [Fact]
@@ -62,7 +72,10 @@ public class SwitchingModes
     [Fact]
     public void is_for_those_who_still_come_while_it_is_open()
     {
-        Assert.Equal("registration.is_over", Word(full.After(it => it.Cancel(Id(1), true, Noon)).Choose(Id(1), AttendanceMode.Digital, Noon)));
+        Assert.Equal(
+            "registration.is_over",
+            Word(full.After(it => it.Cancel(Id(1), true, Noon)).Choose(Id(1), AttendanceMode.Digital, Noon))
+        );
         Assert.Equal("registration.not_open", Word(full.Choose(Id(1), AttendanceMode.Digital, Starts)));
         Assert.Equal("registration.not_open", Word(full.Halted().Choose(Id(1), AttendanceMode.Digital, Noon)));
     }
@@ -70,8 +83,12 @@ public class SwitchingModes
     [Fact]
     public void holds_each_seat_once()
     {
-        var switched = full.After(it => it.Choose(Id(1), AttendanceMode.Digital, Noon)).After(it => it.Choose(Id(2), AttendanceMode.Digital, Noon));
-        Assert.Equal((2, 0, 1), (switched.Seats.Digital!.Taken, switched.Seats.Physical!.Taken, switched.Seats.Physical.Offered));
+        var switched = full.After(it => it.Choose(Id(1), AttendanceMode.Digital, Noon))
+            .After(it => it.Choose(Id(2), AttendanceMode.Digital, Noon));
+        Assert.Equal(
+            (2, 0, 1),
+            (switched.Seats.Digital!.Taken, switched.Seats.Physical!.Taken, switched.Seats.Physical.Offered)
+        );
         Assert.Equal("registration.mode_full", Word(switched.Choose(Id(3), AttendanceMode.Digital, Noon)));
     }
 }

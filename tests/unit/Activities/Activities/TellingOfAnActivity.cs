@@ -21,30 +21,70 @@ public class TellingOfAnActivity
 
     private static readonly Row[] rows =
     [
-        new("proposes", Activity.None, it => it.Propose(Editor(Sagatun), Conference, ActivityContext.Nothing, Noon), Nothing),
+        new(
+            "proposes",
+            Activity.None,
+            it => it.Propose(Editor(Sagatun), Conference, ActivityContext.Nothing, Noon),
+            Nothing
+        ),
         new("accepts before it is confirmed", Proposed, it => it.Accept(Editor(Kbt), Kbt), Nothing),
         new("reshapes before it is confirmed", Proposed, it => it.Reshape(To(ActivityShape.Digital)), Nothing),
-        new("confirms", Proposed.After(it => it.Accept(Editor(Kbt), Kbt)), it => it.Confirm(Editor(Sagatun), null, Noon), "joined kbt left "),
+        new(
+            "confirms",
+            Proposed.After(it => it.Accept(Editor(Kbt), Kbt)),
+            it => it.Confirm(Editor(Sagatun), null, Noon),
+            "joined kbt left "
+        ),
         new("confirms what is over", past, it => it.Confirm(Editor(Sagatun), null, Noon), Nothing),
         new("becomes digital when it is over", over, it => it.Reshape(To(ActivityShape.Digital)), Nothing),
         new("is held when it is over", over, it => it.Hold(Editor(Sagatun), null, Noon), Nothing),
-        new("gets a date to come when it is over", over, it => it.Reshape(To(ActivityShape.Physical).At(Starts, Ends)), Said),
+        new(
+            "gets a date to come when it is over",
+            over,
+            it => it.Reshape(To(ActivityShape.Physical).At(Starts, Ends)),
+            Said
+        ),
         new("accepts", Confirmed, it => it.Accept(Editor(Varres), Varres), "joined varres left "),
         new("declines", Confirmed, it => it.Leave(Editor(Varres), Varres), Nothing),
         new("leaves", Confirmed, it => it.Leave(Editor(Kbt), Kbt), "joined  left kbt"),
         new("asks", Confirmed, it => it.Change(Asking(Bikuben)), Nothing),
         new("changes its title", Confirmed, it => it.Change(Saying(Profile with { Title = "Ny" })), Said),
-        new("asks something else", Confirmed, it => it.Change(Saying(Profile with { Questions = [SignUpQuestion.Food] })), Nothing),
-        new("changes its rules", Confirmed, it => it.Change(new(null, null, null, null, null, SeatRules.Usual with { LargestParty = 9 })), Nothing),
-        new("has more seats", Confirmed, it => it.Change(new(null, null, null, null, new(new(300, []), null, null), null)), Nothing),
+        new(
+            "asks something else",
+            Confirmed,
+            it => it.Change(Saying(Profile with { Questions = [SignUpQuestion.Food] })),
+            Nothing
+        ),
+        new(
+            "changes its rules",
+            Confirmed,
+            it => it.Change(new(null, null, null, null, null, SeatRules.Usual with { LargestParty = 9 })),
+            Nothing
+        ),
+        new(
+            "has more seats",
+            Confirmed,
+            it => it.Change(new(null, null, null, null, new(new(300, []), null, null), null)),
+            Nothing
+        ),
         new("opens", Confirmed, it => it.Open(Editor(Sagatun), null, Noon), Said),
         new("becomes digital", Opened, it => it.Reshape(To(ActivityShape.Digital)), Said),
         new("moves", Opened, it => it.Reshape(To(ActivityShape.Physical).At(Starts.AddDays(1))), Said),
         new("is cancelled", Opened, it => it.Reshape(To(ActivityShape.Cancelled)), Said),
         new("registers somebody", Opened, it => it.Register(Person(1), Id(1), Come(), [], Noon), Nothing),
-        new("is full", OpenWith(new(new(1, []), null, null)), it => it.Register(Person(1), Id(1), Come(), [], Noon), Nothing),
+        new(
+            "is full",
+            OpenWith(new(new(1, []), null, null)),
+            it => it.Register(Person(1), Id(1), Come(), [], Noon),
+            Nothing
+        ),
         new("takes a registration back", Opened.Come(1), it => it.Cancel(Id(1), true, Noon), Nothing),
-        new("gives shares to all", OpenWith(new(new(10, [new(Kbt, 2)]), null, ReleaseOfShares)), it => it.Due(ReleaseOfShares.Instant!.Value), Nothing),
+        new(
+            "gives shares to all",
+            OpenWith(new(new(10, [new(Kbt, 2)]), null, ReleaseOfShares)),
+            it => it.Due(ReleaseOfShares.Instant!.Value),
+            Nothing
+        ),
         new("is held", Opened, it => it.Hold(Editor(Sagatun), null, Ends), Nothing),
         new("is reported", Opened.Held(), it => it.Report(Editor(Sagatun), null, Ends), Nothing),
         new("leaves when it was held", Opened.Held(), it => it.Leave(Editor(Kbt), Kbt), "joined  left kbt"),
@@ -70,8 +110,9 @@ public class TellingOfAnActivity
         foreach (var change in row.Decide(before).Events)
         {
             var after = before.With(change);
-            told |= new ActivityDefinition().Rows(new("act-aaaaaaaaaaaa", change, before, after, 2, Noon)).Any(
-                it => it.Sql.Contains("INTO change", StringComparison.Ordinal));
+            told |= new ActivityDefinition()
+                .Rows(new("act-aaaaaaaaaaaa", change, before, after, 2, Noon))
+                .Any(it => it.Sql.Contains("INTO change", StringComparison.Ordinal));
             before = after;
         }
 
@@ -79,15 +120,27 @@ public class TellingOfAnActivity
         Assert.True(!told || before.IsPublic);
     }
 
-    private static string Seen(Activity it) => !it.IsPublic ? Nothing
-        : Mirror.Told(JsonSerializer.SerializeToElement(
-            ActivityResponse.From(ActivityViews.Of(new("act-aaaaaaaaaaaa"), it, it.ReasonHash, Caller.Public)), Json.Options));
+    private static string Seen(Activity it) =>
+        !it.IsPublic
+            ? Nothing
+            : Mirror.Told(
+                JsonSerializer.SerializeToElement(
+                    ActivityResponse.From(ActivityViews.Of(new("act-aaaaaaaaaaaa"), it, it.ReasonHash, Caller.Public)),
+                    Json.Options
+                )
+            );
 
-    private static string Word(AnnounceActivity? tell) => tell is null ? Nothing : $"joined {string.Join(' ', tell.Joined)} left {string.Join(' ', tell.Left)}";
+    private static string Word(AnnounceActivity? tell) =>
+        tell is null ? Nothing : $"joined {string.Join(' ', tell.Joined)} left {string.Join(' ', tell.Left)}";
 
     private static ActivityChange Asking(OrganisationId centre) => new(null, null, null, [centre], null, null);
 
     private static ActivityChange Saying(ActivityProfile profile) => new(profile, null, null, null, null, null);
 
-    private sealed record Row(string Step, Activity Before, Func<Activity, Decision<ActivityEvent>> Decide, string Tells);
+    private sealed record Row(
+        string Step,
+        Activity Before,
+        Func<Activity, Decision<ActivityEvent>> Decide,
+        string Tells
+    );
 }

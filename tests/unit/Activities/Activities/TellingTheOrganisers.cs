@@ -13,24 +13,67 @@ public partial class TellingTheOrganisers
 
     private static readonly Row[] rows =
     [
-        new("proposes", Activity.None, it => it.Propose(Editor(Sagatun), Conference, ActivityContext.Nothing, Noon), "activity.invited: kbt varres"),
-        new("proposes alone", Activity.None, it => it.Propose(Editor(Sagatun), Conference with { Organisers = [] }, ActivityContext.Nothing, Noon), ""),
+        new(
+            "proposes",
+            Activity.None,
+            it => it.Propose(Editor(Sagatun), Conference, ActivityContext.Nothing, Noon),
+            "activity.invited: kbt varres"
+        ),
+        new(
+            "proposes alone",
+            Activity.None,
+            it => it.Propose(Editor(Sagatun), Conference with { Organisers = [] }, ActivityContext.Nothing, Noon),
+            ""
+        ),
         new("accepts", Proposed, it => it.Accept(Editor(Kbt), Kbt), "activity.accepted: sagatun"),
         new("accepts after another", asked, it => it.Accept(Editor(Varres), Varres), "activity.accepted: sagatun kbt"),
         new("declines", asked, it => it.Leave(Editor(Varres), Varres), "activity.declined: sagatun kbt"),
         new("leaves", asked, it => it.Leave(Editor(Kbt), Kbt), "activity.left: sagatun"),
-        new("asks one more", asked, it => it.Change(new(null, null, null, [Bikuben], null, null)), "activity.invited: bikuben"),
-        new("asks again who left", asked.After(it => it.Leave(Editor(Kbt), Kbt)), it => it.Change(new(null, null, null, [Kbt], null, null)),
-            "activity.invited: kbt"),
-        new("changes what it is", asked, it => it.Change(new(Profile with { Title = "Ny" }, null, null, null, null, null)), ""),
+        new(
+            "asks one more",
+            asked,
+            it => it.Change(new(null, null, null, [Bikuben], null, null)),
+            "activity.invited: bikuben"
+        ),
+        new(
+            "asks again who left",
+            asked.After(it => it.Leave(Editor(Kbt), Kbt)),
+            it => it.Change(new(null, null, null, [Kbt], null, null)),
+            "activity.invited: kbt"
+        ),
+        new(
+            "changes what it is",
+            asked,
+            it => it.Change(new(Profile with { Title = "Ny" }, null, null, null, null, null)),
+            ""
+        ),
         new("confirms", asked, it => it.Confirm(Editor(Kbt), null, Noon), "activity.confirmed: sagatun kbt varres"),
-        new("confirms when one has declined", asked.After(it => it.Leave(Editor(Varres), Varres)), it => it.Confirm(Editor(Kbt), null, Noon),
-            "activity.confirmed: sagatun kbt"),
-        new("reshapes before it is confirmed", asked, it => it.Reshape(To(ActivityShape.Digital)), "activity.reshaped: sagatun kbt varres"),
-        new("reshapes", Opened.Come([1, 2, 3]), it => it.Reshape(To(ActivityShape.Digital)), "activity.reshaped: sagatun kbt varres"),
+        new(
+            "confirms when one has declined",
+            asked.After(it => it.Leave(Editor(Varres), Varres)),
+            it => it.Confirm(Editor(Kbt), null, Noon),
+            "activity.confirmed: sagatun kbt"
+        ),
+        new(
+            "reshapes before it is confirmed",
+            asked,
+            it => it.Reshape(To(ActivityShape.Digital)),
+            "activity.reshaped: sagatun kbt varres"
+        ),
+        new(
+            "reshapes",
+            Opened.Come([1, 2, 3]),
+            it => it.Reshape(To(ActivityShape.Digital)),
+            "activity.reshaped: sagatun kbt varres"
+        ),
         new("cancels", Opened, it => it.Reshape(To(ActivityShape.Cancelled)), "activity.reshaped: sagatun kbt varres"),
         new("names a partner", Opened, _ => new OrganisationsNamed([Bikuben]), "activity.named: bikuben"),
-        new("a partner says no", Opened, _ => new MentionAnswered(Bikuben, Agrees: false, Noon), "activity.left: sagatun kbt"),
+        new(
+            "a partner says no",
+            Opened,
+            _ => new MentionAnswered(Bikuben, Agrees: false, Noon),
+            "activity.left: sagatun kbt"
+        ),
         new("opens", Confirmed, it => it.Open(Editor(Sagatun), null, Noon), ""),
         new("registers", Opened, it => it.Register(Person(1), Id(1), Come(), [], Noon), ""),
         new("holds", Opened, it => it.Hold(Editor(Sagatun), null, Ends), ""),
@@ -48,7 +91,9 @@ public partial class TellingTheOrganisers
     [Fact]
     public void has_a_row_for_everything_that_is_told()
     {
-        var source = File.ReadAllText(Path.Combine(Repository.Root, "grains", "Activities", "Activities", "ActivityNotices.cs"));
+        var source = File.ReadAllText(
+            Path.Combine(Repository.Root, "grains", "Activities", "Activities", "ActivityNotices.cs")
+        );
         var types = ATell().Matches(source).Select(it => it.Groups[1].Value).Distinct().ToArray();
         Assert.Equal(7, types.Length);
         Assert.Equal(types.Order(), rows.Select(it => it.Tells.Split(':')[0]).Where(it => it != "").Distinct().Order());
@@ -64,17 +109,26 @@ public partial class TellingTheOrganisers
         foreach (var change in decision.Events)
         {
             var after = it.With(change);
-            var inserted = new ActivityDefinition().Rows(new("act-aaaaaaaa", change, it, after, version++, Noon)).Where(
-                row => row.Sql.Contains("INTO activity_notice ", StringComparison.Ordinal));
+            var inserted = new ActivityDefinition()
+                .Rows(new("act-aaaaaaaa", change, it, after, version++, Noon))
+                .Where(row => row.Sql.Contains("INTO activity_notice ", StringComparison.Ordinal));
             told.AddRange(inserted.Select(row => ((string)row.Values[2]!, (string)row.Values[0]!)));
             it = after;
         }
 
-        return string.Join("; ", told.GroupBy(one => one.Type).Select(of => $"{of.Key}: {string.Join(' ', of.Select(one => one.Centre))}"));
+        return string.Join(
+            "; ",
+            told.GroupBy(one => one.Type).Select(of => $"{of.Key}: {string.Join(' ', of.Select(one => one.Centre))}")
+        );
     }
 
     [GeneratedRegex("Notify\\(\\s*\"([a-z._]+)\"")]
     private static partial Regex ATell();
 
-    private sealed record Row(string Step, Activity Before, Func<Activity, Decision<ActivityEvent>> Decide, string Tells);
+    private sealed record Row(
+        string Step,
+        Activity Before,
+        Func<Activity, Decision<ActivityEvent>> Decide,
+        string Tells
+    );
 }

@@ -13,10 +13,15 @@ public class TickingOffWithALink
     public void records_who_came_and_reverts_it()
     {
         var attended = come.TickOff(come.Door!, Id(1), isHere: true, Starts);
-        Assert.Equal("recorded the attendance of reg-00000001 at the activity act-1, with the link for the door that per-00000009 made",
-            new ActivityDefinition().Act("act-1", attended.Events.Single()));
+        Assert.Equal(
+            "recorded the attendance of reg-00000001 at the activity act-1, with the link for the door that per-00000009 made",
+            new ActivityDefinition().Act("act-1", attended.Events.Single())
+        );
         Assert.Equal(RegistrationState.Attended, come.After(attended).Of(1).State);
-        Assert.Equal(RegistrationState.Registered, come.After(attended).After(it => it.TickOff(it.Door!, Id(1), isHere: false, Starts)).Of(1).State);
+        Assert.Equal(
+            RegistrationState.Registered,
+            come.After(attended).After(it => it.TickOff(it.Door!, Id(1), isHere: false, Starts)).Of(1).State
+        );
         Assert.Equal("so", Word(come.After(attended).TickOff(come.Door!, Id(1), isHere: true, Starts)));
     }
 
@@ -26,7 +31,10 @@ public class TickingOffWithALink
         var later = come.After(it => it.MakeDoorLink(Editor(Kbt), "two", Noon));
         Assert.Equal("activity.no_door_link", Word(later.TickOff(come.Door!, Id(1), isHere: true, Starts)));
         Assert.Equal("yes", Word(later.TickOff(later.Door!, Id(1), isHere: true, Starts)));
-        Assert.Equal("activity.no_door_link", Word(later.After(it => it.WithdrawDoorLink(organiser)).TickOff(later.Door!, Id(1), isHere: true, Starts)));
+        Assert.Equal(
+            "activity.no_door_link",
+            Word(later.After(it => it.WithdrawDoorLink(organiser)).TickOff(later.Door!, Id(1), isHere: true, Starts))
+        );
         Assert.Equal("activity.not_organiser", Word(later.WithdrawDoorLink(Editor(Bikuben))));
         Assert.Equal("activity.not_organiser", Word(later.MakeDoorLink(Editor(Bikuben), "three", Noon)));
     }
@@ -42,7 +50,8 @@ public class TickingOffWithALink
     [Fact]
     public void goes_on_when_an_invited_centre_declines()
     {
-        var declined = come.After(it => it.Change(new(null, null, null, [Bikuben], null, null))).After(it => it.Leave(Editor(Bikuben), Bikuben));
+        var declined = come.After(it => it.Change(new(null, null, null, [Bikuben], null, null)))
+            .After(it => it.Leave(Editor(Bikuben), Bikuben));
 
         Assert.Equal("yes", Word(declined.TickOff(come.Door!, Id(1), isHere: true, Starts)));
     }
@@ -56,7 +65,10 @@ public class TickingOffWithALink
         Assert.Equal("activity.no_door_link", Word(come.TickOff(come.Door!, Id(1), isHere: true, midnight)));
         Assert.Equal("activity.is_over", Word(come.MakeDoorLink(organiser, "two", midnight)));
         DateTimeOffset opens = Starts.AddHours(-3);
-        Assert.Equal([false, true, true, false], new[] { opens.AddTicks(-1), opens, midnight.AddTicks(-1), midnight }.Select(come.IsDoorOpen));
+        Assert.Equal(
+            [false, true, true, false],
+            new[] { opens.AddTicks(-1), opens, midnight.AddTicks(-1), midnight }.Select(come.IsDoorOpen)
+        );
     }
 
     /// <summary>The code is printed, or in everybody's messages.</summary>

@@ -49,22 +49,33 @@ public class TimingDaysWithAProgramme
         var change = ActivityChange.None with { Programme = [.. Sessions(programme)] };
 
         var saved = conference.Save(
-            Editor(Sagatun), null, change, To(ActivityShape.Physical), "hash", ActivityContext.Nothing, Noon);
+            Editor(Sagatun),
+            null,
+            change,
+            To(ActivityShape.Physical),
+            "hash",
+            ActivityContext.Nothing,
+            Noon
+        );
 
         Assert.Equal(days, DaysOf(conference.After(saved)));
     }
 
-    private static Activity Plan(string time, string programme) => Propose(Conference with
-    {
-        Time = new(Session(time).Starts, Session(time).Ends, Period: null),
-        Programme = [.. Sessions(programme)],
-        Then = ActivityStep.Open,
-    });
+    private static Activity Plan(string time, string programme) =>
+        Propose(
+            Conference with
+            {
+                Time = new(Session(time).Starts, Session(time).Ends, Period: null),
+                Programme = [.. Sessions(programme)],
+                Then = ActivityStep.Open,
+            }
+        );
 
-    private static ShapeChange Move(int day, string hours) => To(ActivityShape.Physical) with
-    {
-        Days = [new(new(2026, 10, day), Session(hours).Starts) { Ends = Session(hours).Ends }],
-    };
+    private static ShapeChange Move(int day, string hours) =>
+        To(ActivityShape.Physical) with
+        {
+            Days = [new(new(2026, 10, day), Session(hours).Starts) { Ends = Session(hours).Ends }],
+        };
 
     private static IEnumerable<ProgrammeSession> Sessions(string programme) =>
         programme.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Session);

@@ -15,7 +15,8 @@ public class WithdrawingAndPromoting
         var seated = full.Cancel(Id(2), isOwn, Noon).Seated();
         Assert.Equal(
             [(Id(2), RegistrationState.Cancelled, cause), (Id(3), RegistrationState.Offered, cause)],
-            seated.Select(it => (it.Registration, it.State, it.Cause)));
+            seated.Select(it => (it.Registration, it.State, it.Cause))
+        );
         Assert.Equal(Noon.AddHours(48), seated[1].OfferUntil);
     }
 
@@ -23,11 +24,15 @@ public class WithdrawingAndPromoting
     public void gives_it_at_once_where_nothing_is_offered()
     {
         var it = OpenWith(new(new(1, []), null, null), rules: atOnce).Come([1, 2]);
-        Assert.Equal([RegistrationState.Cancelled, RegistrationState.Registered], it.Cancel(Id(1), true, Noon).Seated().Select(change => change.State));
+        Assert.Equal(
+            [RegistrationState.Cancelled, RegistrationState.Registered],
+            it.Cancel(Id(1), true, Noon).Seated().Select(change => change.State)
+        );
     }
 
     [Fact]
-    public void twice_changes_nothing() => Assert.Equal("so", Word(full.After(it => it.Cancel(Id(2), true, Noon)).Cancel(Id(2), false, Noon)));
+    public void twice_changes_nothing() =>
+        Assert.Equal("so", Word(full.After(it => it.Cancel(Id(2), true, Noon)).Cancel(Id(2), false, Noon)));
 
     [Fact]
     public void from_the_line_moves_up_those_behind_and_seats_nobody()
@@ -41,14 +46,17 @@ public class WithdrawingAndPromoting
     public void of_an_offer_offers_it_to_the_next()
     {
         var offered = full.After(it => it.Cancel(Id(2), true, Noon));
-        Assert.Equal([(Id(3), RegistrationState.Cancelled), (Id(4), RegistrationState.Offered)],
-            offered.Cancel(Id(3), true, Noon).Seated().Select(it => (it.Registration, it.State)));
+        Assert.Equal(
+            [(Id(3), RegistrationState.Cancelled), (Id(4), RegistrationState.Offered)],
+            offered.Cancel(Id(3), true, Noon).Seated().Select(it => (it.Registration, it.State))
+        );
     }
 
     [Fact]
     public void and_coming_again_is_coming_last()
     {
-        var again = full.After(it => it.Cancel(Id(3), true, Noon)).After(it => it.Register(Person(3), Id(30), Come(), [Id(3)], Noon));
+        var again = full.After(it => it.Cancel(Id(3), true, Noon))
+            .After(it => it.Register(Person(3), Id(30), Come(), [Id(3)], Noon));
         Assert.Equal(Those(4, 30), again.Line());
     }
 
@@ -56,14 +64,20 @@ public class WithdrawingAndPromoting
     public void fills_more_seats_from_the_line()
     {
         var more = full.Change(new(null, null, null, null, new(new(3, []), null, null), null));
-        Assert.Equal([(Id(3), RegistrationState.Offered, SeatCause.MoreSeats)], more.Seated().Select(it => (it.Registration, it.State, it.Cause)));
+        Assert.Equal(
+            [(Id(3), RegistrationState.Offered, SeatCause.MoreSeats)],
+            more.Seated().Select(it => (it.Registration, it.State, it.Cause))
+        );
     }
 
     [Fact]
     public void seats_as_many_as_there_are_seats_for()
     {
         var it = OpenWith(new(new(4, []), null, null)).Come(1, party: 4).Come([2, 3, 4, 5, 6]);
-        Assert.Equal(Those(2, 3, 4, 5), it.Cancel(Id(1), true, Noon).Seated().Skip(1).Select(change => change.Registration));
+        Assert.Equal(
+            Those(2, 3, 4, 5),
+            it.Cancel(Id(1), true, Noon).Seated().Skip(1).Select(change => change.Registration)
+        );
     }
 
     [Theory, InlineData(ActivityShape.Postponed), InlineData(ActivityShape.Cancelled)]
@@ -73,7 +87,10 @@ public class WithdrawingAndPromoting
         var left = halted.Cancel(Id(2), true, Noon);
         Assert.Single(left.Seated());
         var back = halted.After(left).Reshape(To(ActivityShape.Physical));
-        Assert.Equal([(Id(3), RegistrationState.Offered, SeatCause.Reshaped)], back.Seated().Select(it => (it.Registration, it.State, it.Cause)));
+        Assert.Equal(
+            [(Id(3), RegistrationState.Offered, SeatCause.Reshaped)],
+            back.Seated().Select(it => (it.Registration, it.State, it.Cause))
+        );
     }
 
     [Theory, InlineData(true), InlineData(false)]

@@ -11,33 +11,56 @@ public class ListingWhatIsOn
     [Fact]
     public void leaves_out_holidays_and_doubts_eves()
     {
-        var daily = Cafe.With(it => it with { Times = [new([.. Enum.GetValues<DayOfWeek>()], new(11, 0), new(13, 0))] });
+        var daily = Cafe.With(it =>
+            it with
+            {
+                Times = [new([.. Enum.GetValues<DayOfWeek>()], new(11, 0), new(13, 0))],
+            }
+        );
         Assert.Equal(
             [(23, null), (24, OccurrenceCause.Eve), (27, (OccurrenceCause?)null)],
-            Listed(new(new(2026, 12, 23), new(2026, 12, 27)), Centre, [daily]).Select(it => (it.Day.Day, it.Cause)));
+            Listed(new(new(2026, 12, 23), new(2026, 12, 27)), Centre, [daily]).Select(it => (it.Day.Day, it.Cause))
+        );
     }
 
     [Fact]
-    public void keeps_the_id_of_a_date_that_gets_another_time_or_is_cancelled() => Assert.All(
-        new WeeklyException[] { new(Tuesday, null, []), new(Tuesday, null, [new(new(19, 0), new(21, 0))]) },
-        change => Assert.Equal("off-aaaaaaaa-20261208", Assert.Single(Listed(new(Tuesday, Tuesday), Centre, [Cafe.With(it => it.With(change))])).Id));
+    public void keeps_the_id_of_a_date_that_gets_another_time_or_is_cancelled() =>
+        Assert.All(
+            new WeeklyException[] { new(Tuesday, null, []), new(Tuesday, null, [new(new(19, 0), new(21, 0))]) },
+            change =>
+                Assert.Equal(
+                    "off-aaaaaaaa-20261208",
+                    Assert.Single(Listed(new(Tuesday, Tuesday), Centre, [Cafe.With(it => it.With(change))])).Id
+                )
+        );
 
     [Theory]
     [InlineData(0, 0)]
     [InlineData(1, 1)]
-    public void has_a_night_on_the_next_day_too_unless_it_ends_at_midnight(int ends, int dates) => Assert.Equal(
-        dates,
-        Listed(new(Tuesday.AddDays(1), Tuesday.AddDays(1)), Centre,
-            [Cafe.With(it => it with { Times = [new([DayOfWeek.Tuesday], new(22, 0), new(ends, 0))] })]).Length);
+    public void has_a_night_on_the_next_day_too_unless_it_ends_at_midnight(int ends, int dates) =>
+        Assert.Equal(
+            dates,
+            Listed(
+                new(Tuesday.AddDays(1), Tuesday.AddDays(1)),
+                Centre,
+                [Cafe.With(it => it with { Times = [new([DayOfWeek.Tuesday], new(22, 0), new(ends, 0))] })]
+            ).Length
+        );
 
     [Fact]
     public void has_each_day_of_a_programme()
     {
         DateOnly[] days = [Tuesday, Tuesday.AddDays(7), Tuesday.AddDays(14)];
-        var course = Course with { Ends = At(days[^1], 19),
-            Programme = [.. days.Select(it => new ShownSession(At(it, 17), At(it, 19), "Samling", null, null, []))] };
+        var course = Course with
+        {
+            Ends = At(days[^1], 19),
+            Programme = [.. days.Select(it => new ShownSession(At(it, 17), At(it, 19), "Samling", null, null, []))],
+        };
         var second = Assert.Single(Listed(new(Monday.AddDays(7), Monday.AddDays(13)), Centre, [], course));
-        Assert.Equal(("act-aaaaaaaa-20261215", At(days[1], 17), At(days[1], 19)), (second.Id, second.Starts, second.Ends));
+        Assert.Equal(
+            ("act-aaaaaaaa-20261215", At(days[1], 17), At(days[1], 19)),
+            (second.Id, second.Starts, second.Ends)
+        );
     }
 
     [Fact]
@@ -53,7 +76,10 @@ public class ListingWhatIsOn
     {
         var standIn = Course with { Profile = Course.Profile with { Offering = Cafe.Id } };
         Assert.Equal(["act-aaaaaaaa"], Listed(new(Tuesday, Tuesday), Centre, [Cafe], standIn).Select(it => it.Id));
-        Assert.Equal(2, Listed(new(Tuesday, Tuesday), Centre, [Cafe], standIn with { Owner = new("kbt"), Organisers = [] }).Length);
+        Assert.Equal(
+            2,
+            Listed(new(Tuesday, Tuesday), Centre, [Cafe], standIn with { Owner = new("kbt"), Organisers = [] }).Length
+        );
     }
 
     [Fact]
@@ -61,22 +87,38 @@ public class ListingWhatIsOn
     {
         var twice = Cafe.With(it => it with { Times = it.Times.Add(new([DayOfWeek.Tuesday], new(18, 0), new(20, 0))) });
         var standIn = Course with { Profile = Course.Profile with { Offering = Cafe.Id } };
-        Assert.Equal([At(Tuesday, 11), At(Tuesday, 17)], Listed(new(Tuesday, Tuesday), Centre, [twice], standIn).Select(it => it.Starts));
+        Assert.Equal(
+            [At(Tuesday, 11), At(Tuesday, 17)],
+            Listed(new(Tuesday, Tuesday), Centre, [twice], standIn).Select(it => it.Starts)
+        );
     }
 
     [Fact]
     public void doubts_the_seats_of_a_date_that_is_cancelled()
     {
         var standIn = Course with { Profile = Course.Profile with { Offering = Cafe.Id } };
-        var date = Assert.Single(Listed(new(Tuesday, Tuesday), Centre, [Cafe.With(it => it.With(new(Tuesday, null, [], Reason: "Sykdom")))], standIn));
-        Assert.Equal((OccurrenceState.RingFirst, OccurrenceCause.CalledOff, "Sykdom"), (date.State, date.Cause, date.Reason));
+        var date = Assert.Single(
+            Listed(
+                new(Tuesday, Tuesday),
+                Centre,
+                [Cafe.With(it => it.With(new(Tuesday, null, [], Reason: "Sykdom")))],
+                standIn
+            )
+        );
+        Assert.Equal(
+            (OccurrenceState.RingFirst, OccurrenceCause.CalledOff, "Sykdom"),
+            (date.State, date.Cause, date.Reason)
+        );
     }
 
     [Fact]
     public void finds_the_next_date_of_what_begins_in_two_years()
     {
         var later = Cafe.With(it => it with { From = new(2029, 1, 2) });
-        Assert.Equal(new(2029, 1, 2), Assert.Single(Listed(AgendaSelection.Coming(Monday) with { IsFirstOfEach = true }, Centre, [later])).Day);
+        Assert.Equal(
+            new(2029, 1, 2),
+            Assert.Single(Listed(AgendaSelection.Coming(Monday) with { IsFirstOfEach = true }, Centre, [later])).Day
+        );
     }
 
     [Theory]
@@ -84,8 +126,16 @@ public class ListingWhatIsOn
     [InlineData("Prøvegata 3")]
     public void finds_an_offering_in_the_place_of_that_name_where_its_centre_is(string? address)
     {
-        House north = new(Centre.Id,
-            Centre.Profile with { Place = "Bø", Region = null, Contact = Centre.Profile.Contact! with { Address = "Prøvegata 1, 8469 Bø" } }, null);
+        House north = new(
+            Centre.Id,
+            Centre.Profile with
+            {
+                Place = "Bø",
+                Region = null,
+                Contact = Centre.Profile.Contact! with { Address = "Prøvegata 1, 8469 Bø" },
+            },
+            null
+        );
         var cafe = Cafe with { Facts = Cafe.Facts with { Place = new("Bø", null, address, []) } };
         Assert.Single(Listed(new(Tuesday, Tuesday) { Place = "8469" }, north, [cafe]));
         Assert.Empty(Listed(new(Tuesday, Tuesday) { Place = "3800" }, north, [cafe]));
@@ -94,7 +144,11 @@ public class ListingWhatIsOn
     [Fact]
     public void gives_a_calendar_an_extra_date_after_the_last_one()
     {
-        var extra = Cafe.With(it => (it with { From = Monday, Until = Monday.AddDays(13) }).With(new(new(2027, 2, 1), null, [new(new(18, 0), new(20, 0))])));
+        var extra = Cafe.With(it =>
+            (it with { From = Monday, Until = Monday.AddDays(13) }).With(
+                new(new(2027, 2, 1), null, [new(new(18, 0), new(20, 0))])
+            )
+        );
         Assert.Equal(new(2027, 2, 1), Assert.Single(CalendarSeries.Of(new(extra, Centre), [], Now).Others).Day);
     }
 
@@ -104,9 +158,12 @@ public class ListingWhatIsOn
         PlacedOffering offering = new(Cafe, Centre);
         foreach (var today in Enumerable.Range(0, 400).Select(Tuesday.AddDays))
         {
-            Assert.All(Enumerable.Range(-2, 11).Select(today.AddDays), day => Assert.Equal(
-                OfferingOccurrences.On(offering, day, today).Select(it => (it.Id, it.State)),
-                offering.DatesOn(day, today).Select(it => (it.Id, it.State))));
+            Assert.All(Enumerable.Range(-2, 11).Select(today.AddDays), day =>
+                Assert.Equal(
+                    OfferingOccurrences.On(offering, day, today).Select(it => (it.Id, it.State)),
+                    offering.DatesOn(day, today).Select(it => (it.Id, it.State))
+                )
+            );
         }
     }
 
@@ -137,10 +194,17 @@ public class ListingWhatIsOn
     public void pages_through_everything_once()
     {
         AgendaSources sources = new(
-            [Centre], [Cafe, Cafe with { Id = new("off-bbbbbbbb") }], [Course with { Starts = At(Monday.AddDays(-9), 17), Ends = At(Tuesday, 12) }]);
+            [Centre],
+            [Cafe, Cafe with { Id = new("off-bbbbbbbb") }],
+            [Course with { Starts = At(Monday.AddDays(-9), 17), Ends = At(Tuesday, 12) }]
+        );
         SelectedAgenda agenda = new(sources, new(Monday, Monday.AddDays(13)), Now);
         List<string> ids = [];
-        for (var page = agenda.Page(null, 1); page is not null; page = page.Next is { } next ? agenda.Page(next, 1) : null)
+        for (
+            var page = agenda.Page(null, 1);
+            page is not null;
+            page = page.Next is { } next ? agenda.Page(next, 1) : null
+        )
         {
             ids.AddRange(page.Items.Select(it => it.Id));
         }

@@ -36,7 +36,10 @@ public class MeetingInAClosedCentre
     {
         var evening = Cafe.With(it => it with { Times = [new([DayOfWeek.Tuesday], new(18, 0), new(20, 0))] });
         Assert.Equal(OccurrenceState.On, OnTuesday(Centre, evening).State);
-        Assert.Equal(OccurrenceState.On, OnTuesday(Centre.With(new(Tuesday, null, [new(new(9, 0), new(10, 0))])), evening).State);
+        Assert.Equal(
+            OccurrenceState.On,
+            OnTuesday(Centre.With(new(Tuesday, null, [new(new(9, 0), new(10, 0))])), evening).State
+        );
     }
 
     [Theory]
@@ -49,17 +52,23 @@ public class MeetingInAClosedCentre
     [Fact]
     public void is_cancelled_although_staff_once_changed_or_confirmed_the_date()
     {
-        Assert.True(OnTuesday(closed, Cafe.With(it => it.With(new(Tuesday, null, [new(new(12, 0), new(14, 0))])))).IsCancelled);
+        Assert.True(
+            OnTuesday(closed, Cafe.With(it => it.With(new(Tuesday, null, [new(new(12, 0), new(14, 0))])))).IsCancelled
+        );
         Assert.True(OnTuesday(closed, Cafe.With(it => it.With(new(Tuesday, null, [], AsUsual: true)))).IsCancelled);
     }
 
     [Fact]
     public void goes_on_at_its_changed_time_if_staff_say_so()
     {
-        var later = Cafe.With(it => it.With(new(Monday, Monday.AddDays(20), [new(new(12, 0), new(14, 0))])).GoingOn(Tuesday, goesOn: true));
+        var later = Cafe.With(it =>
+            it.With(new(Monday, Monday.AddDays(20), [new(new(12, 0), new(14, 0))])).GoingOn(Tuesday, goesOn: true)
+        );
         var dates = Listed(new(Monday, Monday.AddDays(6)), closed, [later]);
         Assert.Equal(
-            [(At(Tuesday, 12), OccurrenceState.On), (At(Tuesday.AddDays(2), 12), OccurrenceState.Cancelled)], dates.Select(it => (it.Starts, it.State)));
+            [(At(Tuesday, 12), OccurrenceState.On), (At(Tuesday.AddDays(2), 12), OccurrenceState.Cancelled)],
+            dates.Select(it => (it.Starts, it.State))
+        );
     }
 
     [Fact]
@@ -71,7 +80,12 @@ public class MeetingInAClosedCentre
 
     [Fact]
     public void leaves_no_trace_when_going_on_is_taken_back() =>
-        Assert.Equal(Cafe.Facts.Times, Cafe.Facts.Times.GoingOn(Tuesday, goesOn: true).GoingOn(Tuesday, goesOn: true).GoingOn(Tuesday, goesOn: false));
+        Assert.Equal(
+            Cafe.Facts.Times,
+            Cafe.Facts.Times.GoingOn(Tuesday, goesOn: true)
+                .GoingOn(Tuesday, goesOn: true)
+                .GoingOn(Tuesday, goesOn: false)
+        );
 
     [Theory]
     [InlineData(null, ActivityFormat.Physical, OccurrenceState.RingFirst)]
@@ -82,15 +96,36 @@ public class MeetingInAClosedCentre
     [InlineData("Torggata 100, 2317 Hamar", ActivityFormat.Physical, OccurrenceState.On)]
     [InlineData("Lillehammer", ActivityFormat.Physical, OccurrenceState.On)]
     [InlineData(null, ActivityFormat.Digital, OccurrenceState.On)]
-    public void doubts_an_activity_in_the_house_and_cancels_none(string? place, ActivityFormat format, OccurrenceState state) => Assert.Equal(
-        state, Assert.Single(Listed(new(Tuesday, Tuesday), closed, [], Course with { Format = format, Profile = Course.Profile with { Place = place } }))
-            .State);
+    public void doubts_an_activity_in_the_house_and_cancels_none(
+        string? place,
+        ActivityFormat format,
+        OccurrenceState state
+    ) =>
+        Assert.Equal(
+            state,
+            Assert
+                .Single(
+                    Listed(
+                        new(Tuesday, Tuesday),
+                        closed,
+                        [],
+                        Course with
+                        {
+                            Format = format,
+                            Profile = Course.Profile with { Place = place },
+                        }
+                    )
+                )
+                .State
+        );
 
     [Fact]
     public void doubts_an_activity_in_the_daytime_if_the_hours_are_shorter()
     {
         var atNoon = Course with { Starts = At(Tuesday, 12), Ends = At(Tuesday, 14) };
-        var occurrence = Assert.Single(Listed(new(Tuesday, Tuesday), Centre.With(new(Tuesday, null, [new(new(9, 0), new(10, 0))])), [], atNoon));
+        var occurrence = Assert.Single(
+            Listed(new(Tuesday, Tuesday), Centre.With(new(Tuesday, null, [new(new(9, 0), new(10, 0))])), [], atNoon)
+        );
         Assert.Equal((OccurrenceState.RingFirst, OccurrenceCause.ShorterHours), (occurrence.State, occurrence.Cause));
     }
 
@@ -109,14 +144,24 @@ public class MeetingInAClosedCentre
     public void is_announced_to_its_last_day()
     {
         var (first, last) = (Monday.AddDays(35), Monday.AddDays(100));
-        var days = DoorDays.Exceptions(Centre.With(new(first, last, [], Reason: "Oppussing")).Hours!, Monday).Where(it => it.Reason == "Oppussing");
+        var days = DoorDays
+            .Exceptions(Centre.With(new(first, last, [], Reason: "Oppussing")).Hours!, Monday)
+            .Where(it => it.Reason == "Oppussing");
         Assert.Equal(Enumerable.Range(0, 66).Select(first.AddDays), days.Select(it => it.Date));
     }
 
     [Fact]
     public void marks_a_group_at_another_address()
     {
-        Assert.True(OnTuesday(Centre, Cafe with { Facts = Cafe.Facts with { Place = new("Hamar", null, "Skogveien 4", []) } }).Place.IsElsewhere);
+        Assert.True(
+            OnTuesday(
+                Centre,
+                Cafe with
+                {
+                    Facts = Cafe.Facts with { Place = new("Hamar", null, "Skogveien 4", []) },
+                }
+            ).Place.IsElsewhere
+        );
         Assert.False(OnTuesday(Centre, Cafe).Place.IsElsewhere);
     }
 
@@ -125,8 +170,12 @@ public class MeetingInAClosedCentre
     {
         var calendar = CalendarSeries.Of(new(Cafe, closed with { Changed = Now.AddHours(1) }), [], Now.AddHours(2));
         Assert.Equal(Now.AddHours(1), calendar.Modified);
-        Assert.Equal([Tuesday, Tuesday.AddDays(2)], calendar.Series[0].Differing.Where(it => it.IsCancelled).Select(it => it.Day));
+        Assert.Equal(
+            [Tuesday, Tuesday.AddDays(2)],
+            calendar.Series[0].Differing.Where(it => it.IsCancelled).Select(it => it.Day)
+        );
     }
 
-    private static Occurrence OnTuesday(House house, OfferingView offering) => Assert.Single(Listed(new(Tuesday, Tuesday), house, [offering]));
+    private static Occurrence OnTuesday(House house, OfferingView offering) =>
+        Assert.Single(Listed(new(Tuesday, Tuesday), house, [offering]));
 }

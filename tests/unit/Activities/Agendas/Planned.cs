@@ -21,32 +21,110 @@ internal static class Planned
 
     public static DateTimeOffset Now { get; } = At(Monday, 8);
 
-    public static House Centre { get; } = new(
-        new("sagatun"),
-        new(CentreKind.Local, "Sagatun", null, "Hamar", "Innlandet", null, [], [], null, CentreContact.None with { Address = "Storgata 12B, 2317 Hamar" }),
-        new(new([new([DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday, DayOfWeek.Thursday, DayOfWeek.Friday], new(9, 0), new(15, 0))], []),
-            Visits.WalkIn));
+    public static House Centre { get; } =
+        new(
+            new("sagatun"),
+            new(
+                CentreKind.Local,
+                "Sagatun",
+                null,
+                "Hamar",
+                "Innlandet",
+                null,
+                [],
+                [],
+                null,
+                CentreContact.None with
+                {
+                    Address = "Storgata 12B, 2317 Hamar",
+                }
+            ),
+            new(
+                new(
+                    [
+                        new(
+                            [
+                                DayOfWeek.Monday,
+                                DayOfWeek.Tuesday,
+                                DayOfWeek.Wednesday,
+                                DayOfWeek.Thursday,
+                                DayOfWeek.Friday,
+                            ],
+                            new(9, 0),
+                            new(15, 0)
+                        ),
+                    ],
+                    []
+                ),
+                Visits.WalkIn
+            )
+        );
 
-    public static OfferingView Cafe { get; } = new(
-        new("off-aaaaaaaa"), Version: 1, Centre.Id, OfferingState.Published,
-        new(OfferingKind.DropIn, [new("nb", "Kafé", "")], [], [], [], null, new([new([DayOfWeek.Tuesday, DayOfWeek.Thursday], new(11, 0), new(13, 0))], []),
-            OfferingAccess.WalkIn, new("Hamar", null, null, []), null, Monday),
-        Now, Years: [], Counts: []);
+    public static OfferingView Cafe { get; } =
+        new(
+            new("off-aaaaaaaa"),
+            Version: 1,
+            Centre.Id,
+            OfferingState.Published,
+            new(
+                OfferingKind.DropIn,
+                [new("nb", "Kafé", "")],
+                [],
+                [],
+                [],
+                null,
+                new([new([DayOfWeek.Tuesday, DayOfWeek.Thursday], new(11, 0), new(13, 0))], []),
+                OfferingAccess.WalkIn,
+                new("Hamar", null, null, []),
+                null,
+                Monday
+            ),
+            Now,
+            Years: [],
+            Counts: []
+        );
 
-    public static ActivityView Course { get; } = new(
-        new("act-aaaaaaaa"), Revision: 1, ActivityState.Confirmed, Centre.Id,
-        new(ActivityKind.Course, "Kurs", "nb", null, null, null, null, null, FundingStatus.NotNeeded, [], []),
-        ActivityFormat.Physical, At(Tuesday, 17), At(Tuesday, 19),
-        Period: null, Programme: [], [new(Centre.Id, ConsentState.Owner)], Pools: [], Rules: null!,
-        Reason: null, Now, Now, Sequence: 0, At(Tuesday, 17), IsFull: false);
+    public static ActivityView Course { get; } =
+        new(
+            new("act-aaaaaaaa"),
+            Revision: 1,
+            ActivityState.Confirmed,
+            Centre.Id,
+            new(ActivityKind.Course, "Kurs", "nb", null, null, null, null, null, FundingStatus.NotNeeded, [], []),
+            ActivityFormat.Physical,
+            At(Tuesday, 17),
+            At(Tuesday, 19),
+            Period: null,
+            Programme: [],
+            [new(Centre.Id, ConsentState.Owner)],
+            Pools: [],
+            Rules: null!,
+            Reason: null,
+            Now,
+            Now,
+            Sequence: 0,
+            At(Tuesday, 17),
+            IsFull: false
+        );
 
     public static DateTimeOffset At(DateOnly day, int hour) => Oslo.InstantAt(day.ToDateTime(new(hour, 0)));
 
-    public static House With(this House house, WeeklyException days) => house with { Hours = house.Hours! with { Week = house.Hours.Week.With(days) } };
+    public static House With(this House house, WeeklyException days) =>
+        house with
+        {
+            Hours = house.Hours! with { Week = house.Hours.Week.With(days) },
+        };
 
     public static OfferingView With(this OfferingView offering, Func<WeeklyTimes, WeeklyTimes> change) =>
-        offering with { Facts = offering.Facts with { Times = change(offering.Facts.Times) } };
+        offering with
+        {
+            Facts = offering.Facts with { Times = change(offering.Facts.Times) },
+        };
 
-    public static ImmutableArray<Occurrence> Listed(AgendaSelection selection, House house, OfferingView[] offerings, params ActivityView[] activities) =>
-        new SelectedAgenda(new([house], offerings, activities), selection, Now).Page(null, 1000).Items;
+    public static ImmutableArray<Occurrence> Listed(
+        AgendaSelection selection,
+        House house,
+        OfferingView[] offerings,
+        params ActivityView[] activities
+    ) => new SelectedAgenda(new([house], offerings, activities), selection, Now).Page(null, 1000).Items;
 }

@@ -8,7 +8,13 @@ namespace NetworkBackend.Tests.Agendas;
 public class SayingWhereAndWho
 {
     [Theory]
-    [InlineData("Stortinget"), InlineData("Nidaros DPS"), InlineData("Thon Hotell"), InlineData("Biblioteket"), InlineData("København")]
+    [
+        InlineData("Stortinget"),
+        InlineData("Nidaros DPS"),
+        InlineData("Thon Hotell"),
+        InlineData("Biblioteket"),
+        InlineData("København")
+    ]
     [InlineData("Stortinget, høringssal 1"), InlineData("Scandic, Auditorium 2"), InlineData("Grupperom 3")]
     public void gives_an_unrecognised_place_no_town_or_street_until_staff_name_the_house(string place)
     {
@@ -20,7 +26,11 @@ public class SayingWhereAndWho
 
     [Theory]
     [InlineData("Nyhavn 17, København", null), InlineData("Drottninggatan 5, 111 51 Stockholm", null)]
-    [InlineData("Skoleveien 9", "Hamar"), InlineData("Skoleveien 9, 2. etasje", "Hamar"), InlineData("Storgata 12 B, Peisestua", "Hamar")]
+    [
+        InlineData("Skoleveien 9", "Hamar"),
+        InlineData("Skoleveien 9, 2. etasje", "Hamar"),
+        InlineData("Storgata 12 B, Peisestua", "Hamar")
+    ]
     public void puts_a_street_in_the_owners_town_unless_it_may_name_another(string place, string? town) =>
         Assert.Equal(town, Day(Course.Profile with { Place = place }).Place.Town);
 
@@ -29,19 +39,33 @@ public class SayingWhereAndWho
     {
         var away = Course with { Profile = Course.Profile with { Place = "Hamar", Location = Location.Elsewhere } };
 
-        Assert.Equal(OccurrenceState.On, Listed(new(Tuesday, Tuesday), Centre.With(new(Tuesday, null, [])), [], away).Single().State);
+        Assert.Equal(
+            OccurrenceState.On,
+            Listed(new(Tuesday, Tuesday), Centre.With(new(Tuesday, null, [])), [], away).Single().State
+        );
     }
 
     [Theory]
     [InlineData(null, null, WayToJoin.NotOpen), InlineData(OfferingAccess.WalkIn, null, WayToJoin.WalkIn)]
-    [InlineData(OfferingAccess.Referral, null, WayToJoin.Referral), InlineData(null, "https://kurs.example", WayToJoin.SignUp)]
+    [
+        InlineData(OfferingAccess.Referral, null, WayToJoin.Referral),
+        InlineData(null, "https://kurs.example", WayToJoin.SignUp)
+    ]
     public void says_just_come_only_if_staff_chose_it(OfferingAccess? access, string? url, WayToJoin way) =>
         Assert.Equal(way, Day(Course.Profile with { Access = access, SignUpUrl = url }).Way);
 
     [Theory]
-    [InlineData("Storgt. 12 B", false, "Nyveien 5, 2408 Elverum", "Elverum"), InlineData("Parkgata 1", false, "Parkgata 1", "Hamar")]
+    [
+        InlineData("Storgt. 12 B", false, "Nyveien 5, 2408 Elverum", "Elverum"),
+        InlineData("Parkgata 1", false, "Parkgata 1", "Hamar")
+    ]
     [InlineData(null, true, null, "Elverum"), InlineData(null, false, null, "Hamar")]
-    public void moves_an_offering_with_its_house_and_keeps_a_hidden_address(string? address, bool isInHouse, string? then, string town)
+    public void moves_an_offering_with_its_house_and_keeps_a_hidden_address(
+        string? address,
+        bool isInHouse,
+        string? then,
+        string town
+    )
     {
         OfferingPlace place = new("Hamar", null, address, [], isInHouse ? Location.At(Centre.Id) : null);
         var moved = new WatchedFacts(Centre.Id, null, "Elverum", "Innlandet", "Nyveien 5, 2408 Elverum").AsHouse();
@@ -64,12 +88,16 @@ public class SayingWhereAndWho
     [Fact]
     public void keeps_the_dropped_date_of_an_offering_until_it_is_back()
     {
-        var published = Offering.None.With([new OfferingWritten(Centre.Id, Cafe.Facts, Now), new OfferingMoved(OfferingState.Published, Now)]);
+        var published = Offering.None.With([
+            new OfferingWritten(Centre.Id, Cafe.Facts, Now),
+            new OfferingMoved(OfferingState.Published, Now),
+        ]);
         var paused = published.With(new OfferingMoved(OfferingState.Paused, Now));
 
         Assert.Equal(At(Tuesday, 11), Assert.Single(paused.Dropped).Starts);
         Assert.Empty(paused.With(new OfferingMoved(OfferingState.Published, Now)).Dropped);
     }
 
-    private static Occurrence Day(ActivityProfile profile) => Listed(new(Tuesday, Tuesday), Centre, [], Course with { Profile = profile }).Single();
+    private static Occurrence Day(ActivityProfile profile) =>
+        Listed(new(Tuesday, Tuesday), Centre, [], Course with { Profile = profile }).Single();
 }

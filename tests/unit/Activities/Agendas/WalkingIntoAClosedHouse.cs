@@ -14,12 +14,21 @@ public class WalkingIntoAClosedHouse
     private static readonly House house = Centre with { Hours = Centre.Hours! with { Checked = Monday } };
     private static readonly House other = house with { Id = new("annet") };
 
-    private static readonly OfferingView cafe =
-        Cafe.With(it => it with { Times = [new([DayOfWeek.Tuesday], new(20, 0), new(1, 0))] });
+    private static readonly OfferingView cafe = Cafe.With(it =>
+        it with
+        {
+            Times = [new([DayOfWeek.Tuesday], new(20, 0), new(1, 0))],
+        }
+    );
 
     private static readonly ActivityView course = Course with
     {
-        Profile = Course.Profile with { Access = OfferingAccess.WalkIn, Location = Location.At(house.Id), Tags = ["Unge"] },
+        Profile = Course.Profile with
+        {
+            Access = OfferingAccess.WalkIn,
+            Location = Location.At(house.Id),
+            Tags = ["Unge"],
+        },
     };
 
     [Fact]
@@ -40,10 +49,22 @@ public class WalkingIntoAClosedHouse
         [
             cafe.With(it => it.With(new(Tuesday, null, []))),
             cafe.With(it => it with { Until = Monday }),
-            cafe with { IsHouseDeclined = true },
-            cafe with { Facts = cafe.Facts with { Checked = Monday.AddYears(-1) } },
-            cafe with { Facts = cafe.Facts with { Access = OfferingAccess.ContactFirst } },
-            cafe with { Facts = cafe.Facts with { Place = new("Hamar", null, "Parkgata 1", []) } },
+            cafe with
+            {
+                IsHouseDeclined = true,
+            },
+            cafe with
+            {
+                Facts = cafe.Facts with { Checked = Monday.AddYears(-1) },
+            },
+            cafe with
+            {
+                Facts = cafe.Facts with { Access = OfferingAccess.ContactFirst },
+            },
+            cafe with
+            {
+                Facts = cafe.Facts with { Place = new("Hamar", null, "Parkgata 1", []) },
+            },
         ];
 
         Assert.All(offerings, it => Assert.Empty(WalkIns.At(new([house], [it], []), At(Tuesday, 18))));

@@ -15,10 +15,15 @@ public class KnowingPublicHolidays
     public void computes_easter(string easter) => Assert.Equal(Day(easter), PublicHolidays.EasterOf(Day(easter).Year));
 
     [Fact]
-    public void knows_the_twelve_of_a_year() => Assert.Equal(
-        ["01-01", "03-25", "03-26", "03-28", "03-29", "05-01", "05-06", "05-16", "05-17", "12-25", "12-26"],
-        Enumerable.Range(0, 365).Select(new DateOnly(2027, 1, 1).AddDays).Where(it => PublicHolidays.On(it) is not null)
-            .Select(it => it.ToString("MM-dd", CultureInfo.InvariantCulture))); // 17 May 2027 is also 2. pinsedag
+    public void knows_the_twelve_of_a_year() =>
+        Assert.Equal(
+            ["01-01", "03-25", "03-26", "03-28", "03-29", "05-01", "05-06", "05-16", "05-17", "12-25", "12-26"],
+            Enumerable
+                .Range(0, 365)
+                .Select(new DateOnly(2027, 1, 1).AddDays)
+                .Where(it => PublicHolidays.On(it) is not null)
+                .Select(it => it.ToString("MM-dd", CultureInfo.InvariantCulture))
+        ); // 17 May 2027 is also 2. pinsedag
 
     [Fact]
     public void names_them_in_all_languages() =>

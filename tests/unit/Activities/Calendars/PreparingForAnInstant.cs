@@ -29,11 +29,11 @@ public class PreparingForAnInstant
         var failures = 0;
 
         await Assert.ThrowsAsync<FailException>(() => Soon.Run(3600, soon =>
-        {
-            _ = soon.At;
-            failures++;
-            throw FailException.ForFailure("the product is wrong");
-        }));
+            {
+                _ = soon.At;
+                failures++;
+                throw FailException.ForFailure("the product is wrong");
+            }));
 
         Assert.Equal(1, failures);
     }
@@ -44,13 +44,13 @@ public class PreparingForAnInstant
         var failures = 0;
 
         await Assert.ThrowsAsync<FailException>(() => Soon.Run(1, async soon =>
-        {
-            _ = soon.At;
-            soon.Prepared();
-            await soon.Comes();
-            failures++;
-            Assert.Fail("the product is wrong");
-        }));
+            {
+                _ = soon.At;
+                soon.Prepared();
+                await soon.Comes();
+                failures++;
+                Assert.Fail("the product is wrong");
+            }));
 
         Assert.Equal(1, failures);
     }

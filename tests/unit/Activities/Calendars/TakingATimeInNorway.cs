@@ -64,18 +64,32 @@ public class TakingATimeInNorway
     {
         var zone = TimeZoneInfo.FindSystemTimeZoneById("Europe/Oslo");
         var shown = new Dictionary<DateTime, int>();
-        for (DateTimeOffset at = new(2024, 1, 1, 0, 0, 0, TimeSpan.Zero), end = at.AddYears(8); at < end; at = at.AddMinutes(15))
+        for (
+            DateTimeOffset at = new(2024, 1, 1, 0, 0, 0, TimeSpan.Zero), end = at.AddYears(8);
+            at < end;
+            at = at.AddMinutes(15)
+        )
         {
             var local = TimeZoneInfo.ConvertTime(at, zone).DateTime;
             shown[local] = shown.GetValueOrDefault(local) + 1;
         }
 
-        for (DateTime local = new(2024, 1, 2), end = local.AddYears(8).AddDays(-2); local < end; local = local.AddMinutes(15))
+        for (
+            DateTime local = new(2024, 1, 2), end = local.AddYears(8).AddDays(-2);
+            local < end;
+            local = local.AddMinutes(15)
+        )
         {
             var times = shown.GetValueOrDefault(local);
-            Assert.Equal(times == 1 ? null : times == 0 ? "time.skipped_hour" : "time.doubled_hour", Oslo.InstantOf(new(null, local)).Refusal?.Code);
+            Assert.Equal(
+                times == 1 ? null
+                    : times == 0 ? "time.skipped_hour"
+                    : "time.doubled_hour",
+                Oslo.InstantOf(new(null, local)).Refusal?.Code
+            );
         }
     }
 
-    private static Moment Read(string text) => Moment.TryParse(text, out var moment) ? moment : throw new FormatException(text);
+    private static Moment Read(string text) =>
+        Moment.TryParse(text, out var moment) ? moment : throw new FormatException(text);
 }

@@ -25,19 +25,41 @@ internal static class Previews
         var table = ListedTable.In(text)!;
         RowReader reader = new(table, "nb", Today, OfferingAccess.ContactFirst);
         var home = Whereabouts.Sought("Hamar")!.Place;
-        var towns = from name in table.Rows.SelectMany(it => reader.TownsIn(it, reader.FieldsOf(it))).Distinct(StringComparer.OrdinalIgnoreCase)
-                    let found = Whereabouts.Sought(name)
-                    where found is { IsGuess: false }
-                    select (name, new KnownTown([found.Name, .. found.Others], (int)found.Place.DistanceTo(home)));
+        var towns =
+            from name in table
+                .Rows.SelectMany(it => reader.TownsIn(it, reader.FieldsOf(it)))
+                .Distinct(StringComparer.OrdinalIgnoreCase)
+            let found = Whereabouts.Sought(name)
+            where found is { IsGuess: false }
+            select (name, new KnownTown([found.Name, .. found.Others], (int)found.Place.DistanceTo(home)));
         RowPlaces places = new(Centre, towns.ToDictionary(StringComparer.OrdinalIgnoreCase));
         var rows = table.Rows.Select(it => reader.Read(it, reader.FieldsOf(it), places)).ToArray();
-        return rows.WithResults(DuplicateOfferings.Find(rows.ListedFacts(), [], Today), (row, match) => row.Compared(match));
+        return rows.WithResults(DuplicateOfferings.Find(rows.ListedFacts(), [], Today), (row, match) =>
+            row.Compared(match)
+        );
     }
 
     /// <summary>Each row as its name with its times, or with its question, e.g. "Kafé 14 10:00-12:00; Tur NoDay". Monday is 1.</summary>
-    public static string Times(string text) => string.Join("; ", Of(text).Select(row => $"{row.Fields.Title} " + (row.Question?.Kind.ToString() ?? string.Join(
-        ", ", row.Facts!.Times.Times.Select(it => string.Create(
-            CultureInfo.InvariantCulture, $"{string.Concat(it.Days.Select(day => (int)day))} {it.Starts:HH:mm}-{it.Ends:HH:mm}"))))));
+    public static string Times(string text) =>
+        string.Join(
+            "; ",
+            Of(text)
+                .Select(row =>
+                    $"{row.Fields.Title} "
+                    + (
+                        row.Question?.Kind.ToString()
+                        ?? string.Join(
+                            ", ",
+                            row.Facts!.Times.Times.Select(it =>
+                                string.Create(
+                                    CultureInfo.InvariantCulture,
+                                    $"{string.Concat(it.Days.Select(day => (int)day))} {it.Starts:HH:mm}-{it.Ends:HH:mm}"
+                                )
+                            )
+                        )
+                    )
+                )
+        );
 
     public static string Times(byte[] file) => Times(ListFiles.Read(file).File!.Text);
 }

@@ -7,28 +7,51 @@ namespace NetworkBackend.Tests.Lists;
 /// <summary>A centre has its week in a file, as its programs save it.</summary>
 public class ReadingAList
 {
-    private const string Plain = "Navn;Dag;Tid;Sted\nÅpen kafé;mandag;10-14;Storgata 5\nSelvhjelp på kvelden;tirsdag;18-20;Møterom 2\n";
+    private const string Plain =
+        "Navn;Dag;Tid;Sted\nÅpen kafé;mandag;10-14;Storgata 5\nSelvhjelp på kvelden;tirsdag;18-20;Møterom 2\n";
 
     [Theory]
-    [InlineData("utf-8", false), InlineData("utf-8", true), InlineData("utf-16", true), InlineData("utf-16", false), InlineData("utf-16BE", true)]
+    [
+        InlineData("utf-8", false),
+        InlineData("utf-8", true),
+        InlineData("utf-16", true),
+        InlineData("utf-16", false),
+        InlineData("utf-16BE", true)
+    ]
     [InlineData("windows-1252", false), InlineData("macintosh", false), InlineData("ibm850", false)]
     public void reads_every_encoding_of_excel(string name, bool hasMark)
     {
         var encoding = CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
 
-        Assert.Equal(Plain, ListFiles.Read([.. hasMark ? encoding.GetPreamble() : [], .. encoding.GetBytes(Plain)]).File?.Text);
+        Assert.Equal(
+            Plain,
+            ListFiles.Read([.. hasMark ? encoding.GetPreamble() : [], .. encoding.GetBytes(Plain)]).File?.Text
+        );
     }
 
     [Theory]
     [InlineData(Plain)]
-    [InlineData("sep=;\r\nNAVN;DAG;TID;STED\r\nÅpen kafé;mandag;10-14;Storgata 5\r\nSelvhjelp på kvelden;tirsdag;18-20;Møterom 2")]
-    [InlineData("Navn,Dag,Tid,Sted\n\"Åpen kafé\",mandag,10-14,Storgata 5\n\"Selvhjelp på kvelden\",tirsdag,18-20,Møterom 2")]
-    [InlineData("Ukeplan, våren 2027\t\t\t\n\t\t\t\n"
-        + "Namn på tilbodet:\tVekedag\tKl.\tStad\nÅpen kafé\tmandag\t10-14\tStorgata 5\n\t\t\t\nSelvhjelp på kvelden\ttirsdag\t18-20\tMøterom 2\n\t\t\t")]
-    [InlineData(";;;;\n;What;Day;Time;Where\n;Åpen kafé;mandag;10-14;Storgata 5\n;Selvhjelp på kvelden;tirsdag;18-20;Møterom 2;")]
-    [InlineData("| Navn | Dag | Tid | Sted |\n| Åpen kafé | mandag | 10-14 | Storgata 5 |\n| Selvhjelp på kvelden | tirsdag | 18-20 | Møterom 2 |")]
-    public void finds_the_same_rows(string text) => Assert.Equal(
-        ["Åpen kafé/mandag 10-14/Storgata 5", "Selvhjelp på kvelden/tirsdag 18-20/Møterom 2"], Rows(ListedTable.In(text)));
+    [InlineData(
+        "sep=;\r\nNAVN;DAG;TID;STED\r\nÅpen kafé;mandag;10-14;Storgata 5\r\nSelvhjelp på kvelden;tirsdag;18-20;Møterom 2"
+    )]
+    [InlineData(
+        "Navn,Dag,Tid,Sted\n\"Åpen kafé\",mandag,10-14,Storgata 5\n\"Selvhjelp på kvelden\",tirsdag,18-20,Møterom 2"
+    )]
+    [InlineData(
+        "Ukeplan, våren 2027\t\t\t\n\t\t\t\n"
+            + "Namn på tilbodet:\tVekedag\tKl.\tStad\nÅpen kafé\tmandag\t10-14\tStorgata 5\n\t\t\t\nSelvhjelp på kvelden\ttirsdag\t18-20\tMøterom 2\n\t\t\t"
+    )]
+    [InlineData(
+        ";;;;\n;What;Day;Time;Where\n;Åpen kafé;mandag;10-14;Storgata 5\n;Selvhjelp på kvelden;tirsdag;18-20;Møterom 2;"
+    )]
+    [InlineData(
+        "| Navn | Dag | Tid | Sted |\n| Åpen kafé | mandag | 10-14 | Storgata 5 |\n| Selvhjelp på kvelden | tirsdag | 18-20 | Møterom 2 |"
+    )]
+    public void finds_the_same_rows(string text) =>
+        Assert.Equal(
+            ["Åpen kafé/mandag 10-14/Storgata 5", "Selvhjelp på kvelden/tirsdag 18-20/Møterom 2"],
+            Rows(ListedTable.In(text))
+        );
 
     [Fact]
     public void reads_letters_as_macs_write_them() =>
@@ -36,7 +59,12 @@ public class ReadingAList
 
     [Fact]
     public void reads_texts_that_are_filled_with_zeros() =>
-        Assert.Equal(Plain, ListFiles.Read(Encoding.UTF8.GetBytes(Plain.Replace("mandag", "mandag\0\0", StringComparison.Ordinal))).File?.Text);
+        Assert.Equal(
+            Plain,
+            ListFiles
+                .Read(Encoding.UTF8.GetBytes(Plain.Replace("mandag", "mandag\0\0", StringComparison.Ordinal)))
+                .File?.Text
+        );
 
     [Fact]
     public void keeps_the_other_letters_of_a_file_with_a_broken_one() =>
@@ -44,24 +72,36 @@ public class ReadingAList
 
     [Fact]
     public void keeps_the_row_numbers_of_the_file() =>
-        Assert.Equal([4, 6], ListedTable.In("Ukeplan\n\nNavn;Dag\nKafé;mandag\n\nTur;tirsdag")!.Rows.Select(it => it.Number));
+        Assert.Equal(
+            [4, 6],
+            ListedTable.In("Ukeplan\n\nNavn;Dag\nKafé;mandag\n\nTur;tirsdag")!.Rows.Select(it => it.Number)
+        );
 
     [Fact]
     public void loses_no_row_after_a_stray_quotation_mark() =>
         Assert.Equal(2, ListedTable.In("Navn\tDag\n\"Kafé\tmandag\nTur\ttirsdag")!.Rows.Length);
 
     [Theory]
-    [InlineData("Ukeplan\n;Mandag;Tirsdag;Onsdag;Torsdag;Fredag\n10–14;Åpen kafé;Åpen kafé;Stengt;;Tur\nkl. 18–20;;Selvhjelp;;;")]
-    [InlineData("MAN\tTIR\tONS\tTOR\tFRE\nÅpen kafé 10–14\t10–14 Åpen kafé\t-\t\tTur (10–14)\n\t18–20: Selvhjelp\t\t\t")]
-    public void reads_a_plan_with_a_column_for_each_day(string text) => Assert.Equal(
-        ["Åpen kafé/10–14", "Tur/10–14", "Selvhjelp/18–20"],
-        ListedTable.In(text)!.Rows.Select(it => $"{it.Cells[0]}/{it.Cells[1].Split(' ')[^1]}"));
+    [InlineData(
+        "Ukeplan\n;Mandag;Tirsdag;Onsdag;Torsdag;Fredag\n10–14;Åpen kafé;Åpen kafé;Stengt;;Tur\nkl. 18–20;;Selvhjelp;;;"
+    )]
+    [InlineData(
+        "MAN\tTIR\tONS\tTOR\tFRE\nÅpen kafé 10–14\t10–14 Åpen kafé\t-\t\tTur (10–14)\n\t18–20: Selvhjelp\t\t\t"
+    )]
+    public void reads_a_plan_with_a_column_for_each_day(string text) =>
+        Assert.Equal(
+            ["Åpen kafé/10–14", "Tur/10–14", "Selvhjelp/18–20"],
+            ListedTable.In(text)!.Rows.Select(it => $"{it.Cells[0]}/{it.Cells[1].Split(' ')[^1]}")
+        );
 
     [Fact]
     public void joins_the_days_of_a_plan_and_separates_the_things_in_a_cell()
     {
         var rows = ListedTable.In("Mandag;Tirsdag;Onsdag\n10–12 Kafé 12–14 Tur;10–12 Kafé;Kafé")!.Rows;
-        Assert.Equal(["Kafé/Mandag, Tirsdag 10–12", "Tur/Mandag 12–14", "Kafé/Onsdag"], rows.Select(it => string.Join('/', it.Texts)));
+        Assert.Equal(
+            ["Kafé/Mandag, Tirsdag 10–12", "Tur/Mandag 12–14", "Kafé/Onsdag"],
+            rows.Select(it => string.Join('/', it.Texts))
+        );
         Assert.Equal(["2, mandag", "2, mandag", "2, onsdag"], rows.Select(it => it.Name));
         Assert.Equal(3, rows.Select(it => it.Number).Distinct().Count());
     }
@@ -70,11 +110,22 @@ public class ReadingAList
     public void needs_headings() => Assert.Null(ListedTable.In("Kafé;mandag;10-14\nTur;tirsdag;12-14"));
 
     [Theory]
-    [InlineData("D0CF11E0A1B11AE1", "OldOrLocked"), InlineData("255044462D312E37", "OtherFormat"), InlineData("89504E470D0A1A0A0000000D", "OtherFormat")]
+    [
+        InlineData("D0CF11E0A1B11AE1", "OldOrLocked"),
+        InlineData("255044462D312E37", "OtherFormat"),
+        InlineData("89504E470D0A1A0A0000000D", "OtherFormat")
+    ]
     [InlineData("504B0304140000000000", "NoTable"), InlineData("3C7461626C653E3C2F7461626C653E", "OtherFormat")]
     public void says_why_a_file_cannot_be_read(string bytes, string error) =>
         Assert.Equal(error, ListFiles.Read(Convert.FromHexString(bytes)).Error?.ToString());
 
-    private static IEnumerable<string> Rows(ListedTable? table) => table!.Rows.Select(it => string.Join(
-        '/', new[] { ListColumn.Title, ListColumn.When, ListColumn.Place }.Select(about => string.Join(' ', table.Texts(it, about)))));
+    private static IEnumerable<string> Rows(ListedTable? table) =>
+        table!.Rows.Select(it =>
+            string.Join(
+                '/',
+                new[] { ListColumn.Title, ListColumn.When, ListColumn.Place }.Select(about =>
+                    string.Join(' ', table.Texts(it, about))
+                )
+            )
+        );
 }

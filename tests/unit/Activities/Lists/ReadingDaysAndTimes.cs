@@ -60,16 +60,33 @@ public class ReadingDaysAndTimes
     [InlineData("mandag og annenhver torsdag 18-20 fra 7.1.2027", "1 18:00-20:00;4 18:00-20:00 /2 2027-01-07")]
     [InlineData("1. mandag og 3. torsdag i måneden 18-20", "1 18:00-20:00 First;4 18:00-20:00 Third")]
     [InlineData("tirsdag 18-20 annenhver uke, torsdag 10-12 fra 5.1.2027", "2 18:00-20:00 /2 2027-01-05;4 10:00-12:00")]
-    [InlineData("mandag 10-12, annenhver uke på torsdag 18-20 fra 4.1.2027", "1 10:00-12:00;4 18:00-20:00 /2 2027-01-04")]
+    [InlineData(
+        "mandag 10-12, annenhver uke på torsdag 18-20 fra 4.1.2027",
+        "1 10:00-12:00;4 18:00-20:00 /2 2027-01-04"
+    )]
     public void understands(string typed, string times)
     {
         var read = WhenInWords.Read(typed, today);
 
         Assert.Null(read.Question);
-        Assert.Equal(times, string.Join(';', read.Times.Times.Select(it => string.Create(
-            CultureInfo.InvariantCulture, $"{string.Concat(it.Days.Select(day => (int)day).Order())} {it.Starts:HH:mm}-{it.Ends:HH:mm}")
-            + (it.OfMonth is { } week ? $" {week}" : "")
-            + (it.Every == 2 ? string.Create(CultureInfo.InvariantCulture, $" /2 {read.Times.From:yyyy-MM-dd}") : ""))));
+        Assert.Equal(
+            times,
+            string.Join(
+                ';',
+                read.Times.Times.Select(it =>
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{string.Concat(it.Days.Select(day => (int)day).Order())} {it.Starts:HH:mm}-{it.Ends:HH:mm}"
+                    )
+                    + (it.OfMonth is { } week ? $" {week}" : "")
+                    + (
+                        it.Every == 2
+                            ? string.Create(CultureInfo.InvariantCulture, $" /2 {read.Times.From:yyyy-MM-dd}")
+                            : ""
+                    )
+                )
+            )
+        );
     }
 
     [Theory]
@@ -137,30 +154,49 @@ public class ReadingDaysAndTimes
     {
         var read = WhenInWords.Read($"mandag 18-20 {typed}", DateOnly.Parse(day, CultureInfo.InvariantCulture));
 
-        Assert.Equal(period, string.Create(CultureInfo.InvariantCulture, $"{read.Times.From:yyyy-MM-dd} {read.Times.Until:yyyy-MM-dd}"));
+        Assert.Equal(
+            period,
+            string.Create(CultureInfo.InvariantCulture, $"{read.Times.From:yyyy-MM-dd} {read.Times.Until:yyyy-MM-dd}")
+        );
         Assert.Contains(read.Remarks, it => it.Kind == RemarkKind.YearAssumed);
     }
 
     [Theory]
-    [InlineData("mandag fra 11. januar 18 til 20"), InlineData("mandag fra 11. januar 2000-2200"), InlineData("mandag fra 11.1. 18-20")]
-    public void takes_no_hour_for_a_year(string typed) => Assert.Equal(new DateOnly(2027, 1, 11), WhenInWords.Read(typed, today).Times.From);
+    [
+        InlineData("mandag fra 11. januar 18 til 20"),
+        InlineData("mandag fra 11. januar 2000-2200"),
+        InlineData("mandag fra 11.1. 18-20")
+    ]
+    public void takes_no_hour_for_a_year(string typed) =>
+        Assert.Equal(new DateOnly(2027, 1, 11), WhenInWords.Read(typed, today).Times.From);
 
     /// <summary>2026 and 2032 have 53 weeks.</summary>
     [Theory]
-    [InlineData("tirsdag i partallsuker 18-20", 0), InlineData("søndag 18-20 (oddetallsuker)", 1), InlineData("like uker: mandag og fredag 10-12", 0)]
+    [
+        InlineData("tirsdag i partallsuker 18-20", 0),
+        InlineData("søndag 18-20 (oddetallsuker)", 1),
+        InlineData("like uker: mandag og fredag 10-12", 0)
+    ]
     [InlineData("tysdag 18-20 oddetalsveker, torsdag 10-12", 1)]
     public void gives_even_or_odd_weeks_for_as_long_as_it_lasts(string typed, int remainder)
     {
         var days = Enumerable.Range(0, 150).Select(it => new DateOnly(2026, 1, 1).AddDays(it * 3));
-        var read = days.Select(day => (Day: day, Read: WhenInWords.Read(typed, day))).Where(it => it.Read.Question is null).ToArray();
+        var read = days.Select(day => (Day: day, Read: WhenInWords.Read(typed, day)))
+            .Where(it => it.Read.Question is null)
+            .ToArray();
 
         Assert.InRange(read.Length, 120, 149);
         Assert.All(read, it =>
         {
             var (times, time) = (it.Read.Times, it.Read.Times.Times[0]);
-            var all = Enumerable.Range(0, times.Until!.Value.DayNumber - it.Day.DayNumber + 1).Select(it.Day.AddDays)
+            var all = Enumerable
+                .Range(0, times.Until!.Value.DayNumber - it.Day.DayNumber + 1)
+                .Select(it.Day.AddDays)
                 .Where(day => time.Days.Contains(day.DayOfWeek));
-            Assert.Equal(all.Where(day => ISOWeek.GetWeekOfYear(day) % 2 == remainder), all.Where(day => times.Applies(day) && time.Falls(day, times.From)));
+            Assert.Equal(
+                all.Where(day => ISOWeek.GetWeekOfYear(day) % 2 == remainder),
+                all.Where(day => times.Applies(day) && time.Falls(day, times.From))
+            );
             Assert.Equal(RemarkKind.EndsWithWeek53, Assert.Single(it.Read.Remarks).Kind);
         });
     }

@@ -19,13 +19,18 @@ public class ReadingExcel
     }
 
     [Theory]
-    [InlineData("<cols><col min='4' max='16384' hidden='1'/></cols>", 0), InlineData("<cols><col min='4' max='4' width='0'/></cols>", 0)]
+    [
+        InlineData("<cols><col min='4' max='16384' hidden='1'/></cols>", 0),
+        InlineData("<cols><col min='4' max='4' width='0'/></cols>", 0)
+    ]
     [InlineData("", 2), InlineData("", 4)]
     public void leaves_out_a_note_that_nobody_sees(string columns, int style)
     {
         var note = $"<c t='inlineStr' s='{style}'><is><t>Hemmelig</t></is></c>";
 
-        var file = ListFiles.Read(Excel(columns + Data(Row("Navn;Dag;Tid;Info", style: 3), Row($"Kafé;mandag;10-12;{note}")), ";;;")).File!;
+        var file = ListFiles
+            .Read(Excel(columns + Data(Row("Navn;Dag;Tid;Info", style: 3), Row($"Kafé;mandag;10-12;{note}")), ";;;"))
+            .File!;
 
         Assert.Equal("Kafé 1 10:00-12:00", Previews.Times(file.Text));
         Assert.DoesNotContain("Hemmelig", file.Text, StringComparison.Ordinal);
@@ -35,42 +40,107 @@ public class ReadingExcel
     [Fact]
     public void leaves_out_what_is_struck_out()
     {
-        const string Changed = "<c t='inlineStr' s='1'><is><r><t>10-12</t></r><r><rPr><b/></rPr><t> 12-14</t></r></is></c>";
+        const string Changed =
+            "<c t='inlineStr' s='1'><is><r><t>10-12</t></r><r><rPr><b/></rPr><t> 12-14</t></r></is></c>";
 
-        Assert.Equal("Kafé 1 12:00-14:00", Previews.Times(Excel(Data(head, Row("Kor;tirsdag;18-20", style: 1), Row($"Kafé;mandag;{Changed}")))));
+        Assert.Equal(
+            "Kafé 1 12:00-14:00",
+            Previews.Times(Excel(Data(head, Row("Kor;tirsdag;18-20", style: 1), Row($"Kafé;mandag;{Changed}"))))
+        );
     }
 
     [Fact]
-    public void says_that_a_rule_may_strike_out_rows() => Assert.True(ListFiles.Read(Excel(
-        Data(head, Row("Kor;tirsdag;18-20")) + "<conditionalFormatting sqref='A2:D9'><cfRule dxfId='0'/></conditionalFormatting>")).File!.Unseen.HasRules);
+    public void says_that_a_rule_may_strike_out_rows() =>
+        Assert.True(
+            ListFiles
+                .Read(
+                    Excel(
+                        Data(head, Row("Kor;tirsdag;18-20"))
+                            + "<conditionalFormatting sqref='A2:D9'><cfRule dxfId='0'/></conditionalFormatting>"
+                    )
+                )
+                .File!.Unseen.HasRules
+        );
 
     [Fact]
-    public void gives_no_row_the_day_before_a_hidden_one() => Assert.Equal(
-        "Kafé 1 10:00-12:00; Kor NoDay",
-        Previews.Times(Excel(Data(Row("Navn;Tid"), Row("Mandag"), Row("Kafé;10-12"), Row("Tirsdag", "hidden='1'"), Row("Kor;18-20")))));
+    public void gives_no_row_the_day_before_a_hidden_one() =>
+        Assert.Equal(
+            "Kafé 1 10:00-12:00; Kor NoDay",
+            Previews.Times(
+                Excel(
+                    Data(
+                        Row("Navn;Tid"),
+                        Row("Mandag"),
+                        Row("Kafé;10-12"),
+                        Row("Tirsdag", "hidden='1'"),
+                        Row("Kor;18-20")
+                    )
+                )
+            )
+        );
 
     [Fact]
-    public void gives_a_merged_cell_to_each_row_also_from_a_hidden_one() => Assert.Equal(
-        "Kafé 1 10:00-12:00; Tur 1 12:00-14:00; Bading 2 18:00-20:00",
-        Previews.Times(Excel(Data(head, Row("Kor;mandag;8-9", "hidden='1'"), Row("Kafé;;10-12"), Row("Tur;fredag;12-14"), Row("Bading;tirsdag 18-20"))
-            + Merged("B5:C5", "B2:B4"))));
+    public void gives_a_merged_cell_to_each_row_also_from_a_hidden_one() =>
+        Assert.Equal(
+            "Kafé 1 10:00-12:00; Tur 1 12:00-14:00; Bading 2 18:00-20:00",
+            Previews.Times(
+                Excel(
+                    Data(
+                        head,
+                        Row("Kor;mandag;8-9", "hidden='1'"),
+                        Row("Kafé;;10-12"),
+                        Row("Tur;fredag;12-14"),
+                        Row("Bading;tirsdag 18-20")
+                    ) + Merged("B5:C5", "B2:B4")
+                )
+            )
+        );
 
     [Fact]
-    public void gives_a_merged_cell_of_a_plan_all_its_days_and_hours() => Assert.Equal(
-        "Kafé 123 10:00-12:00; Tur 4 11:00-12:00",
-        Previews.Times(Excel(Data(Row("Tid;Mandag;Tirsdag;Onsdag;Torsdag"), Row("10-11;Kafé"), Row("11-12;;;;Tur")) + Merged("B2:D3"))));
+    public void gives_a_merged_cell_of_a_plan_all_its_days_and_hours() =>
+        Assert.Equal(
+            "Kafé 123 10:00-12:00; Tur 4 11:00-12:00",
+            Previews.Times(
+                Excel(
+                    Data(Row("Tid;Mandag;Tirsdag;Onsdag;Torsdag"), Row("10-11;Kafé"), Row("11-12;;;;Tur"))
+                        + Merged("B2:D3")
+                )
+            )
+        );
 
     [Theory]
-    [InlineData("Kafé;mandag;10:00;12:00", "", "C1:D1"), InlineData(";;Fra;Til", "Kafé;mandag;10:00;12:00", "C1:D1 A1:A2 B1:B2")]
+    [
+        InlineData("Kafé;mandag;10:00;12:00", "", "C1:D1"),
+        InlineData(";;Fra;Til", "Kafé;mandag;10:00;12:00", "C1:D1 A1:A2 B1:B2")
+    ]
     public void reads_a_heading_above_two_columns(string second, string third, string merged) =>
-        Assert.Equal("Kafé 1 10:00-12:00", Previews.Times(Excel(Data(Row("Navn;Dag;Tid"), Row(second), Row(third)) + Merged(merged.Split(' ')))));
+        Assert.Equal(
+            "Kafé 1 10:00-12:00",
+            Previews.Times(Excel(Data(Row("Navn;Dag;Tid"), Row(second), Row(third)) + Merged(merged.Split(' '))))
+        );
 
     /// <summary>Day 46034 is Monday 12 January 2026.</summary>
     [Theory]
-    [InlineData("20", "0.60416666666666663", "14:30"), InlineData("[h]:mm", "1", "00:00"), InlineData("14", "46034", "12.01.2026")]
-    [InlineData("16", "46034", "12. jan"), InlineData("d/m/;@", "46034", "12. jan"), InlineData("dddd", "46034", "mandag")]
-    [InlineData("[$-F800]dddd\\,\\ mmmm\\ dd\\,\\ yyyy", "46034", "mandag 12.01.2026"), InlineData("17", "41913", "okt.14")]
-    [InlineData("2", "18.3", "18,30"), InlineData("00\\:00", "930", "09:30"), InlineData("0000", "150", "0150"), InlineData("General", "25.5", "25,5")]
+    [
+        InlineData("20", "0.60416666666666663", "14:30"),
+        InlineData("[h]:mm", "1", "00:00"),
+        InlineData("14", "46034", "12.01.2026")
+    ]
+    [
+        InlineData("16", "46034", "12. jan"),
+        InlineData("d/m/;@", "46034", "12. jan"),
+        InlineData("dddd", "46034", "mandag")
+    ]
+    [
+        InlineData("[$-F800]dddd\\,\\ mmmm\\ dd\\,\\ yyyy", "46034", "mandag 12.01.2026"),
+        InlineData("17", "41913", "okt.14")
+    ]
+    [
+        InlineData("2", "18.3", "18,30"),
+        InlineData("00\\:00", "930", "09:30"),
+        InlineData("0000", "150", "0150"),
+        InlineData("General", "25.5", "25,5")
+    ]
     [InlineData("\"kr\"\\ #,##0.00", "1200", "kr 1 200,00"), InlineData("000\\ 00\\ 000", "91234567", "912 34 567")]
     [InlineData("", "4.791234567E9", "4791234567")]
     public void shows_a_number_as_its_format_does(string format, string value, string shown) =>
@@ -78,17 +148,35 @@ public class ReadingExcel
 
     [Fact]
     public void counts_dates_from_1904() =>
-        Assert.Equal("12.01.2026\n", ListFiles.Read(Excel(Data(Row("<c s='4'><v>44572</v></c>")), "14", properties: "date1904='1'")).File!.Text);
+        Assert.Equal(
+            "12.01.2026\n",
+            ListFiles.Read(Excel(Data(Row("<c s='4'><v>44572</v></c>")), "14", properties: "date1904='1'")).File!.Text
+        );
 
     [Theory]
-    [InlineData("<c t='e'><f>X1</f><v>#REF!</v></c>"), InlineData("<c><f>X1</f></c>"), InlineData("<c><f>X1</f><v/></c>")]
+    [
+        InlineData("<c t='e'><f>X1</f><v>#REF!</v></c>"),
+        InlineData("<c><f>X1</f></c>"),
+        InlineData("<c><f>X1</f><v/></c>")
+    ]
     public void does_not_take_a_broken_price_for_free(string cell) =>
-        Assert.Equal("Kafé DamagedCell", Previews.Times(Excel(Data(Row("Navn;Når;Pris"), Row($"Kafé;mandag 10-12;{cell}")))));
+        Assert.Equal(
+            "Kafé DamagedCell",
+            Previews.Times(Excel(Data(Row("Navn;Når;Pris"), Row($"Kafé;mandag 10-12;{cell}"))))
+        );
 
     [Fact]
     public void reads_the_sheet_that_was_open_and_names_the_other()
     {
-        var file = ListFiles.Read(Excel(Data(head, Row("Kor;tirsdag;18-20")), other: Data(Row("Navn;Når"), Row("Kafé;mandag 10-12")), open: 1)).File!;
+        var file = ListFiles
+            .Read(
+                Excel(
+                    Data(head, Row("Kor;tirsdag;18-20")),
+                    other: Data(Row("Navn;Når"), Row("Kafé;mandag 10-12")),
+                    open: 1
+                )
+            )
+            .File!;
 
         Assert.Equal(("Vår", "Høst"), (file.Name, Assert.Single(file.Others)));
     }
@@ -96,7 +184,13 @@ public class ReadingExcel
     [Fact]
     public void names_the_limit_of_rows_and_of_columns()
     {
-        Assert.Equal(ListFileError.TooManyRows, ListFiles.Read(Excel(Data([head, .. Enumerable.Repeat(Row("Kor;tirsdag;18-20"), 1000)]))).Error);
-        Assert.Equal(ListFileError.TooManyColumns, ListFiles.Read(Excel(Data(head, Row("Kor;tirsdag;18-20;<c r='ZZ2'><v>1</v></c>")))).Error);
+        Assert.Equal(
+            ListFileError.TooManyRows,
+            ListFiles.Read(Excel(Data([head, .. Enumerable.Repeat(Row("Kor;tirsdag;18-20"), 1000)]))).Error
+        );
+        Assert.Equal(
+            ListFileError.TooManyColumns,
+            ListFiles.Read(Excel(Data(head, Row("Kor;tirsdag;18-20;<c r='ZZ2'><v>1</v></c>")))).Error
+        );
     }
 }

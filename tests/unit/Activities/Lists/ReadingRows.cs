@@ -8,64 +8,149 @@ namespace NetworkBackend.Tests.Lists;
 public class ReadingRows
 {
     [Theory]
-    [InlineData("Navn;Dag;Tid\nKafé;mandag;10-12\nTur;\";12-14\nKor;\";18-20", "Kafé 1 10:00-12:00; Tur 1 12:00-14:00; Kor 1 18:00-20:00")]
+    [InlineData(
+        "Navn;Dag;Tid\nKafé;mandag;10-12\nTur;\";12-14\nKor;\";18-20",
+        "Kafé 1 10:00-12:00; Tur 1 12:00-14:00; Kor 1 18:00-20:00"
+    )]
     [InlineData("Navn;Dag;Tid\nKafé;mandag;'10-12\nTur;-«-;=\"12-14\"", "Kafé 1 10:00-12:00; Tur 1 12:00-14:00")]
     [InlineData("Navn,Når,Info\n\"Åpen\nkafé\",mandag 10-12,\"Kaffe, te\nog vafler\"", "Åpen kafé 1 10:00-12:00")]
     [InlineData("Navn\tNår\n\"Åpen dør\" for alle\tmandag 10-12", "\"Åpen dør\" for alle 1 10:00-12:00")]
     [InlineData("Navn;Når\nKafé;\"mandag 10-12\ntorsdag 18-20\"", "Kafé 1 10:00-12:00, 4 18:00-20:00")]
     [InlineData("Navn;Når\n\"Kafé\nTur\";\"mandag 10-12\ntorsdag 18-20\"", "Kafé Tur SeveralInRow")]
-    [InlineData("Aktivitet;Tid;Man;Tir;Ons\nKafé;10-12;x;;X\nTur;;;12-14;18-20", "Kafé 13 10:00-12:00; Tur 2 12:00-14:00, 3 18:00-20:00")]
-    [InlineData("Navn;Dag;Tid\nKafé;mandag;10-12\n\nTid;Navn;Dag\n18-20;Kor;tirsdag", "Kafé 1 10:00-12:00; Kor 2 18:00-20:00")]
-    [InlineData("Navn;Tid\nMandag\nKafé;10-12\nTirsdag 5. januar\nKor;18-20", "Kafé 1 10:00-12:00; Tirsdag 5. januar NoDay; Kor NoDay")]
+    [InlineData(
+        "Aktivitet;Tid;Man;Tir;Ons\nKafé;10-12;x;;X\nTur;;;12-14;18-20",
+        "Kafé 13 10:00-12:00; Tur 2 12:00-14:00, 3 18:00-20:00"
+    )]
+    [InlineData(
+        "Navn;Dag;Tid\nKafé;mandag;10-12\n\nTid;Navn;Dag\n18-20;Kor;tirsdag",
+        "Kafé 1 10:00-12:00; Kor 2 18:00-20:00"
+    )]
+    [InlineData(
+        "Navn;Tid\nMandag\nKafé;10-12\nTirsdag 5. januar\nKor;18-20",
+        "Kafé 1 10:00-12:00; Tirsdag 5. januar NoDay; Kor NoDay"
+    )]
     [InlineData("Navn;Dag;Tid;Dato\nJulebord;fredag;18-22;18.12.2027", "Julebord OneDate")]
     [InlineData("Navn;Dag;Tid;Uke\nKurs;fredag;18-20;10-14", "Kurs WeekNumbers")]
-    [InlineData("Navn;Når;Merknad\nKor;tirsdag 18-20;Annenhver uke\nTur;hver uke, mandag 10-12;Bading i partallsuker",
-        "Kor RhythmElsewhere; Tur 1 10:00-12:00")]
-    [InlineData("Navn;Når;Sted;Pris\n~~Kor~~;tirsdag 18-20\nTur;mandag 10-12;~~Parken~~\nKafé;mandag 10-12;;~~50~~", "Tur StruckPlace; Kafé StruckPrice")]
-    [InlineData("Mandag;Tirsdag;Onsdag\nKafé 10-12 (annenhver uke);10-12 Kor i oddetallsuker;Unge 18-23 år 18-20",
-        "Kafé FirstWeek; Kor i oddetallsuker RhythmElsewhere; Unge 18-23 år 3 18:00-20:00")]
-    [InlineData("Fra;Til;Mandag;Tirsdag;Onsdag;Lørdag-søndag\n10:00;12:00;Kafé;~~Kor~~;;Tur", "Kafé 1 10:00-12:00; Tur 60 10:00-12:00")]
+    [InlineData(
+        "Navn;Når;Merknad\nKor;tirsdag 18-20;Annenhver uke\nTur;hver uke, mandag 10-12;Bading i partallsuker",
+        "Kor RhythmElsewhere; Tur 1 10:00-12:00"
+    )]
+    [InlineData(
+        "Navn;Når;Sted;Pris\n~~Kor~~;tirsdag 18-20\nTur;mandag 10-12;~~Parken~~\nKafé;mandag 10-12;;~~50~~",
+        "Tur StruckPlace; Kafé StruckPrice"
+    )]
+    [InlineData(
+        "Mandag;Tirsdag;Onsdag\nKafé 10-12 (annenhver uke);10-12 Kor i oddetallsuker;Unge 18-23 år 18-20",
+        "Kafé FirstWeek; Kor i oddetallsuker RhythmElsewhere; Unge 18-23 år 3 18:00-20:00"
+    )]
+    [InlineData(
+        "Fra;Til;Mandag;Tirsdag;Onsdag;Lørdag-søndag\n10:00;12:00;Kafé;~~Kor~~;;Tur",
+        "Kafé 1 10:00-12:00; Tur 60 10:00-12:00"
+    )]
     [InlineData(";;Mandag;Tirsdag;Onsdag\nKafé;10-12;x;;x\nTur;;;12-14", "Kafé 13 10:00-12:00; Tur 2 12:00-14:00")]
     [InlineData("Partallsuker\n;Mandag;Tirsdag;Onsdag\n10-12;Kafé", "Kafé RhythmElsewhere")]
     public void gives_the_times_or_asks(string list, string rows) => Assert.Equal(rows, Previews.Times(list));
 
     [Theory]
-    [InlineData("Dag;Tid;Fra;Til", "mandag;18-20;11.1.;15. mars"), InlineData("Dag;Tid;Startdato;Sluttdato", "mandag;18-20;11.01;15.03")]
-    [InlineData("Dag;Fra;Til;Fra;Til", "mandag;18;20;11.01.2027;15.03.2027"), InlineData("Når;Periode", "mandag 18-20;11.1.–15.3.")]
+    [
+        InlineData("Dag;Tid;Fra;Til", "mandag;18-20;11.1.;15. mars"),
+        InlineData("Dag;Tid;Startdato;Sluttdato", "mandag;18-20;11.01;15.03")
+    ]
+    [
+        InlineData("Dag;Fra;Til;Fra;Til", "mandag;18;20;11.01.2027;15.03.2027"),
+        InlineData("Når;Periode", "mandag 18-20;11.1.–15.3.")
+    ]
     [InlineData("Når;Dato fra;Dato til", "mandag 18-20;mandag 11. jan;2027-03-15")]
     public void finds_the_first_and_the_last_day(string headings, string cells)
     {
         var times = Previews.Of($"Navn;{headings}\nKurs;{cells}")[0].Facts!.Times;
 
-        Assert.Equal((new DateOnly(2027, 1, 11), new DateOnly(2027, 3, 15), new TimeOnly(18, 0)), (times.From, times.Until, Assert.Single(times.Times).Starts));
+        Assert.Equal(
+            (new DateOnly(2027, 1, 11), new DateOnly(2027, 3, 15), new TimeOnly(18, 0)),
+            (times.From, times.Until, Assert.Single(times.Times).Starts)
+        );
     }
 
     /// <summary>The cells are place, address and town; the result is town, venue and address.</summary>
     [Theory]
     [InlineData(";;", $"Hamar||{Previews.Address}"), InlineData(";;hamar kommune", $"Hamar||{Previews.Address}")]
-    [InlineData("Møterom 2;;", $"Hamar|Møterom 2|{Previews.Address}"), InlineData("Hamar;;", $"Hamar||{Previews.Address}")]
-    [InlineData("Salen;;", $"Hamar|Salen|{Previews.Address}"), InlineData("Kursrommet;;", $"Hamar|Kursrommet|{Previews.Address}")]
-    [InlineData(";;Elverum", "Elverum||"), InlineData("Elverum;;", "Elverum||"), InlineData("Møterom 2;;Elverum", "Elverum|Møterom 2|")]
-    [InlineData("Biblioteket, 2. etasje;;", "Hamar||Biblioteket, 2. etasje"), InlineData("Biblioteket i Elverum;;", "Elverum||Biblioteket i Elverum")]
-    [InlineData("Elverum bibliotek;;", "Elverum||Elverum bibliotek"), InlineData("Storgata 5 Elverum;;", "Elverum||Storgata 5 Elverum")]
+    [
+        InlineData("Møterom 2;;", $"Hamar|Møterom 2|{Previews.Address}"),
+        InlineData("Hamar;;", $"Hamar||{Previews.Address}")
+    ]
+    [
+        InlineData("Salen;;", $"Hamar|Salen|{Previews.Address}"),
+        InlineData("Kursrommet;;", $"Hamar|Kursrommet|{Previews.Address}")
+    ]
+    [
+        InlineData(";;Elverum", "Elverum||"),
+        InlineData("Elverum;;", "Elverum||"),
+        InlineData("Møterom 2;;Elverum", "Elverum|Møterom 2|")
+    ]
+    [
+        InlineData("Biblioteket, 2. etasje;;", "Hamar||Biblioteket, 2. etasje"),
+        InlineData("Biblioteket i Elverum;;", "Elverum||Biblioteket i Elverum")
+    ]
+    [
+        InlineData("Elverum bibliotek;;", "Elverum||Elverum bibliotek"),
+        InlineData("Storgata 5 Elverum;;", "Elverum||Storgata 5 Elverum")
+    ]
     [InlineData("Parken;Storgata 5, 2406 Elvrum;", "Elverum|Parken|Storgata 5, 2406 Elvrum")]
     [InlineData(";;Våler, Innlandet", "Våler, Innlandet||"), InlineData(";;Våler (Østfold)", "Våler, Østfold||")]
-    [InlineData("Våler, Innlandet;;", "Våler, Innlandet||"), InlineData(";Storgata 5, 2436 Våler;Våler", "Våler||Storgata 5, 2436 Våler")]
-    [InlineData(";;Våler", "WhichTown"), InlineData("Storgata 5, Våler;;", "WhichTown"), InlineData(";;Elvrum", "NoSuchTown")]
+    [
+        InlineData("Våler, Innlandet;;", "Våler, Innlandet||"),
+        InlineData(";Storgata 5, 2436 Våler;Våler", "Våler||Storgata 5, 2436 Våler")
+    ]
+    [
+        InlineData(";;Våler", "WhichTown"),
+        InlineData("Storgata 5, Våler;;", "WhichTown"),
+        InlineData(";;Elvrum", "NoSuchTown")
+    ]
     [InlineData("Teams;;Hamar", "|Teams|"), InlineData("Storgata 5 og på Teams;;", "Hamar||Storgata 5 og på Teams")]
-    [InlineData("Kongsvinger bibliotek;;", "MaybeTown"), InlineData("Nav Kongsvinger;;", "MaybeTown"), InlineData("Tynset frivilligsentral;;", "MaybeTown")]
-    [InlineData("Åsen;;", "MaybeTown"), InlineData("Grillplassen på Stranda;;", "MaybeTown"), InlineData("Nye Trondheim klatresenter;;", "MaybeTown")]
-    [InlineData("Stranda;;Hamar", "Hamar||Stranda"), InlineData("Nav Kongsvinger;;Kongsvinger", "Kongsvinger||Nav Kongsvinger")]
-    [InlineData("Hamar Strand;;", "Hamar||Hamar Strand"), InlineData("Rom Bergen;;", $"Hamar|Rom Bergen|{Previews.Address}")]
-    [InlineData("Videoverkstedet;;", "Hamar||Videoverkstedet"), InlineData("Digitalverkstedet på biblioteket;;", "Hamar||Digitalverkstedet på biblioteket")]
-    [InlineData("Teams / Storgata 5;;", "Hamar||Teams / Storgata 5"), InlineData("Digital kafé på biblioteket;;", "Hamar||Digital kafé på biblioteket")]
-    [InlineData("Digitalt;;", "|Digitalt|"), InlineData("Videomøte;;", "|Videomøte|"), InlineData("Digitalt på Teams;;", "|Digitalt på Teams|")]
-    [InlineData("Telefon 116 123;;", "|Telefon 116 123|"), InlineData("Teams-møte;;", "|Teams-møte|"), InlineData("Zoom, kode 123;;", "|Zoom, kode 123|")]
+    [
+        InlineData("Kongsvinger bibliotek;;", "MaybeTown"),
+        InlineData("Nav Kongsvinger;;", "MaybeTown"),
+        InlineData("Tynset frivilligsentral;;", "MaybeTown")
+    ]
+    [
+        InlineData("Åsen;;", "MaybeTown"),
+        InlineData("Grillplassen på Stranda;;", "MaybeTown"),
+        InlineData("Nye Trondheim klatresenter;;", "MaybeTown")
+    ]
+    [
+        InlineData("Stranda;;Hamar", "Hamar||Stranda"),
+        InlineData("Nav Kongsvinger;;Kongsvinger", "Kongsvinger||Nav Kongsvinger")
+    ]
+    [
+        InlineData("Hamar Strand;;", "Hamar||Hamar Strand"),
+        InlineData("Rom Bergen;;", $"Hamar|Rom Bergen|{Previews.Address}")
+    ]
+    [
+        InlineData("Videoverkstedet;;", "Hamar||Videoverkstedet"),
+        InlineData("Digitalverkstedet på biblioteket;;", "Hamar||Digitalverkstedet på biblioteket")
+    ]
+    [
+        InlineData("Teams / Storgata 5;;", "Hamar||Teams / Storgata 5"),
+        InlineData("Digital kafé på biblioteket;;", "Hamar||Digital kafé på biblioteket")
+    ]
+    [
+        InlineData("Digitalt;;", "|Digitalt|"),
+        InlineData("Videomøte;;", "|Videomøte|"),
+        InlineData("Digitalt på Teams;;", "|Digitalt på Teams|")
+    ]
+    [
+        InlineData("Telefon 116 123;;", "|Telefon 116 123|"),
+        InlineData("Teams-møte;;", "|Teams-møte|"),
+        InlineData("Zoom, kode 123;;", "|Zoom, kode 123|")
+    ]
     public void gives_the_centres_address_only_to_what_is_in_its_house(string cells, string place)
     {
         var row = Previews.Of($"Navn;Når;Sted;Adresse;Kommune\nKor;mandag 18-20;{cells}")[0];
 
-        Assert.Equal(place, row.Facts?.Place is { } it ? $"{it.Town}|{it.Venue}|{it.Address}" : row.Question!.Kind.ToString());
+        Assert.Equal(
+            place,
+            row.Facts?.Place is { } it ? $"{it.Town}|{it.Venue}|{it.Address}" : row.Question!.Kind.ToString()
+        );
     }
 
     [Theory]
@@ -73,14 +158,31 @@ public class ReadingRows
     [InlineData("Sted", "Storgata 5, Trondheim", RemarkKind.FarAway)]
     [InlineData("Status", "Avlyst", RemarkKind.CalledOff), InlineData("", "Ring Kari", RemarkKind.OutsideColumns)]
     public void says_what_it_assumes_or_leaves_out(string heading, string cell, RemarkKind remark) =>
-        Assert.Contains(Previews.Of($"Navn;Når;{heading}\nKor;mandag 18-20;{cell}")[0].Remarks, it => it.Kind == remark);
+        Assert.Contains(Previews.Of($"Navn;Når;{heading}\nKor;mandag 18-20;{cell}")[0].Remarks, it =>
+            it.Kind == remark
+        );
 
     [Theory]
-    [InlineData("Navn;Når;Beskrivelse\nKor;mandag 18-20;Avlyst inntil videre", true), InlineData("Navn;Når;Info\nKor;mandag 18-20;Avlyst ut januar", true)]
-    [InlineData("Navn;Når;Info\nKor;mandag 18-20;Utgår i skoleferien", false), InlineData("Navn;Når;Info\nKor;mandag 18-20;Blir aldri avlyst av regn", false)]
-    [InlineData(";Man;Tir;Ons\n10-12;Stengt for rengjøring", true), InlineData(";Man;Tir;Ons\n10-12;Ingen aktivitet", true)]
-    [InlineData(";Man;Tir;Ons\n10-12;Lukket gruppe", false), InlineData(";Man;Tir;Ons\nTilbud på pause\n10-12;Kor", true)]
-    [InlineData("Navn;Når\nAvsluttede tilbud;\nKor;mandag 18-20", true), InlineData("Navn;Når\nTur (avlyst);\nKor;mandag 18-20", false)]
+    [
+        InlineData("Navn;Når;Beskrivelse\nKor;mandag 18-20;Avlyst inntil videre", true),
+        InlineData("Navn;Når;Info\nKor;mandag 18-20;Avlyst ut januar", true)
+    ]
+    [
+        InlineData("Navn;Når;Info\nKor;mandag 18-20;Utgår i skoleferien", false),
+        InlineData("Navn;Når;Info\nKor;mandag 18-20;Blir aldri avlyst av regn", false)
+    ]
+    [
+        InlineData(";Man;Tir;Ons\n10-12;Stengt for rengjøring", true),
+        InlineData(";Man;Tir;Ons\n10-12;Ingen aktivitet", true)
+    ]
+    [
+        InlineData(";Man;Tir;Ons\n10-12;Lukket gruppe", false),
+        InlineData(";Man;Tir;Ons\nTilbud på pause\n10-12;Kor", true)
+    ]
+    [
+        InlineData("Navn;Når\nAvsluttede tilbud;\nKor;mandag 18-20", true),
+        InlineData("Navn;Når\nTur (avlyst);\nKor;mandag 18-20", false)
+    ]
     [InlineData("Navn;Når\nAvsluttede tilbud;\nTur;mandag 10-12\nNye tilbud;\nKor;mandag 18-20", false)]
     public void notices_what_is_called_off(string list, bool isCalledOff) =>
         Assert.Equal(isCalledOff, Previews.Of(list)[^1].Remarks.Any(it => it.Kind == RemarkKind.CalledOff));
@@ -89,61 +191,111 @@ public class ReadingRows
     [InlineData("Navn;Når\nTilbud i Gjøvik;\nKor;mandag 18-20", "MaybeTown Gjøvik")]
     [InlineData("Gjøvik\nVåren 2027\nNavn;Når\nKor;mandag 18-20", "MaybeTown Gjøvik")]
     [InlineData("Navn;Når\nTilbud i Gjøvik;\nTur;mandag 10-12\nTilbud i Hamar;\nKor;mandag 18-20", null)]
-    [InlineData("Navn;Når;By\nTilbud i Gjøvik;\nKor;mandag 18-20;Gjøvik", null), InlineData("Kontakt Kari Lund\nNavn;Når\nKor;mandag 18-20", null)]
+    [
+        InlineData("Navn;Når;By\nTilbud i Gjøvik;\nKor;mandag 18-20;Gjøvik", null),
+        InlineData("Kontakt Kari Lund\nNavn;Når\nKor;mandag 18-20", null)
+    ]
     [InlineData(";Man;Tir;Ons\n10-12;Trim (Elverum)", "MaybeTown Elverum")]
     [InlineData(";Man;Tir;Ons\n10-12;\"Tur\nOppmøte Gjøvik stasjon\"", "MaybeTown Gjøvik")]
     [InlineData(";Man;Tir;Ons\n10-12;Ski og kaffe", null), InlineData(";Man;Tir;Ons\n10-12;Tur til Lillehammer", null)]
-    [InlineData(";Man;Tir;Ons\n10-12;Quiz 50 kr", "PriceElsewhere 50 kr"), InlineData(";Man;Tir;Ons\n10-12;Quiz 10-20 kr", "PriceElsewhere 10-20 kr")]
-    [InlineData("Alt koster kr 30\nNavn;Når\nKor;mandag 18-20", "PriceElsewhere kr 30"), InlineData("Navn;Når;Pris\nQuiz 50 kr;mandag 18-20;50", null)]
+    [
+        InlineData(";Man;Tir;Ons\n10-12;Quiz 50 kr", "PriceElsewhere 50 kr"),
+        InlineData(";Man;Tir;Ons\n10-12;Quiz 10-20 kr", "PriceElsewhere 10-20 kr")
+    ]
+    [
+        InlineData("Alt koster kr 30\nNavn;Når\nKor;mandag 18-20", "PriceElsewhere kr 30"),
+        InlineData("Navn;Når;Pris\nQuiz 50 kr;mandag 18-20;50", null)
+    ]
     public void asks_about_a_town_or_a_price_in_a_name_or_a_heading(string list, string? question) =>
         Assert.Equal(question, Previews.Of(list)[^1].Question is { } asked ? $"{asked.Kind} {asked.About[0]}" : null);
 
     [Theory]
-    [InlineData("14-16;Yoga (uke 2-12)", "Yoga (uke 2-12) RhythmElsewhere"), InlineData("14-16;Trim 12.1-23.3", "Trim 12.1-23.3 RhythmElsewhere")]
-    [InlineData("14-16;Kurs 5.-26. mai", "Kurs 5.-26. mai RhythmElsewhere"), InlineData("18-20;Ungdomsgruppe 16-23", "Ungdomsgruppe TwoTimes")]
+    [
+        InlineData("14-16;Yoga (uke 2-12)", "Yoga (uke 2-12) RhythmElsewhere"),
+        InlineData("14-16;Trim 12.1-23.3", "Trim 12.1-23.3 RhythmElsewhere")
+    ]
+    [
+        InlineData("14-16;Kurs 5.-26. mai", "Kurs 5.-26. mai RhythmElsewhere"),
+        InlineData("18-20;Ungdomsgruppe 16-23", "Ungdomsgruppe TwoTimes")
+    ]
     [InlineData("18-20;Ungdom 18-23", "Ungdom TwoTimes"), InlineData("10-14;Lunsj 11.30-12", "Lunsj 1 11:30-12:00")]
-    [InlineData("10-12;Kafé 10-14\n12-14;Kafé 10-14", "Kafé 1 10:00-14:00"), InlineData(";Kafé hver uke 10-12", "Kafé hver uke 1 10:00-12:00")]
+    [
+        InlineData("10-12;Kafé 10-14\n12-14;Kafé 10-14", "Kafé 1 10:00-14:00"),
+        InlineData(";Kafé hver uke 10-12", "Kafé hver uke 1 10:00-12:00")
+    ]
     [InlineData("09:00;Frokost;Tur\n10:00;;Tur\n11:00;Kor", "Frokost 1 09:00-10:00; Tur 2 09:00-11:00; Kor NoEnd")]
-    [InlineData("9;Kafé\n10;Kafé", "Kafé NoEnd"), InlineData("kl. 10;Kafé\nkl. 18;Kor 18-20", "Kafé NoEnd; Kor 1 18:00-20:00")]
+    [
+        InlineData("9;Kafé\n10;Kafé", "Kafé NoEnd"),
+        InlineData("kl. 10;Kafé\nkl. 18;Kor 18-20", "Kafé NoEnd; Kor 1 18:00-20:00")
+    ]
     [InlineData("10:00;Tur 10-14;Unge 16-23\n11:00", "Tur 1 10:00-14:00; Unge TwoTimes")]
     public void takes_the_time_of_a_plan_from_the_row_or_the_cell_or_asks(string rows, string read) =>
         Assert.Equal(read, Previews.Times($"Kl.;Mandag;Tirsdag;Onsdag\n{rows}"));
 
     [Fact]
-    public void says_that_the_next_row_of_a_plan_gave_the_end() => Assert.Equal(
-        [RemarkKind.EndAssumed, RemarkKind.AddressOfCentre], Previews.Of("Kl.;Man;Tir;Ons\n09:00;Frokost\n10:00")[0].Remarks.Select(it => it.Kind));
+    public void says_that_the_next_row_of_a_plan_gave_the_end() =>
+        Assert.Equal(
+            [RemarkKind.EndAssumed, RemarkKind.AddressOfCentre],
+            Previews.Of("Kl.;Man;Tir;Ons\n09:00;Frokost\n10:00")[0].Remarks.Select(it => it.Kind)
+        );
 
     [Theory]
-    [InlineData("1 200", "1 200 kr"), InlineData("1.200", "1 200 kr"), InlineData("25.5", "25,50 kr"), InlineData("1.200,50", "1 200,50 kr")]
-    [InlineData("50,-", "50 kr"), InlineData("50,00", "50 kr"), InlineData("50-100", "50–100 kr"), InlineData("kr 50", "kr 50")]
-    [InlineData("20 per gang", "20 per gang"), InlineData("kr 0,-", null), InlineData("0.00", null), InlineData("Gratis!", null)]
+    [
+        InlineData("1 200", "1 200 kr"),
+        InlineData("1.200", "1 200 kr"),
+        InlineData("25.5", "25,50 kr"),
+        InlineData("1.200,50", "1 200,50 kr")
+    ]
+    [
+        InlineData("50,-", "50 kr"),
+        InlineData("50,00", "50 kr"),
+        InlineData("50-100", "50–100 kr"),
+        InlineData("kr 50", "kr 50")
+    ]
+    [
+        InlineData("20 per gang", "20 per gang"),
+        InlineData("kr 0,-", null),
+        InlineData("0.00", null),
+        InlineData("Gratis!", null)
+    ]
     public void writes_a_price_in_kroner(string typed, string? price) => Assert.Equal(price, CellWords.PriceOf(typed));
 
     [Fact]
     public void publishes_no_column_that_is_called_internal() =>
-        Assert.Equal("Info (intern)", Assert.Single(ListedTable.In("Navn;Når;Info (intern)\nKor;mandag 18-20;Lederen slutter")!.Unused));
+        Assert.Equal(
+            "Info (intern)",
+            Assert.Single(ListedTable.In("Navn;Når;Info (intern)\nKor;mandag 18-20;Lederen slutter")!.Unused)
+        );
 
     [Theory]
-    [InlineData("Storgata 5", "", "Våler, Innlandet|Storgata 5"), InlineData("", "Våler, Innlandet", "Våler|Prøvegata 1, 2436 Våler")]
+    [
+        InlineData("Storgata 5", "", "Våler, Innlandet|Storgata 5"),
+        InlineData("", "Våler, Innlandet", "Våler|Prøvegata 1, 2436 Våler")
+    ]
     [InlineData("", "Våler", "Våler|Prøvegata 1, 2436 Våler"), InlineData("", "Våler, Østfold", "Våler, Østfold|")]
     public void stays_in_the_centres_own_place_of_a_name(string place, string town, string read)
     {
         var centre = Previews.Centre with { Place = "Våler", Contact = new(Address: "Prøvegata 1, 2436 Våler") };
         KnownTown both = new(["Våler, Østfold", "Våler, Innlandet"], 142) { Nearest = "Våler, Innlandet" };
 
-        var found = new RowPlaces(centre, new Dictionary<string, KnownTown> { ["Våler"] = both }).Of(place, "", town).Place!;
+        var found = new RowPlaces(centre, new Dictionary<string, KnownTown> { ["Våler"] = both })
+            .Of(place, "", town)
+            .Place!;
 
         Assert.Equal(read, $"{found.Town}|{found.Address}");
     }
 
     [Fact]
-    public void keeps_the_rooms_of_a_plan() => Assert.Equal(
-        "Møterom 2", Previews.Of("Rom;Mandag;Tirsdag;Onsdag\nMøterom 2;Kafé 10-12")[0].Facts!.Place.Venue);
+    public void keeps_the_rooms_of_a_plan() =>
+        Assert.Equal("Møterom 2", Previews.Of("Rom;Mandag;Tirsdag;Onsdag\nMøterom 2;Kafé 10-12")[0].Facts!.Place.Venue);
 
     [Theory]
     [InlineData("annenhver mandag 18.00–20.00 fra 18.1.2027;Hamar", ImportedState.Stored)]
     [InlineData("annenhver mandag 18-20 fra 11.1.2027;Hamar", ImportedState.Ready)]
     [InlineData("annenhver mandag 18-20 fra 4.1.2027;Elverum", ImportedState.Ready)]
     public void takes_only_the_same_weeks_in_the_same_place_for_a_repeat(string second, ImportedState state) =>
-        Assert.Equal(state, Previews.Of($"Navn;Når;Sted\nKor;annenhver mandag 18-20 fra 4.1.2027;Hamar\nKor;{second}")[1].State);
+        Assert.Equal(
+            state,
+            Previews.Of($"Navn;Når;Sted\nKor;annenhver mandag 18-20 fra 4.1.2027;Hamar\nKor;{second}")[1].State
+        );
 }

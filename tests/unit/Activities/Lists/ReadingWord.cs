@@ -12,42 +12,80 @@ public class ReadingWord
     private static readonly string cafe = TableRow("Kafé;mandag;10-12", "<w:strike w:val='false'/>");
 
     [Theory]
-    [InlineData("<w:strike/>", ""), InlineData("<w:dstrike/>", ""), InlineData("<w:rStyle w:val='Ute'/>", ""), InlineData("<w:vanish/>", "")]
+    [
+        InlineData("<w:strike/>", ""),
+        InlineData("<w:dstrike/>", ""),
+        InlineData("<w:rStyle w:val='Ute'/>", ""),
+        InlineData("<w:vanish/>", "")
+    ]
     [InlineData("", "<w:del w:id='1'/>"), InlineData("", "<w:hidden/>")]
     public void leaves_out_a_row_that_is_struck_out_hidden_or_deleted(string look, string properties) =>
         Assert.Equal(Cafe, Previews.Times(Word(Table(head, TableRow("Kor;tirsdag;18-20", look, properties), cafe))));
 
     [Theory]
-    [InlineData("<w:del><w:r><w:delText>8-9</w:delText></w:r></w:del>"), InlineData("<w:moveFrom><w:r><w:t>8-9</w:t></w:r></w:moveFrom>")]
-    [InlineData("<w:sdt><w:sdtPr><w:showingPlcHdr/></w:sdtPr><w:sdtContent><w:r><w:t>Klikk her</w:t></w:r></w:sdtContent></w:sdt>")]
+    [
+        InlineData("<w:del><w:r><w:delText>8-9</w:delText></w:r></w:del>"),
+        InlineData("<w:moveFrom><w:r><w:t>8-9</w:t></w:r></w:moveFrom>")
+    ]
+    [InlineData(
+        "<w:sdt><w:sdtPr><w:showingPlcHdr/></w:sdtPr><w:sdtContent><w:r><w:t>Klikk her</w:t></w:r></w:sdtContent></w:sdt>"
+    )]
     [InlineData("<w:r><w:instrText>PAGE</w:instrText></w:r>"), InlineData("<w:pPr><w:rPr><w:strike/></w:rPr></w:pPr>")]
     public void reads_only_the_text_that_stands(string other) =>
-        Assert.Equal(Cafe, Previews.Times(Word(Table(head, TableRow($"Kafé;mandag;<w:p>{other}<w:ins>{Run("10-")}</w:ins>{Run("12")}</w:p>")))));
+        Assert.Equal(
+            Cafe,
+            Previews.Times(
+                Word(Table(head, TableRow($"Kafé;mandag;<w:p>{other}<w:ins>{Run("10-")}</w:ins>{Run("12")}</w:p>")))
+            )
+        );
 
     [Fact]
-    public void gives_a_merged_cell_to_each_row() => Assert.Equal(
-        $"{Cafe}; Tur 1 12:00-14:00", Previews.Times(Word(Table(head, cafe, TableRow("Tur;<w:tcPr><w:vMerge/></w:tcPr><w:p/>;12-14")))));
+    public void gives_a_merged_cell_to_each_row() =>
+        Assert.Equal(
+            $"{Cafe}; Tur 1 12:00-14:00",
+            Previews.Times(Word(Table(head, cafe, TableRow("Tur;<w:tcPr><w:vMerge/></w:tcPr><w:p/>;12-14"))))
+        );
 
     [Fact]
-    public void gives_a_merged_cell_of_a_plan_all_its_days() => Assert.Equal(
-        "Kafé 12 10:00-12:00; Tur 3 10:00-12:00",
-        Previews.Times(Word(Table(TableRow(";Mandag;Tirsdag;Onsdag"), TableRow($"10-12;{Wide("Kafé", 2)};Tur")))));
+    public void gives_a_merged_cell_of_a_plan_all_its_days() =>
+        Assert.Equal(
+            "Kafé 12 10:00-12:00; Tur 3 10:00-12:00",
+            Previews.Times(Word(Table(TableRow(";Mandag;Tirsdag;Onsdag"), TableRow($"10-12;{Wide("Kafé", 2)};Tur"))))
+        );
 
     [Fact]
     public void keeps_the_columns_when_a_border_was_dragged() =>
-        Assert.Equal(Cafe, Previews.Times(Word(Table(TableRow($"{Wide("Navn", 2)};Dag;Tid"), TableRow($"Kafé;{Wide("mandag", 2)};10-12")))));
+        Assert.Equal(
+            Cafe,
+            Previews.Times(
+                Word(Table(TableRow($"{Wide("Navn", 2)};Dag;Tid"), TableRow($"Kafé;{Wide("mandag", 2)};10-12")))
+            )
+        );
 
     [Fact]
-    public void keeps_the_days_of_a_row_that_begins_further_in() => Assert.Equal(
-        "Kafé 2 10:00-12:00",
-        Previews.Times(Word(Table(TableRow("Mandag;Tirsdag;Onsdag"), TableRow("Kafé 10-12;", properties: "<w:gridBefore w:val='1'/>")))));
+    public void keeps_the_days_of_a_row_that_begins_further_in() =>
+        Assert.Equal(
+            "Kafé 2 10:00-12:00",
+            Previews.Times(
+                Word(
+                    Table(
+                        TableRow("Mandag;Tirsdag;Onsdag"),
+                        TableRow("Kafé 10-12;", properties: "<w:gridBefore w:val='1'/>")
+                    )
+                )
+            )
+        );
 
     [Fact]
     public void reads_a_table_for_each_day()
     {
-        string Day(string day, string row) => $"<w:p>{Run(day)}</w:p><w:p/>{Table(TableRow("Navn;Tid"), TableRow(row))}";
+        string Day(string day, string row) =>
+            $"<w:p>{Run(day)}</w:p><w:p/>{Table(TableRow("Navn;Tid"), TableRow(row))}";
 
-        Assert.Equal($"{Cafe}; Kor 2 18:00-20:00", Previews.Times(Word(Day("Mandag", "Kafé;10-12") + Day("Tirsdag", "Kor;18-20"))));
+        Assert.Equal(
+            $"{Cafe}; Kor 2 18:00-20:00",
+            Previews.Times(Word(Day("Mandag", "Kafé;10-12") + Day("Tirsdag", "Kor;18-20")))
+        );
     }
 
     [Fact]
@@ -56,7 +94,16 @@ public class ReadingWord
         static string Paragraph(string text) => $"<w:p>{Run(text)}</w:p>";
         const string Footnote = "* Bare første lørdag i måneden. Alle tilbud koster 30 kr.";
 
-        var file = ListFiles.Read(Word(Paragraph("Annenhver uke, fra 11. januar") + Paragraph("Velkommen!") + Table(head, cafe) + Paragraph(Footnote))).File!;
+        var file = ListFiles
+            .Read(
+                Word(
+                    Paragraph("Annenhver uke, fra 11. januar")
+                        + Paragraph("Velkommen!")
+                        + Table(head, cafe)
+                        + Paragraph(Footnote)
+                )
+            )
+            .File!;
 
         Assert.Equal(["Velkommen!", Footnote], file.Around.ToArray());
         Assert.Equal("Kafé RhythmElsewhere", Previews.Times(file.Text));
@@ -64,12 +111,18 @@ public class ReadingWord
 
     [Fact]
     public void finds_the_list_in_a_table_that_lays_out_the_page() =>
-        Assert.Equal(Cafe, Previews.Times(Word(Table(TableRow($"Velkommen;{Table(head, $"<w:sdt><w:sdtContent>{cafe}</w:sdtContent></w:sdt>")}")))));
+        Assert.Equal(
+            Cafe,
+            Previews.Times(
+                Word(Table(TableRow($"Velkommen;{Table(head, $"<w:sdt><w:sdtContent>{cafe}</w:sdtContent></w:sdt>")}")))
+            )
+        );
 
     [Fact]
     public void passes_empty_rows_and_names_the_limit_for_them()
     {
-        static byte[] With(int empty) => Word(Table(head, cafe, string.Concat(Enumerable.Repeat("<w:tr><w:tc><w:p/></w:tc></w:tr>", empty))));
+        static byte[] With(int empty) =>
+            Word(Table(head, cafe, string.Concat(Enumerable.Repeat("<w:tr><w:tc><w:p/></w:tc></w:tr>", empty))));
 
         Assert.Equal(Cafe, Previews.Times(With(20_000)));
         Assert.Equal(ListFileError.TooLargeUnpacked, ListFiles.Read(With(630_000)).Error);
@@ -77,5 +130,8 @@ public class ReadingWord
 
     [Fact]
     public void refuses_elements_within_each_other_without_end() =>
-        Assert.Equal(ListFileError.NoTable, ListFiles.Read(Word(string.Concat(Enumerable.Repeat("<w:tbl><w:tr><w:tc>", 10_000)))).Error);
+        Assert.Equal(
+            ListFileError.NoTable,
+            ListFiles.Read(Word(string.Concat(Enumerable.Repeat("<w:tbl><w:tr><w:tc>", 10_000)))).Error
+        );
 }

@@ -18,13 +18,36 @@ public class BeingInAFamilysCalendar
                 new(monday.AddDays(7), null, [], Reason: "Angstgruppa utgår"),
                 new(monday.AddDays(14), null, [new(new(19, 0), new(21, 0))], Reason: "Angstgruppa begynner senere"),
             ],
-            monday, monday.AddDays(30));
+            monday,
+            monday.AddDays(30)
+        );
         OfferingFacts group = new(
-            OfferingKind.SelfHelpGroup, [new("nb", "Angstgruppa", "")], [], [], [], null, times, OfferingAccess.WalkIn, new("Hamar", null, null, []), null,
-            monday);
-        OfferingView offering = new(new("off-aaaaaaaa"), 1, new("kbt"), OfferingState.Published, group, TestClock.OrdinaryDay, [], []);
+            OfferingKind.SelfHelpGroup,
+            [new("nb", "Angstgruppa", "")],
+            [],
+            [],
+            [],
+            null,
+            times,
+            OfferingAccess.WalkIn,
+            new("Hamar", null, null, []),
+            null,
+            monday
+        );
+        OfferingView offering = new(
+            new("off-aaaaaaaa"),
+            1,
+            new("kbt"),
+            OfferingState.Published,
+            group,
+            TestClock.OrdinaryDay,
+            [],
+            []
+        );
 
-        var entries = OfferingCalendarEndpoints.Entries(CalendarSeries.Of(new(offering, null), [], TestClock.OrdinaryDay), SiteWords.Bokmal).ToArray();
+        var entries = OfferingCalendarEndpoints
+            .Entries(CalendarSeries.Of(new(offering, null), [], TestClock.OrdinaryDay), SiteWords.Bokmal)
+            .ToArray();
 
         Assert.Equal(3, entries.Length);
         Assert.All(entries, it => Assert.DoesNotContain("Angst", it.ToString(), StringComparison.Ordinal));

@@ -12,11 +12,25 @@ public class DecidingOnAnOffering
     private static readonly Caller stranger = editor with { Organisation = new("kbt") };
 
     private static readonly OfferingFacts group = new(
-        OfferingKind.SelfHelpGroup, [new("nb", "Gruppe", "")], [], [], [], null,
-        WeeklyTimes.None with { Times = [new([DayOfWeek.Monday], new(18, 0), new(20, 0))] },
-        OfferingAccess.WalkIn, new("Hamar", null, null, []), null);
+        OfferingKind.SelfHelpGroup,
+        [new("nb", "Gruppe", "")],
+        [],
+        [],
+        [],
+        null,
+        WeeklyTimes.None with
+        {
+            Times = [new([DayOfWeek.Monday], new(18, 0), new(20, 0))],
+        },
+        OfferingAccess.WalkIn,
+        new("Hamar", null, null, []),
+        null
+    );
 
-    private static readonly Offering published = After(Offering.None, Offering.None.Create(editor, new("sagatun"), group, publish: true, now));
+    private static readonly Offering published = After(
+        Offering.None,
+        Offering.None.Create(editor, new("sagatun"), group, publish: true, now)
+    );
 
     [Fact]
     public void counts_writing_as_checking_but_not_changing()
@@ -39,7 +53,8 @@ public class DecidingOnAnOffering
     [InlineData(OfferingState.Paused, null)]
     [InlineData(OfferingState.Ended, null)]
     [InlineData(OfferingState.Draft, "offering.not_from_here")]
-    public void moves_a_published_one_only_forward(OfferingState to, string? refusal) => Assert.Equal(refusal, published.Move(editor, to, now).Refusal?.Code);
+    public void moves_a_published_one_only_forward(OfferingState to, string? refusal) =>
+        Assert.Equal(refusal, published.Move(editor, to, now).Refusal?.Code);
 
     [Fact]
     public void lets_what_has_ended_rest()
@@ -58,21 +73,35 @@ public class DecidingOnAnOffering
 
         Assert.Equal((OfferingState.Ended, "1"), (corrected.State, corrected.Facts!.Price));
         Assert.Empty(corrected.Correct(editor, right, now).Events);
-        Assert.Equal(OfferingRefusals.Ended, ended.Correct(editor, right with { Times = WeeklyTimes.None }, now).Refusal);
-        Assert.Equal(OfferingRefusals.NotAnEditor, ended.Correct(editor with { Role = Role.Reader }, right, now).Refusal);
+        Assert.Equal(
+            OfferingRefusals.Ended,
+            ended.Correct(editor, right with { Times = WeeklyTimes.None }, now).Refusal
+        );
+        Assert.Equal(
+            OfferingRefusals.NotAnEditor,
+            ended.Correct(editor with { Role = Role.Reader }, right, now).Refusal
+        );
         Assert.Equal(OfferingRefusals.NotFound, ended.Correct(stranger, right, now).Refusal);
     }
 
     [Theory]
-    [InlineData("50 kroner", "Spør oss om prisen", false), InlineData("Storgata 1", "50 kroner", false), InlineData("Sykdom", "50 kroner", true)]
+    [
+        InlineData("50 kroner", "Spør oss om prisen", false),
+        InlineData("Storgata 1", "50 kroner", false),
+        InlineData("Sykdom", "50 kroner", true)
+    ]
     public void is_unchecked_and_not_free_after_a_restore_has_deleted_a_text(string lost, string price, bool isChecked)
     {
         var facts = published.Facts! with
         {
-            Price = "50 kroner", Place = group.Place with { Address = "Storgata 1" },
+            Price = "50 kroner",
+            Place = group.Place with { Address = "Storgata 1" },
             Times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: "Sykdom")),
         };
-        var (hashed, left) = (OfferingTexts.Hashed(facts), OfferingTexts.Of(facts).Where(it => it.Body != lost).ToDictionary(it => it.Hash));
+        var (hashed, left) = (
+            OfferingTexts.Hashed(facts),
+            OfferingTexts.Of(facts).Where(it => it.Body != lost).ToDictionary(it => it.Hash)
+        );
 
         var restored = OfferingTexts.AfterRestore(hashed, OfferingTexts.Whole(hashed, left.GetValueOrDefault));
 
@@ -84,7 +113,10 @@ public class DecidingOnAnOffering
     public void is_for_the_editors_of_its_centre()
     {
         Assert.Equal(OfferingRefusals.NotAnEditor, published.Change(stranger, group with { Price = "1" }, now).Refusal);
-        Assert.Equal(OfferingRefusals.NotAnEditor, Offering.None.Create(stranger, new("sagatun"), group, publish: false, now).Refusal);
+        Assert.Equal(
+            OfferingRefusals.NotAnEditor,
+            Offering.None.Create(stranger, new("sagatun"), group, publish: false, now).Refusal
+        );
         var draft = After(Offering.None, Offering.None.Create(editor, new("sagatun"), group, publish: false, now));
         Assert.Equal(OfferingRefusals.NotFound, draft.Move(stranger, OfferingState.Published, now).Refusal);
         Assert.False(draft.IsSeenBy(Caller.Public));
@@ -93,9 +125,17 @@ public class DecidingOnAnOffering
     [Fact]
     public void counts_who_came_and_shows_others_only_sums_of_earlier_years()
     {
-        Offering Counted(Offering of, DateOnly day, int people) => After(of, of.Count(editor, day, people, new(2027, 2, 1)));
-        var counted = Counted(Counted(Counted(published, new(2026, 12, 21), 3), new(2026, 12, 28), 2), new(2027, 1, 4), 40);
-        Assert.Equal("offering.counted_early", published.Count(editor, new(2027, 2, 2), 3, new(2027, 2, 1)).Refusal?.Code);
+        Offering Counted(Offering of, DateOnly day, int people) =>
+            After(of, of.Count(editor, day, people, new(2027, 2, 1)));
+        var counted = Counted(
+            Counted(Counted(published, new(2026, 12, 21), 3), new(2026, 12, 28), 2),
+            new(2027, 1, 4),
+            40
+        );
+        Assert.Equal(
+            "offering.counted_early",
+            published.Count(editor, new(2027, 2, 2), 3, new(2027, 2, 1)).Refusal?.Code
+        );
         var year = Assert.Single(OfferingCounts.Years(counted.Counts, new(2027, 2, 1)));
         Assert.Equal((2026, 5, 2), (year.Year, year.People, year.Days));
         Assert.Empty(OfferingCounts.Years(Counted(counted, new(2026, 12, 28), 1).Counts, new(2027, 2, 1)));
@@ -106,7 +146,10 @@ public class DecidingOnAnOffering
 
     [Fact]
     public void lets_no_other_centre_count_who_came() =>
-        Assert.Equal(OfferingRefusals.NotAnEditor, published.Count(stranger, new(2026, 12, 21), 3, new(2026, 12, 21)).Refusal);
+        Assert.Equal(
+            OfferingRefusals.NotAnEditor,
+            published.Count(stranger, new(2026, 12, 21), 3, new(2026, 12, 21)).Refusal
+        );
 
     /// <summary>A text may name somebody, and nothing can be erased from the event log.</summary>
     [Fact]
@@ -115,7 +158,10 @@ public class DecidingOnAnOffering
         const string Name = "Kari Nordmann";
         var written = group with
         {
-            Texts = [new("nb", Name, Name)], Price = Name, FirstTime = Name, Place = group.Place with { Venue = Name, Address = Name },
+            Texts = [new("nb", Name, Name)],
+            Price = Name,
+            FirstTime = Name,
+            Place = group.Place with { Venue = Name, Address = Name },
             Times = group.Times.With(new(new(2026, 12, 28), null, [], Reason: Name)),
         };
         Assert.DoesNotContain(Name, JournalJson.Write(OfferingTexts.Hashed(written)), StringComparison.Ordinal);
@@ -136,7 +182,19 @@ public class DecidingOnAnOffering
     [Fact]
     public void for_members_is_hidden_from_everybody_else()
     {
-        var inner = After(Offering.None, Offering.None.Create(editor, new("sagatun"), group with { MembersOf = [new("recovery")] }, publish: true, now));
+        var inner = After(
+            Offering.None,
+            Offering.None.Create(
+                editor,
+                new("sagatun"),
+                group with
+                {
+                    MembersOf = [new("recovery")],
+                },
+                publish: true,
+                now
+            )
+        );
         Assert.False(inner.IsSeenBy(stranger));
         Assert.True(inner.IsSeenBy(stranger, isMember: true));
         Assert.False(inner.IsPublic);
@@ -154,10 +212,14 @@ public class DecidingOnAnOffering
         Assert.Equal("offering.unknown_topic", Code(group with { Topics = ["luck"] }));
         Assert.Equal("offering.no_such_place", Code(group with { Place = group.Place with { Town = "Atlantis" } }));
         Assert.Equal("offering.checked_later", Code(group with { Checked = new(2027, 1, 1) }));
-        Assert.Equal("weekly.ends", Code(group with { Times = group.Times with { Times = [new([DayOfWeek.Monday], new(20, 0), new(18, 0))] } }));
+        Assert.Equal(
+            "weekly.ends",
+            Code(group with { Times = group.Times with { Times = [new([DayOfWeek.Monday], new(20, 0), new(18, 0))] } })
+        );
     }
 
     private static Offering After(Offering before, Decision<OfferingEvent> decision) =>
-        decision.Refusal is null ? decision.Events.Aggregate(before, (state, change) => state.With(change))
+        decision.Refusal is null
+            ? decision.Events.Aggregate(before, (state, change) => state.With(change))
             : throw new InvalidOperationException(decision.Refusal.Code);
 }

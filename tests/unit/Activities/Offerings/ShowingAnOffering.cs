@@ -15,12 +15,26 @@ public class ShowingAnOffering
     private static readonly DateTimeOffset now = new(2026, 12, 21, 12, 0, 0, TimeSpan.Zero);
 
     private static readonly OfferingFacts group = new(
-        OfferingKind.SelfHelpGroup, [new("nb", "Gruppe", "")], [], [], [], null,
-        WeeklyTimes.None with { Times = [new([DayOfWeek.Monday], new(18, 0), new(20, 0))] },
-        OfferingAccess.WalkIn, new("Hamar", null, null, []), null);
+        OfferingKind.SelfHelpGroup,
+        [new("nb", "Gruppe", "")],
+        [],
+        [],
+        [],
+        null,
+        WeeklyTimes.None with
+        {
+            Times = [new([DayOfWeek.Monday], new(18, 0), new(20, 0))],
+        },
+        OfferingAccess.WalkIn,
+        new("Hamar", null, null, []),
+        null
+    );
 
     private static readonly Offering draft = Offering.None.With(new OfferingWritten(new("sagatun"), group, now));
-    private static readonly Offering draftForMembers = draft with { Facts = group with { MembersOf = [new("recovery")] } };
+    private static readonly Offering draftForMembers = draft with
+    {
+        Facts = group with { MembersOf = [new("recovery")] },
+    };
 
     [Theory]
     [InlineData(OfferingState.Published, 1)]
@@ -43,7 +57,10 @@ public class ShowingAnOffering
     public void in_the_public_search_leaves_out_one_for_members(bool isForMembers, bool isFound)
     {
         var document = Assert.Single(RowsOfPublishing(isForMembers), it => Inserts(it, SearchDocument.Table));
-        Assert.Equal(isFound, document.Values.OfType<string>().SelectMany(it => it.Split(' ')).Contains(SearchLabels.Public));
+        Assert.Equal(
+            isFound,
+            document.Values.OfType<string>().SelectMany(it => it.Split(' ')).Contains(SearchLabels.Public)
+        );
     }
 
     [Theory]
@@ -62,5 +79,6 @@ public class ShowingAnOffering
         return [.. new OfferingDefinition().Rows(new(Id, published, before, before.With(published), Version: 2, now))];
     }
 
-    private static bool Inserts(Statement row, string table) => row.Sql.StartsWith($"INSERT INTO {table} ", StringComparison.Ordinal);
+    private static bool Inserts(Statement row, string table) =>
+        row.Sql.StartsWith($"INSERT INTO {table} ", StringComparison.Ordinal);
 }

@@ -15,35 +15,50 @@ public class AgreeingToMinutes
     {
         Assert.Equal("yes", Word(WithMinutes.Agree(Kari, Participant, hash)));
         Assert.Equal("proceedings.not_found", Word(WithMinutes.Agree(Kari, Outsider, hash)));
-        Assert.Equal("minutes.not_participant", Word(WithMinutes.Agree(Kari, Outsider with { State = ActivityState.Reported }, hash)));
+        Assert.Equal(
+            "minutes.not_participant",
+            Word(WithMinutes.Agree(Kari, Outsider with { State = ActivityState.Reported }, hash))
+        );
         Assert.Equal("minutes.not_participant", Word(WithMinutes.Agree(Kari, Organiser, hash)));
-        Assert.Equal("registration.person_required", Word(WithMinutes.Agree(Held.Editor(Held.Sagatun), Organiser, hash)));
+        Assert.Equal(
+            "registration.person_required",
+            Word(WithMinutes.Agree(Held.Editor(Held.Sagatun), Organiser, hash))
+        );
     }
 
     [Fact]
     public void waits_until_it_was_held() =>
-        Assert.Equal("minutes.not_held", Word(WithMinutes.Agree(Kari, Participant with { State = ActivityState.Full }, hash)));
+        Assert.Equal(
+            "minutes.not_held",
+            Word(WithMinutes.Agree(Kari, Participant with { State = ActivityState.Full }, hash))
+        );
 
     [Fact]
-    public void needs_minutes() => Assert.Equal("proceedings.not_found", Word(ActivityProceedings.None.Agree(Kari, Participant, hash)));
+    public void needs_minutes() =>
+        Assert.Equal("proceedings.not_found", Word(ActivityProceedings.None.Agree(Kari, Participant, hash)));
 
     [Fact]
     public void is_to_what_was_read()
     {
-        var revised = WithMinutes.After(it => it.Write(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der.")));
+        var revised = WithMinutes.After(it =>
+            it.Write(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
+        );
         Assert.Equal("minutes.changed", Word(revised.Agree(Kari, Participant, hash)));
         Assert.Equal("yes", Word(revised.Agree(Kari, Participant, revised.Minutes!.Hash.ToUpperInvariant())));
     }
 
     [Fact]
-    public void twice_changes_nothing() => Assert.Equal("so", Word(Agreed(WithMinutes, 1).Agree(Kari, Participant, hash)));
+    public void twice_changes_nothing() =>
+        Assert.Equal("so", Word(Agreed(WithMinutes, 1).Agree(Kari, Participant, hash)));
 
     [Fact]
     public void lapses_when_they_say_something_else_and_returns_when_they_do_not()
     {
         var three = Agreed(WithMinutes, 1, 2, 3);
         Assert.Equal(3, three.Agreed);
-        var revised = three.After(it => it.Write(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der.")));
+        var revised = three.After(it =>
+            it.Write(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
+        );
         Assert.Equal((0, 3), (revised.Agreed, revised.Agreements.Count));
         Assert.Equal(1, Agreed(revised, 2).Agreed);
     }
@@ -60,7 +75,9 @@ public class AgreeingToMinutes
             var who = random.Next(1, 30);
             if (random.Next(12) == 0)
             {
-                it = it.After(state => state.Write(Organiser, state.Minutes!.Version, Text(PartId.Minutes, "Referat", $"{random.Next(4)}")));
+                it = it.After(state =>
+                    state.Write(Organiser, state.Minutes!.Version, Text(PartId.Minutes, "Referat", $"{random.Next(4)}"))
+                );
             }
             else
             {
@@ -78,6 +95,9 @@ public class AgreeingToMinutes
     }
 
     private static ActivityProceedings Agreed(ActivityProceedings it, params int[] numbers) =>
-        numbers.Aggregate(it, (state, number) => state.After(
-            one => one.Agree(Held.Person(number), Participant with { Seat = Held.Id(number) }, one.Minutes!.Hash)));
+        numbers.Aggregate(it, (state, number) =>
+            state.After(one =>
+                one.Agree(Held.Person(number), Participant with { Seat = Held.Id(number) }, one.Minutes!.Hash)
+            )
+        );
 }

@@ -8,26 +8,35 @@ public class ErasingEarlierVersions
 {
     private static readonly Part raw = Text(PartId.Minutes, "Referat", "Kari fortalte.") with { Version = 1 };
     private static readonly Part now = Text(PartId.Minutes, "Referat", "En deltaker fortalte.") with { Version = 2 };
-    private static readonly ActivityProceedings corrected = ActivityProceedings.None
-        .After(it => it.Write(Organiser, 0, raw)).After(it => it.Write(Organiser, 1, now));
+    private static readonly ActivityProceedings corrected = ActivityProceedings
+        .None.After(it => it.Write(Organiser, 0, raw))
+        .After(it => it.Write(Organiser, 1, now));
 
     [Fact]
-    public void erases_the_stored_text() => Assert.Equal([raw.Stored], Assert.IsType<PartRedacted>(Erase(corrected, 1, raw).Events[0]).Hashes.ToArray());
+    public void erases_the_stored_text() =>
+        Assert.Equal([raw.Stored], Assert.IsType<PartRedacted>(Erase(corrected, 1, raw).Events[0]).Hashes.ToArray());
 
     [Fact]
-    public void twice_changes_nothing() => Assert.Equal("so", Word(Erase(corrected.After(it => Erase(it, 1, raw)), 1, raw)));
+    public void twice_changes_nothing() =>
+        Assert.Equal("so", Word(Erase(corrected.After(it => Erase(it, 1, raw)), 1, raw)));
 
     [Fact]
     public void is_for_organisers() =>
-        Assert.Equal("activity.not_organiser", Word(corrected.Redact(Participant, new(PartId.Minutes, 1, "Navn"), [raw], "r", Noon)));
+        Assert.Equal(
+            "activity.not_organiser",
+            Word(corrected.Redact(Participant, new(PartId.Minutes, 1, "Navn"), [raw], "r", Noon))
+        );
 
     [Fact]
-    public void leaves_the_current_text() => Assert.Equal("proceedings.text_still_stands", Word(Erase(corrected, 2, now)));
+    public void leaves_the_current_text() =>
+        Assert.Equal("proceedings.text_still_stands", Word(Erase(corrected, 2, now)));
 
     [Fact]
     public void leaves_the_current_text_when_all_earlier_ones_go()
     {
-        var changed = corrected.After(it => it.Write(Organiser, 2, Text(PartId.Minutes, "Referat", "Noe annet."))).After(it => it.Write(Organiser, 3, now));
+        var changed = corrected
+            .After(it => it.Write(Organiser, 2, Text(PartId.Minutes, "Referat", "Noe annet.")))
+            .After(it => it.Write(Organiser, 3, now));
 
         var erased = Assert.IsType<PartRedacted>(Erase(changed, null, raw, now, now with { Version = 4 }).Events[0]);
 
@@ -36,14 +45,21 @@ public class ErasingEarlierVersions
     }
 
     [Fact]
-    public void needs_a_reason() => Assert.Equal("proceedings.no_reason", Word(corrected.Redact(Organiser, new(PartId.Minutes, 1, " "), [raw], "r", Noon)));
+    public void needs_a_reason() =>
+        Assert.Equal(
+            "proceedings.no_reason",
+            Word(corrected.Redact(Organiser, new(PartId.Minutes, 1, " "), [raw], "r", Noon))
+        );
 
     [Fact]
     public void needs_such_a_version() => Assert.Equal("proceedings.no_version", Word(Erase(corrected, 9)));
 
     [Fact]
     public void prevents_that_the_text_comes_back() =>
-        Assert.Equal("proceedings.text_redacted", Word(corrected.After(it => Erase(it, 1, raw)).Write(Organiser, 2, raw)));
+        Assert.Equal(
+            "proceedings.text_redacted",
+            Word(corrected.After(it => Erase(it, 1, raw)).Write(Organiser, 2, raw))
+        );
 
     private static Decision<ProceedingsEvent> Erase(ActivityProceedings it, int? version, params Part[] versions) =>
         it.Redact(Organiser, new(PartId.Minutes, version, "Et navn"), versions, "reason", Noon);

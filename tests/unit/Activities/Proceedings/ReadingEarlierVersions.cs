@@ -8,26 +8,40 @@ namespace NetworkBackend.Tests.Proceedings;
 public class ReadingEarlierVersions
 {
     private static readonly ActivityStanding reported = Organiser with { State = ActivityState.Reported };
-    private static readonly ActivityProceedings corrected = WithMinutes
-        .After(it => it.Write(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der.")));
-    private static readonly ActivityProceedings correctedTwice = corrected
-        .After(it => it.Write(reported, 2, Text(PartId.Minutes, "Referat", "Ti var der.")));
+    private static readonly ActivityProceedings corrected = WithMinutes.After(it =>
+        it.Write(Organiser, 1, Text(PartId.Minutes, "Referat", "Nesten alle var der."))
+    );
+    private static readonly ActivityProceedings correctedTwice = corrected.After(it =>
+        it.Write(reported, 2, Text(PartId.Minutes, "Referat", "Ti var der."))
+    );
 
     [Fact]
     public void organisers_read_all() => Assert.Equal(1, First(correctedTwice, reported));
 
     [Fact]
-    public void participants_read_only_the_current_one_before_the_report() => Assert.Equal(2, First(corrected, Participant));
+    public void participants_read_only_the_current_one_before_the_report() =>
+        Assert.Equal(2, First(corrected, Participant));
 
     [Fact]
     public void others_read_the_published_one_and_later_ones() =>
-        Assert.All([Participant, Outsider], it => Assert.Equal(2, First(correctedTwice, it with { State = ActivityState.Reported })));
+        Assert.All([Participant, Outsider], it =>
+            Assert.Equal(2, First(correctedTwice, it with { State = ActivityState.Reported }))
+        );
 
     [Fact]
     public void everybody_reads_all_versions_of_a_text_that_was_written_after_the_report() =>
-        Assert.Equal(1, First(ActivityProceedings.None
-            .After(it => it.Write(reported, 0, Text(PartId.Minutes, "Referat", "En.")))
-            .After(it => it.Write(reported, 1, Text(PartId.Minutes, "Referat", "To."))), Outsider with { State = ActivityState.Reported }));
+        Assert.Equal(
+            1,
+            First(
+                ActivityProceedings
+                    .None.After(it => it.Write(reported, 0, Text(PartId.Minutes, "Referat", "En.")))
+                    .After(it => it.Write(reported, 1, Text(PartId.Minutes, "Referat", "To."))),
+                Outsider with
+                {
+                    State = ActivityState.Reported,
+                }
+            )
+        );
 
     private static int First(ActivityProceedings of, ActivityStanding standing) => of.FirstSeen(of.Minutes!, standing);
 }

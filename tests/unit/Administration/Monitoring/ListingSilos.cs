@@ -20,23 +20,42 @@ public class ListingSilos
         Assert.Equal(state, SiloRoll.View(Member(11111, 1, status), grains).State);
 
     [Fact]
-    public void knows_version_and_start_of_a_dead_one() => Assert.Equal(
-        new("10.0.0.1:11111", SiloState.Dead, typeof(SiloRoll).Assembly.GetName().Version!.ToString(3), started, null),
-        SiloRoll.View(Member(11111, 1, SiloStatus.Dead), null));
+    public void knows_version_and_start_of_a_dead_one() =>
+        Assert.Equal(
+            new(
+                "10.0.0.1:11111",
+                SiloState.Dead,
+                typeof(SiloRoll).Assembly.GetName().Version!.ToString(3),
+                started,
+                null
+            ),
+            SiloRoll.View(Member(11111, 1, SiloStatus.Dead), null)
+        );
 
     [Theory]
     [InlineData("Silo_3f2a1")]
     [InlineData("")]
     [InlineData(null)]
-    public void guesses_nothing_from_the_name_of_an_earlier_release(string? name) => Assert.Equal((null, null), SiloLabel.Read(name));
+    public void guesses_nothing_from_the_name_of_an_earlier_release(string? name) =>
+        Assert.Equal((null, null), SiloLabel.Read(name));
 
     [Fact]
     public void leaves_out_a_dead_one_that_was_replaced_at_its_address()
     {
-        ClusterMember[] latest = [Member(9000, 2, SiloStatus.Dead), Member(11111, 7, SiloStatus.Joining), Member(11112, 3, SiloStatus.Active)];
+        ClusterMember[] latest =
+        [
+            Member(9000, 2, SiloStatus.Dead),
+            Member(11111, 7, SiloStatus.Joining),
+            Member(11112, 3, SiloStatus.Active),
+        ];
 
         // The last had a clock that was ahead.
-        ClusterMember[] replaced = [Member(9000, 1, SiloStatus.Dead), Member(11111, 5, SiloStatus.Active), Member(11112, 9, SiloStatus.Dead)];
+        ClusterMember[] replaced =
+        [
+            Member(9000, 1, SiloStatus.Dead),
+            Member(11111, 5, SiloStatus.Active),
+            Member(11112, 9, SiloStatus.Dead),
+        ];
         Assert.Equal(latest, SiloRoll.Latest([.. replaced, .. Enumerable.Reverse(latest)]));
     }
 

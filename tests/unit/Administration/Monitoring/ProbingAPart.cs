@@ -12,17 +12,29 @@ public class ProbingAPart
     {
         StatusProbes impatient = new(new(TimeSpan.FromMilliseconds(1)), TestClock.Provider);
 
-        Assert.Equal((false, null), await impatient.Ask(token => token.CanBeCanceled ? Task.FromResult("cancellable") : hanging, CancellationToken.None));
+        Assert.Equal(
+            (false, null),
+            await impatient.Ask(
+                token => token.CanBeCanceled ? Task.FromResult("cancellable") : hanging,
+                CancellationToken.None
+            )
+        );
     }
 
     [Fact]
     public async Task reports_a_silo_that_is_gone() =>
-        Assert.Equal((false, null), await patient.Ask(_ => Task.FromException<string>(new SiloUnavailableException()), CancellationToken.None));
+        Assert.Equal(
+            (false, null),
+            await patient.Ask(_ => Task.FromException<string>(new SiloUnavailableException()), CancellationToken.None)
+        );
 
     [Fact]
-    public async Task does_not_report_a_bug_as_an_outage() => await Assert.ThrowsAsync<InvalidOperationException>(
-        () => patient.Ask(_ => Task.FromException<string>(new InvalidOperationException()), CancellationToken.None));
+    public async Task does_not_report_a_bug_as_an_outage() =>
+        await Assert.ThrowsAsync<InvalidOperationException>(() =>
+            patient.Ask(_ => Task.FromException<string>(new InvalidOperationException()), CancellationToken.None)
+        );
 
     [Fact]
-    public async Task ends_when_its_caller_does() => await Assert.ThrowsAnyAsync<OperationCanceledException>(() => patient.Ask(_ => hanging, new(true)));
+    public async Task ends_when_its_caller_does() =>
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => patient.Ask(_ => hanging, new(true)));
 }

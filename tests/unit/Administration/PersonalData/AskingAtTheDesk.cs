@@ -8,19 +8,29 @@ public class AskingAtTheDesk
     [Fact]
     public void shows_the_lines_with_findings_and_marks_them()
     {
-        const string text = "Velkommen.\nRing Anne på 912 34 567 eller 913 34 567.\nHilsen oss\nEller skriv til a@mail.example.";
+        const string text =
+            "Velkommen.\nRing Anne på 912 34 567 eller 913 34 567.\nHilsen oss\nEller skriv til a@mail.example.";
         (FindingKind, int, int) Found(FindingKind kind, string what) =>
             text.IndexOf(what, StringComparison.Ordinal) is var from ? (kind, from, from + what.Length) : default;
 
-        var passages = MarkedPassage.In(
-            text,
-            [
-                Found(FindingKind.EmailAddress, "a@mail.example"), Found(FindingKind.TelephoneNumber, "912 34 567"),
-                Found(FindingKind.TelephoneNumber, "913 34 567"),
-            ]).ToArray();
+        var passages = MarkedPassage
+            .In(
+                text,
+                [
+                    Found(FindingKind.EmailAddress, "a@mail.example"),
+                    Found(FindingKind.TelephoneNumber, "912 34 567"),
+                    Found(FindingKind.TelephoneNumber, "913 34 567"),
+                ]
+            )
+            .ToArray();
 
-        Assert.Equal(["Ring Anne på 912 34 567 eller 913 34 567.", "Eller skriv til a@mail.example."], passages.Select(it => it.Text));
         Assert.Equal(
-            ["912 34 567", "913 34 567", "a@mail.example"], passages.SelectMany(it => it.Marks.Select(mark => it.Text[mark.From..mark.To])));
+            ["Ring Anne på 912 34 567 eller 913 34 567.", "Eller skriv til a@mail.example."],
+            passages.Select(it => it.Text)
+        );
+        Assert.Equal(
+            ["912 34 567", "913 34 567", "a@mail.example"],
+            passages.SelectMany(it => it.Marks.Select(mark => it.Text[mark.From..mark.To]))
+        );
     }
 }

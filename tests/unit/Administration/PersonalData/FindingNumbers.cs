@@ -14,35 +14,60 @@ public class FindingNumbers(ITestOutputHelper output)
     public static IEnumerable<string> IdentityNumbers =>
         from person in new[]
         {
-            MadeUp.Person(1, 1, 54), MadeUp.Person(29, 2, 96), MadeUp.Person(31, 12, 99), // people of another century
-            MadeUp.Person(41, 1, 60), MadeUp.Person(71, 12, 88), // D-numbers
-            MadeUp.Person(17, 45, 70), MadeUp.Person(17, 52, 70), // H-numbers
-            MadeUp.Person(17, 85, 70), MadeUp.Person(57, 92, 70), // the population register's test persons
-            MadeUp.Person(17, 70, 70), MadeUp.Person(17, 77, 70), // Norsk helsenett's
+            MadeUp.Person(1, 1, 54),
+            MadeUp.Person(29, 2, 96),
+            MadeUp.Person(31, 12, 99), // people of another century
+            MadeUp.Person(41, 1, 60),
+            MadeUp.Person(71, 12, 88), // D-numbers
+            MadeUp.Person(17, 45, 70),
+            MadeUp.Person(17, 52, 70), // H-numbers
+            MadeUp.Person(17, 85, 70),
+            MadeUp.Person(57, 92, 70), // the population register's test persons
+            MadeUp.Person(17, 70, 70),
+            MadeUp.Person(17, 77, 70), // Norsk helsenett's
         }
         from written in new[]
         {
-            person, MadeUp.Grouped(person, " ", 6, 5), MadeUp.Grouped(person, "-", 6, 5), MadeUp.Grouped(person, "\u00a0", 6, 5),
+            person,
+            MadeUp.Grouped(person, " ", 6, 5),
+            MadeUp.Grouped(person, "-", 6, 5),
+            MadeUp.Grouped(person, "\u00a0", 6, 5),
             MadeUp.Grouped(person, " - ", 6, 5),
-            MadeUp.Grouped(person, ".", 2, 2, 7), MadeUp.Grouped(person, " ", 2, 2, 2, 5), $"{MadeUp.Grouped(person[..6], ".", 2, 2, 2)} {person[6..]}",
-            $"{MadeUp.Grouped(person[..6], ".", 2, 2, 2)}-{person[6..]}", MadeUp.Grouped(person, " ", 6, 3, 2), MadeUp.Grouped(person, " ", 3, 3, 3, 2),
+            MadeUp.Grouped(person, ".", 2, 2, 7),
+            MadeUp.Grouped(person, " ", 2, 2, 2, 5),
+            $"{MadeUp.Grouped(person[..6], ".", 2, 2, 2)} {person[6..]}",
+            $"{MadeUp.Grouped(person[..6], ".", 2, 2, 2)}-{person[6..]}",
+            MadeUp.Grouped(person, " ", 6, 3, 2),
+            MadeUp.Grouped(person, " ", 3, 3, 3, 2),
             MadeUp.Grouped(person, "\n", 6, 5),
         }
         select written;
 
     /// <summary>Numbers of those who have no identity number, or none that is known: the health service's and the immigration authorities'.</summary>
     public static IEnumerable<string> HelpNumbers =>
-    [
-        .. new[] { MadeUp.HelpNumber(8), MadeUp.HelpNumber(9) }
-            .SelectMany(it => new[] { it, MadeUp.Grouped(it, " ", 6, 5), MadeUp.Grouped(it, "-", 6, 5), $"FH-nummer {it}" }),
-        .. new[] { MadeUp.ImmigrationNumber(1901), MadeUp.ImmigrationNumber(2099) }
-            .SelectMany(it => new[] { it, $"DUF-nr. {MadeUp.Grouped(it, " ", 4, 6, 2)}", $"dufnummer: {MadeUp.Grouped(it, " ", 4, 8)}" }),
-    ];
+        [
+            .. new[] { MadeUp.HelpNumber(8), MadeUp.HelpNumber(9) }.SelectMany(it =>
+                new[] { it, MadeUp.Grouped(it, " ", 6, 5), MadeUp.Grouped(it, "-", 6, 5), $"FH-nummer {it}" }
+            ),
+            .. new[] { MadeUp.ImmigrationNumber(1901), MadeUp.ImmigrationNumber(2099) }.SelectMany(it =>
+                new[]
+                {
+                    it,
+                    $"DUF-nr. {MadeUp.Grouped(it, " ", 4, 6, 2)}",
+                    $"dufnummer: {MadeUp.Grouped(it, " ", 4, 8)}",
+                }
+            ),
+        ];
 
     public static IEnumerable<string> Accounts =>
         from account in new[] { MadeUp.Account(10), MadeUp.Account(424_242), MadeUp.Account(999_000) }
-        from written in new[] { account, MadeUp.Grouped(account, ".", 4, 2, 5), MadeUp.Grouped(account, " ", 4, 2, 5),
-            $"NO12 {MadeUp.Grouped(account, " ", 4, 4, 3)}" }
+        from written in new[]
+        {
+            account,
+            MadeUp.Grouped(account, ".", 4, 2, 5),
+            MadeUp.Grouped(account, " ", 4, 2, 5),
+            $"NO12 {MadeUp.Grouped(account, " ", 4, 4, 3)}",
+        }
         select written;
 
     /// <summary>Norway has no numbers for made-up people; no subscriber's begins with 20 or 29.</summary>
@@ -50,21 +75,38 @@ public class FindingNumbers(ITestOutputHelper output)
         from number in new[] { "20001234", "29998877" }
         from written in new[]
         {
-            number, MadeUp.Grouped(number, " ", 2, 2, 2, 2), MadeUp.Grouped(number, " ", 3, 2, 3), MadeUp.Grouped(number, ".", 2, 2, 2, 2),
+            number,
+            MadeUp.Grouped(number, " ", 2, 2, 2, 2),
+            MadeUp.Grouped(number, " ", 3, 2, 3),
+            MadeUp.Grouped(number, ".", 2, 2, 2, 2),
             MadeUp.Grouped(number, "-", 2, 2, 2, 2),
-            MadeUp.Grouped(number, "\u00a0", 3, 2, 3), $"+47{number}", $"+47 {number}", $"0047 {number}", $"0047{number}",
+            MadeUp.Grouped(number, "\u00a0", 3, 2, 3),
+            $"+47{number}",
+            $"+47 {number}",
+            $"0047 {number}",
+            $"0047{number}",
             $"+47 {MadeUp.Grouped(number, " ", 2, 2, 2, 2)}",
-            $"(+47) {MadeUp.Grouped(number, " ", 3, 2, 3)}", $"tlf. {MadeUp.Grouped(number, " ", 2, 3, 3)}", $"mobil: {MadeUp.Grouped(number, " ", 4, 4)}",
+            $"(+47) {MadeUp.Grouped(number, " ", 3, 2, 3)}",
+            $"tlf. {MadeUp.Grouped(number, " ", 2, 3, 3)}",
+            $"mobil: {MadeUp.Grouped(number, " ", 4, 4)}",
             $"+47 {MadeUp.Grouped(number, " ", 2, 3, 3)}",
         }
         select written;
 
     public static IEnumerable<string> Addresses =>
-    [
-        "kari@example.org", "ola.nordmann@example.no", "o+lister@post.example.com", "Kåre.Ås@eksempel-senter.example", "x_y-z@a.b.example.org",
-        "kari (at) example.org", "kari[at]example.no",
-        "mailto:ola@example.org", "<ola@example.org>", "**ola@example.org**", "O'Hara@example.org",
-    ];
+        [
+            "kari@example.org",
+            "ola.nordmann@example.no",
+            "o+lister@post.example.com",
+            "Kåre.Ås@eksempel-senter.example",
+            "x_y-z@a.b.example.org",
+            "kari (at) example.org",
+            "kari[at]example.no",
+            "mailto:ola@example.org",
+            "<ola@example.org>",
+            "**ola@example.org**",
+            "O'Hara@example.org",
+        ];
 
     // csharpier-ignore
     public static IEnumerable<string> Others =>
@@ -88,17 +130,27 @@ public class FindingNumbers(ITestOutputHelper output)
     ];
 
     [Fact]
-    public void finds_whatever_is_somebodys() => Assert.All(
-        new[] { (FindingKind.IdentityNumber, IdentityNumbers), (FindingKind.IdentityNumber, HelpNumbers), (FindingKind.BankAccount, Accounts),
-            (FindingKind.TelephoneNumber, Telephones), (FindingKind.EmailAddress, Addresses) },
-        it => AllAreFound(it.Item1, [.. it.Item2]));
+    public void finds_whatever_is_somebodys() =>
+        Assert.All(
+            new[]
+            {
+                (FindingKind.IdentityNumber, IdentityNumbers),
+                (FindingKind.IdentityNumber, HelpNumbers),
+                (FindingKind.BankAccount, Accounts),
+                (FindingKind.TelephoneNumber, Telephones),
+                (FindingKind.EmailAddress, Addresses),
+            },
+            it => AllAreFound(it.Item1, [.. it.Item2])
+        );
 
     [Fact]
     public void lets_everything_else_be()
     {
         var wrong = Others.SelectMany(it => Sentences(it).SelectMany(text => Run(text))).ToList();
         output.WriteLine(string.Join('\n', wrong));
-        Trials.Note($"personal data, near misses: {Others.Count()} spellings in {Sentences("").Count()} sentences, {wrong.Count} false alarms");
+        Trials.Note(
+            $"personal data, near misses: {Others.Count()} spellings in {Sentences("").Count()} sentences, {wrong.Count} false alarms"
+        );
         Assert.Empty(wrong);
     }
 
@@ -106,8 +158,12 @@ public class FindingNumbers(ITestOutputHelper output)
     [Fact]
     public void is_asked_for_real_ones()
     {
-        Assert.All(IdentityNumbers, it => Assert.True(IdentityNumber.IsValid(string.Concat(it.Where(char.IsAsciiDigit)))));
-        Assert.All([1_234_567, 2_222_222, 9_876_543], it => Assert.True(OrganisationNumber.IsValid(MadeUp.Organisation(it))));
+        Assert.All(IdentityNumbers, it =>
+            Assert.True(IdentityNumber.IsValid(string.Concat(it.Where(char.IsAsciiDigit))))
+        );
+        Assert.All([1_234_567, 2_222_222, 9_876_543], it =>
+            Assert.True(OrganisationNumber.IsValid(MadeUp.Organisation(it)))
+        );
         Assert.Equal(12 * 11, IdentityNumbers.Distinct().Count());
     }
 
@@ -138,7 +194,10 @@ public class FindingNumbers(ITestOutputHelper output)
     {
         Assert.Equal(FindingKind.IdentityNumber, Assert.Single(Run($"Konto {MadeUp.Person(1, 1, 54)}")).Kind);
         Assert.Equal(FindingKind.EmailAddress, Assert.Single(Run("Skriv til 29998877@example.org nå.")).Kind);
-        Assert.Equal(FindingKind.IdentityNumber, Assert.Single(Run($"Ring {MadeUp.Grouped(MadeUp.Person(29, 2, 96), " ", 3, 2, 3, 3)}.")).Kind);
+        Assert.Equal(
+            FindingKind.IdentityNumber,
+            Assert.Single(Run($"Ring {MadeUp.Grouped(MadeUp.Person(29, 2, 96), " ", 3, 2, 3, 3)}.")).Kind
+        );
     }
 
     [Theory]
@@ -177,15 +236,26 @@ public class FindingNumbers(ITestOutputHelper output)
 
     private void AllAreFound(FindingKind kind, string[] written)
     {
-        var missed = written.SelectMany(it => Sentences(it).Where(text => Run(text).Count(found => found.Kind == kind) != 1 || Run(text).Length != 1)).ToList();
-        var note = $"personal data, {kind}: {written.Length} spellings in {Sentences("").Count()} sentences, {missed.Count} missed";
+        var missed = written
+            .SelectMany(it =>
+                Sentences(it).Where(text => Run(text).Count(found => found.Kind == kind) != 1 || Run(text).Length != 1)
+            )
+            .ToList();
+        var note =
+            $"personal data, {kind}: {written.Length} spellings in {Sentences("").Count()} sentences, {missed.Count} missed";
         output.WriteLine($"{note}\n{string.Join('\n', missed)}");
         Trials.Note(note);
         Assert.Empty(missed);
     }
 
     private static IEnumerable<string> Sentences(string it) =>
-        [it, $"Vi viser til {it}.", $"- {it}\n- neste", $"Det står ({it}) i teksten fra 2023, på side 4.", $"Sjå {it}; det gjeld alle 14 kommunane."];
+        [
+            it,
+            $"Vi viser til {it}.",
+            $"- {it}\n- neste",
+            $"Det står ({it}) i teksten fra 2023, på side 4.",
+            $"Sjå {it}; det gjeld alle 14 kommunane.",
+        ];
 
     private static ImmutableArray<Finding> Run(string text) => PersonalDataCheck.Run(text, secret);
 }

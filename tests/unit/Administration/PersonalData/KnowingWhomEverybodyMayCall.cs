@@ -6,7 +6,9 @@ namespace NetworkBackend.Tests.PersonalData;
 public class KnowingWhomEverybodyMayCall
 {
     private static readonly KnownContacts known = new(
-        ["Telefon 62 55 44 33", "Ring Anne på 912 34 567 eller skriv til anne.lie@mail.example"], ["https://www.senteret.example/om", "ikke en adresse"]);
+        ["Telefon 62 55 44 33", "Ring Anne på 912 34 567 eller skriv til anne.lie@mail.example"],
+        ["https://www.senteret.example/om", "ikke en adresse"]
+    );
 
     [Theory]
     [InlineData("Ring 62554433.")]
@@ -24,5 +26,6 @@ public class KnowingWhomEverybodyMayCall
     [InlineData("Kari Hansen har schizofreni.")]
     public void is_not_everybody(string text) => Assert.Single(Unknown(text));
 
-    private static IEnumerable<string> Unknown(string text) => PersonalDataCheck.Passages(text).Select(it => it.What).Where(it => !known.Has(it));
+    private static IEnumerable<string> Unknown(string text) =>
+        PersonalDataCheck.Passages(text).Select(it => it.What).Where(it => !known.Has(it));
 }

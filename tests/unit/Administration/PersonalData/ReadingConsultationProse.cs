@@ -17,7 +17,11 @@ public class ReadingConsultationProse(ITestOutputHelper output)
 
     public static IReadOnlyList<(string Name, string Text)> Pages { get; } =
     [
-        .. Directory.EnumerateFiles(Path.Combine(Repository.Root, "tests", "unit", "Administration", "PersonalData", "Prose"), "*.txt")
+        .. Directory
+            .EnumerateFiles(
+                Path.Combine(Repository.Root, "tests", "unit", "Administration", "PersonalData", "Prose"),
+                "*.txt"
+            )
             .Order(StringComparer.Ordinal)
             .Select(it => (Path.GetFileName(it), File.ReadAllText(it))),
     ];
@@ -26,13 +30,20 @@ public class ReadingConsultationProse(ITestOutputHelper output)
     public void is_fifty_pages_of_it()
     {
         Assert.Equal(50, Pages.Count);
-        Assert.All(Pages, it => Assert.True(it.Text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length >= 250, it.Name));
+        Assert.All(Pages, it =>
+            Assert.True(it.Text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length >= 250, it.Name)
+        );
     }
 
     [Fact]
     public void raises_few_false_alarms()
     {
-        var alarms = Pages.SelectMany(page => PersonalDataCheck.Run(page.Text, secret).Select(it => $"{page.Name}: {it.Kind} “{it.Excerpt}”: {it.Reason}"))
+        var alarms = Pages
+            .SelectMany(page =>
+                PersonalDataCheck
+                    .Run(page.Text, secret)
+                    .Select(it => $"{page.Name}: {it.Kind} “{it.Excerpt}”: {it.Reason}")
+            )
             .ToList();
         Note($"personal data, false alarms in {Pages.Count} pages of prose: {alarms.Count}");
         output.WriteLine(string.Join('\n', alarms));
@@ -44,8 +55,12 @@ public class ReadingConsultationProse(ITestOutputHelper output)
     public void finds_what_is_said_of_a_persons_health()
     {
         var missed = Statements.OfPersons.Where((it, i) => !IsFoundIn(Pages[i % Pages.Count].Text, it)).ToList();
-        Note(string.Create(CultureInfo.InvariantCulture,
-            $"personal data, statements about a named person's health: {Statements.OfPersons.Count - missed.Count} found, {missed.Count} missed"));
+        Note(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"personal data, statements about a named person's health: {Statements.OfPersons.Count - missed.Count} found, {missed.Count} missed"
+            )
+        );
         output.WriteLine(string.Join('\n', missed));
         Assert.InRange(Statements.OfPersons.Count - missed.Count, LeastStatements, Statements.OfPersons.Count);
     }
@@ -62,7 +77,10 @@ public class ReadingConsultationProse(ITestOutputHelper output)
     [Fact]
     public void finds_numbers_in_it_too()
     {
-        var spellings = FindingNumbers.IdentityNumbers.Concat(FindingNumbers.Accounts).Concat(FindingNumbers.Telephones).Concat(FindingNumbers.Addresses)
+        var spellings = FindingNumbers
+            .IdentityNumbers.Concat(FindingNumbers.Accounts)
+            .Concat(FindingNumbers.Telephones)
+            .Concat(FindingNumbers.Addresses)
             .ToList();
         Assert.Empty(spellings.Where((it, i) => !IsFoundIn(Pages[i % Pages.Count].Text, $"Spør på {it} om det.")));
     }
@@ -70,21 +88,35 @@ public class ReadingConsultationProse(ITestOutputHelper output)
     /// <summary>Two names and one illness are one thing to confirm.</summary>
     [Fact]
     public void makes_one_finding_of_what_shares_a_word() =>
-        Assert.Equal("Kari Nordmann og Ola Nordmann ble innlagt",
-            Assert.Single(PersonalDataCheck.Run("Både Kari Nordmann og Ola Nordmann ble innlagt i mai.", secret)).Excerpt);
+        Assert.Equal(
+            "Kari Nordmann og Ola Nordmann ble innlagt",
+            Assert
+                .Single(PersonalDataCheck.Run("Både Kari Nordmann og Ola Nordmann ble innlagt i mai.", secret))
+                .Excerpt
+        );
 
     /// <summary>A number between name and illness does not hide the names.</summary>
     [Fact]
-    public void finds_a_name_beside_a_number() => Assert.Equal(
-        ["Kari Nordmann", "Ola Nordmann", "29 99 88 77"],
-        PersonalDataCheck.Run("Kari Nordmann og Ola Nordmann, 29 99 88 77, ble innlagt.", secret).Select(it => it.Excerpt));
+    public void finds_a_name_beside_a_number() =>
+        Assert.Equal(
+            ["Kari Nordmann", "Ola Nordmann", "29 99 88 77"],
+            PersonalDataCheck
+                .Run("Kari Nordmann og Ola Nordmann, 29 99 88 77, ble innlagt.", secret)
+                .Select(it => it.Excerpt)
+        );
 
     private static bool IsFoundIn(string page, string what)
     {
         var middle = page.IndexOf("\n\n", StringComparison.Ordinal);
-        return new[] { $"{what}\n\n{page}", $"{page[..middle]}\n\n{what}{page[middle..]}", $"{page}\n{what}\n" }
-            .All(text => PersonalDataCheck.Run(text, secret).Any(
-                it => it.From < text.IndexOf(what, StringComparison.Ordinal) + what.Length && it.To > text.IndexOf(what, StringComparison.Ordinal)));
+        return new[] { $"{what}\n\n{page}", $"{page[..middle]}\n\n{what}{page[middle..]}", $"{page}\n{what}\n" }.All(
+            text =>
+                PersonalDataCheck
+                    .Run(text, secret)
+                    .Any(it =>
+                        it.From < text.IndexOf(what, StringComparison.Ordinal) + what.Length
+                        && it.To > text.IndexOf(what, StringComparison.Ordinal)
+                    )
+        );
     }
 
     private void Note(string what)

@@ -69,7 +69,8 @@ public class ReadingNews
     ];
 
     [Fact]
-    public void asks_nothing_about_who_holds_a_talk_or_a_course() => Assert.DoesNotContain(announcements, it => IsAskedAbout(it));
+    public void asks_nothing_about_who_holds_a_talk_or_a_course() =>
+        Assert.DoesNotContain(announcements, it => IsAskedAbout(it));
 
     [Fact]
     public void asks_about_somebodys_own_health() => Assert.All(statements, it => Assert.True(IsAskedAbout(it), it));
@@ -78,8 +79,11 @@ public class ReadingNews
     public void finds_most_of_what_the_check_of_responses_finds() =>
         Assert.InRange(
             Statements.OfPersons.Count(IsAskedAbout),
-            Statements.OfPersons.Count(it => PersonalDataCheck.Passages(it).Any(passage => passage.Passage.Kind == FindingKind.HealthOfAPerson)) - 2,
-            Statements.OfPersons.Count);
+            Statements.OfPersons.Count(it =>
+                PersonalDataCheck.Passages(it).Any(passage => passage.Passage.Kind == FindingKind.HealthOfAPerson)
+            ) - 2,
+            Statements.OfPersons.Count
+        );
 
     private static bool IsAskedAbout(string text) =>
         PersonalDataCheck.Passages(text, isNews: true).Any(it => it.Passage.Kind == FindingKind.HealthOfAPerson);

@@ -11,14 +11,16 @@ public class LookingForAPerson
     [InlineData("rene", "René Öberg")]
     [InlineData("øberg", "René Öberg")]
     [InlineData("kari", "Kari 🌻 Nordmann")]
-    public void finds_parts_of_a_name_in_any_order_and_letter_case(string words, string name) => Assert.True(new SearchedPerson(words).Fits(name, null, null));
+    public void finds_parts_of_a_name_in_any_order_and_letter_case(string words, string name) =>
+        Assert.True(new SearchedPerson(words).Fits(name, null, null));
 
     [Theory]
     [InlineData("kari hansen", "Kari Nordmann")]
     [InlineData("ase", "Kari Åse Nordmann")]
     [InlineData("", "Kari Nordmann")]
     [InlineData(" , ", "Kari Nordmann")]
-    public void needs_every_part_and_one_at_least(string words, string name) => Assert.False(new SearchedPerson(words).Fits(name, null, null));
+    public void needs_every_part_and_one_at_least(string words, string name) =>
+        Assert.False(new SearchedPerson(words).Fits(name, null, null));
 
     [Theory]
     [InlineData("91 23 45 67", "+47 912 34 567")]
@@ -26,13 +28,15 @@ public class LookingForAPerson
     [InlineData("(+47) 91234567", "912-34-567 (kona til Per)")]
     [InlineData("91234567", "41234567 / 91234567")]
     [InlineData("+46 70 123 45 67", "0046701234567")]
-    public void finds_a_telephone_number_however_it_is_written(string words, string phone) => Assert.True(new SearchedPerson(words).Fits("Kari", null, phone));
+    public void finds_a_telephone_number_however_it_is_written(string words, string phone) =>
+        Assert.True(new SearchedPerson(words).Fits("Kari", null, phone));
 
     [Theory]
     [InlineData("9123456", "91234567")]
     [InlineData("23456789", "912345678 9")]
     [InlineData("12349123", "41234 / 91234567")]
-    public void needs_the_whole_number(string words, string phone) => Assert.False(new SearchedPerson(words).Fits("Kari", null, phone));
+    public void needs_the_whole_number(string words, string phone) =>
+        Assert.False(new SearchedPerson(words).Fits("Kari", null, phone));
 
     [Theory]
     [InlineData("Nordmann, kari", "Kari Åse Nordmann", true)]

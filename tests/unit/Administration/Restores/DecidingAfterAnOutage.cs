@@ -27,27 +27,43 @@ public class DecidingAfterAnOutage
     public void closes_the_added_days_and_keeps_the_reason_of_the_others()
     {
         var backup = WeeklyTimes.None.With(new(today, today.AddDays(1), [], Reason: "Vannskade"));
-        var longer = WeeklyTimes.None.With(new(today, today.AddDays(4), [])).With(new(today.AddDays(3), null, [], AsUsual: true));
+        var longer = WeeklyTimes
+            .None.With(new(today, today.AddDays(4), []))
+            .With(new(today.AddDays(3), null, [], AsUsual: true));
 
         var steps = ClosedDayRemovals.Between(backup, longer, today).Where(it => !it.IsReversed);
-        var restored = steps.Aggregate(backup, (week, step) => ClosedDayRemovals.Repeat(week, Removal.Parse(step.Step), today));
+        var restored = steps.Aggregate(backup, (week, step) =>
+            ClosedDayRemovals.Repeat(week, Removal.Parse(step.Step), today)
+        );
 
-        Assert.Equal([(3, "Vannskade"), (5, null), (7, null)], restored.Exceptions.Select(it => (it.Date.Day, it.Reason)));
+        Assert.Equal(
+            [(3, "Vannskade"), (5, null), (7, null)],
+            restored.Exceptions.Select(it => (it.Date.Day, it.Reason))
+        );
     }
 
     [Fact]
     public void ignores_every_torn_line_of_a_removal()
     {
-        LoggedRemoval whole = new(7, "person/p:per-1", new Removal("sign-in-unlinked", "vår id").Step, IsReversed: false);
+        LoggedRemoval whole = new(
+            7,
+            "person/p:per-1",
+            new Removal("sign-in-unlinked", "vår id").Step,
+            IsReversed: false
+        );
 
         Assert.Equal(whole, LoggedRemoval.Parse(whole.Line));
-        Assert.All(Enumerable.Range(0, whole.Line.Length), length => Assert.Null(LoggedRemoval.Parse(whole.Line[..length])));
+        Assert.All(Enumerable.Range(0, whole.Line.Length), length =>
+            Assert.Null(LoggedRemoval.Parse(whole.Line[..length]))
+        );
     }
 
     [Fact]
     public void renews_an_offer_only_if_it_ran_out_in_the_downtime_and_never_beyond_the_start()
     {
-        var offered = OpenWith(new(new(1, []), null, null)).Come([1, 2]).After(it => it.Cancel(Id(1), isOwn: true, Noon));
+        var offered = OpenWith(new(new(1, []), null, null))
+            .Come([1, 2])
+            .After(it => it.Cancel(Id(1), isOwn: true, Noon));
         var late = Starts.AddHours(-1);
 
         Assert.Equal(Starts, offered.After(it => it.RenewAnswers(late, [], late)).Of(2).OfferUntil);
@@ -61,7 +77,9 @@ public class DecidingAfterAnOutage
         var asked = Opened.Come(1).Reshaped(To(ActivityShape.Digital) with { Unanswered = Unanswered.Release });
         var resumed = asked.Of(1).ChooseUntil!.Value.AddDays(1);
 
-        Assert.True(asked.After(it => it.RenewAnswers(resumed, [], resumed)).After(it => it.Due(resumed)).Of(1).IsActive);
+        Assert.True(
+            asked.After(it => it.RenewAnswers(resumed, [], resumed)).After(it => it.Due(resumed)).Of(1).IsActive
+        );
     }
 
     [Theory]

@@ -26,19 +26,29 @@ public class RestoringAResponse
 
     [Fact]
     public void abandons_it_again() =>
-        Assert.Equal(ResponseState.Abandoned, Restored(backup.Response.Abandon(Leader(Kbt), "Vi rekker det ikke", "hash")).State);
+        Assert.Equal(
+            ResponseState.Abandoned,
+            Restored(backup.Response.Abandon(Leader(Kbt), "Vi rekker det ikke", "hash")).State
+        );
 
     [Fact]
     public void keeps_out_a_party_that_left() =>
         Assert.DoesNotContain(Varres, Restored(backup.Response.Leave(Leader(Varres), Varres)).Centres);
 
     [Fact]
-    public void hands_the_lead_over_again() => Assert.Equal(Varres, Restored(backup.Response.HandOver(Leader(Kbt), Varres)).Lead);
+    public void hands_the_lead_over_again() =>
+        Assert.Equal(Varres, Restored(backup.Response.HandOver(Leader(Kbt), Varres)).Lead);
 
     private static JointResponse Restored(Decision<ConsultationEvent> lost)
     {
         ResponseRemovals removals = new();
-        var steps = removals.In(new(backup, lost.Events, backup.After(lost), Leader(Varres), Today: default)).Where(it => !it.IsReversed);
-        return steps.Aggregate(backup, (state, step) => state.After(removals.Repeat(state, step, new("consultation/h:con-1", Noon)))).Response;
+        var steps = removals
+            .In(new(backup, lost.Events, backup.After(lost), Leader(Varres), Today: default))
+            .Where(it => !it.IsReversed);
+        return steps
+            .Aggregate(backup, (state, step) =>
+                state.After(removals.Repeat(state, step, new("consultation/h:con-1", Noon)))
+            )
+            .Response;
     }
 }

@@ -20,8 +20,13 @@ public class MergingTwoTexts
     [Fact]
     public void keeps_the_whole_paragraphs_of_both_where_they_collide()
     {
-        var merged = MergedText.Of(SectionHistory.Compared("Først.\n\nVi sier ja til loven.\n\nTil slutt.", "Først.\n\nVi sier nei til loven.\n\nTil slutt.",
-            "Først.\n\nVi sier kanskje til loven.\n\nTil slutt."));
+        var merged = MergedText.Of(
+            SectionHistory.Compared(
+                "Først.\n\nVi sier ja til loven.\n\nTil slutt.",
+                "Først.\n\nVi sier nei til loven.\n\nTil slutt.",
+                "Først.\n\nVi sier kanskje til loven.\n\nTil slutt."
+            )
+        );
 
         Assert.Equal("Først.\n\nVi sier nei til loven.\n\nVi sier kanskje til loven.\n\nTil slutt.", merged.Both);
         Assert.Equal("Først.\n\nVi sier nei til loven.\n\nTil slutt.", merged.Mine);
@@ -32,8 +37,13 @@ public class MergingTwoTexts
     [Fact]
     public void shows_a_paragraph_as_each_wrote_it_and_keeps_changes_elsewhere()
     {
-        var merged = MergedText.Of(SectionHistory.Compared(
-            "Fem sentre.\n\nMindre tvang.", "Seks sentre.\n\nMye mindre tvang i helse.", "Fem sentre.\n\nMindre tvang fullt ut."));
+        var merged = MergedText.Of(
+            SectionHistory.Compared(
+                "Fem sentre.\n\nMindre tvang.",
+                "Seks sentre.\n\nMye mindre tvang i helse.",
+                "Fem sentre.\n\nMindre tvang fullt ut."
+            )
+        );
 
         Assert.Equal(("Mye mindre tvang i helse.", "Mindre tvang fullt ut."), Assert.Single(merged.Places));
         Assert.Equal("Seks sentre.\n\nMindre tvang fullt ut.", merged.Theirs);
@@ -54,7 +64,10 @@ public class MergingTwoTexts
     /// <summary>Nothing of two texts that were begun at the same time may be lost.</summary>
     [Fact]
     public void keeps_two_texts_that_have_nothing_in_common() =>
-        Assert.Equal("Min tekst.\n\nDeres tekst.", MergedText.Of(SectionHistory.Compared("", "Min tekst.", "Deres tekst.")).Both);
+        Assert.Equal(
+            "Min tekst.\n\nDeres tekst.",
+            MergedText.Of(SectionHistory.Compared("", "Min tekst.", "Deres tekst.")).Both
+        );
 
     /// <summary>Whatever two people write, the form has each of their new words.</summary>
     [Fact]
@@ -62,7 +75,8 @@ public class MergingTwoTexts
     {
         Random random = new(7);
         string[] words = ["a", "b", "c", "\n\n", "d. ", "\n"];
-        string Text() => string.Concat(Enumerable.Range(0, random.Next(12)).Select(_ => $"{words[random.Next(words.Length)]} "));
+        string Text() =>
+            string.Concat(Enumerable.Range(0, random.Next(12)).Select(_ => $"{words[random.Next(words.Length)]} "));
         for (var i = 0; i < 500; i++)
         {
             var (before, mine, theirs) = (Text(), $"{Text()}mitt{Text()}", $"{Text()}deres{Text()}");

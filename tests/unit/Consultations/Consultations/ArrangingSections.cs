@@ -23,7 +23,10 @@ public class ArrangingSections
         var deleted = Begun.After(it => it.Delete(Editor(Kbt), 1, null));
         Assert.Equal([2], Numbers(deleted));
         Assert.Equal("so", Word(deleted.Response.Delete(Editor(Kbt), 1, null)));
-        Assert.Equal("section.not_found", Word(deleted.Response.Comment(Editor(Varres), 1, null, "Hei", "hash", deleted.Plan, null, Noon)));
+        Assert.Equal(
+            "section.not_found",
+            Word(deleted.Response.Comment(Editor(Varres), 1, null, "Hei", "hash", deleted.Plan, null, Noon))
+        );
         Assert.Equal([1, 2], Numbers(deleted.After(it => it.Move(Editor(Kbt), 1, 2, null))));
         Assert.Equal([2, 1], Numbers(deleted.After(deleted.Write(Varres, 1, "Vi støtter forslaget."))));
     }
@@ -41,7 +44,9 @@ public class ArrangingSections
     [Fact]
     public void asks_those_again_who_had_signed_a_deleted_one()
     {
-        var reopened = Signing.Signed(Varres).After(it => it.Reopen(Editor(Kbt), "For langt", "hash", Signing.Plan, null, Noon));
+        var reopened = Signing
+            .Signed(Varres)
+            .After(it => it.Reopen(Editor(Kbt), "For langt", "hash", Signing.Plan, null, Noon));
         var moved = reopened.After(it => it.Move(Editor(Kbt), 2, 1, null));
         Assert.Single(moved.Response.Signatures);
         var deleted = moved.After(it => it.Delete(Editor(Kbt), 2, null));
@@ -49,15 +54,23 @@ public class ArrangingSections
         Assert.Contains(Varres, deleted.Response.Unanswered);
 
         var signing = deleted.Frozen().After(it => it.BeginSigning(Editor(Kbt), deleted.Plan, null, Noon));
-        var read = signing.Says(Varres) with { Read = [.. signing.Response.Parts.Select(it => new SignedSection(it.Number, it.Version, it.Hash))] };
+        var read = signing.Says(Varres) with
+        {
+            Read = [.. signing.Response.Parts.Select(it => new SignedSection(it.Number, it.Version, it.Hash))],
+        };
         Assert.Single(signing.After(signing.Judge(read)).Response.Signatures);
     }
 
     [Fact]
     public void leaves_no_amendment_in_the_way()
     {
-        var proposed = Begun.After(it => it.Propose(Editor(Varres), new(0, 2, 1, 0, 0, "hash"), Begun.Plan, null, Noon));
-        Assert.Equal("response.amendments_open", Word(proposed.Frozen().Response.BeginSigning(Editor(Kbt), proposed.Plan, null, Noon)));
+        var proposed = Begun.After(it =>
+            it.Propose(Editor(Varres), new(0, 2, 1, 0, 0, "hash"), Begun.Plan, null, Noon)
+        );
+        Assert.Equal(
+            "response.amendments_open",
+            Word(proposed.Frozen().Response.BeginSigning(Editor(Kbt), proposed.Plan, null, Noon))
+        );
         var deleted = proposed.After(it => it.Delete(Editor(Kbt), 2, null)).Frozen();
         Assert.Equal("yes", Word(deleted.Response.BeginSigning(Editor(Kbt), deleted.Plan, null, Noon)));
     }

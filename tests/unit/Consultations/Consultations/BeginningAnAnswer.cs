@@ -13,10 +13,15 @@ public class BeginningAnAnswer
     {
         Assert.Equal("consultation.not_owner", Word(Discovered.Open(Editor(Varres), Noon)));
         var opened = Discovered.After(Discovered.Open(Editor(Varres), Noon, coordinates: true));
-        var begun = opened.After(it => it.Begin(Editor(Varres), opened, response, new([], Coordinates: true), [Section(1, "Ja.")], Noon));
+        var begun = opened.After(it =>
+            it.Begin(Editor(Varres), opened, response, new([], Coordinates: true), [Section(1, "Ja.")], Noon)
+        );
 
         Assert.Equal((Varres, Varres), (begun.Owner, begun.Response.Lead));
-        Assert.Equal("consultation.not_owner", Word(begun.Change(Editor(Sagatun), null, new("Ny", null, null, null, null, null, null), Noon, true)));
+        Assert.Equal(
+            "consultation.not_owner",
+            Word(begun.Change(Editor(Sagatun), null, new("Ny", null, null, null, null, null, null), Noon, true))
+        );
     }
 
     [Fact]
@@ -49,8 +54,18 @@ public class BeginningAnAnswer
     [InlineData(null, " ", false)]
     [InlineData("tull", null, false)]
     public void of_a_hearing_that_is_there_already_is_noticed(string? url, string? reference, bool isSame) =>
-        Assert.Equal(isSame, SameHearing.Is(
-            Profile with { Reference = "26/4711", Documents = [new("Høringen", "https://www.regjeringen.no/no/id1")] }, url, reference));
+        Assert.Equal(
+            isSame,
+            SameHearing.Is(
+                Profile with
+                {
+                    Reference = "26/4711",
+                    Documents = [new("Høringen", "https://www.regjeringen.no/no/id1")],
+                },
+                url,
+                reference
+            )
+        );
 
     [Theory]
     [InlineData(50, 21, 10, 3)]
@@ -70,8 +85,13 @@ public class BeginningAnAnswer
     public void three_days_before_the_deadline_lets_others_comment_and_sign()
     {
         var now = Deadline.AddDays(-3).AddHours(-1);
-        var begun = Opened.After(it => it.Begin(Editor(Kbt), Opened, response with { Lead = Kbt }, NothingMissing, [Section(1, "Ja.")], now));
-        Assert.Equal("yes", Word(begun.Response.Comment(Editor(Bikuben), 1, null, "Nei.", "hash", begun.Plan, null, now.AddHours(20))));
+        var begun = Opened.After(it =>
+            it.Begin(Editor(Kbt), Opened, response with { Lead = Kbt }, NothingMissing, [Section(1, "Ja.")], now)
+        );
+        Assert.Equal(
+            "yes",
+            Word(begun.Response.Comment(Editor(Bikuben), 1, null, "Nei.", "hash", begun.Plan, null, now.AddHours(20)))
+        );
         var signing = begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, now.AddDays(1)));
         Assert.Equal("yes", Word(signing.Judge(signing.Says(Bikuben), now: now.AddDays(2))));
     }
@@ -86,7 +106,9 @@ public class WaitingForSignatures
     public void goes_on_when_the_deadline_moves_to_tomorrow()
     {
         var now = Signing.Plan.SignOffStop.AddDays(-10);
-        var moved = Signing.After(Signing.Change(Editor(Kbt), null, new(null, null, null, new(now.AddDays(1), null), null, null, null), now));
+        var moved = Signing.After(
+            Signing.Change(Editor(Kbt), null, new(null, null, null, new(now.AddDays(1), null), null, null, null), now)
+        );
         Assert.DoesNotContain(moved.Due(now).Events, it => it is SignOffEnded);
         Assert.Equal("yes", Word(moved.Judge(moved.Says(Varres), now: now.AddHours(5))));
     }
@@ -96,7 +118,10 @@ public class WaitingForSignatures
     {
         var signed = Signing.Signed(Kbt, Varres);
         Assert.Contains(WaitingTypes.Signature, TasksOf(Bikuben, signed));
-        Assert.DoesNotContain(WaitingTypes.Signature, TasksOf(Bikuben, signed.After(signed.Due(signed.Plan.SignOffStop.AddDays(1)))));
+        Assert.DoesNotContain(
+            WaitingTypes.Signature,
+            TasksOf(Bikuben, signed.After(signed.Due(signed.Plan.SignOffStop.AddDays(1))))
+        );
     }
 
     [Fact]

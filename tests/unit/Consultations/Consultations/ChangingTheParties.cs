@@ -8,7 +8,9 @@ namespace NetworkBackend.Tests.Consultations;
 
 public class ChangingTheParties
 {
-    private static readonly Consultation ended = Signing.Signed(Kbt, Varres).After(it => it.EndSigning(Editor(Kbt), null, Noon));
+    private static readonly Consultation ended = Signing
+        .Signed(Kbt, Varres)
+        .After(it => it.EndSigning(Editor(Kbt), null, Noon));
 
     [Fact]
     public void lets_a_new_party_write_what_all_write()
@@ -31,17 +33,28 @@ public class ChangingTheParties
         var submitted = ended.After(ended.Submit());
         var full = Begun with { Response = Begun.Response with { Centres = [.. Enumerable.Repeat(Kbt, 201)] } };
 
-        Assert.Equal("response.not_lead", Word(Begun.Response.AddParty(Leader(Varres), Sagatun, Begun.Plan, null, Noon)));
+        Assert.Equal(
+            "response.not_lead",
+            Word(Begun.Response.AddParty(Leader(Varres), Sagatun, Begun.Plan, null, Noon))
+        );
         Assert.Equal("response.not_lead", Word(Begun.Response.HandOver(Leader(Varres), Varres)));
         Assert.Equal("response.not_a_party", Word(Begun.Response.HandOver(Caller.System, Sagatun)));
-        Assert.Equal("response.not_your_party", Word(Begun.RemoveParty(Leader(Bikuben), Varres, new([], Begun.Response))));
+        Assert.Equal(
+            "response.not_your_party",
+            Word(Begun.RemoveParty(Leader(Bikuben), Varres, new([], Begun.Response)))
+        );
         Assert.Equal("role.leader_required", Word(Begun.Leave(Editor(Varres), Varres)));
         Assert.Equal("response.lead_cannot_leave", Word(Begun.Leave(Leader(Kbt), Kbt)));
         Assert.Equal("response.too_many_parties", Word(Add(full, Sagatun)));
         Assert.All(
-            [Add(submitted, Sagatun), submitted.Leave(Leader(Varres), Varres), TakeOff(submitted, Bikuben),
-                submitted.Response.HandOver(Editor(Kbt), Varres)],
-            it => Assert.Equal("response.is_submitted", Word(it)));
+            [
+                Add(submitted, Sagatun),
+                submitted.Leave(Leader(Varres), Varres),
+                TakeOff(submitted, Bikuben),
+                submitted.Response.HandOver(Editor(Kbt), Varres),
+            ],
+            it => Assert.Equal("response.is_submitted", Word(it))
+        );
     }
 
     [Fact]
@@ -60,7 +73,10 @@ public class ChangingTheParties
         var handed = Begun.After(it => it.HandOver(Editor(Kbt), Varres));
         var left = handed.After(handed.Leave(Leader(Kbt), Kbt));
 
-        Assert.Equal("consultation.not_owner", Word(left.Change(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon)));
+        Assert.Equal(
+            "consultation.not_owner",
+            Word(left.Change(Leader(Kbt), null, ConsultationChange.None with { Title = "Ny" }, Noon))
+        );
     }
 
     [Fact]
@@ -82,7 +98,10 @@ public class ChangingTheParties
 
         Assert.Equal(ResponseState.Drafting, reopened.After(reopened.Due(now.AddHours(20))).Response.State);
         Assert.Equal(PartyChangeKind.Resumed, Assert.Single(reopened.Response.UnseenBy(Varres)).Kind);
-        Assert.Equal("consultation.deadline_passed", Word(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", Deadline.AddHours(1))));
+        Assert.Equal(
+            "consultation.deadline_passed",
+            Word(abandoned.Reopen(Editor(Kbt), "Flere vil", "hash", Deadline.AddHours(1)))
+        );
     }
 
     [Fact]
@@ -100,7 +119,9 @@ public class ChangingTheParties
     [Fact]
     public void a_restore_takes_the_party_off_again_without_a_notice()
     {
-        var restored = Begun.After(new ResponseRemovals().Repeat(Begun, new("party-taken-off", Varres.Value), context: null!));
+        var restored = Begun.After(
+            new ResponseRemovals().Repeat(Begun, new("party-taken-off", Varres.Value), context: null!)
+        );
 
         Assert.DoesNotContain(Varres, restored.Response.Centres);
         Assert.Empty(restored.Response.Unseen);
@@ -111,7 +132,10 @@ public class ChangingTheParties
     {
         var written = Begun.After(Begun.Write(Varres, 1, "Nei."));
 
-        Assert.Equal("response.contributed_meanwhile", Word(written.RemoveParty(Editor(Kbt), Varres, new([], Begun.Response))));
+        Assert.Equal(
+            "response.contributed_meanwhile",
+            Word(written.RemoveParty(Editor(Kbt), Varres, new([], Begun.Response)))
+        );
     }
 
     private static Decision<ConsultationEvent> TakeOff(Consultation text, OrganisationId party) =>

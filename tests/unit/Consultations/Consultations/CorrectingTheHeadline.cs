@@ -50,9 +50,9 @@ public class CorrectingTheHeadline
         var abandoned = Late(leadFinishes: true).After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
         var handedOver = Late(leadFinishes: true).After(it => it.HandOver(Editor(Kbt), Varres));
 
-        Assert.All(
-            [Late(leadFinishes: false), abandoned, handedOver],
-            it => Assert.Equal("consultation.is_closed", Word(it.Change(Editor(Kbt), null, renumbering, dayAfter))));
+        Assert.All([Late(leadFinishes: false), abandoned, handedOver], it =>
+            Assert.Equal("consultation.is_closed", Word(it.Change(Editor(Kbt), null, renumbering, dayAfter)))
+        );
     }
 
     private static Consultation Late(bool leadFinishes)
@@ -61,9 +61,10 @@ public class CorrectingTheHeadline
         return text.After(text.Due(dayAfter));
     }
 
-    private static Consultation Reopened(bool leadFinishes) => Begin(TwoOfThree, leadFinishes: leadFinishes)
-        .Frozen()
-        .After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon))
-        .Signed(Varres)
-        .After(it => it.Reopen(Editor(Kbt), "Feil sak", "hash", Planning.Unlimited, null, Noon));
+    private static Consultation Reopened(bool leadFinishes) =>
+        Begin(TwoOfThree, leadFinishes: leadFinishes)
+            .Frozen()
+            .After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon))
+            .Signed(Varres)
+            .After(it => it.Reopen(Editor(Kbt), "Feil sak", "hash", Planning.Unlimited, null, Noon));
 }

@@ -25,9 +25,11 @@ public class DiscussingAResponse
     [InlineData("contributor", "yes", "yes")]
     [InlineData("lead", "yes", "yes")]
     [InlineData("operator", "yes", "yes")]
-    public void is_for_these(string who, string says, string decides) => Assert.Equal(
-        [("propose", says), ("comment", says), ("resolve", says), ("accept", decides), ("reject", decides)],
-        steps.Select(it => (it, Word(Step(discussed, it, Who(who), Noon)))));
+    public void is_for_these(string who, string says, string decides) =>
+        Assert.Equal(
+            [("propose", says), ("comment", says), ("resolve", says), ("accept", decides), ("reject", decides)],
+            steps.Select(it => (it, Word(Step(discussed, it, Who(who), Noon))))
+        );
 
     [Theory]
     [InlineData(ResponseState.None, "response.not_found", "response.not_found")]
@@ -44,7 +46,10 @@ public class DiscussingAResponse
         {
             Assert.Equal(
                 [("propose", says), ("comment", says), ("resolve", resolves), ("accept", says), ("reject", says)],
-                steps.Select(step => (step, Word(Step(it, step, Who(state == ResponseState.None ? "public" : who), Noon)))));
+                steps.Select(step =>
+                    (step, Word(Step(it, step, Who(state == ResponseState.None ? "public" : who), Noon)))
+                )
+            );
         }
     }
 
@@ -57,7 +62,9 @@ public class DiscussingAResponse
         var it = discussed with { State = state };
         Assert.All(steps, step => Assert.Equal((step, outcome), (step, Word(Step(it, step, Editor(Varres), Noon)))));
         Assert.All(steps, step => Assert.Equal((step, "yes"), (step, Word(Step(it, step, Caller.System, Noon)))));
-        Assert.All(steps, step => Assert.Equal((step, "response.not_found"), (step, Word(Step(it, step, Editor(Sagatun), Noon)))));
+        Assert.All(steps, step =>
+            Assert.Equal((step, "response.not_found"), (step, Word(Step(it, step, Editor(Sagatun), Noon))))
+        );
     }
 
     /// <summary>The stop is the last instant; what was said by then is still settled and decided.</summary>
@@ -70,7 +77,8 @@ public class DiscussingAResponse
         Assert.All(steps, step => Assert.Equal((step, "yes"), (step, Word(Step(discussed, step, Who(who), stop)))));
         Assert.Equal(
             [("propose", says), ("comment", says), ("resolve", "yes"), ("accept", "yes"), ("reject", "yes")],
-            steps.Select(step => (step, Word(Step(discussed, step, Who(who), stop.AddMicroseconds(1))))));
+            steps.Select(step => (step, Word(Step(discussed, step, Who(who), stop.AddMicroseconds(1)))))
+        );
     }
 
     [Theory]
@@ -80,7 +88,18 @@ public class DiscussingAResponse
     [InlineData(1, 3, "section.no_version")]
     [InlineData(1, 2, "yes")]
     public void suggests_something_in_a_version(int section, int version, string outcome) =>
-        Assert.Equal(outcome, Word(discussed.Response.Propose(Editor(Varres), new(0, section, version, 0, 2, "stored"), discussed.Plan, null, Noon)));
+        Assert.Equal(
+            outcome,
+            Word(
+                discussed.Response.Propose(
+                    Editor(Varres),
+                    new(0, section, version, 0, 2, "stored"),
+                    discussed.Plan,
+                    null,
+                    Noon
+                )
+            )
+        );
 
     [Theory]
     [InlineData(1, null, "Ja.", "yes")]
@@ -89,7 +108,12 @@ public class DiscussingAResponse
     [InlineData(1, null, " \n", "comment.no_text")]
     [InlineData(1, 2, "Ja.", "comment.not_found")]
     public void says_something_about_a_section(int section, int? thread, string text, string outcome) =>
-        Assert.Equal(outcome, Word(discussed.Response.Comment(Editor(Varres), section, thread, text, "stored", discussed.Plan, null, Noon)));
+        Assert.Equal(
+            outcome,
+            Word(
+                discussed.Response.Comment(Editor(Varres), section, thread, text, "stored", discussed.Plan, null, Noon)
+            )
+        );
 
     [Theory]
     [InlineData(0, "comment.not_found")]
@@ -108,13 +132,26 @@ public class DiscussingAResponse
         foreach (var again in new[] { "accept", "reject" })
         {
             Assert.Equal("amendment.decided", Word(Step(decided, again, Editor(Varres), Noon)));
-            Assert.Equal("amendment.not_found",
-                Word(Step(discussed with { Response = discussed.Response with { Amendments = 0, OpenAmendments = [] } }, again, Editor(Varres), Noon)));
+            Assert.Equal(
+                "amendment.not_found",
+                Word(
+                    Step(
+                        discussed with
+                        {
+                            Response = discussed.Response with { Amendments = 0, OpenAmendments = [] },
+                        },
+                        again,
+                        Editor(Varres),
+                        Noon
+                    )
+                )
+            );
         }
     }
 
     [Fact]
-    public void rejects_with_a_reason() => Assert.Equal("response.no_reason", Word(discussed.Response.Reject(Editor(Varres), 1, " ", "hash", null)));
+    public void rejects_with_a_reason() =>
+        Assert.Equal("response.no_reason", Word(discussed.Response.Reject(Editor(Varres), 1, " ", "hash", null)));
 
     [Fact]
     public void accepts_into_the_version_that_it_was_carried_to()
@@ -122,7 +159,10 @@ public class DiscussingAResponse
         var carried = Section(1, "Ni støtter forslaget.") with { Title = "En annen" };
         Assert.Equal("section.written_meanwhile", Word(discussed.Response.Accept(Editor(Varres), 1, 1, carried, null)));
         var accepted = discussed.After(it => it.Accept(Editor(Varres), 1, 2, carried, null)).Response;
-        Assert.Equal((3, carried.Hash, "Del 1"), (accepted.Sections[0].Version, accepted.Sections[0].Hash, accepted.Sections[0].Title));
+        Assert.Equal(
+            (3, carried.Hash, "Del 1"),
+            (accepted.Sections[0].Version, accepted.Sections[0].Hash, accepted.Sections[0].Title)
+        );
         Assert.Equal([Varres], accepted.Sections[0].Contributors.AsEnumerable());
         var already = Assert.Single(discussed.Response.Accept(Editor(Varres), 1, 2, null, null).Events);
         Assert.Equal(new AmendmentAccepted(1), already);
@@ -130,18 +170,19 @@ public class DiscussingAResponse
 
     private static readonly string[] steps = ["propose", "comment", "resolve", "accept", "reject"];
 
-    private static Caller Who(string who) => who switch
-    {
-        "public" => Caller.Public,
-        "stranger" => Leader(Sagatun),
-        "reader" => Reader(Varres),
-        "reader of the lead" => Reader(Kbt),
-        "editor" => Editor(Bikuben),
-        "leader" => Leader(Bikuben),
-        "contributor" => Editor(Varres),
-        "lead" => Editor(Kbt),
-        _ => Caller.System,
-    };
+    private static Caller Who(string who) =>
+        who switch
+        {
+            "public" => Caller.Public,
+            "stranger" => Leader(Sagatun),
+            "reader" => Reader(Varres),
+            "reader of the lead" => Reader(Kbt),
+            "editor" => Editor(Bikuben),
+            "leader" => Leader(Bikuben),
+            "contributor" => Editor(Varres),
+            "lead" => Editor(Kbt),
+            _ => Caller.System,
+        };
 
     private static Decision<ConsultationEvent> Step(Consultation it, string step, Caller by, DateTimeOffset now)
     {

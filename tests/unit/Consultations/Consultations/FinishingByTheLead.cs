@@ -99,8 +99,10 @@ public class FinishingByTheLead
     }
 
     [Fact]
-    public void a_draft_with_a_plan_gives_the_parties_a_task_too() => Assert.All(
-        [Begun, Begun.Frozen()], it => Assert.Equal(WaitingTypes.Reading, TasksOf(Varres, it).Single().Type));
+    public void a_draft_with_a_plan_gives_the_parties_a_task_too() =>
+        Assert.All([Begun, Begun.Frozen()], it =>
+            Assert.Equal(WaitingTypes.Reading, TasksOf(Varres, it).Single().Type)
+        );
 
     [Theory, InlineData("reservation", false), InlineData("earlier words", true)]
     public void resumed_work_keeps_no_signature_whose_reservation_was_erased(string erased, bool isSigned)
@@ -108,7 +110,8 @@ public class FinishingByTheLead
         var verdict = asked.Says(Varres, Verdict.SignExcept) with { TextHash = "reservation" };
         ResponseRedaction redaction = new(ResponsePart.Verdict, Number: null, Version: null, Varres, "Et navn");
 
-        var resumed = asked.After(asked.Judge(verdict, "Ikke alt."))
+        var resumed = asked
+            .After(asked.Judge(verdict, "Ikke alt."))
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [erased]))
             .After(it => it.Reopen(Editor(Kbt), "Likevel", "hash", Planning.Unlimited, cannotWork: null, Noon));
@@ -123,7 +126,8 @@ public class FinishingByTheLead
         ResponseRedaction redaction = new(ResponsePart.Section, section.Number, section.Version, null, "Et navn");
         var texts = asked.Response with { Sections = [section] };
 
-        var resumed = (asked with { Response = texts }).Signed(Varres)
+        var resumed = (asked with { Response = texts })
+            .Signed(Varres)
             .After(it => it.Abandon(Editor(Kbt), "For sent", "hash"))
             .After(it => it.Redact(Editor(Kbt), redaction, [section.Stored]))
             .After(it => it.Reopen(Editor(Kbt), "Likevel", "hash", Planning.Unlimited, cannotWork: null, Noon));

@@ -35,13 +35,16 @@ public class FixingTheFile
     [Fact]
     public void nobody_can_change_the_letter()
     {
-        Assert.Equal([ResponseAction.Reopen, ResponseAction.Abandon, ResponseAction.Redact], ActionsBesideSending(Leader(Kbt)));
+        Assert.Equal(
+            [ResponseAction.Reopen, ResponseAction.Abandon, ResponseAction.Redact],
+            ActionsBesideSending(Leader(Kbt))
+        );
         Assert.Equal(ActionsBesideSending(Leader(Kbt)), ActionsBesideSending(Caller.System));
         Assert.Empty(ActionsBesideSending(Leader(Varres)));
         var none = ConsultationChange.None;
-        Assert.All(
-            [none with { Title = "Ny" }, none with { Issuer = "Ny" }, none with { Reference = "Ny" }],
-            it => Assert.Equal("response.file_fixed", Word(finished.Change(Caller.System, null, it, Noon))));
+        Assert.All([none with { Title = "Ny" }, none with { Issuer = "Ny" }, none with { Reference = "Ny" }], it =>
+            Assert.Equal("response.file_fixed", Word(finished.Change(Caller.System, null, it, Noon)))
+        );
 
         static IEnumerable<ResponseAction> ActionsBesideSending(Caller by) =>
             new AllowedActions(finished, by, Noon).OnResponse().Where(it => it != ResponseAction.ConfirmSending);
@@ -70,7 +73,10 @@ public class FixingTheFile
         Assert.Equal("response.not_lead", Word(finished.ConfirmSending(Leader(Varres), sentFile: null, Noon)));
         Assert.Equal("response.not_lead", Word(finished.Response.DiscardFile(Leader(Varres), Noon)));
         Assert.Equal("response.not_found", Word(finished.ConfirmSending(Leader(Sagatun), sentFile: null, Noon)));
-        Assert.Equal("submission.file_discarded", Word(finished.ConfirmSending(lead, new FileHash(new('b', 64)), Noon)));
+        Assert.Equal(
+            "submission.file_discarded",
+            Word(finished.ConfirmSending(lead, new FileHash(new('b', 64)), Noon))
+        );
     }
 
     [Fact]
@@ -84,13 +90,20 @@ public class FixingTheFile
         Assert.Equal("so", Word(opened.Due(lastHour)));
         Assert.Equal("so", Word(opened.Response.DiscardFile(lead, lastHour)));
         Assert.Empty(TasksOf(Varres, opened, lastHour));
-        Assert.All([waiting, opened], it => Assert.Equal(TasksOf(Bikuben, signed, Noon), TasksOf(Bikuben, it, lastHour)));
+        Assert.All([waiting, opened], it =>
+            Assert.Equal(TasksOf(Bikuben, signed, Noon), TasksOf(Bikuben, it, lastHour))
+        );
     }
 
     [Theory, InlineData(-1, 0), InlineData(1, 5), InlineData(6, 9), InlineData(10, 9)]
     public void the_task_to_send_notes_names_the_earliest_coming_date(int today, int due)
     {
-        var oral = Profile with { Kind = JointTextKind.OralHearing, NotesDue = Deadline.AddDays(5), HeldAt = Deadline.AddDays(9) };
+        var oral = Profile with
+        {
+            Kind = JointTextKind.OralHearing,
+            NotesDue = Deadline.AddDays(5),
+            HeldAt = Deadline.AddDays(9),
+        };
 
         var task = TasksOf(Kbt, finished with { Profile = oral }, Deadline.AddDays(today)).Single();
 

@@ -15,9 +15,14 @@ public class LookingForPersonalData
     [Fact]
     public void finds_it_where_it_is_written()
     {
-        var (it, at) = (found.Response.Findings.Single(), Findings.Of(new("con-aaaaaaaaaaaa"), 1, "Del 1", $"{Called}\n").Single());
-        Assert.Equal((FindingKind.TelephoneNumber, 1, ResponseFindings.IdOf(at), "22 33 44 55"),
-            (it.Finding.Kind, it.Section!.Value, it.Finding.Id, at.Excerpt));
+        var (it, at) = (
+            found.Response.Findings.Single(),
+            Findings.Of(new("con-aaaaaaaaaaaa"), 1, "Del 1", $"{Called}\n").Single()
+        );
+        Assert.Equal(
+            (FindingKind.TelephoneNumber, 1, ResponseFindings.IdOf(at), "22 33 44 55"),
+            (it.Finding.Kind, it.Section!.Value, it.Finding.Id, at.Excerpt)
+        );
         Assert.NotEqual(it.Finding.Id, Section(2, Called).Findings.Single().Id);
         Assert.Equal(it.Finding.Id, Section(1, $"Velkommen. {Called}").Findings.Single().Id);
     }
@@ -50,7 +55,10 @@ public class LookingForPersonalData
     public void looks_at_a_centres_own_words_which_it_confirms_itself()
     {
         var signing = Signing.Signed(Kbt, Varres);
-        var dissent = signing.Says(Bikuben, Verdict.Dissent) with { Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)) };
+        var dissent = signing.Says(Bikuben, Verdict.Dissent) with
+        {
+            Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+        };
         var answered = signing.After(signing.Judge(dissent, Called));
         var id = answered.Response.Findings.Single().Finding.Id;
         Assert.Equal(ResponseState.Signing, answered.Response.State);
@@ -62,7 +70,10 @@ public class LookingForPersonalData
     public void hides_it_with_the_words_that_it_is_in()
     {
         var signing = Sign(Begin(TwoOfThree, hides: true));
-        var dissent = signing.Says(Bikuben, Verdict.Dissent) with { Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)) };
+        var dissent = signing.Says(Bikuben, Verdict.Dissent) with
+        {
+            Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+        };
         var hidden = signing.After(signing.Judge(dissent, Called));
         var it = hidden.Response.Findings.Single();
         Assert.Empty(hidden.Response.Shown(Editor(Kbt)));
@@ -84,18 +95,28 @@ public class LookingForPersonalData
     [Theory]
     [InlineData(IfMissed.DoNotSubmit, 2, true)]
     [InlineData(IfMissed.SubmitForSigners, 3, false)]
-    public void is_not_held_up_for_ever_by_words_that_their_centre_does_not_look_at(IfMissed ifMissed, int atLeast, bool names)
+    public void is_not_held_up_for_ever_by_words_that_their_centre_does_not_look_at(
+        IfMissed ifMissed,
+        int atLeast,
+        bool names
+    )
     {
         var begun = Begin(new(atLeast, [], ifMissed));
         var signing = Sign(begun).Signed(Kbt, Varres);
-        var dissent = signing.Says(Bikuben, Verdict.Dissent) with { Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)) };
+        var dissent = signing.Says(Bikuben, Verdict.Dissent) with
+        {
+            Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+        };
         var over = signing.After(signing.Judge(dissent, Called));
         over = over.After(over.Due(over.Plan.SignOffStop.AddDays(1)));
         Assert.Equal(names ? ResponseState.Signing : ResponseState.Ready, over.Response.State);
         Assert.Equal(names ? [Bikuben] : [], over.Response.BlockedBy.AsEnumerable());
         if (names)
         {
-            Assert.Equal(ResponseState.Ready, over.After(it => it.Confirm(Person(Kbt), it.Findings.Single().Finding.Id, null)).Response.State);
+            Assert.Equal(
+                ResponseState.Ready,
+                over.After(it => it.Confirm(Person(Kbt), it.Findings.Single().Finding.Id, null)).Response.State
+            );
         }
     }
 
@@ -133,13 +154,26 @@ public class LookingForPersonalData
     [Fact]
     public void freezes_again_without_waiting_for_the_words_of_another_centre()
     {
-        var dissent = Signing.Says(Bikuben, Verdict.Dissent) with { Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)) };
-        var reopened = Signing.After(Signing.Judge(dissent, Called)).After(it => it.Reopen(Editor(Kbt), "Uenighet", "hash", Signing.Plan, null, Noon));
-        Assert.Equal(ResponseState.Frozen, reopened.After(Advance(reopened, Person(Kbt), LockingStep.Freeze)).Response.State);
+        var dissent = Signing.Says(Bikuben, Verdict.Dissent) with
+        {
+            Findings = Known(Findings.Of(new("con-aaaaaaaaaaaa"), Bikuben, Called)),
+        };
+        var reopened = Signing
+            .After(Signing.Judge(dissent, Called))
+            .After(it => it.Reopen(Editor(Kbt), "Uenighet", "hash", Signing.Plan, null, Noon));
+        Assert.Equal(
+            ResponseState.Frozen,
+            reopened.After(Advance(reopened, Person(Kbt), LockingStep.Freeze)).Response.State
+        );
     }
 
-    private static Decision<ConsultationEvent> Advance(Consultation state, Caller by, LockingStep step, params FindingId[] confirmed) =>
-        state.Response.Advance(by, new(step, [.. confirmed]), state.Plan, cannotWork: null, Noon);
+    private static Decision<ConsultationEvent> Advance(
+        Consultation state,
+        Caller by,
+        LockingStep step,
+        params FindingId[] confirmed
+    ) => state.Response.Advance(by, new(step, [.. confirmed]), state.Plan, cannotWork: null, Noon);
 
-    private static Consultation Sign(Consultation begun) => begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, Noon));
+    private static Consultation Sign(Consultation begun) =>
+        begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, Noon));
 }

@@ -17,19 +17,33 @@ public class PlanningBack
 
     [Fact]
     public void takes_an_hour_that_the_clock_leaves_out_when_it_would_have_come() =>
-        Assert.Equal(new DateTimeOffset(2026, 3, 29, 1, 30, 0, TimeSpan.Zero),
-            Planning.Of(new(2026, 3, 30, 0, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop);
+        Assert.Equal(
+            new DateTimeOffset(2026, 3, 29, 1, 30, 0, TimeSpan.Zero),
+            Planning.Of(new(2026, 3, 30, 0, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop
+        );
 
     [Fact]
     public void takes_the_first_of_an_hour_that_the_clock_shows_twice() =>
-        Assert.Equal(new DateTimeOffset(2026, 10, 25, 0, 30, 0, TimeSpan.Zero),
-            Planning.Of(new(2026, 10, 26, 1, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop);
+        Assert.Equal(
+            new DateTimeOffset(2026, 10, 25, 0, 30, 0, TimeSpan.Zero),
+            Planning.Of(new(2026, 10, 26, 1, 30, 0, TimeSpan.Zero), new(1, 1, 1, [])).SignOffStop
+        );
 
     [Fact]
     public void moves_with_the_deadline()
     {
-        var moved = Begun.After(Begun.Change(Editor(Kbt), null, new(null, null, null, new(Deadline.AddDays(14), null), null, null, null), Noon));
-        Assert.Equal((Begun.Plan.DraftFreeze.AddDays(14), Begun.Plan.SignOffStop.AddDays(14)), (moved.Plan.DraftFreeze, moved.Plan.SignOffStop));
+        var moved = Begun.After(
+            Begun.Change(
+                Editor(Kbt),
+                null,
+                new(null, null, null, new(Deadline.AddDays(14), null), null, null, null),
+                Noon
+            )
+        );
+        Assert.Equal(
+            (Begun.Plan.DraftFreeze.AddDays(14), Begun.Plan.SignOffStop.AddDays(14)),
+            (moved.Plan.DraftFreeze, moved.Plan.SignOffStop)
+        );
         Assert.Equal(moved.Plan.DraftFreeze, moved.NextDue);
     }
 
@@ -37,8 +51,20 @@ public class PlanningBack
     [InlineData(10, 21, 3)]
     [InlineData(21, 3, 10)]
     public void is_refused_out_of_order(int freeze, int comments, int signOff) =>
-        Assert.Equal("consultation.plan_out_of_order",
-            Word(Consultation.None.Discover(Editor(Kbt), Found with { Rule = new(freeze, comments, signOff, []) }, NothingMissing, Noon)));
+        Assert.Equal(
+            "consultation.plan_out_of_order",
+            Word(
+                Consultation.None.Discover(
+                    Editor(Kbt),
+                    Found with
+                    {
+                        Rule = new(freeze, comments, signOff, []),
+                    },
+                    NothingMissing,
+                    Noon
+                )
+            )
+        );
 }
 
 public class WhatTheClockDoes
@@ -75,7 +101,10 @@ public class WhatTheClockDoes
     {
         var asked = Signing.Signed(Varres);
         var first = Planning.Reminders(asked.Deadline, asked.Rule)[0];
-        Assert.Equal([Kbt, Bikuben], Assert.IsType<CentresReminded>(Assert.Single(asked.Due(first).Events)).Centres.AsEnumerable());
+        Assert.Equal(
+            [Kbt, Bikuben],
+            Assert.IsType<CentresReminded>(Assert.Single(asked.Due(first).Events)).Centres.AsEnumerable()
+        );
         Assert.Equal("so", Word(asked.After(asked.Due(first)).Due(first.AddHours(1))));
     }
 
@@ -95,11 +124,26 @@ public class WhatTheClockDoes
     {
         var closed = Opened.After(Opened.Due(Deadline.AddDays(1)));
         var moved = closed.After(
-            closed.Change(Editor(Kbt), null, new(null, null, null, new(Deadline.AddDays(30), null), null, null, null), Deadline.AddDays(1)));
+            closed.Change(
+                Editor(Kbt),
+                null,
+                new(null, null, null, new(Deadline.AddDays(30), null), null, null, null),
+                Deadline.AddDays(1)
+            )
+        );
         Assert.Equal(ConsultationState.Open, moved.State);
         var byHand = Opened.After(Opened.Close(Editor(Kbt)));
-        Assert.Equal("consultation.is_closed",
-            Word(byHand.Change(Editor(Kbt), null, new(null, null, null, new(Deadline.AddDays(30), null), null, null, null), Noon)));
+        Assert.Equal(
+            "consultation.is_closed",
+            Word(
+                byHand.Change(
+                    Editor(Kbt),
+                    null,
+                    new(null, null, null, new(Deadline.AddDays(30), null), null, null, null),
+                    Noon
+                )
+            )
+        );
     }
 
     [Fact]
@@ -108,7 +152,13 @@ public class WhatTheClockDoes
         var later = Noon.AddDays(50);
         var reopened = Signing.After(it => it.Reopen(Editor(Kbt), "Nytt", "hash", Signing.Plan, null, later));
         var moved = reopened.After(
-            reopened.Change(Editor(Kbt), null, new(null, null, null, new(later.AddDays(1), null), null, null, PlanRule.Usual), later));
+            reopened.Change(
+                Editor(Kbt),
+                null,
+                new(null, null, null, new(later.AddDays(1), null), null, null, PlanRule.Usual),
+                later
+            )
+        );
         Assert.Equal(ResponseState.Abandoned, moved.After(moved.Due(later)).Response.State);
     }
 
@@ -116,9 +166,21 @@ public class WhatTheClockDoes
     public void leaves_a_hearing_of_the_past_to_the_operator_until_its_deadline_is_moved()
     {
         var by = NetworkBackend.Callers.Caller.System;
-        var brought = Consultation.None.After(Consultation.None.Discover(by, Found, NothingMissing, Deadline.AddYears(1)));
-        Assert.Equal((ConsultationState.Discovered, null), (brought.After(brought.Due(Deadline.AddYears(2))).State, brought.NextDue));
-        var moved = brought.After(brought.Change(by, null, new(null, null, null, new(Deadline.AddYears(3), null), null, null, null), Deadline.AddYears(2)));
+        var brought = Consultation.None.After(
+            Consultation.None.Discover(by, Found, NothingMissing, Deadline.AddYears(1))
+        );
+        Assert.Equal(
+            (ConsultationState.Discovered, null),
+            (brought.After(brought.Due(Deadline.AddYears(2))).State, brought.NextDue)
+        );
+        var moved = brought.After(
+            brought.Change(
+                by,
+                null,
+                new(null, null, null, new(Deadline.AddYears(3), null), null, null, null),
+                Deadline.AddYears(2)
+            )
+        );
         Assert.Equal(ConsultationState.Closed, moved.After(moved.Due(Deadline.AddYears(4))).State);
     }
 
@@ -126,20 +188,35 @@ public class WhatTheClockDoes
     public void leaves_to_the_operator_what_is_brought_in_after_its_time()
     {
         NewResponse response = new(Kbt, [Varres], "nb", new(1, [], IfMissed.DoNotSubmit), false, []);
-        Assert.Equal("consultation.deadline_passed", Word(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Deadline.AddDays(1))));
-        Assert.Equal("response.sign_off_over", Word(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Deadline)));
-        var brought = Opened.After(it => it.Begin(NetworkBackend.Callers.Caller.System, Opened, response, NothingMissing, [], Deadline.AddDays(1)));
+        Assert.Equal(
+            "consultation.deadline_passed",
+            Word(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Deadline.AddDays(1)))
+        );
+        Assert.Equal(
+            "response.sign_off_over",
+            Word(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Deadline))
+        );
+        var brought = Opened.After(it =>
+            it.Begin(NetworkBackend.Callers.Caller.System, Opened, response, NothingMissing, [], Deadline.AddDays(1))
+        );
         Assert.Equal(ResponseState.Drafting, brought.After(brought.Due(Deadline.AddYears(1))).Response.State);
     }
 
     [Fact]
     public void reminds_whose_signature_has_lapsed()
     {
-        var reopened = Signing.Signed(Varres, Bikuben).After(it => it.Reopen(Editor(Kbt), "Feil tall", "hash", Signing.Plan, null, Noon));
-        var again = reopened.After(reopened.Write(Kbt, 2, "Vi har store innvendinger.")).Frozen().After(
-            it => it.BeginSigning(Editor(Kbt), Signing.Plan, null, Noon));
+        var reopened = Signing
+            .Signed(Varres, Bikuben)
+            .After(it => it.Reopen(Editor(Kbt), "Feil tall", "hash", Signing.Plan, null, Noon));
+        var again = reopened
+            .After(reopened.Write(Kbt, 2, "Vi har store innvendinger."))
+            .Frozen()
+            .After(it => it.BeginSigning(Editor(Kbt), Signing.Plan, null, Noon));
         var reminder = Planning.Reminders(again.Deadline, again.Rule)[0];
-        Assert.Equal([Kbt, Varres, Bikuben], Assert.IsType<CentresReminded>(Assert.Single(again.Due(reminder).Events)).Centres.AsEnumerable());
+        Assert.Equal(
+            [Kbt, Varres, Bikuben],
+            Assert.IsType<CentresReminded>(Assert.Single(again.Due(reminder).Events)).Centres.AsEnumerable()
+        );
     }
 
     [Fact]
@@ -160,6 +237,9 @@ public class WhatTheClockDoes
         }
 
         Assert.Equal((ConsultationState.Closed, ResponseState.Abandoned), (late.State, late.Response.State));
-        Assert.Equal((step.State, step.Response.State, step.Response.SignOff), (late.State, late.Response.State, late.Response.SignOff));
+        Assert.Equal(
+            (step.State, step.Response.State, step.Response.SignOff),
+            (late.State, late.Response.State, late.Response.SignOff)
+        );
     }
 }

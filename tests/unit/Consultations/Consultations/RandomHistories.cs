@@ -36,10 +36,29 @@ public class RandomHistories
 
         // A story in which nothing happens proves nothing.
         Assert.All(
-            new[] { "write yes", "write precondition.failed", "write response.not_drafting", "freeze yes", "sign yes", "judge yes",
-                "judge verdict.text_changed", "reopen yes", "clock yes", "move yes", "confirm yes", "submit yes", "submit response.is_submitted",
-                "add yes", "leave yes", "hand-over yes", "rename yes", "finish yes" },
-            it => Assert.True(done.GetValueOrDefault(it) > stories / 10, $"{it}: {done.GetValueOrDefault(it)}"));
+            new[]
+            {
+                "write yes",
+                "write precondition.failed",
+                "write response.not_drafting",
+                "freeze yes",
+                "sign yes",
+                "judge yes",
+                "judge verdict.text_changed",
+                "reopen yes",
+                "clock yes",
+                "move yes",
+                "confirm yes",
+                "submit yes",
+                "submit response.is_submitted",
+                "add yes",
+                "leave yes",
+                "hand-over yes",
+                "rename yes",
+                "finish yes",
+            },
+            it => Assert.True(done.GetValueOrDefault(it) > stories / 10, $"{it}: {done.GetValueOrDefault(it)}")
+        );
         Assert.Contains("submit response.findings_open", done.Keys);
         Assert.All(["discard yes", "send yes"], it => Assert.True(done.GetValueOrDefault(it) > stories / 20, it));
         Assert.Contains("judge response.file_fixed", done.Keys);
@@ -50,10 +69,22 @@ public class RandomHistories
     private sealed class Story(int seed, bool leadFinishes)
     {
         private const string Called = "Ring 22 33 44 55.";
-        private static readonly string[] texts = ["Ja.", "Nei.", "Kanskje.", "Vi vet ikke.", "Vi vil ha mer tid.", Called];
+        private static readonly string[] texts =
+        [
+            "Ja.",
+            "Nei.",
+            "Kanskje.",
+            "Vi vet ikke.",
+            "Vi vil ha mer tid.",
+            Called,
+        ];
         private static readonly OrganisationId[] centres = [Kbt, Varres, Bikuben, Sagatun];
         private readonly Random _random = new(seed);
-        private readonly List<List<string>> _written = [["Vi støtter forslaget."], ["Vi har innvendinger."]];
+        private readonly List<List<string>> _written =
+        [
+            ["Vi støtter forslaget."],
+            ["Vi har innvendinger."],
+        ];
         private readonly Dictionary<OrganisationId, (Verdict Verdict, int[] Except, string[] Read)> _said = [];
         private readonly HashSet<int> _confirmed = [];
         private readonly List<OrganisationId> _parties = [Kbt, Varres, Bikuben];
@@ -62,8 +93,12 @@ public class RandomHistories
         private string? _fixedLetter;
         private Consultation _it = Begin(
             new(
-                seed % 3 + 1, seed % 2 == 0 ? [] : [Varres], seed % 5 == 0 ? IfMissed.SubmitForSigners : IfMissed.DoNotSubmit),
-            leadFinishes: leadFinishes);
+                seed % 3 + 1,
+                seed % 2 == 0 ? [] : [Varres],
+                seed % 5 == 0 ? IfMissed.SubmitForSigners : IfMissed.DoNotSubmit
+            ),
+            leadFinishes: leadFinishes
+        );
         private DateTimeOffset _now = Noon;
 
         private JointResponse Response => _it.Response;
@@ -71,24 +106,41 @@ public class RandomHistories
         /// <summary>The stories work on after the deadline, but not on a fixed file.</summary>
         private Refusal? ClosedRefusal => _fixedLetter is null ? null : _it.NotOpenTo(Editor(_lead), _now);
 
-        private string Letter => JournalJson.Write(
-            new { _it.Profile, Response.Lead, Response.Named, Text = Response.Parts.Select(it => it.Hash) });
+        private string Letter =>
+            JournalJson.Write(
+                new
+                {
+                    _it.Profile,
+                    Response.Lead,
+                    Response.Named,
+                    Text = Response.Parts.Select(it => it.Hash),
+                }
+            );
 
-        public string Step() => _random.Next(25) switch
-        {
-            < 5 => Write(),
-            5 => Take("freeze", Response.Freeze(Editor(_lead), ClosedRefusal)),
-            6 or 7 => Take("sign", Response.BeginSigning(Editor(_lead), _it.Plan, ClosedRefusal, _now)),
-            8 or 9 or 10 => Judge(),
-            11 => Take("reopen", _it.Reopen(Editor(_lead), "Nytt", "hash", _now)),
-            12 => Clock(),
-            13 => Confirm(),
-            14 or 15 or 16 => Take("submit", _it.Submit(_now), NoteSent),
-            17 or 18 => ChangeParties(),
-            19 or 20 or 21 or 22 => FinishOrSend(),
-            23 when _random.Next(2) == 0 => Rename(),
-            _ => Take("move", _it.Change(Editor(_lead), null, new(null, null, null, new(_now.AddDays(_random.Next(5, 90)), null), null, null, null), _now)),
-        };
+        public string Step() =>
+            _random.Next(25) switch
+            {
+                < 5 => Write(),
+                5 => Take("freeze", Response.Freeze(Editor(_lead), ClosedRefusal)),
+                6 or 7 => Take("sign", Response.BeginSigning(Editor(_lead), _it.Plan, ClosedRefusal, _now)),
+                8 or 9 or 10 => Judge(),
+                11 => Take("reopen", _it.Reopen(Editor(_lead), "Nytt", "hash", _now)),
+                12 => Clock(),
+                13 => Confirm(),
+                14 or 15 or 16 => Take("submit", _it.Submit(_now), NoteSent),
+                17 or 18 => ChangeParties(),
+                19 or 20 or 21 or 22 => FinishOrSend(),
+                23 when _random.Next(2) == 0 => Rename(),
+                _ => Take(
+                    "move",
+                    _it.Change(
+                        Editor(_lead),
+                        null,
+                        new(null, null, null, new(_now.AddDays(_random.Next(5, 90)), null), null, null, null),
+                        _now
+                    )
+                ),
+            };
 
         /// <summary>What is another than the model says; null for nothing.</summary>
         public string? Wrong()
@@ -109,8 +161,14 @@ public class RandomHistories
                 return "somebody else leads, or has access";
             }
 
-            var outsider = new ResponseViews(null!, TestClock.Provider).View(default, new(_it, 0), Caller.Public, coordinates: false);
-            var isPublic = outsider.Response is not null || SubmissionOutbox.MessageFor(Consultation.None, _it) is not null;
+            var outsider = new ResponseViews(null!, TestClock.Provider).View(
+                default,
+                new(_it, 0),
+                Caller.Public,
+                coordinates: false
+            );
+            var isPublic =
+                outsider.Response is not null || SubmissionOutbox.MessageFor(Consultation.None, _it) is not null;
             if (isPublic != (_sent is not null))
             {
                 return "it is public without being sent, or sent without being public";
@@ -123,8 +181,13 @@ public class RandomHistories
 
             var signers = _said.Where(it => Stands(it.Value)).Select(it => it.Key).ToHashSet();
             var quorum = signers.Count >= seed % 3 + 1 && (seed % 2 == 0 || signers.Contains(Varres));
-            var looked = Enumerable.Range(1, _written.Count).All(it => _written[it - 1][^1] != Called || _confirmed.Contains(it));
-            if (_sent is not null && (Response.State != ResponseState.Submitted || !_sent.SequenceEqual(_written.Select(it => it[^1]))))
+            var looked = Enumerable
+                .Range(1, _written.Count)
+                .All(it => _written[it - 1][^1] != Called || _confirmed.Contains(it));
+            if (
+                _sent is not null
+                && (Response.State != ResponseState.Submitted || !_sent.SequenceEqual(_written.Select(it => it[^1])))
+            )
             {
                 return "what was submitted is not what there is";
             }
@@ -134,25 +197,34 @@ public class RandomHistories
                 return "the letter has other signers than those who read its text";
             }
 
-            var all = _said.Count == Response.Centres.Length
+            var all =
+                _said.Count == Response.Centres.Length
                 && _said.All(it => signers.Contains(it.Key) || IsCurrentNo(it.Value.Verdict, it.Value.Read));
             return !signers.SetEquals(Response.Signatures.Select(it => it.Centre))
-                ? "a signature stands on a text that its centre did not read, or does not stand though it did"
+                    ? "a signature stands on a text that its centre did not read, or does not stand though it did"
                 : Response.HasQuorum != quorum ? "the quorum is wrong"
-                : Response.State is ResponseState.Ready or ResponseState.Submitted && !quorum && !(Response.ForSignersOnly && signers.Count > 0)
+                : Response.State is ResponseState.Ready or ResponseState.Submitted
+                && !quorum
+                && !(Response.ForSignersOnly && signers.Count > 0)
                     ? "it rests on a signature that has left"
-                : Response.State == ResponseState.Ready && Response.SignOff == SignOffOutcome.None && !(quorum && all) ? "it is ready, and should not be"
-                : Response.State is ResponseState.Ready or ResponseState.Submitted && !looked ? "nobody has looked at what was found"
+                : Response.State == ResponseState.Ready && Response.SignOff == SignOffOutcome.None && !(quorum && all)
+                    ? "it is ready, and should not be"
+                : Response.State is ResponseState.Ready or ResponseState.Submitted && !looked
+                    ? "nobody has looked at what was found"
                 : Response.State == ResponseState.Signing && quorum && all && looked ? "it should be ready"
                 : Response.State == ResponseState.Ready && Response.SignOff == SignOffOutcome.SignersOnly && quorum
                     ? "it is for the signers only, and enough have signed"
                 : null;
         }
 
-        private bool Stands((Verdict Verdict, int[] Except, string[] Read) said) => said.Verdict is Verdict.Sign or Verdict.SignExcept
-            && Enumerable.Range(0, _written.Count).All(i => said.Except.Contains(i + 1) || (i < said.Read.Length && said.Read[i] == _written[i][^1]));
+        private bool Stands((Verdict Verdict, int[] Except, string[] Read) said) =>
+            said.Verdict is Verdict.Sign or Verdict.SignExcept
+            && Enumerable
+                .Range(0, _written.Count)
+                .All(i => said.Except.Contains(i + 1) || (i < said.Read.Length && said.Read[i] == _written[i][^1]));
 
-        private bool IsCurrentNo(Verdict verdict, string[] read) => verdict is not (Verdict.Sign or Verdict.SignExcept)
+        private bool IsCurrentNo(Verdict verdict, string[] read) =>
+            verdict is not (Verdict.Sign or Verdict.SignExcept)
             && (!leadFinishes || read.SequenceEqual(_written.Select(it => it[^1])));
 
         private string Write()
@@ -163,15 +235,19 @@ public class RandomHistories
             var text = texts[_random.Next(texts.Length)];
             var basedOn = isNew ? 0 : _written[number - 1].Count - (_random.Next(4) == 0 ? 1 : 0);
             var what = Response.IsAsking && by == _lead ? "correct" : "write";
-            return Take(what, Response.Write(Editor(isNew ? _lead : by), basedOn, Section(number, text), ClosedRefusal), () =>
-            {
-                if (isNew)
+            return Take(
+                what,
+                Response.Write(Editor(isNew ? _lead : by), basedOn, Section(number, text), ClosedRefusal),
+                () =>
                 {
-                    _written.Add([]);
-                }
+                    if (isNew)
+                    {
+                        _written.Add([]);
+                    }
 
-                _written[number - 1].Add(text);
-            });
+                    _written[number - 1].Add(text);
+                }
+            );
         }
 
         /// <summary>Sometimes somebody has an older text before their eyes.</summary>
@@ -183,11 +259,25 @@ public class RandomHistories
             var isReservation = leadFinishes && verdict == Verdict.SignExcept;
             int[] except = verdict == Verdict.SignExcept && !isReservation ? [_random.Next(_written.Count) + 1] : [];
             CentreVerdict given = new(
-                centre, verdict, [.. except], null, [.. read.Select((text, i) => new SignedSection(i + 1, 0, Section(i + 1, text).Hash))], _now);
+                centre,
+                verdict,
+                [.. except],
+                null,
+                [.. read.Select((text, i) => new SignedSection(i + 1, 0, Section(i + 1, text).Hash))],
+                _now
+            );
             return Take(
                 "judge",
-                Response.Judge(Leader(centre), given, verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null, _it.Plan, ClosedRefusal, _now),
-                () => _said[centre] = (verdict, except, read));
+                Response.Judge(
+                    Leader(centre),
+                    given,
+                    verdict == Verdict.Dissent || isReservation ? "Vi er uenige." : null,
+                    _it.Plan,
+                    ClosedRefusal,
+                    _now
+                ),
+                () => _said[centre] = (verdict, except, read)
+            );
         }
 
         private string ChangeParties()
@@ -195,7 +285,9 @@ public class RandomHistories
             var centre = centres[_random.Next(centres.Length)];
             if (!_parties.Contains(centre))
             {
-                return Take("add", Response.AddParty(Editor(_lead), centre, _it.Plan, ClosedRefusal, _now), () => _parties.Add(centre));
+                return Take("add", Response.AddParty(Editor(_lead), centre, _it.Plan, ClosedRefusal, _now), () =>
+                    _parties.Add(centre)
+                );
             }
 
             if (_random.Next(2) == 0)
@@ -242,8 +334,11 @@ public class RandomHistories
         private string Confirm()
         {
             var open = Response.Findings.Where(it => !Response.Confirmed.Contains(it.Finding.Id)).ToArray();
-            return open is [] ? "nothing found"
-                : Take("confirm", Response.Confirm(Person(_lead), open[0].Finding.Id, null), () => _confirmed.Add(open[0].Section!.Value));
+            return open is []
+                ? "nothing found"
+                : Take("confirm", Response.Confirm(Person(_lead), open[0].Finding.Id, null), () =>
+                    _confirmed.Add(open[0].Section!.Value)
+                );
         }
 
         private string Clock()

@@ -16,11 +16,16 @@ public class ReplacingAText
 
     [Fact]
     public void is_a_task_for_the_other_organisation() =>
-        Assert.Equal((1, Kbt), Assert.Single(Steps(replaced)) is { Section: { } section, By: { } by } ? (section, by) : default);
+        Assert.Equal(
+            (1, Kbt),
+            Assert.Single(Steps(replaced)) is { Section: { } section, By: { } by } ? (section, by) : default
+        );
 
     [Fact]
     public void tells_nobody_about_their_own_text() =>
-        Assert.Empty(Begun.After(it => it.Write(Editor(Varres), 1, Section(1, "Vi sier ja."), null, Varres)).Response.Replaced);
+        Assert.Empty(
+            Begun.After(it => it.Write(Editor(Varres), 1, Section(1, "Vi sier ja."), null, Varres)).Response.Replaced
+        );
 
     [Fact]
     public void is_done_when_somebody_there_has_seen_it_and_not_before()
@@ -37,5 +42,7 @@ public class ReplacingAText
 
     [Fact]
     public void remains_one_task_when_it_happens_again() =>
-        Assert.Single(Steps(replaced.After(it => it.Write(Editor(Kbt), 3, Section(1, "Vi sier aldri."), null, Varres))));
+        Assert.Single(
+            Steps(replaced.After(it => it.Write(Editor(Kbt), 3, Section(1, "Vi sier aldri."), null, Varres)))
+        );
 }

@@ -10,10 +10,36 @@ public class SigningAResponse
     public void is_for_the_leaders_of_each_centre()
     {
         var verdict = Signing.Says(Varres);
-        Assert.Equal("role.leader_required", Word(Signing.Response.Judge(Editor(Varres), verdict, null, Signing.Plan, null, Noon)));
-        Assert.Equal("verdict.not_your_centre", Word(Signing.Response.Judge(Leader(Kbt), verdict, null, Signing.Plan, null, Noon)));
-        Assert.Equal("response.not_found", Word(Signing.Response.Judge(Leader(Sagatun), verdict with { Centre = Sagatun }, null, Signing.Plan, null, Noon)));
-        Assert.Equal("verdict.not_taking_part", Word(Signing.Response.Judge(Caller.System, verdict with { Centre = Sagatun }, null, Signing.Plan, null, Noon)));
+        Assert.Equal(
+            "role.leader_required",
+            Word(Signing.Response.Judge(Editor(Varres), verdict, null, Signing.Plan, null, Noon))
+        );
+        Assert.Equal(
+            "verdict.not_your_centre",
+            Word(Signing.Response.Judge(Leader(Kbt), verdict, null, Signing.Plan, null, Noon))
+        );
+        Assert.Equal(
+            "response.not_found",
+            Word(
+                Signing.Response.Judge(
+                    Leader(Sagatun),
+                    verdict with
+                    {
+                        Centre = Sagatun,
+                    },
+                    null,
+                    Signing.Plan,
+                    null,
+                    Noon
+                )
+            )
+        );
+        Assert.Equal(
+            "verdict.not_taking_part",
+            Word(
+                Signing.Response.Judge(Caller.System, verdict with { Centre = Sagatun }, null, Signing.Plan, null, Noon)
+            )
+        );
         Assert.Equal("yes", Word(Signing.Judge(verdict)));
     }
 
@@ -22,8 +48,14 @@ public class SigningAResponse
     {
         var verdict = Signing.Says(Varres);
         Assert.Equal("verdict.not_read", Word(Signing.Judge(verdict with { Read = [verdict.Read[0]] })));
-        Assert.Equal("verdict.text_changed", Word(Signing.Judge(verdict with { Read = [verdict.Read[0], new(2, 1, new string('0', 64))] })));
-        Assert.Equal("yes", Word(Signing.Judge(verdict with { Verdict = Verdict.SignExcept, Except = [2], Read = [verdict.Read[0]] })));
+        Assert.Equal(
+            "verdict.text_changed",
+            Word(Signing.Judge(verdict with { Read = [verdict.Read[0], new(2, 1, new string('0', 64))] }))
+        );
+        Assert.Equal(
+            "yes",
+            Word(Signing.Judge(verdict with { Verdict = Verdict.SignExcept, Except = [2], Read = [verdict.Read[0]] }))
+        );
     }
 
     [Theory]
@@ -39,10 +71,12 @@ public class SigningAResponse
         Assert.Equal(outcome, Word(Signing.Judge(Signing.Says(Varres, verdict, [.. except]), text)));
 
     [Fact]
-    public void happens_while_it_is_asked_for() => Assert.Equal("response.not_signing", Word(Begun.Judge(Begun.Says(Varres))));
+    public void happens_while_it_is_asked_for() =>
+        Assert.Equal("response.not_signing", Word(Begun.Judge(Begun.Says(Varres))));
 
     [Fact]
-    public void the_same_again_changes_nothing() => Assert.Equal("so", Word(Signing.Signed(Varres).Judge(Signing.Says(Varres))));
+    public void the_same_again_changes_nothing() =>
+        Assert.Equal("so", Word(Signing.Signed(Varres).Judge(Signing.Says(Varres))));
 
     [Fact]
     public void lapses_on_just_the_section_that_changed()
@@ -51,7 +85,13 @@ public class SigningAResponse
         var reopened = signed.After(it => it.Reopen(Editor(Kbt), "Feil tall", "hash", signed.Plan, null, Noon));
         Assert.All(reopened.Response.Verdicts, it => Assert.Empty(it.LapsedOn(reopened.Response.Sections)));
         var changed = reopened.After(reopened.Write(Kbt, 2, "Vi har store innvendinger."));
-        Assert.Equal([2], changed.Response.Verdicts.Single(it => it.Centre == Varres).LapsedOn(changed.Response.Sections).AsEnumerable());
+        Assert.Equal(
+            [2],
+            changed
+                .Response.Verdicts.Single(it => it.Centre == Varres)
+                .LapsedOn(changed.Response.Sections)
+                .AsEnumerable()
+        );
         Assert.Empty(changed.Response.Verdicts.Single(it => it.Centre == Bikuben).LapsedOn(changed.Response.Sections));
     }
 
@@ -80,15 +120,22 @@ public class SigningAResponse
     [Fact]
     public void ends_with_the_sign_off_for_everybody()
     {
-        var over = Signing.Signed(Kbt, Varres).After(Signing.Signed(Kbt, Varres).Due(Signing.Plan.SignOffStop.AddDays(1)));
+        var over = Signing
+            .Signed(Kbt, Varres)
+            .After(Signing.Signed(Kbt, Varres).Due(Signing.Plan.SignOffStop.AddDays(1)));
         Assert.Equal(ResponseState.Ready, over.Response.State);
-        Assert.Equal("response.sign_off_over", Word(over.Response.Judge(Caller.System, over.Says(Varres, Verdict.NoComment), null, over.Plan, null, Noon)));
+        Assert.Equal(
+            "response.sign_off_over",
+            Word(over.Response.Judge(Caller.System, over.Says(Varres, Verdict.NoComment), null, over.Plan, null, Noon))
+        );
     }
 
     [Fact]
     public void lapses_on_a_section_with_another_title()
     {
-        var reopened = Signing.Signed(Varres).After(it => it.Reopen(Editor(Kbt), "Feil tittel", "hash", Signing.Plan, null, Noon));
+        var reopened = Signing
+            .Signed(Varres)
+            .After(it => it.Reopen(Editor(Kbt), "Feil tittel", "hash", Signing.Plan, null, Noon));
         var (renamed, _, _) = ResponseTexts.Section(2, new("Helt andre innvendinger", "Vi har innvendinger.", null));
         var changed = reopened.After(it => it.Write(Editor(Kbt), 1, renamed!, null));
         Assert.Equal([2], changed.Response.Verdicts[0].LapsedOn(changed.Response.Sections).AsEnumerable());
@@ -97,7 +144,9 @@ public class SigningAResponse
     [Fact]
     public void stands_again_when_the_text_is_what_it_was()
     {
-        var reopened = Signing.Signed(Varres).After(it => it.Reopen(Editor(Kbt), "Feil tall", "hash", Signing.Plan, null, Noon));
+        var reopened = Signing
+            .Signed(Varres)
+            .After(it => it.Reopen(Editor(Kbt), "Feil tall", "hash", Signing.Plan, null, Noon));
         var changed = reopened.After(reopened.Write(Kbt, 2, "Noe annet."));
         Assert.NotEmpty(changed.Response.Verdicts[0].LapsedOn(changed.Response.Sections));
         var back = changed.After(changed.Write(Kbt, 2, "Vi har innvendinger."));
@@ -108,7 +157,9 @@ public class SigningAResponse
     [Fact]
     public void lapses_on_a_section_that_is_new()
     {
-        var reopened = Signing.Signed(Varres).After(it => it.Reopen(Editor(Kbt), "Mer å si", "hash", Signing.Plan, null, Noon));
+        var reopened = Signing
+            .Signed(Varres)
+            .After(it => it.Reopen(Editor(Kbt), "Mer å si", "hash", Signing.Plan, null, Noon));
         var longer = reopened.After(it => it.Write(Editor(Kbt), 0, Section(3, "Og en ting til."), null));
         Assert.Equal([3], longer.Response.Verdicts[0].LapsedOn(longer.Response.Sections).AsEnumerable());
     }
@@ -136,7 +187,10 @@ public class TheQuorum
     {
         var ready = Signing.After(Signing.Judge(Signing.Says(Bikuben, Verdict.Abstain))).Signed(Kbt, Varres);
         Assert.Equal(ResponseState.Ready, ready.Response.State);
-        Assert.Equal(ResponseState.Signing, ready.After(ready.Judge(ready.Says(Varres, Verdict.NoComment))).Response.State);
+        Assert.Equal(
+            ResponseState.Signing,
+            ready.After(ready.Judge(ready.Says(Varres, Verdict.NoComment))).Response.State
+        );
     }
 
     [Theory]
@@ -144,9 +198,16 @@ public class TheQuorum
     [InlineData(IfMissed.DoNotSubmit, new[] { "kbt" }, nameof(SignOffOutcome.NotSubmitted), ResponseState.Abandoned)]
     [InlineData(IfMissed.SubmitForSigners, new[] { "kbt" }, nameof(SignOffOutcome.SignersOnly), ResponseState.Ready)]
     [InlineData(IfMissed.SubmitForSigners, new string[0], nameof(SignOffOutcome.NotSubmitted), ResponseState.Abandoned)]
-    public void decides_by_itself_when_the_sign_off_stops(IfMissed ifMissed, string[] signers, string outcome, ResponseState state)
+    public void decides_by_itself_when_the_sign_off_stops(
+        IfMissed ifMissed,
+        string[] signers,
+        string outcome,
+        ResponseState state
+    )
     {
-        var begun = Begin(TwoOfThree with { IfMissed = ifMissed }).Frozen().After(it => it.BeginSigning(Editor(Kbt), Begun.Plan, null, Noon));
+        var begun = Begin(TwoOfThree with { IfMissed = ifMissed })
+            .Frozen()
+            .After(it => it.BeginSigning(Editor(Kbt), Begun.Plan, null, Noon));
         var signed = begun.Signed([.. signers.Select(it => new NetworkBackend.Members.OrganisationId(it))]);
         var over = signed.After(signed.Due(signed.Plan.SignOffStop.AddDays(1)));
         Assert.Equal((outcome, state), (over.Response.SignOff.ToString(), over.Response.State));
@@ -155,9 +216,14 @@ public class TheQuorum
     [Fact]
     public void may_ask_for_some_above_all()
     {
-        var must = Begin(new(1, [Varres], IfMissed.DoNotSubmit)).Frozen().After(it => it.BeginSigning(Editor(Kbt), Begun.Plan, null, Noon));
+        var must = Begin(new(1, [Varres], IfMissed.DoNotSubmit))
+            .Frozen()
+            .After(it => it.BeginSigning(Editor(Kbt), Begun.Plan, null, Noon));
         var without = must.Signed(Kbt, Bikuben);
-        Assert.Equal(ResponseState.Abandoned, without.After(without.Due(without.Plan.SignOffStop.AddDays(1))).Response.State);
+        Assert.Equal(
+            ResponseState.Abandoned,
+            without.After(without.Due(without.Plan.SignOffStop.AddDays(1))).Response.State
+        );
         var with = must.Signed(Varres);
         Assert.Equal(ResponseState.Ready, with.After(with.Due(with.Plan.SignOffStop.AddDays(1))).Response.State);
     }
@@ -170,7 +236,13 @@ public class TheQuorum
     public void can_be_reached(int atLeast, string[] mustSign, IfMissed ifMissed, string code)
     {
         NewResponse response = new(
-            Kbt, [Varres, Bikuben], "nb", new(atLeast, [.. mustSign.Select(it => new NetworkBackend.Members.OrganisationId(it))], ifMissed), false, []);
+            Kbt,
+            [Varres, Bikuben],
+            "nb",
+            new(atLeast, [.. mustSign.Select(it => new NetworkBackend.Members.OrganisationId(it))], ifMissed),
+            false,
+            []
+        );
         Assert.Equal(code, Word(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon)));
     }
 }

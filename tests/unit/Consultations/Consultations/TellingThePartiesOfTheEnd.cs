@@ -10,7 +10,8 @@ public class TellingThePartiesOfTheEnd
     private static readonly DateTimeOffset dayAfter = Deadline.AddDays(1);
 
     private static readonly Consultation asked = Begin(TwoOfThree, leadFinishes: true)
-        .After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon)).Signed(Kbt, Varres);
+        .After(it => it.BeginSigning(Editor(Kbt), Planning.Unlimited, null, Noon))
+        .Signed(Kbt, Varres);
 
     [Theory]
     [InlineData(WaitingTypes.Sent, false), InlineData(WaitingTypes.Sent, true)]
@@ -40,11 +41,13 @@ public class TellingThePartiesOfTheEnd
     {
         var file = asked.Made();
         var unsent = file.Facts with { IsUnsent = true };
-        var waiting = asked.With(new ResponseSubmitted(file with { Facts = unsent }) { TellsParties = tellsParties })
+        var waiting = asked
+            .With(new ResponseSubmitted(file with { Facts = unsent }) { TellsParties = tellsParties })
             .With(new SubmissionChanged(unsent with { Reference = "hash" }));
         Assert.Empty(TasksOf(Varres, waiting));
 
-        var sent = waiting.With(new SubmissionChanged(file.Facts))
+        var sent = waiting
+            .With(new SubmissionChanged(file.Facts))
             .With(new SubmissionChanged(file.Facts with { Receipt = "hash" }));
 
         Assert.Equal(notices, sent.Response.UnseenBy(Varres).Count(it => it.Kind == PartyChangeKind.Sent));
@@ -77,7 +80,9 @@ public class TellingThePartiesOfTheEnd
         Assert.Empty(TasksOf(party, joined.Signed(party)));
     }
 
-    private static Consultation GivenUp(Consultation text) => text.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
+    private static Consultation GivenUp(Consultation text) =>
+        text.After(it => it.Abandon(Editor(Kbt), "For sent", "hash"));
 
-    private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) => [.. ResponseTasks.Of(text, party, isAsked: false, Noon)];
+    private static ResponseStep[] TasksOf(OrganisationId party, Consultation text) =>
+        [.. ResponseTasks.Of(text, party, isAsked: false, Noon)];
 }

@@ -33,13 +33,21 @@ public class WritingOtherKinds
         var printed = ready.After(ready.Submit());
 
         Assert.Equal((Varres, ConsultationState.Closed), (printed.Owner, printed.State));
-        Assert.Equal("submission.not_printed", ready.CannotSubmit(Editor(Kbt), Sent with { IsUnsent = true }, Noon)?.Code);
+        Assert.Equal(
+            "submission.not_printed",
+            ready.CannotSubmit(Editor(Kbt), Sent with { IsUnsent = true }, Noon)?.Code
+        );
     }
 
     [Fact]
-    public void counts_the_characters_that_readers_see() => Assert.Equal(
-        "Gi håp.".Length + "Les mer".Length + "Nå".Length + 1,
-        OpEdDocumentModel.Characters([new(1, "Kronikken", "Gi **håp**.\n\n[Les mer](https://example.org)\n"), new(2, "Nå", "😀\n")]));
+    public void counts_the_characters_that_readers_see() =>
+        Assert.Equal(
+            "Gi håp.".Length + "Les mer".Length + "Nå".Length + 1,
+            OpEdDocumentModel.Characters([
+                new(1, "Kronikken", "Gi **håp**.\n\n[Les mer](https://example.org)\n"),
+                new(2, "Nå", "😀\n"),
+            ])
+        );
 
     [Fact]
     public void works_on_notes_until_the_hearing_and_follows_it_afterwards()
@@ -52,7 +60,10 @@ public class WritingOtherKinds
 
         Assert.Equal(Deadline.AddDays(27), signing.Plan.SignOffStop);
         Assert.Equal(Deadline.AddDays(40), finished.After(finished.Change(Editor(Kbt), null, moved, late)).ReadyBy);
-        Assert.Equal("response.is_submitted", Word(finished.Change(Editor(Kbt), null, moved with { Title = "Ny" }, late)));
+        Assert.Equal(
+            "response.is_submitted",
+            Word(finished.Change(Editor(Kbt), null, moved with { Title = "Ny" }, late))
+        );
     }
 
     [Fact]
@@ -156,7 +167,9 @@ public class WritingOtherKinds
     public void names_a_speaker_only_after_it_signed(Verdict verdict, bool isNamed)
     {
         var chosen = SigningOf(oral).After(it => it.ChooseSpeakers(Editor(Kbt), [Varres])).Signed(Kbt);
-        var answered = chosen.After(chosen.Judge(chosen.Says(Varres, verdict), verdict == Verdict.Dissent ? "Nei" : null));
+        var answered = chosen.After(
+            chosen.Judge(chosen.Says(Varres, verdict), verdict == Verdict.Dissent ? "Nei" : null)
+        );
 
         Assert.Empty(chosen.Response.NamedSpeakers);
         Assert.Equal(isNamed, answered.Response.NamedSpeakers.Contains(Varres));
@@ -180,24 +193,46 @@ public class WritingOtherKinds
     {
         Assert.Equal("consultation.not_oral", Word(Discover(Found with { HeldAt = oral.HeldAt })));
         Assert.Equal("consultation.not_oral", Word(Begun.Response.ChooseSpeakers(Editor(Kbt), [Kbt])));
-        Assert.Equal("consultation.deadline_after_hearing", Word(Discover(oral with { HeldAt = new(Deadline.AddDays(-2), null) })));
+        Assert.Equal(
+            "consultation.deadline_after_hearing",
+            Word(Discover(oral with { HeldAt = new(Deadline.AddDays(-2), null) }))
+        );
         Assert.Equal("consultation.no_schedule", Word(Discover(opEd with { Rule = new(3, 2, 1, []) })));
-        Assert.Equal("consultation.unknown_topic", Word(Discover(Found with { Profile = Profile with { Topics = ["fisk"] } })));
+        Assert.Equal(
+            "consultation.unknown_topic",
+            Word(Discover(Found with { Profile = Profile with { Topics = ["fisk"] } }))
+        );
     }
 
-    private static Consultation Reopened(Consultation text) => text.After(text.Reopen(Editor(Kbt), "Retting", "hash", Noon));
+    private static Consultation Reopened(Consultation text) =>
+        text.After(text.Reopen(Editor(Kbt), "Retting", "hash", Noon));
 
     private static Consultation Moved(Consultation hearing, int days) =>
-        hearing.After(hearing.Change(Editor(Kbt), null, ConsultationChange.None with { HeldAt = new(Deadline.AddDays(days), null) }, Noon));
+        hearing.After(
+            hearing.Change(
+                Editor(Kbt),
+                null,
+                ConsultationChange.None with
+                {
+                    HeldAt = new(Deadline.AddDays(days), null),
+                },
+                Noon
+            )
+        );
 
     private static Decision<ConsultationEvent> Discover(NewConsultation text) =>
         Consultation.None.Discover(Editor(Kbt), text, NothingMissing, Noon);
 
     private static Consultation SigningOf(NewConsultation text)
     {
-        NewResponse response = new(Kbt, [Varres], "nb", new(2, [], IfMissed.SubmitForSigners), false, []) { OpensConsultation = true };
+        NewResponse response = new(Kbt, [Varres], "nb", new(2, [], IfMissed.SubmitForSigners), false, [])
+        {
+            OpensConsultation = true,
+        };
         var found = Consultation.None.After(Discover(text));
-        var begun = found.After(found.BeginResponse(Editor(Kbt), response, NothingMissing, [Section(1, "Gi håp.")], Noon));
+        var begun = found.After(
+            found.BeginResponse(Editor(Kbt), response, NothingMissing, [Section(1, "Gi håp.")], Noon)
+        );
         return begun.Frozen().After(it => it.BeginSigning(Editor(Kbt), begun.Plan, null, Noon));
     }
 }

@@ -20,7 +20,8 @@ public class WritingTogether
     }
 
     [Fact]
-    public void the_same_again_changes_nothing() => Assert.Equal("so", Word(Begun.Write(Varres, 1, "Vi støtter forslaget.\r\n")));
+    public void the_same_again_changes_nothing() =>
+        Assert.Equal("so", Word(Begun.Write(Varres, 1, "Vi støtter forslaget.\r\n")));
 
     [Fact]
     public void is_for_those_who_contribute_to_the_section()
@@ -28,8 +29,14 @@ public class WritingTogether
         var mine = Begun.After(it => it.Write(Editor(Kbt), 1, Section(1, "Vi støtter forslaget.", Kbt, Varres), null));
         Assert.Equal("yes", Word(mine.Write(Varres, 1, "Ja.")));
         Assert.Equal("section.not_contributor", Word(mine.Write(Bikuben, 1, "Nei.")));
-        Assert.Equal("section.contributors", Word(mine.Response.Write(Editor(Varres), 2, Section(1, "Ja.", Varres), null)));
-        Assert.Equal("section.contributor_not_there", Word(mine.Response.Write(Editor(Kbt), 2, Section(1, "Ja.", Sagatun), null)));
+        Assert.Equal(
+            "section.contributors",
+            Word(mine.Response.Write(Editor(Varres), 2, Section(1, "Ja.", Varres), null))
+        );
+        Assert.Equal(
+            "section.contributor_not_there",
+            Word(mine.Response.Write(Editor(Kbt), 2, Section(1, "Ja.", Sagatun), null))
+        );
         Assert.Equal("response.not_lead", Word(mine.Response.Write(Editor(Varres), 0, Section(3, "Ny."), null)));
     }
 
@@ -41,8 +48,14 @@ public class WritingTogether
     [InlineData("operator", "yes")]
     public void is_for_editors_of_those_who_take_part(string who, string outcome)
     {
-        var by = who switch { "public" => Caller.Public, "other" => Leader(Sagatun), "reader" => Reader(Varres), "editor" => Editor(Varres),
-            _ => Caller.System };
+        var by = who switch
+        {
+            "public" => Caller.Public,
+            "other" => Leader(Sagatun),
+            "reader" => Reader(Varres),
+            "editor" => Editor(Varres),
+            _ => Caller.System,
+        };
         Assert.Equal(outcome, Word(Begun.Response.Write(by, 1, Section(1, "Nytt."), null)));
     }
 
@@ -58,9 +71,15 @@ public class WritingTogether
     {
         Assert.Equal("yes", Word(Begun.Write(Kbt, 1, new string('a', JointResponse.MostBytes - 1))));
         Assert.Equal("section.too_long", Word(Begun.Write(Kbt, 1, new string('å', JointResponse.MostBytes / 2))));
-        var full = Enumerable.Range(3, JointResponse.MostSections - 2).Aggregate(
-            Begun, (it, number) => it.After(one => one.Write(Editor(Kbt), 0, Section(number, "Tekst."), null)));
-        Assert.Equal("section.too_many", Word(full.Response.Write(Editor(Kbt), 0, Section(JointResponse.MostSections + 1, "Tekst."), null)));
+        var full = Enumerable
+            .Range(3, JointResponse.MostSections - 2)
+            .Aggregate(Begun, (it, number) =>
+                it.After(one => one.Write(Editor(Kbt), 0, Section(number, "Tekst."), null))
+            );
+        Assert.Equal(
+            "section.too_many",
+            Word(full.Response.Write(Editor(Kbt), 0, Section(JointResponse.MostSections + 1, "Tekst."), null))
+        );
     }
 }
 
@@ -105,7 +124,10 @@ public class TheStatesOfAResponse
 
     [Fact]
     public void go_back_only_with_a_reason() =>
-        Assert.Equal("response.no_reason", Word(Signing.Response.Reopen(Editor(Kbt), " ", "hash", Signing.Plan, null, Noon)));
+        Assert.Equal(
+            "response.no_reason",
+            Word(Signing.Response.Reopen(Editor(Kbt), " ", "hash", Signing.Plan, null, Noon))
+        );
 
     [Theory]
     [InlineData(ConsultationState.Discovered, "consultation.not_open")]
@@ -116,7 +138,10 @@ public class TheStatesOfAResponse
         NewResponse response = new(Kbt, [Varres], "nb", new(1, [], IfMissed.DoNotSubmit), false, []);
         var it = Opened with { State = state };
         Assert.Equal(outcome, Word(it.Response.Begin(Editor(Kbt), it, response, NothingMissing, [], Noon)));
-        Assert.Equal("yes", Word(it.Response.Begin(Caller.System, it, response, NothingMissing, [], Deadline.AddYears(1))));
+        Assert.Equal(
+            "yes",
+            Word(it.Response.Begin(Caller.System, it, response, NothingMissing, [], Deadline.AddYears(1)))
+        );
     }
 
     /// <summary>Nobody takes another's hearing over by answering it first.</summary>
@@ -124,9 +149,15 @@ public class TheStatesOfAResponse
     public void begin_by_staff_of_the_owner_whoever_leads()
     {
         NewResponse response = new(Varres, [Kbt], "nb", new(1, [], IfMissed.DoNotSubmit), false, []);
-        Assert.Equal("consultation.not_owner", Word(Opened.Response.Begin(Leader(Varres), Opened, response, NothingMissing, [], Noon)));
+        Assert.Equal(
+            "consultation.not_owner",
+            Word(Opened.Response.Begin(Leader(Varres), Opened, response, NothingMissing, [], Noon))
+        );
         Assert.Equal("yes", Word(Opened.Response.Begin(Editor(Kbt), Opened, response, NothingMissing, [], Noon)));
-        Assert.Equal("consultation.not_owner", Word(Begun.Response.Begin(Leader(Sagatun), Begun, response, NothingMissing, [], Noon)));
+        Assert.Equal(
+            "consultation.not_owner",
+            Word(Begun.Response.Begin(Leader(Sagatun), Begun, response, NothingMissing, [], Noon))
+        );
     }
 
     [Fact]
@@ -136,11 +167,16 @@ public class TheStatesOfAResponse
         Assert.Equal("consultation.deadline_passed", Opened.NotOpenTo(Editor(Kbt), Deadline.AddMicroseconds(1))?.Code);
     }
 
-    private static NetworkBackend.Shared.Journals.Decision<ConsultationEvent> Step(Consultation it, string step, Caller by) => step switch
-    {
-        "freeze" => it.Response.Freeze(by, null),
-        "sign" => it.Response.BeginSigning(by, it.Plan, null, Noon),
-        "reopen" => it.Response.Reopen(by, "Ny kunnskap", "hash", it.Plan, null, Noon),
-        _ => it.Response.Abandon(by, "Ble for sent", "hash"),
-    };
+    private static NetworkBackend.Shared.Journals.Decision<ConsultationEvent> Step(
+        Consultation it,
+        string step,
+        Caller by
+    ) =>
+        step switch
+        {
+            "freeze" => it.Response.Freeze(by, null),
+            "sign" => it.Response.BeginSigning(by, it.Plan, null, Noon),
+            "reopen" => it.Response.Reopen(by, "Ny kunnskap", "hash", it.Plan, null, Noon),
+            _ => it.Response.Abandon(by, "Ble for sent", "hash"),
+        };
 }

@@ -20,7 +20,9 @@ public class ReadingHearings
     [InlineData("<p>Høringsfrist: 31.02.2027</p>")]
     public void finds_none_where_there_is_none(string html) => Assert.Null(HearingReader.DeadlineOf(html));
 
-    [Fact] public void finds_the_case_number() => Assert.Equal("26/4711", HearingReader.ReferenceOf("<b>Vår ref.:</b> 26/4711"));
+    [Fact]
+    public void finds_the_case_number() =>
+        Assert.Equal("26/4711", HearingReader.ReferenceOf("<b>Vår ref.:</b> 26/4711"));
 
     [Theory]
     [InlineData("Høring – endringer i psykisk helsevernloven", true)]
@@ -33,29 +35,39 @@ public class ReadingHearings
     [InlineData("Revidert nasjonalbudsjett 2027 Helse- og omsorgskomiteen", true)]
     [InlineData("Statsbudsjettet 2027 (kapitler fordelt til transport- og kommunikasjonskomiteen)", false)]
     [InlineData("Representantforslag om fastleger i distriktene Helse- og omsorgskomiteen", false)]
-    public void knows_what_concerns_recovery(string title, bool does) => Assert.Equal(does, HearingTopics.Concern(title));
+    public void knows_what_concerns_recovery(string title, bool does) =>
+        Assert.Equal(does, HearingTopics.Concern(title));
 
     [Fact]
     public void reads_the_list_of_the_parliament()
     {
         var found = List(
-            Content("""
-            { "horinger_liste": [
-              { "id": 10006001, "skriftlig": true, "horing_status": "Planlagt", "innspillsfrist": "/Date(1802818800000+0100)/", "anmodningsfrist_dato_tid": "/Date(-62135596800000)/",
-                "komite": { "navn": "Helse- og omsorgskomiteen" }, "horing_sak_info_liste": [{ "sak_korttittel": "Opptrappingsplan for psykisk helse", "sak_henvisning": "Meld. St. 5 (2026–2027)" }] },
-              { "id": 10006002, "horing_status": "Avlyst", "anmodningsfrist_dato_tid": "/Date(1802818800000+0100)/", "horing_sak_info_liste": [{ "sak_korttittel": "Avlyst" }] },
-              { "id": 10006003, "horing_status": "Planlagt", "anmodningsfrist_dato_tid": "/Date(-62135596800000)/", "horing_sak_info_liste": [{ "sak_korttittel": "Uten frist" }] } ] }
-            """, "application/json"), now);
+            Content(
+                """
+                { "horinger_liste": [
+                  { "id": 10006001, "skriftlig": true, "horing_status": "Planlagt", "innspillsfrist": "/Date(1802818800000+0100)/", "anmodningsfrist_dato_tid": "/Date(-62135596800000)/",
+                    "komite": { "navn": "Helse- og omsorgskomiteen" }, "horing_sak_info_liste": [{ "sak_korttittel": "Opptrappingsplan for psykisk helse", "sak_henvisning": "Meld. St. 5 (2026–2027)" }] },
+                  { "id": 10006002, "horing_status": "Avlyst", "anmodningsfrist_dato_tid": "/Date(1802818800000+0100)/", "horing_sak_info_liste": [{ "sak_korttittel": "Avlyst" }] },
+                  { "id": 10006003, "horing_status": "Planlagt", "anmodningsfrist_dato_tid": "/Date(-62135596800000)/", "horing_sak_info_liste": [{ "sak_korttittel": "Uten frist" }] } ] }
+                """,
+                "application/json"
+            ),
+            now
+        );
         Assert.Equal([false, true], found.Select(it => it.IsCancelled));
         var hearing = found[0];
-        Assert.Equal(("Opptrappingsplan for psykisk helse", "Stortinget, Helse- og omsorgskomiteen", "Meld. St. 5 (2026–2027)"),
-            (hearing.Title, hearing.Issuer, hearing.Reference));
+        Assert.Equal(
+            ("Opptrappingsplan for psykisk helse", "Stortinget, Helse- og omsorgskomiteen", "Meld. St. 5 (2026–2027)"),
+            (hearing.Title, hearing.Issuer, hearing.Reference)
+        );
         Assert.Equal(DateTimeOffset.FromUnixTimeMilliseconds(1802818800000), hearing.Deadline);
     }
 
     [Theory]
     [InlineData("""{ "sak_korttittel": "Statsbudsjettet 2027" }""")]
-    [InlineData("""{ "sak_korttittel": "Representantforslag 12 S (2026–2027)", "sak_tittel": "Representantforslag om ettervern" }""")]
+    [InlineData(
+        """{ "sak_korttittel": "Representantforslag 12 S (2026–2027)", "sak_tittel": "Representantforslag om ettervern" }"""
+    )]
     [InlineData("""{ "sak_korttittel": "Legemidler" }, { "sak_korttittel": "Psykisk helse i skolen" }""")]
     public void knows_the_subject_of_a_hearing_by_its_committee_and_all_its_cases(string cases) =>
         Assert.True(HearingTopics.Concern(Oral(cases).Subject));
@@ -64,13 +76,24 @@ public class ReadingHearings
     public void tells_the_deadline_for_taking_part_from_the_one_for_notes()
     {
         var hearing = Oral("""{ "sak_korttittel": "Statsbudsjettet 2027" }""");
-        Assert.Equal((DateTimeOffset.FromUnixTimeMilliseconds(1802818800000), DateTimeOffset.FromUnixTimeMilliseconds(1803418800000)),
-            (hearing.Deadline, hearing.NotesDeadline));
+        Assert.Equal(
+            (
+                DateTimeOffset.FromUnixTimeMilliseconds(1802818800000),
+                DateTimeOffset.FromUnixTimeMilliseconds(1803418800000)
+            ),
+            (hearing.Deadline, hearing.NotesDeadline)
+        );
     }
 
     [Theory]
-    [InlineData("https://data.stortinget.no/eksport/horinger?format=json", "https://data.stortinget.no/eksport/horinger?format=json&sesjonid=2027-2028")]
-    [InlineData("https://data.stortinget.no/eksport/horinger", "https://data.stortinget.no/eksport/horinger?sesjonid=2027-2028")]
+    [InlineData(
+        "https://data.stortinget.no/eksport/horinger?format=json",
+        "https://data.stortinget.no/eksport/horinger?format=json&sesjonid=2027-2028"
+    )]
+    [InlineData(
+        "https://data.stortinget.no/eksport/horinger",
+        "https://data.stortinget.no/eksport/horinger?sesjonid=2027-2028"
+    )]
     public void reads_the_next_session_of_the_parliament_in_september(string list, string next)
     {
         HearingLists lists = new([new(list)]);
@@ -88,10 +111,17 @@ public class ReadingHearings
     [Fact]
     public void knows_a_hearing_by_its_address_without_marks()
     {
-        var hearing = List(Content("""
-            <rss version="2.0"><channel><title>RSS</title><item><title>Høring – ny forskrift</title><description>&lt;p&gt;Forslag om ettervern.&lt;/p&gt;</description>
-            <link>https://www.regjeringen.no/no/id1/?utm_source=regjeringen.no&amp;utm_medium=rss</link></item></channel></rss>
-            """, "application/rss+xml"), now).Single();
+        var hearing = List(
+                Content(
+                    """
+                    <rss version="2.0"><channel><title>RSS</title><item><title>Høring – ny forskrift</title><description>&lt;p&gt;Forslag om ettervern.&lt;/p&gt;</description>
+                    <link>https://www.regjeringen.no/no/id1/?utm_source=regjeringen.no&amp;utm_medium=rss</link></item></channel></rss>
+                    """,
+                    "application/rss+xml"
+                ),
+                now
+            )
+            .Single();
         Assert.Equal("https://www.regjeringen.no/no/id1/", hearing.Address.AbsoluteUri);
         Assert.True(HearingTopics.Concern(hearing.Subject));
     }
@@ -100,10 +130,18 @@ public class ReadingHearings
     public void reads_the_feed_of_the_government()
     {
         var found = List(
-            Content("""
-            <rss version="2.0"><channel><title>RSS</title><item><title>Høring – rusreform</title><link>https://www.regjeringen.no/no/dokumenter/rus/id1/</link></item></channel></rss>
-            """, "application/rss+xml"), now);
-        Assert.Equal(("Høring – rusreform", "https://www.regjeringen.no/no/dokumenter/rus/id1/"), (found.Single().Title, found.Single().Address.AbsoluteUri));
+            Content(
+                """
+                <rss version="2.0"><channel><title>RSS</title><item><title>Høring – rusreform</title><link>https://www.regjeringen.no/no/dokumenter/rus/id1/</link></item></channel></rss>
+                """,
+                "application/rss+xml"
+            ),
+            now
+        );
+        Assert.Equal(
+            ("Høring – rusreform", "https://www.regjeringen.no/no/dokumenter/rus/id1/"),
+            (found.Single().Title, found.Single().Address.AbsoluteUri)
+        );
     }
 
     [Theory]
@@ -111,14 +149,24 @@ public class ReadingHearings
     [InlineData("{}")]
     [InlineData("""{ "horinger_liste": [ {}, { "id": 1 }, 3 ] }""")]
     [InlineData("<html><body>Nede</body></html>")]
-    public void reads_nothing_out_of_what_is_no_list(string text) => Assert.Empty(List(Content(text, "text/plain"), now));
+    public void reads_nothing_out_of_what_is_no_list(string text) =>
+        Assert.Empty(List(Content(text, "text/plain"), now));
 
-    private static FoundHearing[] List(FetchResult.Content content, DateTimeOffset at) => [.. HearingReader.TryList(content, at) ?? []];
+    private static FoundHearing[] List(FetchResult.Content content, DateTimeOffset at) =>
+        [.. HearingReader.TryList(content, at) ?? []];
 
-    private static FoundHearing Oral(string cases) => List(Content($$"""
-        { "horinger_liste": [{ "id": 1, "anmodningsfrist_dato_tid": "/Date(1802818800000+0100)/", "innspillsfrist": "/Date(1803418800000+0100)/",
-          "komite": { "navn": "Helse- og omsorgskomiteen" }, "horing_sak_info_liste": [{{cases}}] }] }
-        """, "application/json"), now).Single();
+    private static FoundHearing Oral(string cases) =>
+        List(
+                Content(
+                    $$"""
+                    { "horinger_liste": [{ "id": 1, "anmodningsfrist_dato_tid": "/Date(1802818800000+0100)/", "innspillsfrist": "/Date(1803418800000+0100)/",
+                      "komite": { "navn": "Helse- og omsorgskomiteen" }, "horing_sak_info_liste": [{{cases}}] }] }
+                    """,
+                    "application/json"
+                ),
+                now
+            )
+            .Single();
 
     private static FetchResult.Content Content(string text, string type) =>
         new(Encoding.UTF8.GetBytes(text), type, null, null, new("https://www.regjeringen.no/no/rss/"), [], null, null);

@@ -10,9 +10,16 @@ public class DecidingOnSignInMail
 {
     private static readonly DateTimeOffset noon = new(2026, 10, 24, 12, 0, 0, TimeSpan.Zero);
 
-    private static readonly SignInMailbox mailbox = new(new("adr-1"), new("per-kari"), new("fyret"), "kari@fyret.example")
+    private static readonly SignInMailbox mailbox = new(
+        new("adr-1"),
+        new("per-kari"),
+        new("fyret"),
+        "kari@fyret.example"
+    )
     {
-        Language = "nb", Session = new("key-phone"), At = noon,
+        Language = "nb",
+        Session = new("key-phone"),
+        At = noon,
     };
 
     private static readonly Caller kari = new(mailbox.Person, mailbox.Organisation, Role.Editor, [], mailbox.Session);
@@ -44,7 +51,11 @@ public class DecidingOnSignInMail
 
     [Theory]
     [InlineData("/desk/fyret", true), InlineData("/desk/fyret/aktiviteter/act-1/folk", true)]
-    [InlineData("/desk/fyret-nord", false), InlineData("/desk/fyret/../varden", false), InlineData("/desk/fyret/%2e%2e/varden", false)]
+    [
+        InlineData("/desk/fyret-nord", false),
+        InlineData("/desk/fyret/../varden", false),
+        InlineData("/desk/fyret/%2e%2e/varden", false)
+    ]
     [InlineData("/desk/fyret/\\other.example", false), InlineData("/desk/fyret/?gjort=lagret", false)]
     [InlineData("https://other.example/desk/fyret", false), InlineData("/drift", false), InlineData(null, false)]
     public void a_repeated_request_keeps_the_link_and_takes_only_a_page_of_her_desk(string? page, bool isTaken)
@@ -74,9 +85,18 @@ public class DecidingOnSignInMail
 
     [Theory]
     [InlineData("per-kari", "fyret", Role.Editor, true, true), InlineData("per-ola", "fyret", Role.Leader, false, true)]
-    [InlineData("per-ola", "fyret", Role.Leader, true, false), InlineData("per-ola", "fyret", Role.Editor, false, false)]
+    [
+        InlineData("per-ola", "fyret", Role.Leader, true, false),
+        InlineData("per-ola", "fyret", Role.Editor, false, false)
+    ]
     [InlineData("per-kari", "varden", Role.Leader, false, false)]
-    public void only_she_and_her_recent_leaders_can_revoke(string caller, string centre, Role role, bool isOld, bool isAllowed)
+    public void only_she_and_her_recent_leaders_can_revoke(
+        string caller,
+        string centre,
+        Role role,
+        bool isOld,
+        bool isAllowed
+    )
     {
         var person = Person.None.With(new AuthorityGranted(mailbox.Organisation, Role.Editor));
         Caller by = new(new(caller), new(centre), role, [], Key: null, isOld);

@@ -44,7 +44,22 @@ public class SendingMail
     public async Task names_the_public_host_and_the_same_message_alike()
     {
         using MockMailServer server = new();
-        await Send(server, mail, mail with { Text = "Igjen." }, mail with { Id = "2" }, mail with { Address = "ola@senteret.example" });
+        await Send(
+            server,
+            mail,
+            mail with
+            {
+                Text = "Igjen.",
+            },
+            mail with
+            {
+                Id = "2",
+            },
+            mail with
+            {
+                Address = "ola@senteret.example",
+            }
+        );
 
         Assert.Single(server.Heard, "EHLO network.example");
         var ids = server.Heard.Where(it => it.StartsWith("Message-Id:", StringComparison.OrdinalIgnoreCase)).ToArray();
@@ -54,10 +69,16 @@ public class SendingMail
     }
 
     [Theory]
-    [InlineData("http://localhost:8080/", "senteret.example"), InlineData("https://10.0.0.7/", "senteret.example"),
-        InlineData("https://møteplass.example/", "xn--mteplass-54a.example")]
+    [
+        InlineData("http://localhost:8080/", "senteret.example"),
+        InlineData("https://10.0.0.7/", "senteret.example"),
+        InlineData("https://møteplass.example/", "xn--mteplass-54a.example")
+    ]
     public void has_a_whole_name_also_without_a_public_one(string address, string name) =>
-        Assert.Equal(name, new MailServer(new("smtp://localhost"), new("", "nettverk@senteret.example"), new(address)).Name);
+        Assert.Equal(
+            name,
+            new MailServer(new("smtp://localhost"), new("", "nettverk@senteret.example"), new(address)).Name
+        );
 
     [Fact]
     public async Task goes_on_over_a_new_connection_when_the_server_ends_one()
@@ -65,8 +86,10 @@ public class SendingMail
         var accepted = 0;
         using MockMailServer server = new()
         {
-            Answer = line => line == "." ? $"250 {++accepted}"
-                : line.StartsWith("MAIL", StringComparison.Ordinal) && accepted == 2 ? $"421 {++accepted}" : null,
+            Answer = line =>
+                line == "." ? $"250 {++accepted}"
+                : line.StartsWith("MAIL", StringComparison.Ordinal) && accepted == 2 ? $"421 {++accepted}"
+                : null,
         };
         await Send(server, mail, mail, mail, mail);
         Assert.Equal(2, server.Heard.Count(it => it.StartsWith("EHLO", StringComparison.Ordinal)));
@@ -90,41 +113,165 @@ public class SendingMail
         using (client = new(Of(server)))
         {
             Assert.False(client.CheckCertificateRevocation);
-            await client.ConnectAsync("127.0.0.1", int.Parse(server.Address.Split(':')[1], null), MailKit.Security.SecureSocketOptions.None);
-            using MimeMessage message = new([new MailboxAddress("", "a@senteret.example")], [new MailboxAddress("", mail.Address)], "x", new TextPart("plain"));
+            await client.ConnectAsync(
+                "127.0.0.1",
+                int.Parse(server.Address.Split(':')[1], null),
+                MailKit.Security.SecureSocketOptions.None
+            );
+            using MimeMessage message = new(
+                [new MailboxAddress("", "a@senteret.example")],
+                [new MailboxAddress("", mail.Address)],
+                "x",
+                new TextPart("plain")
+            );
             await client.SendToOne(message, CancellationToken.None);
             await client.SendToOne(message, CancellationToken.None);
         }
 
         Assert.Equal(
-            [("EHLO", 5), ("MAIL", 5), ("RCPT", 5), ("DATA", 10), (".", 10), ("MAIL", 5), ("RCPT", 5), ("DATA", 10), (".", 10)], waits.Take(9));
+            [
+                ("EHLO", 5),
+                ("MAIL", 5),
+                ("RCPT", 5),
+                ("DATA", 10),
+                (".", 10),
+                ("MAIL", 5),
+                ("RCPT", 5),
+                ("DATA", 10),
+                (".", 10),
+            ],
+            waits.Take(9)
+        );
     }
 
     [Theory]
-    [InlineData("RCPT", "550 5.1.1 kari@senteret.example is unknown", MailFault.Refused, "the mail server refused the recipient's address (550 5.1.1)")]
-    [InlineData("RCPT", "550 5.2.1 The account is disabled", MailFault.Refused, "the mail server refused the recipient's address (550 5.2.1)")]
-    [InlineData("RCPT", "550 5.1.10 Recipient not found", MailFault.Refused, "the mail server refused the recipient's address (550 5.1.10)")]
-    [InlineData("RCPT", "550 5.1.1 Sender address rejected", MailFault.Message, "the mail server refused the recipient's address (550 5.1.1)")]
-    [InlineData("RCPT", "553 5.1.2 Relaying denied", MailFault.Message, "the mail server refused the recipient's address (553 5.1.2)")]
-    [InlineData("RCPT", "450 5.1.1 Try later", MailFault.Message, "the mail server refused the recipient's address (450 5.1.1)")]
-    [InlineData("RCPT", "550 5.1.1 <sender@a.example> unknown", MailFault.Refused, "the mail server refused the recipient's address (550 5.1.1)")]
-    [InlineData(".", "550 5.2.1 Your mailbox is blocked", MailFault.Message, "the mail server refused the message (550 5.2.1)")]
-    [InlineData("RCPT", "550 relay not permitted", MailFault.Message, "the mail server refused the recipient's address (550)")]
-    [InlineData("RCPT", "550 5.1.0 Sender address rejected", MailFault.Message, "the mail server refused the recipient's address (550 5.1.0)")]
-    [InlineData("RCPT", "550 5.1.8 Bad sender for kari@senteret.example", MailFault.Server, "the mail server refused the sender (550 5.1.8)")]
+    [InlineData(
+        "RCPT",
+        "550 5.1.1 kari@senteret.example is unknown",
+        MailFault.Refused,
+        "the mail server refused the recipient's address (550 5.1.1)"
+    )]
+    [InlineData(
+        "RCPT",
+        "550 5.2.1 The account is disabled",
+        MailFault.Refused,
+        "the mail server refused the recipient's address (550 5.2.1)"
+    )]
+    [InlineData(
+        "RCPT",
+        "550 5.1.10 Recipient not found",
+        MailFault.Refused,
+        "the mail server refused the recipient's address (550 5.1.10)"
+    )]
+    [InlineData(
+        "RCPT",
+        "550 5.1.1 Sender address rejected",
+        MailFault.Message,
+        "the mail server refused the recipient's address (550 5.1.1)"
+    )]
+    [InlineData(
+        "RCPT",
+        "553 5.1.2 Relaying denied",
+        MailFault.Message,
+        "the mail server refused the recipient's address (553 5.1.2)"
+    )]
+    [InlineData(
+        "RCPT",
+        "450 5.1.1 Try later",
+        MailFault.Message,
+        "the mail server refused the recipient's address (450 5.1.1)"
+    )]
+    [InlineData(
+        "RCPT",
+        "550 5.1.1 <sender@a.example> unknown",
+        MailFault.Refused,
+        "the mail server refused the recipient's address (550 5.1.1)"
+    )]
+    [InlineData(
+        ".",
+        "550 5.2.1 Your mailbox is blocked",
+        MailFault.Message,
+        "the mail server refused the message (550 5.2.1)"
+    )]
+    [InlineData(
+        "RCPT",
+        "550 relay not permitted",
+        MailFault.Message,
+        "the mail server refused the recipient's address (550)"
+    )]
+    [InlineData(
+        "RCPT",
+        "550 5.1.0 Sender address rejected",
+        MailFault.Message,
+        "the mail server refused the recipient's address (550 5.1.0)"
+    )]
+    [InlineData(
+        "RCPT",
+        "550 5.1.8 Bad sender for kari@senteret.example",
+        MailFault.Server,
+        "the mail server refused the sender (550 5.1.8)"
+    )]
     [InlineData(".", "554 5.2.252 SendAsDenied", MailFault.Server, "the mail server refused the sender (554 5.2.252)")]
-    [InlineData(".", "554 Message rejected: Email address is not verified", MailFault.Message, "the mail server refused the message (554)")]
-    [InlineData(".", "550 5.1.90 Daily limit for recipients", MailFault.Message, "the mail server refused the message (550 5.1.90)")]
-    [InlineData("RCPT", "450 4.1.2 senteret.example: Domain not found", MailFault.Message, "the mail server refused the recipient's address (450 4.1.2)")]
-    [InlineData("RCPT", "554 5.7.1 kari@senteret.example: Relay denied", MailFault.Message, "the mail server refused the recipient's address (554 5.7.1)")]
+    [InlineData(
+        ".",
+        "554 Message rejected: Email address is not verified",
+        MailFault.Message,
+        "the mail server refused the message (554)"
+    )]
+    [InlineData(
+        ".",
+        "550 5.1.90 Daily limit for recipients",
+        MailFault.Message,
+        "the mail server refused the message (550 5.1.90)"
+    )]
+    [InlineData(
+        "RCPT",
+        "450 4.1.2 senteret.example: Domain not found",
+        MailFault.Message,
+        "the mail server refused the recipient's address (450 4.1.2)"
+    )]
+    [InlineData(
+        "RCPT",
+        "554 5.7.1 kari@senteret.example: Relay denied",
+        MailFault.Message,
+        "the mail server refused the recipient's address (554 5.7.1)"
+    )]
     [InlineData("RCPT", "421 4.3.2 too busy", MailFault.Message, "the mail server refused the message (421 4.3.2)")]
-    [InlineData(".", "554 5.6.0 looks like spam to kari@senteret.example", MailFault.Message, "the mail server refused the message (554 5.6.0)")]
-    [InlineData(".", "550 5.4.5 daily limit exceeded", MailFault.Message, "the mail server refused the message (550 5.4.5)")]
-    [InlineData("MAIL", "550 5.7.60 not as nettverk@senteret.example", MailFault.Server, "the mail server refused the sender: 550 5.7.60 not as …")]
-    [InlineData("MAIL", "530 5.7.0 sign in first", MailFault.Server, "the mail server wants a user and password in --smtp: 5.7.0 sign in first")]
-    public async Task says_what_a_refusal_means_and_never_whom_it_concerns(string command, string answer, object fault, string reason)
+    [InlineData(
+        ".",
+        "554 5.6.0 looks like spam to kari@senteret.example",
+        MailFault.Message,
+        "the mail server refused the message (554 5.6.0)"
+    )]
+    [InlineData(
+        ".",
+        "550 5.4.5 daily limit exceeded",
+        MailFault.Message,
+        "the mail server refused the message (550 5.4.5)"
+    )]
+    [InlineData(
+        "MAIL",
+        "550 5.7.60 not as nettverk@senteret.example",
+        MailFault.Server,
+        "the mail server refused the sender: 550 5.7.60 not as …"
+    )]
+    [InlineData(
+        "MAIL",
+        "530 5.7.0 sign in first",
+        MailFault.Server,
+        "the mail server wants a user and password in --smtp: 5.7.0 sign in first"
+    )]
+    public async Task says_what_a_refusal_means_and_never_whom_it_concerns(
+        string command,
+        string answer,
+        object fault,
+        string reason
+    )
     {
-        using MockMailServer server = new() { Answer = line => line.StartsWith(command, StringComparison.Ordinal) ? answer : null };
+        using MockMailServer server = new()
+        {
+            Answer = line => line.StartsWith(command, StringComparison.Ordinal) ? answer : null,
+        };
         var error = await Refused(server);
         Assert.Equal((fault, reason), (error.Fault, error.Message));
     }
@@ -136,12 +283,17 @@ public class SendingMail
         using MockMailServer server = new()
         {
             Extensions = ["AUTH LOGIN"],
-            Answer = line => line.StartsWith("AUTH", StringComparison.Ordinal)
-                ? "550 5.7.30 Basic authentication is not supported for Client Submission." : null,
+            Answer = line =>
+                line.StartsWith("AUTH", StringComparison.Ordinal)
+                    ? "550 5.7.30 Basic authentication is not supported for Client Submission."
+                    : null,
         };
         var error = await Refused(server, "post%40senteret.example:secret@");
         Assert.Equal(MailFault.Server, error.Fault);
-        Assert.Equal("the mail server refused the sign-in: 550: 5.7.30 Basic authentication is not supported for Client Submission.", error.Message);
+        Assert.Equal(
+            "the mail server refused the sign-in: 550: 5.7.30 Basic authentication is not supported for Client Submission.",
+            error.Message
+        );
     }
 
     [Fact]
@@ -158,9 +310,11 @@ public class SendingMail
     [InlineData("smtp.example.org")]
     [InlineData("http://smtp.example.org")]
     [InlineData("smtp://smtp.example.org")]
-    public void is_refused_at_the_start_without_all_that_it_needs(string setting) => Assert.Throws<SiloRefusedException>(() => MailServer.Of(setting, site));
+    public void is_refused_at_the_start_without_all_that_it_needs(string setting) =>
+        Assert.Throws<SiloRefusedException>(() => MailServer.Of(setting, site));
 
-    [Fact] public void needs_an_address_for_its_links() =>
+    [Fact]
+    public void needs_an_address_for_its_links() =>
         Assert.Throws<SiloRefusedException>(() => MailServer.Of("smtp://a%40b.example:c@smtp.example.org", null));
 
     [Theory]
@@ -185,5 +339,6 @@ public class SendingMail
         Assert.DoesNotContain("hemmelig", message, StringComparison.Ordinal);
     }
 
-    [Fact] public void is_left_out_without_a_setting() => Assert.False(MailServer.Of(null, null).IsOpen);
+    [Fact]
+    public void is_left_out_without_a_setting() => Assert.False(MailServer.Of(null, null).IsOpen);
 }

@@ -6,13 +6,26 @@ namespace NetworkBackend.Tests.Attention;
 public class TryingMailAgain
 {
     private static readonly TimeSpan[] waits =
-        [.. Enumerable.Range(1, 100).Select(MailSchedule.AfterAttempts).TakeWhile(it => it is not null).Select(it => it!.Value)];
+    [
+        .. Enumerable
+            .Range(1, 100)
+            .Select(MailSchedule.AfterAttempts)
+            .TakeWhile(it => it is not null)
+            .Select(it => it!.Value),
+    ];
 
-    [Fact] public void takes_longer_each_time() => Assert.Equal(waits.Order(), waits);
+    [Fact]
+    public void takes_longer_each_time() => Assert.Equal(waits.Order(), waits);
 
-    [Fact] public void leaves_half_an_hour_after_the_first_attempts() => Assert.All(waits[2..], it => Assert.True(it >= TimeSpan.FromMinutes(30)));
+    [Fact]
+    public void leaves_half_an_hour_after_the_first_attempts() =>
+        Assert.All(waits[2..], it => Assert.True(it >= TimeSpan.FromMinutes(30)));
 
-    [Fact] public void ends_after_five_days() => Assert.InRange(waits.Aggregate(TimeSpan.Zero, (all, it) => all + it).TotalDays, 4, 5);
+    [Fact]
+    public void ends_after_five_days() =>
+        Assert.InRange(waits.Aggregate(TimeSpan.Zero, (all, it) => all + it).TotalDays, 4, 5);
 
-    [Fact] public void asks_a_server_that_is_down_twice_an_hour() => Assert.Equal(TimeSpan.FromMinutes(30), MailSchedule.AfterFailures(1_000));
+    [Fact]
+    public void asks_a_server_that_is_down_twice_an_hour() =>
+        Assert.Equal(TimeSpan.FromMinutes(30), MailSchedule.AfterFailures(1_000));
 }

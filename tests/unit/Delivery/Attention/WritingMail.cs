@@ -11,22 +11,55 @@ namespace NetworkBackend.Tests.Attention;
 public class WritingMail
 {
     private static readonly ActivityView activity = ActivityViews.Of(
-        new("act-aaaaaaaaaaaa"), Opened with { Facts = Opened.Facts! with { Profile = Profile with { Title = "Selvhjelpsgruppe rus", Place = "Hamar" } } },
-        null, Callers.Caller.Public);
+        new("act-aaaaaaaaaaaa"),
+        Opened with
+        {
+            Facts = Opened.Facts! with { Profile = Profile with { Title = "Selvhjelpsgruppe rus", Place = "Hamar" } },
+        },
+        null,
+        Callers.Caller.Public
+    );
 
     private static readonly RegistrationView registration = new(
-        Id(1), 1, RegistrationState.Registered, AttendanceMode.Physical, 1, null, null, null, null, SeatCause.Free, null, null)
+        Id(1),
+        1,
+        RegistrationState.Registered,
+        AttendanceMode.Physical,
+        1,
+        null,
+        null,
+        null,
+        null,
+        SeatCause.Free,
+        null,
+        null
+    )
     {
         DetailsUntil = Ends.AddDays(7),
     };
 
-    private static (string Subject, string Text) Of(string type, RegistrationView? registration = null, ActivityView? activity = null) =>
-        SignUpMail.Of(type, On(activity ?? WritingMail.activity, Noon), registration ?? WritingMail.registration, "code", "https://network.example");
+    private static (string Subject, string Text) Of(
+        string type,
+        RegistrationView? registration = null,
+        ActivityView? activity = null
+    ) =>
+        SignUpMail.Of(
+            type,
+            On(activity ?? WritingMail.activity, Noon),
+            registration ?? WritingMail.registration,
+            "code",
+            "https://network.example"
+        );
 
     [Theory]
-    [InlineData("registration.signed_up", "Avtale"), InlineData("activity.reshaped", "Endret: avtale"),
-        InlineData("registration.offered", "Ledig plass: avtale"), InlineData("registration.seated", "Du har plass: avtale"),
-        InlineData("registration.cancelled", "Avsluttet: avtale"), InlineData("registration.new_link", "Ny lenke: avtale")]
+    [
+        InlineData("registration.signed_up", "Avtale"),
+        InlineData("activity.reshaped", "Endret: avtale"),
+        InlineData("registration.offered", "Ledig plass: avtale"),
+        InlineData("registration.seated", "Du har plass: avtale"),
+        InlineData("registration.cancelled", "Avsluttet: avtale"),
+        InlineData("registration.new_link", "Ny lenke: avtale")
+    ]
     public void tells_participants_of_an_appointment_with_its_time_and_place_only(string type, string what)
     {
         var (subject, text) = Of(type);
@@ -39,15 +72,27 @@ public class WritingMail
     [Theory]
     [InlineData("activity.tomorrow", "I morgen: avtale 15.9.2026"), InlineData("activity.thanks", "Takk: avtale")]
     [InlineData("activity.message x", "Beskjed: avtale")]
-    public void says_what_it_is_about(string type, string subject) => Assert.StartsWith(subject, Of(type).Subject, StringComparison.Ordinal);
+    public void says_what_it_is_about(string type, string subject) =>
+        Assert.StartsWith(subject, Of(type).Subject, StringComparison.Ordinal);
 
     /// <summary>The organisers' own words can name the activity, so they are not among the first lines.</summary>
     [Fact]
     public void has_the_organisers_message_last()
     {
-        var text = SignUpMail.Of(
-            ParticipantMail.MessageWith("x"), On(activity, Noon), registration, "code", "https://network.example", "Ta med varme klær").Text;
-        Assert.True(text.IndexOf("Ta med varme klær", StringComparison.Ordinal) > text.IndexOf("Hamar", StringComparison.Ordinal));
+        var text = SignUpMail
+            .Of(
+                ParticipantMail.MessageWith("x"),
+                On(activity, Noon),
+                registration,
+                "code",
+                "https://network.example",
+                "Ta med varme klær"
+            )
+            .Text;
+        Assert.True(
+            text.IndexOf("Ta med varme klær", StringComparison.Ordinal)
+                > text.IndexOf("Hamar", StringComparison.Ordinal)
+        );
     }
 
     /// <summary>It can name the centre, so it is not among the first lines, either.</summary>
@@ -56,41 +101,82 @@ public class WritingMail
     {
         var met = activity with { Welcome = "Anne fra Sagatun tar imot deg." };
         var text = Of(ParticipantMail.Tomorrow, activity: met).Text;
-        Assert.True(text.IndexOf("Når du kommer: Anne", StringComparison.Ordinal) > text.IndexOf("Hamar", StringComparison.Ordinal));
-        Assert.DoesNotContain("Anne", Of(ParticipantMail.Tomorrow, registration with { Mode = AttendanceMode.Digital }, met).Text, StringComparison.Ordinal);
+        Assert.True(
+            text.IndexOf("Når du kommer: Anne", StringComparison.Ordinal)
+                > text.IndexOf("Hamar", StringComparison.Ordinal)
+        );
+        Assert.DoesNotContain(
+            "Anne",
+            Of(ParticipantMail.Tomorrow, registration with { Mode = AttendanceMode.Digital }, met).Text,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("Anne", Of("registration.seated", activity: met).Text, StringComparison.Ordinal);
     }
 
     /// <summary>Who reads nothing but the subject must not stand at a locked door.</summary>
     [Theory]
-    [InlineData(ActivityState.Cancelled, "nb", "Avlyst: avtale 15.9.2026"), InlineData(ActivityState.Postponed, "nn", "Utsett: avtale 15.9.2026")]
+    [
+        InlineData(ActivityState.Cancelled, "nb", "Avlyst: avtale 15.9.2026"),
+        InlineData(ActivityState.Postponed, "nn", "Utsett: avtale 15.9.2026")
+    ]
     public void says_first_that_the_activity_is_off_and_last_why(ActivityState state, string language, string subject)
     {
-        var off = activity with { State = state, Reason = "Selvhjelpsgruppa må vente", Profile = activity.Profile with { Language = language } };
+        var off = activity with
+        {
+            State = state,
+            Reason = "Selvhjelpsgruppa må vente",
+            Profile = activity.Profile with { Language = language },
+        };
         var mail = Of("activity.reshaped", activity: off);
         Assert.StartsWith(subject, mail.Subject, StringComparison.Ordinal);
-        Assert.True(mail.Text.IndexOf("Selvhjelpsgruppa må vente", StringComparison.Ordinal) > mail.Text.IndexOf("Hamar", StringComparison.Ordinal));
+        Assert.True(
+            mail.Text.IndexOf("Selvhjelpsgruppa må vente", StringComparison.Ordinal)
+                > mail.Text.IndexOf("Hamar", StringComparison.Ordinal)
+        );
     }
 
     [Theory]
-    [InlineData("registration.offered", RegistrationState.Offered, 0, true), InlineData("registration.offered", RegistrationState.Registered, 0, false),
-        InlineData("registration.seated", RegistrationState.Cancelled, 0, false), InlineData("registration.cancelled", RegistrationState.Cancelled, 0, true),
+    [
+        InlineData("registration.offered", RegistrationState.Offered, 0, true),
+        InlineData("registration.offered", RegistrationState.Registered, 0, false),
+        InlineData("registration.seated", RegistrationState.Cancelled, 0, false),
+        InlineData("registration.cancelled", RegistrationState.Cancelled, 0, true),
         InlineData("registration.signed_up", RegistrationState.Waitlisted, 0, true),
-        InlineData("registration.signed_up", RegistrationState.Registered, 400, false)]
-    [InlineData("activity.tomorrow", RegistrationState.Registered, 197, true), InlineData("activity.tomorrow", RegistrationState.Waitlisted, 197, false),
+        InlineData("registration.signed_up", RegistrationState.Registered, 400, false)
+    ]
+    [
+        InlineData("activity.tomorrow", RegistrationState.Registered, 197, true),
+        InlineData("activity.tomorrow", RegistrationState.Waitlisted, 197, false),
         InlineData("activity.tomorrow", RegistrationState.Registered, 0, false),
-        InlineData("activity.tomorrow", RegistrationState.Registered, 400, false), InlineData("activity.thanks", RegistrationState.Attended, 400, true),
-        InlineData("activity.thanks", RegistrationState.Registered, 400, false), InlineData("activity.message x", RegistrationState.Registered, 400, true),
-        InlineData("activity.message x", RegistrationState.Waitlisted, 0, false)]
+        InlineData("activity.tomorrow", RegistrationState.Registered, 400, false),
+        InlineData("activity.thanks", RegistrationState.Attended, 400, true),
+        InlineData("activity.thanks", RegistrationState.Registered, 400, false),
+        InlineData("activity.message x", RegistrationState.Registered, 400, true),
+        InlineData("activity.message x", RegistrationState.Waitlisted, 0, false)
+    ]
     public void says_nothing_that_no_longer_holds(string type, RegistrationState state, int daysLater, bool isTrue) =>
-        Assert.Equal(isTrue, SignUpMail.IsTrue(type, On(activity, Noon.AddDays(daysLater)), registration with { State = state }));
+        Assert.Equal(
+            isTrue,
+            SignUpMail.IsTrue(type, On(activity, Noon.AddDays(daysLater)), registration with { State = state })
+        );
 
     [Theory]
     [InlineData("nb", "Les høringssvaret og svar: Ny lov"), InlineData("nn", "Les høyringssvaret og svar: Ny lov")]
     public void tells_staff_what_to_do_about_a_hearing(string language, string line) =>
         Assert.Contains(
-            line, MailText.Of(new("kbt"), _ => "KBT", [new(WaitingTypes.Signature, "Ny lov")], "https://network.example", language, Noon).Text,
-            StringComparison.Ordinal);
+            line,
+            MailText
+                .Of(
+                    new("kbt"),
+                    _ => "KBT",
+                    [new(WaitingTypes.Signature, "Ny lov")],
+                    "https://network.example",
+                    language,
+                    Noon
+                )
+                .Text,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void tells_with_the_new_date_when_the_name_is_erased() =>
@@ -99,30 +185,60 @@ public class WritingMail
     [Fact]
     public void says_after_a_change_who_waits_and_who_has_to_choose()
     {
-        var text = Of("activity.reshaped", registration with { State = RegistrationState.Waitlisted, ChooseUntil = Noon.AddDays(2) }).Text;
+        var text = Of(
+            "activity.reshaped",
+            registration with
+            {
+                State = RegistrationState.Waitlisted,
+                ChooseUntil = Noon.AddDays(2),
+            }
+        ).Text;
         Assert.Contains("Du står på venteliste nå.", text, StringComparison.Ordinal);
         Assert.Contains("Velg innen 3.3.2026 kl. 13.00", text, StringComparison.Ordinal);
     }
 
     [Fact]
     public void says_until_when_a_seat_is_held() =>
-        Assert.Contains("Svar innen 3.3.2026 kl. 13.00", Of("registration.offered", registration with { OfferExpires = Noon.AddDays(2) }).Text,
-            StringComparison.Ordinal);
+        Assert.Contains(
+            "Svar innen 3.3.2026 kl. 13.00",
+            Of("registration.offered", registration with { OfferExpires = Noon.AddDays(2) }).Text,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("nb", 1, "Sagatun: 1 ny oppgave"), InlineData("nn", 2, "Sagatun: 2 nye oppgåver")]
     public void names_no_draft_to_staff(string language, int count, string subject)
     {
-        var tasks = Enumerable.Repeat(new WaitingTask("update.draft", "Kari Navngitt har blitt rusfri", Update: new("upd-aaaaaaaaaaaa")), count).ToArray();
-        Assert.Equal(subject, MailText.Of(new OrganisationId("sagatun"), _ => "Sagatun", tasks, "https://network.example", language, Noon).Subject);
+        var tasks = Enumerable
+            .Repeat(
+                new WaitingTask("update.draft", "Kari Navngitt har blitt rusfri", Update: new("upd-aaaaaaaaaaaa")),
+                count
+            )
+            .ToArray();
+        Assert.Equal(
+            subject,
+            MailText
+                .Of(new OrganisationId("sagatun"), _ => "Sagatun", tasks, "https://network.example", language, Noon)
+                .Subject
+        );
     }
 
     [Theory]
     [InlineData("registration.signed_up", "Appointment"), InlineData("activity.reshaped", "Changed: appointment")]
-    [InlineData("registration.offered", "A seat is free: appointment"), InlineData("activity.tomorrow", "Tomorrow: appointment")]
+    [
+        InlineData("registration.offered", "A seat is free: appointment"),
+        InlineData("activity.tomorrow", "Tomorrow: appointment")
+    ]
     public void is_as_discreet_in_english(string type, string what)
     {
-        var (subject, text) = SignUpMail.Of(type, On(activity, Noon), registration, "code", "https://network.example", language: "en");
+        var (subject, text) = SignUpMail.Of(
+            type,
+            On(activity, Noon),
+            registration,
+            "code",
+            "https://network.example",
+            language: "en"
+        );
         Assert.Equal($"{what} 15 September 2026 at 09:00", subject);
         Assert.Contains("/code?sprak=en\n\nTime: 15 September 2026 at 09:00\n", text, StringComparison.Ordinal);
         Assert.Contains("\nPlace: Hamar\n", text, StringComparison.Ordinal);
@@ -135,8 +251,13 @@ public class WritingMail
         var schedule = On(activity, Starts.AddHours(-hoursBefore));
 
         Assert.True(SignUpMail.IsTrue(ParticipantMail.Tomorrow, schedule, registration));
-        Assert.StartsWith(word, SignUpMail.Of(ParticipantMail.Tomorrow, schedule, registration, "code", "").Subject, StringComparison.Ordinal);
+        Assert.StartsWith(
+            word,
+            SignUpMail.Of(ParticipantMail.Tomorrow, schedule, registration, "code", "").Subject,
+            StringComparison.Ordinal
+        );
     }
 
-    private static MailedSchedule On(ActivityView of, DateTimeOffset now) => new([.. ActivityOccurrences.Of(Surroundings.None.Placed(of), now)], now);
+    private static MailedSchedule On(ActivityView of, DateTimeOffset now) =>
+        new([.. ActivityOccurrences.Of(Surroundings.None.Placed(of), now)], now);
 }

@@ -24,7 +24,11 @@ public class PlanningToBeTold
     {
         var (one, two) = (Asked(), Asked());
         Assert.Equal((offer, now), (one.Offer, one.Asked));
-        Assert.StartsWith($"https://us.example.org/websub/callbacks/{source}/", plan.CallbackOf(source, one), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"https://us.example.org/websub/callbacks/{source}/",
+            plan.CallbackOf(source, one),
+            StringComparison.Ordinal
+        );
         Assert.True(plan.IsOurs(source, one, TokenOf(one)));
         Assert.Equal(64, TokenOf(one).Length);
         Assert.DoesNotContain(TokenOf(one), one.Token, StringComparison.Ordinal);
@@ -37,7 +41,19 @@ public class PlanningToBeTold
     public void asks_again_by_another_address_where_the_source_has_another_hub_or_topic()
     {
         var asked = Asked();
-        foreach (var other in new[] { offer with { Hub = "https://other.example.org/" }, offer with { Topic = "https://example.org/other" } })
+        foreach (
+            var other in new[]
+            {
+                offer with
+                {
+                    Hub = "https://other.example.org/",
+                },
+                offer with
+                {
+                    Topic = "https://example.org/other",
+                },
+            }
+        )
         {
             var next = plan.Next(asked, other, source, now.AddMinutes(1))!;
             Assert.Equal((other, now.AddMinutes(1)), (next.Offer, next.Asked));
@@ -51,7 +67,10 @@ public class PlanningToBeTold
         var told = PushPlan.Confirmed(Asked(), TimeSpan.FromDays(10), now);
         Assert.Equal(told, plan.Next(told, offer, source, now.AddDays(8).AddSeconds(-1)));
         var renewed = plan.Next(told, offer, source, now.AddDays(8))!;
-        Assert.Equal((told.Token, told.Secret, now.AddDays(8), now.AddDays(10)), (renewed.Token, renewed.Secret, renewed.Asked, renewed.Until));
+        Assert.Equal(
+            (told.Token, told.Secret, now.AddDays(8), now.AddDays(10)),
+            (renewed.Token, renewed.Secret, renewed.Asked, renewed.Until)
+        );
         Assert.Null(plan.Next(told, offer, source, now.AddDays(11))!.Until);
     }
 
@@ -84,8 +103,26 @@ public class PlanningToBeTold
         Assert.Equal(now.AddDays(1), plan.Answered(source, asked, question, now)!.Until);
         Assert.Null(plan.Answered(source, asked, question with { Mode = "denied" }, now)!.Until);
         foreach (
-            var other in new[] { question with { Token = "x" }, question with { Topic = "x" }, question with { Mode = "unsubscribe" },
-                question with { Mode = "" } })
+            var other in new[]
+            {
+                question with
+                {
+                    Token = "x",
+                },
+                question with
+                {
+                    Topic = "x",
+                },
+                question with
+                {
+                    Mode = "unsubscribe",
+                },
+                question with
+                {
+                    Mode = "",
+                },
+            }
+        )
         {
             Assert.Null(plan.Answered(source, asked, other, now));
         }

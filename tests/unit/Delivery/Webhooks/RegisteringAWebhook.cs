@@ -6,7 +6,12 @@ namespace NetworkBackend.Tests.Webhooks;
 public class RegisteringAWebhook
 {
     private static readonly Caller editor = new(Person: null, new("kbt"), Role.Editor, Scopes: [], Key: null);
-    private static readonly WebhookDraft draft = new(editor.Organisation, "https://example.org/hook", Types: [], "https://example.org");
+    private static readonly WebhookDraft draft = new(
+        editor.Organisation,
+        "https://example.org/hook",
+        Types: [],
+        "https://example.org"
+    );
 
     private static readonly Webhook registered = new()
     {
@@ -19,7 +24,8 @@ public class RegisteringAWebhook
     public void an_editor_is_accepted() => Assert.Null(RefusalOf(Webhook.None, editor));
 
     [Fact]
-    public void a_reader_is_refused() => Assert.Equal("role.editor_required", RefusalOf(Webhook.None, editor with { Role = Role.Reader }));
+    public void a_reader_is_refused() =>
+        Assert.Equal("role.editor_required", RefusalOf(Webhook.None, editor with { Role = Role.Reader }));
 
     [Fact]
     public void only_the_owner_learns_that_an_id_is_in_use()

@@ -19,31 +19,65 @@ public sealed class NamingIssuers : IDisposable
               { "name": "maskinporten", "issuer": "https://maskinporten.no/", "about": "organisations", "scopePrefix": "network" }, // machines
               { "name": "ansattporten", "issuer": "https://ansattporten.no", "about": "persons", "audience": "https://network.example" },
             ]
-            """);
+            """
+        );
         var issuers = IssuersFile.Read(file);
-        Assert.Equal(["https://maskinporten.no/.well-known/oauth-authorization-server", "https://ansattporten.no/.well-known/openid-configuration"],
-            issuers.Select(it => it.MetadataAddress.AbsoluteUri));
+        Assert.Equal(
+            [
+                "https://maskinporten.no/.well-known/oauth-authorization-server",
+                "https://ansattporten.no/.well-known/openid-configuration",
+            ],
+            issuers.Select(it => it.MetadataAddress.AbsoluteUri)
+        );
         Assert.Empty(IssuersFile.Read(null));
     }
 
     [Theory]
-    [InlineData("""{ "name": "A b", "issuer": "https://a.example", "about": "persons", "audience": "x" }""", "needs a name")]
+    [InlineData(
+        """{ "name": "A b", "issuer": "https://a.example", "about": "persons", "audience": "x" }""",
+        "needs a name"
+    )]
     [InlineData("""{ "name": "a", "issuer": "http://a.example", "about": "persons", "audience": "x" }""", "https")]
     [InlineData("""{ "name": "a", "issuer": "a.example", "about": "persons", "audience": "x" }""", "https")]
     [InlineData("""{ "name": "a", "issuer": "https://a.example", "about": "persons" }""", "audience")]
-    [InlineData("""{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x", "scopePrefix": "p" }""", "scopePrefix")]
+    [InlineData(
+        """{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x", "scopePrefix": "p" }""",
+        "scopePrefix"
+    )]
     [InlineData("""{ "name": "a", "issuer": "https://a.example", "about": "organisations" }""", "scopePrefix")]
-    [InlineData("""{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x", "metadata": "http://a.example/m" }""", "metadata")]
-    [InlineData("""{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x", "acr": [] }""", "acr")]
-    [InlineData("""{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x", "acr": ["a b"] }""", "acr")]
-    [InlineData("""{ "name": "a", "issuer": "https://a.example", "about": "organisations", "scopePrefix": "p", "acr": ["high"] }""", "acr")]
-    [InlineData("""{ "name": "a", "issuer": "https://a.example", "about": "everybody", "audience": "x" }""", "is unreadable or invalid")]
-    [InlineData("""{ "name": "a", "issuer": "https://a.example", "about": "persons", "audiance": "x" }""", "is unreadable or invalid")]
+    [InlineData(
+        """{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x", "metadata": "http://a.example/m" }""",
+        "metadata"
+    )]
+    [InlineData(
+        """{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x", "acr": [] }""",
+        "acr"
+    )]
+    [InlineData(
+        """{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x", "acr": ["a b"] }""",
+        "acr"
+    )]
+    [InlineData(
+        """{ "name": "a", "issuer": "https://a.example", "about": "organisations", "scopePrefix": "p", "acr": ["high"] }""",
+        "acr"
+    )]
+    [InlineData(
+        """{ "name": "a", "issuer": "https://a.example", "about": "everybody", "audience": "x" }""",
+        "is unreadable or invalid"
+    )]
+    [InlineData(
+        """{ "name": "a", "issuer": "https://a.example", "about": "persons", "audiance": "x" }""",
+        "is unreadable or invalid"
+    )]
     [InlineData("""{ "name": "a", "about": "persons", "audience": "x" }""", "is unreadable or invalid")]
     public void says_what_is_wrong_with_one(string issuer, string says)
     {
         File.WriteAllText(file, $"[{issuer}]");
-        Assert.Contains(says, Assert.Throws<SiloRefusedException>(() => IssuersFile.Read(file)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            says,
+            Assert.Throws<SiloRefusedException>(() => IssuersFile.Read(file)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -51,11 +85,18 @@ public sealed class NamingIssuers : IDisposable
     {
         const string one = """{ "name": "a", "issuer": "https://a.example", "about": "persons", "audience": "x" }""";
         File.WriteAllText(file, $"[{one}, {one.Replace("\"a\"", "\"b\"", StringComparison.Ordinal)}]");
-        Assert.Contains("another one", Assert.Throws<SiloRefusedException>(() => IssuersFile.Read(file)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "another one",
+            Assert.Throws<SiloRefusedException>(() => IssuersFile.Read(file)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void says_that_there_is_no_such_file() =>
-        Assert.Contains("is unreadable or invalid", Assert.Throws<SiloRefusedException>(() => IssuersFile.Read("/nowhere/issuers.json")).Message,
-            StringComparison.Ordinal);
+        Assert.Contains(
+            "is unreadable or invalid",
+            Assert.Throws<SiloRefusedException>(() => IssuersFile.Read("/nowhere/issuers.json")).Message,
+            StringComparison.Ordinal
+        );
 }

@@ -11,37 +11,56 @@ public class DecidingOnAFile
     private static readonly ReplacedFile earlier = new(new("sagatun"), new("fil-aaaaaaaaaaaa"), Last: 2);
 
     private static readonly FileDraft report = new(
-        new("sagatun"), Replaces: null, "rapport.pdf", "application/pdf", Length: 100, "hash", new("upload", "secret"),
-        new("", FileReading.Nothing));
+        new("sagatun"),
+        Replaces: null,
+        "rapport.pdf",
+        "application/pdf",
+        Length: 100,
+        "hash",
+        new("upload", "secret"),
+        new("", FileReading.Nothing)
+    );
 
     private static readonly FileDraft replacement = report with { Replaces = earlier.Address };
 
     [Fact]
-    public void refuses_to_store_it_for_a_reader() => Assert.Equal(
-        FileRefusals.NotAnEditor,
-        StoredFile.None.Store(id, editor with { Role = Role.Reader }, report, mayOwn: true, replaced: null).Refusal);
+    public void refuses_to_store_it_for_a_reader() =>
+        Assert.Equal(
+            FileRefusals.NotAnEditor,
+            StoredFile.None.Store(id, editor with { Role = Role.Reader }, report, mayOwn: true, replaced: null).Refusal
+        );
 
     [Fact]
-    public void stores_a_replacement_as_the_next_version_at_the_same_address() => Assert.Equal(
-        new FileStored(report.Owner, report.Hash, earlier.Address, Number: 3),
-        Assert.Single(StoredFile.None.Store(id, editor, replacement, mayOwn: true, earlier).Events));
+    public void stores_a_replacement_as_the_next_version_at_the_same_address() =>
+        Assert.Equal(
+            new FileStored(report.Owner, report.Hash, earlier.Address, Number: 3),
+            Assert.Single(StoredFile.None.Store(id, editor, replacement, mayOwn: true, earlier).Events)
+        );
 
     [Fact]
-    public void refuses_to_replace_the_file_of_another_centre() => Assert.Equal(
-        FileRefusals.NothingToReplace,
-        StoredFile.None.Store(id, editor, replacement, mayOwn: true, earlier with { Owner = new("kbt") }).Refusal);
+    public void refuses_to_replace_the_file_of_another_centre() =>
+        Assert.Equal(
+            FileRefusals.NothingToReplace,
+            StoredFile.None.Store(id, editor, replacement, mayOwn: true, earlier with { Owner = new("kbt") }).Refusal
+        );
 
     [Fact]
     public void an_organisation_that_may_not_publish_stores_no_file() =>
-        Assert.Equal(FileRefusals.OwnerNotACentre, StoredFile.None.Store(id, editor, report, mayOwn: false, replaced: null).Refusal);
+        Assert.Equal(
+            FileRefusals.OwnerNotACentre,
+            StoredFile.None.Store(id, editor, report, mayOwn: false, replaced: null).Refusal
+        );
 
     [Fact]
     public void an_id_that_is_in_use_is_refused() =>
         Assert.Equal(FileRefusals.Exists, stored.Store(id, editor, report, mayOwn: true, replaced: null).Refusal);
 
     [Fact]
-    public void refuses_to_remove_the_file_of_another_centre() => Assert.Equal(
-        FileRefusals.NotAnEditor, stored.Remove(editor with { Organisation = new("kbt") }, isShown: false, wasPublic: false).Refusal);
+    public void refuses_to_remove_the_file_of_another_centre() =>
+        Assert.Equal(
+            FileRefusals.NotAnEditor,
+            stored.Remove(editor with { Organisation = new("kbt") }, isShown: false, wasPublic: false).Refusal
+        );
 
     [Theory]
     [InlineData(true, "file.is_shown")]
@@ -55,7 +74,9 @@ public class DecidingOnAFile
     public void lists_its_removal_as_a_public_change_only_if_it_was_public(bool wasPublic, int changes)
     {
         FileRemoved removed = new(wasPublic);
-        var rows = new FileDefinition().Rows(new(id.Value, removed, stored, stored.With(removed), Version: 2, DateTimeOffset.UnixEpoch));
+        var rows = new FileDefinition().Rows(
+            new(id.Value, removed, stored, stored.With(removed), Version: 2, DateTimeOffset.UnixEpoch)
+        );
         Assert.Equal(changes, rows.Count(it => it.Sql.StartsWith("INSERT INTO change ", StringComparison.Ordinal)));
     }
 }

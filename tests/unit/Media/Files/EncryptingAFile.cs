@@ -9,5 +9,8 @@ public class EncryptingAFile
     /// <summary>AES-GCM keeps nothing secret if one key is used twice with the same nonce.</summary>
     [Fact]
     public void uses_another_nonce_for_each_part() =>
-        Assert.NotEqual(FileCipher.Encrypt(key, number: 0, "Rapport"u8), FileCipher.Encrypt(key, number: 1, "Rapport"u8));
+        Assert.NotEqual(
+            FileCipher.Encrypt(key, number: 0, "Rapport"u8),
+            FileCipher.Encrypt(key, number: 1, "Rapport"u8)
+        );
 }

@@ -11,7 +11,11 @@ public class ReadingTexts
 
     [Fact]
     public void joins_words_that_a_line_divides() =>
-        Assert.Contains("erfaringskompetanse", Text(Pdf, Papers.Pdf("Vi trenger erfarings-\nkompetanse.")), StringComparison.Ordinal);
+        Assert.Contains(
+            "erfaringskompetanse",
+            Text(Pdf, Papers.Pdf("Vi trenger erfarings-\nkompetanse.")),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("rus-\nog psykiatri", "rus- og psykiatri")]
@@ -32,16 +36,27 @@ public class ReadingTexts
     [Theory]
     [InlineData("content.xml", "<p>bruker\u00ADstyrt senter</p>", "brukerstyrt senter")]
     [InlineData("content.xml", "<p>håp<note><note-citation>1</note-citation></note></p>", "håp 1")]
-    [InlineData("word/document.xml", "<p><t>NAV</t><noBreakHyphen/><t>kontor</t><cr/><t>Oslo</t></p>", "NAV-kontor Oslo")]
+    [InlineData(
+        "word/document.xml",
+        "<p><t>NAV</t><noBreakHyphen/><t>kontor</t><cr/><t>Oslo</t></p>",
+        "NAV-kontor Oslo"
+    )]
     [InlineData("1.xhtml", "<p>bruker&shy;styrt&nbsp;senter</p>", "brukerstyrt senter")]
     [InlineData("1.xhtml", "<dl><dt>Håp</dt><dd>Tro<ul><li>Mot</li></ul></dd></dl>", "Håp Tro Mot")]
     public void divides_words_where_readers_see_it(string part, string xml, string words) =>
-        Assert.Equal(words.Split(' '), Text(Word, Papers.Zip(part, xml)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        Assert.Equal(
+            words.Split(' '),
+            Text(Word, Papers.Zip(part, xml)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+        );
 
     [Fact]
     public void reads_every_page_and_paragraph()
     {
-        Assert.Equal(["Én", "To"], Text(Pdf, Papers.Pdf("Én", "To")).Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries));
+        Assert.Equal(
+            ["Én", "To"],
+            Text(Pdf, Papers.Pdf("Én", "To"))
+                .Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+        );
         Assert.Equal("Én & to\nTre\n", Text(Word, Papers.Word("Én & to", "Tre")));
     }
 

@@ -12,33 +12,50 @@ public class SeeingWhatReadersSee
     private const string Pdf = "application/pdf";
     private const string Office = "application/zip";
 
-    public static TheoryData<string, string, bool> Places => new()
-    {
-        { "xl/worksheets/sheet1.xml", "<row><c><v>1019012480</v></c><c><v>7</v></c></row>", false },
-        { "xl/worksheets/sheet1.xml", "<row><c t='n'><v>1.01901248E9</v></c></row>", false },
-        { "xl/worksheets/sheet1.xml", $"<row><c t='inlineStr'><is><t>{Number}</t></is></c></row>", true },
-        { "xl/worksheets/sheet1.xml", $"<row><c t='str'><f>A1</f><v>{Number}</v></c></row>", true },
-        { "xl/worksheets/sheet1.xml", $"<oddFooter>&amp;C{Number}</oddFooter>", true },
-        { "xl/comments1.xml", $"<comment><text><r><t>{Number}</t></r></text></comment>", false },
-        { "xl/threadedComments/threadedComment1.xml", $"<threadedComment><text>{Number}</text></threadedComment>", false },
-        { "word/header1.xml", $"<p><r><t>{Number}</t></r></p>", true },
-        { "word/comments.xml", $"<p><r><t>{Number}</t></r></p>", false },
-        { "word/document.xml", $"<p><r><t>Nr </t></r><del><r><delText>{Number}</delText></r></del><ins><r><t>0</t></r></ins></p>", false },
-        { "word/document.xml", $"<p><r><rPr><vanish/></rPr><t>{Number}</t></r></p>", false },
-        { "word/document.xml", $"<p><docPr descr='Kort med {Number}'/></p>", false },
-        { "ppt/comments/comment1.xml", $"<cm><text>{Number}</text></cm>", false },
-        { "ppt/slideMasters/slideMaster1.xml", $"<p><t>{Number}</t></p>", false },
-        { "xl/workbook.xml", $"<sheet name='{Number}'/>", false },
-        { "xl/pivotCache/pivotCacheRecords1.xml", "<r><n v='1019012480'/></r>", false },
-        { "docProps/core.xml", $"<title>Søknad {Number}</title>", false },
-        { "styles.xml", $"<header><p>{Number}</p></header>", true },
-        { "content.xml", $"<p>Hei<annotation><p>{Number}</p></annotation></p>", false },
-        { "content.xml", $"<p>Hei<annotation><date>2026-01-01T10:00:00</date><p>{Number}</p></annotation></p>", false },
-        { "content.xml", $"<p>Hei<note><note-citation>1</note-citation><note-body><p>{Number}</p></note-body></note></p>", true },
-        { "content.xml", $"<tracked-changes><deletion><p>{Number}</p></deletion></tracked-changes>", false },
-        { "content.xml", "<table-cell value='1019012480'><p>1,02E+09</p></table-cell>", false },
-        { "OEBPS/1.xhtml", $"<p>Før&nbsp;og etter {Number}</p>", true },
-    };
+    public static TheoryData<string, string, bool> Places =>
+        new()
+        {
+            { "xl/worksheets/sheet1.xml", "<row><c><v>1019012480</v></c><c><v>7</v></c></row>", false },
+            { "xl/worksheets/sheet1.xml", "<row><c t='n'><v>1.01901248E9</v></c></row>", false },
+            { "xl/worksheets/sheet1.xml", $"<row><c t='inlineStr'><is><t>{Number}</t></is></c></row>", true },
+            { "xl/worksheets/sheet1.xml", $"<row><c t='str'><f>A1</f><v>{Number}</v></c></row>", true },
+            { "xl/worksheets/sheet1.xml", $"<oddFooter>&amp;C{Number}</oddFooter>", true },
+            { "xl/comments1.xml", $"<comment><text><r><t>{Number}</t></r></text></comment>", false },
+            {
+                "xl/threadedComments/threadedComment1.xml",
+                $"<threadedComment><text>{Number}</text></threadedComment>",
+                false
+            },
+            { "word/header1.xml", $"<p><r><t>{Number}</t></r></p>", true },
+            { "word/comments.xml", $"<p><r><t>{Number}</t></r></p>", false },
+            {
+                "word/document.xml",
+                $"<p><r><t>Nr </t></r><del><r><delText>{Number}</delText></r></del><ins><r><t>0</t></r></ins></p>",
+                false
+            },
+            { "word/document.xml", $"<p><r><rPr><vanish/></rPr><t>{Number}</t></r></p>", false },
+            { "word/document.xml", $"<p><docPr descr='Kort med {Number}'/></p>", false },
+            { "ppt/comments/comment1.xml", $"<cm><text>{Number}</text></cm>", false },
+            { "ppt/slideMasters/slideMaster1.xml", $"<p><t>{Number}</t></p>", false },
+            { "xl/workbook.xml", $"<sheet name='{Number}'/>", false },
+            { "xl/pivotCache/pivotCacheRecords1.xml", "<r><n v='1019012480'/></r>", false },
+            { "docProps/core.xml", $"<title>Søknad {Number}</title>", false },
+            { "styles.xml", $"<header><p>{Number}</p></header>", true },
+            { "content.xml", $"<p>Hei<annotation><p>{Number}</p></annotation></p>", false },
+            {
+                "content.xml",
+                $"<p>Hei<annotation><date>2026-01-01T10:00:00</date><p>{Number}</p></annotation></p>",
+                false
+            },
+            {
+                "content.xml",
+                $"<p>Hei<note><note-citation>1</note-citation><note-body><p>{Number}</p></note-body></note></p>",
+                true
+            },
+            { "content.xml", $"<tracked-changes><deletion><p>{Number}</p></deletion></tracked-changes>", false },
+            { "content.xml", "<table-cell value='1019012480'><p>1,02E+09</p></table-cell>", false },
+            { "OEBPS/1.xhtml", $"<p>Før&nbsp;og etter {Number}</p>", true },
+        };
 
     [Theory, MemberData(nameof(Places))]
     public void checks_every_place_in_a_document_and_searches_only_the_text(string part, string xml, bool isSearched) =>
@@ -49,29 +66,56 @@ public class SeeingWhatReadersSee
     [InlineData("", $"/Subtype /Widget /V ({Number})", true)]
     [InlineData("", $"/Subtype /FreeText /Contents ({Number})", false)]
     [InlineData($"/Title (Min historie {Number})", "", false)]
-    public void checks_fields_comments_and_properties_of_a_PDF(string information, string annotation, bool isSearched) =>
-        AssertChecked(Read(Pdf, Papers.PdfWith(information, annotation, "Søknad")), isSearched);
+    public void checks_fields_comments_and_properties_of_a_PDF(
+        string information,
+        string annotation,
+        bool isSearched
+    ) => AssertChecked(Read(Pdf, Papers.PdfWith(information, annotation, "Søknad")), isSearched);
 
-    [Theory, InlineData("91234567", true), InlineData("4791234567", true), InlineData("25000000", false), InlineData("0.91234567", false)]
-    public void tells_telephone_numbers_in_cells_from_amounts(string value, bool isFound) => Assert.Equal(
-        isFound, PersonalDataCheck.Passages(Read(Office, Papers.Zip("xl/worksheets/sheet1.xml", $"<c><v>{value}</v></c>")).Unsearched).Any());
+    [
+        Theory,
+        InlineData("91234567", true),
+        InlineData("4791234567", true),
+        InlineData("25000000", false),
+        InlineData("0.91234567", false)
+    ]
+    public void tells_telephone_numbers_in_cells_from_amounts(string value, bool isFound) =>
+        Assert.Equal(
+            isFound,
+            PersonalDataCheck
+                .Passages(Read(Office, Papers.Zip("xl/worksheets/sheet1.xml", $"<c><v>{value}</v></c>")).Unsearched)
+                .Any()
+        );
 
     [Fact]
     public void names_everybody_who_wrote_in_a_document_once()
     {
-        var text = Read(Office, Papers.Zip(
-            ("docProps/core.xml", "<root><title>Min vei</title><creator>Kari Navngitt</creator><lastModifiedBy>Kari Navngitt</lastModifiedBy></root>"),
-            ("word/document.xml", "<p><ins author='Ola Retter'><r><t>Anonym</t></r></ins></p>")));
+        var text = Read(
+            Office,
+            Papers.Zip(
+                (
+                    "docProps/core.xml",
+                    "<root><title>Min vei</title><creator>Kari Navngitt</creator><lastModifiedBy>Kari Navngitt</lastModifiedBy></root>"
+                ),
+                ("word/document.xml", "<p><ins author='Ola Retter'><r><t>Anonym</t></r></ins></p>")
+            )
+        );
         Assert.Equal(("Kari Navngitt, Ola Retter", "Min vei", "Anonym\n"), (text.Authors, text.Title, text.Text));
     }
 
     [Fact]
     public void names_the_authors_of_a_PDF_and_of_its_comments() =>
-        Assert.Equal("Kari, Ola", Read(Pdf, Papers.PdfWith("/Author (Kari)", "/Subtype /Text /T (Ola) /Contents (Bra)", "Tekst")).Authors);
+        Assert.Equal(
+            "Kari, Ola",
+            Read(Pdf, Papers.PdfWith("/Author (Kari)", "/Subtype /Text /T (Ola) /Contents (Bra)", "Tekst")).Authors
+        );
 
     [Fact]
     public void keeps_the_blank_between_two_styles() =>
-        Assert.Equal("Kari Lund\n", Read(Office, Papers.Zip("content.xml", "<p><span>Kari</span> <span>Lund</span></p>")).Text);
+        Assert.Equal(
+            "Kari Lund\n",
+            Read(Office, Papers.Zip("content.xml", "<p><span>Kari</span> <span>Lund</span></p>")).Text
+        );
 
     [Theory]
     [InlineData(FileReading.Everything, "Referat", "")]
@@ -82,13 +126,37 @@ public class SeeingWhatReadersSee
         Assert.Equal(reading, Read(Pdf, Papers.PdfWith("/Title (Referat)", "", pages)).Reading);
 
     [Theory]
-    [InlineData("word/document.xml", "<p><t>Logo</t><pic><ext cx='1440000' cy='720000'/></pic></p>", FileReading.Everything)]
-    [InlineData("word/document.xml", "<p><t>Vedlegg</t><pic><ext cx='5760000' cy='8140000'/></pic></p>", FileReading.Beginning)]
+    [InlineData(
+        "word/document.xml",
+        "<p><t>Logo</t><pic><ext cx='1440000' cy='720000'/></pic></p>",
+        FileReading.Everything
+    )]
+    [InlineData(
+        "word/document.xml",
+        "<p><t>Vedlegg</t><pic><ext cx='5760000' cy='8140000'/></pic></p>",
+        FileReading.Beginning
+    )]
     [InlineData("ppt/slides/slide1.xml", "<pic><ext cx='1440000' cy='720000'/></pic>", FileReading.Nothing)]
-    [InlineData("content.xml", "<p>Vedlegg<frame svg:width='16cm' svg:height='226mm' xmlns:svg='s'><image/></frame></p>", FileReading.Beginning)]
-    [InlineData("word/document.xml", "<p><t>Vedlegg</t><shape style='width:451pt;height:638pt'><imagedata/></shape></p>", FileReading.Beginning)]
-    [InlineData("word/header1.xml", "<hdr><p><t>Senteret</t><pic><ext cx='7560000' cy='10692000'/></pic></p></hdr>", FileReading.Everything)]
-    [InlineData("xl/drawings/drawing1.xml", "<pic descr='Skjermbilde'><ext cx='1440000' cy='720000'/></pic>", FileReading.Nothing)]
+    [InlineData(
+        "content.xml",
+        "<p>Vedlegg<frame svg:width='16cm' svg:height='226mm' xmlns:svg='s'><image/></frame></p>",
+        FileReading.Beginning
+    )]
+    [InlineData(
+        "word/document.xml",
+        "<p><t>Vedlegg</t><shape style='width:451pt;height:638pt'><imagedata/></shape></p>",
+        FileReading.Beginning
+    )]
+    [InlineData(
+        "word/header1.xml",
+        "<hdr><p><t>Senteret</t><pic><ext cx='7560000' cy='10692000'/></pic></p></hdr>",
+        FileReading.Everything
+    )]
+    [InlineData(
+        "xl/drawings/drawing1.xml",
+        "<pic descr='Skjermbilde'><ext cx='1440000' cy='720000'/></pic>",
+        FileReading.Nothing
+    )]
     [InlineData("word/embeddings/oleObject1.bin", "", FileReading.Nothing)]
     public void says_the_same_of_pictures_in_documents(string part, string xml, FileReading reading) =>
         Assert.Equal(reading, Read(Office, Papers.Zip(part, $"<root>{xml}</root>")).Reading);
@@ -97,15 +165,23 @@ public class SeeingWhatReadersSee
     public void says_that_too_many_comments_were_not_all_read()
     {
         var comments = string.Concat(Enumerable.Repeat("<p><t>En lang kommentar</t></p>", FileText.Longest / 10));
-        var text = Read(Office, Papers.Zip(("word/document.xml", "<p><t>Tekst</t></p>"), ("word/comments.xml", $"<root>{comments}</root>")));
+        var text = Read(
+            Office,
+            Papers.Zip(("word/document.xml", "<p><t>Tekst</t></p>"), ("word/comments.xml", $"<root>{comments}</root>"))
+        );
         Assert.Equal(FileReading.Beginning, text.Reading);
         Assert.InRange(text.Unsearched.Length, FileText.Longest - 100, FileText.Longest);
     }
 
     private static void AssertChecked(FileText text, bool isSearched)
     {
-        Assert.Contains(PersonalDataCheck.Passages($"{text.Text}\n{text.Unsearched}"), it => it.What == $"{FindingKind.IdentityNumber}\n{Number}");
-        Assert.Equal((FileReading.Everything, isSearched), (text.Reading, text.Text.Contains(Number, StringComparison.Ordinal)));
+        Assert.Contains(PersonalDataCheck.Passages($"{text.Text}\n{text.Unsearched}"), it =>
+            it.What == $"{FindingKind.IdentityNumber}\n{Number}"
+        );
+        Assert.Equal(
+            (FileReading.Everything, isSearched),
+            (text.Reading, text.Text.Contains(Number, StringComparison.Ordinal))
+        );
     }
 
     private static FileText Read(string mediaType, byte[] file)

@@ -31,7 +31,9 @@ public class ShowingAFile
     {
         EditablePage before = new() { Files = [report] };
         PageWritten written = new([], now);
-        var rows = PageDefinition.FileRows(new AppliedEvent<EditablePage, PageEvent>("om", written, before, before.With(written), Version: 2, now));
+        var rows = PageDefinition.FileRows(
+            new AppliedEvent<EditablePage, PageEvent>("om", written, before, before.With(written), Version: 2, now)
+        );
         Assert.Equal(PictureAudience.Staff, (PictureAudience)(long)ValuesOf(rows, "UPDATE file_use SET audience")[0]!);
     }
 
@@ -41,7 +43,9 @@ public class ShowingAFile
         ImmutableArray<FileId> files = [report];
         var said = Update.None.Said with { Audience = audience, Files = files };
         var after = Update.None with { State = state, HadFiles = true, Said = said };
-        var rows = UpdateMedia.FileRows(new AppliedEvent<Update, UpdateEvent>("upd-1", new UpdatePublished(now), Update.None, after, 1, now));
+        var rows = UpdateMedia.FileRows(
+            new AppliedEvent<Update, UpdateEvent>("upd-1", new UpdatePublished(now), Update.None, after, 1, now)
+        );
         return (PictureAudience)ValuesOf(rows, "INSERT INTO file_use").OfType<long>().Single();
     }
 

@@ -14,7 +14,10 @@ public class EncodingPictures
 
     [Fact]
     public void makes_no_picture_larger_than_it_is() =>
-        Assert.Equal([(480, 240), (600, 300)], PictureEncoder.Encode(Drawings.Png(600, 300)).Files.Select(it => (it.Width, it.Height)));
+        Assert.Equal(
+            [(480, 240), (600, 300)],
+            PictureEncoder.Encode(Drawings.Png(600, 300)).Files.Select(it => (it.Width, it.Height))
+        );
 
     [Fact]
     public void turns_a_picture_upright_and_forgets_what_the_camera_wrote()
@@ -22,7 +25,10 @@ public class EncodingPictures
         var file = Assert.Single(PictureEncoder.Encode(Drawings.Turned(80, 40)).Files);
 
         Assert.Equal((40, 80), (file.Width, file.Height));
-        var (top, bottom) = (Drawings.At(file.Content.AsSpan(), 0.5, 0.2), Drawings.At(file.Content.AsSpan(), 0.5, 0.8));
+        var (top, bottom) = (
+            Drawings.At(file.Content.AsSpan(), 0.5, 0.2),
+            Drawings.At(file.Content.AsSpan(), 0.5, 0.8)
+        );
         Assert.True(top.Red > 200 && bottom.Blue > 200, $"the top is {top}, the bottom {bottom}");
         Assert.Equal(-1, file.Content.AsSpan().IndexOf("Exif"u8));
     }
@@ -40,21 +46,44 @@ public class EncodingPictures
     {
         var png = Drawings.Png(8, 8);
         byte[] side = [0, 0, side256, 0];
-        byte[] huge = [.. png[..16], .. side, .. side, .. png[24..29], .. Checksum([.. "IHDR"u8, .. side, .. side, .. png[24..29]]), .. png[33..]];
+        byte[] huge =
+        [
+            .. png[..16],
+            .. side,
+            .. side,
+            .. png[24..29],
+            .. Checksum([.. "IHDR"u8, .. side, .. side, .. png[24..29]]),
+            .. png[33..],
+        ];
         Assert.Equal("picture.too_many_pixels", PictureEncoder.Encode(huge).Problem?.Code);
     }
 
     [Theory]
-    [InlineData(0xC0, 3, null), InlineData(0xC1, 3, null), InlineData(0xC2, 3, "picture.too_many_pixels"), InlineData(0xC0, 1, "picture.too_many_pixels")]
-    public void refuses_a_jpeg_that_needs_more_memory_than_its_size_says(byte frame, byte componentsInScan, string? problem) =>
-        Assert.Equal(problem, PictureEncoder.Encode(Drawings.ClaimingToBe(16_320, 12_240, frame, componentsInScan)).Problem?.Code);
+    [
+        InlineData(0xC0, 3, null),
+        InlineData(0xC1, 3, null),
+        InlineData(0xC2, 3, "picture.too_many_pixels"),
+        InlineData(0xC0, 1, "picture.too_many_pixels")
+    ]
+    public void refuses_a_jpeg_that_needs_more_memory_than_its_size_says(
+        byte frame,
+        byte componentsInScan,
+        string? problem
+    ) =>
+        Assert.Equal(
+            problem,
+            PictureEncoder.Encode(Drawings.ClaimingToBe(16_320, 12_240, frame, componentsInScan)).Problem?.Code
+        );
 
     [Fact]
     public async Task encodes_one_picture_after_the_other()
     {
         var picture = Drawings.Jpeg(1200, 800);
         using CancellationTokenSource gone = new();
-        var all = Enumerable.Range(0, 8).Select(_ => PictureEncoder.EncodeInTurn(picture, CancellationToken.None)).ToArray();
+        var all = Enumerable
+            .Range(0, 8)
+            .Select(_ => PictureEncoder.EncodeInTurn(picture, CancellationToken.None))
+            .ToArray();
         var impatient = PictureEncoder.EncodeInTurn(picture, gone.Token);
         await gone.CancelAsync();
 
@@ -66,8 +95,12 @@ public class EncodingPictures
     /// <summary>As PNG has it (ISO 3309).</summary>
     private static byte[] Checksum(byte[] of)
     {
-        var crc = of.Aggregate(uint.MaxValue,
-            (sum, it) => Enumerable.Range(0, 8).Aggregate(sum ^ it, (now, _) => (now & 1) == 0 ? now >> 1 : (now >> 1) ^ 0xedb88320)) ^ uint.MaxValue;
+        var crc =
+            of.Aggregate(uint.MaxValue, (sum, it) =>
+                Enumerable
+                    .Range(0, 8)
+                    .Aggregate(sum ^ it, (now, _) => (now & 1) == 0 ? now >> 1 : (now >> 1) ^ 0xedb88320)
+            ) ^ uint.MaxValue;
         return [(byte)(crc >> 24), (byte)(crc >> 16), (byte)(crc >> 8), (byte)crc];
     }
 }

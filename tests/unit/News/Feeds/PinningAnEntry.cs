@@ -26,19 +26,29 @@ public class PinningAnEntry
 
     [Fact]
     public void lasts_until_the_time_that_was_given() =>
-        Assert.Equal([new EntryPinned(update, noon.AddDays(1))], Feed.Empty.Pin(editor, update, there, tomorrow, noon).Events.AsEnumerable());
+        Assert.Equal(
+            [new EntryPinned(update, noon.AddDays(1))],
+            Feed.Empty.Pin(editor, update, there, tomorrow, noon).Events.AsEnumerable()
+        );
 
     [Fact]
-    public void takes_a_time_as_clocks_in_norway_show_it() => Assert.Equal(
-        [new EntryPinned(update, new(2026, 12, 1, 8, 0, 0, TimeSpan.Zero))],
-        Feed.Empty.Pin(editor, update, there, new(null, new DateTime(2026, 12, 1, 9, 0, 0)), noon).Events.AsEnumerable());
+    public void takes_a_time_as_clocks_in_norway_show_it() =>
+        Assert.Equal(
+            [new EntryPinned(update, new(2026, 12, 1, 8, 0, 0, TimeSpan.Zero))],
+            Feed.Empty.Pin(editor, update, there, new(null, new DateTime(2026, 12, 1, 9, 0, 0)), noon)
+                .Events.AsEnumerable()
+        );
 
     [Fact]
     public void asks_back_what_clocks_never_show() =>
-        Assert.Equal("time.skipped_hour", Feed.Empty.Pin(editor, update, there, new(null, new DateTime(2026, 3, 29, 2, 30, 0)), noon).Refusal?.Code);
+        Assert.Equal(
+            "time.skipped_hour",
+            Feed.Empty.Pin(editor, update, there, new(null, new DateTime(2026, 3, 29, 2, 30, 0)), noon).Refusal?.Code
+        );
 
     [Fact]
-    public void ends_before_it_began_for_nobody() => Assert.Equal(FeedRefusals.PinPast, Feed.Empty.Pin(editor, update, there, new(noon, null), noon).Refusal);
+    public void ends_before_it_began_for_nobody() =>
+        Assert.Equal(FeedRefusals.PinPast, Feed.Empty.Pin(editor, update, there, new(noon, null), noon).Refusal);
 
     [Fact]
     public void again_changes_nothing()
@@ -50,22 +60,33 @@ public class PinningAnEntry
 
     [Fact]
     public void again_with_another_end_replaces_it() =>
-        Assert.Equal([new Pin(update, noon.AddDays(2))],
-            pinned.With(pinned.Pin(editor, update, there, new(noon.AddDays(2), null), noon).Events[0]).Pins.AsEnumerable());
+        Assert.Equal(
+            [new Pin(update, noon.AddDays(2))],
+            pinned
+                .With(pinned.Pin(editor, update, there, new(noon.AddDays(2), null), noon).Events[0])
+                .Pins.AsEnumerable()
+        );
 
     [Theory]
     [InlineData(false)]
     [InlineData(null)]
-    public void needs_something_that_stands_there(bool? present) => Assert.Equal(
-        FeedRefusals.NoEntry, Feed.Empty.Pin(editor, update, present is { } it ? new KnownEntry(3, it) : null, tomorrow, noon).Refusal);
+    public void needs_something_that_stands_there(bool? present) =>
+        Assert.Equal(
+            FeedRefusals.NoEntry,
+            Feed.Empty.Pin(editor, update, present is { } it ? new KnownEntry(3, it) : null, tomorrow, noon).Refusal
+        );
 
     [Fact]
     public void is_possible_ten_times_at_once()
     {
-        var full = Enumerable.Range(0, 10).Aggregate(Feed.Empty, (feed, i) => feed.With(new EntryPinned(new($"upd-bbbbbbb{i}"), noon.AddDays(1))));
+        var full = Enumerable
+            .Range(0, 10)
+            .Aggregate(Feed.Empty, (feed, i) => feed.With(new EntryPinned(new($"upd-bbbbbbb{i}"), noon.AddDays(1))));
         Assert.Equal(FeedRefusals.TooManyPins, full.Pin(editor, update, there, tomorrow, noon).Refusal);
         Assert.Null(full.Pin(editor, new("upd-bbbbbbb3"), there, new(noon.AddDays(3), null), noon).Refusal);
-        Assert.Null(full.With(new EntryLeft(new("upd-bbbbbbb3"), 4)).Pin(editor, update, there, tomorrow, noon).Refusal);
+        Assert.Null(
+            full.With(new EntryLeft(new("upd-bbbbbbb3"), 4)).Pin(editor, update, there, tomorrow, noon).Refusal
+        );
     }
 
     [Fact]
@@ -98,7 +119,10 @@ public class PinningAnEntry
         Assert.Equal(FeedRefusals.NotYours, Pin(editor with { Feed = FeedId.OfCentre(new OrganisationId("sagatun")) }));
         Assert.Equal(CommonRefusals.NotAnEditor, Pin(editor with { By = editor.By with { Role = Role.Reader } }));
         Assert.Equal(FeedRefusals.NotYours, Pin(editor with { By = Caller.Public }));
-        Assert.Equal(FeedRefusals.NotYours, pinned.Unpin(editor with { Feed = FeedId.OfCentre(new OrganisationId("sagatun")) }, update).Refusal);
+        Assert.Equal(
+            FeedRefusals.NotYours,
+            pinned.Unpin(editor with { Feed = FeedId.OfCentre(new OrganisationId("sagatun")) }, update).Refusal
+        );
     }
 
     [Fact]
@@ -108,8 +132,14 @@ public class PinningAnEntry
         {
             Assert.Null(Pin(editor with { Feed = feed, Coordinates = true }));
             Assert.Equal(FeedRefusals.NotYours, Pin(editor with { Feed = feed }));
-            Assert.Equal(CommonRefusals.NotAnEditor, Pin(editor with { Feed = feed, Coordinates = true, By = editor.By with { Role = Role.Reader } }));
-            Assert.Equal(MembershipRefusals.Closed, Pin(editor with { Feed = feed, Coordinates = true, IsClosed = true }));
+            Assert.Equal(
+                CommonRefusals.NotAnEditor,
+                Pin(editor with { Feed = feed, Coordinates = true, By = editor.By with { Role = Role.Reader } })
+            );
+            Assert.Equal(
+                MembershipRefusals.Closed,
+                Pin(editor with { Feed = feed, Coordinates = true, IsClosed = true })
+            );
             Assert.Null(pinned.Unpin(editor with { Feed = feed, Coordinates = true, IsClosed = true }, update).Refusal);
         }
     }
@@ -119,7 +149,10 @@ public class PinningAnEntry
     {
         foreach (var feed in new[] { FeedId.Joint, FeedId.All, FeedId.OfTopic("hope") })
         {
-            Assert.Equal(FeedRefusals.NotTheOperator, Pin(editor with { Feed = feed, Coordinates = true, By = editor.By with { Role = Role.Leader } }));
+            Assert.Equal(
+                FeedRefusals.NotTheOperator,
+                Pin(editor with { Feed = feed, Coordinates = true, By = editor.By with { Role = Role.Leader } })
+            );
             Assert.Null(Pin(editor with { Feed = feed, By = Caller.System }));
         }
 
@@ -131,21 +164,35 @@ public class PinningAnEntry
     {
         Assert.Equal(FeedRefusals.NotFound, Pin(editor with { Feed = members, MayRead = false }));
         Assert.Equal(FeedRefusals.NotFound, Pin(editor with { By = Caller.System, MayRead = false }));
-        Assert.Equal(FeedRefusals.NotFound, pinned.Unpin(editor with { Feed = members, MayRead = false }, update).Refusal);
+        Assert.Equal(
+            FeedRefusals.NotFound,
+            pinned.Unpin(editor with { Feed = members, MayRead = false }, update).Refusal
+        );
     }
 
     [Fact]
     public void is_in_the_history_of_the_centre_whose_feed_it_is()
     {
         FeedDefinition concept = new();
-        Assert.Equal([kbt], concept.Concerned(new(centre.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon)));
-        Assert.Equal([kbt], concept.Concerned(new(centre.Value, new EntryUnpinned(update), Feed.Empty, Feed.Empty, 7, noon)));
+        Assert.Equal(
+            [kbt],
+            concept.Concerned(new(centre.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon))
+        );
+        Assert.Equal(
+            [kbt],
+            concept.Concerned(new(centre.Value, new EntryUnpinned(update), Feed.Empty, Feed.Empty, 7, noon))
+        );
         Assert.Empty(concept.Concerned(new(centre.Value, new EntryLeft(update, 2), Feed.Empty, Feed.Empty, 7, noon)));
-        Assert.Empty(concept.Concerned(new(network.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon)));
+        Assert.Empty(
+            concept.Concerned(new(network.Value, new EntryPinned(update, noon), Feed.Empty, Feed.Empty, 7, noon))
+        );
     }
 
     [Fact]
-    public void is_guarded_by_the_row_of_the_entry() => Assert.All(
-        new FeedEvent[] { new EntryPinned(update, noon), new EntryUnpinned(update) },
-        it => Assert.Single(new FeedDefinition().Rows(new("all", it, Feed.Empty, Feed.Empty, 7, noon)), row => row.Rule == FeedDefinition.NoSuchEntry));
+    public void is_guarded_by_the_row_of_the_entry() =>
+        Assert.All(new FeedEvent[] { new EntryPinned(update, noon), new EntryUnpinned(update) }, it =>
+            Assert.Single(new FeedDefinition().Rows(new("all", it, Feed.Empty, Feed.Empty, 7, noon)), row =>
+                row.Rule == FeedDefinition.NoSuchEntry
+            )
+        );
 }

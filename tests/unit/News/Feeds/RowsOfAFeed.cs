@@ -13,9 +13,17 @@ public class RowsOfAFeed
     [Fact]
     public void are_guarded_against_what_is_older()
     {
-        FeedEvent[] history = [new EntryJoined(update, 1, 1, noon), new EntryChanged(update, 2, 2), new EntryLeft(update, 3)];
-        Assert.All(history, it => Assert.Single(
-            new FeedDefinition().Rows(new("all", it, Feed.Empty, Feed.Empty, 7, noon)), row => row.Rule == FeedDefinition.OlderNews));
+        FeedEvent[] history =
+        [
+            new EntryJoined(update, 1, 1, noon),
+            new EntryChanged(update, 2, 2),
+            new EntryLeft(update, 3),
+        ];
+        Assert.All(history, it =>
+            Assert.Single(new FeedDefinition().Rows(new("all", it, Feed.Empty, Feed.Empty, 7, noon)), row =>
+                row.Rule == FeedDefinition.OlderNews
+            )
+        );
     }
 }
 
@@ -39,7 +47,14 @@ public class NamingAFeed
     public void takes_nothing_else(string text) => Assert.False(FeedId.TryFrom(text, out _));
 
     [Fact]
-    public void is_told_by_what_it_is_of() => Assert.Equal(
-        ["centres/kbt", "networks/knutepunkt", "topics/hope"],
-        new[] { FeedId.OfCentre(new OrganisationId("kbt")), FeedId.OfNetwork(new NetworkId("knutepunkt")), FeedId.OfTopic("hope") }.Select(it => it.Value));
+    public void is_told_by_what_it_is_of() =>
+        Assert.Equal(
+            ["centres/kbt", "networks/knutepunkt", "topics/hope"],
+            new[]
+            {
+                FeedId.OfCentre(new OrganisationId("kbt")),
+                FeedId.OfNetwork(new NetworkId("knutepunkt")),
+                FeedId.OfTopic("hope"),
+            }.Select(it => it.Value)
+        );
 }

@@ -15,11 +15,15 @@ public class TakingItemsIn
     private static readonly CentreIntake proposed = After(CentreIntake.None, CentreIntake.None.Propose(pair, source));
 
     [Fact]
-    public void an_item_known_by_all_its_keys_is_nothing_new() => Assert.Empty(CentreIntake.Recognise(pair.Imported, source, []).Events);
+    public void an_item_known_by_all_its_keys_is_nothing_new() =>
+        Assert.Empty(CentreIntake.Recognise(pair.Imported, source, []).Events);
 
     [Fact]
     public void a_pair_is_proposed_once() =>
-        Assert.Equal((1, 0), (CentreIntake.None.Propose(pair, source).Events.Length, proposed.Propose(pair, source).Events.Length));
+        Assert.Equal(
+            (1, 0),
+            (CentreIntake.None.Propose(pair, source).Events.Length, proposed.Propose(pair, source).Events.Length)
+        );
 
     [Fact]
     public void a_pair_that_was_dismissed_is_never_proposed_again()
@@ -31,7 +35,8 @@ public class TakingItemsIn
     }
 
     [Fact]
-    public void another_pair_of_the_same_update_is_another_question() => Assert.Single(proposed.Propose(pair with { Into = new("upd-third") }, source).Events);
+    public void another_pair_of_the_same_update_is_another_question() =>
+        Assert.Single(proposed.Propose(pair with { Into = new("upd-third") }, source).Events);
 
     [Theory]
     [InlineData("kbt", Role.Editor, null)]
@@ -43,7 +48,10 @@ public class TakingItemsIn
 
     [Fact]
     public void what_was_not_proposed_cannot_be_dismissed() =>
-        Assert.Equal("proposal.not_found", proposed.Dismiss(As(Role.Editor, "kbt"), kbt, new(pair.Into, pair.Imported)).Refusal?.Code);
+        Assert.Equal(
+            "proposal.not_found",
+            proposed.Dismiss(As(Role.Editor, "kbt"), kbt, new(pair.Into, pair.Imported)).Refusal?.Code
+        );
 
     private static Caller As(Role role, string organisation) => new(null, new(organisation), role, [], null);
 

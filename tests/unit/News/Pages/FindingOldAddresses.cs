@@ -7,10 +7,16 @@ public class FindingOldAddresses
 {
     private static readonly ImmutableArray<(string Path, string Host, string Target)> known =
     [
-        ("/kontakt", "a.example", "/sider/a-kontakt"), ("/kontakt", "b.example", "/sider/b-kontakt"), ("/kurs", "a.example", "/sider/a-kurs"),
-        ("/2019/05", "a.example", "/nyheter?senter=a"), ("/2019/05", "b.example", "/nyheter?senter=b"), ("/2019/05", "", "/nyheter?maned=2019-05"),
-        ("/feed", "a.example", "/feeds/centres/a.rss"), ("/author", "a.example", "/nyheter?senter=a"),
-        ("?p=206", "a.example", "/nyheter/upd-1"), ("/index.php/2020/01/fest", "a.example", "/nyheter/upd-2"),
+        ("/kontakt", "a.example", "/sider/a-kontakt"),
+        ("/kontakt", "b.example", "/sider/b-kontakt"),
+        ("/kurs", "a.example", "/sider/a-kurs"),
+        ("/2019/05", "a.example", "/nyheter?senter=a"),
+        ("/2019/05", "b.example", "/nyheter?senter=b"),
+        ("/2019/05", "", "/nyheter?maned=2019-05"),
+        ("/feed", "a.example", "/feeds/centres/a.rss"),
+        ("/author", "a.example", "/nyheter?senter=a"),
+        ("?p=206", "a.example", "/nyheter/upd-1"),
+        ("/index.php/2020/01/fest", "a.example", "/nyheter/upd-2"),
         ("/wp-content/uploads/bal.jpg", "a.example", "/pictures/pic-12345678-1600.jpg"),
     ];
 
@@ -21,7 +27,8 @@ public class FindingOldAddresses
     [InlineData("/kontakt", "nettverk.example", "/sok?q=kontakt")]
     [InlineData("/2019/05", "nettverk.example", "/nyheter?maned=2019-05")]
     [InlineData("/ukjent", "a.example", null)]
-    public void leads_to_the_page_of_the_host(string address, string host, string? target) => Assert.Equal(target, Choose(address, host));
+    public void leads_to_the_page_of_the_host(string address, string host, string? target) =>
+        Assert.Equal(target, Choose(address, host));
 
     [Theory]
     [InlineData("/kurs/page/2/", "/sider/a-kurs")]
@@ -34,7 +41,8 @@ public class FindingOldAddresses
     [InlineData("/index.php/kurs/", "/sider/a-kurs")]
     [InlineData("/index.php/2020/01/fest/", "/nyheter/upd-2")]
     [InlineData("/kurs/noe-annet", null)]
-    public void knows_the_other_addresses_of_a_page(string address, string? target) => Assert.Equal(target, Choose(address, "a.example"));
+    public void knows_the_other_addresses_of_a_page(string address, string? target) =>
+        Assert.Equal(target, Choose(address, "a.example"));
 
     [Fact]
     public void leaves_a_path_of_this_site_alone_unless_the_host_had_it_before()
@@ -43,5 +51,6 @@ public class FindingOldAddresses
         Assert.Equal("/sider/b-kontakt", OldAddresses.Choose("/kontakt", "b.example", isOnlyOfHost: true, known));
     }
 
-    private static string? Choose(string address, string host) => OldAddresses.Choose(address, host, isOnlyOfHost: false, known);
+    private static string? Choose(string address, string host) =>
+        OldAddresses.Choose(address, host, isOnlyOfHost: false, known);
 }

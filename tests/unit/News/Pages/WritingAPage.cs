@@ -20,9 +20,12 @@ public class WritingAPage
         Assert.Equal(texts, Assert.IsType<PageWritten>(Assert.Single(decision.Events)).Texts);
     }
 
-    [Fact] public void changes_nothing_the_second_time() => Assert.Empty(written.Write(true, texts, now.AddDays(1)).Events);
+    [Fact]
+    public void changes_nothing_the_second_time() => Assert.Empty(written.Write(true, texts, now.AddDays(1)).Events);
 
-    [Fact] public void is_for_editors_alone() => Assert.Equal(PageRefusals.NotAnEditor, written.Write(false, texts, now).Refusal);
+    [Fact]
+    public void is_for_editors_alone() =>
+        Assert.Equal(PageRefusals.NotAnEditor, written.Write(false, texts, now).Refusal);
 
     [Fact]
     public void belongs_to_a_centre_from_its_import_on()
@@ -47,9 +50,11 @@ public class WritingAPage
         Assert.Empty(withFile.With(new PageRemoved()).Files);
     }
 
-    [Fact] public void needs_a_text() => Assert.Equal(PageRefusals.NoText, written.Write(true, [], now).Refusal);
+    [Fact]
+    public void needs_a_text() => Assert.Equal(PageRefusals.NoText, written.Write(true, [], now).Refusal);
 
-    [Fact] public void takes_each_language_once() =>
+    [Fact]
+    public void takes_each_language_once() =>
         Assert.Equal(PageRefusals.LanguageTwice, written.Write(true, [new("nb", "a1"), new("nb", "b2")], now).Refusal);
 
     [Fact]

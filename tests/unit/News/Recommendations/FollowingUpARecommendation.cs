@@ -12,10 +12,20 @@ public class FollowingUpARecommendation
 {
     private static readonly DateOnly today = new(2026, 3, 1);
     private static readonly DateOnly autumn = new(2026, 9, 1);
-    private static readonly ReportFacts report = new(Sagatun, UpdateState.Published, IsMaterial: true, IsPublic: true, [], []);
+    private static readonly ReportFacts report = new(
+        Sagatun,
+        UpdateState.Published,
+        IsMaterial: true,
+        IsPublic: true,
+        [],
+        []
+    );
 
     private static readonly ImmutableArray<WrittenRecommendation> two =
-        [new(null, "Spør hva som er viktig for meg.", Bikuben, null), new(null, "Ha telefontid om kvelden.", null, "Klinikken")];
+    [
+        new(null, "Spør hva som er viktig for meg.", Bikuben, null),
+        new(null, "Ha telefontid om kvelden.", null, "Klinikken"),
+    ];
 
     private static readonly ReportRecommendations written = After(ReportRecommendations.None, it => Write(it, two));
     private static readonly RecommendationAnswer will = new(ServiceAnswer.WillDo, "Fra høsten.", autumn);
@@ -25,9 +35,18 @@ public class FollowingUpARecommendation
     public void begins_with_the_centre_that_owns_the_report()
     {
         Assert.Equal("recommendations.not_owner", Word(Write(written, two, Editor(Bikuben))));
-        Assert.Equal("recommendations.not_material", Word(Write(ReportRecommendations.None, two, of: report with { IsMaterial = false })));
-        Assert.Equal("update.is_withdrawn", Word(Write(written, two, of: report with { State = UpdateState.Withdrawn })));
-        Assert.Equal("recommendations.no_such_service", Word(Write(ReportRecommendations.None, two, of: report with { Unknown = [Bikuben] })));
+        Assert.Equal(
+            "recommendations.not_material",
+            Word(Write(ReportRecommendations.None, two, of: report with { IsMaterial = false }))
+        );
+        Assert.Equal(
+            "update.is_withdrawn",
+            Word(Write(written, two, of: report with { State = UpdateState.Withdrawn }))
+        );
+        Assert.Equal(
+            "recommendations.no_such_service",
+            Word(Write(ReportRecommendations.None, two, of: report with { Unknown = [Bikuben] }))
+        );
         Assert.Equal("recommendations.too_many", Word(Write(written, [.. Enumerable.Repeat(two[0], 51)])));
         Assert.Equal("yes", Word(Write(ReportRecommendations.None, [.. Enumerable.Repeat(two[0], 50)])));
         Assert.Equal("recommendations.no_text", Word(Write(written, [two[0] with { Text = " " }])));
@@ -57,7 +76,10 @@ public class FollowingUpARecommendation
     [Fact]
     public void needs_a_public_report_a_text_and_a_day_to_come()
     {
-        Assert.Equal("recommendations.not_published", Word(Answer(written, 1, will, of: report with { State = UpdateState.Draft })));
+        Assert.Equal(
+            "recommendations.not_published",
+            Word(Answer(written, 1, will, of: report with { State = UpdateState.Draft }))
+        );
         Assert.Equal("recommendations.no_text", Word(Answer(written, 1, will with { Text = "" })));
         Assert.Equal("recommendations.no_date", Word(Answer(written, 1, will with { Again = null })));
         Assert.Equal("recommendations.date_past", Word(Answer(written, 1, will with { Again = today })));
@@ -78,7 +100,18 @@ public class FollowingUpARecommendation
     [Fact]
     public void begins_anew_with_another_text_and_cannot_be_made_undone()
     {
-        ImmutableArray<WrittenRecommendation> other = [two[0] with { Number = 1, Text = "Spør alle." }, two[1] with { Number = 2 }];
+        ImmutableArray<WrittenRecommendation> other =
+        [
+            two[0] with
+            {
+                Number = 1,
+                Text = "Spør alle.",
+            },
+            two[1] with
+            {
+                Number = 2,
+            },
+        ];
         Assert.False(After(answered, it => Write(it, other)).Find(1)!.IsAnswered);
         Assert.Equal("recommendations.answered", Word(Write(answered, [two[1] with { Number = 2 }])));
         Assert.Equal("yes", Word(Write(answered, [two[0] with { Number = 1 }])));
@@ -89,29 +122,73 @@ public class FollowingUpARecommendation
     {
         var again = After(answered, it => Answer(it, 1, will with { Text = "Fra høsten av." }, erases: true));
         Assert.Equal([false, true, false], again.Find(1)!.Entries.Select(it => it.Hash is null));
-        Assert.Equal([written.Find(2)!.Written.Hash!], Erased(Write(answered, [two[0] with { Number = 1 }])).AsEnumerable());
+        Assert.Equal(
+            [written.Find(2)!.Written.Hash!],
+            Erased(Write(answered, [two[0] with { Number = 1 }])).AsEnumerable()
+        );
         Assert.Equal(3, Erased(again.Erase(Noon)).Length);
         Assert.Equal("so", Word(After(again, it => it.Erase(Noon)).Erase(Noon)));
     }
 
     private static Decision<RecommendationEvent> Write(
-        ReportRecommendations it, ImmutableArray<WrittenRecommendation> items, Caller? by = null, ReportFacts? of = null) =>
-        it.Write(by ?? Editor(Sagatun), of ?? report, items, it.TextsOf(items), Noon);
+        ReportRecommendations it,
+        ImmutableArray<WrittenRecommendation> items,
+        Caller? by = null,
+        ReportFacts? of = null
+    ) => it.Write(by ?? Editor(Sagatun), of ?? report, items, it.TextsOf(items), Noon);
 
     private static Decision<RecommendationEvent> Answer(
-        ReportRecommendations it, int number, RecommendationAnswer answer, Caller? by = null, ReportFacts? of = null, bool erases = false) => it.Answer(
-        by ?? Editor(Bikuben), of ?? report, number, answer, it.TextOf(number, RecommendationStep.Answered, answer.Text)?.Hash, erases, Noon, today);
+        ReportRecommendations it,
+        int number,
+        RecommendationAnswer answer,
+        Caller? by = null,
+        ReportFacts? of = null,
+        bool erases = false
+    ) =>
+        it.Answer(
+            by ?? Editor(Bikuben),
+            of ?? report,
+            number,
+            answer,
+            it.TextOf(number, RecommendationStep.Answered, answer.Text)?.Hash,
+            erases,
+            Noon,
+            today
+        );
 
-    private static Decision<RecommendationEvent> See(ReportRecommendations it, string text, DateOnly? again, Caller? by = null) =>
-        it.See(by ?? Editor(Sagatun), report, 1, text, it.TextOf(1, RecommendationStep.Seen, text)?.Hash, again, false, Noon, today);
+    private static Decision<RecommendationEvent> See(
+        ReportRecommendations it,
+        string text,
+        DateOnly? again,
+        Caller? by = null
+    ) =>
+        it.See(
+            by ?? Editor(Sagatun),
+            report,
+            1,
+            text,
+            it.TextOf(1, RecommendationStep.Seen, text)?.Hash,
+            again,
+            false,
+            Noon,
+            today
+        );
 
     private static ImmutableArray<string> Erased(Decision<RecommendationEvent> decision) =>
         Assert.IsType<RecommendationsRedacted>(decision.Events[^1]).Hashes;
 
-    private static ReportRecommendations After(ReportRecommendations it, Func<ReportRecommendations, Decision<RecommendationEvent>> decide) =>
-        decide(it) is { Refusal: { } refusal } ? throw new InvalidOperationException(refusal.Code)
-            : JournalJson.Read<ReportRecommendations>(JournalJson.Write(decide(it).Events.Aggregate(it, (state, change) => state.With(change))));
+    private static ReportRecommendations After(
+        ReportRecommendations it,
+        Func<ReportRecommendations, Decision<RecommendationEvent>> decide
+    ) =>
+        decide(it) is { Refusal: { } refusal }
+            ? throw new InvalidOperationException(refusal.Code)
+            : JournalJson.Read<ReportRecommendations>(
+                JournalJson.Write(decide(it).Events.Aggregate(it, (state, change) => state.With(change)))
+            );
 
     private static string Word(Decision<RecommendationEvent> decision) =>
-        decision.Refusal is { } refusal ? refusal.Code : decision.Events.IsEmpty ? "so" : "yes";
+        decision.Refusal is { } refusal ? refusal.Code
+        : decision.Events.IsEmpty ? "so"
+        : "yes";
 }

@@ -13,9 +13,15 @@ public class DecidingAboutASource
     private static readonly SourceDraft draft = new(kbt, "https://example.org/feed", "Siden vår", "nb", false);
     private static readonly SourceChange nothing = new(null, null, null, null, null);
     private static readonly SourceAttempt well = new(null, 0, false, null, null);
-    private static readonly Source unread = After(Source.None, Source.None.Register(As(Role.Editor, "kbt"), draft, true, noon));
+    private static readonly Source unread = After(
+        Source.None,
+        Source.None.Register(As(Role.Editor, "kbt"), draft, true, noon)
+    );
     private static readonly Source healthy = After(unread, unread.Judge(well));
-    private static readonly Source stopped = After(healthy, healthy.Change(As(Role.Editor, "kbt"), nothing with { IsStopped = true }));
+    private static readonly Source stopped = After(
+        healthy,
+        healthy.Change(As(Role.Editor, "kbt"), nothing with { IsStopped = true })
+    );
     private static readonly Source removed = After(healthy, healthy.Remove(As(Role.Editor, "kbt")));
 
     [Theory]
@@ -34,22 +40,46 @@ public class DecidingAboutASource
     [InlineData("https://example.org/feed", null)]
     public void its_address_is_of_the_web_and_has_no_password(string address, string? code)
     {
-        Assert.Equal(code, Source.None.Register(As(Role.Editor, "kbt"), draft with { Address = address }, true, noon).Refusal?.Code);
+        Assert.Equal(
+            code,
+            Source.None.Register(As(Role.Editor, "kbt"), draft with { Address = address }, true, noon).Refusal?.Code
+        );
         Assert.Equal(code, healthy.Change(As(Role.Editor, "kbt"), nothing with { Address = address }).Refusal?.Code);
     }
 
     [Fact]
     public void an_address_loses_what_never_leaves_for_the_server() =>
-        Assert.Equal("https://example.org/feed",
-            After(Source.None, Source.None.Register(
-            As(Role.Editor, "kbt"), draft with { Address = "HTTPS://Example.org:443/feed#top" }, true, noon)).Settings!.Address);
+        Assert.Equal(
+            "https://example.org/feed",
+            After(
+                Source.None,
+                Source.None.Register(
+                    As(Role.Editor, "kbt"),
+                    draft with
+                    {
+                        Address = "HTTPS://Example.org:443/feed#top",
+                    },
+                    true,
+                    noon
+                )
+            ).Settings!.Address
+        );
 
     [Fact]
     public void it_needs_a_centre_a_label_and_a_language_that_is_known()
     {
-        Assert.Equal("source.not_a_centre", Source.None.Register(As(Role.Editor, "kbt"), draft, false, noon).Refusal?.Code);
-        Assert.Equal("source.no_label", Source.None.Register(As(Role.Editor, "kbt"), draft with { Label = " " }, true, noon).Refusal?.Code);
-        Assert.Equal("source.unknown_language", Source.None.Register(As(Role.Editor, "kbt"), draft with { Language = "de" }, true, noon).Refusal?.Code);
+        Assert.Equal(
+            "source.not_a_centre",
+            Source.None.Register(As(Role.Editor, "kbt"), draft, false, noon).Refusal?.Code
+        );
+        Assert.Equal(
+            "source.no_label",
+            Source.None.Register(As(Role.Editor, "kbt"), draft with { Label = " " }, true, noon).Refusal?.Code
+        );
+        Assert.Equal(
+            "source.unknown_language",
+            Source.None.Register(As(Role.Editor, "kbt"), draft with { Language = "de" }, true, noon).Refusal?.Code
+        );
     }
 
     [Fact]
@@ -65,12 +95,18 @@ public class DecidingAboutASource
     public void nobody_elses_staff_see_change_or_read_it(string organisation, Role role, string code)
     {
         var by = As(role, organisation);
-        Assert.All([healthy.Change(by, nothing).Refusal, healthy.Remove(by).Refusal, healthy.MayPoll(by)], it => Assert.Equal(code, it?.Code));
+        Assert.All([healthy.Change(by, nothing).Refusal, healthy.Remove(by).Refusal, healthy.MayPoll(by)], it =>
+            Assert.Equal(code, it?.Code)
+        );
     }
 
     [Fact]
     public void a_change_to_what_is_so_already_is_none() =>
-        Assert.Empty(healthy.Change(As(Role.Editor, "kbt"), new(draft.Address, draft.Label, draft.Language, draft.IsHeld, false)).Events);
+        Assert.Empty(
+            healthy
+                .Change(As(Role.Editor, "kbt"), new(draft.Address, draft.Label, draft.Language, draft.IsHeld, false))
+                .Events
+        );
 
     [Fact]
     public void two_failures_are_no_news_and_the_third_is_once()
@@ -80,7 +116,10 @@ public class DecidingAboutASource
         var failing = After(healthy, healthy.Judge(Failed(3)));
         Assert.Equal((SourceState.Failing, "source.timed_out"), (failing.State, failing.Reason));
         Assert.Empty(failing.Judge(Failed(4)).Events);
-        Assert.Equal("source.not_found_there", After(failing, failing.Judge(Failed(5) with { Failure = "source.not_found_there" })).Reason);
+        Assert.Equal(
+            "source.not_found_there",
+            After(failing, failing.Judge(Failed(5) with { Failure = "source.not_found_there" })).Reason
+        );
         Assert.Equal((SourceState.Healthy, null), StateOf(After(failing, failing.Judge(well))));
     }
 
@@ -109,7 +148,10 @@ public class DecidingAboutASource
         Assert.Equal((SourceState.Stopped, "source.gone"), StateOf(gone));
         Assert.Empty(gone.Judge(well).Events);
         Assert.Equal("source.is_stopped", gone.MayPoll(As(Role.Editor, "kbt"))?.Code);
-        Assert.Equal((SourceState.Unread, null), StateOf(After(gone, gone.Change(As(Role.Editor, "kbt"), nothing with { IsStopped = false }))));
+        Assert.Equal(
+            (SourceState.Unread, null),
+            StateOf(After(gone, gone.Change(As(Role.Editor, "kbt"), nothing with { IsStopped = false })))
+        );
     }
 
     [Fact]
@@ -121,7 +163,8 @@ public class DecidingAboutASource
     }
 
     [Fact]
-    public void what_is_stopped_or_removed_is_not_judged() => Assert.All([stopped, removed, Source.None], it => Assert.Empty(it.Judge(Failed(9)).Events));
+    public void what_is_stopped_or_removed_is_not_judged() =>
+        Assert.All([stopped, removed, Source.None], it => Assert.Empty(it.Judge(Failed(9)).Events));
 
     private static SourceAttempt Failed(int times) => new("source.timed_out", times, false, null, null);
 
@@ -130,6 +173,7 @@ public class DecidingAboutASource
     private static Caller As(Role role, string organisation) => new(null, new(organisation), role, [], null);
 
     private static Source After(Source source, Decision<SourceEvent> decision) =>
-        decision.Refusal is { } refusal ? throw new InvalidOperationException(refusal.Code)
+        decision.Refusal is { } refusal
+            ? throw new InvalidOperationException(refusal.Code)
             : decision.Events.Aggregate(source, (it, change) => it.With(change));
 }

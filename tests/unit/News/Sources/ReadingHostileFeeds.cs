@@ -19,21 +19,38 @@ public partial class ReadingHostileFeeds
     private static readonly string json =
         """{"version":"https://jsonfeed.org/version/1.1","title":"N","items":[{"id":"1","url":"/1","content_html":"<p>Hei <b>du</b></p>","date_published":"2026-01-01T00:00:00Z"}]}""";
 
-    public static TheoryData<string, string> Attacks => new()
-    {
-        { "a billion laughs",
-            """<?xml version="1.0"?><!DOCTYPE x [<!ENTITY a "ha"><!ENTITY b "&a;&a;&a;&a;&a;&a;&a;&a;&a;&a;"><!ENTITY c "&b;&b;&b;&b;&b;&b;&b;&b;&b;&b;">]><rss><channel><item><title>&c;</title></item></channel></rss>""" },
-        { "an external entity", """<!DOCTYPE x [<!ENTITY a SYSTEM "file:///etc/passwd">]><rss><channel><item><title>&a;</title></item></channel></rss>""" },
-        { "a parameter entity",
-            """<!DOCTYPE x [<!ENTITY % a SYSTEM "http://127.0.0.1/x.dtd"> %a;]><rss><channel><item><title>x</title></item></channel></rss>""" },
-        { "an inclusion",
-            """<rss xmlns:xi="http://www.w3.org/2001/XInclude"><channel><item><title><xi:include href="file:///etc/passwd" parse="text"/></title></item></channel></rss>""" },
-        { "a stylesheet", """<?xml-stylesheet href="http://127.0.0.1/x.xsl"?><rss><channel><item><title>x</title></item></channel></rss>""" },
-        { "a script in a title",
-            "<rss><channel><item><title>&lt;script>alert(1)&lt;/script></title><description>&lt;svg onload=alert(1)>&lt;p>x&lt;/p></description></item></channel></rss>" },
-        { "markup in markdown",
-            "<rss><channel><item><title>x</title><description>[a](javascript:alert(1)) ![b](https://example.org/x.png) &amp;lt;script&amp;gt;</description></item></channel></rss>" },
-    };
+    public static TheoryData<string, string> Attacks =>
+        new()
+        {
+            {
+                "a billion laughs",
+                """<?xml version="1.0"?><!DOCTYPE x [<!ENTITY a "ha"><!ENTITY b "&a;&a;&a;&a;&a;&a;&a;&a;&a;&a;"><!ENTITY c "&b;&b;&b;&b;&b;&b;&b;&b;&b;&b;">]><rss><channel><item><title>&c;</title></item></channel></rss>"""
+            },
+            {
+                "an external entity",
+                """<!DOCTYPE x [<!ENTITY a SYSTEM "file:///etc/passwd">]><rss><channel><item><title>&a;</title></item></channel></rss>"""
+            },
+            {
+                "a parameter entity",
+                """<!DOCTYPE x [<!ENTITY % a SYSTEM "http://127.0.0.1/x.dtd"> %a;]><rss><channel><item><title>x</title></item></channel></rss>"""
+            },
+            {
+                "an inclusion",
+                """<rss xmlns:xi="http://www.w3.org/2001/XInclude"><channel><item><title><xi:include href="file:///etc/passwd" parse="text"/></title></item></channel></rss>"""
+            },
+            {
+                "a stylesheet",
+                """<?xml-stylesheet href="http://127.0.0.1/x.xsl"?><rss><channel><item><title>x</title></item></channel></rss>"""
+            },
+            {
+                "a script in a title",
+                "<rss><channel><item><title>&lt;script>alert(1)&lt;/script></title><description>&lt;svg onload=alert(1)>&lt;p>x&lt;/p></description></item></channel></rss>"
+            },
+            {
+                "markup in markdown",
+                "<rss><channel><item><title>x</title><description>[a](javascript:alert(1)) ![b](https://example.org/x.png) &amp;lt;script&amp;gt;</description></item></channel></rss>"
+            },
+        };
 
     [Theory]
     [MemberData(nameof(Attacks))]
@@ -52,20 +69,53 @@ public partial class ReadingHostileFeeds
     public void survives_whatever_becomes_of_a_feed(int seed)
     {
         Random random = new(seed);
-        byte[][] feeds = [GivenFeeds.FetchRss("rom-agder"), GivenFeeds.FetchRss("bikuben"), Encoding.UTF8.GetBytes(atom), Encoding.UTF8.GetBytes(json)];
+        byte[][] feeds =
+        [
+            GivenFeeds.FetchRss("rom-agder"),
+            GivenFeeds.FetchRss("bikuben"),
+            Encoding.UTF8.GetBytes(atom),
+            Encoding.UTF8.GetBytes(json),
+        ];
         for (var i = 0; i < Trials.Size(150, 3_000, 20_000); i++)
         {
-            CheckOutcome(GivenFeeds.Read(
-                Mutated(feeds[random.Next(feeds.Length)], feeds[random.Next(feeds.Length)], random),
-                random.Next(3) switch { 0 => null, 1 => "text/xml; charset=utf-8", _ => "text/xml;charset=\"iso-8859-1" }));
+            CheckOutcome(
+                GivenFeeds.Read(
+                    Mutated(feeds[random.Next(feeds.Length)], feeds[random.Next(feeds.Length)], random),
+                    random.Next(3) switch
+                    {
+                        0 => null,
+                        1 => "text/xml; charset=utf-8",
+                        _ => "text/xml;charset=\"iso-8859-1",
+                    }
+                )
+            );
         }
     }
 
     [Theory]
-    [InlineData("<a>"), InlineData("<a b='"), InlineData("<item>"), InlineData("&amp"), InlineData("<![CDATA["), InlineData("<!--"),
-        InlineData("<!DOCTYPE x ["), InlineData("</a>"), InlineData("<a b=\""), InlineData("<b><i>"), InlineData("(Feed generated with "), InlineData("[")]
-    [InlineData("{\"a\":"), InlineData("<ul><li>"), InlineData("<a href='https://fetchrss.com'>(</a>"), InlineData("https://a.b "),
-        InlineData("<p>The post x "), InlineData("1. "), InlineData("<div>")]
+    [
+        InlineData("<a>"),
+        InlineData("<a b='"),
+        InlineData("<item>"),
+        InlineData("&amp"),
+        InlineData("<![CDATA["),
+        InlineData("<!--"),
+        InlineData("<!DOCTYPE x ["),
+        InlineData("</a>"),
+        InlineData("<a b=\""),
+        InlineData("<b><i>"),
+        InlineData("(Feed generated with "),
+        InlineData("[")
+    ]
+    [
+        InlineData("{\"a\":"),
+        InlineData("<ul><li>"),
+        InlineData("<a href='https://fetchrss.com'>(</a>"),
+        InlineData("https://a.b "),
+        InlineData("<p>The post x "),
+        InlineData("1. "),
+        InlineData("<div>")
+    ]
     public void takes_no_longer_for_each_byte_of_a_long_feed(string piece)
     {
         // Work that grew with the square of the length would take minutes at the full size.
@@ -85,10 +135,14 @@ public partial class ReadingHostileFeeds
         {
             Assert.NotEmpty(item.Title);
             Assert.DoesNotContain(item.Title, char.IsControl);
-            Assert.All(item.Pictures.Append(item.Link ?? "https://example.org/"), it => Assert.Matches("^https?://", it));
+            Assert.All(item.Pictures.Append(item.Link ?? "https://example.org/"), it =>
+                Assert.Matches("^https?://", it)
+            );
             var html = HtmlSanitizer.OfMarkdown(item.Body);
             Assert.Equal(html, HtmlSanitizer.OfHtml(html));
-            Assert.All(Href().Matches(html).Select(it => it.Groups[1].Value), it => Assert.Matches("^(https?://|mailto:|tel:|sms:)", it));
+            Assert.All(Href().Matches(html).Select(it => it.Groups[1].Value), it =>
+                Assert.Matches("^(https?://|mailto:|tel:|sms:)", it)
+            );
         }
     }
 
@@ -116,8 +170,26 @@ public partial class ReadingHostileFeeds
                     bytes.InsertRange(at, other.AsSpan(random.Next(other.Length)).ToArray());
                     break;
                 case 5:
-                    bytes.InsertRange(at, Encoding.UTF8.GetBytes(
-                        new[] { "<![CDATA[", "]]>", "<!--", "&", "<", "\"", "\0", "<!DOCTYPE x [", "\uFEFF", "</item>", "&#0;", "&#xD800;" }[random.Next(12)]));
+                    bytes.InsertRange(
+                        at,
+                        Encoding.UTF8.GetBytes(
+                            new[]
+                            {
+                                "<![CDATA[",
+                                "]]>",
+                                "<!--",
+                                "&",
+                                "<",
+                                "\"",
+                                "\0",
+                                "<!DOCTYPE x [",
+                                "\uFEFF",
+                                "</item>",
+                                "&#0;",
+                                "&#xD800;",
+                            }[random.Next(12)]
+                        )
+                    );
                     break;
                 default:
                     bytes = [.. Encoding.Unicode.GetBytes(Encoding.UTF8.GetString([.. bytes]))];

@@ -10,36 +10,76 @@ public class ReadingWhatASourceHas
     [InlineData("nb", "2025-05-17T07:30:00Z")]
     [InlineData("en", "2025-05-17T09:30:00Z")]
     public void takes_times_without_a_zone_for_those_of_the_sources_language(string language, string expected) =>
-        Assert.Equal(At(expected),
-            Assert.Single(
-            Read(GivenFeeds.Rss(GivenFeeds.Item("Tog", "Vi går i tog.", "<pubDate>17. mai 2025 kl. 09.30</pubDate>")), language).Items).Published);
+        Assert.Equal(
+            At(expected),
+            Assert
+                .Single(
+                    Read(
+                        GivenFeeds.Rss(
+                            GivenFeeds.Item("Tog", "Vi går i tog.", "<pubDate>17. mai 2025 kl. 09.30</pubDate>")
+                        ),
+                        language
+                    ).Items
+                )
+                .Published
+        );
 
     [Fact]
     public void takes_them_for_norwegian_ones_where_a_program_calls_the_feed_english() =>
-        Assert.Equal(At("2025-05-17T07:30:00Z"), Assert.Single(Read(GivenFeeds.Rss(
-            GivenFeeds.Item("Tog", "Vi går i tog.", "<pubDate>2025-05-17 09:30:00</pubDate>"),
-            "<title>Nytt</title><language>en-US</language>")).Items).Published);
+        Assert.Equal(
+            At("2025-05-17T07:30:00Z"),
+            Assert
+                .Single(
+                    Read(
+                        GivenFeeds.Rss(
+                            GivenFeeds.Item("Tog", "Vi går i tog.", "<pubDate>2025-05-17 09:30:00</pubDate>"),
+                            "<title>Nytt</title><language>en-US</language>"
+                        )
+                    ).Items
+                )
+                .Published
+        );
 
     [Fact]
     public void knows_when_an_atom_entry_that_only_says_when_it_changed_came_out()
     {
         var reading = Read(
-            $"<feed xmlns=\"http://www.w3.org/2005/Atom\">{Entry("1", "2026-10-01T08:00:00Z")}{Entry("2", "2026-10-08T08:00:00Z")}{Entry("3", "2026-10-15T08:00:00Z")}</feed>");
-        Assert.Equal([At("2026-10-01T08:00:00Z"), At("2026-10-08T08:00:00Z"), At("2026-10-15T08:00:00Z")], reading.Items.Select(it => it.Published!.Value));
+            $"<feed xmlns=\"http://www.w3.org/2005/Atom\">{Entry("1", "2026-10-01T08:00:00Z")}{Entry("2", "2026-10-08T08:00:00Z")}{Entry("3", "2026-10-15T08:00:00Z")}</feed>"
+        );
+        Assert.Equal(
+            [At("2026-10-01T08:00:00Z"), At("2026-10-08T08:00:00Z"), At("2026-10-15T08:00:00Z")],
+            reading.Items.Select(it => it.Published!.Value)
+        );
         Assert.Equal(At("2026-10-15T08:00:00Z"), reading.Record.Times[0]);
     }
 
     [Fact]
-    public void knows_when_an_item_of_a_json_feed_that_only_says_when_it_changed_came_out() => Assert.Equal(
-        At("2026-10-01T08:00:00Z"),
-        Assert.Single(
-            Read("""{ "version": "https://jsonfeed.org/version/1.1", "title": "Nytt", "items": [ { "id": "1", "content_text": "Vi går i tog.", "date_modified": "2026-10-01T08:00:00Z" } ] }""").Items).Published);
+    public void knows_when_an_item_of_a_json_feed_that_only_says_when_it_changed_came_out() =>
+        Assert.Equal(
+            At("2026-10-01T08:00:00Z"),
+            Assert
+                .Single(
+                    Read(
+                        """{ "version": "https://jsonfeed.org/version/1.1", "title": "Nytt", "items": [ { "id": "1", "content_text": "Vi går i tog.", "date_modified": "2026-10-01T08:00:00Z" } ] }"""
+                    ).Items
+                )
+                .Published
+        );
 
-    private static string Entry(string id, string updated) => $"<entry><id>tag:{id}</id><title>Nr {id}</title><updated>{updated}</updated></entry>";
+    private static string Entry(string id, string updated) =>
+        $"<entry><id>tag:{id}</id><title>Nr {id}</title><updated>{updated}</updated></entry>";
 
-    private static DateTimeOffset At(string time) => DateTimeOffset.Parse(time, System.Globalization.CultureInfo.InvariantCulture);
+    private static DateTimeOffset At(string time) =>
+        DateTimeOffset.Parse(time, System.Globalization.CultureInfo.InvariantCulture);
 
-    private static SourceReading Read(string feed, string language = "nb") => SourceReader.Delivered(
-        new("src-a"), new(GivenFeeds.Address.AbsoluteUri, "Nettsiden", language, false), "Bikuben", PollRecord.None, Encoding.UTF8.GetBytes(feed), null,
-        GivenFeeds.Now);
+    private static SourceReading Read(string feed, string language = "nb") =>
+        SourceReader.Delivered(
+            new("src-a"),
+            new(GivenFeeds.Address.AbsoluteUri, "Nettsiden", language, false),
+            "Bikuben",
+            PollRecord.None,
+            Encoding.UTF8.GetBytes(feed),
+            null,
+            GivenFeeds.Now
+        );
 }

@@ -8,21 +8,34 @@ namespace NetworkBackend.Tests.Sources;
 /// <summary>What of a source's document its centre hears of, after another that was read before.</summary>
 public class ReadingWhatChanged
 {
-    private static readonly PollRecord beforeItemsWereKept =
-        PollRecord.None with { Succeeded = GivenFeeds.Now.AddHours(-1), Digest = "x", Address = GivenFeeds.Address.AbsoluteUri };
+    private static readonly PollRecord beforeItemsWereKept = PollRecord.None with
+    {
+        Succeeded = GivenFeeds.Now.AddHours(-1),
+        Digest = "x",
+        Address = GivenFeeds.Address.AbsoluteUri,
+    };
 
     [Fact]
     public void hears_of_each_item_of_one_page_with_one_text()
     {
-        var reading = Read(PollRecord.None, Item("1", "Yoga", "/nytt") + Item("2", "Kor", "/nytt") + Item("3", "Yoga", "/nytt"));
-        Assert.Equal((3, 0), (reading.Items.Select(it => it.Keys[0]).Distinct().Count(), reading.Record.Dropped.Length));
+        var reading = Read(
+            PollRecord.None,
+            Item("1", "Yoga", "/nytt") + Item("2", "Kor", "/nytt") + Item("3", "Yoga", "/nytt")
+        );
+        Assert.Equal(
+            (3, 0),
+            (reading.Items.Select(it => it.Keys[0]).Distinct().Count(), reading.Record.Dropped.Length)
+        );
     }
 
     [Fact]
     public void hears_of_nothing_that_stands_there_as_before()
     {
         var first = Read(PollRecord.None, Item("1", "Yoga") + Item("2", "Kor"));
-        var second = Read(first.Record, "<!-- et sted -->" + Item("1", "Yoga") + Item("2", "Korøvelse") + Item("3", "Tur"));
+        var second = Read(
+            first.Record,
+            "<!-- et sted -->" + Item("1", "Yoga") + Item("2", "Korøvelse") + Item("3", "Tur")
+        );
         Assert.Equal(["Korøvelse", "Tur"], second.Items.Select(it => it.Text.Title).Order());
     }
 
@@ -63,20 +76,55 @@ public class ReadingWhatChanged
     public void does_not_take_a_hubs_new_item_for_the_whole_document()
     {
         var first = Read(PollRecord.None, Item("1", "Yoga"));
-        var told = SourceReader.Delivered(new("src-a"), Settings, "Bikuben", first.Record, Bytes(Item("2", "Kor")), null, GivenFeeds.Now);
+        var told = SourceReader.Delivered(
+            new("src-a"),
+            Settings,
+            "Bikuben",
+            first.Record,
+            Bytes(Item("2", "Kor")),
+            null,
+            GivenFeeds.Now
+        );
         Assert.Empty(Read(told.Record, Item("1", "Yoga") + Item("2", "Kor")).Items);
-        Assert.Null(SourceReader.Delivered(new("src-a"), Settings, "Bikuben", beforeItemsWereKept, Bytes(Item("2", "Kor")), null, GivenFeeds.Now).Record.Items);
+        Assert.Null(
+            SourceReader
+                .Delivered(
+                    new("src-a"),
+                    Settings,
+                    "Bikuben",
+                    beforeItemsWereKept,
+                    Bytes(Item("2", "Kor")),
+                    null,
+                    GivenFeeds.Now
+                )
+                .Record.Items
+        );
     }
 
     private static SourceSettings Settings => new(GivenFeeds.Address.AbsoluteUri, "Nettsiden", "nb", false);
 
-    private static string Item(string id, string title, string? path = null, string date = "Mon, 05 Oct 2026 07:00:00 +0000") => GivenFeeds.Item(
-        title, "Meld deg på i resepsjonen.",
-        $"<link>https://example.org{path ?? $"/{id}"}</link><guid isPermaLink=\"false\">{id}</guid>{(date.Length > 0 ? $"<pubDate>{date}</pubDate>" : "")}");
+    private static string Item(
+        string id,
+        string title,
+        string? path = null,
+        string date = "Mon, 05 Oct 2026 07:00:00 +0000"
+    ) =>
+        GivenFeeds.Item(
+            title,
+            "Meld deg på i resepsjonen.",
+            $"<link>https://example.org{path ?? $"/{id}"}</link><guid isPermaLink=\"false\">{id}</guid>{(date.Length > 0 ? $"<pubDate>{date}</pubDate>" : "")}"
+        );
 
     private static byte[] Bytes(string items) => Encoding.UTF8.GetBytes(GivenFeeds.Rss(items));
 
     /// <summary>A whole document, as its server gives it.</summary>
-    private static SourceReading Read(PollRecord before, string items) => SourceReader.Content(
-        new("src-a"), Settings, "Bikuben", before, new FetchResult.Content(Bytes(items), null, null, null, GivenFeeds.Address, [], null, null), GivenFeeds.Now);
+    private static SourceReading Read(PollRecord before, string items) =>
+        SourceReader.Content(
+            new("src-a"),
+            Settings,
+            "Bikuben",
+            before,
+            new FetchResult.Content(Bytes(items), null, null, null, GivenFeeds.Address, [], null, null),
+            GivenFeeds.Now
+        );
 }

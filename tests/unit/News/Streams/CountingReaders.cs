@@ -10,7 +10,9 @@ namespace NetworkBackend.Tests.Streams;
 
 public class CountingReaders
 {
-    private readonly ServiceProvider _services = new ServiceCollection().AddScoped<CallerOfRequest>().BuildServiceProvider();
+    private readonly ServiceProvider _services = new ServiceCollection()
+        .AddScoped<CallerOfRequest>()
+        .BuildServiceProvider();
 
     [Fact]
     public void lets_nobody_follow_more_than_they_may_and_another_all_the_same()
@@ -50,5 +52,6 @@ public class CountingReaders
 
     private static StreamLimiter Of(GatewayOptions options) => new(options, new(options, TestClock.Provider));
 
-    private DefaultHttpContext From(string address) => new() { RequestServices = _services, Connection = { RemoteIpAddress = IPAddress.Parse(address) } };
+    private DefaultHttpContext From(string address) =>
+        new() { RequestServices = _services, Connection = { RemoteIpAddress = IPAddress.Parse(address) } };
 }

@@ -9,7 +9,13 @@ namespace NetworkBackend.Tests.Updates;
 /// <summary>What the network wanted from the start, through the pure states alone: one item, many feeds, each centre's own word.</summary>
 public class AStory
 {
-    private static readonly OrganisationId[] invited = [new("varres"), new("bikuben"), new("sagatun"), new("rom-agder")];
+    private static readonly OrganisationId[] invited =
+    [
+        new("varres"),
+        new("bikuben"),
+        new("sagatun"),
+        new("rom-agder"),
+    ];
     private readonly Dictionary<FeedId, FeedByHand> _feeds = [];
     private Update _update = Update.None;
     private long _version;
@@ -22,14 +28,23 @@ public class AStory
 
     [Fact]
     public void published_it_is_at_once_in_all_and_in_its_owners() =>
-        Assert.Equal(["all", "centres/kbt"],
-            Showing().Where(it => !it.StartsWith("topics/", StringComparison.Ordinal) && !it.StartsWith("networks/", StringComparison.Ordinal)));
+        Assert.Equal(
+            ["all", "centres/kbt"],
+            Showing()
+                .Where(it =>
+                    !it.StartsWith("topics/", StringComparison.Ordinal)
+                    && !it.StartsWith("networks/", StringComparison.Ordinal)
+                )
+        );
 
     [Fact]
     public void an_invited_centre_has_it_only_after_it_accepted()
     {
         Accept("bikuben");
-        Assert.Equal(["centres/bikuben", "centres/kbt"], Showing().Where(it => it.StartsWith("centres/", StringComparison.Ordinal)));
+        Assert.Equal(
+            ["centres/bikuben", "centres/kbt"],
+            Showing().Where(it => it.StartsWith("centres/", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
@@ -37,8 +52,15 @@ public class AStory
     {
         Accept("sagatun");
         Accept("varres");
-        Assert.Equal(["sagatun", "varres"], _feeds.Where(it => it.Value.Joined is not null && invited.Contains(new OrganisationId(it.Key.Value.Split('/')[^1])))
-            .OrderBy(it => it.Value.Joined).Select(it => it.Key.Value.Split('/')[^1]));
+        Assert.Equal(
+            ["sagatun", "varres"],
+            _feeds
+                .Where(it =>
+                    it.Value.Joined is not null && invited.Contains(new OrganisationId(it.Key.Value.Split('/')[^1]))
+                )
+                .OrderBy(it => it.Value.Joined)
+                .Select(it => it.Key.Value.Split('/')[^1])
+        );
     }
 
     [Fact]
@@ -47,8 +69,12 @@ public class AStory
         Accept("bikuben");
         var before = _feeds.ToDictionary(it => it.Key, it => it.Value.Entry);
         Do(_update.Revise(Editor(Kbt), NoChange with { Tags = ["nytt"] }));
-        Assert.All(_feeds, it => Assert.Equal(
-            (before[it.Key]!.Place, 2, true), (it.Value.Entry!.Place, it.Value.Entry.Revision, it.Value.Entry.Seq > before[it.Key]!.Seq)));
+        Assert.All(_feeds, it =>
+            Assert.Equal(
+                (before[it.Key]!.Place, 2, true),
+                (it.Value.Entry!.Place, it.Value.Entry.Revision, it.Value.Entry.Seq > before[it.Key]!.Seq)
+            )
+        );
     }
 
     [Fact]
@@ -57,7 +83,10 @@ public class AStory
         Accept("bikuben");
         Accept("varres");
         Do(_update.Answer(Editor(new("bikuben")), new("bikuben"), ConsentAnswer.Withdraw));
-        Assert.Equal(["centres/kbt", "centres/varres"], Showing().Where(it => it.StartsWith("centres/", StringComparison.Ordinal)));
+        Assert.Equal(
+            ["centres/kbt", "centres/varres"],
+            Showing().Where(it => it.StartsWith("centres/", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
@@ -73,7 +102,8 @@ public class AStory
 
     private void Accept(string centre) => Do(_update.Answer(Editor(new(centre)), new(centre), ConsentAnswer.Accept));
 
-    private IEnumerable<string> Showing() => _feeds.Where(it => it.Value.Entry is not null).Select(it => it.Key.Value).Order(StringComparer.Ordinal);
+    private IEnumerable<string> Showing() =>
+        _feeds.Where(it => it.Value.Entry is not null).Select(it => it.Key.Value).Order(StringComparer.Ordinal);
 
     private void Do(Decision<UpdateEvent> decision)
     {

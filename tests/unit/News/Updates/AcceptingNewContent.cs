@@ -42,23 +42,34 @@ public class AcceptingNewContent
     [Fact]
     public void shows_all_changes_since_the_last_yes()
     {
-        var thrice = Accepted.Written("A.", UpdateChangeKind.Correction).Written("B.", UpdateChangeKind.NewContent).Written("C.", UpdateChangeKind.NewContent);
+        var thrice = Accepted
+            .Written("A.", UpdateChangeKind.Correction)
+            .Written("B.", UpdateChangeKind.NewContent)
+            .Written("C.", UpdateChangeKind.NewContent);
         Assert.Equal((1, 1), (Assert.Single(thrice.Unconfirmed).Writing, thrice.Unconfirmed[0].Revision));
     }
 
     [Fact]
     public void is_refused_for_a_yes_to_the_text_before()
     {
-        Assert.Equal(UpdateRefusals.HasNewContent, New.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal);
+        Assert.Equal(
+            UpdateRefusals.HasNewContent,
+            New.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal
+        );
         var firstAsked = Published.Written("Det motsatte.", UpdateChangeKind.NewContent);
-        Assert.Equal(UpdateRefusals.HasNewContent, firstAsked.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal);
+        Assert.Equal(
+            UpdateRefusals.HasNewContent,
+            firstAsked.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 1).Refusal
+        );
         Assert.Equal("yes", Word(New.Answer(Editor(Varres), Varres, ConsentAnswer.Decline, read: 1)));
     }
 
     [Fact]
     public void counts_a_yes_that_a_correction_overtook_and_shows_the_correction()
     {
-        var corrected = Published.Written("Velkommen.", UpdateChangeKind.Correction).Written("Velkommen!!", UpdateChangeKind.Correction);
+        var corrected = Published
+            .Written("Velkommen.", UpdateChangeKind.Correction)
+            .Written("Velkommen!!", UpdateChangeKind.Correction);
         var accepted = corrected.After(corrected.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, read: 2));
         Assert.Equal([Varres], accepted.Accepted);
         Assert.Equal([new(Varres, 2) { Writing = 2 }], accepted.Unconfirmed.ToArray());
@@ -75,7 +86,9 @@ public class AcceptingNewContent
     [Fact]
     public void is_not_asked_for_when_an_announcement_follows_its_activity()
     {
-        var followed = Accepted.After(Accepted.Read(Editor(Kbt), Kbt)).Written("Nytt sted.", UpdateChangeKind.Automatic);
+        var followed = Accepted
+            .After(Accepted.Read(Editor(Kbt), Kbt))
+            .Written("Nytt sted.", UpdateChangeKind.Automatic);
         Assert.Equal([Varres], followed.Accepted);
         Assert.Empty(followed.Unconfirmed);
         Assert.Empty(followed.Unread);
@@ -83,8 +96,21 @@ public class AcceptingNewContent
 
     [Fact]
     public void is_not_asked_for_when_only_the_topics_change() =>
-        Assert.Equal([Varres], Accepted.After(
-            Accepted.Revise(Editor(Kbt), NoChange with { Topics = ["meaning"], Kind = UpdateChangeKind.NewContent })).Accepted);
+        Assert.Equal(
+            [Varres],
+            Accepted
+                .After(
+                    Accepted.Revise(
+                        Editor(Kbt),
+                        NoChange with
+                        {
+                            Topics = ["meaning"],
+                            Kind = UpdateChangeKind.NewContent,
+                        }
+                    )
+                )
+                .Accepted
+        );
 
     [Fact]
     public void tells_the_owner_of_each_answer_until_it_is_read()
@@ -102,7 +128,9 @@ public class AcceptingNewContent
     [Fact]
     public void tells_co_publishers_of_a_correction_until_it_is_read()
     {
-        var corrected = Accepted.After(Accepted.Read(Editor(Kbt), Kbt)).Written("Velkommen.", UpdateChangeKind.Correction);
+        var corrected = Accepted
+            .After(Accepted.Read(Editor(Kbt), Kbt))
+            .Written("Velkommen.", UpdateChangeKind.Correction);
         Assert.Equal([Varres], corrected.Unread.ToArray());
         var read = corrected.After(corrected.Read(Editor(Varres), Varres));
         Assert.Empty(read.Unread);
@@ -115,9 +143,17 @@ public class AcceptingNewContent
         var first = Published.After(Published.Answer(Editor(Varres), Varres, ConsentAnswer.Decline, comment: "one"));
         var second = first.After(first.Answer(Editor(Varres), Varres, ConsentAnswer.Accept, comment: "two"));
         Assert.Equal([new(Varres, "two")], second.Comments.ToArray());
-        Assert.Equal(UpdateRefusals.WrittenMeanwhile, second.RedactComments(Editor(Varres), Varres, ["one"], Noon).Refusal);
-        Assert.Equal(UpdateRefusals.NotTheOwner, second.RedactComments(Editor(Bikuben), Varres, ["one", "two"], Noon).Refusal);
-        Assert.All([Editor(Varres), Editor(Kbt)], by => Assert.Empty(second.After(second.RedactComments(by, Varres, ["one", "two"], Noon)).Comments));
+        Assert.Equal(
+            UpdateRefusals.WrittenMeanwhile,
+            second.RedactComments(Editor(Varres), Varres, ["one"], Noon).Refusal
+        );
+        Assert.Equal(
+            UpdateRefusals.NotTheOwner,
+            second.RedactComments(Editor(Bikuben), Varres, ["one", "two"], Noon).Refusal
+        );
+        Assert.All([Editor(Varres), Editor(Kbt)], by =>
+            Assert.Empty(second.After(second.RedactComments(by, Varres, ["one", "two"], Noon)).Comments)
+        );
     }
 
     [Fact]
@@ -138,5 +174,6 @@ file static class Steps
     public static Update Written(this Update update, string text, UpdateChangeKind kind) =>
         update.After(update.Revise(Editor(Kbt), NoChange with { Texts = [new("nb", "Åpen dag", text)], Kind = kind }));
 
-    public static Update Answered(this Update update, ConsentAnswer answer) => update.After(update.Answer(Editor(Varres), Varres, answer));
+    public static Update Answered(this Update update, ConsentAnswer answer) =>
+        update.After(update.Answer(Editor(Varres), Varres, answer));
 }

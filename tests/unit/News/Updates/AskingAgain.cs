@@ -33,8 +33,8 @@ public class AskingAgain
         Assert.Equal("so", Asking(Answered(Rewritten(declined), ConsentAnswer.Accept)));
 
     [Fact]
-    public void a_second_no_needs_another_change() => Assert.Equal(
-        "consent.cannot_ask_again", Asking(Answered(Asked(Rewritten(declined)), ConsentAnswer.Decline)));
+    public void a_second_no_needs_another_change() =>
+        Assert.Equal("consent.cannot_ask_again", Asking(Answered(Asked(Rewritten(declined)), ConsentAnswer.Decline)));
 
     [Fact]
     public void a_member_is_asked_as_a_member()

@@ -6,11 +6,22 @@ namespace NetworkBackend.Tests.Updates;
 
 public class CheckingContent
 {
-    private static readonly AttachedFile report = new(new("fil-a"), new("fil-a"), Number: 1, "rapport.pdf", "application/pdf", Length: 9, "hash");
+    private static readonly AttachedFile report = new(
+        new("fil-a"),
+        new("fil-a"),
+        Number: 1,
+        "rapport.pdf",
+        "application/pdf",
+        Length: 9,
+        "hash"
+    );
 
     [Fact]
     public void two_versions_of_one_file_are_refused() =>
-        Assert.Equal("update.file_twice", Decide(Content with { Files = [report, report with { Id = new("fil-b"), Number = 2 }] }));
+        Assert.Equal(
+            "update.file_twice",
+            Decide(Content with { Files = [report, report with { Id = new("fil-b"), Number = 2 }] })
+        );
 
     [Theory]
     [InlineData(UpdatePicture.Most, "yes")]
@@ -45,5 +56,16 @@ public class CheckingContent
         Assert.Equal("update.no_text", Decide(Content with { Texts = [] }, NothingMissing with { LacksFile = true }));
 
     private static string Decide(UpdateContent content, UpdateContext? context = null) =>
-        Word(Update.None.Draft(Editor(Kbt), Written with { Content = content }, SaidIn(content), context ?? NothingMissing, Noon));
+        Word(
+            Update.None.Draft(
+                Editor(Kbt),
+                Written with
+                {
+                    Content = content,
+                },
+                SaidIn(content),
+                context ?? NothingMissing,
+                Noon
+            )
+        );
 }

@@ -24,7 +24,8 @@ public class DeletingADraft
     [InlineData("published", "update.is_published")]
     [InlineData("withdrawn", "update.is_withdrawn")]
     [InlineData("unknown", "update.not_found")]
-    public void is_for_what_was_never_out(string state, string word) => Assert.Equal(word, Word(In(state).Delete(Editor(Kbt), Noon)));
+    public void is_for_what_was_never_out(string state, string word) =>
+        Assert.Equal(word, Word(In(state).Delete(Editor(Kbt), Noon)));
 
     [Fact]
     public void again_changes_nothing()
@@ -47,7 +48,9 @@ public class DeletingADraft
     public void can_be_undone_with_its_invitations_but_without_its_schedule()
     {
         var planned = Inviting.After(Inviting.Schedule(Editor(Kbt), new(Noon.AddDays(1), null), Noon));
-        var back = planned.After(planned.Delete(Editor(Kbt), Noon)) is var deleted ? deleted.After(deleted.Restore(Editor(Kbt))) : null;
+        var back = planned.After(planned.Delete(Editor(Kbt), Noon)) is var deleted
+            ? deleted.After(deleted.Restore(Editor(Kbt)))
+            : null;
         Assert.Equal((UpdateState.Inviting, null, null), (back!.State, back.PublishAt, back.Due));
         Assert.Equal(Inviting.Others, back.Others);
     }
@@ -58,7 +61,10 @@ public class DeletingADraft
         Assert.Equal(Noon.AddDays(30), Deleted.Due);
         Assert.Equal("so", Word(Deleted.DiscardWhenDue("r", "hash", Noon.AddDays(29))));
         Assert.Equal("yes", Word(Deleted.DiscardWhenDue("r", "hash", Noon.AddDays(30))));
-        Assert.Equal("so", Word(Deleted.After(Deleted.Restore(Editor(Kbt))).DiscardWhenDue("r", "hash", Noon.AddDays(30))));
+        Assert.Equal(
+            "so",
+            Word(Deleted.After(Deleted.Restore(Editor(Kbt))).DiscardWhenDue("r", "hash", Noon.AddDays(30)))
+        );
     }
 
     [Fact]
@@ -67,7 +73,9 @@ public class DeletingADraft
         var withdrawn = Deleted.After(Deleted.DiscardWhenDue("r", "hash", Noon.AddDays(30)));
         Assert.Equal((UpdateState.Withdrawn, Noon.AddDays(30)), (withdrawn.State, withdrawn.Due));
 
-        var erased = withdrawn.After(withdrawn.Redact(Editor(Kbt), new(1, [], "r"), withdrawn.Said.Texts, "hash", Noon.AddDays(30)));
+        var erased = withdrawn.After(
+            withdrawn.Redact(Editor(Kbt), new(1, [], "r"), withdrawn.Said.Texts, "hash", Noon.AddDays(30))
+        );
         Assert.Null(erased.Due);
     }
 }

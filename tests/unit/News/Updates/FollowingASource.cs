@@ -10,22 +10,33 @@ namespace NetworkBackend.Tests.Updates;
 public class FollowingASource
 {
     private static readonly DateTimeOffset now = new(2026, 11, 3, 12, 0, 0, TimeSpan.Zero);
-    private static readonly OrganisationId owner = new("sagatun"), partner = new("kbt");
-    private static readonly NetworkId own = new("eget"), added = new("annet");
+    private static readonly OrganisationId owner = new("sagatun"),
+        partner = new("kbt");
+    private static readonly NetworkId own = new("eget"),
+        added = new("annet");
     private static readonly TextHash edit = new("nb", "edited");
 
     private static readonly Announcement invitation = new(owner, new("nb", "Middag", "Kom."))
     {
-        State = UpdateState.Published, Labels = new(["hope"], ["mat"], [own]), Parties = [partner], ReplacesEdits = true,
+        State = UpdateState.Published,
+        Labels = new(["hope"], ["mat"], [own]),
+        Parties = [partner],
+        ReplacesEdits = true,
     };
 
-    private static readonly Announcement cancellation = invitation with { Text = new("nb", "Avlyst: Middag", "Sykdom.") };
+    private static readonly Announcement cancellation = invitation with
+    {
+        Text = new("nb", "Avlyst: Middag", "Sykdom."),
+    };
     private static readonly Update published = Follow(Update.None, invitation);
 
     [Fact]
     public void keeps_a_cancellation_in_the_feeds_that_staff_added()
     {
-        var labelled = published with { Said = published.Said with { Networks = [own, added], Topics = ["hope", "x"] } };
+        var labelled = published with
+        {
+            Said = published.Said with { Networks = [own, added], Topics = ["hope", "x"] },
+        };
         var cancelled = Follow(labelled, cancellation);
         Assert.Equal(HashOf(cancellation), cancelled.Readable.Single());
         Assert.True(cancelled.Feeds.SetEquals(labelled.Feeds));
@@ -35,7 +46,14 @@ public class FollowingASource
     public void drops_only_the_labels_that_the_source_gave_up()
     {
         var labelled = published with { Said = published.Said with { Tags = ["mat", "jul"] } };
-        var content = Follow(labelled, invitation with { Labels = SourceLabels.None, Dropped = invitation.Labels }).Said;
+        var content = Follow(
+            labelled,
+            invitation with
+            {
+                Labels = SourceLabels.None,
+                Dropped = invitation.Labels,
+            }
+        ).Said;
         Assert.Equal(("jul", 0, 0), (content.Tags.Single(), content.Topics.Length, content.Networks.Length));
     }
 
@@ -96,7 +114,8 @@ public class FollowingASource
         Assert.Equal((UpdateState.Published, ConsentState.Accepted), (completed.State, completed.Others.Of(partner)));
     }
 
-    private static TextHash HashOf(Announcement wanted) => new("nb", WrittenText.Hash(wanted.Text.Title, wanted.Text.Body));
+    private static TextHash HashOf(Announcement wanted) =>
+        new("nb", WrittenText.Hash(wanted.Text.Title, wanted.Text.Body));
 
     /// <summary>Also checks that a repetition changes nothing.</summary>
     private static Update Follow(Update update, Announcement wanted)

@@ -8,14 +8,18 @@ public class ListingUpdates
 {
     private static readonly UpdateFilter anything = new(null, null, null, null, null, null, null, null);
 
-    private static UpdateListQuery Query(Caller by, UpdateFilter? filter = null) => new(by, filter ?? anything, null, 20);
+    private static UpdateListQuery Query(Caller by, UpdateFilter? filter = null) =>
+        new(by, filter ?? anything, null, 20);
 
     [Theory]
     [InlineData("public")]
     public void shows_the_public_what_is_published(string caller)
     {
         var query = Query(As(caller)).Statement;
-        Assert.Matches(@"WHERE u.state = 'published' AND u.audience = 'public' AND \(\(SELECT 1 FROM member_row ", query.Sql);
+        Assert.Matches(
+            @"WHERE u.state = 'published' AND u.audience = 'public' AND \(\(SELECT 1 FROM member_row ",
+            query.Sql
+        );
     }
 
     [Fact]
@@ -28,19 +32,33 @@ public class ListingUpdates
 
     [Fact]
     public void shows_nothing_more_to_a_key_without_a_role() =>
-        Assert.DoesNotContain("party", Query(Reader(Varres) with { Role = Role.None }).Statement.Sql, StringComparison.Ordinal);
+        Assert.DoesNotContain(
+            "party",
+            Query(Reader(Varres) with { Role = Role.None }).Statement.Sql,
+            StringComparison.Ordinal
+        );
 
     [Fact]
-    public void shows_the_operator_everything() => Assert.DoesNotContain("published' ", Query(Caller.System).Statement.Sql, StringComparison.Ordinal);
+    public void shows_the_operator_everything() =>
+        Assert.DoesNotContain("published' ", Query(Caller.System).Statement.Sql, StringComparison.Ordinal);
 
     [Fact]
     public void never_widens_by_a_filter()
     {
         Assert.True(Query(Caller.Public, anything with { State = UpdateState.Draft }).IsEmpty);
-        Assert.True(Query(Reader(Varres) with { Role = Role.None }, anything with { State = UpdateState.Draft }).IsEmpty);
-        Assert.Contains("l.kind = 'party' AND l.value = @p0", Query(Reader(Varres), anything with { State = UpdateState.Draft }).Statement.Sql,
-            StringComparison.Ordinal);
-        Assert.Contains("u.state = @p1", Query(Reader(Varres), anything with { State = UpdateState.Draft }).Statement.Sql, StringComparison.Ordinal);
+        Assert.True(
+            Query(Reader(Varres) with { Role = Role.None }, anything with { State = UpdateState.Draft }).IsEmpty
+        );
+        Assert.Contains(
+            "l.kind = 'party' AND l.value = @p0",
+            Query(Reader(Varres), anything with { State = UpdateState.Draft }).Statement.Sql,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "u.state = @p1",
+            Query(Reader(Varres), anything with { State = UpdateState.Draft }).Statement.Sql,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

@@ -7,7 +7,15 @@ namespace NetworkBackend.Tests.Updates;
 public class MergingAChange
 {
     private static readonly FileId reportId = new("fil-aaaaaaaaaaaa");
-    private static readonly AttachedFile report = new(reportId, reportId, Number: 1, "rapport.pdf", "application/pdf", Length: 9, "hash");
+    private static readonly AttachedFile report = new(
+        reportId,
+        reportId,
+        Number: 1,
+        "rapport.pdf",
+        "application/pdf",
+        Length: 9,
+        "hash"
+    );
     private static readonly UpdatePicture house = new(new("pic-a"), "Huset");
     private static readonly UpdatePicture garden = new(new("pic-b"), "Hagen");
 
@@ -57,11 +65,15 @@ public class MergingAChange
     }
 
     [Fact]
-    public void removing_the_lead_picture_promotes_the_next() => Assert.Equal(garden, Assert.Single(Merge(changes["lead"]).After.Pictures));
+    public void removing_the_lead_picture_promotes_the_next() =>
+        Assert.Equal(garden, Assert.Single(Merge(changes["lead"]).After.Pictures));
 
     [Fact]
     public void a_new_lead_picture_does_not_inherit_the_caption() =>
-        Assert.Equal([new(new("pic-c")), garden], Merge(NoChange with { Picture = new("pic-c") }).After.Pictures.ToArray());
+        Assert.Equal(
+            [new(new("pic-c")), garden],
+            Merge(NoChange with { Picture = new("pic-c") }).After.Pictures.ToArray()
+        );
 
     [Fact]
     public void reordered_pictures_keep_the_hashes_of_their_captions() =>
@@ -82,7 +94,11 @@ public class MergingAChange
     [InlineData("order", "byline", "yes")]
     [InlineData("byline", "order", "yes")]
     [InlineData("media", "same byline", "so")]
-    public void only_a_change_that_would_undo_a_concurrent_one_is_merged_again(string first, string second, string outcome)
+    public void only_a_change_that_would_undo_a_concurrent_one_is_merged_again(
+        string first,
+        string second,
+        string outcome
+    )
     {
         var before = Draft with { Said = hashes };
         var current = before.With(new UpdateEdited(Merge(changes[first]).ApplyTo(hashes)));

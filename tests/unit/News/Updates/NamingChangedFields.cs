@@ -16,11 +16,16 @@ public class NamingChangedFields
             Media = [new(MediaKind.Film, "https://example.org/film")],
             OriginalDate = Noon,
         };
-        var changed = Published with { Said = SaidIn(content.WithPictures([new(new("pic-a"), "Huset")])), PublishAt = Noon };
+        var changed = Published with
+        {
+            Said = SaidIn(content.WithPictures([new(new("pic-a"), "Huset")])),
+            PublishAt = Noon,
+        };
 
         Assert.Equal(
             "texts.nn texts.nb topics tags networks audience picture pictures media originalDate centres.varres state publishAt",
-            string.Join(' ', changed.ChangedSince(Draft)));
+            string.Join(' ', changed.ChangedSince(Draft))
+        );
     }
 
     [Fact]

@@ -6,7 +6,12 @@ namespace NetworkBackend.Tests.Updates;
 public class RestoringAMirroredUpdate
 {
     private static readonly DateTimeOffset noon = new(2026, 3, 2, 12, 0, 0, TimeSpan.Zero);
-    private static readonly Update published = new() { State = UpdateState.Published, Owner = new("kbt"), External = new("hash", []) };
+    private static readonly Update published = new()
+    {
+        State = UpdateState.Published,
+        Owner = new("kbt"),
+        External = new("hash", []),
+    };
 
     [Theory]
     [InlineData(false, true)]
@@ -17,7 +22,9 @@ public class RestoringAMirroredUpdate
         var backup = wasDeleted ? published.With(new UpdateWithdrawn("first", noon, AtSource: true)) : published;
         UpdateWithdrawn lost = new("second", noon, isAtSource);
         UpdateRemovals removals = new();
-        var steps = removals.In(new(backup, [lost], backup.With(lost), backup.SystemEditor, default)).Where(it => !it.IsReversed);
+        var steps = removals
+            .In(new(backup, [lost], backup.With(lost), backup.SystemEditor, default))
+            .Where(it => !it.IsReversed);
 
         var restored = backup;
         foreach (var step in steps)

@@ -7,7 +7,10 @@ public class WritingAText
 {
     [Fact]
     public void is_known_by_the_hash_of_title_and_body() =>
-        Assert.Equal("11f3d4a3bc802e8384068f7910ad33bb3f32d2e9d423cf5c0c3480a29dfe75ec", WrittenText.Hash("Tittel", "Tekst"));
+        Assert.Equal(
+            "11f3d4a3bc802e8384068f7910ad33bb3f32d2e9d423cf5c0c3480a29dfe75ec",
+            WrittenText.Hash("Tittel", "Tekst")
+        );
 
     [Fact]
     public void has_another_hash_when_its_letters_are_composed_otherwise() =>
@@ -15,17 +18,28 @@ public class WritingAText
 
     [Fact]
     public void has_another_hash_wherever_the_title_ends() =>
-        Assert.Equal(4, new[] { ("", "a\nb\nc"), ("a", "\nb\nc"), ("a\nb", "c"), ("a\nb\nc", "") }.Select(
-            it => WrittenText.Hash(it.Item1, it.Item2)).Distinct().Count());
+        Assert.Equal(
+            4,
+            new[] { ("", "a\nb\nc"), ("a", "\nb\nc"), ("a\nb", "c"), ("a\nb\nc", "") }
+                .Select(it => WrittenText.Hash(it.Item1, it.Item2))
+                .Distinct()
+                .Count()
+        );
 
     [Fact]
     public void keeps_what_was_written_as_it_is() =>
-        Assert.Equal(("*Tittel*", "**Tekst**"), (WrittenText.Of("*Tittel*", "**Tekst**").Title, WrittenText.Of("*Tittel*", "**Tekst**").Body));
+        Assert.Equal(
+            ("*Tittel*", "**Tekst**"),
+            (WrittenText.Of("*Tittel*", "**Tekst**").Title, WrittenText.Of("*Tittel*", "**Tekst**").Body)
+        );
 
     [Theory]
     [InlineData("", "")]
     [InlineData("Velkommen!", "Velkommen!")]
-    [InlineData("# Overskrift\n\nFørste **avsnitt** med [lenke](https://example.org).", "Overskrift. Første avsnitt med lenke.")]
+    [InlineData(
+        "# Overskrift\n\nFørste **avsnitt** med [lenke](https://example.org).",
+        "Overskrift. Første avsnitt med lenke."
+    )]
     [InlineData("- en\n- to\n", "en. to")]
     [InlineData("Bilde: ![katt](katt.png)", "Bilde: katt")]
     [InlineData("a\n\n\n  b\t c", "a b c")]
@@ -39,7 +53,8 @@ public class WritingAText
     public void of_280_characters_is_whole() => Assert.Equal(280, WrittenText.Summary(new string('a', 280)).Length);
 
     [Fact]
-    public void of_more_ends_in_an_ellipsis() => Assert.Equal(new string('a', 279) + "…", WrittenText.Summary(new string('a', 281)));
+    public void of_more_ends_in_an_ellipsis() =>
+        Assert.Equal(new string('a', 279) + "…", WrittenText.Summary(new string('a', 281)));
 
     [Fact]
     public void is_cut_between_words()
@@ -64,18 +79,22 @@ public class WritingAText
     {
         for (var before = 0; before < 12; before++)
         {
-            var summary = WrittenText.Summary(new string('x', before) + string.Concat(Enumerable.Repeat(character, 300)));
+            var summary = WrittenText.Summary(
+                new string('x', before) + string.Concat(Enumerable.Repeat(character, 300))
+            );
             var characters = StringInfo.ParseCombiningCharacters(summary).Length;
-            Assert.Equal(
-                before + ((summary.Length - before - 1) / character.Length) + 1,
-                characters);
+            Assert.Equal(before + ((summary.Length - before - 1) / character.Length) + 1, characters);
             Assert.True(summary.Length <= 280);
         }
     }
 
     [Fact]
     public void begins_within_a_very_long_one() =>
-        Assert.StartsWith("ord ord", WrittenText.Summary(string.Concat(Enumerable.Repeat("ord ", 50_000))), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "ord ord",
+            WrittenText.Summary(string.Concat(Enumerable.Repeat("ord ", 50_000))),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData(">")]

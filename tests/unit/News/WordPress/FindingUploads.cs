@@ -15,7 +15,10 @@ public sealed class FindingUploads : IDisposable
     [InlineData("<img src=\"@/image-2-300x200.jpg\">", "image-2.jpg")]
     [InlineData("<img src=\"@/foto-1024x768.jpg\">", "foto-scaled.jpg")]
     [InlineData("<img class=\"size-large wp-image-2\" src=\"@/annet-navn.jpg\">", "annet-navn.jpg")]
-    [InlineData("<img src=\"https://i0.wp.com/gammel.example/wp-content/uploads/2019/05/image-2.jpg?w=300\">", "image-2.jpg")]
+    [InlineData(
+        "<img src=\"https://i0.wp.com/gammel.example/wp-content/uploads/2019/05/image-2.jpg?w=300\">",
+        "image-2.jpg"
+    )]
     [InlineData("<img src=\"@/ukjent.jpg\">", "ukjent.jpg")]
     public void takes_the_picture_of_a_text_and_no_other(string html, string name) =>
         Assert.Equal(name, Shown(html.Replace("@", Site, StringComparison.Ordinal)));
@@ -39,7 +42,10 @@ public sealed class FindingUploads : IDisposable
     public void finds_nothing_outside_of_the_folder(string address)
     {
         File.WriteAllText(Path.Combine(folder, "hemmelig.jpg"), "");
-        Assert.Null(Uploads(Directory.CreateDirectory(Path.Combine(folder, "a", "b")).FullName).FileOf(new(address, "../../hemmelig.jpg", null)));
+        Assert.Null(
+            Uploads(Directory.CreateDirectory(Path.Combine(folder, "a", "b")).FullName)
+                .FileOf(new(address, "../../hemmelig.jpg", null))
+        );
     }
 
     [Theory]
@@ -71,8 +77,9 @@ public sealed class FindingUploads : IDisposable
     [InlineData("<img src='http://www.gammel.example/@/image.jpg'>", "1")]
     public void takes_only_what_a_post_certainly_showed(string stored, string ids)
     {
-        var text =
-            WordPressText.Of(stored.Replace("@", "wp-content/uploads/2019/05", StringComparison.Ordinal), _ => null);
+        var text = WordPressText.Of(stored.Replace("@", "wp-content/uploads/2019/05", StringComparison.Ordinal), _ =>
+            null
+        );
         var addresses = NetworkBackend.Sources.Cleaning.CleanText.Of(text.Html, new(Site), null).Pictures;
         var uploads = Uploads(null);
 
@@ -84,22 +91,53 @@ public sealed class FindingUploads : IDisposable
     [Fact]
     public void finds_the_documents_that_a_text_links_to()
     {
-        var text = WordPressText.Of($"<a class=\"x\" href=\"{Site}/rapport.pdf\">Rapport</a> <a href=\"/wp-content/uploads/a.docx\">A</a> <a href=\"https://annet.example/uploads/b.pdf\">B</a>", _ => null);
+        var text = WordPressText.Of(
+            $"<a class=\"x\" href=\"{Site}/rapport.pdf\">Rapport</a> <a href=\"/wp-content/uploads/a.docx\">A</a> <a href=\"https://annet.example/uploads/b.pdf\">B</a>",
+            _ => null
+        );
         Assert.Equal(
             [$"{Site}/rapport.pdf", "https://gammel.example/wp-content/uploads/a.docx"],
-            Uploads(null).LinkedIn(text, new(Site)).Select(it => it.Upload!.Address));
+            Uploads(null).LinkedIn(text, new(Site)).Select(it => it.Upload!.Address)
+        );
     }
 
     private static string Shown(string html)
     {
         var text = WordPressText.Of(html, _ => null);
         var address = NetworkBackend.Sources.Cleaning.CleanText.Of(text.Html, new(Site), null).Pictures;
-        return Path.GetFileName(new Uri(Assert.Single(Uploads(null).ShownIn(Item(9, ""), text, address)).Upload!.Address).AbsolutePath);
+        return Path.GetFileName(
+            new Uri(Assert.Single(Uploads(null).ShownIn(Item(9, ""), text, address)).Upload!.Address).AbsolutePath
+        );
     }
 
-    private static Uploads Uploads(string? folder) => new(
-        new(new("https://gammel.example/"), null, [], [Item(1, "image.jpg"), Item(2, "image-2.jpg"), Item(3, "foto-scaled.jpg")]), folder);
+    private static Uploads Uploads(string? folder) =>
+        new(
+            new(
+                new("https://gammel.example/"),
+                null,
+                [],
+                [Item(1, "image.jpg"), Item(2, "image-2.jpg"), Item(3, "foto-scaled.jpg")]
+            ),
+            folder
+        );
 
-    private static WordPressItem Item(long id, string file) => new(
-        id, "attachment", "inherit", "", "", "", 0, null, "", "", [], false, 0, null, file.Length == 0 ? null : new($"{Site}/{file}", null, null), []);
+    private static WordPressItem Item(long id, string file) =>
+        new(
+            id,
+            "attachment",
+            "inherit",
+            "",
+            "",
+            "",
+            0,
+            null,
+            "",
+            "",
+            [],
+            false,
+            0,
+            null,
+            file.Length == 0 ? null : new($"{Site}/{file}", null, null),
+            []
+        );
 }

@@ -27,28 +27,52 @@ public sealed class KeepingTextsForMembers : IDisposable
     [InlineData("Åpent. [members-only] A", "[members-only]")]
     [InlineData("[vc_row disable_element=\"yes\"][vc_column]A[/vc_column][/vc_row]", "[vc_row]")]
     [InlineData("[et_pb_text _builder_version=\"4\" disabled=\"on\"]A[/et_pb_text]", "[et_pb_text]")]
-    [InlineData("<!-- wp:paragraph {\"metadata\":{\"blockVisibility\":false}} -->\n<p>A</p>\n<!-- /wp:paragraph -->", "paragraph (blockVisibility)")]
+    [InlineData(
+        "<!-- wp:paragraph {\"metadata\":{\"blockVisibility\":false}} -->\n<p>A</p>\n<!-- /wp:paragraph -->",
+        "paragraph (blockVisibility)"
+    )]
     [InlineData("<!-- wp:group {\"um_is_restrict\":true} --><p>A</p><!-- /wp:group -->", "group (um_is_restrict)")]
     [InlineData("<!-- wp:pmpro/membership --><p>A</p><!-- /wp:pmpro/membership -->", "pmpro/membership")]
     [InlineData("<p>Åpent.</p><!-- wp:jetpack/paywall /--><p>A</p>", "jetpack/paywall")]
     [InlineData("<p>Åpent.</p><!-- wp:block {\"ref\":7} /-->", "[private]")]
     [InlineData("<p>Åpent.</p><!-- wp:block {\"ref\":7,\"isHidden\":true} /-->", "block (isHidden)")]
     public void notices_a_part_that_not_everybody_saw(string stored, string sign) =>
-        Assert.EndsWith(sign, WordPressText.Of(stored, _ => "[private]A[/private]").Restriction, StringComparison.Ordinal);
+        Assert.EndsWith(
+            sign,
+            WordPressText.Of(stored, _ => "[private]A[/private]").Restriction,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("Vi er [ikke] stengt, [sic]. Se [1], [medlem] og [lenka].")]
-    [InlineData("[one_half_last][button link=\"https://a.example\"]Kom[/button][/one_half_last][caption id=\"x\"]<img src=\"/a.jpg\"> Bål[/caption]")]
-    [InlineData("[et_pb_section][et_pb_row disabled_on=\"on|off|off\"]A[/et_pb_row][/et_pb_section][fusion_text render_logics=\"W10=\"]B[/fusion_text]")]
+    [InlineData(
+        "[one_half_last][button link=\"https://a.example\"]Kom[/button][/one_half_last][caption id=\"x\"]<img src=\"/a.jpg\"> Bål[/caption]"
+    )]
+    [InlineData(
+        "[et_pb_section][et_pb_row disabled_on=\"on|off|off\"]A[/et_pb_row][/et_pb_section][fusion_text render_logics=\"W10=\"]B[/fusion_text]"
+    )]
     [InlineData("[team_member name=\"Kari\"][contact-form-7 id=\"12\"][newsletter_subscribe]")]
-    [InlineData("<!-- wp:image {\"id\":5,\"sizeSlug\":\"large\",\"linkDestination\":\"none\"} --><figure></figure><!-- /wp:image -->")]
-    [InlineData("<!-- wp:button {\"url\":\"https://a.example/members/private\"} --><a>Medlemmer</a><!-- /wp:button -->")]
-    public void leaves_texts_for_everybody_alone(string stored) => Assert.Null(WordPressText.Of(stored, _ => null).Restriction);
+    [InlineData(
+        "<!-- wp:image {\"id\":5,\"sizeSlug\":\"large\",\"linkDestination\":\"none\"} --><figure></figure><!-- /wp:image -->"
+    )]
+    [InlineData(
+        "<!-- wp:button {\"url\":\"https://a.example/members/private\"} --><a>Medlemmer</a><!-- /wp:button -->"
+    )]
+    public void leaves_texts_for_everybody_alone(string stored) =>
+        Assert.Null(WordPressText.Of(stored, _ => null).Restriction);
 
     [Theory]
     [InlineData("_members_access_role", "editor", true)]
-    [InlineData("um_content_restriction", "a:2:{s:26:\"_um_custom_access_settings\";b:1;s:14:\"_um_accessible\";s:1:\"2\";}", true)]
-    [InlineData("um_content_restriction", "a:2:{s:26:\"_um_custom_access_settings\";b:0;s:14:\"_um_accessible\";s:1:\"0\";}", false)]
+    [InlineData(
+        "um_content_restriction",
+        "a:2:{s:26:\"_um_custom_access_settings\";b:1;s:14:\"_um_accessible\";s:1:\"2\";}",
+        true
+    )]
+    [InlineData(
+        "um_content_restriction",
+        "a:2:{s:26:\"_um_custom_access_settings\";b:0;s:14:\"_um_accessible\";s:1:\"0\";}",
+        false
+    )]
     [InlineData("rcp_user_level", "Administrator", true)]
     [InlineData("rcp_user_level", "All", false)]
     [InlineData("_is_paid", "1", true)]
@@ -61,7 +85,11 @@ public sealed class KeepingTextsForMembers : IDisposable
     [InlineData("_wp_page_template", "page-members.php", true)]
     [InlineData("_wp_page_template", "default", false)]
     [InlineData("_elementor_data", "[{\"settings\":{\"e_display_conditions\":[\"x\"]}}]", true)]
-    [InlineData("_elementor_data", "[{\"settings\":{\"hide_desktop\":\"hidden-desktop\",\"hide_tablet\":\"hidden-tablet\",\"hide_mobile\":\"hidden-mobile\"}}]", true)]
+    [InlineData(
+        "_elementor_data",
+        "[{\"settings\":{\"hide_desktop\":\"hidden-desktop\",\"hide_tablet\":\"hidden-tablet\",\"hide_mobile\":\"hidden-mobile\"}}]",
+        true
+    )]
     [InlineData("_elementor_data", "[{\"settings\":{\"hide_mobile\":\"hidden-mobile\"}}]", false)]
     [InlineData("_thumbnail_id", "5", false)]
     public void knows_the_fields_of_plugins_for_members(string field, string value, bool isRestricted)
@@ -74,9 +102,11 @@ public sealed class KeepingTextsForMembers : IDisposable
     public void notices_a_category_for_members()
     {
         site.Add("En", "A", "en", category: "internt");
-        var export = Read("""
+        var export = Read(
+            """
             <wp:category><wp:category_nicename>internt</wp:category_nicename><wp:termmeta><wp:meta_key>rcp_restricted_meta</wp:meta_key><wp:meta_value>a:1:{i:0;i:1;}</wp:meta_value></wp:termmeta></wp:category>
-            """);
+            """
+        );
         Assert.Equal<string>(["internt"], export.Restricted);
     }
 
@@ -102,13 +132,19 @@ public sealed class KeepingTextsForMembers : IDisposable
         File.WriteAllText(Path.Combine(uploads, "a.jpg"), "");
         File.WriteAllText(Path.Combine(uploads, "..", ".htaccess"), rules);
         var export = Read();
-        Assert.Equal(isClosed, new Uploads(export, Path.Combine(folder, "uploads")).ReasonAgainst(export.Items[0]) is not null);
+        Assert.Equal(
+            isClosed,
+            new Uploads(export, Path.Combine(folder, "uploads")).ReasonAgainst(export.Items[0]) is not null
+        );
     }
 
     private WordPressExport Read(string more = "")
     {
         var file = site.Save(folder);
-        File.WriteAllText(file, File.ReadAllText(file).Replace("<wp:wxr_version>", $"{more}<wp:wxr_version>", StringComparison.Ordinal));
+        File.WriteAllText(
+            file,
+            File.ReadAllText(file).Replace("<wp:wxr_version>", $"{more}<wp:wxr_version>", StringComparison.Ordinal)
+        );
         return WordPressExport.Read(file);
     }
 }

@@ -15,16 +15,31 @@ public sealed class NamingMenus : IDisposable
         const string Menu = """<category domain="nav_menu" nicename="x"><![CDATA[Hovedmeny]]></category>""";
         WordPressFile site = new("gammel.example");
         var page = site.Add("Om oss", "Tekst.", "om-oss", type: "page");
-        site.Add("", "", "a", type: "nav_menu_item", more: Menu + WordPressFile.Field("_menu_item_object_id", $"{page}"));
+        site.Add(
+            "",
+            "",
+            "a",
+            type: "nav_menu_item",
+            more: Menu + WordPressFile.Field("_menu_item_object_id", $"{page}")
+        );
         site.Add("Facebook", "", "b", type: "nav_menu_item", more: Menu);
-        site.Add("Topp", "<!-- wp:navigation-link {\"label\":\"Kurs \\u0026 fest\",\"url\":\"/kurs\"} /-->", "c", type: "wp_navigation");
+        site.Add(
+            "Topp",
+            "<!-- wp:navigation-link {\"label\":\"Kurs \\u0026 fest\",\"url\":\"/kurs\"} /-->",
+            "c",
+            type: "wp_navigation"
+        );
         var export = WordPressExport.Read(site.Save(folder));
         LeftBehind left = new();
 
         SiteMenus.Report(export, left);
 
         Assert.Equal<string>(
-            ["menu 'Hovedmeny': menus are not taken; it had Om oss, Facebook", "menu 'Topp': menus are not taken; it had Kurs & fest"],
-            left.Lines(new(export, null)));
+            [
+                "menu 'Hovedmeny': menus are not taken; it had Om oss, Facebook",
+                "menu 'Topp': menus are not taken; it had Kurs & fest",
+            ],
+            left.Lines(new(export, null))
+        );
     }
 }

@@ -18,7 +18,9 @@ public sealed class ReadingAnExport : IDisposable
     public void knows_ids_and_states_whatever_the_version(string space)
     {
         site.Add("Kladd", "Tekst.", "kladd", status: "draft");
-        var item = Assert.Single(Read(text => text.Replace("http://wordpress.org/export/1.2/", space, StringComparison.Ordinal)).Items);
+        var item = Assert.Single(
+            Read(text => text.Replace("http://wordpress.org/export/1.2/", space, StringComparison.Ordinal)).Items
+        );
         Assert.Equal((1, "draft", "kladd"), (item.Id, item.Status, item.Slug));
     }
 
@@ -36,7 +38,9 @@ public sealed class ReadingAnExport : IDisposable
     public void reads_bytes_that_are_not_utf_8_as_old_texts()
     {
         site.Add("Bl@b@r", "Bærum", "x");
-        var item = Assert.Single(Read(text => text, bytes => [.. bytes.Select(it => it == '@' ? (byte)0xE5 : it)]).Items);
+        var item = Assert.Single(
+            Read(text => text, bytes => [.. bytes.Select(it => it == '@' ? (byte)0xE5 : it)]).Items
+        );
         Assert.Equal(("Blåbår", "Bærum"), (item.Title, item.Content));
     }
 
@@ -62,32 +66,51 @@ public sealed class ReadingAnExport : IDisposable
     [Fact]
     public void knows_earlier_paths_that_nothing_else_has_now()
     {
-        site.Add("En", "Tekst.", "ny", more: WordPressFile.Field("_wp_old_slug", "b%c3%a5l")
-            + WordPressFile.Field("_wp_old_slug", "tatt") + WordPressFile.Field("_wp_old_date", "2022-12-24"));
+        site.Add(
+            "En",
+            "Tekst.",
+            "ny",
+            more: WordPressFile.Field("_wp_old_slug", "b%c3%a5l")
+                + WordPressFile.Field("_wp_old_slug", "tatt")
+                + WordPressFile.Field("_wp_old_date", "2022-12-24")
+        );
         site.Add("To", "Tekst.", "tatt");
         var export = Read();
         Assert.Equal(
             ["/2022/12/bål", "/2022/12/ny", "/2022/12/tatt", "/2023/05/bål"],
-            new EarlierPaths(export).Of(export.Items[0]).Order(StringComparer.Ordinal));
+            new EarlierPaths(export).Of(export.Items[0]).Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
     public void refuses_a_feed()
     {
         site.Add("En", "Tekst.", "en");
-        var refused = Assert.Throws<SiloRefusedException>(() => Read(text => text.Replace("wp:post_id", "wp:number", StringComparison.Ordinal)));
+        var refused = Assert.Throws<SiloRefusedException>(() =>
+            Read(text => text.Replace("wp:post_id", "wp:number", StringComparison.Ordinal))
+        );
         Assert.Contains("is a feed", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void refuses_a_file_without_anything() =>
-        Assert.Contains("no posts or pages", Assert.Throws<SiloRefusedException>(() => Read()).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "no posts or pages",
+            Assert.Throws<SiloRefusedException>(() => Read()).Message,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void names_custom_fields_with_a_text()
     {
-        site.Add("En", "", "en", more: WordPressFile.Field("ingress", "Her kan du møte andre.")
-            + WordPressFile.Field("enclosure", "https://a.example/en/lang/vei/til/lyd.mp3\n5\naudio/mpeg") + WordPressFile.Field("_skjult", "Her kan du møte andre."));
+        site.Add(
+            "En",
+            "",
+            "en",
+            more: WordPressFile.Field("ingress", "Her kan du møte andre.")
+                + WordPressFile.Field("enclosure", "https://a.example/en/lang/vei/til/lyd.mp3\n5\naudio/mpeg")
+                + WordPressFile.Field("_skjult", "Her kan du møte andre.")
+        );
         Assert.Equal<string>(["ingress"], Assert.Single(Read().Items).Fields);
     }
 
@@ -96,7 +119,9 @@ public sealed class ReadingAnExport : IDisposable
     {
         site.Add("Den første", "Tekst.", "en");
         site.Add("Den andre", "Tekst.", "to");
-        var refused = Assert.Throws<SiloRefusedException>(() => Read(text => text[..text.IndexOf("Den andre", StringComparison.Ordinal)]));
+        var refused = Assert.Throws<SiloRefusedException>(() =>
+            Read(text => text[..text.IndexOf("Den andre", StringComparison.Ordinal)])
+        );
         Assert.Contains("after post 1 'Den første'", refused.Message, StringComparison.Ordinal);
     }
 

@@ -7,7 +7,10 @@ public class ReadingTexts
 {
     [Theory]
     [InlineData("En.\n\nTo\nlinjer.", "En.\n\nTo\nlinjer.")]
-    [InlineData("<!-- wp:paragraph -->\n<p>En.</p>\n<!-- /wp:paragraph -->\n\n<!-- wp:list -->\n<ul><li>To</li></ul>\n<!-- /wp:list -->", "En.\n\n- To")]
+    [InlineData(
+        "<!-- wp:paragraph -->\n<p>En.</p>\n<!-- /wp:paragraph -->\n\n<!-- wp:list -->\n<ul><li>To</li></ul>\n<!-- /wp:list -->",
+        "En.\n\n- To"
+    )]
     [InlineData("[caption id=\"x\" align=\"left\"]<img src=\"/a.jpg\"> Et bål[/caption]\n\nMer.", "Et bål\n\nMer.")]
     [InlineData("[vc_row][vc_column width=\"1/2\"]Tekst i spalte[/vc_column][/vc_row]", "Tekst i spalte")]
     [InlineData("Han sa [sic] det, se [1] og [lenka].", "Han sa [sic] det, se [1] og [lenka].")]
@@ -22,30 +25,53 @@ public class ReadingTexts
     [InlineData("<ul>\n\t<li>A</li>\n\t<li>B</li>\n</ul>\nEtter.", "- A\n\n- B\n\nEtter.")]
     [InlineData("<strong>En.\n\nTo.</strong>", "**En.**\n\n**To.**")]
     [InlineData("Se <a\nhref=\"https://a.example/\">her</a>.\nNy linje.", "Se [her](<https://a.example/>).\nNy linje.")]
-    public void keeps_the_paragraphs_of_the_older_editor(string stored, string markdown) => Assert.Equal(markdown, Markdown(stored));
+    public void keeps_the_paragraphs_of_the_older_editor(string stored, string markdown) =>
+        Assert.Equal(markdown, Markdown(stored));
 
     [Theory]
-    [InlineData("<!-- wp:verse -->\n<pre class=\"wp-block-verse\">Jeg gikk\nen tur</pre>\n<!-- /wp:verse -->", "Jeg gikk\nen tur")]
+    [InlineData(
+        "<!-- wp:verse -->\n<pre class=\"wp-block-verse\">Jeg gikk\nen tur</pre>\n<!-- /wp:verse -->",
+        "Jeg gikk\nen tur"
+    )]
     [InlineData("<pre>En\n\nTo</pre>", "En\n\nTo")]
     public void keeps_the_lines_of_a_poem(string stored, string markdown) => Assert.Equal(markdown, Markdown(stored));
 
     [Theory]
-    [InlineData("<iframe width=\"5\" src=\"https://www.youtube.com/embed/abc?rel=0\"></iframe>", "<https://www.youtube.com/watch?v=abc>")]
-    [InlineData("<!-- wp:audio --><figure><audio controls src=\"https://a.example/opptak.mp3\"></audio></figure><!-- /wp:audio -->", "<https://a.example/opptak.mp3>")]
+    [InlineData(
+        "<iframe width=\"5\" src=\"https://www.youtube.com/embed/abc?rel=0\"></iframe>",
+        "<https://www.youtube.com/watch?v=abc>"
+    )]
+    [InlineData(
+        "<!-- wp:audio --><figure><audio controls src=\"https://a.example/opptak.mp3\"></audio></figure><!-- /wp:audio -->",
+        "<https://a.example/opptak.mp3>"
+    )]
     [InlineData("[audio https://a.example/opptak.mp3]", "<https://a.example/opptak.mp3>")]
     [InlineData("[video width=\"5\" mp4=\"https://a.example/film.mp4\"][/video]", "<https://a.example/film.mp4>")]
-    [InlineData("[et_pb_button button_url=\"https://a.example/kurs\" button_text=\"Meld deg på\"][/et_pb_button]", "[Meld deg på](<https://a.example/kurs>)")]
-    [InlineData("[vc_btn title=\"Skjema\" link=\"url:https%3A%2F%2Fa.example%2Fb|title:B\"]", "[Skjema](<https://a.example/b>)")]
-    public void links_to_what_it_cannot_show(string stored, string markdown) => Assert.Equal(markdown, Markdown(stored));
+    [InlineData(
+        "[et_pb_button button_url=\"https://a.example/kurs\" button_text=\"Meld deg på\"][/et_pb_button]",
+        "[Meld deg på](<https://a.example/kurs>)"
+    )]
+    [InlineData(
+        "[vc_btn title=\"Skjema\" link=\"url:https%3A%2F%2Fa.example%2Fb|title:B\"]",
+        "[Skjema](<https://a.example/b>)"
+    )]
+    public void links_to_what_it_cannot_show(string stored, string markdown) =>
+        Assert.Equal(markdown, Markdown(stored));
 
     [Fact]
     public void shows_the_titles_of_page_builders() =>
-        Assert.Equal("### Hvem kan komme?\n\nAlle.", Markdown("[et_pb_toggle title=\"Hvem kan komme?\" open=\"on\"]Alle.[/et_pb_toggle]"));
+        Assert.Equal(
+            "### Hvem kan komme?\n\nAlle.",
+            Markdown("[et_pb_toggle title=\"Hvem kan komme?\" open=\"on\"]Alle.[/et_pb_toggle]")
+        );
 
     [Fact]
     public void names_what_plugins_showed()
     {
-        var text = WordPressText.Of("Skriv til oss:\n[contact-form-7 id=\"12\" title=\"Kontakt\"]\n[events_list limit=\"5\"]", _ => null);
+        var text = WordPressText.Of(
+            "Skriv til oss:\n[contact-form-7 id=\"12\" title=\"Kontakt\"]\n[events_list limit=\"5\"]",
+            _ => null
+        );
         Assert.Equal<string>(["contact-form-7", "events_list"], text.Missing);
         Assert.DoesNotContain('[', text.Html);
     }
@@ -54,7 +80,9 @@ public class ReadingTexts
     public void names_blocks_without_a_text_and_keeps_their_links()
     {
         var text = WordPressText.Of(
-            "<!-- wp:latest-posts {\"postsToShow\":5} /-->\n<!-- wp:social-link {\"url\":\"https:\\/\\/a.example\\/b\",\"service\":\"x\"} /-->", _ => null);
+            "<!-- wp:latest-posts {\"postsToShow\":5} /-->\n<!-- wp:social-link {\"url\":\"https:\\/\\/a.example\\/b\",\"service\":\"x\"} /-->",
+            _ => null
+        );
         Assert.Equal<string>(["latest-posts"], text.Missing);
         Assert.Equal("<https://a.example/b>", Markdown(text));
     }
@@ -64,7 +92,11 @@ public class ReadingTexts
     {
         var text = WordPressText.Of(
             "<!-- wp:paragraph -->\n<p>Velkommen.</p>\n<!-- /wp:paragraph -->\n<!-- wp:block {\"ref\":7} /-->",
-            id => id == 7 ? "<!-- wp:paragraph -->\n<p>Åpent 10–15.</p>\n<!-- /wp:paragraph --><!-- wp:block {\"ref\":7} /-->" : null);
+            id =>
+                id == 7
+                    ? "<!-- wp:paragraph -->\n<p>Åpent 10–15.</p>\n<!-- /wp:paragraph --><!-- wp:block {\"ref\":7} /-->"
+                    : null
+        );
         Assert.StartsWith("Velkommen.\n\nÅpent 10–15.", Markdown(text), StringComparison.Ordinal);
     }
 
@@ -79,6 +111,9 @@ public class ReadingTexts
     private static string Markdown(string stored) => Markdown(WordPressText.Of(stored, _ => null));
 
     /// <summary>Escapes and ways to break a line are another matter.</summary>
-    private static string Markdown(WordPressText text) => CleanText.Of(text.Html, null, null).Markdown
-        .Replace("\\\n", "\n", StringComparison.Ordinal).Replace("\\", "", StringComparison.Ordinal);
+    private static string Markdown(WordPressText text) =>
+        CleanText
+            .Of(text.Html, null, null)
+            .Markdown.Replace("\\\n", "\n", StringComparison.Ordinal)
+            .Replace("\\", "", StringComparison.Ordinal);
 }

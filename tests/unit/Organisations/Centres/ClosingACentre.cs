@@ -12,30 +12,41 @@ public class ClosingACentre
     private static readonly DateTimeOffset noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly ClosingContext quiet = new(ExpectsPeople: false, HasSources: false, IsSuccessorOpen: true);
     private static readonly Centre centre = Centre.None.With(
-        new CentreCreated(new(CentreKind.Local, "KBTT", null, null, null, null, [], [], null)));
+        new CentreCreated(new(CentreKind.Local, "KBTT", null, null, null, null, [], [], null))
+    );
     private static readonly Centre closed = centre.With(new CentreClosed(new(noon, right)));
 
-    private static Decision<CentreEvent> Close(ClosingContext context, OrganisationId? successor = null, Centre? of = null) =>
-        (of ?? centre).Close(Caller.System, id, successor, context, noon.AddDays(1));
+    private static Decision<CentreEvent> Close(
+        ClosingContext context,
+        OrganisationId? successor = null,
+        Centre? of = null
+    ) => (of ?? centre).Close(Caller.System, id, successor, context, noon.AddDays(1));
 
     [Fact]
-    public void names_the_one_to_go_to_instead() => Assert.Equal([new CentreClosed(new(noon.AddDays(1), right))], Close(quiet, right).Events.ToArray());
+    public void names_the_one_to_go_to_instead() =>
+        Assert.Equal([new CentreClosed(new(noon.AddDays(1), right))], Close(quiet, right).Events.ToArray());
 
     [Fact]
     public void twice_changes_nothing() => Assert.Empty(Close(quiet, right, closed).Events);
 
     [Fact]
-    public void can_name_another_successor_later() => Assert.Equal([new CentreClosed(new(noon, null))], Close(quiet, null, closed).Events.ToArray());
+    public void can_name_another_successor_later() =>
+        Assert.Equal([new CentreClosed(new(noon, null))], Close(quiet, null, closed).Events.ToArray());
 
     [Fact]
-    public void is_refused_to_its_own_leader() => Assert.Equal(
-        CentreRefusals.OperatorsClose, centre.Close(new(null, id, Role.Leader, [], null), id, null, quiet, noon).Refusal);
+    public void is_refused_to_its_own_leader() =>
+        Assert.Equal(
+            CentreRefusals.OperatorsClose,
+            centre.Close(new(null, id, Role.Leader, [], null), id, null, quiet, noon).Refusal
+        );
 
     [Fact]
-    public void is_refused_while_people_would_come_in_vain() => Assert.Equal(CentreRefusals.ExpectsPeople, Close(quiet with { ExpectsPeople = true }).Refusal);
+    public void is_refused_while_people_would_come_in_vain() =>
+        Assert.Equal(CentreRefusals.ExpectsPeople, Close(quiet with { ExpectsPeople = true }).Refusal);
 
     [Fact]
-    public void is_refused_while_news_is_imported() => Assert.Equal(CentreRefusals.HasSources, Close(quiet with { HasSources = true }).Refusal);
+    public void is_refused_while_news_is_imported() =>
+        Assert.Equal(CentreRefusals.HasSources, Close(quiet with { HasSources = true }).Refusal);
 
     [Fact]
     public void leads_nobody_to_itself_or_to_a_closed_one()

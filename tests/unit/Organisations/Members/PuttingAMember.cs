@@ -11,19 +11,24 @@ public class PuttingAMember
     private static readonly MemberProfile profile = new("municipality", "Trondheim kommune", "123456785", "5001");
     private static readonly Member member = Member.None.With(new MemberCreated(profile));
 
-    private static Caller As(Role role, string organisation = "trondheim") => new(null, new OrganisationId(organisation), role, [], null);
+    private static Caller As(Role role, string organisation = "trondheim") =>
+        new(null, new OrganisationId(organisation), role, [], null);
 
     private static Refusal? No(MemberProfile changed) => member.Put(As(Role.Leader), id, changed).Refusal;
 
     [Fact]
-    public void creates_it_for_the_operator() => Assert.Equal([new MemberCreated(profile)], Member.None.Put(Caller.System, id, profile).Events.ToArray());
+    public void creates_it_for_the_operator() =>
+        Assert.Equal([new MemberCreated(profile)], Member.None.Put(Caller.System, id, profile).Events.ToArray());
 
     [Fact]
-    public void creates_nothing_for_anybody_else() => Assert.Equal(MemberRefusals.NotTheOperator, Member.None.Put(As(Role.Leader), id, profile).Refusal);
+    public void creates_nothing_for_anybody_else() =>
+        Assert.Equal(MemberRefusals.NotTheOperator, Member.None.Put(As(Role.Leader), id, profile).Refusal);
 
     [Fact]
     public void changes_it_for_its_leader() =>
-        Assert.IsType<MemberChanged>(member.Put(As(Role.Leader), id, profile with { Name = "Trondheim" }).Events.Single());
+        Assert.IsType<MemberChanged>(
+            member.Put(As(Role.Leader), id, profile with { Name = "Trondheim" }).Events.Single()
+        );
 
     [Theory]
     [InlineData(Role.Reader, "trondheim")]
@@ -33,19 +38,23 @@ public class PuttingAMember
         Assert.Equal(MemberRefusals.NotALeader, member.Put(As(role, organisation), id, profile).Refusal);
 
     [Fact]
-    public void twice_the_same_changes_nothing() => Assert.True(member.Put(Caller.System, id, profile with { }) is { Refusal: null, Events.IsEmpty: true });
+    public void twice_the_same_changes_nothing() =>
+        Assert.True(member.Put(Caller.System, id, profile with { }) is { Refusal: null, Events.IsEmpty: true });
 
     [Fact]
     public void needs_a_name() => Assert.Equal(MemberRefusals.NoName, No(profile with { Name = " " }));
 
     [Fact]
-    public void needs_a_kind_from_the_list() => Assert.Equal(MemberRefusals.UnknownKind, No(profile with { Kind = "company" }));
+    public void needs_a_kind_from_the_list() =>
+        Assert.Equal(MemberRefusals.UnknownKind, No(profile with { Kind = "company" }));
 
     [Fact]
-    public void takes_every_kind_of_the_list() => Assert.All(Member.Kinds, it => Assert.Null(No(profile with { Kind = it })));
+    public void takes_every_kind_of_the_list() =>
+        Assert.All(Member.Kinds, it => Assert.Null(No(profile with { Kind = it })));
 
     [Fact]
-    public void needs_a_number_that_adds_up() => Assert.Equal(MemberRefusals.NotANumber, No(profile with { OrganisationNumber = "123456784" }));
+    public void needs_a_number_that_adds_up() =>
+        Assert.Equal(MemberRefusals.NotANumber, No(profile with { OrganisationNumber = "123456784" }));
 
     [Fact]
     public void does_without_a_number() => Assert.Null(No(profile with { OrganisationNumber = null }));
@@ -55,26 +64,40 @@ public class PuttingAMember
     [InlineData("50011")]
     [InlineData("5O01")]
     [InlineData("५००१")]
-    public void needs_four_digits_of_a_municipality(string code) => Assert.Equal(MemberRefusals.NotAMunicipality, No(profile with { Municipality = code }));
+    public void needs_four_digits_of_a_municipality(string code) =>
+        Assert.Equal(MemberRefusals.NotAMunicipality, No(profile with { Municipality = code }));
 
     [Fact]
     public void says_from_when_to_when_a_municipality_number_holds()
     {
         Assert.Null(No(profile with { MunicipalityFrom = new(2018, 1, 1), MunicipalityTo = new(2018, 1, 1) }));
         Assert.Null(No(profile with { MunicipalityTo = new(2019, 12, 31) }));
-        Assert.Equal(MemberRefusals.MunicipalityEndsBeforeItBegins, No(profile with { MunicipalityFrom = new(2018, 1, 2), MunicipalityTo = new(2018, 1, 1) }));
-        Assert.Equal(MemberRefusals.NoMunicipality, No(profile with { Municipality = null, MunicipalityFrom = new(2018, 1, 1) }));
-        Assert.Equal(MemberRefusals.NoMunicipality, No(profile with { Municipality = null, MunicipalityTo = new(2018, 1, 1) }));
+        Assert.Equal(
+            MemberRefusals.MunicipalityEndsBeforeItBegins,
+            No(profile with { MunicipalityFrom = new(2018, 1, 2), MunicipalityTo = new(2018, 1, 1) })
+        );
+        Assert.Equal(
+            MemberRefusals.NoMunicipality,
+            No(profile with { Municipality = null, MunicipalityFrom = new(2018, 1, 1) })
+        );
+        Assert.Equal(
+            MemberRefusals.NoMunicipality,
+            No(profile with { Municipality = null, MunicipalityTo = new(2018, 1, 1) })
+        );
     }
 
     [Fact]
     public void is_read_as_it_was_written_before_that()
     {
         var change = EventJson<MemberEvent>.Read(
-            "member.created", """{"profile":{"kind":"municipality","name":"Trondheim kommune","organisationNumber":"123456785","municipality":"5001"}}""");
+            "member.created",
+            """{"profile":{"kind":"municipality","name":"Trondheim kommune","organisationNumber":"123456785","municipality":"5001"}}"""
+        );
         Assert.Equal(new MemberCreated(profile), change);
-        Assert.Equal("""{"profile":{"kind":"municipality","name":"Trondheim kommune","organisationNumber":"123456785","municipality":"5001"}}""",
-            EventJson<MemberEvent>.Write(change));
+        Assert.Equal(
+            """{"profile":{"kind":"municipality","name":"Trondheim kommune","organisationNumber":"123456785","municipality":"5001"}}""",
+            EventJson<MemberEvent>.Write(change)
+        );
     }
 
     [Fact]
@@ -100,7 +123,10 @@ public class CheckingAnOrganisationNumber
 
     [Fact]
     public void refuses_every_other_last_digit() =>
-        Assert.Equal(["123456785"], Enumerable.Range(0, 10).Select(it => $"12345678{it}").Where(OrganisationNumber.IsValid));
+        Assert.Equal(
+            ["123456785"],
+            Enumerable.Range(0, 10).Select(it => $"12345678{it}").Where(OrganisationNumber.IsValid)
+        );
 
     [Fact]
     public void takes_no_digit_where_the_remainder_is_one() =>
@@ -115,7 +141,8 @@ public class CheckingAnOrganisationNumber
             from digit in "0123456789"
             where right[place] != digit
             select $"{right[..place]}{digit}{right[(place + 1)..]}",
-            OrganisationNumber.IsValid);
+            OrganisationNumber.IsValid
+        );
     }
 
     [Theory]
@@ -124,5 +151,6 @@ public class CheckingAnOrganisationNumber
     [InlineData("no123456785mva")]
     [InlineData("123.456.785")]
     [InlineData(" 123456785\u00a0")]
-    public void leaves_out_what_people_write_around_it(string text) => Assert.Equal("123456785", OrganisationNumber.Normalise(text));
+    public void leaves_out_what_people_write_around_it(string text) =>
+        Assert.Equal("123456785", OrganisationNumber.Normalise(text));
 }

@@ -8,22 +8,35 @@ namespace NetworkBackend.Tests.Networks;
 
 public class PuttingANetwork
 {
-    private static readonly NetworkProfile profile = new(NetworkKind.Learning, "Rogaland", ["Ni mål"], new(2016, 4, 1), new(2017, 12, 31));
+    private static readonly NetworkProfile profile = new(
+        NetworkKind.Learning,
+        "Rogaland",
+        ["Ni mål"],
+        new(2016, 4, 1),
+        new(2017, 12, 31)
+    );
     private static readonly Network network = Network.None.With(new NetworkCreated(profile));
     private static readonly Caller leader = new(null, new OrganisationId("kbt"), Role.Leader, [], null);
 
     private static Refusal? No(NetworkProfile changed) => network.Put(Caller.System, changed).Refusal;
 
     [Fact]
-    public void creates_it_for_the_operator() => Assert.Equal([new NetworkCreated(profile)], Network.None.Put(Caller.System, profile).Events.ToArray());
+    public void creates_it_for_the_operator() =>
+        Assert.Equal([new NetworkCreated(profile)], Network.None.Put(Caller.System, profile).Events.ToArray());
 
     [Fact]
     public void makes_a_leaders_organisation_its_founder() =>
-        Assert.Equal(new NetworkCreated(profile, leader.Organisation), Network.None.Put(leader, profile).Events.Single());
+        Assert.Equal(
+            new NetworkCreated(profile, leader.Organisation),
+            Network.None.Put(leader, profile).Events.Single()
+        );
 
     [Fact]
     public void creates_nothing_for_an_editor() =>
-        Assert.Equal(NetworkRefusals.NotTheOperator, Network.None.Put(leader with { Role = Role.Editor }, profile).Refusal);
+        Assert.Equal(
+            NetworkRefusals.NotTheOperator,
+            Network.None.Put(leader with { Role = Role.Editor }, profile).Refusal
+        );
 
     [Fact]
     public void leaves_kind_national_period_and_reopening_to_the_operator()
@@ -34,10 +47,22 @@ public class PuttingANetwork
 
         Assert.Null(network.Put(leader, longer, lastDay).Refusal);
         Assert.Null(national.Put(leader, national.Profile! with { Purpose = "Dele" }, lastDay).Refusal);
-        Assert.Equal(NetworkRefusals.NotTheOperator, network.Put(leader, longer, lastDay with { Today = new(2018, 1, 1) }).Refusal);
-        Assert.Equal(NetworkRefusals.NotTheOperator, network.Put(leader, profile with { Kind = NetworkKind.Regional }, lastDay).Refusal);
-        Assert.Equal(NetworkRefusals.NotTheOperator, national.Put(leader, longer with { Kind = NetworkKind.National }, lastDay).Refusal);
-        Assert.Equal(NetworkRefusals.EndsInThePast, network.Put(leader, profile with { To = new(2017, 1, 1) }, lastDay).Refusal);
+        Assert.Equal(
+            NetworkRefusals.NotTheOperator,
+            network.Put(leader, longer, lastDay with { Today = new(2018, 1, 1) }).Refusal
+        );
+        Assert.Equal(
+            NetworkRefusals.NotTheOperator,
+            network.Put(leader, profile with { Kind = NetworkKind.Regional }, lastDay).Refusal
+        );
+        Assert.Equal(
+            NetworkRefusals.NotTheOperator,
+            national.Put(leader, longer with { Kind = NetworkKind.National }, lastDay).Refusal
+        );
+        Assert.Equal(
+            NetworkRefusals.EndsInThePast,
+            network.Put(leader, profile with { To = new(2017, 1, 1) }, lastDay).Refusal
+        );
         Assert.Equal(NetworkRefusals.NameTaken, network.Put(leader, profile with { Name = "Agder" }, lastDay).Refusal);
     }
 
@@ -55,22 +80,27 @@ public class PuttingANetwork
 
     [Fact]
     public void twice_the_same_changes_nothing() =>
-        Assert.True(network.Put(Caller.System, profile with { Goals = ["Ni mål"] }) is { Refusal: null, Events.IsEmpty: true });
+        Assert.True(
+            network.Put(Caller.System, profile with { Goals = ["Ni mål"] }) is { Refusal: null, Events.IsEmpty: true }
+        );
 
     [Fact]
-    public void changes_its_goals() => Assert.IsType<NetworkChanged>(network.Put(Caller.System, profile with { Goals = ["Ti mål"] }).Events.Single());
+    public void changes_its_goals() =>
+        Assert.IsType<NetworkChanged>(network.Put(Caller.System, profile with { Goals = ["Ti mål"] }).Events.Single());
 
     [Fact]
     public void needs_a_name() => Assert.Equal(NetworkRefusals.NoName, No(profile with { Name = "" }));
 
     [Fact]
-    public void needs_its_days_in_order() => Assert.Equal(NetworkRefusals.EndsBeforeItBegins, No(profile with { To = new(2016, 3, 31) }));
+    public void needs_its_days_in_order() =>
+        Assert.Equal(NetworkRefusals.EndsBeforeItBegins, No(profile with { To = new(2016, 3, 31) }));
 
     [Fact]
     public void may_end_on_its_first_day() => Assert.Null(No(profile with { To = profile.From }));
 
     [Fact]
-    public void needs_an_end_when_it_is_for_learning() => Assert.Equal(NetworkRefusals.NoEnd, No(profile with { To = null }));
+    public void needs_an_end_when_it_is_for_learning() =>
+        Assert.Equal(NetworkRefusals.NoEnd, No(profile with { To = null }));
 
     [Theory]
     [InlineData(NetworkKind.National)]

@@ -56,7 +56,8 @@ public class RandomMemberships
                 case "accept" when Yes.Count == 2:
                     return speaksFor.Count > 0;
                 case "accept":
-                    return Yes.Count == 1 && speaksFor.Contains(Yes.Contains(Side.Network) ? Side.Member : Side.Network)
+                    return Yes.Count == 1
+                        && speaksFor.Contains(Yes.Contains(Side.Network) ? Side.Member : Side.Network)
                         && Become(Role, Side.Network, Side.Member);
                 case "leave":
                     var may = IsKnown && speaksFor.Count > 0;
@@ -68,7 +69,11 @@ public class RandomMemberships
                     return may;
                 default:
                     return speaksFor.Contains(Side.Network)
-                        && (isOperator || Yes.Contains(Side.Member) ? Become(role, Side.Network, Side.Member) : Become(role, Side.Network));
+                        && (
+                            isOperator || Yes.Contains(Side.Member)
+                                ? Become(role, Side.Network, Side.Member)
+                                : Become(role, Side.Network)
+                        );
             }
         }
 
@@ -91,8 +96,8 @@ public class RandomMemberships
         /// <summary>The operator made the first organisation coordinate the network, so that there is somebody to speak for it.</summary>
         public World()
         {
-            _memberships[0] = Decide(Membership.None, "sync", "coordinator", new(true, false, true, true, true, true)).Events.Aggregate(
-                Membership.None, (it, change) => it.With(change));
+            _memberships[0] = Decide(Membership.None, "sync", "coordinator", new(true, false, true, true, true, true))
+                .Events.Aggregate(Membership.None, (it, change) => it.With(change));
             _models[0].Try("sync", "coordinator", new HashSet<Side> { Side.Network, Side.Member }, true);
         }
 
@@ -103,7 +108,10 @@ public class RandomMemberships
             var (about, caller) = (random.Next(Organisations), random.Next(-2, Organisations)); // -2 is the operator, -1 an outsider
             var (isLeader, isClosed) = (random.Next(5) > 0, random.Next(20) == 0);
             string[] commands = ["invite", "apply", "accept", "leave", "sync"];
-            var (command, role) = (commands[random.Next(commands.Length)], Membership.Roles[random.Next(Membership.Roles.Length)]);
+            var (command, role) = (
+                commands[random.Next(commands.Length)],
+                Membership.Roles[random.Next(Membership.Roles.Length)]
+            );
             var isOperator = caller == -2;
             HashSet<Side> sides = isOperator ? [Side.Network, Side.Member] : [];
             if (caller >= 0 && isLeader)
@@ -112,7 +120,14 @@ public class RandomMemberships
                 sides.UnionWith(caller == about ? [Side.Member] : []);
             }
 
-            MembershipContext facts = new(true, isClosed, true, sides.Contains(Side.Network), sides.Contains(Side.Member), isOperator);
+            MembershipContext facts = new(
+                true,
+                isClosed,
+                true,
+                sides.Contains(Side.Network),
+                sides.Contains(Side.Member),
+                isOperator
+            );
             var (before, decision) = (_memberships[about], Decide(_memberships[about], command, role, facts));
             var after = _memberships[about] = decision.Events.Aggregate(before, (it, change) => it.With(change));
             var what =
@@ -123,28 +138,40 @@ public class RandomMemberships
             }
 
             var allowed = _models[about].Try(command, role, sides, isOperator);
-            return allowed != decision.Refusal is null || !Agree(_models[about], after) || !IsWhole(after) ? what : null;
+            return allowed != decision.Refusal is null || !Agree(_models[about], after) || !IsWhole(after)
+                ? what
+                : null;
         }
 
-        private Decision<MembershipEvent> Decide(Membership it, string command, string role, MembershipContext facts) => command switch
-        {
-            "invite" => it.Invite(facts, role),
-            "apply" => it.Apply(facts, role),
-            "accept" => it.Accept(facts, null, _today),
-            "leave" => it.Leave(facts, _today),
-            _ => it.Sync(facts, role, null, _today),
-        };
+        private Decision<MembershipEvent> Decide(Membership it, string command, string role, MembershipContext facts) =>
+            command switch
+            {
+                "invite" => it.Invite(facts, role),
+                "apply" => it.Apply(facts, role),
+                "accept" => it.Accept(facts, null, _today),
+                "leave" => it.Leave(facts, _today),
+                _ => it.Sync(facts, role, null, _today),
+            };
 
         private static bool Agree(Model model, Membership it) =>
-            (!model.IsKnown || model.Role == it.Role) && it.State == (model.Yes.Count == 2 ? MembershipState.Active
-                : model.Yes.Contains(Side.Network) ? MembershipState.Invited
-                : model.Yes.Contains(Side.Member) ? MembershipState.Applied
-                : model.IsKnown ? MembershipState.Left : MembershipState.None);
+            (!model.IsKnown || model.Role == it.Role)
+            && it.State
+                == (
+                    model.Yes.Count == 2 ? MembershipState.Active
+                    : model.Yes.Contains(Side.Network) ? MembershipState.Invited
+                    : model.Yes.Contains(Side.Member) ? MembershipState.Applied
+                    : model.IsKnown ? MembershipState.Left
+                    : MembershipState.None
+                );
 
         /// <summary>Periods come one after the other, and the last goes on exactly while the organisation is a member.</summary>
         private static bool IsWhole(Membership it) =>
             it.Periods.Zip(it.Periods.Skip(1)).All(pair => pair.First.Until <= pair.Second.Since)
-            && it.Periods.Index().All(period => period.Item.Until >= period.Item.Since || (period.Item.Until is null && period.Index == it.Periods.Length - 1))
+            && it.Periods.Index()
+                .All(period =>
+                    period.Item.Until >= period.Item.Since
+                    || (period.Item.Until is null && period.Index == it.Periods.Length - 1)
+                )
             && (it.Periods is [.., { Until: null }]) == (it.State == MembershipState.Active);
     }
 }

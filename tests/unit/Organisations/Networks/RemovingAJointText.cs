@@ -30,7 +30,9 @@ public class RemovingAJointText
         var erasure = Assert.Single(removed.AcknowledgeRemoval(editor, network, Stream).Personal!.Value);
 
         Assert.True(erasure.ErasesText!("hash"));
-        Assert.NotNull(removed.AcknowledgeRemoval(editor with { Organisation = new("sagatun") }, network, Stream).Refusal);
+        Assert.NotNull(
+            removed.AcknowledgeRemoval(editor with { Organisation = new("sagatun") }, network, Stream).Refusal
+        );
     }
 
     [Fact]

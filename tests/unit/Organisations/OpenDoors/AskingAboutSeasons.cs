@@ -6,7 +6,12 @@ namespace NetworkBackend.Tests.OpenDoors;
 public class AskingAboutSeasons
 {
     private static readonly CentreHours hours = new(
-        WeeklyTimes.None with { Times = [new([DayOfWeek.Monday, DayOfWeek.Thursday], new(10, 0), new(14, 0))] }, Visits.WalkIn);
+        WeeklyTimes.None with
+        {
+            Times = [new([DayOfWeek.Monday, DayOfWeek.Thursday], new(10, 0), new(14, 0))],
+        },
+        Visits.WalkIn
+    );
 
     [Theory]
     [InlineData(2026, 11, 30, null)]

@@ -11,9 +11,12 @@ public class FindingAPlace
     private static readonly DateTimeOffset now = new(2026, 12, 21, 10, 0, 0, TimeSpan.Zero);
     private static readonly ImmutableArray<House> houses =
     [
-        Centre("bikuben", "Borkenes", "Nord-Norge", "77 00 00 00"), Centre("midtpunktet", "Grue", "Innlandet"), Centre("nowhere", "Ingensteds", null),
+        Centre("bikuben", "Borkenes", "Nord-Norge", "77 00 00 00"),
+        Centre("midtpunktet", "Grue", "Innlandet"),
+        Centre("nowhere", "Ingensteds", null),
         Centre("example", "Kirkenær", "Innlandet", "00 00 00 00"),
-        Centre("sagatun", "Hamar", "Innlandet", "62 50 97 55"), Centre("varres", "Trondheim", "Midt-Norge"),
+        Centre("sagatun", "Hamar", "Innlandet", "62 50 97 55"),
+        Centre("varres", "Trondheim", "Midt-Norge"),
     ];
 
     [Theory]
@@ -35,7 +38,8 @@ public class FindingAPlace
     [InlineData("0150 Oslo", "Oslo")]
     [InlineData("9170", "Longyearbyen")]
     [InlineData("Kautokeino/Guovdageainnu", "Kautokeino")]
-    public void takes_names_as_people_type_them(string typed, string name) => Assert.Equal(name, PlaceNames.Find(typed)[0].Name);
+    public void takes_names_as_people_type_them(string typed, string name) =>
+        Assert.Equal(name, PlaceNames.Find(typed)[0].Name);
 
     [Theory]
     [InlineData("rus")]
@@ -67,9 +71,12 @@ public class FindingAPlace
     [InlineData("2025 konferanse")]
     public void guesses_nothing_far_from_a_name(string typed) => Assert.Empty(PlaceNames.Guess(typed));
 
-    [Fact] public void chooses_among_places_of_one_name_by_the_postcode() => Assert.Equal("Østfold", Assert.Single(PlaceNames.Find("1592 Våler")).Area);
+    [Fact]
+    public void chooses_among_places_of_one_name_by_the_postcode() =>
+        Assert.Equal("Østfold", Assert.Single(PlaceNames.Find("1592 Våler")).Area);
 
-    [Fact] public void knows_all_municipalities_and_more() => Assert.True(PlaceList.All.Places.Count > 2000);
+    [Fact]
+    public void knows_all_municipalities_and_more() => Assert.True(PlaceList.All.Places.Count > 2000);
 
     [Fact]
     public void asks_which_of_two_is_meant()
@@ -84,7 +91,10 @@ public class FindingAPlace
     public void leads_from_elverum_to_hamar()
     {
         var doors = new Street(houses, now).From(PlaceNames.Find("Elverum")[0]);
-        Assert.Equal(["sagatun", "midtpunktet", "example", "varres", "bikuben", "nowhere"], doors.Select(it => it.Centre.Value));
+        Assert.Equal(
+            ["sagatun", "midtpunktet", "example", "varres", "bikuben", "nowhere"],
+            doors.Select(it => it.Centre.Value)
+        );
         Assert.InRange(doors[0].Distance!.Value, 25, 32);
         Assert.Null(doors[^1].Distance);
     }
@@ -96,10 +106,28 @@ public class FindingAPlace
         CentreHours hours = new(week, Visits.WalkIn, Checked: new(2026, 12, 18));
         ImmutableArray<House> all = [.. houses.Select(it => it.Id.Value == "sagatun" ? it with { Hours = hours } : it)];
 
-        Assert.Equal(new(new("sagatun"), "62 50 97 55"), new Street(all, now).Doors.Single(it => it.Centre.Value == "midtpunktet").Instead);
+        Assert.Equal(
+            new(new("sagatun"), "62 50 97 55"),
+            new Street(all, now).Doors.Single(it => it.Centre.Value == "midtpunktet").Instead
+        );
         Assert.All(new Street(all, now.AddHours(9)).Doors, it => Assert.Null(it.Instead));
     }
 
     private static House Centre(string id, string place, string? region, string? telephone = null) =>
-        new(new(id), new(CentreKind.Local, id, null, place, region, null, [], [], null, telephone is null ? null : new(telephone)), null);
+        new(
+            new(id),
+            new(
+                CentreKind.Local,
+                id,
+                null,
+                place,
+                region,
+                null,
+                [],
+                [],
+                null,
+                telephone is null ? null : new(telephone)
+            ),
+            null
+        );
 }

@@ -25,9 +25,24 @@ public class FindingHelp
     [InlineData("depresjonen", "116 123")]
     [InlineData("einsam", "116 123")]
     [InlineData("legevakt", "116 117")]
-    [InlineData("crisis", "113"), InlineData("suicidal thoughts", "113"), InlineData("I want to die", "113"), InlineData("self-harm", "113")]
-    [InlineData("I don't want to live", "113"), InlineData("I can’t go on", "113"), InlineData("sucide", "113"), InlineData("overdosed", "113")]
-    [InlineData("drugs", "/sentre"), InlineData("addiction", "/sentre"), InlineData("alcoholic", "/sentre"), InlineData("I feel lonely", "116 123")]
+    [
+        InlineData("crisis", "113"),
+        InlineData("suicidal thoughts", "113"),
+        InlineData("I want to die", "113"),
+        InlineData("self-harm", "113")
+    ]
+    [
+        InlineData("I don't want to live", "113"),
+        InlineData("I can’t go on", "113"),
+        InlineData("sucide", "113"),
+        InlineData("overdosed", "113")
+    ]
+    [
+        InlineData("drugs", "/sentre"),
+        InlineData("addiction", "/sentre"),
+        InlineData("alcoholic", "/sentre"),
+        InlineData("I feel lonely", "116 123")
+    ]
     [InlineData("someone to talk to", "116 123"), InlineData("hearing voices", "116 117")]
     public void gives_help_or_a_place_first(string typed, string target) =>
         Assert.Equal(target, HelpWordMatches.Of(typed, DefaultHelpWords.All).FirstOrDefault()?.Target);
@@ -40,7 +55,8 @@ public class FindingHelp
     [InlineData("brukermedvirkning")]
     [InlineData("")]
     [InlineData("*")]
-    public void leaves_other_searches_alone(string typed) => Assert.Empty(HelpWordMatches.Of(typed, DefaultHelpWords.All));
+    public void leaves_other_searches_alone(string typed) =>
+        Assert.Empty(HelpWordMatches.Of(typed, DefaultHelpWords.All));
 
     [Fact]
     public void follows_the_centres_own_words()
@@ -56,9 +72,16 @@ public class FindingHelp
         Assert.Equal(["113", "116 117", "116 123"], HelpWordMatches.Of("selvmord", []).Select(it => it.Target));
 
     [Fact]
-    public void says_everything_in_both_languages() => Assert.All(
-        DefaultHelpWords.All.SelectMany(it => it.LeadsTo).Where(it => it.Text.Contains("ikke", StringComparison.Ordinal) || it.Text.Contains("Hele", StringComparison.Ordinal)),
-        it => Assert.NotNull(it.TextInNynorsk));
+    public void says_everything_in_both_languages() =>
+        Assert.All(
+            DefaultHelpWords
+                .All.SelectMany(it => it.LeadsTo)
+                .Where(it =>
+                    it.Text.Contains("ikke", StringComparison.Ordinal)
+                    || it.Text.Contains("Hele", StringComparison.Ordinal)
+                ),
+            it => Assert.NotNull(it.TextInNynorsk)
+        );
 
     [Fact]
     public void translates_standard_help_that_was_stored_without_english_but_no_other()

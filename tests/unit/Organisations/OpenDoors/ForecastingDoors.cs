@@ -24,11 +24,18 @@ public class ForecastingDoors
         var houses = Houses(DateOnly.FromDateTime(read.Date));
         var confirmed = read + DoorForecast.RenewedAfter;
         var copy = Copy(houses, read) with { Confirmed = confirmed };
-        for (var now = read; now < confirmed + DoorForecast.TrustedFor; now = now.AddMinutes(now.Minute % 30 is 0 or 29 ? 1 : 29 - (now.Minute % 30)))
+        for (
+            var now = read;
+            now < confirmed + DoorForecast.TrustedFor;
+            now = now.AddMinutes(now.Minute % 30 is 0 or 29 ? 1 : 29 - (now.Minute % 30))
+        )
         {
             Street street = new(houses, now);
             Assert.Equal(street.Doors.AsEnumerable(), copy.Doors(now));
-            Assert.Equal(street.From(NetworkBackend.Places.PlaceNames.Find("Elverum")[0]).AsEnumerable(), copy.Near("elverum", now)!.Doors);
+            Assert.Equal(
+                street.From(NetworkBackend.Places.PlaceNames.Find("Elverum")[0]).AsEnumerable(),
+                copy.Near("elverum", now)!.Doors
+            );
         }
     }
 
@@ -37,8 +44,12 @@ public class ForecastingDoors
     {
         var now = TestClock.OrdinaryDay;
         var doors = Copy(Houses(new(2026, 11, 3)), now).Doors(now + DoorForecast.TrustedFor);
-        Assert.All(doors, it => Assert.Equal((it.Centre.Value == "telephone" ? DoorState.NoVisits : DoorState.RingFirst, null, null, null),
-            (it.State, it.Opening, it.Next, it.Instead)));
+        Assert.All(doors, it =>
+            Assert.Equal(
+                (it.Centre.Value == "telephone" ? DoorState.NoVisits : DoorState.RingFirst, null, null, null),
+                (it.State, it.Opening, it.Next, it.Instead)
+            )
+        );
         Assert.All(doors, it => Assert.Null(it.Staffed));
         Assert.Equal("62 50 97 55", doors.Single(it => it.Centre.Value == "day").Telephone);
     }
@@ -58,7 +69,10 @@ public class ForecastingDoors
     [InlineData(7, 60, false)]
     [InlineData(7, -1, false)]
     public void is_read_again_after_a_change_or_an_hour(long change, int minutes, bool isCurrent) =>
-        Assert.Equal(isCurrent, Copy([], TestClock.OrdinaryDay).IsCurrent(change, TestClock.OrdinaryDay.AddMinutes(minutes)));
+        Assert.Equal(
+            isCurrent,
+            Copy([], TestClock.OrdinaryDay).IsCurrent(change, TestClock.OrdinaryDay.AddMinutes(minutes))
+        );
 
     private static DoorCopy Copy(House[] houses, DateTimeOffset now) =>
         new(new SiteContext(SiteWords.Bokmal, "", "/", now), Forecasts.Of(houses, now), Change: 7, now);
@@ -68,16 +82,44 @@ public class ForecastingDoors
         CentreHours usual = new(new([new([.. everyDay], new(8, 0), new(15, 30))], []), Visits.WalkIn, Checked: today);
         return
         [
-            Centre("closing", "Gjøvik", "61 00 00 01", usual with { Week = new(usual.Week.Times, [new(today.AddDays(1), null, [], Reason: "Kurs")]) }),
+            Centre(
+                "closing",
+                "Gjøvik",
+                "61 00 00 01",
+                usual with
+                {
+                    Week = new(usual.Week.Times, [new(today.AddDays(1), null, [], Reason: "Kurs")]),
+                }
+            ),
             Centre("day", "Hamar", "62 50 97 55", usual),
-            Centre("night", "Oslo", "22 00 00 01", usual with { Week = new([new([.. everyDay], new(20, 0), new(3, 0))], []) }),
+            Centre(
+                "night",
+                "Oslo",
+                "22 00 00 01",
+                usual with
+                {
+                    Week = new([new([.. everyDay], new(20, 0), new(3, 0))], []),
+                }
+            ),
             Centre("ring", "Moss", "69 00 00 01", usual with { Visits = Visits.RingFirst }),
             Centre("silent", "Grue", null, null),
             Centre("telephone", "Ingensteds", "77 00 00 01", usual with { Visits = Visits.NoVisits }),
-            Centre("unchecked", "Bergen", "55 00 00 01", usual with { Checked = today.AddDays(1 - DoorDays.DaysUntilUnchecked) }),
+            Centre(
+                "unchecked",
+                "Bergen",
+                "55 00 00 01",
+                usual with
+                {
+                    Checked = today.AddDays(1 - DoorDays.DaysUntilUnchecked),
+                }
+            ),
         ];
     }
 
     private static House Centre(string id, string place, string? telephone, CentreHours? hours) =>
-        new(new(id), new(CentreKind.Local, id, null, place, null, null, [], [], null, telephone is null ? null : new(telephone)), hours);
+        new(
+            new(id),
+            new(CentreKind.Local, id, null, place, null, null, [], [], null, telephone is null ? null : new(telephone)),
+            hours
+        );
 }

@@ -34,24 +34,63 @@ public class PlacingACentre
     [InlineData("Tromsø", "Storgata 1, 2317 Hamar")]
     [InlineData("Grue", "Storgata 1, 2260 Kirkenær")]
     [InlineData("Tynset", "Granli")]
-    public void keeps_a_town_that_leaves_no_doubt(string town, string address) => Assert.Equal(town, Whereabouts.Of(town, address, region: null)?.Name);
+    public void keeps_a_town_that_leaves_no_doubt(string town, string address) =>
+        Assert.Equal(town, Whereabouts.Of(town, address, region: null)?.Name);
 
     [Theory]
-    [InlineData("Hamar", "Storstua, Storgata 1, 2317 Hamar", "Hamar kulturhus", "Scandic Hamar", "Storstua, Hamar", "Hamar rådhus, rom 3012")]
-    [InlineData("Hamar", "Hamar kulturhus, møterom Oslo", "Storgata 1, 2317 Hamar, 2. etasje", "Storgata 1, Hamar, kjeller", "Granli, Storgata 1, 2317 Hammar")]
-    [InlineData("Hamar", "Oslo gate 3, Hamar", "Hamar 2026", "Biblioteket i Hamar", "Hamar kulturhus (Bergen-salen)", "Hamar kulturhus, 2026")]
+    [InlineData(
+        "Hamar",
+        "Storstua, Storgata 1, 2317 Hamar",
+        "Hamar kulturhus",
+        "Scandic Hamar",
+        "Storstua, Hamar",
+        "Hamar rådhus, rom 3012"
+    )]
+    [InlineData(
+        "Hamar",
+        "Hamar kulturhus, møterom Oslo",
+        "Storgata 1, 2317 Hamar, 2. etasje",
+        "Storgata 1, Hamar, kjeller",
+        "Granli, Storgata 1, 2317 Hammar"
+    )]
+    [InlineData(
+        "Hamar",
+        "Oslo gate 3, Hamar",
+        "Hamar 2026",
+        "Biblioteket i Hamar",
+        "Hamar kulturhus (Bergen-salen)",
+        "Hamar kulturhus, 2026"
+    )]
     [InlineData("Tynset", "Tynset", "Tynset rådhus", "Storgata 1 Tynset")]
     [InlineData("Ski", "Ski bibliotek", "Storgata 1, Ski", "1400 Ski")]
     public void finds_the_town_in_a_line(string town, params string[] lines) =>
         Assert.All(lines, line => Assert.Equal(town, Whereabouts.Of(town: null, line, region: null)?.Name));
 
     [Fact]
-    public void takes_no_street_or_room_for_a_town() => Assert.All(
-        [
-            "Storgata 12", "Oslo gate 3", "Bergensgata 5", "Sandvika 12", "Møterom Oslo", "Møterom: Bergen", "Trondheim-salen", "Kjeller", "Stranda",
-            "Villa Granli", "Storgata 1, kjeller", "Rom 2317", "Landsmøtet 2026", "Landsmøtet, 2026", "Zoom", "Hos oss", "Innlandet", "Hammar",
-        ],
-        (string line) => Assert.Null(Whereabouts.Of(town: null, line, region: null)));
+    public void takes_no_street_or_room_for_a_town() =>
+        Assert.All(
+            [
+                "Storgata 12",
+                "Oslo gate 3",
+                "Bergensgata 5",
+                "Sandvika 12",
+                "Møterom Oslo",
+                "Møterom: Bergen",
+                "Trondheim-salen",
+                "Kjeller",
+                "Stranda",
+                "Villa Granli",
+                "Storgata 1, kjeller",
+                "Rom 2317",
+                "Landsmøtet 2026",
+                "Landsmøtet, 2026",
+                "Zoom",
+                "Hos oss",
+                "Innlandet",
+                "Hammar",
+            ],
+            (string line) => Assert.Null(Whereabouts.Of(town: null, line, region: null))
+        );
 
     [Theory]
     [InlineData(null, "Storgata 12", WaitingTypes.PlaceUnknown)]
@@ -68,5 +107,16 @@ public class PlacingACentre
         Assert.Empty(PlaceTasks.Of(Profile(town: null, "Postboks 12"), new(new([], []), Visits.NoVisits)));
 
     private static CentreProfile Profile(string? town, string? address) =>
-        new(CentreKind.Local, "Huset", Summary: null, town, Region: null, Site: null, Departments: [], Values: [], Board: null, new(Address: address));
+        new(
+            CentreKind.Local,
+            "Huset",
+            Summary: null,
+            town,
+            Region: null,
+            Site: null,
+            Departments: [],
+            Values: [],
+            Board: null,
+            new(Address: address)
+        );
 }

@@ -6,9 +6,22 @@ namespace NetworkBackend.Tests.OpenDoors;
 
 public class SayingWhetherADoorIsOpen
 {
-    private static readonly DayOfWeek[] workdays = [DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday, DayOfWeek.Thursday, DayOfWeek.Friday];
+    private static readonly DayOfWeek[] workdays =
+    [
+        DayOfWeek.Monday,
+        DayOfWeek.Tuesday,
+        DayOfWeek.Wednesday,
+        DayOfWeek.Thursday,
+        DayOfWeek.Friday,
+    ];
     private static readonly CentreHours hours = new(
-        WeeklyTimes.None with { Times = [new([.. workdays], new(8, 0), new(15, 30))] }, Visits.WalkIn, Checked: new(2026, 12, 1));
+        WeeklyTimes.None with
+        {
+            Times = [new([.. workdays], new(8, 0), new(15, 30))],
+        },
+        Visits.WalkIn,
+        Checked: new(2026, 12, 1)
+    );
 
     [Theory]
     [InlineData("2026-12-21T07:59+01:00", DoorState.OpensLater, "2026-12-21T08:00+01:00")]
@@ -44,7 +57,11 @@ public class SayingWhetherADoorIsOpen
     [Fact]
     public void asks_people_to_ring_on_easter_saturday()
     {
-        var saturdays = hours with { Week = WeeklyTimes.None with { Times = [new([DayOfWeek.Saturday], new(10, 0), new(14, 0))] }, Checked = new(2027, 3, 1) };
+        var saturdays = hours with
+        {
+            Week = WeeklyTimes.None with { Times = [new([DayOfWeek.Saturday], new(10, 0), new(14, 0))] },
+            Checked = new(2027, 3, 1),
+        };
         Assert.Equal(DoorState.RingFirst, DoorDays.At(saturdays, Time("2027-03-27T11:00+01:00")).State);
         Assert.Equal(DoorState.Open, DoorDays.At(saturdays, Time("2027-03-20T11:00+01:00")).State);
     }
@@ -57,7 +74,8 @@ public class SayingWhetherADoorIsOpen
         Assert.Equal(DoorState.ClosedToday, On(new(eve, new(2027, 1, 1), [])));
         Assert.Equal(DoorState.HasClosed, On(new(eve, null, [new(new(8, 0), new(9, 0))])));
 
-        DoorState On(WeeklyException answer) => DoorDays.At(hours with { Week = hours.Week.With(answer) }, Time("2026-12-24T10:00+01:00")).State;
+        DoorState On(WeeklyException answer) =>
+            DoorDays.At(hours with { Week = hours.Week.With(answer) }, Time("2026-12-24T10:00+01:00")).State;
     }
 
     [Theory]
@@ -67,9 +85,19 @@ public class SayingWhetherADoorIsOpen
         Assert.Equal(state, DoorDays.At(hours with { Checked = new(2026, 12, 3) }, Time(now)).State);
 
     [Fact]
-    public void believes_a_closing_without_a_check() => Assert.Equal(
-        DoorState.ClosedToday,
-        DoorDays.At(hours with { Week = hours.Week.With(new(new(2027, 3, 1), null, [])) }, Time("2027-03-01T10:00+01:00")).State);
+    public void believes_a_closing_without_a_check() =>
+        Assert.Equal(
+            DoorState.ClosedToday,
+            DoorDays
+                .At(
+                    hours with
+                    {
+                        Week = hours.Week.With(new(new(2027, 3, 1), null, [])),
+                    },
+                    Time("2027-03-01T10:00+01:00")
+                )
+                .State
+        );
 
     [Fact]
     public void does_not_announce_an_opening_beyond_these_60_days() =>
@@ -83,21 +111,32 @@ public class SayingWhetherADoorIsOpen
         Assert.Equal(DoorState.RingFirst, DoorDays.At(hours with { Week = WeeklyTimes.None }, now).State);
         Assert.Equal(DoorState.RingFirst, DoorDays.At(hours with { Checked = null }, now).State);
         Assert.Equal(DoorState.RingFirst, DoorDays.At(hours with { Visits = Visits.RingFirst }, now).State);
-        Assert.Equal(DoorState.RingFirst, DoorDays.At(hours with { Week = hours.Week with { Until = new(2026, 12, 18) } }, now).State);
+        Assert.Equal(
+            DoorState.RingFirst,
+            DoorDays.At(hours with { Week = hours.Week with { Until = new(2026, 12, 18) } }, now).State
+        );
         Assert.Equal(DoorState.NoVisits, DoorDays.At(hours with { Visits = Visits.NoVisits }, now).State);
     }
 
     [Fact]
     public void gives_the_reason_for_other_times_only_on_days_that_have_them()
     {
-        var shorter = hours with { Week = hours.Week.With(new(new(2027, 1, 8), new(2027, 1, 10), [new(new(10, 0), new(13, 0))], Reason: "Kort dag")) };
+        var shorter = hours with
+        {
+            Week = hours.Week.With(
+                new(new(2027, 1, 8), new(2027, 1, 10), [new(new(10, 0), new(13, 0))], Reason: "Kort dag")
+            ),
+        };
         Assert.Equal(["Kort dag", null, null], DoorDays.Week(shorter, new(2027, 1, 8)).Take(3).Select(it => it.Reason));
     }
 
     [Fact]
     public void announces_the_days_that_differ()
     {
-        var closed = hours with { Week = hours.Week.With(new(new(2026, 12, 28), new(2027, 1, 3), [], Reason: "Stengt i romjula")) };
+        var closed = hours with
+        {
+            Week = hours.Week.With(new(new(2026, 12, 28), new(2027, 1, 3), [], Reason: "Stengt i romjula")),
+        };
         var days = DoorDays.Exceptions(closed, new(2026, 12, 21));
         Assert.Equal([24, 25, 28, 29, 30, 31, 1, 2, 3], days.Select(it => it.Date.Day));
         Assert.Equal(["Julaften", "1. juledag", "Stengt i romjula"], days.Select(it => it.Reason).Distinct());

@@ -8,7 +8,13 @@ public class SummingUpHours
 {
     private static readonly DateOnly today = new(2026, 12, 21);
     private static readonly ImmutableArray<DayOfWeek> workdays =
-        [DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday, DayOfWeek.Thursday, DayOfWeek.Friday];
+    [
+        DayOfWeek.Monday,
+        DayOfWeek.Tuesday,
+        DayOfWeek.Wednesday,
+        DayOfWeek.Thursday,
+        DayOfWeek.Friday,
+    ];
 
     [Fact]
     public void is_one_line()
@@ -16,8 +22,12 @@ public class SummingUpHours
         Assert.Equal("Mandag til fredag kl. 8–15.30", Of(new WeeklyTime(workdays, new(8, 0), new(15, 30))));
         Assert.Equal(
             "Mandag og torsdag kl. 9–15, annenhver lørdag kl. 12–14, siste søndag i måneden kl. 12–14",
-            Of(new([DayOfWeek.Thursday, DayOfWeek.Monday], new(9, 0), new(15, 0)), new([DayOfWeek.Saturday], new(12, 0), new(14, 0), 2),
-                new([DayOfWeek.Sunday], new(12, 0), new(14, 0), OfMonth: WeekOfMonth.Last)));
+            Of(
+                new([DayOfWeek.Thursday, DayOfWeek.Monday], new(9, 0), new(15, 0)),
+                new([DayOfWeek.Saturday], new(12, 0), new(14, 0), 2),
+                new([DayOfWeek.Sunday], new(12, 0), new(14, 0), OfMonth: WeekOfMonth.Last)
+            )
+        );
     }
 
     [Fact]
@@ -31,5 +41,6 @@ public class SummingUpHours
 
     private static string? Of(params ImmutableArray<WeeklyTime> times) => HoursSummary.Of(Hours(times), today);
 
-    private static CentreHours Hours(params ImmutableArray<WeeklyTime> times) => new(WeeklyTimes.None with { Times = times }, Visits.WalkIn, Checked: today);
+    private static CentreHours Hours(params ImmutableArray<WeeklyTime> times) =>
+        new(WeeklyTimes.None with { Times = times }, Visits.WalkIn, Checked: today);
 }

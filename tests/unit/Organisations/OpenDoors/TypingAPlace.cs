@@ -7,12 +7,66 @@ namespace NetworkBackend.Tests.OpenDoors;
 public class TypingAPlace
 {
     [Theory]
-    [InlineData("Oslo", "Oslo S", "oslo øst", "oslo ost", "Oslo sentrum", "Osloområdet", "Oslo og omegn", "OSLO!", "«Oslo»", "Oslo, Norge", "Oslo 🙂")]
-    [InlineData("Hamar", "N-2317", "NO-2317 Hamar", "2317Hamar", "Hamar2317", "Hamar, 2317", "postnr. 2317", "2317.", "2300 Hamar", "Hamar.", "Ha\u00admar")]
-    [InlineData("Hamar", "i nærheten av Hamar", "i nærleiken av Hamar?", "jeg bor i Hamar", "nord for Hamar", "Hamar stasjon", "hamar\u00a0kommune")]
-    [InlineData("Hamar", "Storgata 1, 2317 Hamar", "Storgata 1 Hamar", "Storgata 47A 2317", "Postboks 4010, 2306 Hamar", "Oslo gate 3, Hamar, Norge")]
-    [InlineData("St. Hanshaugen", "St. Hanshaugen", "St.Hanshaugen", "st hanshaugen", "Sankt Hanshaugen", "bydel St. Hanshaugen", "St. Hanshaugen, Oslo")]
-    [InlineData("Grünerløkka", "Grünerløkka", "grunerløkka", "grunerlokka", "Gru\u0308nerløkka", "på Grünerløkka i Oslo")]
+    [InlineData(
+        "Oslo",
+        "Oslo S",
+        "oslo øst",
+        "oslo ost",
+        "Oslo sentrum",
+        "Osloområdet",
+        "Oslo og omegn",
+        "OSLO!",
+        "«Oslo»",
+        "Oslo, Norge",
+        "Oslo 🙂"
+    )]
+    [InlineData(
+        "Hamar",
+        "N-2317",
+        "NO-2317 Hamar",
+        "2317Hamar",
+        "Hamar2317",
+        "Hamar, 2317",
+        "postnr. 2317",
+        "2317.",
+        "2300 Hamar",
+        "Hamar.",
+        "Ha\u00admar"
+    )]
+    [InlineData(
+        "Hamar",
+        "i nærheten av Hamar",
+        "i nærleiken av Hamar?",
+        "jeg bor i Hamar",
+        "nord for Hamar",
+        "Hamar stasjon",
+        "hamar\u00a0kommune"
+    )]
+    [InlineData(
+        "Hamar",
+        "Storgata 1, 2317 Hamar",
+        "Storgata 1 Hamar",
+        "Storgata 47A 2317",
+        "Postboks 4010, 2306 Hamar",
+        "Oslo gate 3, Hamar, Norge"
+    )]
+    [InlineData(
+        "St. Hanshaugen",
+        "St. Hanshaugen",
+        "St.Hanshaugen",
+        "st hanshaugen",
+        "Sankt Hanshaugen",
+        "bydel St. Hanshaugen",
+        "St. Hanshaugen, Oslo"
+    )]
+    [InlineData(
+        "Grünerløkka",
+        "Grünerløkka",
+        "grunerløkka",
+        "grunerlokka",
+        "Gru\u0308nerløkka",
+        "på Grünerløkka i Oslo"
+    )]
     [InlineData("Mo i Rana", "Mo i Rana", "moirana", "bor i Mo i Rana", "Mo, Nordland", "8622 Mo")]
     [InlineData("Ålesund", "A\u030alesund", "AALESUND")]
     [InlineData("Sør-Varanger", "sør varanger", "Sørvaranger", "Sør–Varanger", "sor-varanger kommune")]
@@ -21,16 +75,23 @@ public class TypingAPlace
     [InlineData("Kristiansand", "Kr.sand", "kristiansand sentrum")]
     [InlineData("Ås", "Aas", "As")]
     [InlineData("Time", "time", "Time kommune", "bor i Time")]
-    [InlineData("Våler, Innlandet", "Våler, Innlandet", "våler hedmark", "Våler i Innlandet", "2436 Våler", "Våler 2436")]
+    [InlineData(
+        "Våler, Innlandet",
+        "Våler, Innlandet",
+        "våler hedmark",
+        "Våler i Innlandet",
+        "2436 Våler",
+        "Våler 2436"
+    )]
     [InlineData("Os, Vestland", "Os i Hordaland", "5200 Os")]
     [InlineData("Bø, Nordland", "8469 Bø", "Bø (Nord-Norge)")]
     [InlineData("Frogner, Oslo", "Frogner, Oslo", "0266 Frogner")]
     [InlineData("Frogner, Akershus", "2016 Frogner", "Frogner i Lillestrøm", "2016")]
     public void finds_one_place_for_certain(string name, params string[] texts) => Assert.All(texts, text =>
-    {
-        var sought = Whereabouts.Sought(text);
-        Assert.Equal((name, false, 0), (sought?.Name, sought?.IsGuess, sought?.Others.Length));
-    });
+        {
+            var sought = Whereabouts.Sought(text);
+            Assert.Equal((name, false, 0), (sought?.Name, sought?.IsGuess, sought?.Others.Length));
+        });
 
     [Theory]
     [InlineData("Alna", "Oslo")]
@@ -40,7 +101,12 @@ public class TypingAPlace
     [InlineData("Åsane", "Bergen")]
     [InlineData("Madla", "Stavanger")]
     [InlineData("Lerkendal", "Trondheim")]
-    [InlineData("Sotra", "Bergen"), InlineData("Lade", "Trondheim"), InlineData("Løkka", "Oslo"), InlineData("Fr.stad", "Fredrikstad")]
+    [
+        InlineData("Sotra", "Bergen"),
+        InlineData("Lade", "Trondheim"),
+        InlineData("Løkka", "Oslo"),
+        InlineData("Fr.stad", "Fredrikstad")
+    ]
     [InlineData("T-heim", "Trondheim"), InlineData("Værnes", "Stjørdal"), InlineData("Flesland", "Bergen")]
     [InlineData("Lenvik", "Finnsnes")]
     [InlineData("Skedsmo", "Lillestrøm")]
@@ -76,7 +142,17 @@ public class TypingAPlace
 
     [Theory]
     [InlineData("Elverum", "elvrum", "bor i Elvrum", "2406 Elvrum", "2400")]
-    [InlineData("Hamar", "2300", "bor i 2317", "3217 Hamar", "Hamar, Nordland", "Hamar kulturhus", "selvmord Hamar", "selvmord, Hamar", "Hamar nå")]
+    [InlineData(
+        "Hamar",
+        "2300",
+        "bor i 2317",
+        "3217 Hamar",
+        "Hamar, Nordland",
+        "Hamar kulturhus",
+        "selvmord Hamar",
+        "selvmord, Hamar",
+        "Hamar nå"
+    )]
     [InlineData("Drammen", "3000", "Fjell, Drammen", "Grønland Drammen")]
     [InlineData("Trondheim", "Trondh", "Berg, Trondheim")]
     [InlineData("Mo i Rana", "Mo i Ranna")]
@@ -86,10 +162,10 @@ public class TypingAPlace
     [InlineData("Veidnes", "9717 Veidnesklubben")]
     [InlineData("Svolvær", "Å i Lofoten")]
     public void says_that_a_guess_is_one(string name, params string[] texts) => Assert.All(texts, text =>
-    {
-        var sought = Whereabouts.Sought(text);
-        Assert.Equal((name, true, false), (sought?.Place.Name, sought?.IsGuess, sought?.IsArea));
-    });
+        {
+            var sought = Whereabouts.Sought(text);
+            Assert.Equal((name, true, false), (sought?.Place.Name, sought?.IsGuess, sought?.IsArea));
+        });
 
     [Theory]
     [InlineData("Innlandet", "Hamar")]
@@ -106,23 +182,44 @@ public class TypingAPlace
     }
 
     [Theory]
-    [InlineData("lade", "rade", null), InlineData("theim", "aheim", null), InlineData("jovik", "gjovik", 1), InlineData("hamr", "hamar", 1)]
+    [
+        InlineData("lade", "rade", null),
+        InlineData("theim", "aheim", null),
+        InlineData("jovik", "gjovik", 1),
+        InlineData("hamr", "hamar", 1)
+    ]
     [InlineData("cristiansand", "kristiansand", 1)]
-    public void keeps_the_first_letter_of_a_short_name(string typed, string name, int? wrong) => Assert.Equal(wrong, NearSpellings.Between(typed, name));
+    public void keeps_the_first_letter_of_a_short_name(string typed, string name, int? wrong) =>
+        Assert.Equal(wrong, NearSpellings.Between(typed, name));
 
     [Fact]
-    public void finds_nothing_in_texts_without_a_place() => Assert.All(
-        ["", " , ", "sentrum", "hjelp nå", "Storgata 12", "konferanse 2026", "6250 9755", "113", "0000", "\u030a", "\ud83d", new string('a', 5000)],
-        (string text) => Assert.Null(Whereabouts.Sought(text)));
+    public void finds_nothing_in_texts_without_a_place() =>
+        Assert.All(
+            [
+                "",
+                " , ",
+                "sentrum",
+                "hjelp nå",
+                "Storgata 12",
+                "konferanse 2026",
+                "6250 9755",
+                "113",
+                "0000",
+                "\u030a",
+                "\ud83d",
+                new string('a', 5000),
+            ],
+            (string text) => Assert.Null(Whereabouts.Sought(text))
+        );
 
     [Fact]
     public void finds_every_place_again_by_the_names_in_its_answer() => Assert.All(PlaceList.All.Places, place =>
-    {
-        var sought = Whereabouts.Sought(place.FullName)!;
-        Assert.False(sought.IsGuess);
-        Assert.InRange(sought.Place.DistanceTo(place), 0, 30);
-        Assert.Equal(sought.Place, Whereabouts.Sought(sought.Name)!.Place);
-    });
+        {
+            var sought = Whereabouts.Sought(place.FullName)!;
+            Assert.False(sought.IsGuess);
+            Assert.InRange(sought.Place.DistanceTo(place), 0, 30);
+            Assert.Equal(sought.Place, Whereabouts.Sought(sought.Name)!.Place);
+        });
 
     [Theory]
     [InlineData(false, 60, 500)]
@@ -134,8 +231,21 @@ public class TypingAPlace
 
     [Fact]
     public void is_far_beside_a_centre_that_takes_no_visits() =>
-        Assert.True(Whereabouts.Sought("Alta")!.With([DoorAt(0) with { State = DoorState.NoVisits }, DoorAt(300)]).IsFar);
+        Assert.True(
+            Whereabouts.Sought("Alta")!.With([DoorAt(0) with { State = DoorState.NoVisits }, DoorAt(300)]).IsFar
+        );
 
-    private static Door DoorAt(int? kilometres) => new(
-        new("kbt"), DoorState.Open, Opening: null, Next: null, ChangesAt: default, Town: null, Address: null, Telephone: null, kilometres, Instead: null);
+    private static Door DoorAt(int? kilometres) =>
+        new(
+            new("kbt"),
+            DoorState.Open,
+            Opening: null,
+            Next: null,
+            ChangesAt: default,
+            Town: null,
+            Address: null,
+            Telephone: null,
+            kilometres,
+            Instead: null
+        );
 }

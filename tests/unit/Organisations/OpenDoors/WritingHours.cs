@@ -11,37 +11,62 @@ public class WritingHours
     private static readonly Caller editor = new(null, centre, Role.Editor, [], null);
     private static readonly DateOnly today = new(2026, 12, 21);
     private static readonly CentreHours hours = new(
-        WeeklyTimes.None with { Times = [new([DayOfWeek.Monday], new(10, 0), new(14, 0))] }, Visits.WalkIn, Checked: today.AddDays(-30));
+        WeeklyTimes.None with
+        {
+            Times = [new([DayOfWeek.Monday], new(10, 0), new(14, 0))],
+        },
+        Visits.WalkIn,
+        Checked: today.AddDays(-30)
+    );
 
     private static readonly OpeningHours written = OpeningHours.None.With(new HoursWritten(hours));
 
-    [Fact] public void changes_nothing_the_second_time() => Assert.Empty(written.Put(editor, centre, hours, today).Events);
+    [Fact]
+    public void changes_nothing_the_second_time() => Assert.Empty(written.Put(editor, centre, hours, today).Events);
 
     [Fact]
     public void is_for_the_centres_editors()
     {
         Assert.Equal(HoursRefusals.NotAnEditor, OpeningHours.None.Put(editor, new("kbt"), hours, today).Refusal);
-        Assert.Equal(HoursRefusals.NotAnEditor, written.Check(editor with { Role = Role.Reader }, centre, today).Refusal);
+        Assert.Equal(
+            HoursRefusals.NotAnEditor,
+            written.Check(editor with { Role = Role.Reader }, centre, today).Refusal
+        );
     }
 
     [Fact]
-    public void refuses_times_that_make_no_sense() => Assert.Equal(
-        WeeklyRefusals.EndsTooEarly.Code,
-        OpeningHours.None.Put(editor, centre, hours with { Week = WeeklyTimes.None with { Times = [new([DayOfWeek.Monday], new(10, 0), new(9, 0))] } }, today)
-            .Refusal!.Code);
+    public void refuses_times_that_make_no_sense() =>
+        Assert.Equal(
+            WeeklyRefusals.EndsTooEarly.Code,
+            OpeningHours
+                .None.Put(
+                    editor,
+                    centre,
+                    hours with
+                    {
+                        Week = WeeklyTimes.None with { Times = [new([DayOfWeek.Monday], new(10, 0), new(9, 0))] },
+                    },
+                    today
+                )
+                .Refusal!.Code
+        );
 
     /// <summary>"Updated" is not "checked".</summary>
     [Fact]
     public void keeps_the_date_of_the_last_check()
     {
-        var change = Assert.Single(written.Put(editor, centre, hours with { Visits = Visits.RingFirst, Checked = null }, today).Events);
+        var change = Assert.Single(
+            written.Put(editor, centre, hours with { Visits = Visits.RingFirst, Checked = null }, today).Events
+        );
         Assert.Equal(hours.Checked, written.With(change).Hours!.Checked);
     }
 
     [Fact]
     public void follows_each_new_telephone_number_of_the_centre_once()
     {
-        var earlier = OpeningHours.None.With(new HoursWritten(hours with { Telephone = "61 00 00 00", Address = "Storgata 1" }));
+        var earlier = OpeningHours.None.With(
+            new HoursWritten(hours with { Telephone = "61 00 00 00", Address = "Storgata 1" })
+        );
         ContactChanged changed = new(CentreVersion: 2, Telephone: true, Address: false);
         var followed = earlier.With(Assert.Single(earlier.Follow(changed).Events));
         Assert.Equal((null, "Storgata 1"), (followed.Hours!.Telephone, followed.Hours.Address));
@@ -54,7 +79,10 @@ public class WritingHours
 
     [Fact]
     public void refuses_a_check_in_the_future() =>
-        Assert.Equal(HoursRefusals.CheckedLater, written.Put(editor, centre, hours with { Checked = today.AddDays(1) }, today).Refusal);
+        Assert.Equal(
+            HoursRefusals.CheckedLater,
+            written.Put(editor, centre, hours with { Checked = today.AddDays(1) }, today).Refusal
+        );
 
     [Fact]
     public void confirms_them_once_a_day()

@@ -13,7 +13,8 @@ public class ErasingAPerson
     private static readonly Person erased = editor.With(new PersonErased());
     private static readonly Caller oneself = new(id, new("varres"), Role.Editor, [], null);
 
-    private static Caller Leader(string organisation) => new(null, new OrganisationId(organisation), Role.Leader, [], null);
+    private static Caller Leader(string organisation) =>
+        new(null, new OrganisationId(organisation), Role.Leader, [], null);
 
     [Fact]
     public void is_asked_for_by_themself_or_the_operator()
@@ -30,13 +31,16 @@ public class ErasingAPerson
         Assert.Equal(code, editor.Erase(Leader(organisation), id, operates: false).Refusal?.Code);
 
     [Fact]
-    public void of_nobody_is_refused() => Assert.Equal(PersonRefusals.NotFound, Person.None.Erase(Caller.System, id, operates: false).Refusal);
+    public void of_nobody_is_refused() =>
+        Assert.Equal(PersonRefusals.NotFound, Person.None.Erase(Caller.System, id, operates: false).Refusal);
 
     [Fact]
-    public void a_second_time_changes_nothing() => Assert.True(erased.Erase(Caller.System, id, operates: false) is { Refusal: null, Events.IsEmpty: true });
+    public void a_second_time_changes_nothing() =>
+        Assert.True(erased.Erase(Caller.System, id, operates: false) is { Refusal: null, Events.IsEmpty: true });
 
     [Fact]
-    public void ends_all_authority() => Assert.Equal((Role.None, 0), (erased.RoleFor(new("varres")), erased.Authorities.Length));
+    public void ends_all_authority() =>
+        Assert.Equal((Role.None, 0), (erased.RoleFor(new("varres")), erased.Authorities.Length));
 
     [Fact]
     public void lets_nobody_be_that_person_again()

@@ -26,9 +26,15 @@ public class GivingSomebodyARole
         var refusal = Person.None.Grant(leader, kbt, Role.Reader, facts).Refusal;
 
         Assert.Equal("person.not_found", refusal?.Code);
-        Assert.Equal(refusal, Person.None.With(new PersonRegistered(varres)).Grant(leader, kbt, Role.Reader, facts).Refusal);
+        Assert.Equal(
+            refusal,
+            Person.None.With(new PersonRegistered(varres)).Grant(leader, kbt, Role.Reader, facts).Refusal
+        );
         Assert.Equal(refusal, operators.Grant(leader, kbt, Role.Reader, facts).Refusal);
-        Assert.Equal(refusal, own.With(new AuthorityGranted(varres, Role.Reader)).Grant(leader, kbt, Role.Reader, facts).Refusal);
+        Assert.Equal(
+            refusal,
+            own.With(new AuthorityGranted(varres, Role.Reader)).Grant(leader, kbt, Role.Reader, facts).Refusal
+        );
         Assert.Equal(refusal, own.Grant(leader, kbt, Role.Reader, facts with { Operates = true }).Refusal);
     }
 
@@ -45,9 +51,16 @@ public class GivingSomebodyARole
 
     [Fact]
     public void is_for_operators_in_any_case() =>
-        Assert.Null(own.With(new AuthorityGranted(varres, Role.Reader)).Grant(Caller.System, kbt, Role.Leader, facts with { Operates = true }).Refusal);
+        Assert.Null(
+            own.With(new AuthorityGranted(varres, Role.Reader))
+                .Grant(Caller.System, kbt, Role.Leader, facts with { Operates = true })
+                .Refusal
+        );
 
     [Fact]
-    public void is_refused_to_a_leader_elsewhere_who_would_end_one() => Assert.Equal(
-        "staff.not_leader", own.With(new AuthorityGranted(varres, Role.Reader)).Revoke(leader, varres).Refusal?.Code);
+    public void is_refused_to_a_leader_elsewhere_who_would_end_one() =>
+        Assert.Equal(
+            "staff.not_leader",
+            own.With(new AuthorityGranted(varres, Role.Reader)).Revoke(leader, varres).Refusal?.Code
+        );
 }

@@ -14,7 +14,8 @@ public class KnowingAPerson
     private static readonly Person moved = registered.With(new AuthorityGranted(varres, Role.Editor));
     private static readonly Person atBoth = moved.With(new AuthorityGranted(kbt, Role.Editor));
 
-    private static Caller By(string organisation, Role role, PersonId? person = null) => new(person, new OrganisationId(organisation), role, [], null);
+    private static Caller By(string organisation, Role role, PersonId? person = null) =>
+        new(person, new OrganisationId(organisation), role, [], null);
 
     private static string? Refused(Person of, Caller by, bool operates = false) => of.Hidden(by, id, operates)?.Code;
 
@@ -50,7 +51,8 @@ public class KnowingAPerson
     }
 
     [Fact]
-    public void is_not_for_another_person() => Assert.Equal("person.not_found", Refused(moved, By("varres", Role.Editor, new PersonId("per-bbbbbbbb"))));
+    public void is_not_for_another_person() =>
+        Assert.Equal("person.not_found", Refused(moved, By("varres", Role.Editor, new PersonId("per-bbbbbbbb"))));
 
     [Fact]
     public void is_not_for_the_public() => Assert.Equal("person.not_found", Refused(moved, Caller.Public));

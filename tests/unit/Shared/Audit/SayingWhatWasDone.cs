@@ -4,12 +4,12 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using NetworkBackend.Activities;
 using NetworkBackend.Consultations;
+using NetworkBackend.Files;
 using NetworkBackend.Keys;
 using NetworkBackend.Members;
 using NetworkBackend.Networks;
 using NetworkBackend.Offerings;
 using NetworkBackend.Persons;
-using NetworkBackend.Files;
 using NetworkBackend.Pictures;
 using NetworkBackend.Proceedings;
 using NetworkBackend.Shared.Audit;
@@ -27,7 +27,10 @@ public class SayingWhatWasDone
 
     public static TheoryData<string> Events => [.. Names];
 
-    private static IEnumerable<string> Names => from concept in Concepts.All from name in Concepts.EventNames(Concepts.Parts(concept)[1]) select name;
+    private static IEnumerable<string> Names =>
+        from concept in Concepts.All
+        from name in Concepts.EventNames(Concepts.Parts(concept)[1])
+        select name;
 
     [Theory, MemberData(nameof(Events))]
     public void has_a_sentence_for_every_event(string type)
@@ -39,7 +42,8 @@ public class SayingWhatWasDone
     }
 
     [Fact]
-    public void says_something_else_of_every_event() => Assert.Empty(Contracts.Twice(Names.Select(it => Show(it).Sentence)));
+    public void says_something_else_of_every_event() =>
+        Assert.Empty(Contracts.Twice(Names.Select(it => Show(it).Sentence)));
 
     [Theory, MemberData(nameof(Events))]
     public void shows_what_the_event_has(string type)
@@ -68,9 +72,11 @@ public class SayingWhatWasDone
         Assert.Equal(who, Actor.Of(new(1, 1, "t.t", "{}", person, organisation, role, noon)));
 
     [Fact]
-    public void reads_as_a_sentence() => Assert.Equal(
-        "An editor of kbt (per-aaaaaaaaaaaa) invited sagatun and a-larm to co-publish the update upd-aaaaaaaa.",
-        Show("update.centres_invited", """{"centres":["sagatun","a-larm"]}""", "upd-aaaaaaaa").Sentence);
+    public void reads_as_a_sentence() =>
+        Assert.Equal(
+            "An editor of kbt (per-aaaaaaaaaaaa) invited sagatun and a-larm to co-publish the update upd-aaaaaaaa.",
+            Show("update.centres_invited", """{"centres":["sagatun","a-larm"]}""", "upd-aaaaaaaa").Sentence
+        );
 
     /// <summary>The look-out itself: an event that nobody has words for fails.</summary>
     [Fact]
@@ -81,48 +87,69 @@ public class SayingWhatWasDone
     {
         var concept = Concepts.All.Single(it => Concepts.EventNames(Concepts.Parts(it)[1]).Contains(type));
         var parts = Concepts.Parts(concept);
-        var change = parts[1].GetCustomAttributes<JsonDerivedTypeAttribute>().Single(it => (string)it.TypeDiscriminator! == type).DerivedType;
-        var audited = (IConcept)Activator.CreateInstance(typeof(Concept<,>).MakeGenericType(parts), Activator.CreateInstance(concept))!;
-        return audited.Show(id, new(
-            1, 1, type, payload ?? JsonSerializer.Serialize(Some(change), change, JournalJson.Options), "per-aaaaaaaaaaaa", "kbt", "editor", noon))!.Value;
+        var change = parts[1]
+            .GetCustomAttributes<JsonDerivedTypeAttribute>()
+            .Single(it => (string)it.TypeDiscriminator! == type)
+            .DerivedType;
+        var audited = (IConcept)
+            Activator.CreateInstance(typeof(Concept<,>).MakeGenericType(parts), Activator.CreateInstance(concept))!;
+        return audited
+            .Show(
+                id,
+                new(
+                    1,
+                    1,
+                    type,
+                    payload ?? JsonSerializer.Serialize(Some(change), change, JournalJson.Options),
+                    "per-aaaaaaaaaaaa",
+                    "kbt",
+                    "editor",
+                    noon
+                )
+            )!
+            .Value;
     }
 
     /// <summary>Some value of a type, with something in every part of it.</summary>
-    private static object Some(Type type) => (Nullable.GetUnderlyingType(type) ?? type) switch
-    {
-        var it when it == typeof(string) => "something",
-        var it when it == typeof(bool) => true,
-        var it when it == typeof(int) => 2,
-        var it when it == typeof(long) => 3L,
-        var it when it == typeof(DateTimeOffset) => noon,
-        var it when it == typeof(DateOnly) => new DateOnly(2026, 3, 1),
-        var it when it == typeof(OrganisationId) => new OrganisationId("sagatun"),
-        var it when it == typeof(PersonId) => new PersonId("per-bbbbbbbbbbbb"),
-        var it when it == typeof(UpdateId) => new UpdateId("upd-bbbbbbbbbbbb"),
-        var it when it == typeof(PictureId) => new PictureId("pic-bbbbbbbbbbbb"),
-        var it when it == typeof(OfferingId) => new OfferingId("off-bbbbbbbbbbbb"),
-        var it when it == typeof(FileId) => new FileId("fil-bbbbbbbbbbbb"),
-        var it when it == typeof(SourceId) => new SourceId("src-bbbbbbbbbbbb"),
-        var it when it == typeof(WebhookId) => new WebhookId("whk-bbbbbbbbbbbb"),
-        var it when it == typeof(ActivityId) => new ActivityId("act-bbbbbbbbbbbb"),
-        var it when it == typeof(RegistrationId) => new RegistrationId("reg-bbbbbbbbbbbb"),
-        var it when it == typeof(PartId) => PartId.OfTable(1, 3),
-        var it when it == typeof(FindingId) => new FindingId("fnd-bbbbbbbbbbbb"),
-        var it when it == typeof(FileHash) => new FileHash(new string('b', 64)),
-        var it when it == typeof(KeyId) => new KeyId("key-bbbbbbbbbbbb"),
-        var it when it == typeof(SignInAddressId) => new SignInAddressId("adr-bbbbbbbbbbbb"),
-        var it when it == typeof(NetworkId) => new NetworkId("knutepunkt"),
-        { IsEnum: true } it => Enum.GetValues(it).GetValue(1)!,
-        { IsGenericType: true } it when it.IsAssignableTo(typeof(IEnumerable)) => List(it.GetGenericArguments()[0]),
-        var it => it.GetConstructors()[0].Invoke([.. it.GetConstructors()[0].GetParameters().Select(part => Some(part.ParameterType))]),
-    };
+    private static object Some(Type type) =>
+        (Nullable.GetUnderlyingType(type) ?? type) switch
+        {
+            var it when it == typeof(string) => "something",
+            var it when it == typeof(bool) => true,
+            var it when it == typeof(int) => 2,
+            var it when it == typeof(long) => 3L,
+            var it when it == typeof(DateTimeOffset) => noon,
+            var it when it == typeof(DateOnly) => new DateOnly(2026, 3, 1),
+            var it when it == typeof(OrganisationId) => new OrganisationId("sagatun"),
+            var it when it == typeof(PersonId) => new PersonId("per-bbbbbbbbbbbb"),
+            var it when it == typeof(UpdateId) => new UpdateId("upd-bbbbbbbbbbbb"),
+            var it when it == typeof(PictureId) => new PictureId("pic-bbbbbbbbbbbb"),
+            var it when it == typeof(OfferingId) => new OfferingId("off-bbbbbbbbbbbb"),
+            var it when it == typeof(FileId) => new FileId("fil-bbbbbbbbbbbb"),
+            var it when it == typeof(SourceId) => new SourceId("src-bbbbbbbbbbbb"),
+            var it when it == typeof(WebhookId) => new WebhookId("whk-bbbbbbbbbbbb"),
+            var it when it == typeof(ActivityId) => new ActivityId("act-bbbbbbbbbbbb"),
+            var it when it == typeof(RegistrationId) => new RegistrationId("reg-bbbbbbbbbbbb"),
+            var it when it == typeof(PartId) => PartId.OfTable(1, 3),
+            var it when it == typeof(FindingId) => new FindingId("fnd-bbbbbbbbbbbb"),
+            var it when it == typeof(FileHash) => new FileHash(new string('b', 64)),
+            var it when it == typeof(KeyId) => new KeyId("key-bbbbbbbbbbbb"),
+            var it when it == typeof(SignInAddressId) => new SignInAddressId("adr-bbbbbbbbbbbb"),
+            var it when it == typeof(NetworkId) => new NetworkId("knutepunkt"),
+            { IsEnum: true } it => Enum.GetValues(it).GetValue(1)!,
+            { IsGenericType: true } it when it.IsAssignableTo(typeof(IEnumerable)) => List(it.GetGenericArguments()[0]),
+            var it => it.GetConstructors()[0]
+                .Invoke([.. it.GetConstructors()[0].GetParameters().Select(part => Some(part.ParameterType))]),
+        };
 
     private static object List(Type element)
     {
         var one = Array.CreateInstance(element, 1);
         one.SetValue(Some(element), 0);
-        var make = typeof(System.Collections.Immutable.ImmutableArray).GetMethods().Single(it =>
-            it.Name == "Create" && it.GetParameters() is [{ ParameterType.IsArray: true }]).MakeGenericMethod(element);
+        var make = typeof(System.Collections.Immutable.ImmutableArray)
+            .GetMethods()
+            .Single(it => it.Name == "Create" && it.GetParameters() is [{ ParameterType.IsArray: true }])
+            .MakeGenericMethod(element);
         return make.Invoke(null, [one])!;
     }
 

@@ -11,7 +11,12 @@ namespace NetworkBackend.Tests.Caching;
 public sealed class HoldingALease : IDisposable
 {
     private static readonly PublicVersion first = new(Guid.NewGuid(), Position: 7);
-    private static readonly CacheRequest request = new(new(false, "example.org", "/"), OutputSize.List, default, Slot: null);
+    private static readonly CacheRequest request = new(
+        new(false, "example.org", "/"),
+        OutputSize.List,
+        default,
+        Slot: null
+    );
     private static readonly IResult old = PreparedResponse.Of([1], "text/html");
     private static readonly IResult fresh = PreparedResponse.Of([2], "text/html");
 
@@ -106,7 +111,9 @@ public sealed class HoldingALease : IDisposable
 
     private sealed class PlayedGrain : IPublicVersionGrain
     {
-        private readonly Channel<TaskCompletionSource<PublicVersion>> calls = Channel.CreateUnbounded<TaskCompletionSource<PublicVersion>>();
+        private readonly Channel<TaskCompletionSource<PublicVersion>> calls = Channel.CreateUnbounded<
+            TaskCompletionSource<PublicVersion>
+        >();
 
         public bool WasLeft { get; private set; }
 
@@ -151,6 +158,11 @@ public sealed class HoldingALease : IDisposable
         public override DateTimeOffset GetUtcNow() => TestClock.OrdinaryDay;
 
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            base.CreateTimer(callback, state, dueTime < IPublicVersionGrain.Lease ? dueTime : Timeout.InfiniteTimeSpan, period);
+            base.CreateTimer(
+                callback,
+                state,
+                dueTime < IPublicVersionGrain.Lease ? dueTime : Timeout.InfiniteTimeSpan,
+                period
+            );
     }
 }

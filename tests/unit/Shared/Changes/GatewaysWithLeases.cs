@@ -18,7 +18,8 @@ public class GatewaysWithLeases
     }
 
     [Fact]
-    public void are_waited_for_only_where_there_are_some() => Assert.True(followers.HaveSeen(5).IsCompletedSuccessfully);
+    public void are_waited_for_only_where_there_are_some() =>
+        Assert.True(followers.HaveSeen(5).IsCompletedSuccessfully);
 
     [Fact]
     public void are_waited_for_until_each_has_come_back()

@@ -5,7 +5,9 @@ namespace NetworkBackend.Tests.Changes;
 
 public sealed class WaitingForATurn : IDisposable
 {
-    private static readonly ClientKey one = new("key-one", 0, 0), other = new("key-other", 0, 0), third = new("key-third", 0, 0);
+    private static readonly ClientKey one = new("key-one", 0, 0),
+        other = new("key-other", 0, 0),
+        third = new("key-third", 0, 0);
 
     // On a busy machine, a test can stand still for longer than a request waits.
     private readonly ExportLimiter room = new() { Longest = TimeSpan.FromMinutes(3) };

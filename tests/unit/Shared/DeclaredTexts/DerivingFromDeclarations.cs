@@ -8,21 +8,36 @@ namespace NetworkBackend.Tests.DeclaredTexts;
 
 public class DerivingFromDeclarations
 {
-    private static readonly CentreProfile house = new(CentreKind.Local, "Huset", Summary: null, Place: null, Region: null, Site: null, [], [], Board: null);
+    private static readonly CentreProfile house = new(
+        CentreKind.Local,
+        "Huset",
+        Summary: null,
+        Place: null,
+        Region: null,
+        Site: null,
+        [],
+        [],
+        Board: null
+    );
 
     [Fact]
-    public void refuses_a_changed_text_beyond_its_limit_and_never_a_stored_one() => Assert.All(CentreProfileFields.All, field =>
-    {
-        var (fitting, tooLong) = (field.With(house, new('x', field.MaxLength)), field.With(house, new('x', field.MaxLength + 1)));
-        Assert.Null(CentreProfileFields.All.Check(fitting, house));
-        Assert.Equal("text.too_long", CentreProfileFields.All.Check(tooLong, fitting)?.Code);
-        Assert.Null(CentreProfileFields.All.Check(tooLong, tooLong));
-    });
+    public void refuses_a_changed_text_beyond_its_limit_and_never_a_stored_one() =>
+        Assert.All(CentreProfileFields.All, field =>
+        {
+            var (fitting, tooLong) = (
+                field.With(house, new('x', field.MaxLength)),
+                field.With(house, new('x', field.MaxLength + 1))
+            );
+            Assert.Null(CentreProfileFields.All.Check(fitting, house));
+            Assert.Equal("text.too_long", CentreProfileFields.All.Check(tooLong, fitting)?.Code);
+            Assert.Null(CentreProfileFields.All.Check(tooLong, tooLong));
+        });
 
     [Fact]
     public void lets_a_list_that_is_too_long_shrink_but_not_grow()
     {
-        static CentreProfile WithValues(int count) => CentreProfileFields.Values.With(house, string.Join('\n', Enumerable.Range(0, count)));
+        static CentreProfile WithValues(int count) =>
+            CentreProfileFields.Values.With(house, string.Join('\n', Enumerable.Range(0, count)));
         Assert.Null(CentreProfileFields.All.Check(WithValues(100)));
         Assert.Null(CentreProfileFields.All.Check(WithValues(101), WithValues(102)));
         Assert.Equal("text.too_many", CentreProfileFields.All.Check(WithValues(102), WithValues(101))?.Code);
@@ -42,14 +57,24 @@ public class DerivingFromDeclarations
         var stored = tagged.Facts!.Profile;
         Assert.Equal("tur", ActivityProfileFields.Tags.Get(stored));
         Assert.Equal("so", Word(tagged.Change(ActivityChange.None with { Profile = Profile })));
-        Assert.Equal(Profile, tagged.After(tagged.Change(ActivityChange.None with { Profile = ActivityProfileFields.Tags.With(stored, "") })).Facts!.Profile);
+        Assert.Equal(
+            Profile,
+            tagged
+                .After(
+                    tagged.Change(ActivityChange.None with { Profile = ActivityProfileFields.Tags.With(stored, "") })
+                )
+                .Facts!.Profile
+        );
     }
 
     [Fact]
     public void limits_texts_in_the_decisions_of_an_activity()
     {
         string text = new('x', 2001);
-        Assert.Equal("text.too_long", Word(Opened.Change(ActivityChange.None with { Profile = Profile with { Summary = text } })));
+        Assert.Equal(
+            "text.too_long",
+            Word(Opened.Change(ActivityChange.None with { Profile = Profile with { Summary = text } }))
+        );
         Assert.Equal("text.too_long", Word(Opened.Change(ActivityChange.None with { Welcome = text })));
         Assert.Equal("text.too_long", Word(Opened.Reshape(To(ActivityShape.Cancelled) with { Reason = text })));
     }

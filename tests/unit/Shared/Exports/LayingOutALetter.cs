@@ -21,7 +21,10 @@ public class LayingOutALetter
         var letter = SignedBy(signers);
 
         Assert.Contains(("Signert av", expected), ResponseDocumentModel.Of(letter).Facts);
-        Assert.Contains(("Signert av", expected), ResponseDocumentModel.OfOralHearing(letter, heldAt: null, speakers: []).Facts);
+        Assert.Contains(
+            ("Signert av", expected),
+            ResponseDocumentModel.OfOralHearing(letter, heldAt: null, speakers: []).Facts
+        );
         var withoutLead = ResponseDocumentModel.Of(letter with { Lead = "", AreSignersSenders = true });
         Assert.Equal("Avsender", Assert.Single(withoutLead.Facts, it => it.Value == expected).Name);
     }
@@ -29,7 +32,13 @@ public class LayingOutALetter
     [Theory, InlineData("nb", "Svaret vårt"), InlineData("nn", "Svaret vårt"), InlineData("en", "Our response")]
     public void a_pasted_draft_begins_with_its_own_headings(string language, string title)
     {
-        var letter = ResponseDocumentModel.Of(SignedBy(2) with { Language = language, Sections = [new(1, title, Draft)] });
+        var letter = ResponseDocumentModel.Of(
+            SignedBy(2) with
+            {
+                Language = language,
+                Sections = [new(1, title, Draft)],
+            }
+        );
 
         Assert.Equal(["2 1. Innledning", "3 Bakgrunn"], Headings(letter).Take(2));
         Assert.Empty(letter.Contents);
@@ -40,7 +49,10 @@ public class LayingOutALetter
     {
         var notes = SignedBy(2) with { Sections = [new(1, "Dette vil vi si", Draft)] };
 
-        Assert.Equal("2 1. Innledning", Headings(ResponseDocumentModel.OfOralHearing(notes, heldAt: null, speakers: [])).First());
+        Assert.Equal(
+            "2 1. Innledning",
+            Headings(ResponseDocumentModel.OfOralHearing(notes, heldAt: null, speakers: [])).First()
+        );
     }
 
     [Fact]
@@ -61,22 +73,26 @@ public class LayingOutALetter
         var row = file.MainDocumentPart!.Document.Descendants<TableRow>().First();
         Assert.Equal("Hamar5", row.InnerText);
         Assert.Empty(row.Descendants<TableHeader>());
-        Assert.All(
-            [HtmlExport.Of(letter), HtmlSanitizer.OfMarkdown(MarkdownExport.Of(letter))],
-            page => Assert.Equal("<td>Hamar</td>", new HtmlParser().ParseDocument(page).QuerySelector("tr > *")!.OuterHtml));
+        Assert.All([HtmlExport.Of(letter), HtmlSanitizer.OfMarkdown(MarkdownExport.Of(letter))], page =>
+            Assert.Equal("<td>Hamar</td>", new HtmlParser().ParseDocument(page).QuerySelector("tr > *")!.OuterHtml)
+        );
         Assert.Equal(pasted, ClipboardText.Markdown(HtmlSanitizer.OfMarkdown(pasted)));
     }
 
     private static IEnumerable<string> Headings(DocumentModel document) =>
         document.AllHeadings.Select(it => $"{it.Level} {PlainText.Of(it.Words)}");
 
-    private static ExportedResponse SignedBy(int signers) => AResponse.Rich with
-    {
-        Verdicts =
-        [
-            AResponse.Verdict("S1", ResponseVerdict.SignExcept, "For lavt.") with { IsReservation = true },
-            .. Enumerable.Range(2, signers - 1).Select(it => AResponse.Verdict($"S{it}", ResponseVerdict.Sign)),
-            AResponse.Verdict("Naustet", ResponseVerdict.Dissent, "Nei."),
-        ],
-    };
+    private static ExportedResponse SignedBy(int signers) =>
+        AResponse.Rich with
+        {
+            Verdicts =
+            [
+                AResponse.Verdict("S1", ResponseVerdict.SignExcept, "For lavt.") with
+                {
+                    IsReservation = true,
+                },
+                .. Enumerable.Range(2, signers - 1).Select(it => AResponse.Verdict($"S{it}", ResponseVerdict.Sign)),
+                AResponse.Verdict("Naustet", ResponseVerdict.Dissent, "Nei."),
+            ],
+        };
 }

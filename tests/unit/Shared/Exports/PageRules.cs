@@ -24,15 +24,22 @@ internal static class PageRules
     {
         var page = new HtmlParser(new HtmlParserOptions { IsStrictMode = true }).ParseDocument(html);
         Assert.Empty(page.All.Select(it => it.LocalName).Except(elements));
-        Assert.Empty(page.All.SelectMany(it => it.Attributes.Select(attribute => $"{it.LocalName} {attribute.Name}")).Except(attributes));
+        Assert.Empty(
+            page.All.SelectMany(it => it.Attributes.Select(attribute => $"{it.LocalName} {attribute.Name}"))
+                .Except(attributes)
+        );
         Assert.DoesNotContain(page.Descendants(), it => it is IComment);
         Headings(page);
         Links(page);
         Nesting(page);
         Assert.DoesNotContain(page.QuerySelectorAll("[id]").GroupBy(it => it.Id), it => it.Count() > 1);
-        Assert.Equal(page.QuerySelector("h2:not(nav h2)") is null ? "header main" : "header nav main",
-            string.Join(' ', page.Body!.Children.Select(it => it.LocalName)));
-        Assert.False(string.IsNullOrWhiteSpace(page.Title) || string.IsNullOrEmpty(page.DocumentElement.GetAttribute("lang")));
+        Assert.Equal(
+            page.QuerySelector("h2:not(nav h2)") is null ? "header main" : "header nav main",
+            string.Join(' ', page.Body!.Children.Select(it => it.LocalName))
+        );
+        Assert.False(
+            string.IsNullOrWhiteSpace(page.Title) || string.IsNullOrEmpty(page.DocumentElement.GetAttribute("lang"))
+        );
         return page;
     }
 
@@ -52,8 +59,12 @@ internal static class PageRules
         {
             var address = link.GetAttribute("href")!;
             Assert.False(string.IsNullOrWhiteSpace(link.TextContent));
-            Assert.True(address is ['#', ..] ? page.GetElementById(address[1..]) is not null
-                : new Uri(address).Scheme is "http" or "https" or "mailto" or "tel" or "sms", address);
+            Assert.True(
+                address is ['#', ..]
+                    ? page.GetElementById(address[1..]) is not null
+                    : new Uri(address).Scheme is "http" or "https" or "mailto" or "tel" or "sms",
+                address
+            );
             Assert.Null(link.QuerySelector("a"));
         }
     }
@@ -61,9 +72,15 @@ internal static class PageRules
     /// <summary>Blocks in words are no error to a parser that has them in the page; they are one to the standard.</summary>
     private static void Nesting(IHtmlDocument page)
     {
-        Assert.Empty(page.QuerySelectorAll("p, h1, h2, h3, h4, h5, h6, pre, em, strong, a, code, td, th").SelectMany(
-            it => it.QuerySelectorAll("p, ul, ol, blockquote, pre, table, hr, h1, h2, h3, h4, h5, h6")));
-        Assert.DoesNotContain(page.QuerySelectorAll("ul, ol"), it => it.Children.Length == 0 || it.Children.Any(child => child.LocalName != "li"));
-        Assert.DoesNotContain(page.QuerySelectorAll("table"), it => it.QuerySelectorAll("tr").Select(row => row.Children.Length).Distinct().Count() != 1);
+        Assert.Empty(
+            page.QuerySelectorAll("p, h1, h2, h3, h4, h5, h6, pre, em, strong, a, code, td, th")
+                .SelectMany(it => it.QuerySelectorAll("p, ul, ol, blockquote, pre, table, hr, h1, h2, h3, h4, h5, h6"))
+        );
+        Assert.DoesNotContain(page.QuerySelectorAll("ul, ol"), it =>
+            it.Children.Length == 0 || it.Children.Any(child => child.LocalName != "li")
+        );
+        Assert.DoesNotContain(page.QuerySelectorAll("table"), it =>
+            it.QuerySelectorAll("tr").Select(row => row.Children.Length).Distinct().Count() != 1
+        );
     }
 }

@@ -17,5 +17,6 @@ internal static class RandomMarkdown
         "verylongwordverylongwordverylongwordverylongwordverylongwordverylongwordverylongword",
     ];
 
-    public static string Of(Random random) => string.Concat(Enumerable.Range(0, random.Next(1, 25)).Select(_ => pieces[random.Next(pieces.Length)]));
+    public static string Of(Random random) =>
+        string.Concat(Enumerable.Range(0, random.Next(1, 25)).Select(_ => pieces[random.Next(pieces.Length)]));
 }

@@ -13,12 +13,17 @@ internal static partial class Shape
     {
         SanitizedHtmlWriter page = new();
         new HtmlBlocks(page).Write(blocks);
-        return Spaces().Replace(page.ToString(), match => match.Value.Contains('<', StringComparison.Ordinal) ? "<" : " ");
+        return Spaces()
+            .Replace(page.ToString(), match => match.Value.Contains('<', StringComparison.Ordinal) ? "<" : " ");
     }
 
     /// <summary>The words alone, without what stands between them.</summary>
     public static string WordsOf(ImmutableArray<Block> blocks) =>
-        string.Concat(new AngleSharp.Html.Parser.HtmlParser().ParseDocument(Of(blocks)).Body!.TextContent.Where(it => !char.IsWhiteSpace(it)));
+        string.Concat(
+            new AngleSharp.Html.Parser.HtmlParser()
+                .ParseDocument(Of(blocks))
+                .Body!.TextContent.Where(it => !char.IsWhiteSpace(it))
+        );
 
     [GeneratedRegex(@"\s+<|\s+")]
     private static partial Regex Spaces();

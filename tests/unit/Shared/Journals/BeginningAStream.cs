@@ -63,7 +63,20 @@ public class BeginningAStream
         Assert.Equal((1, 2), ((await first).Value!.Version, (await second).Value!.Version));
     }
 
-    private static Task<Outcome<Versioned<Seats>>> Begin(SeatsGrain grain, string who, Func<Seats, Decision<SeatEvent>>? decide = null) => HeldStore.Turn(
-        () => grain.Journal.Record(
-            new(Caller.System, $"take-{who}", ""), decide ?? (it => it.Take(who)), AppendExtras.None with { BeginsStream = true }, CancellationToken.None));
+    private static Task<Outcome<Versioned<Seats>>> Begin(
+        SeatsGrain grain,
+        string who,
+        Func<Seats, Decision<SeatEvent>>? decide = null
+    ) =>
+        HeldStore.Turn(() =>
+            grain.Journal.Record(
+                new(Caller.System, $"take-{who}", ""),
+                decide ?? (it => it.Take(who)),
+                AppendExtras.None with
+                {
+                    BeginsStream = true,
+                },
+                CancellationToken.None
+            )
+        );
 }

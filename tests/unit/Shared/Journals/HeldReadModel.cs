@@ -14,10 +14,17 @@ internal sealed class HeldReadModel : IReadModel
 
     public void Open() => _open.SetResult();
 
-    public Task<ImmutableArray<T>> Query<T>(FormattableString sql, Func<IRow, T> view, CancellationToken cancellation) =>
-        Query(Statement.Of(sql), view, cancellation);
+    public Task<ImmutableArray<T>> Query<T>(
+        FormattableString sql,
+        Func<IRow, T> view,
+        CancellationToken cancellation
+    ) => Query(Statement.Of(sql), view, cancellation);
 
-    public async Task<ImmutableArray<T>> Query<T>(Statement statement, Func<IRow, T> view, CancellationToken cancellation)
+    public async Task<ImmutableArray<T>> Query<T>(
+        Statement statement,
+        Func<IRow, T> view,
+        CancellationToken cancellation
+    )
     {
         Interlocked.Increment(ref _queries);
         await _open.Task.WaitAsync(cancellation);

@@ -21,7 +21,8 @@ public class PipeliningCommands
             _ => thread = Environment.CurrentManagedThreadId,
             CancellationToken.None,
             TaskContinuationOptions.ExecuteSynchronously,
-            TaskScheduler.Default);
+            TaskScheduler.Default
+        );
 
         _store.Let();
 
@@ -168,8 +169,14 @@ public class PipeliningCommands
     public async Task gives_up_waiting_without_giving_up_the_command()
     {
         using CancellationTokenSource impatience = new();
-        var taking = HeldStore.Turn(
-            () => _grain.Journal.Record(new(Callers.Caller.System, "take-a", ""), it => it.Take("a"), AppendExtras.None, impatience.Token));
+        var taking = HeldStore.Turn(() =>
+            _grain.Journal.Record(
+                new(Callers.Caller.System, "take-a", ""),
+                it => it.Take("a"),
+                AppendExtras.None,
+                impatience.Token
+            )
+        );
         await impatience.CancelAsync();
         _store.Let();
         await taking;

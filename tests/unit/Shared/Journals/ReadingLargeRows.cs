@@ -22,6 +22,10 @@ public class ReadingLargeRows
         await later;
 
         Task Many(CancellationToken cancellation) =>
-            Task.WhenAll(Enumerable.Range(0, 3 * LargeReads.AtOnce).Select(_ => reads.Query($"SELECT content FROM file_part", _ => 0, cancellation)));
+            Task.WhenAll(
+                Enumerable
+                    .Range(0, 3 * LargeReads.AtOnce)
+                    .Select(_ => reads.Query($"SELECT content FROM file_part", _ => 0, cancellation))
+            );
     }
 }

@@ -15,7 +15,10 @@ public class RecordingCommands
     public async Task gives_the_state_and_the_position_of_the_event()
     {
         var outcome = await _grain.Take("a");
-        Assert.Equal((1, 1, "a", false), (outcome.Value!.Version, outcome.Position, outcome.Value.State.Taken.Single(), outcome.Replayed));
+        Assert.Equal(
+            (1, 1, "a", false),
+            (outcome.Value!.Version, outcome.Position, outcome.Value.State.Taken.Single(), outcome.Replayed)
+        );
     }
 
     [Fact]
@@ -33,7 +36,12 @@ public class RecordingCommands
     {
         await _grain.Take("a");
         await _grain.Take("b");
-        Assert.Equal((1, true), await new SeatsGrain(_store).Take("a", "take-a") is var again ? (again.Value!.Version, again.Replayed) : default);
+        Assert.Equal(
+            (1, true),
+            await new SeatsGrain(_store).Take("a", "take-a") is var again
+                ? (again.Value!.Version, again.Replayed)
+                : default
+        );
     }
 
     [Fact]
@@ -99,7 +107,10 @@ public class RecordingCommands
         _store.Fail();
         await Assert.ThrowsAsync<StorageException>(() => first);
         _store.IsHolding = false;
-        Assert.Equal((1, false), await _grain.Take("a") is var outcome ? (outcome.Value!.Version, outcome.Replayed) : default);
+        Assert.Equal(
+            (1, false),
+            await _grain.Take("a") is var outcome ? (outcome.Value!.Version, outcome.Replayed) : default
+        );
     }
 
     [Fact]
@@ -110,7 +121,10 @@ public class RecordingCommands
         _store.Fail(afterCommit: true);
         await Assert.ThrowsAsync<StorageException>(() => first);
         _store.IsHolding = false;
-        Assert.Equal((1, true), await _grain.Take("a") is var outcome ? (outcome.Value!.Version, outcome.Replayed) : default);
+        Assert.Equal(
+            (1, true),
+            await _grain.Take("a") is var outcome ? (outcome.Value!.Version, outcome.Replayed) : default
+        );
     }
 
     [Fact]
@@ -118,7 +132,10 @@ public class RecordingCommands
     {
         await _grain.Take("a");
         var refusal = (await _grain.Take("b", expected: 0)).Refusal;
-        Assert.Equal((RefusalKind.Stale, "precondition.exists", 1L), (refusal!.Kind, refusal.Code, refusal.CurrentVersion!.Value));
+        Assert.Equal(
+            (RefusalKind.Stale, "precondition.exists", 1L),
+            (refusal!.Kind, refusal.Code, refusal.CurrentVersion!.Value)
+        );
     }
 
     [Fact]
@@ -126,8 +143,12 @@ public class RecordingCommands
     {
         await _grain.Take("a");
         await _grain.Take("b");
-        Assert.Equal(("precondition.failed", 2L),
-            (await _grain.Take("a", "late", expected: 1)).Refusal is { } it ? (it.Code, it.CurrentVersion!.Value) : default);
+        Assert.Equal(
+            ("precondition.failed", 2L),
+            (await _grain.Take("a", "late", expected: 1)).Refusal is { } it
+                ? (it.Code, it.CurrentVersion!.Value)
+                : default
+        );
     }
 
     [Fact]

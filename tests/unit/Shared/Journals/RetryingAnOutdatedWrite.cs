@@ -35,9 +35,10 @@ public class RetryingAnOutdatedWrite
 
     private static Outcome<string> Result(Refusal? refusal) => refusal is null ? "written" : refusal;
 
-    private Task<Outcome<string>> Retry(Func<WriteAttempt<string>> write) => OptimisticWrite.Retry(() =>
-    {
-        _attempts++;
-        return Task.FromResult(write());
-    });
+    private Task<Outcome<string>> Retry(Func<WriteAttempt<string>> write) =>
+        OptimisticWrite.Retry(() =>
+        {
+            _attempts++;
+            return Task.FromResult(write());
+        });
 }

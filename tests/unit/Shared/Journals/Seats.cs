@@ -50,16 +50,38 @@ internal sealed class SeatsConcept(int form = 1) : IAggregateDefinition<Seats, S
 }
 
 /// <summary>One activation's journal of a row of seats, and how to ask it.</summary>
-internal sealed class SeatsGrain(HeldStore store, KeptSnapshot? snapshots = null, int form = 1, string stream = SeatsGrain.Stream)
+internal sealed class SeatsGrain(
+    HeldStore store,
+    KeptSnapshot? snapshots = null,
+    int form = 1,
+    string stream = SeatsGrain.Stream
+)
 {
     private static readonly Diagnostics diagnostics = new();
 
     public const string Stream = "seats/s:1";
 
     public Journal<Seats, SeatEvent> Journal { get; } =
-        new(stream, store, new SeatsConcept(form), snapshots ?? new(), new(TestClock.Provider, NullLoggerFactory.Instance, diagnostics));
+        new(
+            stream,
+            store,
+            new SeatsConcept(form),
+            snapshots ?? new(),
+            new(TestClock.Provider, NullLoggerFactory.Instance, diagnostics)
+        );
 
-    public Task<Outcome<Versioned<Seats>>> Take(string who, string? command = null, long? expected = null, string fingerprint = "") => HeldStore.Turn(
-        () => Journal.Record(new(Caller.System, command ?? $"take-{who}", fingerprint, expected), it => it.Take(who), AppendExtras.None,
-            CancellationToken.None));
+    public Task<Outcome<Versioned<Seats>>> Take(
+        string who,
+        string? command = null,
+        long? expected = null,
+        string fingerprint = ""
+    ) =>
+        HeldStore.Turn(() =>
+            Journal.Record(
+                new(Caller.System, command ?? $"take-{who}", fingerprint, expected),
+                it => it.Take(who),
+                AppendExtras.None,
+                CancellationToken.None
+            )
+        );
 }

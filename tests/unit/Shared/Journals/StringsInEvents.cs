@@ -13,13 +13,16 @@ public class StringsInEvents
     [Fact]
     public void can_be_erased_or_are_listed_as_staying()
     {
-        var listed = File.ReadLines(Path.Combine(Repository.Root, Listed)).Where(it => it is not ("" or ['#', ..])).ToHashSet();
+        var listed = File.ReadLines(Path.Combine(Repository.Root, Listed))
+            .Where(it => it is not ("" or ['#', ..]))
+            .ToHashSet();
         var staying = Concepts.All.SelectMany(Staying).ToHashSet();
 
         Assert.True(
             staying.IsSubsetOf(listed),
             $"These can never be erased. If people write them, name them in the aggregate's Texts, and otherwise in {Listed}:\n"
-            + string.Join('\n', staying.Except(listed).Order(StringComparer.Ordinal)));
+                + string.Join('\n', staying.Except(listed).Order(StringComparer.Ordinal))
+        );
         Assert.Empty(listed.Except(staying));
     }
 
@@ -45,10 +48,16 @@ public class StringsInEvents
 
         var json = new DefaultJsonTypeInfoResolver().GetTypeInfo(type, JournalJson.Options);
         Type[] within = [.. around, type];
-        return json.Kind is JsonTypeInfoKind.Enumerable or JsonTypeInfoKind.Dictionary ? PlacesIn(json.ElementType!, place, within) :
-        [
-            .. json.Properties.Where(it => it.Get is not null).SelectMany(it => PlacesIn(it.PropertyType, [.. place, it.Name], within)),
-            .. (json.PolymorphismOptions?.DerivedTypes ?? []).SelectMany(it => PlacesIn(it.DerivedType, place, within)),
-        ];
+        return json.Kind is JsonTypeInfoKind.Enumerable or JsonTypeInfoKind.Dictionary
+            ? PlacesIn(json.ElementType!, place, within)
+            :
+            [
+                .. json
+                    .Properties.Where(it => it.Get is not null)
+                    .SelectMany(it => PlacesIn(it.PropertyType, [.. place, it.Name], within)),
+                .. (json.PolymorphismOptions?.DerivedTypes ?? []).SelectMany(it =>
+                    PlacesIn(it.DerivedType, place, within)
+                ),
+            ];
     }
 }

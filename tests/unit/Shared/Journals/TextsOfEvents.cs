@@ -9,14 +9,22 @@ public class TextsOfEvents
     private const string Payload =
         """{"owner":"kbt","facts":{"title":"Fredag","place":"Oslo","programme":[{"at":"09:00","title":"Åpning"},{"at":"10:00","title":"","by":[{"role":"Vert","of":"kbt"}]}]},"tags":["a","b"],"count":3}""";
 
-    private static readonly EventTexts texts = EventTexts.At("facts.title", "facts.programme.title", "facts.programme.by.role", "tags", "nowhere.else");
+    private static readonly EventTexts texts = EventTexts.At(
+        "facts.title",
+        "facts.programme.title",
+        "facts.programme.by.role",
+        "tags",
+        "nowhere.else"
+    );
 
     [Fact]
     public void are_taken_out_of_the_payload_and_put_back()
     {
         var (payload, taken) = texts.Take(Payload);
 
-        Assert.All(new[] { "Fredag", "Åpning", "Vert", "\"a\"" }, it => Assert.DoesNotContain(it, payload, StringComparison.Ordinal));
+        Assert.All(new[] { "Fredag", "Åpning", "Vert", "\"a\"" }, it =>
+            Assert.DoesNotContain(it, payload, StringComparison.Ordinal)
+        );
         Assert.Contains("\"place\":\"Oslo\"", payload, StringComparison.Ordinal);
         Assert.Equal(taken!.Hash, EventTexts.HashOf(payload));
         Assert.Equal(WrittenText.Hash(taken.Title, taken.Body), taken.Hash);
@@ -34,7 +42,8 @@ public class TextsOfEvents
 
         Assert.Equal(
             """{"owner":"kbt","facts":{"title":"","place":"Oslo","programme":[{"at":"09:00","title":""},{"at":"10:00","title":"","by":[{"role":"","of":"kbt"}]}]},"tags":["",""],"count":3}""",
-            erased);
+            erased
+        );
         Assert.Null(EventTexts.HashOf(erased));
     }
 
@@ -50,5 +59,6 @@ public class TextsOfEvents
 
     /// <summary>Otherwise a list of names would tell what was erased.</summary>
     [Fact]
-    public void have_another_hash_each_time() => Assert.NotEqual(texts.Take(Payload).Texts!.Hash, texts.Take(Payload).Texts!.Hash);
+    public void have_another_hash_each_time() =>
+        Assert.NotEqual(texts.Take(Payload).Texts!.Hash, texts.Take(Payload).Texts!.Hash);
 }

@@ -48,15 +48,28 @@ public class WakingUp
     public async Task starts_from_the_snapshot()
     {
         await Fill();
-        _snapshot.Saved = new() { Version = 100, Form = 1, State = """{"taken":["from the snapshot"]}""" };
-        Assert.Equal(["from the snapshot", "b"], (await new SeatsGrain(_store, _snapshot).Take("b")).Value!.State.Taken.ToArray());
+        _snapshot.Saved = new()
+        {
+            Version = 100,
+            Form = 1,
+            State = """{"taken":["from the snapshot"]}""",
+        };
+        Assert.Equal(
+            ["from the snapshot", "b"],
+            (await new SeatsGrain(_store, _snapshot).Take("b")).Value!.State.Taken.ToArray()
+        );
     }
 
     [Fact]
     public async Task passes_a_snapshot_of_another_form_over()
     {
         await Fill();
-        _snapshot.Saved = new() { Version = 100, Form = 1, State = """{"taken":["from the snapshot"]}""" };
+        _snapshot.Saved = new()
+        {
+            Version = 100,
+            Form = 1,
+            State = """{"taken":["from the snapshot"]}""",
+        };
         SeatsGrain woken = new(_store, _snapshot, form: 2);
         await woken.Journal.Load(CancellationToken.None);
         Assert.Equal((100, "x"), (woken.Journal.Durable.State.Taken.Length, woken.Journal.Durable.State.Taken[0]));
@@ -96,7 +109,12 @@ public class WakingUp
         SeatsGrain grain = new(_store);
         for (var i = 0; i < events; i++)
         {
-            await grain.Journal.Record(new(Callers.Caller.System, $"{i}", ""), _ => new SeatTaken("x"), AppendExtras.None, CancellationToken.None);
+            await grain.Journal.Record(
+                new(Callers.Caller.System, $"{i}", ""),
+                _ => new SeatTaken("x"),
+                AppendExtras.None,
+                CancellationToken.None
+            );
         }
     }
 }
@@ -111,7 +129,12 @@ public class TakingSnapshots
         SeatsGrain grain = new(store, snapshot);
         for (var i = 0; i < 250; i++)
         {
-            await grain.Journal.Record(new(Callers.Caller.System, $"{i}", ""), _ => new SeatTaken("x"), AppendExtras.None, CancellationToken.None);
+            await grain.Journal.Record(
+                new(Callers.Caller.System, $"{i}", ""),
+                _ => new SeatTaken("x"),
+                AppendExtras.None,
+                CancellationToken.None
+            );
         }
 
         Assert.Equal((200, 1), (snapshot.Saved!.Version, snapshot.Saved.Form));

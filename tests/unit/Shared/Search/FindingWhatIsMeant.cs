@@ -18,17 +18,30 @@ public class FindingWhatIsMeant(ITestOutputHelper output)
         foreach (var (query, ids) in Corpus.Queries)
         {
             var terms = SearchCriterion.In(query);
-            string[] answer = [.. Corpus.Documents.Where(it => InMemory.Fits(terms, it.Title, it.Text)).Select(it => it.Id)];
-            (wanted, found, right) = (wanted + ids.Length, found + answer.Length, right + answer.Intersect(ids).Count());
+            string[] answer =
+            [
+                .. Corpus.Documents.Where(it => InMemory.Fits(terms, it.Title, it.Text)).Select(it => it.Id),
+            ];
+            (wanted, found, right) = (
+                wanted + ids.Length,
+                found + answer.Length,
+                right + answer.Intersect(ids).Count()
+            );
             if (!answer.ToHashSet().SetEquals(ids))
             {
-                Say($"{query}: misses {string.Join(' ', ids.Except(answer))}; finds besides {string.Join(' ', answer.Except(ids))}");
+                Say(
+                    $"{query}: misses {string.Join(' ', ids.Except(answer))}; finds besides {string.Join(' ', answer.Except(ids))}"
+                );
             }
         }
 
         var (recall, precision) = ((double)right / wanted, (double)right / found);
-        Say(string.Create(CultureInfo.InvariantCulture,
-            $"{Corpus.Queries.Length} questions over {Corpus.Documents.Length} texts: recall {recall:P1}, precision {precision:P1}"));
+        Say(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{Corpus.Queries.Length} questions over {Corpus.Documents.Length} texts: recall {recall:P1}, precision {precision:P1}"
+            )
+        );
         Assert.True(recall >= LowestRecall, $"recall {recall}");
         Assert.True(precision >= LowestPrecision, $"precision {precision}");
     }

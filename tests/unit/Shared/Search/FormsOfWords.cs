@@ -83,7 +83,8 @@ public class FormsOfWords
     [InlineData("forening", "")]
     [InlineData("senterleder", "senter leder")]
     [InlineData("rusomsorg", "rus omsorg")]
-    public void comes_apart_where_every_part_is_a_word(string word, string parts) => Assert.Equal(parts, string.Join(' ', Compounds.Of(word)));
+    public void comes_apart_where_every_part_is_a_word(string word, string parts) =>
+        Assert.Equal(parts, string.Join(' ', Compounds.Of(word)));
 
     [Theory]
     [InlineData("")]

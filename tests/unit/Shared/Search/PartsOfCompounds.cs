@@ -19,7 +19,9 @@ public class PartsOfCompounds(ITestOutputHelper output)
         var asked = Corpus.Compounds.SelectMany(it => it.Parts.Select(part => (it.Word, Part: part))).ToArray();
         var missed = asked.Where(it => !Fits(it.Part, it.Word)).Select(it => $"{it.Word}:{it.Part}").ToArray();
         var recall = 1 - ((double)missed.Length / asked.Length);
-        Say($"{Corpus.Compounds.Length} everyday compounds, {asked.Length} parts: recall {recall.ToString("P1", CultureInfo.InvariantCulture)}; misses {string.Join(' ', missed)}");
+        Say(
+            $"{Corpus.Compounds.Length} everyday compounds, {asked.Length} parts: recall {recall.ToString("P1", CultureInfo.InvariantCulture)}; misses {string.Join(' ', missed)}"
+        );
         Assert.True(Corpus.Compounds.Length >= 200);
         Assert.True(recall >= LowestRecall, $"recall {recall}");
     }
@@ -34,7 +36,8 @@ public class PartsOfCompounds(ITestOutputHelper output)
     }
 
     [Fact]
-    public void were_not_known_before() => Assert.All(Corpus.Compounds, it => Assert.DoesNotContain(it.Word, Lexicon.Forms.Keys));
+    public void were_not_known_before() =>
+        Assert.All(Corpus.Compounds, it => Assert.DoesNotContain(it.Word, Lexicon.Forms.Keys));
 
     [Theory]
     [InlineData("møte", "årsmøtet")]
@@ -65,7 +68,8 @@ public class PartsOfCompounds(ITestOutputHelper output)
     [InlineData("aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa")]
     [InlineData("中文字符中文字符")]
     [InlineData("2027mars")]
-    public void make_up_the_word_whatever_it_is(string word) => Assert.Equal(word, string.Concat(CompoundSplitter.Split(word)));
+    public void make_up_the_word_whatever_it_is(string word) =>
+        Assert.Equal(word, string.Concat(CompoundSplitter.Split(word)));
 
     private static bool Fits(string query, string text) =>
         WordForms.OfQuery(query).Intersect(WordForms.OfText(text)).Any() || WordForms.Spellings(query).Contains(text);

@@ -15,11 +15,32 @@ public sealed class ChoosingDeliveries
     [InlineData(true, false, "published withdrawn", "", "withdrawn!")]
     [InlineData(false, false, "revised redacted", "", "redacted!")]
     [InlineData(false, true, "revised", "withdrawn", "")]
-    public void follows_from_entering_and_leaving(bool? was, bool now, string happened, string subscribed, string delivered)
+    public void follows_from_entering_and_leaving(
+        bool? was,
+        bool now,
+        string happened,
+        string subscribed,
+        string delivered
+    )
     {
-        var changes = happened.Split(' ').Select(
-            (type, seq) => new ChangeEntry(seq, $"update.{type}", "update", "upd-1", 1, default, type is "withdrawn" or "redacted"));
+        var changes = happened
+            .Split(' ')
+            .Select(
+                (type, seq) =>
+                    new ChangeEntry(
+                        seq,
+                        $"update.{type}",
+                        "update",
+                        "upd-1",
+                        1,
+                        default,
+                        type is "withdrawn" or "redacted"
+                    )
+            );
         var chosen = new ItemChanges([.. changes], was, now).For(subscribed == "" ? [] : [$"update.{subscribed}"]);
-        Assert.Equal(delivered, string.Join(' ', chosen.Select(it => it.Type["update.".Length..] + (it.Deleted ? "!" : ""))));
+        Assert.Equal(
+            delivered,
+            string.Join(' ', chosen.Select(it => it.Type["update.".Length..] + (it.Deleted ? "!" : "")))
+        );
     }
 }

@@ -9,31 +9,62 @@ public sealed class ReadingASelection
     [Theory]
     [InlineData("topic=Hope, empowerment&centre=KBT&centre=kbt", "centre=kbt&topic=empowerment,hope")]
     [InlineData("tag=unge&tag=mat,+drikke", "tag=mat%2C%20drikke&tag=unge")]
-    public void has_one_canonical_form(string query, string expected) => Assert.Equal(expected, string.Join('&', Read(query).Parts));
+    public void has_one_canonical_form(string query, string expected) =>
+        Assert.Equal(expected, string.Join('&', Read(query).Parts));
 
     [Theory]
     [InlineData("from=2026-10-25&to=2026-10-25", "2026-10-24T22:00Z", "2026-10-25T23:00Z")]
     [InlineData("from=2026-01-01T12:00:00+01:00&to=2026-01-02t00:00:00z", "2026-01-01T11:00Z", "2026-01-02T00:00Z")]
-    public void includes_whole_days_in_norway(string query, string from, string to) => Assert.Equal(
-        new() { From = DateTimeOffset.Parse(from, CultureInfo.InvariantCulture), To = DateTimeOffset.Parse(to, CultureInfo.InvariantCulture) },
-        Read(query).Selection);
+    public void includes_whole_days_in_norway(string query, string from, string to) =>
+        Assert.Equal(
+            new()
+            {
+                From = DateTimeOffset.Parse(from, CultureInfo.InvariantCulture),
+                To = DateTimeOffset.Parse(to, CultureInfo.InvariantCulture),
+            },
+            Read(query).Selection
+        );
 
     [Theory]
-    [InlineData("place=hamar&place=oslo"), InlineData("q=*"), InlineData("tag="), InlineData("tag=a%00"), InlineData("centre=a,,b")]
-    [InlineData("from=2026-01-01T12:00"), InlineData("to=2026-02-30"), InlineData("lang=de"), InlineData("kind=drop-in")]
-    public void names_the_wrong_parameter(string query) => Assert.Equal(query.Split('=')[0], Assert.Single(Read(query).Errors).Key);
+    [
+        InlineData("place=hamar&place=oslo"),
+        InlineData("q=*"),
+        InlineData("tag="),
+        InlineData("tag=a%00"),
+        InlineData("centre=a,,b")
+    ]
+    [
+        InlineData("from=2026-01-01T12:00"),
+        InlineData("to=2026-02-30"),
+        InlineData("lang=de"),
+        InlineData("kind=drop-in")
+    ]
+    public void names_the_wrong_parameter(string query) =>
+        Assert.Equal(query.Split('=')[0], Assert.Single(Read(query).Errors).Key);
 
     [Theory, InlineData(50, 0), InlineData(51, 1)]
     public void takes_fifty_values(int number, int errors) =>
-        Assert.Equal(errors, Read(string.Join('&', Enumerable.Range(0, number).Select(it => $"tag={it}"))).Errors.Count);
+        Assert.Equal(
+            errors,
+            Read(string.Join('&', Enumerable.Range(0, number).Select(it => $"tag={it}"))).Errors.Count
+        );
 
-    [Theory, InlineData(" Psykisk  HELSE ", "psykisk helse"), InlineData("PÅRØRANDE", "pårørende"), InlineData("Bustad", "bolig")]
+    [
+        Theory,
+        InlineData(" Psykisk  HELSE ", "psykisk helse"),
+        InlineData("PÅRØRANDE", "pårørende"),
+        InlineData("Bustad", "bolig")
+    ]
     [InlineData("#pårørende", "pårørende"), InlineData(" # Pårørande", "pårørende"), InlineData("##tur", "tur")]
     [InlineData("#", "#"), InlineData("C#", "c#"), InlineData("kurs #2", "kurs #2")]
     public void compares_tags_in_one_form(string typed, string key) => Assert.Equal(key, SuggestedTag.KeyOf(typed));
 
     [Theory]
-    [InlineData("#rus  #unge, tur", "rus|unge|tur"), InlineData("#psykisk helse,#rus", "psykisk helse|rus"), InlineData("kurs #2", "kurs #2")]
+    [
+        InlineData("#rus  #unge, tur", "rus|unge|tur"),
+        InlineData("#psykisk helse,#rus", "psykisk helse|rus"),
+        InlineData("kurs #2", "kurs #2")
+    ]
     public void typed_tags_are_split_at_commas_and_between_hashtags(string line, string tags) =>
         Assert.Equal(tags.Split('|'), TypedTags.Split(line));
 
@@ -44,7 +75,9 @@ public sealed class ReadingASelection
     [InlineData("/feeds/networks/nord/members.rss", null)]
     [InlineData("/v1/responses?tag=rus", null)]
     [InlineData("/feeds/all.rss?tags=rus", null)]
-    public void knows_the_addresses_of_public_lists(string address, string? list) => Assert.Equal(list, SelectedList.Read(address).List?.List.Name);
+    public void knows_the_addresses_of_public_lists(string address, string? list) =>
+        Assert.Equal(list, SelectedList.Read(address).List?.List.Name);
 
-    private static SelectionReader Read(string query) => new(SelectionRules.News, name => SelectionReader.Split(query)[name]);
+    private static SelectionReader Read(string query) =>
+        new(SelectionRules.News, name => SelectionReader.Split(query)[name]);
 }

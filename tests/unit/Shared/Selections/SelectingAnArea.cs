@@ -44,7 +44,10 @@ public sealed class SelectingAnArea
     public void guesses_one_town_only_as_a_last_resort(string text, string places, string counties)
     {
         var area = SelectedArea.Of(text)!;
-        Assert.Equal((places, counties), (string.Join(' ', area.Around.Select(it => it.Place.Name)), string.Join(' ', area.InCounties)));
+        Assert.Equal(
+            (places, counties),
+            (string.Join(' ', area.Around.Select(it => it.Place.Name)), string.Join(' ', area.InCounties))
+        );
     }
 
     [Theory]

@@ -12,7 +12,8 @@ namespace NetworkBackend.Tests.Texts;
 /// <summary>People edit a text as it looks, and what they leave alone keeps its bytes.</summary>
 public partial class EditingAsItLooks
 {
-    private const string Written = "\n## Program\n\n* Kaffe\n* _Tur_\n\n\nKl. 10.00  \nved [elva](https://example.org/a).\n\n1. En\n\n2. To\n\nTakk!\n\n";
+    private const string Written =
+        "\n## Program\n\n* Kaffe\n* _Tur_\n\n\nKl. 10.00  \nved [elva](https://example.org/a).\n\n1. En\n\n2. To\n\nTakk!\n\n";
 
     private static string Edit(string text, Func<List<EditedPart>, List<EditedPart>> edit)
     {
@@ -26,9 +27,16 @@ public partial class EditingAsItLooks
         Assert.Equal(Written, Edit(Written, it => it));
         Assert.Equal(
             Written.Replace("Takk!", "**Takk** for turen!", StringComparison.Ordinal).TrimEnd(),
-            Edit(Written, it => [.. it.SkipLast(1), new(null, "<p data-part=\"4\"><b>Takk</b> for turen!</p>")]));
-        Assert.Equal(Written.Replace("## Program\n\n", "", StringComparison.Ordinal).TrimStart(), Edit(Written, it => it[1..]));
-        Assert.Equal("Takk!\n\n## Program\n\nNytt.", Edit(Written, it => [it[^1], it[0], new(null, "<p>Nytt.</p>"), new(null, "<p><br></p>")]));
+            Edit(Written, it => [.. it.SkipLast(1), new(null, "<p data-part=\"4\"><b>Takk</b> for turen!</p>")])
+        );
+        Assert.Equal(
+            Written.Replace("## Program\n\n", "", StringComparison.Ordinal).TrimStart(),
+            Edit(Written, it => it[1..])
+        );
+        Assert.Equal(
+            "Takk!\n\n## Program\n\nNytt.",
+            Edit(Written, it => [it[^1], it[0], new(null, "<p>Nytt.</p>"), new(null, "<p><br></p>")])
+        );
     }
 
     [Fact]
@@ -38,7 +46,10 @@ public partial class EditingAsItLooks
     /// <summary>A list with empty lines between its items is one part, and a paragraph beside it another.</summary>
     [Fact]
     public void divides_a_text_only_where_it_looks_the_same() =>
-        Assert.Equal(["h2", "ul", "p", "ol", "p"], EditableText.Of(Written).Html.Select(it => it.Split('<', '>', ' ')[1]));
+        Assert.Equal(
+            ["h2", "ul", "p", "ol", "p"],
+            EditableText.Of(Written).Html.Select(it => it.Split('<', '>', ' ')[1])
+        );
 
     [Fact]
     public void looks_in_parts_as_it_does_whole_and_changes_no_byte_unread()
@@ -53,8 +64,14 @@ public partial class EditingAsItLooks
             var all = parts.Html.ToArray();
             var at = all.Length / 2;
             var edited = Edit(text, it => [.. it[..at], new(null, "<p>Nytt.</p>"), .. it[at..]]);
-            Assert.Equal($"{Edit(text, it => it[..at])}\n\nNytt.\n\n{Edit(text, it => it[at..]).TrimStart('\n')}".Trim('\n'), edited.Trim('\n'));
-            var (before, after) = ($"{string.Concat(all[..at])}<p>Nytt.</p>{string.Concat(all[at..])}", HtmlSanitizer.OfMarkdown(edited));
+            Assert.Equal(
+                $"{Edit(text, it => it[..at])}\n\nNytt.\n\n{Edit(text, it => it[at..]).TrimStart('\n')}".Trim('\n'),
+                edited.Trim('\n')
+            );
+            var (before, after) = (
+                $"{string.Concat(all[..at])}<p>Nytt.</p>{string.Concat(all[at..])}",
+                HtmlSanitizer.OfMarkdown(edited)
+            );
             if (!NumberedLine().IsMatch(text))
             {
                 Assert.Equal(Shown(before), Shown(after));
@@ -65,18 +82,26 @@ public partial class EditingAsItLooks
 
             // What was written in the editor looks the same when it is read.
             var whole = string.Concat(parts.Html);
-            Assert.Equal(Letters(HtmlSanitizer.PlainOfMarkdown(text)), Letters(HtmlSanitizer.PlainOfMarkdown(parts.With([new(null, whole)]))));
+            Assert.Equal(
+                Letters(HtmlSanitizer.PlainOfMarkdown(text)),
+                Letters(HtmlSanitizer.PlainOfMarkdown(parts.With([new(null, whole)])))
+            );
         }
     }
 
     [Fact]
     public void is_sent_beside_the_text_and_is_one_field_for_every_form()
     {
-        var form = new FormCollection(new()
-        {
-            ["tittel"] = "Tur", ["tekst-nb"] = "Én.\r\n\r\n_To._", ["tekst-nb~html"] = JsonSerializer.Serialize(new object[] { "<p>Null.</p>", 1 }),
-            ["tekst-nn"] = "Ein.", ["tekst-nn~html"] = "{",
-        });
+        var form = new FormCollection(
+            new()
+            {
+                ["tittel"] = "Tur",
+                ["tekst-nb"] = "Én.\r\n\r\n_To._",
+                ["tekst-nb~html"] = JsonSerializer.Serialize(new object[] { "<p>Null.</p>", 1 }),
+                ["tekst-nn"] = "Ein.",
+                ["tekst-nn~html"] = "{",
+            }
+        );
         var applied = EditedTexts.Applied(form)!;
         Assert.Equal(["tittel", "tekst-nb", "tekst-nn"], applied.Keys);
         Assert.Equal(("Null.\n\n_To._", "Ein."), (applied["tekst-nb"].ToString(), applied["tekst-nn"].ToString()));
@@ -86,7 +111,9 @@ public partial class EditingAsItLooks
     public void is_converted_only_for_editors_and_within_their_limits()
     {
         static IFormCollection? Sent(string name, string text, IEnumerable<object> parts) =>
-            EditedTexts.Applied(new FormCollection(new() { [name] = text, [$"{name}~html"] = JsonSerializer.Serialize(parts) }));
+            EditedTexts.Applied(
+                new FormCollection(new() { [name] = text, [$"{name}~html"] = JsonSerializer.Serialize(parts) })
+            );
 
         Assert.Equal("Kari", Sent("navn", "Kari", ["<p>Ola</p>"])!["navn"]);
         Assert.Null(Sent("tekst", new string('a', EditedTexts.Limit), Enumerable.Repeat<object>(0, 5_000)));
@@ -95,13 +122,18 @@ public partial class EditingAsItLooks
 
     /// <summary>Firefox takes the line feed in a list for an item.</summary>
     [Fact]
-    public void has_no_line_feed_that_does_not_show() => Assert.DoesNotContain(
-        '\n', EditedTexts.Html("Én\nto\n\n- tre\n  - fire\n- fem\n\n> seks\n\n| a | b |\n|---|---|\n| c | d |"));
+    public void has_no_line_feed_that_does_not_show() =>
+        Assert.DoesNotContain(
+            '\n',
+            EditedTexts.Html("Én\nto\n\n- tre\n  - fire\n- fem\n\n> seks\n\n| a | b |\n|---|---|\n| c | d |")
+        );
 
     [Fact]
-    public void numbers_each_part() => Assert.Equal(
-        "<p data-part=\"0\">En</p><ul data-part=\"1\"><li>to</li></ul><div data-part=\"2\"><p>Tre</p><ul><li>fire</li></ul></div>",
-        Shown(EditedTexts.Html("En\n\n- to\n\nTre\n- fire")).Replace("data", " data", StringComparison.Ordinal));
+    public void numbers_each_part() =>
+        Assert.Equal(
+            "<p data-part=\"0\">En</p><ul data-part=\"1\"><li>to</li></ul><div data-part=\"2\"><p>Tre</p><ul><li>fire</li></ul></div>",
+            Shown(EditedTexts.Html("En\n\n- to\n\nTre\n- fire")).Replace("data", " data", StringComparison.Ordinal)
+        );
 
     private static string Shown(string html) => White().Replace(html, "");
 

@@ -14,7 +14,11 @@ public class FindingTheDifference
     [InlineData("Vi mener det.", "Vi mener ikke det.", "Vi mener {+ikke }det.")]
     [InlineData("Vi mener ikke det.", "Vi mener det.", "Vi mener {-ikke }det.")]
     [InlineData("Sentrene er enige.", "Sentrene er uenige.", "Sentrene er {-enige}{+uenige}.")]
-    [InlineData("den gamle loven gjelder", "den nye forskriften gjelder", "den {-gamle loven}{+nye forskriften} gjelder")]
+    [InlineData(
+        "den gamle loven gjelder",
+        "den nye forskriften gjelder",
+        "den {-gamle loven}{+nye forskriften} gjelder"
+    )]
     [InlineData("en\nto\n", "ein\ntvo\n", "{-en}{+ein}\n{-to}{+tvo}\n")]
     [InlineData("ja, nei", "ja; nei", "ja{-,}{+;} nei")]
     [InlineData("Å 🇳🇴", "Å 🇸🇪", "Å {-🇳🇴}{+🇸🇪}")]
@@ -22,7 +26,8 @@ public class FindingTheDifference
     [InlineData("e", "e\u0301", "{-e}{+e\u0301}")]
     [InlineData("linje\r\n", "linje\n", "linje{-\r\n}{+\n}")]
     [InlineData("- en\n- to\n- tre\n", "- en\n- tre\n", "- en\n- {-to\n- }tre\n")]
-    public void shows_whole_words(string before, string after, string shown) => Assert.Equal(shown, Shown(Difference.Runs(before, after)));
+    public void shows_whole_words(string before, string after, string shown) =>
+        Assert.Equal(shown, Shown(Difference.Runs(before, after)));
 
     [Fact]
     public void gives_both_texts_back()
@@ -94,9 +99,15 @@ public class FindingTheDifference
             "edited" => (text, texts.Edited(text, 200)),
             "of the same words in another order" => (text, texts.Text(30_000)),
             "of one line" => (texts.Line(30_000), texts.Line(30_000)),
-            "of emoji" => (string.Concat(Enumerable.Repeat("🙂🙃", 50_000)), string.Concat(Enumerable.Repeat("🙃🙂🇳🇴", 30_000))),
+            "of emoji" => (
+                string.Concat(Enumerable.Repeat("🙂🙃", 50_000)),
+                string.Concat(Enumerable.Repeat("🙃🙂🇳🇴", 30_000))
+            ),
             "of one character" => (new('.', 200_000), new('.', 100_000)),
-            _ => (string.Join(' ', Enumerable.Range(0, 33_000).Select(it => $"a{it}")), string.Join(' ', Enumerable.Range(0, 33_000).Select(it => $"b{it}"))),
+            _ => (
+                string.Join(' ', Enumerable.Range(0, 33_000).Select(it => $"a{it}")),
+                string.Join(' ', Enumerable.Range(0, 33_000).Select(it => $"b{it}"))
+            ),
         };
     }
 
@@ -106,7 +117,9 @@ public class FindingTheDifference
         Assert.Equal(before, string.Concat(runs.Where(it => it.Kind != RunKind.Added).Select(it => it.Text)));
         Assert.Equal(after, string.Concat(runs.Where(it => it.Kind != RunKind.Removed).Select(it => it.Text)));
         Assert.DoesNotContain(runs, it => it.Text.Length == 0);
-        Assert.All(runs.Zip(runs.Skip(1)), it => Assert.True(it.First.Kind < it.Second.Kind || it.Second.Kind == RunKind.Kept));
+        Assert.All(runs.Zip(runs.Skip(1)), it =>
+            Assert.True(it.First.Kind < it.Second.Kind || it.Second.Kind == RunKind.Kept)
+        );
 
         var replacements = Difference.Between(before, after);
         Assert.Equal(after, Replacements.Apply(before, replacements));
@@ -117,7 +130,16 @@ public class FindingTheDifference
     }
 
     private static string Shown(IEnumerable<DifferenceRun> runs) =>
-        string.Concat(runs.Select(it => it.Kind switch { RunKind.Removed => $"{{-{it.Text}}}", RunKind.Added => $"{{+{it.Text}}}", _ => it.Text }));
+        string.Concat(
+            runs.Select(it =>
+                it.Kind switch
+                {
+                    RunKind.Removed => $"{{-{it.Text}}}",
+                    RunKind.Added => $"{{+{it.Text}}}",
+                    _ => it.Text,
+                }
+            )
+        );
 
     private static int LongestCommon(int[] before, int[] after)
     {
@@ -126,7 +148,10 @@ public class FindingTheDifference
         {
             for (var j = 1; j <= after.Length; j++)
             {
-                longest[i, j] = before[i - 1] == after[j - 1] ? longest[i - 1, j - 1] + 1 : Math.Max(longest[i - 1, j], longest[i, j - 1]);
+                longest[i, j] =
+                    before[i - 1] == after[j - 1]
+                        ? longest[i - 1, j - 1] + 1
+                        : Math.Max(longest[i - 1, j], longest[i, j - 1]);
             }
         }
 

@@ -92,7 +92,9 @@ public class MergingAnAmendment
                 {
                     var merged = Amendment.MergeInto(TextOf(original), TextOf(proposal), text);
                     text = merged.Conflict is null ? merged.Text : text;
-                    var rest = known.Aggregate(merged.Text, (left, it) => left.Replace(it, "", StringComparison.Ordinal));
+                    var rest = known.Aggregate(merged.Text, (left, it) =>
+                        left.Replace(it, "", StringComparison.Ordinal)
+                    );
                     Assert.True(string.IsNullOrWhiteSpace(rest), $"seed {seed}: nobody wrote {rest}");
                 }
             }
@@ -106,9 +108,15 @@ public class MergingAnAmendment
         {
             Random random = new(seed);
             var original = Original(random);
-            var edits = original.Select((old, number) => (
-                Author: random.Next(4),
-                Text: old.Replace(old.Trim(), Sentence(number, random).Trim(), StringComparison.Ordinal))).ToArray();
+            var edits = original
+                .Select(
+                    (old, number) =>
+                        (
+                            Author: random.Next(4),
+                            Text: old.Replace(old.Trim(), Sentence(number, random).Trim(), StringComparison.Ordinal)
+                        )
+                )
+                .ToArray();
             int[] authors = [0, 1, 2, 1];
             random.Shuffle(authors);
             var text = TextAfter();
@@ -126,7 +134,8 @@ public class MergingAnAmendment
         }
     }
 
-    private static IEnumerable<int> Seeds() => Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(200, 10_000, 60_000));
+    private static IEnumerable<int> Seeds() =>
+        Enumerable.Range(Trials.Seed % 1_000_000, Trials.Size(200, 10_000, 60_000));
 
     private static string TextOf(IEnumerable<string> sentences) => $"{string.Concat(sentences).Trim()}\n";
 

@@ -8,39 +8,72 @@ public class MergingTwoEdits
 
     [Theory]
     [InlineData(Base, Base, "= Sentrene mener at loven er god. Den bør vedtas.\n")]
-    [InlineData("Vi mener at loven er god. Den bør vedtas.\n", Base, "m Vi|=  mener at loven er god. Den bør vedtas.\n")]
     [InlineData(
-        "Vi mener at loven er god. Den bør vedtas.\n", "Sentrene mener at loven er god. Den bør ikke vedtas.\n",
-        "m Vi|=  mener at loven er god. Den bør |t ikke |= vedtas.\n")]
+        "Vi mener at loven er god. Den bør vedtas.\n",
+        Base,
+        "m Vi|=  mener at loven er god. Den bør vedtas.\n"
+    )]
     [InlineData(
-        "Sentrene mener at loven er bra. Den bør vedtas.\n", "Sentrene mener at loven er bra. Den bør vedtas!\n",
-        "= Sentrene mener at loven er |s bra|= . Den bør vedtas|t !|= \n")]
+        "Vi mener at loven er god. Den bør vedtas.\n",
+        "Sentrene mener at loven er god. Den bør ikke vedtas.\n",
+        "m Vi|=  mener at loven er god. Den bør |t ikke |= vedtas.\n"
+    )]
     [InlineData(
-        "Sentrene mener at loven er bra. Den bør vedtas.\n", "Sentrene mener at loven er ond. Den bør vedtas.\n",
-        "= Sentrene mener at loven er |! god>bra<ond|= . Den bør vedtas.\n")]
+        "Sentrene mener at loven er bra. Den bør vedtas.\n",
+        "Sentrene mener at loven er bra. Den bør vedtas!\n",
+        "= Sentrene mener at loven er |s bra|= . Den bør vedtas|t !|= \n"
+    )]
     [InlineData(
-        "Sentrene mener at loven er god. Den bør snart vedtas.\n", "Sentrene mener at loven er god. Den bør ikke vedtas.\n",
-        "= Sentrene mener at loven er god. Den bør |! >snart <ikke |= vedtas.\n")]
+        "Sentrene mener at loven er bra. Den bør vedtas.\n",
+        "Sentrene mener at loven er ond. Den bør vedtas.\n",
+        "= Sentrene mener at loven er |! god>bra<ond|= . Den bør vedtas.\n"
+    )]
     [InlineData(
-        "Sentrene mener at loven er god. Den bør vedtas.\nSlutt.\n", "Sentrene mener at loven er god. Den bør vedtas.\nSlutt.\n",
-        "= Sentrene mener at loven er god. Den bør vedtas.\n|s Slutt.\n")]
+        "Sentrene mener at loven er god. Den bør snart vedtas.\n",
+        "Sentrene mener at loven er god. Den bør ikke vedtas.\n",
+        "= Sentrene mener at loven er god. Den bør |! >snart <ikke |= vedtas.\n"
+    )]
     [InlineData(
-        "Sentrene mener at loven er god.\n", "Sentrene mener at loven er god. Den bør nok vedtas.\n",
-        "= Sentrene mener at loven er god.|!  Den bør vedtas.><\u0020Den bør nok vedtas.|= \n")]
+        "Sentrene mener at loven er god. Den bør vedtas.\nSlutt.\n",
+        "Sentrene mener at loven er god. Den bør vedtas.\nSlutt.\n",
+        "= Sentrene mener at loven er god. Den bør vedtas.\n|s Slutt.\n"
+    )]
+    [InlineData(
+        "Sentrene mener at loven er god.\n",
+        "Sentrene mener at loven er god. Den bør nok vedtas.\n",
+        "= Sentrene mener at loven er god.|!  Den bør vedtas.><\u0020Den bør nok vedtas.|= \n"
+    )]
     public void shows_who_did_what(string mine, string theirs, string parts) =>
         Assert.Equal(parts, string.Join('|', Merge.Of(Base, mine, theirs).Parts.Select(Shown)));
 
     [Fact]
-    public void proposes_the_text_with_both() => Assert.Equal(
-        "Vi mener at loven er god. Den bør ikke vedtas.\n",
-        Merge.Of(Base, "Vi mener at loven er god. Den bør vedtas.\n", "Sentrene mener at loven er god. Den bør ikke vedtas.\n").Proposal());
+    public void proposes_the_text_with_both() =>
+        Assert.Equal(
+            "Vi mener at loven er god. Den bør ikke vedtas.\n",
+            Merge
+                .Of(
+                    Base,
+                    "Vi mener at loven er god. Den bør vedtas.\n",
+                    "Sentrene mener at loven er god. Den bør ikke vedtas.\n"
+                )
+                .Proposal()
+        );
 
     [Fact]
     public void proposes_nothing_where_they_collide() =>
-        Assert.Null(Merge.Of(Base, Base.Replace("god", "bra", StringComparison.Ordinal), Base.Replace("god", "ond", StringComparison.Ordinal)).Proposal());
+        Assert.Null(
+            Merge
+                .Of(
+                    Base,
+                    Base.Replace("god", "bra", StringComparison.Ordinal),
+                    Base.Replace("god", "ond", StringComparison.Ordinal)
+                )
+                .Proposal()
+        );
 
     [Fact]
-    public void takes_changes_side_by_side_for_two() => Assert.Equal("en,To!\n", Merge.Of("en to\n", "en,to\n", "en To!\n").Proposal());
+    public void takes_changes_side_by_side_for_two() =>
+        Assert.Equal("en,To!\n", Merge.Of("en to\n", "en,to\n", "en To!\n").Proposal());
 
     [Fact]
     public void gives_all_three_texts_back()
@@ -83,7 +116,10 @@ public class MergingTwoEdits
             Random random = new(seed);
             string[] before = [.. Enumerable.Range(0, 60).Select(it => $"ord{it}")];
             var (mine, theirs) = (Rewritten(before, "mitt", random), Rewritten(before, "deres", random));
-            if (Merge.Of(string.Join(' ', before), string.Join(' ', mine), string.Join(' ', theirs)).Proposal() is { } proposal)
+            if (
+                Merge.Of(string.Join(' ', before), string.Join(' ', mine), string.Join(' ', theirs)).Proposal() is
+                { } proposal
+            )
             {
                 proposed++;
                 var kept = proposal.Split(' ');
@@ -122,19 +158,22 @@ public class MergingTwoEdits
         : it.Mine == it.Base ? PartKind.OnlyTheirs
         : PartKind.Conflict;
 
-    private static string Shown(MergePart it) => it.Kind switch
-    {
-        PartKind.Unchanged => $"= {it.Base}",
-        PartKind.OnlyMine => $"m {it.Mine}",
-        PartKind.OnlyTheirs => $"t {it.Theirs}",
-        PartKind.BothTheSame => $"s {it.Mine}",
-        _ => $"! {it.Base}>{it.Mine}<{it.Theirs}",
-    };
+    private static string Shown(MergePart it) =>
+        it.Kind switch
+        {
+            PartKind.Unchanged => $"= {it.Base}",
+            PartKind.OnlyMine => $"m {it.Mine}",
+            PartKind.OnlyTheirs => $"t {it.Theirs}",
+            PartKind.BothTheSame => $"s {it.Mine}",
+            _ => $"! {it.Base}>{it.Mine}<{it.Theirs}",
+        };
 }
 
 internal static class MergedEdits
 {
     /// <summary>The text with both edits applied; null if they collide.</summary>
-    public static string? Proposal(this Merge merge) => merge.Parts.Any(it => it.Kind == PartKind.Conflict) ? null
-        : string.Concat(merge.Parts.Select(it => it.Kind == PartKind.OnlyTheirs ? it.Theirs : it.Mine));
+    public static string? Proposal(this Merge merge) =>
+        merge.Parts.Any(it => it.Kind == PartKind.Conflict)
+            ? null
+            : string.Concat(merge.Parts.Select(it => it.Kind == PartKind.OnlyTheirs ? it.Theirs : it.Mine));
 }

@@ -35,5 +35,6 @@ public class NamingAPlace
         Assert.Equal("text.inside_character", new Replacement(from, to, "ny").Check(Text)?.Code);
 
     [Fact]
-    public void is_refused_with_half_a_character_to_put_there() => Assert.Equal("text.unwritable", new Replacement(0, 0, "\ud83d").Check(Text)?.Code);
+    public void is_refused_with_half_a_character_to_put_there() =>
+        Assert.Equal("text.unwritable", new Replacement(0, 0, "\ud83d").Check(Text)?.Code);
 }

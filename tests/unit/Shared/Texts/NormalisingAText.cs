@@ -30,7 +30,8 @@ public class NormalisingAText
     [InlineData("en  \n  \nto", "en\n\nto\n")]
     [InlineData("en  \n\n", "en\n")]
     [InlineData("  \nen", "\nen\n")]
-    public void keeps_white_space_at_a_lines_end_only_where_it_breaks_the_line(string written, string text) => Assert.Equal(text, Normalised(written).Text);
+    public void keeps_white_space_at_a_lines_end_only_where_it_breaks_the_line(string written, string text) =>
+        Assert.Equal(text, Normalised(written).Text);
 
     /// <summary>As numbers: an attribute's string cannot have half a character.</summary>
     [Theory]
@@ -49,13 +50,15 @@ public class NormalisingAText
     [Theory]
     [InlineData("\uffff\ufdd0\u0378")]
     [InlineData("🙂👩‍👩‍👧‍👦\ud83f\udffe")]
-    public void takes_whatever_else_unicode_has(string written) => Assert.Equal($"{written}\n", Normalised(written).Text);
+    public void takes_whatever_else_unicode_has(string written) =>
+        Assert.Equal($"{written}\n", Normalised(written).Text);
 
     /// <summary>The digest is that of <c>printf 'Å\n' | sha256sum</c>.</summary>
     [Fact]
-    public void has_the_hash_that_any_tool_gives() => Assert.All(
-        ["A\u030a", "\u00c5\r\n", "\u212b  "],
-        it => Assert.Equal("c588cb708cf95f799873fb55a285a62d54916ed5cddbd603ccb64dd17bc06406", Normalised(it).Hash));
+    public void has_the_hash_that_any_tool_gives() =>
+        Assert.All(["A\u030a", "\u00c5\r\n", "\u212b  "], it =>
+            Assert.Equal("c588cb708cf95f799873fb55a285a62d54916ed5cddbd603ccb64dd17bc06406", Normalised(it).Hash)
+        );
 
     [Fact]
     public void again_changes_nothing()
@@ -67,7 +70,10 @@ public class NormalisingAText
             var once = Normalised(written);
             Assert.Equal(once, Normalised(once.Text));
             Assert.True(once.Text.IsNormalized() && !once.Text.Contains('\r'));
-            Assert.Equal(once.Hash, Normalised(written.ReplaceLineEndings("\r\n").Normalize(NormalizationForm.FormD)).Hash);
+            Assert.Equal(
+                once.Hash,
+                Normalised(written.ReplaceLineEndings("\r\n").Normalize(NormalizationForm.FormD)).Hash
+            );
             Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(once.Text))), once.Hash);
         }
     }

@@ -12,14 +12,22 @@ public class PastingAReviewedDraft
     [InlineData("<p>Vi vil <del cite='mailto:Kari'>ikke </del>ha det", "Vi vil ha det")]
     [InlineData("<p>Vi vil <ins cite='mailto:Kari'>ikke </ins>ha det", "Vi vil ikke ha det")]
     [InlineData("<p>Ja<span class=msoIns><ins><span class=msoDel><del>, kanskje</del></span></ins></span>", "Ja")]
-    [InlineData("<p><span class='TextRun TrackChangeTextDeletion'>Nei</span><span class=TrackChangeTextInsertion>Ja</span>", "Ja")]
+    [InlineData(
+        "<p><span class='TextRun TrackChangeTextDeletion'>Nei</span><span class=TrackChangeTextInsertion>Ja</span>",
+        "Ja"
+    )]
     [InlineData($"{Item}<span class=msoDel>tvang</span></p>{Item}bolig</p>", "a) bolig")]
     [InlineData("<h1><span style='mso-list:Ignore'>2</span><span class=msoDel>Tvang</span></h1><p>Takk", "Takk")]
-    [InlineData("<table><tr><th>År<th>Kr<tr style='mso-table-deleted:Kari'><td>2026<td>1<tr><td>2027<td>2</table>",
-        "| År | Kr |\n|---|---|\n| 2027 | 2 |")]
-    [InlineData("<p><a style='mso-comment-reference:K_1'>Nei</a><a class=msocomanchor>[K1]</a>"
-        + "<span style='mso-special-character:comment'>&nbsp;</span>.</p>"
-        + "<div style='mso-element:\ncomment-list'><hr><p>Tør vi?</p><p>Ja da.</p></div>", "Nei.")]
+    [InlineData(
+        "<table><tr><th>År<th>Kr<tr style='mso-table-deleted:Kari'><td>2026<td>1<tr><td>2027<td>2</table>",
+        "| År | Kr |\n|---|---|\n| 2027 | 2 |"
+    )]
+    [InlineData(
+        "<p><a style='mso-comment-reference:K_1'>Nei</a><a class=msocomanchor>[K1]</a>"
+            + "<span style='mso-special-character:comment'>&nbsp;</span>.</p>"
+            + "<div style='mso-element:\ncomment-list'><hr><p>Tør vi?</p><p>Ja da.</p></div>",
+        "Nei."
+    )]
     [InlineData("<p>Nei<a href='applewebdata://1#_msocom_1'>[K1]</a></p><div class=msocomtxt><p>Tør vi?</div>", "Nei")]
     public void changes_are_accepted_and_comments_are_removed(string html, string expected)
     {

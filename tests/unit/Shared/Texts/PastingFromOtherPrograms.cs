@@ -5,25 +5,45 @@ namespace NetworkBackend.Tests.Texts;
 /// <summary>What the clipboard has of Word, an e-mail, Facebook or Google Docs, as people would have typed it.</summary>
 public class PastingFromOtherPrograms
 {
-    private const string Bullet = "<![if !supportLists]><span style='font-family:Symbol'><span style='mso-list:Ignore'>·<span>&nbsp;&nbsp; </span></span></span><![endif]>";
+    private const string Bullet =
+        "<![if !supportLists]><span style='font-family:Symbol'><span style='mso-list:Ignore'>·<span>&nbsp;&nbsp; </span></span></span><![endif]>";
 
     [Theory]
     [InlineData("<ol><li>Kaffe</li><li>Tur</li></ol><p>Velkommen</p>", "1. Kaffe\n2. Tur\n\nVelkommen")]
     [InlineData("<ol><li><p>Kaffe</p></li><li><p>Tur</p></li></ol>", "1. Kaffe\n2. Tur")]
     [InlineData("<ul><li>Tur<ul><li>kort</li></ul></li></ul>", "- Tur\n  - kort")]
     [InlineData("<h1>Program</h1><p>Kl. 10<br>Kl. 11</p>", "## Program\n\nKl. 10\nKl. 11")]
-    [InlineData("Bli med <img alt=\"🎉\" src=\"https://static.xx.fbcdn.net/images/emoji.php/v9/t1/1/16/1f389.png\"> i dag", "Bli med 🎉 i dag")]
-    [InlineData("<a href=\"https://example.org/a?fbclid=x\">Les mer</a> eller skriv til anne_marie@senteret.example",
-        "[Les mer](https://example.org/a) eller skriv til anne_marie@senteret.example")]
+    [InlineData(
+        "Bli med <img alt=\"🎉\" src=\"https://static.xx.fbcdn.net/images/emoji.php/v9/t1/1/16/1f389.png\"> i dag",
+        "Bli med 🎉 i dag"
+    )]
+    [InlineData(
+        "<a href=\"https://example.org/a?fbclid=x\">Les mer</a> eller skriv til anne_marie@senteret.example",
+        "[Les mer](https://example.org/a) eller skriv til anne_marie@senteret.example"
+    )]
     [InlineData("<p>10*15 cm & 50 kr</p><p>#hverdag</p>", "10*15 cm & 50 kr\n\n#hverdag")]
     [InlineData("<p>*ikke kursiv*</p>", @"\*ikke kursiv\*")]
-    [InlineData("<p>Synlig<span style=\"display:none\">skjult</span><span style='mso-hide:all'>skjult</span></p><style>p{}</style>", "Synlig")]
-    [InlineData("<b style=\"font-weight:normal\" id=\"docs-internal-guid\"><p><span style=\"font-weight:400\">Kom </span><span style=\"font-weight:700\">nå</span></p></b>",
-        "Kom **nå**")]
-    [InlineData("<table><tr><th>Dag</th><th>Tid</th></tr><tr><td>Mandag</td><td>10</td></tr></table>", "| Dag | Tid |\n|---|---|\n| Mandag | 10 |")]
-    [InlineData("<p role='heading' aria-level='1'>Program</p><p class='MsoTitle'>Høst</p><p>Kom</p>", "## Program\n\n## Høst\n\nKom")]
+    [InlineData(
+        "<p>Synlig<span style=\"display:none\">skjult</span><span style='mso-hide:all'>skjult</span></p><style>p{}</style>",
+        "Synlig"
+    )]
+    [InlineData(
+        "<b style=\"font-weight:normal\" id=\"docs-internal-guid\"><p><span style=\"font-weight:400\">Kom </span><span style=\"font-weight:700\">nå</span></p></b>",
+        "Kom **nå**"
+    )]
+    [InlineData(
+        "<table><tr><th>Dag</th><th>Tid</th></tr><tr><td>Mandag</td><td>10</td></tr></table>",
+        "| Dag | Tid |\n|---|---|\n| Mandag | 10 |"
+    )]
+    [InlineData(
+        "<p role='heading' aria-level='1'>Program</p><p class='MsoTitle'>Høst</p><p>Kom</p>",
+        "## Program\n\n## Høst\n\nKom"
+    )]
     [InlineData("<ul><li>A</li><ul><li>B</li><ul><li>C</li></ul></ul><li>D</li></ul>", "- A\n  - B\n    - C\n- D")]
-    [InlineData("<div><ol><li data-aria-level='1'>A</li></ol></div><div><ul><li data-aria-level='3'>B</li></ul></div>", "1. A\n   - B")]
+    [InlineData(
+        "<div><ol><li data-aria-level='1'>A</li></ol></div><div><ul><li data-aria-level='3'>B</li></ul></div>",
+        "1. A\n   - B"
+    )]
     [InlineData("<ul><li>A</li></ul><p>Så</p><ul><li data-aria-level='2'>B</li></ul>", "- A\n\nSå\n\n- B")]
     [InlineData("<ul><li aria-level='1'>A<ul><li aria-level='2'>B</li></ul></li></ul>", "- A\n  - B")]
     [InlineData("<ol><li>A</li><li class='ql-indent-1'>B</li><li>C</li></ol>", "1. A\n   1. B\n2. C")]
@@ -31,26 +51,40 @@ public class PastingFromOtherPrograms
     [InlineData("<h1>A</h1><h2>B</h2><h3>C</h3><h1>D</h1>", "## A\n\n### B\n\n#### C\n\n## D")]
     [InlineData("<h5>A</h5><h3>B</h3><h1></h1>", "### A\n\n## B")]
     [InlineData("<p role=heading aria-level=1>A<p role=heading aria-level=2>B", "## A\n\n### B")]
-    [InlineData("<table><tr><td><p>&nbsp;<td><p><b><span>Kr</span></b><o:p></o:p><tr><td>Hamar<td>5</table>", "| | **Kr** |\n|---|---|\n| Hamar | 5 |")]
-    public void keeps_its_shape(string html, string typed) => Assert.Equal(typed, ClipboardText.Markdown($"<html><body><!--StartFragment-->{html}<!--EndFragment--></body></html>"));
+    [InlineData(
+        "<table><tr><td><p>&nbsp;<td><p><b><span>Kr</span></b><o:p></o:p><tr><td>Hamar<td>5</table>",
+        "| | **Kr** |\n|---|---|\n| Hamar | 5 |"
+    )]
+    public void keeps_its_shape(string html, string typed) =>
+        Assert.Equal(
+            typed,
+            ClipboardText.Markdown($"<html><body><!--StartFragment-->{html}<!--EndFragment--></body></html>")
+        );
 
     [Fact]
     public void keeps_the_lists_of_Word()
     {
         var number = Bullet.Replace("·", "1.", StringComparison.Ordinal);
         var html = $"""
-            <!--[if gte mso 9]><xml>{string.Concat(Enumerable.Repeat("<w:LsdException Name='x'/>", 400))}</xml><![endif]-->
+            <!--[if gte mso 9]><xml>{string.Concat(
+                Enumerable.Repeat("<w:LsdException Name='x'/>", 400)
+            )}</xml><![endif]-->
             <p class=MsoListParagraphCxSpFirst style='mso-list:l0 level1 lfo1'>{Bullet}Kaffe<o:p></o:p></p>
             <p class=MsoListParagraphCxSpMiddle style='mso-list:l0 level2 lfo1'>{Bullet.Replace('·', 'o')}med kake</p>
             <p class=MsoListParagraphCxSpLast style='mso-list:l0 level1 lfo1'>{Bullet}Tur</p>
             <p class=MsoNormal>Program:</p>
             <p class=MsoListParagraph style='mso-list:l1 level1 lfo2'>{number}Møte</p>
-            <p class=MsoListParagraph style='mso-list:l1 level1 lfo2'>{number.Replace("1.", "2.", StringComparison.Ordinal)}Middag</p>
+            <p class=MsoListParagraph style='mso-list:l1 level1 lfo2'>{number.Replace(
+                "1.",
+                "2.",
+                StringComparison.Ordinal
+            )}Middag</p>
             """;
 
         Assert.Equal("- Kaffe\n  - med kake\n- Tur\n\nProgram:\n\n1. Møte\n2. Middag", ClipboardText.Markdown(html));
     }
 
     [Fact]
-    public void gives_up_on_what_nobody_wrote() => Assert.Null(ClipboardText.Markdown(string.Concat(Enumerable.Repeat("<div>", 10_000))));
+    public void gives_up_on_what_nobody_wrote() =>
+        Assert.Null(ClipboardText.Markdown(string.Concat(Enumerable.Repeat("<div>", 10_000))));
 }

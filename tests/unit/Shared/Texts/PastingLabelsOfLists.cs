@@ -9,8 +9,20 @@ namespace NetworkBackend.Tests.Texts;
 public class PastingLabelsOfLists
 {
     [Theory]
-    [InlineData("b)", "c)"), InlineData("A.", "B."), InlineData("(iv)", "(v)"), InlineData("XVIII.", "XIX."), InlineData("æ)", "ø)")]
-    [InlineData("1)", "2)"), InlineData("2.1", "2.2"), InlineData("1.1.", "1.2."), InlineData("01.", "02."), InlineData("1", "2")]
+    [
+        InlineData("b)", "c)"),
+        InlineData("A.", "B."),
+        InlineData("(iv)", "(v)"),
+        InlineData("XVIII.", "XIX."),
+        InlineData("æ)", "ø)")
+    ]
+    [
+        InlineData("1)", "2)"),
+        InlineData("2.1", "2.2"),
+        InlineData("1.1.", "1.2."),
+        InlineData("01.", "02."),
+        InlineData("1", "2")
+    ]
     [InlineData("§ 3", "§ 4"), InlineData("Tiltak 1:", "Tiltak 2:"), InlineData("[1]", "[2]"), InlineData("A", "B")]
     [InlineData("3.", "4."), InlineData("3.", "7."), InlineData("1.", "1."), InlineData("n)", "o)")]
     [InlineData("α", "β"), InlineData("①", "②")]
@@ -18,26 +30,44 @@ public class PastingLabelsOfLists
         AssertShown(FromWord(first, "bolig") + FromWord(second, "tvang"), $"{first} bolig {second} tvang");
 
     [Fact]
-    public void keeps_letters_between_numbers() => AssertShown(
-        FromWord("1.", "Krav") + FromWord("a)", "bolig", 2) + FromWord("i.", "nå", 3) + FromWord("b)", "lønn", 2) + FromWord("2.", "Slutt"),
-        "1. Krav a) bolig \u2003\u2003i. nå b) lønn 2. Slutt");
+    public void keeps_letters_between_numbers() =>
+        AssertShown(
+            FromWord("1.", "Krav")
+                + FromWord("a)", "bolig", 2)
+                + FromWord("i.", "nå", 3)
+                + FromWord("b)", "lønn", 2)
+                + FromWord("2.", "Slutt"),
+            "1. Krav a) bolig \u2003\u2003i. nå b) lønn 2. Slutt"
+        );
 
     [Theory]
     [InlineData("<ol type=a start=2><li>x<li>y</ol>", "b. x c. y")]
     [InlineData("<ol type=I reversed><li>x<li>y</ol>", "II. x I. y")]
     [InlineData("<ol style='list-style: inside upper-alpha'><li value=26>x<li>y</ol>", "Z. x AA. y")]
     [InlineData("<ol start=4><li style='list-style-type:lower-roman'><p><b>x</b></p></li></ol>", "iv. x")]
-    [InlineData("<ol><li>x</li><ol><li style='list-style-type:lower-alpha' aria-level=2><p>y</p></li></ol><li>z</ol>", "1. x a. y 2. z")]
+    [InlineData(
+        "<ol><li>x</li><ol><li style='list-style-type:lower-alpha' aria-level=2><p>y</p></li></ol><li>z</ol>",
+        "1. x a. y 2. z"
+    )]
     [InlineData("<ol start=3 style='list-style-type:lower-alpha'><li data-leveltext='%1)'>x</ol>", "c) x")]
-    [InlineData("<ol start=2><li data-leveltext='%1.'>x</ol><ol><li data-aria-level=2 data-leveltext='%1.%2'>y</ol>", "2. x 2.1 y")]
+    [InlineData(
+        "<ol start=2><li data-leveltext='%1.'>x</ol><ol><li data-aria-level=2 data-leveltext='%1.%2'>y</ol>",
+        "2. x 2.1 y"
+    )]
     [InlineData("<ol style='list-style:none'><li>b) x<li>c) y</ol>", "b) x c) y")]
     [InlineData("<ul style='list-style-type:decimal'><li>x<li>y</ul>", "1. x 2. y")]
     [InlineData("<ol start=5><li><h2>x</h2></ol>", "5. x")]
     [InlineData("<p>1) x</p><p>2) y</p>", "1) x 2) y")]
     [InlineData("<style>ol.ol1 {list-style-type: upper-roman}</style><ol class=ol1><li>x<li>y</ol>", "I. x II. y")]
-    [InlineData("<style>@list l0:level1 {mso-level-text:\"%1\\)\";}</style><ol type=a><li style='mso-list:l0 level1'>x</ol>", "a) x")]
+    [InlineData(
+        "<style>@list l0:level1 {mso-level-text:\"%1\\)\";}</style><ol type=a><li style='mso-list:l0 level1'>x</ol>",
+        "a) x"
+    )]
     [InlineData("<ol style='list-style:none'><li><span>b</span> x<li><span>c</span> y</ol>", "b x c y")]
-    [InlineData("<ol type=A><li>x<ol><li data-leveltext='%2)'>y<li data-leveltext='%2)'>z</ol><li>æ</ol>", "A. x \u2003\u20031) y \u2003\u20032) z B. æ")]
+    [InlineData(
+        "<ol type=A><li>x<ol><li data-leveltext='%2)'>y<li data-leveltext='%2)'>z</ol><li>æ</ol>",
+        "A. x \u2003\u20031) y \u2003\u20032) z B. æ"
+    )]
     public void keeps_those_of_pages_and_online_editors(string html, string expected) => AssertShown(html, expected);
 
     [Theory]
@@ -52,7 +82,11 @@ public class PastingLabelsOfLists
     public void does_not_join_long_items_as_if_they_were_wrapped()
     {
         const string Line = "kommunen skal sørge for at alle som trenger det, får en egen bolig";
-        string[] pasted = [PlainClipboardText.Markdown($"a) {Line}\nb) {Line}"), ClipboardText.Markdown($"a) {Line}<br>b) {Line}")!];
+        string[] pasted =
+        [
+            PlainClipboardText.Markdown($"a) {Line}\nb) {Line}"),
+            ClipboardText.Markdown($"a) {Line}<br>b) {Line}")!,
+        ];
 
         Assert.All(pasted, it => Assert.Matches(@">\s*b\) ", HtmlSanitizer.OfMarkdown(it)));
     }
@@ -71,7 +105,9 @@ public class PastingLabelsOfLists
 
     private static string Shown(string markdown)
     {
-        var page = new HtmlParser().ParseDocument(HtmlSanitizer.OfMarkdown(markdown).Replace("<", " <", StringComparison.Ordinal));
+        var page = new HtmlParser().ParseDocument(
+            HtmlSanitizer.OfMarkdown(markdown).Replace("<", " <", StringComparison.Ordinal)
+        );
         foreach (var list in page.QuerySelectorAll("ol, ul"))
         {
             var number = int.TryParse(list.GetAttribute("start"), out var start) ? start : 1;

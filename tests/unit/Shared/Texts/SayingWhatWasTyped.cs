@@ -24,7 +24,10 @@ public class SayingWhatWasTyped
             foreach (var (path, shown) in Paths(text.Typed))
             {
                 var read = string.Join(' ', ShownWords.Of(shown));
-                Assert.True(said == read, $"seed {Trials.Seed}, trial {i}, {path}:\n{text.Typed}\n----- is to say\n{said}\n----- and says\n{read}");
+                Assert.True(
+                    said == read,
+                    $"seed {Trials.Seed}, trial {i}, {path}:\n{text.Typed}\n----- is to say\n{said}\n----- and says\n{read}"
+                );
             }
         }
     }
@@ -33,8 +36,14 @@ public class SayingWhatWasTyped
     [InlineData("1. mars: plan", "<p>1. mars: plan</p>")]
     [InlineData("17. mai er senteret stengt", "<p>17. mai er senteret stengt</p>")]
     [InlineData("18. september: tur\n2. oktober: kafé", "<p>18. september: tur<br>2. oktober: kafé</p>")]
-    [InlineData("Program:\n1. mars: tur\n2. mars: kafé\nVel møtt", "<p>Program:<br>1. mars: tur<br>2. mars: kafé<br>Vel møtt</p>")]
-    [InlineData("- 18. september: tur\n- 19. september: kafé", "<ul><li>18. september: tur</li><li>19. september: kafé</li></ul>")]
+    [InlineData(
+        "Program:\n1. mars: tur\n2. mars: kafé\nVel møtt",
+        "<p>Program:<br>1. mars: tur<br>2. mars: kafé<br>Vel møtt</p>"
+    )]
+    [InlineData(
+        "- 18. september: tur\n- 19. september: kafé",
+        "<ul><li>18. september: tur</li><li>19. september: kafé</li></ul>"
+    )]
     [InlineData("1. - 3. mai er det stengt", "<p>1. - 3. mai er det stengt</p>")]
     [InlineData("1. Kaffe\n2. Te", "<ol><li>Kaffe</li><li>Te</li></ol>")]
     [InlineData("1. Kaffe\n1. Te", "<p>1. Kaffe<br>1. Te</p>")]
@@ -46,7 +55,10 @@ public class SayingWhatWasTyped
 
     [Theory]
     [InlineData("Vi trenger:\n•\tro\n•\u00A0tid", "<p>Vi trenger:</p><ul><li>ro</li><li>tid</li></ul>")]
-    [InlineData("•\tEn\no\tTo\n§\tTre\n•\tFire", "<ul><li>En<ul><li>To<ul><li>Tre</li></ul></li></ul></li><li>Fire</li></ul>")]
+    [InlineData(
+        "•\tEn\no\tTo\n§\tTre\n•\tFire",
+        "<ul><li>En<ul><li>To<ul><li>Tre</li></ul></li></ul></li><li>Fire</li></ul>"
+    )]
     [InlineData("    - en\n    - to", "<ul><li>en</li><li>to</li></ul>")]
     [InlineData("- kaffe\n- te\nVel møtt!", "<ul><li>kaffe</li><li>te</li></ul><p>Vel møtt!</p>")]
     [InlineData("- kaffe og\nte", "<ul><li>kaffe og<br>te</li></ul>")]
@@ -65,26 +77,40 @@ public class SayingWhatWasTyped
     public void reads_plain_text_as_plain_text(string typed, string html) => Shows(typed, html);
 
     [Theory]
-    [InlineData("H~2~O, m^2^, ~~Torsdag~~ Fredag, ==merk== og ++ny++",
-        "<p>H<sub>2</sub>O, m<sup>2</sup>, <del>Torsdag</del> Fredag, <mark>merk</mark> og <ins>ny</ins></p>")]
-    [InlineData("**B**rukerstyrt, bruker*styrt og *begge*", "<p><strong>B</strong>rukerstyrt, bruker*styrt og <em>begge</em></p>")]
-    [InlineData("[a][b]\n\n[b]: https://x.example/", "<p><a href=\"https://x.example/\" rel=\"nofollow noopener\">a</a></p>")]
+    [InlineData(
+        "H~2~O, m^2^, ~~Torsdag~~ Fredag, ==merk== og ++ny++",
+        "<p>H<sub>2</sub>O, m<sup>2</sup>, <del>Torsdag</del> Fredag, <mark>merk</mark> og <ins>ny</ins></p>"
+    )]
+    [InlineData(
+        "**B**rukerstyrt, bruker*styrt og *begge*",
+        "<p><strong>B</strong>rukerstyrt, bruker*styrt og <em>begge</em></p>"
+    )]
+    [InlineData(
+        "[a][b]\n\n[b]: https://x.example/",
+        "<p><a href=\"https://x.example/\" rel=\"nofollow noopener\">a</a></p>"
+    )]
     [InlineData("```\n• a\n    b\n```", "<pre><code>• a    b</code></pre>")]
     public void keeps_markdown_for_those_who_write_it(string typed, string html) => Shows(typed, html);
 
     /// <summary>Seventy letters to a line, as programs wrap mail: the paragraph is one, and an address in it is not.</summary>
     [Fact]
-    public void joins_lines_that_a_program_wrapped() => Assert.DoesNotContain(
-        "<br>",
-        HtmlSanitizer.OfMarkdown(
-            "Dette er en lang linje som er brukket av et e-postprogram ved en fast bredde på\nomtrent sytti tegn, og som derfor går videre på neste linje uten at noen har ment\ndet slik."),
-        StringComparison.Ordinal);
+    public void joins_lines_that_a_program_wrapped() =>
+        Assert.DoesNotContain(
+            "<br>",
+            HtmlSanitizer.OfMarkdown(
+                "Dette er en lang linje som er brukket av et e-postprogram ved en fast bredde på\nomtrent sytti tegn, og som derfor går videre på neste linje uten at noen har ment\ndet slik."
+            ),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData(@"`\\www.example.org\felles`", @"<p><code>\\www.example.org\felles</code></p>")]
     [InlineData(@"`C:\www.gammel`", @"<p><code>C:\www.gammel</code></p>")]
     [InlineData("```\n\\\\www.example.org\n```", @"<pre><code>\\www.example.org</code></pre>")]
-    [InlineData("> ```\n> \\www.example.org\n> ```", @"<blockquote><pre><code>\www.example.org</code></pre></blockquote>")]
+    [InlineData(
+        "> ```\n> \\www.example.org\n> ```",
+        @"<blockquote><pre><code>\www.example.org</code></pre></blockquote>"
+    )]
     [InlineData("- `\\www.example.org`\n- to", @"<ul><li><code>\www.example.org</code></li><li>to</li></ul>")]
     public void code_keeps_a_backslash_before_www(string typed, string html) => Shows(typed, html);
 
@@ -101,7 +127,8 @@ public class SayingWhatWasTyped
         Shows(stored, html.Replace("{0}", Link, StringComparison.Ordinal));
     }
 
-    private static void Shows(string typed, string html) => Assert.Equal(html, HtmlSanitizer.OfMarkdown(typed).Replace("\n", "", StringComparison.Ordinal));
+    private static void Shows(string typed, string html) =>
+        Assert.Equal(html, HtmlSanitizer.OfMarkdown(typed).Replace("\n", "", StringComparison.Ordinal));
 
     private static IEnumerable<(string Path, string Shown)> Paths(string typed)
     {
@@ -119,5 +146,10 @@ public class SayingWhatWasTyped
     }
 
     private static string Section(string document) =>
-        document[(document.IndexOf(Before, StringComparison.Ordinal) + Before.Length)..document.LastIndexOf(After, StringComparison.Ordinal)];
+        document[
+            (document.IndexOf(Before, StringComparison.Ordinal) + Before.Length)..document.LastIndexOf(
+                After,
+                StringComparison.Ordinal
+            )
+        ];
 }

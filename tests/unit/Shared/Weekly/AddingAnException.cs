@@ -7,17 +7,30 @@ namespace NetworkBackend.Tests.Weekly;
 public class AddingAnException
 {
     private static readonly WeeklyTimes week = new(
-        [new([DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday, DayOfWeek.Thursday, DayOfWeek.Friday], new(9, 0), new(15, 0))], []);
+        [
+            new(
+                [DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday, DayOfWeek.Thursday, DayOfWeek.Friday],
+                new(9, 0),
+                new(15, 0)
+            ),
+        ],
+        []
+    );
 
     private static readonly ImmutableArray<TimeOfDay> noon = [new(new(12, 0), new(16, 0))];
 
-    [Fact] public void opens_a_weekend() => Assert.Equal([6, 7], AtNoon(Added(week, Open(6, 7))));
+    [Fact]
+    public void opens_a_weekend() => Assert.Equal([6, 7], AtNoon(Added(week, Open(6, 7))));
 
-    [Fact] public void opens_all_of_easter() => Assert.Equal([25, 26, 27, 28, 29], AtNoon(Added(week, Open(25, 29))));
+    [Fact]
+    public void opens_all_of_easter() => Assert.Equal([25, 26, 27, 28, 29], AtNoon(Added(week, Open(25, 29))));
 
-    [Fact] public void is_not_what_a_stored_one_does() => Assert.Empty(AtNoon(week.With(Open(6, 7))));
+    [Fact]
+    public void is_not_what_a_stored_one_does() => Assert.Empty(AtNoon(week.With(Open(6, 7))));
 
-    [Fact] public void opens_no_weekend_in_a_longer_period() => Assert.Equal([4, 5, 8, 9, 10, 11], AtNoon(Added(week, Open(4, 11))));
+    [Fact]
+    public void opens_no_weekend_in_a_longer_period() =>
+        Assert.Equal([4, 5, 8, 9, 10, 11], AtNoon(Added(week, Open(4, 11))));
 
     [Fact]
     public void asks_about_a_few_days_of_which_some_are_closed()
@@ -31,9 +44,18 @@ public class AddingAnException
     public void asks_about_a_shorter_one_that_would_keep_the_door_open()
     {
         var earlier = week.With(Closed(2, 2)).With(Open(10, 10));
-        Assert.Equal(WeeklyRefusals.Overlap with { Elements = [1] }, earlier.Add(Closed(1, 14), Overlap.Ask, March(1)).Refusal);
+        Assert.Equal(
+            WeeklyRefusals.Overlap with
+            {
+                Elements = [1],
+            },
+            earlier.Add(Closed(1, 14), Overlap.Ask, March(1)).Refusal
+        );
         Assert.Equal([10], AtNoon(Added(earlier, Closed(1, 14), Overlap.Keep)));
-        Assert.Equal([Closed(1, 14), Closed(2, 2)], Added(earlier, Closed(1, 14), Overlap.Replace).Exceptions.AsEnumerable());
+        Assert.Equal(
+            [Closed(1, 14), Closed(2, 2)],
+            Added(earlier, Closed(1, 14), Overlap.Replace).Exceptions.AsEnumerable()
+        );
     }
 
     /// <summary>What is left of the earlier one is a Saturday, which it never opened.</summary>
@@ -46,15 +68,22 @@ public class AddingAnException
 
     [Fact]
     public void replaces_one_that_lies_under_another() =>
-        Assert.Empty(Added(week.With(Open(8, 10)).With(Open(9, 9)).With(Open(10, 12)), Closed(8, 14), Overlap.Replace).Between(March(8), March(14)));
+        Assert.Empty(
+            Added(week.With(Open(8, 10)).With(Open(9, 9)).With(Open(10, 12)), Closed(8, 14), Overlap.Replace)
+                .Between(March(8), March(14))
+        );
 
     [Fact]
     public void closes_days_that_were_confirmed_without_asking() =>
-        Assert.Empty(Added(week.With(Closed(9, 10) with { AsUsual = true }), Closed(8, 14)).Between(March(8), March(14)));
+        Assert.Empty(
+            Added(week.With(Closed(9, 10) with { AsUsual = true }), Closed(8, 14)).Between(March(8), March(14))
+        );
 
     [Fact]
     public void confirms_days_without_opening_a_closed_one() =>
-        Assert.Empty(Added(week.With(Closed(9, 9)), Closed(8, 14) with { AsUsual = true }, Overlap.Replace).On(March(9)).Times);
+        Assert.Empty(
+            Added(week.With(Closed(9, 9)), Closed(8, 14) with { AsUsual = true }, Overlap.Replace).On(March(9)).Times
+        );
 
     [Fact]
     public void changes_nothing_the_second_time()
@@ -68,16 +97,22 @@ public class AddingAnException
     {
         Assert.Equal(WeeklyRefusals.ExceptionPast, week.Add(Closed(2, 3), Overlap.Ask, March(4)).Refusal);
         Assert.Equal("weekly.exception_days", week.Add(Open(9, 8), Overlap.Ask, March(1)).Refusal?.Code);
-        Assert.Equal("weekly.exception_days", week.Add(new(DateOnly.MaxValue, null, []), Overlap.Ask, March(1)).Refusal?.Code);
+        Assert.Equal(
+            "weekly.exception_days",
+            week.Add(new(DateOnly.MaxValue, null, []), Overlap.Ask, March(1)).Refusal?.Code
+        );
     }
 
-    private static WeeklyTimes Added(WeeklyTimes to, WeeklyException exception, Overlap overlap = Overlap.Ask) => to.Add(exception, overlap, March(1)).Value!;
+    private static WeeklyTimes Added(WeeklyTimes to, WeeklyException exception, Overlap overlap = Overlap.Ask) =>
+        to.Add(exception, overlap, March(1)).Value!;
 
-    private static int[] AtNoon(WeeklyTimes times) => [.. times.Between(March(1), March(31)).Where(it => it.Times[0] == noon[0]).Select(it => it.Date.Day)];
+    private static int[] AtNoon(WeeklyTimes times) =>
+        [.. times.Between(March(1), March(31)).Where(it => it.Times[0] == noon[0]).Select(it => it.Date.Day)];
 
     private static WeeklyException Open(int first, int last) => Closed(first, last) with { Times = noon };
 
-    private static WeeklyException Closed(int first, int last) => new(March(first), last == first ? null : March(last), []);
+    private static WeeklyException Closed(int first, int last) =>
+        new(March(first), last == first ? null : March(last), []);
 
     private static DateOnly March(int day) => new(2027, 3, day);
 }

@@ -7,21 +7,34 @@ public class ChangingASeries
 {
     private static readonly WeeklyTime tuesdays = new([DayOfWeek.Tuesday], new(18, 0), new(20, 0));
     private static readonly TimeOfDay later = new(new(19, 0), new(21, 0));
-    private static readonly WeeklyTimes before = new([tuesdays], [new(Day(16), null, [later]), new(Day(20), null, [later])]);
-    private static readonly WeeklyTimes wednesdays = before with { Times = [tuesdays with { Days = [DayOfWeek.Wednesday] }] };
+    private static readonly WeeklyTimes before = new(
+        [tuesdays],
+        [new(Day(16), null, [later]), new(Day(20), null, [later])]
+    );
+    private static readonly WeeklyTimes wednesdays = before with
+    {
+        Times = [tuesdays with { Days = [DayOfWeek.Wednesday] }],
+    };
 
     [Fact]
-    public void keeps_both_for_another_time_of_day() => Assert.Equal([16, 20], OwnDates(before with { Times = [tuesdays with { Starts = new(17, 0) }] }));
+    public void keeps_both_for_another_time_of_day() =>
+        Assert.Equal([16, 20], OwnDates(before with { Times = [tuesdays with { Starts = new(17, 0) }] }));
 
-    [Fact] public void drops_the_changed_date_for_another_weekday() => Assert.Equal([20], OwnDates(wednesdays));
+    [Fact]
+    public void drops_the_changed_date_for_another_weekday() => Assert.Equal([20], OwnDates(wednesdays));
 
-    [Fact] public void drops_it_for_another_rhythm() => Assert.Equal([20], OwnDates(before with { Times = [tuesdays with { Every = 2 }], From = Day(9) }));
+    [Fact]
+    public void drops_it_for_another_rhythm() =>
+        Assert.Equal([20], OwnDates(before with { Times = [tuesdays with { Every = 2 }], From = Day(9) }));
 
-    [Fact] public void drops_it_without_fixed_times() => Assert.Equal([20], OwnDates(before with { Times = [] }));
+    [Fact]
+    public void drops_it_without_fixed_times() => Assert.Equal([20], OwnDates(before with { Times = [] }));
 
-    [Fact] public void drops_both_after_a_new_last_day() => Assert.Empty(OwnDates(before with { Until = Day(9) }));
+    [Fact]
+    public void drops_both_after_a_new_last_day() => Assert.Empty(OwnDates(before with { Until = Day(9) }));
 
-    [Fact] public void drops_both_before_a_new_first_day() => Assert.Empty(OwnDates(before with { From = Day(23) }));
+    [Fact]
+    public void drops_both_before_a_new_first_day() => Assert.Empty(OwnDates(before with { From = Day(23) }));
 
     [Fact]
     public void keeps_a_date_that_comes_with_the_change() =>
@@ -51,11 +64,24 @@ public class ChangingASeries
     }
 
     [Fact]
-    public void can_cancel_an_extra_date_and_no_empty_day() => Assert.Equal(
-        (true, true, false), (before.CanCancel(Day(20)), before.With(new(Day(20), null, [])).CanCancel(Day(20)), before.CanCancel(Day(21))));
+    public void can_cancel_an_extra_date_and_no_empty_day() =>
+        Assert.Equal(
+            (true, true, false),
+            (
+                before.CanCancel(Day(20)),
+                before.With(new(Day(20), null, [])).CanCancel(Day(20)),
+                before.CanCancel(Day(21))
+            )
+        );
 
     private static int[] OwnDates(WeeklyTimes changed) =>
-        [.. changed.After(before, Day(1)).Between(Day(1), Day(28)).Where(it => it.Times[0] == later).Select(it => it.Date.Day)];
+        [
+            .. changed
+                .After(before, Day(1))
+                .Between(Day(1), Day(28))
+                .Where(it => it.Times[0] == later)
+                .Select(it => it.Date.Day),
+        ];
 
     private static DateOnly Day(int day) => new(2027, 2, day);
 }

@@ -6,7 +6,11 @@ namespace NetworkBackend.Tests.Weekly;
 
 public class ComputingDates
 {
-    private static readonly WeeklyTimes spring = Times([DayOfWeek.Monday, DayOfWeek.Thursday]) with { From = Day("2027-03-01"), Until = Day("2027-05-31") };
+    private static readonly WeeklyTimes spring = Times([DayOfWeek.Monday, DayOfWeek.Thursday]) with
+    {
+        From = Day("2027-03-01"),
+        Until = Day("2027-05-31"),
+    };
 
     [Fact]
     public void leaves_out_public_holidays()
@@ -20,15 +24,20 @@ public class ComputingDates
     [Theory]
     [InlineData("2027-03-23", "2027-03-23T17:00Z")]
     [InlineData("2027-03-30", "2027-03-30T16:00Z")]
-    public void follows_the_clocks_in_norway(string day, string starts) => Assert.Equal(
-        DateTimeOffset.Parse(starts, CultureInfo.InvariantCulture),
-        WeeklyDates.InstantsOf(Day(day), Assert.Single(Times([DayOfWeek.Tuesday]).On(Day(day)).Times)).Starts);
+    public void follows_the_clocks_in_norway(string day, string starts) =>
+        Assert.Equal(
+            DateTimeOffset.Parse(starts, CultureInfo.InvariantCulture),
+            WeeklyDates.InstantsOf(Day(day), Assert.Single(Times([DayOfWeek.Tuesday]).On(Day(day)).Times)).Starts
+        );
 
     [Fact]
     public void counts_every_second_week_from_the_first_one()
     {
         var times = Times([DayOfWeek.Monday], every: 2) with { From = Day("2026-12-14") };
-        Assert.Equal(["2026-12-14", "2026-12-28", "2027-01-11", "2027-01-25"], Dates(times, "2026-12-01", "2027-01-31"));
+        Assert.Equal(
+            ["2026-12-14", "2026-12-28", "2027-01-11", "2027-01-25"],
+            Dates(times, "2026-12-01", "2027-01-31")
+        );
     }
 
     /// <summary>A first day in the middle of a week belongs to that week.</summary>
@@ -44,7 +53,10 @@ public class ComputingDates
     [InlineData(WeekOfMonth.Fourth, "2027-02-23", "2027-03-23")]
     [InlineData(WeekOfMonth.Last, "2027-02-23", "2027-03-30")]
     public void finds_a_week_of_each_month(WeekOfMonth week, string inFebruary, string inMarch) =>
-        Assert.Equal([inFebruary, inMarch], Dates(Times([DayOfWeek.Tuesday], ofMonth: week), "2027-02-01", "2027-03-31"));
+        Assert.Equal(
+            [inFebruary, inMarch],
+            Dates(Times([DayOfWeek.Tuesday], ofMonth: week), "2027-02-01", "2027-03-31")
+        );
 
     [Fact]
     public void cancels_one_date_alone_and_takes_it_back()
@@ -59,7 +71,8 @@ public class ComputingDates
     public void applies_the_exception_for_the_fewest_days()
     {
         var christmas = Times([DayOfWeek.Monday, DayOfWeek.Tuesday, DayOfWeek.Wednesday])
-            .With(new(Day("2026-12-21"), Day("2027-01-03"), [], Reason: "Stengt i jula")).With(new(Day("2026-12-29"), null, [new(new(11, 0), new(13, 0))]));
+            .With(new(Day("2026-12-21"), Day("2027-01-03"), [], Reason: "Stengt i jula"))
+            .With(new(Day("2026-12-29"), null, [new(new(11, 0), new(13, 0))]));
         Assert.Equal(["2026-12-29", "2027-01-04"], Dates(christmas, "2026-12-21", "2027-01-04"));
     }
 
@@ -67,14 +80,18 @@ public class ComputingDates
     [Fact]
     public void shortens_only_days_that_have_times_anyway()
     {
-        var may = Times([DayOfWeek.Monday, DayOfWeek.Friday]).With(new(Day("2027-05-14"), Day("2027-05-21"), [new(new(10, 0), new(13, 0))]));
+        var may = Times([DayOfWeek.Monday, DayOfWeek.Friday])
+            .With(new(Day("2027-05-14"), Day("2027-05-21"), [new(new(10, 0), new(13, 0))]));
         Assert.Equal(["2027-05-14", "2027-05-21"], Dates(may, "2027-05-14", "2027-05-21"));
         Assert.Equal(new TimeOnly(13, 0), may.On(Day("2027-05-21")).Times[0].Ends);
     }
 
     [Fact]
-    public void opens_a_holiday_for_an_exception_of_its_own() => Assert.Equal(
-        ["2027-05-17"], Dates(spring.With(new(Day("2027-05-17"), null, [new(new(9, 0), new(12, 0))])), "2027-05-15", "2027-05-18"));
+    public void opens_a_holiday_for_an_exception_of_its_own() =>
+        Assert.Equal(
+            ["2027-05-17"],
+            Dates(spring.With(new(Day("2027-05-17"), null, [new(new(9, 0), new(12, 0))])), "2027-05-15", "2027-05-18")
+        );
 
     [Fact]
     public void joins_times_that_overlap()
@@ -83,18 +100,29 @@ public class ComputingDates
         {
             Times =
             [
-                new([DayOfWeek.Monday], new(12, 0), new(15, 0)), new([DayOfWeek.Monday], new(9, 0), new(12, 0)),
+                new([DayOfWeek.Monday], new(12, 0), new(15, 0)),
+                new([DayOfWeek.Monday], new(9, 0), new(12, 0)),
                 new([DayOfWeek.Monday], new(18, 0), new(20, 0)),
             ],
         };
-        Assert.Equal([(9, 15), (18, 20)], times.On(Day("2027-02-01")).Times.Select(it => (it.Starts.Hour, it.Ends.Hour)));
+        Assert.Equal(
+            [(9, 15), (18, 20)],
+            times.On(Day("2027-02-01")).Times.Select(it => (it.Starts.Hour, it.Ends.Hour))
+        );
     }
 
     private static WeeklyTimes Times(ImmutableArray<DayOfWeek> days, int every = 1, WeekOfMonth? ofMonth = null) =>
-        WeeklyTimes.None with { Times = [new(days, new(18, 0), new(20, 0), every, ofMonth)] };
+        WeeklyTimes.None with
+        {
+            Times = [new(days, new(18, 0), new(20, 0), every, ofMonth)],
+        };
 
     private static string[] Dates(WeeklyTimes times, string from = "2027-01-01", string until = "2027-12-31") =>
-        [.. times.Between(Day(from), Day(until)).Select(it => it.Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture))];
+        [
+            .. times
+                .Between(Day(from), Day(until))
+                .Select(it => it.Date.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)),
+        ];
 
     private static DateOnly Day(string text) => DateOnly.Parse(text, CultureInfo.InvariantCulture);
 }

@@ -64,14 +64,20 @@ public class PassingMidnight
     public void closes_no_door_at_midnight_that_opens_again_then()
     {
         var door = DoorAt(Daily("00:00-03:00 18:00-00:00"), "2027-02-05T23:00");
-        Assert.Equal((Winter("2027-02-06T03:00"), Winter("2027-02-06T18:00")), (door.Opening!.Closes, door.Next!.Opens));
+        Assert.Equal(
+            (Winter("2027-02-06T03:00"), Winter("2027-02-06T18:00")),
+            (door.Opening!.Closes, door.Next!.Opens)
+        );
     }
 
     [Fact]
     public void is_open_around_the_clock_until_a_closed_day()
     {
         var door = DoorAt(Daily("00:00-00:00").With(new(new(2027, 2, 8), null, [])), "2027-02-05T00:00");
-        Assert.Equal((DoorState.Open, Winter("2027-02-08T00:00"), Winter("2027-02-09T00:00")), (door.State, door.Opening!.Closes, door.Next!.Opens));
+        Assert.Equal(
+            (DoorState.Open, Winter("2027-02-08T00:00"), Winter("2027-02-09T00:00")),
+            (door.State, door.Opening!.Closes, door.Next!.Opens)
+        );
     }
 
     [Theory]
@@ -79,16 +85,31 @@ public class PassingMidnight
     [InlineData("2026-12-31T23:00", DoorState.RingFirst)]
     [InlineData("2027-01-01T01:00", DoorState.RingFirst)]
     [InlineData("2027-01-01T03:00", DoorState.ClosedToday)]
-    public void doubts_the_whole_night_of_an_eve(string now, DoorState state) => Assert.Equal(state, DoorAt(Daily("20:00-02:00"), now).State);
+    public void doubts_the_whole_night_of_an_eve(string now, DoorState state) =>
+        Assert.Equal(state, DoorAt(Daily("20:00-02:00"), now).State);
 
-    private static (DoorState State, Opening? Opening, Opening? Next, DateTimeOffset ChangesAt) DoorAt(WeeklyTimes week, string now) =>
-        DoorDays.At(new(week, Visits.WalkIn, Checked: new(2026, 12, 30)), Winter(now));
+    private static (DoorState State, Opening? Opening, Opening? Next, DateTimeOffset ChangesAt) DoorAt(
+        WeeklyTimes week,
+        string now
+    ) => DoorDays.At(new(week, Visits.WalkIn, Checked: new(2026, 12, 30)), Winter(now));
 
     private static WeeklyTimes Daily(string times) =>
-        new([.. times.Split(' ').Select(Time).Select(it => new WeeklyTime([.. Enum.GetValues<DayOfWeek>()], it.Starts, it.Ends))], []);
+        new(
+            [
+                .. times
+                    .Split(' ')
+                    .Select(Time)
+                    .Select(it => new WeeklyTime([.. Enum.GetValues<DayOfWeek>()], it.Starts, it.Ends)),
+            ],
+            []
+        );
 
     private static TimeOfDay Time(string text) =>
-        new(TimeOnly.Parse(text[..5], CultureInfo.InvariantCulture), TimeOnly.Parse(text[6..], CultureInfo.InvariantCulture));
+        new(
+            TimeOnly.Parse(text[..5], CultureInfo.InvariantCulture),
+            TimeOnly.Parse(text[6..], CultureInfo.InvariantCulture)
+        );
 
-    private static DateTimeOffset Winter(string local) => DateTimeOffset.Parse($"{local}+01:00", CultureInfo.InvariantCulture);
+    private static DateTimeOffset Winter(string local) =>
+        DateTimeOffset.Parse($"{local}+01:00", CultureInfo.InvariantCulture);
 }

@@ -15,17 +15,25 @@ internal abstract class Mistaken<TState, TEvent>(IJournal<TState, TEvent> journa
     public virtual ImmutableSortedDictionary<long, string> Outbox => journal.Outbox;
 
     public virtual Task<Outcome<Versioned<TState>>> Record(
-        Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras,
-        CancellationToken cancellation) => journal.Record(command, decide, extras, cancellation);
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    ) => journal.Record(command, decide, extras, cancellation);
 
     public Task<TState> StateAt(long version, CancellationToken cancellation) => journal.StateAt(version, cancellation);
 
-    public IAsyncEnumerable<(RecordedEvent Event, TState After)> History(CancellationToken cancellation) => journal.History(cancellation);
+    public IAsyncEnumerable<(RecordedEvent Event, TState After)> History(CancellationToken cancellation) =>
+        journal.History(cancellation);
 
-    public Task<ImmutableArray<TEvent>> ErasedAgain(ImmutableArray<string> hashes, StoredText reason, CancellationToken cancellation) =>
-        journal.ErasedAgain(hashes, reason, cancellation);
+    public Task<ImmutableArray<TEvent>> ErasedAgain(
+        ImmutableArray<string> hashes,
+        StoredText reason,
+        CancellationToken cancellation
+    ) => journal.ErasedAgain(hashes, reason, cancellation);
 
-    public Task MarkDelivered(long version, CancellationToken cancellation) => journal.MarkDelivered(version, cancellation);
+    public Task MarkDelivered(long version, CancellationToken cancellation) =>
+        journal.MarkDelivered(version, cancellation);
 
     public Task Settled(CancellationToken cancellation) => journal.Settled(cancellation);
 
@@ -38,7 +46,11 @@ internal abstract class Mistaken<TState, TEvent>(IJournal<TState, TEvent> journa
 internal sealed class Hasty<TState, TEvent>(IJournal<TState, TEvent> journal) : Mistaken<TState, TEvent>(journal)
 {
     public override async Task<Outcome<Versioned<TState>>> Record(
-        Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras, CancellationToken cancellation)
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    )
     {
         TaskCompletionSource<Outcome<Versioned<TState>>> no = new();
         var recording = base.Record(command, Decide, extras, cancellation);
@@ -63,6 +75,15 @@ internal sealed class ReExecuting<TState, TEvent>(IJournal<TState, TEvent> journ
     private readonly HashSet<string> _seen = [];
 
     public override Task<Outcome<Versioned<TState>>> Record(
-        Command command, Func<TState, Decision<TEvent>> decide, AppendExtras extras, CancellationToken cancellation) =>
-        base.Record(_seen.Add(command.Id) ? command : command with { Id = $"{command.Id}#{_seen.Count}" }, decide, extras, cancellation);
+        Command command,
+        Func<TState, Decision<TEvent>> decide,
+        AppendExtras extras,
+        CancellationToken cancellation
+    ) =>
+        base.Record(
+            _seen.Add(command.Id) ? command : command with { Id = $"{command.Id}#{_seen.Count}" },
+            decide,
+            extras,
+            cancellation
+        );
 }

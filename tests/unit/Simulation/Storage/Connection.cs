@@ -18,32 +18,44 @@ internal sealed class Connection(Database database, Place outside, Func<Faults> 
 
     private static StorageException Unavailable => new("storage.unavailable", "not now");
 
-    public Task<AppendResult> Append(AppendRequest request, CancellationToken cancellation) => bug switch
-    {
-        Bug.AcknowledgedBeforeCommit => Promise(request),
-        Bug.CommandInASecondTransaction => InTwo(request),
-        Bug.FeedsInASecondTransaction => FeedsAfterwards(request),
-        Bug.StaleTakenForDone => Believing(request),
-        _ => Add(() => database.Apply(request), () => database.RollBack(request)),
-    };
-
-    public Task MarkDelivered(string stream, long version, CancellationToken cancellation) => Add(
-        () =>
+    public Task<AppendResult> Append(AppendRequest request, CancellationToken cancellation) =>
+        bug switch
         {
-            database.Told(stream, version);
-            return new AppendResult.Appended(0);
-        },
-        () => { });
+            Bug.AcknowledgedBeforeCommit => Promise(request),
+            Bug.CommandInASecondTransaction => InTwo(request),
+            Bug.FeedsInASecondTransaction => FeedsAfterwards(request),
+            Bug.StaleTakenForDone => Believing(request),
+            _ => Add(() => database.Apply(request), () => database.RollBack(request)),
+        };
 
-    public Task<ImmutableArray<RecordedEvent>> Read(string stream, long after, int limit, CancellationToken cancellation) =>
-        Ask(() => database.Read(stream, after, limit));
+    public Task MarkDelivered(string stream, long version, CancellationToken cancellation) =>
+        Add(
+            () =>
+            {
+                database.Told(stream, version);
+                return new AppendResult.Appended(0);
+            },
+            () => { }
+        );
 
-    public Task<RecordedCommand?> FindCommand(string id, CancellationToken cancellation) => Ask(() => database.Find(id));
+    public Task<ImmutableArray<RecordedEvent>> Read(
+        string stream,
+        long after,
+        int limit,
+        CancellationToken cancellation
+    ) => Ask(() => database.Read(stream, after, limit));
 
-    public Task<ImmutableDictionary<string, StoredText>> ReadTexts(string stream, IReadOnlyCollection<string> hashes, CancellationToken cancellation) =>
-        Ask(() => database.Texts(stream, hashes));
+    public Task<RecordedCommand?> FindCommand(string id, CancellationToken cancellation) =>
+        Ask(() => database.Find(id));
 
-    public Task<ImmutableArray<OutboxMessage>> ReadOutbox(string stream, CancellationToken cancellation) => Ask(() => database.Untold(stream));
+    public Task<ImmutableDictionary<string, StoredText>> ReadTexts(
+        string stream,
+        IReadOnlyCollection<string> hashes,
+        CancellationToken cancellation
+    ) => Ask(() => database.Texts(stream, hashes));
+
+    public Task<ImmutableArray<OutboxMessage>> ReadOutbox(string stream, CancellationToken cancellation) =>
+        Ask(() => database.Untold(stream));
 
     public Task<ImmutableArray<string>> StreamsWithOutbox(string? after, int limit, CancellationToken cancellation) =>
         Ask(() => database.StreamsWithOutbox(after, limit));
@@ -65,7 +77,8 @@ internal sealed class Connection(Database database, Place outside, Func<Faults> 
                     database.Remember(request, it.Position);
                     return it;
                 },
-                () => { })
+                () => { }
+            )
             : result;
     }
 
@@ -74,16 +87,32 @@ internal sealed class Connection(Database database, Place outside, Func<Faults> 
         var result = await Add(() => database.Apply(request with { Shared = [] }), () => { });
         if (result is AppendResult.Appended && !request.Shared.IsEmpty)
         {
-            await Add(() => database.Apply(
-                request with { Stream = request.Shared[0].Stream, Expected = AppendRequest.AnyVersion, Events = [], Texts = [], Personal = [], Message = null,
-                    Command = null, Follows = null }), () => { });
+            await Add(
+                () =>
+                    database.Apply(
+                        request with
+                        {
+                            Stream = request.Shared[0].Stream,
+                            Expected = AppendRequest.AnyVersion,
+                            Events = [],
+                            Texts = [],
+                            Personal = [],
+                            Message = null,
+                            Command = null,
+                            Follows = null,
+                        }
+                    ),
+                () => { }
+            );
         }
 
         return result;
     }
 
     private async Task<AppendResult> Believing(AppendRequest request) =>
-        await Add(() => database.Apply(request), () => { }) is var result && result is AppendResult.Stale ? new AppendResult.Appended(1) : result;
+        await Add(() => database.Apply(request), () => { }) is var result && result is AppendResult.Stale
+            ? new AppendResult.Appended(1)
+            : result;
 
     private Task<AppendResult> Promise(AppendRequest request)
     {

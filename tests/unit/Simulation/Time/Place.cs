@@ -16,7 +16,8 @@ internal sealed class Place(Turns turns, string name) : SynchronizationContext
 
     public override void Post(SendOrPostCallback d, object? state) => turns.Add(this, d, state);
 
-    public override void Send(SendOrPostCallback d, object? state) => throw new NotSupportedException("nothing is done in between");
+    public override void Send(SendOrPostCallback d, object? state) =>
+        throw new NotSupportedException("nothing is done in between");
 
     public override SynchronizationContext CreateCopy() => this;
 }

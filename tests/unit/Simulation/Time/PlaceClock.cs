@@ -15,7 +15,8 @@ internal sealed class PlaceClock(Turns turns, Place place) : TimeProvider
     public override long GetTimestamp() => turns.Now;
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-        period == Timeout.InfiniteTimeSpan ? new Once(turns, place, () => callback(state), dueTime)
+        period == Timeout.InfiniteTimeSpan
+            ? new Once(turns, place, () => callback(state), dueTime)
             : throw new NotSupportedException("nothing here repeats by itself");
 
     private sealed class Once : ITimer

@@ -18,7 +18,11 @@ public sealed class LoggingACall : IDisposable
         var message = Late();
         Assert.Contains(Said, message.ToString(), StringComparison.Ordinal);
 
-        new LimitedLogger(kept, TestClock.Provider).LogWarning("Dropping expired message {Message} after {Time:g}", message, TimeSpan.FromSeconds(30));
+        new LimitedLogger(kept, TestClock.Provider).LogWarning(
+            "Dropping expired message {Message} after {Time:g}",
+            message,
+            TimeSpan.FromSeconds(30)
+        );
 
         Assert.Equal(["Dropping expired message String after 00:00:30"], kept.Lines);
     }
@@ -33,7 +37,11 @@ public sealed class LoggingACall : IDisposable
 
         var written = Assert.Single(kept.Exceptions)!.ToString();
         Assert.DoesNotContain(Said, written, StringComparison.Ordinal);
-        Assert.Contains("System.TimeoutException: Response did not arrive on time in 00:00:30 for message: (left out)", written, StringComparison.Ordinal);
+        Assert.Contains(
+            "System.TimeoutException: Response did not arrive on time in 00:00:30 for message: (left out)",
+            written,
+            StringComparison.Ordinal
+        );
         Assert.Contains("because of this", written, StringComparison.Ordinal);
     }
 

@@ -12,14 +12,20 @@ public class LoggingWhileSilosStart
     [InlineData("api", 59, false, false), InlineData("api", 61, false, true)]
     [InlineData("api", 5, true, true), InlineData("silo", 5, false, true)]
     public void failed_connections_are_hidden_only_in_a_gateways_first_minute_of_waiting(
-        string role, int seconds, bool hasConnected, bool isLogged)
+        string role,
+        int seconds,
+        bool hasConnected,
+        bool isLogged
+    )
     {
         SteppingClock clock = new(TestClock.Now);
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.Services.AddSingleton<TimeProvider>(clock);
         builder.AddLogs(new StartOptions { Role = role });
         using var services = builder.Services.BuildServiceProvider();
-        var log = services.GetRequiredService<ILoggerFactory>().CreateLogger("Orleans.Runtime.Messaging.ConnectionManager");
+        var log = services
+            .GetRequiredService<ILoggerFactory>()
+            .CreateLogger("Orleans.Runtime.Messaging.ConnectionManager");
 
         clock.Step(TimeSpan.FromSeconds(seconds));
         if (hasConnected)

@@ -26,17 +26,23 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     public const string Draft = "utkast";
 
     public ImmutableArray<DeskPage> Pages =>
-    [
-        new("offeringListPage", "GET", "/desk/{organisation}/tilbud/liste", Role.Editor, Show),
-        new("importOfferings", "POST", "/desk/{organisation}/tilbud/liste", Role.Editor, Answer)
-            { Publishes = Public, Buttons = [Publish, Draft, "les"] },
-    ];
+        [
+            new("offeringListPage", "GET", "/desk/{organisation}/tilbud/liste", Role.Editor, Show),
+            new("importOfferings", "POST", "/desk/{organisation}/tilbud/liste", Role.Editor, Answer)
+            {
+                Publishes = Public,
+                Buttons = [Publish, Draft, "les"],
+            },
+        ];
 
     /// <summary>An empty page, or the list that somebody has not finished.</summary>
     private async Task<DeskResponse> Show(DeskRequest request, CancellationToken cancellation)
     {
         var unsaved = await UnsavedForms.WithText(request, $"{request.Path}#");
-        return await renderer.Desk<ImportPage>(request.At, unsaved.Has("liste") ? (await Read(unsaved, cancellation)).List : ImportedList.None);
+        return await renderer.Desk<ImportPage>(
+            request.At,
+            unsaved.Has("liste") ? (await Read(unsaved, cancellation)).List : ImportedList.None
+        );
     }
 
     private async Task<DeskResponse> Answer(DeskRequest it, CancellationToken cancellation)
@@ -63,12 +69,18 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             return await Page(it.At.With(it.At.Words.LookOnceMore), list);
         }
 
-        var offerings = list.Rows.Where(row => row.IsListed)
+        var offerings = list
+            .Rows.Where(row => row.IsListed)
             .Select(row => new ListedOffering(it.Made<OfferingId>("off", $":{row.Number}"), row.Facts!));
-        var results = await grains.OfferingImport(it.Organisation).Import(it.Command(), [.. offerings], button == Publish, cancellation);
+        var results = await grains
+            .OfferingImport(it.Organisation)
+            .Import(it.Command(), [.. offerings], button == Publish, cancellation);
         list = list with { Rows = list.Rows.WithResults(results, (row, result) => row.Imported(result)) };
         var number = results.Count(result => result.Succeeded);
-        var page = await Page(number == 0 ? it.At : it.At with { Done = it.At.Words.ListSaved(number, button == Publish) }, list);
+        var page = await Page(
+            number == 0 ? it.At : it.At with { Done = it.At.Words.ListSaved(number, button == Publish) },
+            list
+        );
         return page with { HasSaved = !list.Rows.Any(row => row.State == ImportedState.Asked) };
     }
 
@@ -79,15 +91,20 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
         ListFile? file = null;
         if (it.Form.Files["fil"] is { Length: > 0 } chosen)
         {
-            (file, var wrong) = chosen.Length > ListFiles.Largest ? (null, ListFileError.TooLarge)
-                : ListFiles.Read((await it.File("fil", cancellation))!);
+            (file, var wrong) =
+                chosen.Length > ListFiles.Largest
+                    ? (null, ListFileError.TooLarge)
+                    : ListFiles.Read((await it.File("fil", cancellation))!);
             if (wrong is { } error)
             {
                 return (ImportedList.None, words.Of(error));
             }
         }
 
-        var text = (file?.Text ?? it.Text("liste", ListFiles.Largest)).ReplaceLineEndings("\n").Replace("\0", "", StringComparison.Ordinal).Trim('\uFEFF');
+        var text = (file?.Text ?? it.Text("liste", ListFiles.Largest))
+            .ReplaceLineEndings("\n")
+            .Replace("\0", "", StringComparison.Ordinal)
+            .Trim('\uFEFF');
         var table = ListedTable.In(text);
         var lack = table switch
         {
@@ -98,27 +115,51 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
             _ => null,
         };
         var list = ImportedList.None with { Text = text };
-        return lack is not null ? (list, lack)
-            : (list with { Notes = [.. words.NotesOn(table!, file)], Rows = await Rows(it, list, table!, cancellation) }, null);
+        return lack is not null
+            ? (list, lack)
+            : (
+                list with
+                {
+                    Notes = [.. words.NotesOn(table!, file)],
+                    Rows = await Rows(it, list, table!, cancellation),
+                },
+                null
+            );
     }
 
-    private async Task<ImmutableArray<ImportedRow>> Rows(DeskRequest it, ImportedList list, ListedTable table, CancellationToken cancellation)
+    private async Task<ImmutableArray<ImportedRow>> Rows(
+        DeskRequest it,
+        ImportedList list,
+        ListedTable table,
+        CancellationToken cancellation
+    )
     {
         // Corrections are by row number: those of another text would go to other rows.
         var isSame = !it.Has("lest") || it.Text("lest") == list.Digest;
-        RowReader reader = new(table, it.At.WrittenLanguage, it.At.Site.Today, it.Choice("komme", OfferingAccess.ContactFirst));
-        var rows = table.Rows.Select(row => (Row: row, Fields: isSame ? Corrected(it, row.Number, reader.FieldsOf(row)) : reader.FieldsOf(row))).ToArray();
+        RowReader reader = new(
+            table,
+            it.At.WrittenLanguage,
+            it.At.Site.Today,
+            it.Choice("komme", OfferingAccess.ContactFirst)
+        );
+        var rows = table
+            .Rows.Select(row =>
+                (Row: row, Fields: isSame ? Corrected(it, row.Number, reader.FieldsOf(row)) : reader.FieldsOf(row))
+            )
+            .ToArray();
         var centre = (await grains.CentreQueries.Shown(it.Organisation, cancellation))?.Profile;
         var named = rows.SelectMany(one => reader.TownsIn(one.Row, one.Fields)).Concat(RowPlaces.ToLookUp(centre));
         RowPlaces places = new(centre, await ListedTowns.Find(grains, it, named, cancellation));
 
         // What the list calls off is left out until somebody who has seen the preview takes it in.
         var ticked = isSame ? it.Form["uten"] : default;
-        bool IsLeftOut(ImportedRow row) => ticked.Contains(row.Number.ToString(CultureInfo.InvariantCulture))
+        bool IsLeftOut(ImportedRow row) =>
+            ticked.Contains(row.Number.ToString(CultureInfo.InvariantCulture))
             || (!(isSame && it.Has("lest")) && row.Remarks.Any(remark => remark.Kind == RemarkKind.CalledOff));
 
         var read = rows.Select(one => reader.Read(one.Row, one.Fields, places))
-            .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row).ToArray();
+            .Select(row => IsLeftOut(row) ? row with { State = ImportedState.LeftOut } : row)
+            .ToArray();
         var matches = await grains.OfferingImport(it.Organisation).Compare(it.By, read.ListedFacts(), cancellation);
         return read.WithResults(matches, (row, match) => row.Compared(match));
     }
@@ -126,24 +167,49 @@ internal sealed class ImportPages(IGrainFactory grains, PageRenderer renderer) :
     private static RowFields Corrected(DeskRequest it, int number, RowFields listed)
     {
         string Of(string field, string value) =>
-            it.Has(ImportedList.NameOf(field, number)) ? it.Line(ImportedList.NameOf(field, number), ListFiles.Largest) : value;
+            it.Has(ImportedList.NameOf(field, number))
+                ? it.Line(ImportedList.NameOf(field, number), ListFiles.Largest)
+                : value;
         return new(
-            Of("navn", listed.Title), Of("nar", listed.When), Of("sted", listed.Place), Of("by", listed.Town), Of("pris", listed.Price),
-            it.Choice(ImportedList.NameOf("slag", number), listed.Kind));
+            Of("navn", listed.Title),
+            Of("nar", listed.When),
+            Of("sted", listed.Place),
+            Of("by", listed.Town),
+            Of("pris", listed.Price),
+            it.Choice(ImportedList.NameOf("slag", number), listed.Kind)
+        );
     }
 
-    private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation) => it.Button != Publish ? null : PublicForm.Of(
-        [], (await Read(it, cancellation)).List.Rows.Where(row => row.State == ImportedState.Ready).Select(row => string.Join("\n\n", new[]
-        {
-            PublicForm.TextOf(row.Facts!.Texts[0]), row.Facts.Price, row.Facts.Place.Venue, row.Facts.Place.Address,
-        }.OfType<string>())));
+    private async Task<PublicForm?> Public(DeskRequest it, CancellationToken cancellation) =>
+        it.Button != Publish
+            ? null
+            : PublicForm.Of(
+                [],
+                (await Read(it, cancellation))
+                    .List.Rows.Where(row => row.State == ImportedState.Ready)
+                    .Select(row =>
+                        string.Join(
+                            "\n\n",
+                            new[]
+                            {
+                                PublicForm.TextOf(row.Facts!.Texts[0]),
+                                row.Facts.Price,
+                                row.Facts.Place.Venue,
+                                row.Facts.Place.Address,
+                            }.OfType<string>()
+                        )
+                    )
+            );
 
     /// <summary>Shows the list as it was read. Corrections in the form may be those of another list, so the rows show their own.</summary>
     private Task<DeskResponse> Page(DeskContext at, ImportedList list)
     {
         var fields = at.Form.Where(it => it.Key is "komme" or PersonalDataQuestion.Confirmed).ToDictionary();
         fields["liste"] = list.Text;
-        fields["uten"] = list.Rows.Where(it => it.State == ImportedState.LeftOut).Select(it => $"{it.Number}").ToArray();
+        fields["uten"] = list
+            .Rows.Where(it => it.State == ImportedState.LeftOut)
+            .Select(it => $"{it.Number}")
+            .ToArray();
         return renderer.Desk<ImportPage>(at with { Form = new FormCollection(fields) }, list);
     }
 }

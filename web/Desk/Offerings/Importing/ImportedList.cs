@@ -23,7 +23,8 @@ public sealed record ImportedList(string Text, ImmutableArray<ImportedRow> Rows)
 
     /// <summary>True if each row that is not left out is an offering already, as after a form that was sent twice.</summary>
     public bool IsStored =>
-        Rows.Any(it => it.State == ImportedState.Stored) && Rows.All(it => it.State is ImportedState.Stored or ImportedState.LeftOut);
+        Rows.Any(it => it.State == ImportedState.Stored)
+        && Rows.All(it => it.State is ImportedState.Stored or ImportedState.LeftOut);
 
     /// <summary>A digest of each remark that the preview shows, with blanks between them.</summary>
     public string Remarks => string.Join(' ', Rows.SelectMany(DigestsOfRemarks));
@@ -35,7 +36,11 @@ public sealed record ImportedList(string Text, ImmutableArray<ImportedRow> Rows)
     /// <param name="digest">The <see cref="Digest"/> of that preview.</param>
     /// <param name="remarks">Its <see cref="Remarks"/>.</param>
     public bool WasShown(string digest, string remarks) =>
-        digest == Digest && !Rows.Where(it => it.State == ImportedState.Ready).SelectMany(DigestsOfRemarks).Except(remarks.Split(' ')).Any();
+        digest == Digest
+        && !Rows.Where(it => it.State == ImportedState.Ready)
+            .SelectMany(DigestsOfRemarks)
+            .Except(remarks.Split(' '))
+            .Any();
 
     private static IEnumerable<string> DigestsOfRemarks(ImportedRow row) =>
         row.Remarks.Select(it => Digests.OfInput([NameOf(it.Kind.ToString(), row.Number), .. it.About]));

@@ -11,21 +11,34 @@ internal static class ListedTowns
 
     /// <summary>The answers for the texts that are towns. Each text is a call to a grain; a row has only a few.</summary>
     public static async Task<Dictionary<string, KnownTown>> Find(
-        IGrainFactory grains, DeskRequest request, IEnumerable<string> texts, CancellationToken cancellation)
+        IGrainFactory grains,
+        DeskRequest request,
+        IEnumerable<string> texts,
+        CancellationToken cancellation
+    )
     {
         Task<DoorsFromPlace?> Ask(string text) => grains.DoorQueries.Near(text, request.At.Site.Now, cancellation);
-        int? Distance(DoorsFromPlace? from) => from?.Doors.FirstOrDefault(it => it.Centre == request.Organisation)?.Distance;
+        int? Distance(DoorsFromPlace? from) =>
+            from?.Doors.FirstOrDefault(it => it.Centre == request.Organisation)?.Distance;
 
         Dictionary<string, KnownTown> towns = new(StringComparer.OrdinalIgnoreCase);
         foreach (var some in texts.Distinct(StringComparer.OrdinalIgnoreCase).Chunk(AtOnce))
         {
             // The register also guesses: "Kafeen" is no town.
-            foreach (var (text, found) in some.Zip(await Task.WhenAll(some.Select(Ask))).Where(it => it.Second is { IsGuess: false }))
+            foreach (
+                var (text, found) in some.Zip(await Task.WhenAll(some.Select(Ask)))
+                    .Where(it => it.Second is { IsGuess: false })
+            )
             {
                 KnownTown town = new([found!.Name, .. found.Others], Distance(found));
                 var distances = (await Task.WhenAll(found.Others.Select(Ask))).Prepend(found).Select(Distance);
-                towns[text] = found.Others.IsEmpty || town.Distance is null ? town
-                    : town with { Nearest = town.Names.Zip(distances).MinBy(it => it.Second).First };
+                towns[text] =
+                    found.Others.IsEmpty || town.Distance is null
+                        ? town
+                        : town with
+                        {
+                            Nearest = town.Names.Zip(distances).MinBy(it => it.Second).First,
+                        };
             }
         }
 

@@ -18,21 +18,22 @@ internal static class ControlCharacters
         var first = text.AsSpan().IndexOfAnyInRange('\u0080', '\u009F') is >= 0 and var high ? high : text.Length;
         first = Math.Min(first, text.AsSpan().IndexOfAny(separators) is >= 0 and var low ? low : text.Length);
         return first == text.Length ? text : string.Create(text.Length, text, static (meant, given) =>
-        {
-            for (var i = 0; i < meant.Length; i++)
             {
-                meant[i] = AsMeant(given[i]);
-            }
-        });
+                for (var i = 0; i < meant.Length; i++)
+                {
+                    meant[i] = AsMeant(given[i]);
+                }
+            });
     }
 
     /// <summary>The same for one character.</summary>
-    public static char AsMeant(char given) => given switch
-    {
-        >= '\u0080' and <= '\u009F' => OfWindows(given),
-        '\v' or '\f' or (>= '\u001C' and <= '\u001F') => ' ',
-        _ => given,
-    };
+    public static char AsMeant(char given) =>
+        given switch
+        {
+            >= '\u0080' and <= '\u009F' => OfWindows(given),
+            '\v' or '\f' or (>= '\u001C' and <= '\u001F') => ' ',
+            _ => given,
+        };
 
     /// <summary>The character of windows-1252 with a number from 128 to 159; the control character itself for the five unused numbers.</summary>
     public static char OfWindows(int number) => windows.GetString([(byte)number])[0];

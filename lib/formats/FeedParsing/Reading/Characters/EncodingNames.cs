@@ -6,26 +6,45 @@ namespace NetworkBackend.Sources.Reading.Characters;
 internal static class EncodingNames
 {
     /// <summary>An encoding that throws on invalid bytes; null for an unknown name.</summary>
-    public static Encoding? Find(string name) => Usual(name.Trim().ToLowerInvariant()) switch
-    {
-        "utf-7" => null, // can hide markup from filters
-        var usual =>
-            CodePagesEncodingProvider.Instance.GetEncoding(usual, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback) ?? BuiltIn(usual),
-    };
+    public static Encoding? Find(string name) =>
+        Usual(name.Trim().ToLowerInvariant()) switch
+        {
+            "utf-7" => null, // can hide markup from filters
+            var usual => CodePagesEncodingProvider.Instance.GetEncoding(
+                usual,
+                EncoderFallback.ExceptionFallback,
+                DecoderFallback.ExceptionFallback
+            ) ?? BuiltIn(usual),
+        };
 
     /// <summary>
     /// Normalises common names. Texts that are declared as Latin-1 or ASCII often contain the quotation marks and dashes of windows-1252, which includes both.
     /// </summary>
-    private static string Usual(string name) => name switch
-    {
-        "utf8" or "unicode-1-1-utf-8" => "utf-8",
-        "utf16" => "utf-16",
-        "ascii" or "us-ascii" or "ansi" or "latin1" or "latin-1" or "iso8859-1" or "iso-8859-1" or "iso_8859-1" or "iso88591" or "8859-1" or "l1"
-            or "cp1252" or "cp-1252" or "win-1252" or "windows1252" or "x-cp1252" => "windows-1252",
-        "latin9" or "iso8859-15" => "iso-8859-15",
-        "macroman" or "mac-roman" => "macintosh",
-        _ => name,
-    };
+    private static string Usual(string name) =>
+        name switch
+        {
+            "utf8" or "unicode-1-1-utf-8" => "utf-8",
+            "utf16" => "utf-16",
+            "ascii"
+            or "us-ascii"
+            or "ansi"
+            or "latin1"
+            or "latin-1"
+            or "iso8859-1"
+            or "iso-8859-1"
+            or "iso_8859-1"
+            or "iso88591"
+            or "8859-1"
+            or "l1"
+            or "cp1252"
+            or "cp-1252"
+            or "win-1252"
+            or "windows1252"
+            or "x-cp1252" => "windows-1252",
+            "latin9" or "iso8859-15" => "iso-8859-15",
+            "macroman" or "mac-roman" => "macintosh",
+            _ => name,
+        };
 
     private static Encoding? BuiltIn(string name)
     {

@@ -44,7 +44,10 @@ internal static partial class FeedText
             return null;
         }
 
-        if (encoding.WebName is "utf-8" or "utf-16" or "utf-16BE" or "utf-32" or "utf-32BE" || (MixedText.IsUtf8(bytes) && !bytes.Contains((byte)0x1B)))
+        if (
+            encoding.WebName is "utf-8" or "utf-16" or "utf-16BE" or "utf-32" or "utf-32BE"
+            || (MixedText.IsUtf8(bytes) && !bytes.Contains((byte)0x1B))
+        )
         {
             if (encoding.WebName != "utf-8" && !MixedText.IsAscii(bytes))
             {
@@ -66,10 +69,15 @@ internal static partial class FeedText
     }
 
     private static string? Charset(string? contentType) =>
-        contentType is not null && CharsetParameter().Match(contentType) is { Success: true } match ? match.Groups[1].Value : null;
+        contentType is not null && CharsetParameter().Match(contentType) is { Success: true } match
+            ? match.Groups[1].Value
+            : null;
 
     private static string? Declared(ReadOnlySpan<byte> bytes) =>
-        Declaration().Match(Encoding.Latin1.GetString(bytes[..Math.Min(bytes.Length, Beginning)])) is { Success: true } match ? match.Groups[1].Value : null;
+        Declaration().Match(Encoding.Latin1.GetString(bytes[..Math.Min(bytes.Length, Beginning)]))
+            is { Success: true } match
+            ? match.Groups[1].Value
+            : null;
 
     private static string Checked(string text, FlawList flaws)
     {
@@ -83,9 +91,15 @@ internal static partial class FeedText
 
     private static string Shown(string name) => name.Length <= 40 ? name : $"{name[..40]}…";
 
-    [GeneratedRegex(@"charset\s*=\s*[""']?\s*([A-Za-z0-9._:-]{1,60})", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"charset\s*=\s*[""']?\s*([A-Za-z0-9._:-]{1,60})",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex CharsetParameter();
 
-    [GeneratedRegex(@"<\?xml[^>]{0,200}?encoding\s*=\s*[""']\s*([A-Za-z0-9._:-]{1,60})", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"<\?xml[^>]{0,200}?encoding\s*=\s*[""']\s*([A-Za-z0-9._:-]{1,60})",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
+    )]
     private static partial Regex Declaration();
 }

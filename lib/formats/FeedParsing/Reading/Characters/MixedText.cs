@@ -33,7 +33,10 @@ internal static class MixedText
             }
             else
             {
-                flaws.Add(FlawCodes.MixedEncodings, "Some bytes of the feed are not UTF-8; they were read as windows-1252.");
+                flaws.Add(
+                    FlawCodes.MixedEncodings,
+                    "Some bytes of the feed are not UTF-8; they were read as windows-1252."
+                );
                 text.Append(windows.GetString(bytes[..length]));
             }
 

@@ -27,7 +27,11 @@ internal static partial class FeedDates
             return null;
         }
 
-        if (text.Length > LongestText || Parse(text.Trim(), FeedLanguages.IsOfNorway(reading.Language) ? reading.Language : language) is not { } date)
+        if (
+            text.Length > LongestText
+            || Parse(text.Trim(), FeedLanguages.IsOfNorway(reading.Language) ? reading.Language : language)
+                is not { } date
+        )
         {
             reading.Flaws.Add(FlawCodes.DateUnreadable, "A date in the feed is invalid; the item gets none.");
             return null;
@@ -71,10 +75,12 @@ internal static partial class FeedDates
 
     private static FeedDate? Seconds(string text) =>
         Digits().IsMatch(text) && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-        ? text.Length is 9 or 10 ? new(DateTimeOffset.FromUnixTimeSeconds(number), false)
-            : text.Length is 12 or 13 ? new(DateTimeOffset.FromUnixTimeMilliseconds(number), false)
-            : null
-        : null;
+            ? text.Length is 9 or 10
+                ? new(DateTimeOffset.FromUnixTimeSeconds(number), false)
+                : text.Length is 12 or 13
+                    ? new(DateTimeOffset.FromUnixTimeMilliseconds(number), false)
+                    : null
+            : null;
 
     private static FeedDate? Iso(string text, string? language)
     {
@@ -85,7 +91,13 @@ internal static partial class FeedDates
         }
 
         return Date(
-            Number(match, "year"), Number(match, "month") ?? 1, Number(match, "day") ?? 1, Clock.Of(match), match.Groups["zone"].Value, language);
+            Number(match, "year"),
+            Number(match, "month") ?? 1,
+            Number(match, "day") ?? 1,
+            Clock.Of(match),
+            match.Groups["zone"].Value,
+            language
+        );
     }
 
     /// <summary>Parses day and month by name or number, a year, and an optional time, with either the day or the month first.</summary>
@@ -96,12 +108,26 @@ internal static partial class FeedDates
         var rest = clock.Success ? $"{text[..clock.Index]} {text[(clock.Index + clock.Length + zone.Length)..]}" : text;
         if (MonthByName(rest) is { } named)
         {
-            return Date(named.Year, named.Month, named.Day, clock.Success ? Clock.Of(clock) : null, zone.Length > 0 ? zone : ZoneAt(named.After), language);
+            return Date(
+                named.Year,
+                named.Month,
+                named.Day,
+                clock.Success ? Clock.Of(clock) : null,
+                zone.Length > 0 ? zone : ZoneAt(named.After),
+                language
+            );
         }
 
         var numbers = NumericForm().Match(rest);
         return numbers.Success
-            ? Date(Year(numbers.Groups["year"].Value), Number(numbers, "month"), Number(numbers, "day"), clock.Success ? Clock.Of(clock) : null, zone, language)
+            ? Date(
+                Year(numbers.Groups["year"].Value),
+                Number(numbers, "month"),
+                Number(numbers, "day"),
+                clock.Success ? Clock.Of(clock) : null,
+                zone,
+                language
+            )
             : null;
     }
 
@@ -109,8 +135,11 @@ internal static partial class FeedDates
     {
         foreach (Match match in NamedForm().Matches(text))
         {
-            if (MonthNames.Number(match.Groups["month"].Value) is { } month
-                && int.TryParse(match.Groups["day"].Value, CultureInfo.InvariantCulture, out var day) && Year(match.Groups["year"].Value) is { } year)
+            if (
+                MonthNames.Number(match.Groups["month"].Value) is { } month
+                && int.TryParse(match.Groups["day"].Value, CultureInfo.InvariantCulture, out var day)
+                && Year(match.Groups["year"].Value) is { } year
+            )
             {
                 return (year, month, day, text[(match.Index + match.Length)..]);
             }
@@ -120,11 +149,17 @@ internal static partial class FeedDates
     }
 
     /// <summary>The zone at the beginning of a text, with preceding blanks; empty if another word begins there, such as a month.</summary>
-    private static string ZoneAt(string text) => ZoneForm().Match(text) is { Success: true, Value: var zone } && Zones.IsOne(zone) ? zone : "";
+    private static string ZoneAt(string text) =>
+        ZoneForm().Match(text) is { Success: true, Value: var zone } && Zones.IsOne(zone) ? zone : "";
 
     private static FeedDate? Date(int? year, int? month, int? day, Clock? clock, string zone, string? language)
     {
-        if (year is not (>= 1000 and <= 9998) || month is not (>= 1 and <= 12) || day is not >= 1 || day > DateTime.DaysInMonth(year.Value, month.Value))
+        if (
+            year is not (>= 1000 and <= 9998)
+            || month is not (>= 1 and <= 12)
+            || day is not >= 1
+            || day > DateTime.DaysInMonth(year.Value, month.Value)
+        )
         {
             return null;
         }
@@ -142,17 +177,30 @@ internal static partial class FeedDates
     }
 
     private static int? Number(Match match, string group) =>
-        match.Groups[group] is { Success: true, Value: var digits } ? int.Parse(digits, CultureInfo.InvariantCulture) : null;
+        match.Groups[group] is { Success: true, Value: var digits }
+            ? int.Parse(digits, CultureInfo.InvariantCulture)
+            : null;
 
     /// <summary>Two digits up to 49 belong to this century; three digits are counted from 1900 (RFC 2822, 4.3).</summary>
-    private static int? Year(string digits) => int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var year)
-        ? digits.Length switch { 2 => year < 50 ? 2000 + year : 1900 + year, 3 => 1900 + year, 4 => year, _ => null }
-        : null;
+    private static int? Year(string digits) =>
+        int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var year)
+            ? digits.Length switch
+            {
+                2 => year < 50 ? 2000 + year : 1900 + year,
+                3 => 1900 + year,
+                4 => year,
+                _ => null,
+            }
+            : null;
 
     /// <summary>A time of day. The second may be 60, for leap seconds.</summary>
     private sealed record Clock(int Hour, int Minute, int Second, TimeSpan Fraction)
     {
-        public bool IsOne => Hour is >= 0 and <= 24 && Minute is >= 0 and < 60 && Second is >= 0 and <= 60 && (Hour < 24 || (Minute == 0 && Second == 0));
+        public bool IsOne =>
+            Hour is >= 0 and <= 24
+            && Minute is >= 0 and < 60
+            && Second is >= 0 and <= 60
+            && (Hour < 24 || (Minute == 0 && Second == 0));
 
         public TimeSpan Time => new TimeSpan(Hour, Minute, Math.Min(Second, 59)) + Fraction;
 
@@ -166,10 +214,20 @@ internal static partial class FeedDates
             var fraction = match.Groups["fraction"].Value;
             var half = match.Groups["half"].Value.ToLowerInvariant();
             return new(
-                half.Replace(".", "", StringComparison.Ordinal) switch { "pm" when hour < 12 => hour + 12, "am" when hour == 12 => 0, _ => hour },
+                half.Replace(".", "", StringComparison.Ordinal) switch
+                {
+                    "pm" when hour < 12 => hour + 12,
+                    "am" when hour == 12 => 0,
+                    _ => hour,
+                },
                 Number(match, "minute") ?? 0,
                 Number(match, "second") ?? 0,
-                fraction.Length == 0 ? TimeSpan.Zero : TimeSpan.FromMicroseconds(long.Parse(fraction.PadRight(6, '0')[..6], CultureInfo.InvariantCulture)));
+                fraction.Length == 0
+                    ? TimeSpan.Zero
+                    : TimeSpan.FromMicroseconds(
+                        long.Parse(fraction.PadRight(6, '0')[..6], CultureInfo.InvariantCulture)
+                    )
+            );
         }
     }
 
@@ -177,21 +235,33 @@ internal static partial class FeedDates
     private static partial Regex Digits();
 
     [GeneratedRegex(
-        @"^(?<year>\d{4})(?:-?(?<month>\d\d)(?:-?(?<day>\d\d))?)?(?:[T\s]+(?<hour>\d\d)(?::?(?<minute>\d\d)(?::?(?<second>\d\d)(?:[.,](?<fraction>\d{1,12}))?)?)?\s*(?<zone>(?:UTC|GMT)?[+-]\d{1,2}(?::?\d\d)?|[A-Za-z]{1,5}|[A-Za-z]+/[A-Za-z_/]+)?(?:\[[^\]]{1,40}\]|\s+[A-Z]{2,5})?)?$", RegexOptions.CultureInvariant)]
+        @"^(?<year>\d{4})(?:-?(?<month>\d\d)(?:-?(?<day>\d\d))?)?(?:[T\s]+(?<hour>\d\d)(?::?(?<minute>\d\d)(?::?(?<second>\d\d)(?:[.,](?<fraction>\d{1,12}))?)?)?\s*(?<zone>(?:UTC|GMT)?[+-]\d{1,2}(?::?\d\d)?|[A-Za-z]{1,5}|[A-Za-z]+/[A-Za-z_/]+)?(?:\[[^\]]{1,40}\]|\s+[A-Z]{2,5})?)?$",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex IsoForm();
 
     [GeneratedRegex(
-        @"(?:\bkl(?:okka|okken)?\.?\s*|\bat\s+)?\b(?<hour>\d{1,2})(?::|(?<=\bkl\.?\s*\d{1,2})\.)(?<minute>\d\d)(?:[:.](?<second>\d\d)(?:[.,](?<fraction>\d{1,12}))?)?(?:\s*(?<half>[AaPp]\.?[Mm]\b\.?))?", RegexOptions.CultureInvariant)]
+        @"(?:\bkl(?:okka|okken)?\.?\s*|\bat\s+)?\b(?<hour>\d{1,2})(?::|(?<=\bkl\.?\s*\d{1,2})\.)(?<minute>\d\d)(?:[:.](?<second>\d\d)(?:[.,](?<fraction>\d{1,12}))?)?(?:\s*(?<half>[AaPp]\.?[Mm]\b\.?))?",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex ClockForm();
 
     [GeneratedRegex(
-        @"(?<!\d)(?<day>\d{1,2})(?:st|nd|rd|th)?[.\s-]+(?<month>\p{L}{3,})\.?,?[\s-]+(?<year>\d{4}|\d{2,3})(?!\d)|(?<month>\p{L}{3,})\.?\s+(?<day>\d{1,2})(?:st|nd|rd|th)?,?\s+(?<year>\d{4})(?!\d)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
+        @"(?<!\d)(?<day>\d{1,2})(?:st|nd|rd|th)?[.\s-]+(?<month>\p{L}{3,})\.?,?[\s-]+(?<year>\d{4}|\d{2,3})(?!\d)|(?<month>\p{L}{3,})\.?\s+(?<day>\d{1,2})(?:st|nd|rd|th)?,?\s+(?<year>\d{4})(?!\d)",
+        RegexOptions.CultureInvariant | RegexOptions.IgnoreCase
+    )]
     private static partial Regex NamedForm();
 
-    [GeneratedRegex(@"(?<!\d)(?<day>\d{1,2})[./](?<month>\d{1,2})[./](?<year>\d{4}|\d{2})(?!\d)", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"(?<!\d)(?<day>\d{1,2})[./](?<month>\d{1,2})[./](?<year>\d{4}|\d{2})(?!\d)",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex NumericForm();
 
-    [GeneratedRegex(@"^\s*(?:(?:UTC|GMT|UT|Z)?\s?[+-]\d{1,2}(?::?\d\d)?(?!\d)|[A-Za-z]+/[A-Za-z_/]+|[A-Za-z]{1,5}\b)", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^\s*(?:(?:UTC|GMT|UT|Z)?\s?[+-]\d{1,2}(?::?\d\d)?(?!\d)|[A-Za-z]+/[A-Za-z_/]+|[A-Za-z]{1,5}\b)",
+        RegexOptions.CultureInvariant
+    )]
     private static partial Regex ZoneForm();
 
     [GeneratedRegex(@"\(((?:[^()\\]|\\.)*)\)")]

@@ -20,10 +20,14 @@ internal static class MonthNames
         from length in Enumerable.Range(3, name.Length - 2)
         group month + 1 by name[..length] into same
         where same.Distinct().Count() == 1
-        select KeyValuePair.Create(same.Key, same.First())).ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
+        select KeyValuePair.Create(same.Key, same.First())
+    ).ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The number of a month from 1; null for other words. Sámi case endings are ignored.</summary>
-    public static int? Number(string name) => numbers.TryGetValue(name, out var number) ? number
-        : name.IndexOf("mánu", StringComparison.OrdinalIgnoreCase) is > 2 and var stem && numbers.TryGetValue(name[..stem], out number) ? number
+    public static int? Number(string name) =>
+        numbers.TryGetValue(name, out var number) ? number
+        : name.IndexOf("mánu", StringComparison.OrdinalIgnoreCase) is > 2 and var stem
+        && numbers.TryGetValue(name[..stem], out number)
+            ? number
         : null;
 }

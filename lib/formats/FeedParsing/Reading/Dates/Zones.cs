@@ -30,7 +30,10 @@ internal static class Zones
     public static TimeSpan? Offset(string zone)
     {
         var name = zone.Trim();
-        if (name.IndexOfAny(['+', '-']) is > 0 and var sign && name[..sign].Trim().ToUpperInvariant() is "UTC" or "GMT" or "UT" or "Z")
+        if (
+            name.IndexOfAny(['+', '-']) is > 0 and var sign
+            && name[..sign].Trim().ToUpperInvariant() is "UTC" or "GMT" or "UT" or "Z"
+        )
         {
             name = name[sign..];
         }
@@ -38,16 +41,26 @@ internal static class Zones
         if (name is ['+' or '-', ..])
         {
             var digits = name[1..].Replace(":", "", StringComparison.Ordinal);
-            return int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && digits.Length is >= 1 and <= 4
-                && (digits.Length <= 2 ? new TimeSpan(number, 0, 0) : new TimeSpan(number / 100, number % 100, 0)) is var size && size <= TimeSpan.FromHours(14)
-                    ? name[0] == '-' ? -size : size
-                    : null;
+            return
+                int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                && digits.Length is >= 1 and <= 4
+                && (digits.Length <= 2 ? new TimeSpan(number, 0, 0) : new TimeSpan(number / 100, number % 100, 0))
+                    is var size
+                && size <= TimeSpan.FromHours(14)
+                ? name[0] == '-'
+                    ? -size
+                    : size
+                : null;
         }
 
-        return hours.TryGetValue(name, out var known) ? TimeSpan.FromHours(known) : name is [var letter] && char.IsAsciiLetterUpper(letter) ? TimeSpan.Zero
+        return hours.TryGetValue(name, out var known) ? TimeSpan.FromHours(known)
+            : name is [var letter] && char.IsAsciiLetterUpper(letter) ? TimeSpan.Zero
             : null;
     }
 
     private static TimeZoneInfo? Place(string zone) =>
-        zone.Contains('/', StringComparison.Ordinal) && TimeZoneInfo.TryFindSystemTimeZoneById(zone.Trim(), out var place) ? place : null;
+        zone.Contains('/', StringComparison.Ordinal)
+        && TimeZoneInfo.TryFindSystemTimeZoneById(zone.Trim(), out var place)
+            ? place
+            : null;
 }

@@ -18,7 +18,10 @@ internal static class AtomParser
         Element[] entries = [.. feed.All(space, "entry")];
         if (entries.Length > FeedReader.MostItems)
         {
-            reading.Flaws.Add(FlawCodes.TooManyItems, $"The feed has more than {FeedReader.MostItems} items; the others were ignored.");
+            reading.Flaws.Add(
+                FlawCodes.TooManyItems,
+                $"The feed has more than {FeedReader.MostItems} items; the others were ignored."
+            );
         }
 
         return new()
@@ -32,17 +35,28 @@ internal static class AtomParser
             Self = Linked(links, "self", at, reading).FirstOrDefault(),
             Hubs = Linked(links, "hub", at, reading),
             Rhythm = Rhythms.Of(feed),
-            Written = FeedDates.Read(feed.TextOf(space, "updated") ?? feed.TextOf(space, "modified"), language, reading)?.Instant,
+            Written = FeedDates
+                .Read(feed.TextOf(space, "updated") ?? feed.TextOf(space, "modified"), language, reading)
+                ?.Instant,
             Items = [.. entries.Take(FeedReader.MostItems).Select(it => Entry(it, space, language, at, home, reading))],
         };
     }
 
-    private static FeedItem Entry(Element entry, string space, string? feedsLanguage, Uri feedsBase, string? home, Reading reading)
+    private static FeedItem Entry(
+        Element entry,
+        string space,
+        string? feedsLanguage,
+        Uri feedsBase,
+        string? home,
+        Reading reading
+    )
     {
-        var language = FeedLanguages.Of(entry["xml:lang"] ?? entry.First(space, "content")?["xml:lang"]) ?? feedsLanguage;
+        var language = FeedLanguages.Of(entry["xml:lang"] ?? entry.First(space, "content")?["xml:lang"])
+            ?? feedsLanguage;
         var at = Addresses.Base(entry["xml:base"], feedsBase);
         var content = entry.First(space, "content");
-        var address = Linked([.. entry.All(space, "link")], "alternate", at, reading).FirstOrDefault() ?? Addresses.Whole(content?["src"], at, reading.Flaws);
+        var address = Linked([.. entry.All(space, "link")], "alternate", at, reading).FirstOrDefault()
+            ?? Addresses.Whole(content?["src"], at, reading.Flaws);
         var within = Addresses.OfText(address, home, at, reading.Address);
         return new()
         {
@@ -54,16 +68,34 @@ internal static class AtomParser
             Base = Addresses.Base(content?["xml:base"], within).AbsoluteUri,
             Authors = AuthorNames.Of(People(entry, space)),
             Published = FeedDates.Read(
-                entry.TextOf(space, "published") ?? entry.TextOf(space, "issued") ?? entry.TextOf(space, "created") ?? entry.TextOf("dcterms", "issued"),
-                language, reading),
-            Updated = FeedDates.Read(entry.TextOf(space, "updated") ?? entry.TextOf(space, "modified"), language, reading),
+                entry.TextOf(space, "published")
+                    ?? entry.TextOf(space, "issued")
+                    ?? entry.TextOf(space, "created")
+                    ?? entry.TextOf("dcterms", "issued"),
+                language,
+                reading
+            ),
+            Updated = FeedDates.Read(
+                entry.TextOf(space, "updated") ?? entry.TextOf(space, "modified"),
+                language,
+                reading
+            ),
             Language = language,
-            Categories = [.. entry.All(space, "category").Select(it => FeedHeading.OneLine(it["label"] ?? it["term"])).OfType<string>()
-                .Distinct(StringComparer.OrdinalIgnoreCase)],
+            Categories =
+            [
+                .. entry
+                    .All(space, "category")
+                    .Select(it => FeedHeading.OneLine(it["label"] ?? it["term"]))
+                    .OfType<string>()
+                    .Distinct(StringComparer.OrdinalIgnoreCase),
+            ],
             Media = MediaParser.Of(entry, within, reading),
             Origin = entry.First(space, "source") is { } source
-                ? new(source.TextOf(space, "id"), Title(source.First(space, "title")),
-                    Linked([.. source.All(space, "link")], "self", at, reading).FirstOrDefault())
+                ? new(
+                    source.TextOf(space, "id"),
+                    Title(source.First(space, "title")),
+                    Linked([.. source.All(space, "link")], "self", at, reading).FirstOrDefault()
+                )
                 : null,
         };
     }
@@ -85,14 +117,17 @@ internal static class AtomParser
 
     /// <summary>A title without a type is plain text (RFC 4287, 3.1), but many feeds have HTML in it.</summary>
     private static string? Title(Element? title) =>
-        title is null ? null : title.HasElements ? FeedHeading.OneLine(title.Text) : FeedHeading.OfHtml(Unpacked(title));
+        title is null ? null
+        : title.HasElements ? FeedHeading.OneLine(title.Text)
+        : FeedHeading.OfHtml(Unpacked(title));
 
     /// <summary>The content as HTML (RFC 4287, 4.1.3); null if it is not text.</summary>
     private static string? Html(Element? content)
     {
         var type = content?["type"]?.Trim().ToLowerInvariant() ?? "text";
         var isPacked = IsPacked(content);
-        var html = content is null || (isPacked && !type.StartsWith("text", StringComparison.Ordinal)) ? null
+        var html =
+            content is null || (isPacked && !type.StartsWith("text", StringComparison.Ordinal)) ? null
             : type is "xhtml" or "application/xhtml+xml" || content.HasElements ? content.Html
             : Unpacked(content) is not { } text ? null
             : type is "html" or "text/html" || FeedHeading.LooksLikeHtml(text) ? text
@@ -119,9 +154,15 @@ internal static class AtomParser
         }
     }
 
-    private static bool IsPacked(Element? text) => text?["mode"]?.Trim().Equals("base64", StringComparison.OrdinalIgnoreCase) == true;
+    private static bool IsPacked(Element? text) =>
+        text?["mode"]?.Trim().Equals("base64", StringComparison.OrdinalIgnoreCase) == true;
 
     private static ImmutableArray<string> Linked(Element[] links, string relation, Uri at, Reading reading) =>
-        [.. links.Where(it => (it["rel"] ?? "alternate") == relation).OrderBy(it => it["type"] is null or "text/html" ? 0 : 1)
-            .Select(it => Addresses.Whole(it["href"], Addresses.Base(it["xml:base"], at), reading.Flaws)).OfType<string>()];
+        [
+            .. links
+                .Where(it => (it["rel"] ?? "alternate") == relation)
+                .OrderBy(it => it["type"] is null or "text/html" ? 0 : 1)
+                .Select(it => Addresses.Whole(it["href"], Addresses.Base(it["xml:base"], at), reading.Flaws))
+                .OfType<string>(),
+        ];
 }

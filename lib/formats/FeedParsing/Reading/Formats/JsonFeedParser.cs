@@ -9,7 +9,12 @@ namespace NetworkBackend.Sources.Reading.Formats;
 /// <summary>Parses JSON Feed 1.0 and 1.1 (jsonfeed.org/version/1.1).</summary>
 internal static class JsonFeedParser
 {
-    private static readonly JsonDocumentOptions lenient = new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip, MaxDepth = 64 };
+    private static readonly JsonDocumentOptions lenient = new()
+    {
+        AllowTrailingCommas = true,
+        CommentHandling = JsonCommentHandling.Skip,
+        MaxDepth = 64,
+    };
 
     public static ParsedFeed Read(string text, Reading reading)
     {
@@ -21,7 +26,10 @@ internal static class JsonFeedParser
         using (document)
         {
             var feed = document.RootElement;
-            if (feed.ValueKind != JsonValueKind.Object || feed.Property("items") is not { ValueKind: JsonValueKind.Array } items)
+            if (
+                feed.ValueKind != JsonValueKind.Object
+                || feed.Property("items") is not { ValueKind: JsonValueKind.Array } items
+            )
             {
                 reading.Flaws.Add(FlawCodes.NotAFeed, "The document is JSON, but not a JSON Feed.");
                 return new();
@@ -30,7 +38,10 @@ internal static class JsonFeedParser
             var language = FeedLanguages.Of(feed.Text("language"));
             if (items.GetArrayLength() > FeedReader.MostItems)
             {
-                reading.Flaws.Add(FlawCodes.TooManyItems, $"The feed has more than {FeedReader.MostItems} items; the others were ignored.");
+                reading.Flaws.Add(
+                    FlawCodes.TooManyItems,
+                    $"The feed has more than {FeedReader.MostItems} items; the others were ignored."
+                );
             }
 
             return new()
@@ -41,10 +52,21 @@ internal static class JsonFeedParser
                 Language = language,
                 Home = Addresses.Whole(feed.Text("home_page_url"), reading.Address, reading.Flaws),
                 Self = Addresses.Whole(feed.Text("feed_url"), reading.Address, reading.Flaws),
-                Hubs = [.. feed.Listed("hubs").Where(it => it.Text("type")?.ToLowerInvariant() == "websub").Select(
-                    it => Addresses.Whole(it.Text("url"), reading.Address, reading.Flaws)).OfType<string>()],
-                Items = [.. items.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object).Take(FeedReader.MostItems)
-                    .Select(it => Item(it, feed, language, reading))],
+                Hubs =
+                [
+                    .. feed.Listed("hubs")
+                        .Where(it => it.Text("type")?.ToLowerInvariant() == "websub")
+                        .Select(it => Addresses.Whole(it.Text("url"), reading.Address, reading.Flaws))
+                        .OfType<string>(),
+                ],
+                Items =
+                [
+                    .. items
+                        .EnumerateArray()
+                        .Where(it => it.ValueKind == JsonValueKind.Object)
+                        .Take(FeedReader.MostItems)
+                        .Select(it => Item(it, feed, language, reading)),
+                ],
             };
         }
     }
@@ -57,7 +79,10 @@ internal static class JsonFeedParser
         }
         catch (JsonException)
         {
-            reading.Flaws.Add(FlawCodes.NotQuiteJson, "The feed is not valid JSON. Its errors were corrected where possible.");
+            reading.Flaws.Add(
+                FlawCodes.NotQuiteJson,
+                "The feed is not valid JSON. Its errors were corrected where possible."
+            );
         }
 
         try
@@ -80,54 +105,86 @@ internal static class JsonFeedParser
             Id = item.Text("id"),
             Title = FeedHeading.OneLine(item.Text("title")),
             Address = address,
-            Content = item.Text("content_html") ?? (item.Text("content_text") is { } plain ? FeedHeading.AsHtml(plain) : null),
+            Content = item.Text("content_html")
+                ?? (item.Text("content_text") is { } plain ? FeedHeading.AsHtml(plain) : null),
             Summary = item.Text("summary") is { } summary ? FeedHeading.AsHtml(summary) : null,
             Base = address ?? reading.Address.AbsoluteUri,
             Authors = AuthorNames.Of(People(item) is { IsEmpty: false } own ? own : People(feed)),
             Published = FeedDates.Read(item.Text("date_published"), language, reading),
             Updated = FeedDates.Read(item.Text("date_modified"), language, reading),
             Language = language,
-            Categories = [.. item.Strings("tags").Select(FeedHeading.OneLine).OfType<string>().Distinct(StringComparer.OrdinalIgnoreCase)],
+            Categories =
+            [
+                .. item.Strings("tags")
+                    .Select(FeedHeading.OneLine)
+                    .OfType<string>()
+                    .Distinct(StringComparer.OrdinalIgnoreCase),
+            ],
             Media = Media(item, reading),
         };
     }
 
     private static ImmutableArray<string?> People(JsonElement of) =>
-        [.. of.Listed("authors").Select(it => it.Text("name")),
-            .. of.Property("author") is { ValueKind: JsonValueKind.Object } one ? new[] { one.Text("name") } : []];
+        [
+            .. of.Listed("authors").Select(it => it.Text("name")),
+            .. of.Property("author") is { ValueKind: JsonValueKind.Object } one ? new[] { one.Text("name") } : [],
+        ];
 
     private static ImmutableArray<FeedMedia> Media(JsonElement item, Reading reading)
     {
-        var pictures = new[] { item.Text("image"), item.Text("banner_image") }.Select(it => Addresses.Whole(it, reading.Address, reading.Flaws))
+        var pictures = new[] { item.Text("image"), item.Text("banner_image") }
+            .Select(it => Addresses.Whole(it, reading.Address, reading.Flaws))
             .OfType<string>()
             .Select(it => new FeedMedia(it, null, null, true, null));
-        var files = item.Listed("attachments").Select(it => Addresses.Whole(it.Text("url"), reading.Address, reading.Flaws) is { } address
-            ? new FeedMedia(
-                address, it.Text("mime_type"),
-                it.Property("size_in_bytes") is { ValueKind: JsonValueKind.Number } size && size.TryGetInt64(out var bytes) ? bytes : null,
-                it.Text("mime_type")?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true, FeedHeading.OneLine(it.Text("title")),
-                it.Property("duration_in_seconds") is { ValueKind: JsonValueKind.Number } time && time.TryGetInt32(out var seconds) && seconds > 0
-                    ? seconds : null)
-            : null);
+        var files = item.Listed("attachments")
+            .Select(it =>
+                Addresses.Whole(it.Text("url"), reading.Address, reading.Flaws) is { } address
+                    ? new FeedMedia(
+                        address,
+                        it.Text("mime_type"),
+                        it.Property("size_in_bytes") is { ValueKind: JsonValueKind.Number } size
+                        && size.TryGetInt64(out var bytes)
+                            ? bytes
+                            : null,
+                        it.Text("mime_type")?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true,
+                        FeedHeading.OneLine(it.Text("title")),
+                        it.Property("duration_in_seconds") is { ValueKind: JsonValueKind.Number } time
+                        && time.TryGetInt32(out var seconds)
+                        && seconds > 0
+                            ? seconds
+                            : null
+                    )
+                    : null
+            );
         return [.. pictures.Concat(files.OfType<FeedMedia>()).DistinctBy(it => it.Address).Take(100)];
     }
 
     private static JsonElement? Property(this JsonElement of, string name) =>
-        of.ValueKind == JsonValueKind.Object && of.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? value : null;
+        of.ValueKind == JsonValueKind.Object
+        && of.TryGetProperty(name, out var value)
+        && value.ValueKind != JsonValueKind.Null
+            ? value
+            : null;
 
     /// <summary>A text, or a number as text, because some feeds have numeric ids.</summary>
-    private static string? Text(this JsonElement of, string name) => of.Property(name) switch
-    {
-        { ValueKind: JsonValueKind.String } it => Decoded(it) is { } text && !string.IsNullOrWhiteSpace(text) ? text : null,
-        { ValueKind: JsonValueKind.Number } it => it.GetRawText(),
-        _ => null,
-    };
+    private static string? Text(this JsonElement of, string name) =>
+        of.Property(name) switch
+        {
+            { ValueKind: JsonValueKind.String } it => Decoded(it) is { } text && !string.IsNullOrWhiteSpace(text)
+                ? text
+                : null,
+            { ValueKind: JsonValueKind.Number } it => it.GetRawText(),
+            _ => null,
+        };
 
     private static IEnumerable<JsonElement> Listed(this JsonElement of, string name) =>
-        of.Property(name) is { ValueKind: JsonValueKind.Array } list ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object) : [];
+        of.Property(name) is { ValueKind: JsonValueKind.Array } list
+            ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.Object)
+            : [];
 
     private static IEnumerable<string?> Strings(this JsonElement of, string name) =>
-        of.Property(name) is { ValueKind: JsonValueKind.Array } list ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.String).Select(Decoded)
+        of.Property(name) is { ValueKind: JsonValueKind.Array } list
+            ? list.EnumerateArray().Where(it => it.ValueKind == JsonValueKind.String).Select(Decoded)
             : [];
 
     /// <summary>The decoded text; null if it contains half of a surrogate pair.</summary>

@@ -7,7 +7,10 @@ internal static class LinkedFeeds
 {
     public static ParsedFeed Read(Element root, Reading reading)
     {
-        reading.Flaws.Add(FlawCodes.IsAPage, "The document is a web page, not a feed. Use the URL of a feed; those that the page links to are listed.");
+        reading.Flaws.Add(
+            FlawCodes.IsAPage,
+            "The document is a web page, not a feed. Use the URL of a feed; those that the page links to are listed."
+        );
         var all = Within(root).ToList();
         var at = Addresses.Base(all.FirstOrDefault(it => it.Name == "base")?["href"], reading.Address);
         return new()
@@ -17,15 +20,26 @@ internal static class LinkedFeeds
             Feeds =
             [
                 .. all.Where(it => it.Name == "link" && IsFeed(it))
-                    .Select(it => Addresses.Whole(it["href"], at, reading.Flaws) is { } address
-                        ? new LinkedFeed(address, FeedHeading.OfHtml(it["title"]), it["type"]!) : null)
-                    .OfType<LinkedFeed>().DistinctBy(it => it.Address).Take(20),
+                    .Select(it =>
+                        Addresses.Whole(it["href"], at, reading.Flaws) is { } address
+                            ? new LinkedFeed(address, FeedHeading.OfHtml(it["title"]), it["type"]!)
+                            : null
+                    )
+                    .OfType<LinkedFeed>()
+                    .DistinctBy(it => it.Address)
+                    .Take(20),
             ],
         };
     }
 
-    private static bool IsFeed(Element link) => link["rel"]?.Split(' ').Contains("alternate", StringComparer.OrdinalIgnoreCase) == true
-        && link["type"]?.Trim().ToLowerInvariant() is "application/rss+xml" or "application/atom+xml" or "application/feed+json" or "application/rdf+xml";
+    private static bool IsFeed(Element link) =>
+        link["rel"]?.Split(' ').Contains("alternate", StringComparer.OrdinalIgnoreCase) == true
+        && link["type"]?.Trim().ToLowerInvariant()
+            is "application/rss+xml"
+                or "application/atom+xml"
+                or "application/feed+json"
+                or "application/rdf+xml";
 
-    private static IEnumerable<Element> Within(Element element) => element.Children.SelectMany(it => Within(it).Prepend(it));
+    private static IEnumerable<Element> Within(Element element) =>
+        element.Children.SelectMany(it => Within(it).Prepend(it));
 }

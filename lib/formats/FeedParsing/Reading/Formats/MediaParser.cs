@@ -13,30 +13,54 @@ internal static class MediaParser
     private const int LongestPart = 7 * 24 * 60 * 60;
 
     public static ImmutableArray<FeedMedia> Of(Element item, Uri at, Reading reading) =>
-    [
-        .. item.All("", "enclosure").Select(it => Media(item, it, it["url"], it["length"], at, reading))
-            .Concat(item.All("atom", "link").Where(it => it["rel"] == "enclosure").Select(it => Media(item, it, it["href"], it["length"], at, reading)))
-            .Concat(item.All("media", "content").Concat(item.All("media", "group").SelectMany(it => it.All("media", "content"))).Select(
-                it => Media(item, it, it["url"], it["filesize"], at, reading)))
-            .Concat(Previews(item).Select(it => Media(item, it, it["url"] ?? it["href"], length: null, at, reading)))
-            .OfType<FeedMedia>().DistinctBy(it => it.Address).Take(Most),
-    ];
+        [
+            .. item.All("", "enclosure")
+                .Select(it => Media(item, it, it["url"], it["length"], at, reading))
+                .Concat(
+                    item.All("atom", "link")
+                        .Where(it => it["rel"] == "enclosure")
+                        .Select(it => Media(item, it, it["href"], it["length"], at, reading))
+                )
+                .Concat(
+                    item.All("media", "content")
+                        .Concat(item.All("media", "group").SelectMany(it => it.All("media", "content")))
+                        .Select(it => Media(item, it, it["url"], it["filesize"], at, reading))
+                )
+                .Concat(
+                    Previews(item).Select(it => Media(item, it, it["url"] ?? it["href"], length: null, at, reading))
+                )
+                .OfType<FeedMedia>()
+                .DistinctBy(it => it.Address)
+                .Take(Most),
+        ];
 
     /// <summary>The pictures that stand for a film or an episode.</summary>
     private static IEnumerable<Element> Previews(Element item) =>
-        item.All("media", "group").Prepend(item).SelectMany(it => it.All("media", "thumbnail")).Concat(item.All("itunes", "image"));
+        item.All("media", "group")
+            .Prepend(item)
+            .SelectMany(it => it.All("media", "thumbnail"))
+            .Concat(item.All("itunes", "image"));
 
-    private static FeedMedia? Media(Element item, Element element, string? address, string? length, Uri at, Reading reading) =>
+    private static FeedMedia? Media(
+        Element item,
+        Element element,
+        string? address,
+        string? length,
+        Uri at,
+        Reading reading
+    ) =>
         Addresses.Whole(address, at, reading.Flaws) is { } whole
-        ? new(
-            whole,
-            element["type"],
-            long.TryParse(length, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes) ? bytes : null,
-            element.Name is "thumbnail" or "image" || element["medium"] == "image"
-                || element["type"]?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true,
-            FeedHeading.OfHtml(element.TextOf("media", "title") ?? element["title"]),
-            Duration(element["duration"]) ?? Duration(item.TextOf("itunes", "duration")))
-        : null;
+            ? new(
+                whole,
+                element["type"],
+                long.TryParse(length, NumberStyles.None, CultureInfo.InvariantCulture, out var bytes) ? bytes : null,
+                element.Name is "thumbnail" or "image"
+                    || element["medium"] == "image"
+                    || element["type"]?.StartsWith("image/", StringComparison.OrdinalIgnoreCase) == true,
+                FeedHeading.OfHtml(element.TextOf("media", "title") ?? element["title"]),
+                Duration(element["duration"]) ?? Duration(item.TextOf("itunes", "duration"))
+            )
+            : null;
 
     /// <summary>Seconds, or hours, minutes and seconds with colons between them.</summary>
     private static int? Duration(string? text)
@@ -45,7 +69,11 @@ internal static class MediaParser
         var seconds = 0L;
         foreach (var part in parts)
         {
-            if (parts.Length > 3 || !int.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out var number) || number > LongestPart)
+            if (
+                parts.Length > 3
+                || !int.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                || number > LongestPart
+            )
             {
                 return null;
             }
@@ -69,7 +97,10 @@ internal static class AuthorNames
     private static string? Of(string? name)
     {
         var plain = FeedHeading.OneLine(
-            FeedHeading.LooksLikeHtml(name ?? "") && !(name ?? "").Contains('@', StringComparison.Ordinal) ? FeedHeading.OfHtml(name) : name);
+            FeedHeading.LooksLikeHtml(name ?? "") && !(name ?? "").Contains('@', StringComparison.Ordinal)
+                ? FeedHeading.OfHtml(name)
+                : name
+        );
         if (plain is null || !plain.Contains('@', StringComparison.Ordinal))
         {
             return plain;
@@ -77,8 +108,10 @@ internal static class AuthorNames
 
         var open = plain.IndexOf('(', StringComparison.Ordinal);
         var close = plain.LastIndexOf(')');
-        var rest = open >= 0 && close > open ? plain[(open + 1)..close]
-            : string.Join(' ', plain.Split(' ').Where(it => !it.Contains('@', StringComparison.Ordinal)));
+        var rest =
+            open >= 0 && close > open
+                ? plain[(open + 1)..close]
+                : string.Join(' ', plain.Split(' ').Where(it => !it.Contains('@', StringComparison.Ordinal)));
         return rest.Contains('@', StringComparison.Ordinal) ? null : FeedHeading.OneLine(rest.Trim('"', ' '));
     }
 }

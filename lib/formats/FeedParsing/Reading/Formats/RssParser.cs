@@ -13,14 +13,28 @@ internal static class RssParser
     public static ParsedFeed Read(Element root, SourceFormat format, Reading reading)
     {
         var channel = root.Children.FirstOrDefault(it => it.Name == "channel") ?? root;
-        var language = FeedLanguages.Of(channel.TextOf(Rss, "language") ?? channel.TextOf("dc", "language") ?? root["xml:lang"]);
+        var language = FeedLanguages.Of(
+            channel.TextOf(Rss, "language") ?? channel.TextOf("dc", "language") ?? root["xml:lang"]
+        );
         var at = Addresses.Base(channel.Inherited("xml:base"), reading.Address);
-        var written = FeedDates.Read(channel.TextOf(Rss, "lastbuilddate") ?? channel.TextOf(Rss, "pubdate") ?? channel.TextOf("dc", "date"), language, reading);
-        Element[] items = [.. channel.All(Rss, "item").Concat(ReferenceEquals(root, channel) ? [] : root.All(Rss, "item")).Concat(
-            channel.All(Rss, "items").SelectMany(it => it.All(Rss, "item")))];
+        var written = FeedDates.Read(
+            channel.TextOf(Rss, "lastbuilddate") ?? channel.TextOf(Rss, "pubdate") ?? channel.TextOf("dc", "date"),
+            language,
+            reading
+        );
+        Element[] items =
+        [
+            .. channel
+                .All(Rss, "item")
+                .Concat(ReferenceEquals(root, channel) ? [] : root.All(Rss, "item"))
+                .Concat(channel.All(Rss, "items").SelectMany(it => it.All(Rss, "item"))),
+        ];
         if (items.Length > FeedReader.MostItems)
         {
-            reading.Flaws.Add(FlawCodes.TooManyItems, $"The feed has more than {FeedReader.MostItems} items; the others were ignored.");
+            reading.Flaws.Add(
+                FlawCodes.TooManyItems,
+                $"The feed has more than {FeedReader.MostItems} items; the others were ignored."
+            );
         }
 
         var links = channel.All("atom", "link").ToArray();
@@ -47,41 +61,86 @@ internal static class RssParser
         var at = Addresses.Base(item["xml:base"], feedsBase);
         var guid = item.First(Rss, "guid");
         var id = guid?.Text.Trim() is { Length: > 0 } given ? given : item["rdf:about"];
-        var isAddress = guid is not null && guid["ispermalink"] != "false" && id?.StartsWith("http", StringComparison.OrdinalIgnoreCase) == true;
+        var isAddress =
+            guid is not null
+            && guid["ispermalink"] != "false"
+            && id?.StartsWith("http", StringComparison.OrdinalIgnoreCase) == true;
         var address = Addresses.Whole(
-            item.TextOf(Rss, "link") ?? item.All("atom", "link").Where(it => it["rel"] is null or "alternate").Select(it => it["href"]).FirstOrDefault()
+            item.TextOf(Rss, "link")
+                ?? item.All("atom", "link")
+                    .Where(it => it["rel"] is null or "alternate")
+                    .Select(it => it["href"])
+                    .FirstOrDefault()
                 ?? (isAddress ? id : null),
-            at, reading.Flaws);
+            at,
+            reading.Flaws
+        );
         var within = Addresses.OfText(address, home, at, reading.Address);
         return new()
         {
             Id = id,
-            Title = FeedHeading.OfHtml(item.TextOf(Rss, "title") ?? item.TextOf("dc", "title") ?? item.TextOf("media", "title")),
+            Title = FeedHeading.OfHtml(
+                item.TextOf(Rss, "title") ?? item.TextOf("dc", "title") ?? item.TextOf("media", "title")
+            ),
             Address = address,
-            Content = Html(item.First("content", "encoded") ?? item.First("xhtml", "body") ?? item.First("atom", "content")),
-            Summary = Html(item.First(Rss, "description") ?? item.First("media", "description") ?? item.First("atom", "summary")
-                ?? item.First("dc", "description")),
+            Content = Html(
+                item.First("content", "encoded") ?? item.First("xhtml", "body") ?? item.First("atom", "content")
+            ),
+            Summary = Html(
+                item.First(Rss, "description")
+                    ?? item.First("media", "description")
+                    ?? item.First("atom", "summary")
+                    ?? item.First("dc", "description")
+            ),
             Base = within.AbsoluteUri,
-            Authors = AuthorNames.Of([.. item.All("dc", "creator").Concat(item.All(Rss, "author")).Concat(item.All("itunes", "author")).Select(it => it.Text)]),
+            Authors = AuthorNames.Of([
+                .. item.All("dc", "creator")
+                    .Concat(item.All(Rss, "author"))
+                    .Concat(item.All("itunes", "author"))
+                    .Select(it => it.Text),
+            ]),
             Published = FeedDates.Read(
-                item.TextOf(Rss, "pubdate") ?? item.TextOf("dc", "date") ?? item.TextOf("atom", "published") ?? item.TextOf("dcterms", "issued")
+                item.TextOf(Rss, "pubdate")
+                    ?? item.TextOf("dc", "date")
+                    ?? item.TextOf("atom", "published")
+                    ?? item.TextOf("dcterms", "issued")
                     ?? item.TextOf("dcterms", "available")
-                    ?? item.TextOf("dcterms", "created") ?? item.TextOf("dcterms", "date"),
-                language, reading),
-            Updated = FeedDates.Read(item.TextOf("atom", "updated") ?? item.TextOf("dcterms", "modified"), language, reading),
+                    ?? item.TextOf("dcterms", "created")
+                    ?? item.TextOf("dcterms", "date"),
+                language,
+                reading
+            ),
+            Updated = FeedDates.Read(
+                item.TextOf("atom", "updated") ?? item.TextOf("dcterms", "modified"),
+                language,
+                reading
+            ),
             Language = language,
-            Categories = [.. item.All(Rss, "category").Concat(item.All("dc", "subject")).Select(it => FeedHeading.OfHtml(it.Text)).OfType<string>()
-                .Distinct(StringComparer.OrdinalIgnoreCase)],
+            Categories =
+            [
+                .. item.All(Rss, "category")
+                    .Concat(item.All("dc", "subject"))
+                    .Select(it => FeedHeading.OfHtml(it.Text))
+                    .OfType<string>()
+                    .Distinct(StringComparer.OrdinalIgnoreCase),
+            ],
             Media = MediaParser.Of(item, within, reading),
-            Origin = item.First(Rss, "source") is { } source ? new(null, FeedHeading.OfHtml(source.Text), Addresses.Whole(source["url"], at, reading.Flaws))
+            Origin = item.First(Rss, "source") is { } source
+                ? new(null, FeedHeading.OfHtml(source.Text), Addresses.Whole(source["url"], at, reading.Flaws))
                 : null,
         };
     }
 
-    private static string? Html(Element? element) => element?.Html is { } html && !string.IsNullOrWhiteSpace(html) ? html : null;
+    private static string? Html(Element? element) =>
+        element?.Html is { } html && !string.IsNullOrWhiteSpace(html) ? html : null;
 
     private static ImmutableArray<string> Linked(Element[] links, string relation, Uri at, Reading reading) =>
-        [.. links.Where(it => it["rel"] == relation).Select(it => Addresses.Whole(it["href"], at, reading.Flaws)).OfType<string>()];
+        [
+            .. links
+                .Where(it => it["rel"] == relation)
+                .Select(it => Addresses.Whole(it["href"], at, reading.Flaws))
+                .OfType<string>(),
+        ];
 }
 
 /// <summary>Finds how often an RSS feed may be polled.</summary>
@@ -102,15 +161,32 @@ internal static class Rhythms
         var frequency = Math.Max(1, Number(channel.TextOf("sy", "updatefrequency")) ?? 1);
         return new(
             minutes is > 0 ? TimeSpan.FromMinutes(minutes.Value) : period / frequency,
-            [.. Listed(channel, "skiphours", "hour").Select(Number).OfType<int>().Where(it => it <= 24).Select(it => it % 24).Distinct()],
-            [.. Listed(channel, "skipdays", "day")
-                .Select(it => Enum.TryParse<DayOfWeek>(it, ignoreCase: true, out var day) && Enum.IsDefined(day) ? day : (DayOfWeek?)null).OfType<DayOfWeek>()
-                .Distinct()]);
+            [
+                .. Listed(channel, "skiphours", "hour")
+                    .Select(Number)
+                    .OfType<int>()
+                    .Where(it => it <= 24)
+                    .Select(it => it % 24)
+                    .Distinct(),
+            ],
+            [
+                .. Listed(channel, "skipdays", "day")
+                    .Select(it =>
+                        Enum.TryParse<DayOfWeek>(it, ignoreCase: true, out var day) && Enum.IsDefined(day)
+                            ? day
+                            : (DayOfWeek?)null
+                    )
+                    .OfType<DayOfWeek>()
+                    .Distinct(),
+            ]
+        );
     }
 
     private static IEnumerable<string> Listed(Element channel, string list, string name) =>
         channel.All("", list).SelectMany(it => it.All("", name)).Select(it => it.Text.Trim());
 
     private static int? Number(string? text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? Math.Min(number, 1_000_000) : null;
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? Math.Min(number, 1_000_000)
+            : null;
 }

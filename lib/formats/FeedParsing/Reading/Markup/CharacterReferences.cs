@@ -20,7 +20,7 @@ internal static class CharacterReferences
         }
 
         StringBuilder text = new(raw.Length);
-        for (var at = 0; at < raw.Length;)
+        for (var at = 0; at < raw.Length; )
         {
             var next = raw.IndexOf('&', at);
             if (next < 0)
@@ -46,7 +46,10 @@ internal static class CharacterReferences
             return text;
         }
 
-        flaws.Add(FlawCodes.ForbiddenCharacters, "The feed has control characters or halves of characters; they were left out.");
+        flaws.Add(
+            FlawCodes.ForbiddenCharacters,
+            "The feed has control characters or halves of characters; they were left out."
+        );
         StringBuilder allowed = new(text, 0, first, text.Length);
         for (var i = first; i < text.Length; i++)
         {
@@ -79,14 +82,28 @@ internal static class CharacterReferences
             return name.Length + 2;
         }
 
-        flaws.Add(FlawCodes.StrayAmpersand, "The feed has an ampersand that begins nothing known; it was read as it stands.");
+        flaws.Add(
+            FlawCodes.StrayAmpersand,
+            "The feed has an ampersand that begins nothing known; it was read as it stands."
+        );
         text.Append('&');
         return 1;
     }
 
     private static string? Named(string name, FlawList flaws)
     {
-        if (name switch { "amp" => "&", "lt" => "<", "gt" => ">", "quot" => "\"", "apos" => "'", _ => null } is { } known)
+        if (
+            name switch
+            {
+                "amp" => "&",
+                "lt" => "<",
+                "gt" => ">",
+                "quot" => "\"",
+                "apos" => "'",
+                _ => null,
+            } is
+            { } known
+        )
         {
             return known;
         }
@@ -102,16 +119,21 @@ internal static class CharacterReferences
 
     private static int? Number(ReadOnlySpan<char> digits) =>
         digits is ['x' or 'X', .. var hex]
-            ? int.TryParse(hex, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var value) ? value : null
-            : int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out value) ? value : null;
+            ? int.TryParse(hex, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var value)
+                ? value
+                : null
+            : int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out value)
+                ? value
+                : null;
 
     /// <summary>The character of a number. HTML reads 128 to 159 as bytes of windows-1252.</summary>
-    private static string Character(int number) => number switch
-    {
-        >= 0x80 and <= 0x9F => ControlCharacters.OfWindows(number).ToString(),
-        _ when Rune.IsValid(number) => new Rune(number).ToString(),
-        _ => "\uFFFD",
-    };
+    private static string Character(int number) =>
+        number switch
+        {
+            >= 0x80 and <= 0x9F => ControlCharacters.OfWindows(number).ToString(),
+            _ when Rune.IsValid(number) => new Rune(number).ToString(),
+            _ => "\uFFFD",
+        };
 
     private static int FirstForbidden(string text)
     {
@@ -131,5 +153,6 @@ internal static class CharacterReferences
     }
 
     private static bool IsForbidden(char c) =>
-        c is < ' ' and not ('\t' or '\n' or '\r') or (>= '\u007F' and <= '\u009F') or '\uFFFE' or '\uFFFF' || char.IsSurrogate(c);
+        c is < ' ' and not ('\t' or '\n' or '\r') or (>= '\u007F' and <= '\u009F') or '\uFFFE' or '\uFFFF'
+        || char.IsSurrogate(c);
 }

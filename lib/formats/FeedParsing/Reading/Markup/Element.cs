@@ -8,7 +8,12 @@ namespace NetworkBackend.Sources.Reading.Markup;
 /// <param name="space">The usual prefix of its namespace: "" for RSS, "?" for an unknown one.</param>
 /// <param name="name">The name without its prefix.</param>
 /// <param name="attributes">The attributes with their prefixes.</param>
-internal sealed class Element(Element? parent, string space, string name, IReadOnlyList<KeyValuePair<string, string>> attributes)
+internal sealed class Element(
+    Element? parent,
+    string space,
+    string name,
+    IReadOnlyList<KeyValuePair<string, string>> attributes
+)
 {
     private readonly List<object> _content = [];
 
@@ -48,7 +53,8 @@ internal sealed class Element(Element? parent, string space, string name, IReadO
     public Element? First(string space, string name) => Children.FirstOrDefault(it => it.Is(space, name));
 
     /// <summary>The trimmed text of the first child with this name that is not empty.</summary>
-    public string? TextOf(string space, string name) => All(space, name).Select(it => it.Text.Trim()).FirstOrDefault(it => it.Length > 0);
+    public string? TextOf(string space, string name) =>
+        All(space, name).Select(it => it.Text.Trim()).FirstOrDefault(it => it.Length > 0);
 
     /// <summary>All text in it.</summary>
     public string Text
@@ -120,7 +126,9 @@ internal sealed class Element(Element? parent, string space, string name, IReadO
     private void WriteWhole(StringBuilder to)
     {
         to.Append('<').Append(Name);
-        foreach (var (attribute, value) in attributes.Where(it => !it.Key.StartsWith("xmlns", StringComparison.Ordinal)))
+        foreach (
+            var (attribute, value) in attributes.Where(it => !it.Key.StartsWith("xmlns", StringComparison.Ordinal))
+        )
         {
             to.Append(' ').Append(attribute).Append("=\"").Append(WebUtility.HtmlEncode(value)).Append('"');
         }

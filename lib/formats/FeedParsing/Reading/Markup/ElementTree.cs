@@ -27,7 +27,10 @@ internal sealed class ElementTree(FlawList flaws)
         {
             if (!tree.Take(token))
             {
-                flaws.Add(FlawCodes.TooManyElements, $"The feed has more than {MostElements} elements; the others were ignored.");
+                flaws.Add(
+                    FlawCodes.TooManyElements,
+                    $"The feed has more than {MostElements} elements; the others were ignored."
+                );
                 break;
             }
         }
@@ -66,7 +69,10 @@ internal sealed class ElementTree(FlawList flaws)
         CloseWhatCannotGoOn(token.Value);
         if (_open.Count > Deepest)
         {
-            flaws.Add(FlawCodes.TooDeep, $"The feed is nested deeper than {Deepest} elements; what is deeper was read as text.");
+            flaws.Add(
+                FlawCodes.TooDeep,
+                $"The feed is nested deeper than {Deepest} elements; what is deeper was read as text."
+            );
             if (!token.IsEmpty)
             {
                 _tooDeep[token.Value] = _tooDeep.GetValueOrDefault(token.Value) + 1;
@@ -108,9 +114,7 @@ internal sealed class ElementTree(FlawList flaws)
             flaws.Add(FlawCodes.Unclosed, "An element of the feed is not closed; it was closed with what it is in.");
         }
 
-        while (Pop() != tag)
-        {
-        }
+        while (Pop() != tag) { }
     }
 
     /// <summary>Closes elements that cannot contain the next one: items are never nested, and neither are the text elements of an item.</summary>
@@ -120,10 +124,23 @@ internal sealed class ElementTree(FlawList flaws)
         {
             Close(tag);
         }
-        else if (IsPart(tag)
-            && _open[^1] is { Tag: "title" or "link" or "guid" or "pubdate" or "id" or "updated" or "published" or "category" or "description"
-            or "summary" } innermost
-            && !innermost.Element.HasElements)
+        else if (
+            IsPart(tag)
+            && _open[^1]
+                is {
+                    Tag: "title"
+                        or "link"
+                        or "guid"
+                        or "pubdate"
+                        or "id"
+                        or "updated"
+                        or "published"
+                        or "category"
+                        or "description"
+                        or "summary"
+                } innermost
+            && !innermost.Element.HasElements
+        )
         {
             flaws.Add(FlawCodes.Unclosed, "An element of the feed is not closed; it was closed where the next begins.");
             Pop();
@@ -139,6 +156,23 @@ internal sealed class ElementTree(FlawList flaws)
     }
 
     private static bool IsPart(string tag) =>
-        tag is "title" or "link" or "guid" or "pubdate" or "description" or "id" or "updated" or "published" or "summary" or "content"
-        or "author" or "category" or "enclosure" or "content:encoded" or "dc:creator" or "dc:date" or "item" or "entry";
+        tag
+            is "title"
+                or "link"
+                or "guid"
+                or "pubdate"
+                or "description"
+                or "id"
+                or "updated"
+                or "published"
+                or "summary"
+                or "content"
+                or "author"
+                or "category"
+                or "enclosure"
+                or "content:encoded"
+                or "dc:creator"
+                or "dc:date"
+                or "item"
+                or "entry";
 }

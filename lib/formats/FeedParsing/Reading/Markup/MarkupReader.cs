@@ -13,7 +13,9 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
     private int _at;
 
     /// <summary>Delimiters that do not occur in the rest of the text, so that it is not searched again.</summary>
-    private bool _noDoubleQuote, _noSingleQuote, _noDoctypeEnd;
+    private bool _noDoubleQuote,
+        _noSingleQuote,
+        _noDoctypeEnd;
 
     public MarkupToken? Next()
     {
@@ -60,7 +62,10 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
             case ['<', var first, ..] when IsNameStart(first):
                 return StartTag();
             default:
-                flaws.Add(FlawCodes.StrayBracket, "The feed has a less-than sign that begins no tag; it was read as it stands.");
+                flaws.Add(
+                    FlawCodes.StrayBracket,
+                    "The feed has a less-than sign that begins no tag; it was read as it stands."
+                );
                 _at++;
                 return MarkupToken.Text("<");
         }
@@ -118,7 +123,10 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         _at += 2;
         var name = Name();
         var end = text.IndexOfAny(['>', '<'], _at);
-        _at = end < 0 ? text.Length : text[end] == '>' ? end + 1 : end;
+        _at =
+            end < 0 ? text.Length
+            : text[end] == '>' ? end + 1
+            : end;
         return MarkupToken.End(name);
     }
 
@@ -233,7 +241,11 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
     private string Name()
     {
         var start = _at;
-        while (_at < text.Length && text[_at] is not ('>' or '<' or '/' or '=' or '"' or '\'') && !char.IsWhiteSpace(text[_at]))
+        while (
+            _at < text.Length
+            && text[_at] is not ('>' or '<' or '/' or '=' or '"' or '\'')
+            && !char.IsWhiteSpace(text[_at])
+        )
         {
             _at++;
         }
@@ -255,7 +267,8 @@ internal sealed class MarkupReader(string text, FlawList flaws, bool asHtml)
         _at = text.Length;
     }
 
-    private int IndexOf(string what, int from) => text.IndexOf(what, from, StringComparison.Ordinal) is >= 0 and var found ? found : text.Length;
+    private int IndexOf(string what, int from) =>
+        text.IndexOf(what, from, StringComparison.Ordinal) is >= 0 and var found ? found : text.Length;
 
     private static bool IsNameStart(char c) => char.IsLetter(c) || c is '_' or ':';
 }

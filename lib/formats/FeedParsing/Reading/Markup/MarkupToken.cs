@@ -12,7 +12,12 @@ internal enum MarkupKind
 /// <param name="Value">The text, or the name of the element in lower case with its prefix.</param>
 /// <param name="Attributes">The attributes in order. A name may occur twice.</param>
 /// <param name="IsEmpty">True for a tag that also ends its element.</param>
-internal readonly record struct MarkupToken(MarkupKind Kind, string Value, IReadOnlyList<KeyValuePair<string, string>> Attributes, bool IsEmpty)
+internal readonly record struct MarkupToken(
+    MarkupKind Kind,
+    string Value,
+    IReadOnlyList<KeyValuePair<string, string>> Attributes,
+    bool IsEmpty
+)
 {
     public static MarkupToken Text(string text) => new(MarkupKind.Text, text, [], false);
 

@@ -4,5 +4,17 @@ namespace NetworkBackend.Sources.Reading.Markup;
 internal static class RawElements
 {
     public static bool Are(string name) =>
-        name is "script" or "style" or "template" or "iframe" or "noembed" or "noframes" or "noscript" or "textarea" or "xmp" or "object" or "svg" or "math";
+        name
+            is "script"
+                or "style"
+                or "template"
+                or "iframe"
+                or "noembed"
+                or "noframes"
+                or "noscript"
+                or "textarea"
+                or "xmp"
+                or "object"
+                or "svg"
+                or "math";
 }

@@ -7,7 +7,9 @@ internal static class Vocabularies
 {
     private const string Unknown = "?";
 
-    private static readonly FrozenDictionary<string, string> known = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)
+    private static readonly FrozenDictionary<string, string> known = new Dictionary<string, string>(
+        StringComparer.OrdinalIgnoreCase
+    )
     {
         [""] = "",
         ["http://purl.org/rss/1.0/"] = "",
@@ -37,7 +39,10 @@ internal static class Vocabularies
         ["http://www.w3.org/1999/xhtml"] = "xhtml",
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
-    private static readonly FrozenSet<string> prefixes = known.Values.Append("xhtml").Where(it => it.Length > 0).ToFrozenSet(StringComparer.Ordinal);
+    private static readonly FrozenSet<string> prefixes = known
+        .Values.Append("xhtml")
+        .Where(it => it.Length > 0)
+        .ToFrozenSet(StringComparer.Ordinal);
 
     /// <summary>Creates the element of a start tag inside of another element.</summary>
     public static Element Place(Element parent, MarkupToken tag, FlawList flaws)
@@ -45,10 +50,18 @@ internal static class Vocabularies
         var colon = tag.Value.IndexOf(':', StringComparison.Ordinal);
         var prefix = colon < 0 ? "" : tag.Value[..colon];
         var declared = Declared(tag);
-        return new(parent, Space(parent, declared, prefix, flaws), tag.Value[(colon + 1)..], tag.Attributes) { Prefixes = declared };
+        return new(parent, Space(parent, declared, prefix, flaws), tag.Value[(colon + 1)..], tag.Attributes)
+        {
+            Prefixes = declared,
+        };
     }
 
-    private static string Space(Element parent, IReadOnlyDictionary<string, string>? declared, string prefix, FlawList flaws)
+    private static string Space(
+        Element parent,
+        IReadOnlyDictionary<string, string>? declared,
+        string prefix,
+        FlawList flaws
+    )
     {
         if (Address(parent, declared, prefix) is { } address)
         {
@@ -60,7 +73,10 @@ internal static class Vocabularies
             return "";
         }
 
-        flaws.Add(FlawCodes.UndeclaredPrefix, $"The feed does not declare the prefix {(prefix.Length < 40 ? prefix : "that it uses")}.");
+        flaws.Add(
+            FlawCodes.UndeclaredPrefix,
+            $"The feed does not declare the prefix {(prefix.Length < 40 ? prefix : "that it uses")}."
+        );
         return prefixes.Contains(prefix) ? prefix : Unknown;
     }
 

@@ -8,7 +8,8 @@ namespace NetworkBackend.Tests.Activities.Access;
 [Collection("site")]
 public class HavingSignedUpTwice(RunningGateway gateway)
 {
-    private static int Taken(JsonElement of) => of.GetProperty("pools").GetProperty("physical").GetProperty("taken").GetInt32();
+    private static int Taken(JsonElement of) =>
+        of.GetProperty("pools").GetProperty("physical").GetProperty("taken").GetInt32();
 
     [Fact]
     public async Task takes_two_seats_and_is_a_task_only_for_those_who_may_read_the_list()
@@ -17,11 +18,16 @@ public class HavingSignedUpTwice(RunningGateway gateway)
         using var first = await gateway.SignUp(there, "Kari Prøve", "912 34 567");
         using var second = await gateway.SignUp(there, "Kari", "+47 91234567");
         async Task<bool> HasTask(Client by) =>
-            (await by.Get($"/v1/centres/{centre}/waiting")).Items.Any(it => it.GetProperty("type").GetString() == "activity.duplicate");
+            (await by.Get($"/v1/centres/{centre}/waiting")).Items.Any(it =>
+                it.GetProperty("type").GetString() == "activity.duplicate"
+            );
 
         var list = (await editor.Get($"{there}/registrations")).Items.ToArray();
         Assert.Equal(2, Taken((await editor.Get(there)).Json));
-        Assert.Equal(list[1].GetProperty("id").GetString(), list[0].GetProperty("signedUpAgain")[0].GetProperty("registration").GetString());
+        Assert.Equal(
+            list[1].GetProperty("id").GetString(),
+            list[0].GetProperty("signedUpAgain")[0].GetProperty("registration").GetString()
+        );
         Assert.True(await HasTask(editor));
         Assert.False(await HasTask(await gateway.KeyFor(centre, "reader")));
 
@@ -52,8 +58,13 @@ public class HavingSignedUpTwice(RunningGateway gateway)
         Assert.Equal(kari.Link(), await gateway.MailedLink(hers, 2));
 
         await SendingPeopleWhoSignedUp.Grain(gateway, there).ResendLink(hers, default);
-        (await editor.Post($"{there}/shape", new { to = "cancelled", reason = "Snø" }, ("If-Match", "*"))).IsStatus(200);
+        (await editor.Post($"{there}/shape", new { to = "cancelled", reason = "Snø" }, ("If-Match", "*"))).IsStatus(
+            200
+        );
         Assert.StartsWith("Avlyst", (await gateway.Mail(hers, 3)).Subject, StringComparison.Ordinal);
-        Assert.Equal("cancelled", (await editor.Get($"{there}/registrations")).Items.Single().GetProperty("activityState").GetString());
+        Assert.Equal(
+            "cancelled",
+            (await editor.Get($"{there}/registrations")).Items.Single().GetProperty("activityState").GetString()
+        );
     }
 }

@@ -67,7 +67,15 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 1);
         var email = gateway.Mailbox("solveig");
-        var entered = await editor.Post($"{there}/registrations", new { mode = "physical", name = "Solveig", email });
+        var entered = await editor.Post(
+            $"{there}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Solveig",
+                email,
+            }
+        );
         var ownLink = await gateway.MailedLink(email);
         using var holder = await gateway.Visit(entered.Text("privateLink"));
         Assert.Contains("ingen ny lenke på e-post", Explanation(holder), StringComparison.Ordinal);
@@ -85,7 +93,13 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
         var (_, _, there) = await RegisteringByName.Open(gateway, 1, new { id = partner, role = "co-organiser" });
         var municipality = await gateway.KeyFor(partner, "editor");
         var email = gateway.Mailbox("liv");
-        var row = new { mode = "physical", name = "Liv", phone = "912 34 567", externalId = "17" };
+        var row = new
+        {
+            mode = "physical",
+            name = "Liv",
+            phone = "912 34 567",
+            externalId = "17",
+        };
         var entered = (await municipality.Post($"{there}/registrations", row)).IsStatus(201);
         (await municipality.Patch($"{there}/registrations/{entered.Text("id")}", new { email })).IsStatus(200);
         using var liv = await gateway.Visit(await gateway.MailedLink(email));
@@ -102,7 +116,14 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         using var stranger = await gateway.SignUp(there, "Kari Hansen", "912 34 567");
         var before = Explanation(stranger);
-        var row = new { mode = "physical", name = "Kari Hansen", phone = "912 34 567", email = gateway.Mailbox("kari"), externalId = "17" };
+        var row = new
+        {
+            mode = "physical",
+            name = "Kari Hansen",
+            phone = "912 34 567",
+            email = gateway.Mailbox("kari"),
+            externalId = "17",
+        };
         (await editor.Post($"{there}/registrations", row)).IsStatus(200);
 
         await stranger.Open(stranger.Link());
@@ -132,5 +153,6 @@ public class LeavingABorrowedMachine(RunningGateway gateway)
 
     private static string Explanation(Visitor visitor) => visitor.Page.QuerySelector(".leaving p")!.TextContent;
 
-    private static string Response(Visitor visitor) => $"{visitor.Address} {visitor.Headers} {visitor.Page.DocumentElement.OuterHtml}";
+    private static string Response(Visitor visitor) =>
+        $"{visitor.Address} {visitor.Headers} {visitor.Page.DocumentElement.OuterHtml}";
 }

@@ -17,20 +17,26 @@ public partial class LookingForSomebody(RunningGateway gateway)
     private static readonly (string, string) anyVersion = ("If-Match", "*");
 
     [Theory, OnDatabases]
-    public Task shows_the_same_whether_she_comes_or_not(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
-    {
-        var without = await Seen(on, "Per Annen", "900 00 000", "m-2", Leaving.Stays);
-        Assert.Equal(without, await Seen(on, "Kari Prøve", KarisNumber, "m-1", Leaving.Stays));
-    });
+    public Task shows_the_same_whether_she_comes_or_not(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
+        {
+            var without = await Seen(on, "Per Annen", "900 00 000", "m-2", Leaving.Stays);
+            Assert.Equal(without, await Seen(on, "Kari Prøve", KarisNumber, "m-1", Leaving.Stays));
+        });
 
     [Theory, InlineData(Leaving.SignsOff), InlineData(Leaving.ErasesHerself), InlineData(Leaving.IsTakenOff)]
     public async Task shows_the_same_when_she_leaves(Leaving leaving) =>
-        Assert.Equal(await Seen(gateway, "Per Annen", "900 00 000", "m-2", leaving), await Seen(gateway, "Kari Prøve", KarisNumber, "m-1", leaving));
+        Assert.Equal(
+            await Seen(gateway, "Per Annen", "900 00 000", "m-2", leaving),
+            await Seen(gateway, "Kari Prøve", KarisNumber, "m-1", leaving)
+        );
 
     [Fact]
-    public async Task shows_the_same_at_the_last_seat() => Assert.Equal(
-        await Seen(gateway, "Per Annen", "900 00 000", "m-2", Leaving.SignsOff, seats: 2),
-        await Seen(gateway, "Kari Prøve", KarisNumber, "m-1", Leaving.SignsOff, seats: 2));
+    public async Task shows_the_same_at_the_last_seat() =>
+        Assert.Equal(
+            await Seen(gateway, "Per Annen", "900 00 000", "m-2", Leaving.SignsOff, seats: 2),
+            await Seen(gateway, "Kari Prøve", KarisNumber, "m-1", Leaving.SignsOff, seats: 2)
+        );
 
     public enum Leaving
     {
@@ -41,26 +47,81 @@ public partial class LookingForSomebody(RunningGateway gateway)
     }
 
     /// <summary>Everything that the outsiders see, without ids and times.</summary>
-    private static async Task<string> Seen(RunningGateway on, string name, string phone, string number, Leaving leaving, int seats = 12)
+    private static async Task<string> Seen(
+        RunningGateway on,
+        string name,
+        string phone,
+        string number,
+        Leaving leaving,
+        int seats = 12
+    )
     {
         var partner = await on.Member();
-        var (editor, centre, there) = await RegisteringByName.Open(on, seats, new { id = partner, role = "co-organiser" });
-        var (municipality, writer) = (await on.KeyFor(partner, "editor"), await on.KeyFor(centre, "editor", "registrations.write"));
+        var (editor, centre, there) = await RegisteringByName.Open(
+            on,
+            seats,
+            new { id = partner, role = "co-organiser" }
+        );
+        var (municipality, writer) = (
+            await on.KeyFor(partner, "editor"),
+            await on.KeyFor(centre, "editor", "registrations.write")
+        );
         using var participant = await on.SignUp(there, name, phone, "Går på metadon");
-        var hers = (await editor.Post($"{there}/registrations", new { mode = "physical", name, phone, externalId = number })).IsStatus(200).Text("id");
+        var hers = (
+            await editor.Post(
+                $"{there}/registrations",
+                new
+                {
+                    mode = "physical",
+                    name,
+                    phone,
+                    externalId = number,
+                }
+            )
+        ).IsStatus(200).Text("id");
 
         List<string> seen = [];
-        void Note(Reply reply) => seen.Add($"{reply.Status} {(reply.Status < 400 ? Encoding.UTF8.GetString(reply.Body) : reply.Said())}");
+        void Note(Reply reply) =>
+            seen.Add($"{reply.Status} {(reply.Status < 400 ? Encoding.UTF8.GetString(reply.Body) : reply.Said())}");
         var (askers, offices) = (on.Mailbox("nysgjerrig"), on.Mailbox("kommunen"));
         using var asker = await on.SignUp(there, "Kari", KarisNumber, "Er du her?");
         await asker.Press("Lagre det jeg har rettet", ("epost", askers));
-        Note(await municipality.Post(
-            $"{there}/registrations", new { mode = "physical", name = "Kari Prøve", phone = KarisNumber, email = offices, externalId = "K" }));
-        foreach (var row in new object[]
-        {
-            new { mode = "physical", name = "Kari Prøve", phone = KarisNumber }, new { mode = "physical", name = "Kari Prøve", phone = KarisNumber },
-            new { mode = "physical", name = "Hvem som helst", externalId = "m-1" },
-        })
+        Note(
+            await municipality.Post(
+                $"{there}/registrations",
+                new
+                {
+                    mode = "physical",
+                    name = "Kari Prøve",
+                    phone = KarisNumber,
+                    email = offices,
+                    externalId = "K",
+                }
+            )
+        );
+        foreach (
+            var row in new object[]
+            {
+                new
+                {
+                    mode = "physical",
+                    name = "Kari Prøve",
+                    phone = KarisNumber,
+                },
+                new
+                {
+                    mode = "physical",
+                    name = "Kari Prøve",
+                    phone = KarisNumber,
+                },
+                new
+                {
+                    mode = "physical",
+                    name = "Hvem som helst",
+                    externalId = "m-1",
+                },
+            }
+        )
         {
             Note(await writer.Post($"{there}/registrations", row));
         }
@@ -103,24 +164,44 @@ public partial class LookingForSomebody(RunningGateway gateway)
     private static async Task PutOff(RunningGateway on, string there)
     {
         var to = (await on.Operator.Get(there)).Text("format");
-        (await on.Operator.Post($"{there}/shape", new { to, starts = "2099-06-01T10:00", reason = "Ny dag" }, anyVersion)).IsStatus(200);
+        (
+            await on.Operator.Post(
+                $"{there}/shape",
+                new
+                {
+                    to,
+                    starts = "2099-06-01T10:00",
+                    reason = "Ny dag",
+                },
+                anyVersion
+            )
+        ).IsStatus(200);
     }
 
     private static async Task TakePlace(RunningGateway on, string there)
     {
         await on.Begin(there);
-        object plan = new { questions = new[] { new { key = "best" } }, until = "2099-12-31T23:59", hiddenBelow = 3 };
+        object plan = new
+        {
+            questions = new[] { new { key = "best" } },
+            until = "2099-12-31T23:59",
+            hiddenBelow = 3,
+        };
         (await on.Operator.Put($"{there}/evaluation", plan, ("If-None-Match", "*"))).IsStatus(201);
     }
 
     private static async Task<string> Evaluate(RunningGateway on, string there, Visitor withLink)
     {
-        using var visitor = await on.Visit($"/evaluering/{there.Split('/')[^1]}?lenke={withLink.Link().Split('/')[^1]}");
+        using var visitor = await on.Visit(
+            $"/evaluering/{there.Split('/')[^1]}?lenke={withLink.Link().Split('/')[^1]}"
+        );
         await visitor.Press(visitor.Page.QuerySelector("main button")!.TextContent.Trim(), ("best", "Kaffen"));
         return $"{visitor.Status} {visitor.Text}";
     }
 
     /// <summary>Ids, names that the gateway numbers, codes and times.</summary>
-    [GeneratedRegex(@"\b(act|reg)-[a-z0-9]+|\b[a-z]+-\d+\b|[0-9a-f]{40}|\d{4}-\d\d-\d\dT[\d:.]+|\d+\.\d+\.\d{4}|\d+\. [a-zæøå]+|kl\. [\d.–]+")]
+    [GeneratedRegex(
+        @"\b(act|reg)-[a-z0-9]+|\b[a-z]+-\d+\b|[0-9a-f]{40}|\d{4}-\d\d-\d\dT[\d:.]+|\d+\.\d+\.\d{4}|\d+\. [a-zæøå]+|kl\. [\d.–]+"
+    )]
     private static partial Regex OfOneWorld();
 }

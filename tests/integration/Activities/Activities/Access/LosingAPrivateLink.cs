@@ -15,20 +15,21 @@ public class LosingAPrivateLink(RunningGateway gateway)
     private const string Note = "Går på metadon";
 
     [Theory, OnDatabases]
-    public Task happens_to_a_stranger_at_a_mistyped_address(DatabaseKind kind) => GatewayOnDatabase.Run(kind, gateway, async on =>
-    {
-        var (_, _, there) = await RegisteringByName.Open(on, 5);
-        var (wrong, right) = (on.Mailbox("feil"), on.Mailbox("rett"));
-        using var kari = await on.SignUp(there, "Kari", wrong);
-        var strangers = await on.MailedLink(wrong);
+    public Task happens_to_a_stranger_at_a_mistyped_address(DatabaseKind kind) =>
+        GatewayOnDatabase.Run(kind, gateway, async on =>
+        {
+            var (_, _, there) = await RegisteringByName.Open(on, 5);
+            var (wrong, right) = (on.Mailbox("feil"), on.Mailbox("rett"));
+            using var kari = await on.SignUp(there, "Kari", wrong);
+            var strangers = await on.MailedLink(wrong);
 
-        await kari.Press("Lagre det jeg har rettet", ("epost", right), ("merknad", Note));
+            await kari.Press("Lagre det jeg har rettet", ("epost", right), ("merknad", Note));
 
-        Assert.Contains("ny lenke", kari.Text, StringComparison.Ordinal);
-        Assert.Null(await on.Behind(strangers));
-        Assert.Equal(kari.Link(), await on.MailedLink(right));
-        Assert.Contains(Note, await on.Behind(kari.Link()), StringComparison.Ordinal);
-    });
+            Assert.Contains("ny lenke", kari.Text, StringComparison.Ordinal);
+            Assert.Null(await on.Behind(strangers));
+            Assert.Equal(kari.Link(), await on.MailedLink(right));
+            Assert.Contains(Note, await on.Behind(kari.Link()), StringComparison.Ordinal);
+        });
 
     [Fact]
     public async Task is_not_undone_by_staff_who_had_the_list_open()
@@ -51,7 +52,15 @@ public class LosingAPrivateLink(RunningGateway gateway)
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
         using var stranger = await gateway.SignUp(there, "Kari Hansen", address);
-        object row = new { mode = "physical", name = "Kari Hansen", email = address, phone = "912 34 567", note = Note, externalId = "medlem-17" };
+        object row = new
+        {
+            mode = "physical",
+            name = "Kari Hansen",
+            email = address,
+            phone = "912 34 567",
+            note = Note,
+            externalId = "medlem-17",
+        };
         var id = (await editor.Post($"{there}/registrations", row)).IsStatus(200).Text("id");
 
         await stranger.Open(stranger.Link());
@@ -81,16 +90,34 @@ public class LosingAPrivateLink(RunningGateway gateway)
 
     [Theory]
     [InlineData("""{ "phone": "900 00 001" }""", true), InlineData("""{ "email": "" }""", true)]
-    [InlineData("""{ "phone": "+47 90000000", "email": "KARI@senteret.example", "name": "Kari Nes", "note": "Tolk" }""", false)]
+    [InlineData(
+        """{ "phone": "+47 90000000", "email": "KARI@senteret.example", "name": "Kari Nes", "note": "Tolk" }""",
+        false
+    )]
     public async Task happens_with_another_address_or_number_only(string correction, bool isReplaced)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
-        var made = await editor.Post($"{there}/registrations", new { mode = "physical", name = "Kari", phone = "900 00 000", email = "kari@senteret.example" });
+        var made = await editor.Post(
+            $"{there}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Kari",
+                phone = "900 00 000",
+                email = "kari@senteret.example",
+            }
+        );
 
-        var corrected = (await editor.Send("PATCH", $"{there}/registrations/{made.Text("id")}", Client.Raw(correction))).IsStatus(200);
+        var corrected = (
+            await editor.Send("PATCH", $"{there}/registrations/{made.Text("id")}", Client.Raw(correction))
+        ).IsStatus(200);
 
         Assert.Equal(isReplaced, await gateway.Behind(made.Text("privateLink")) is null);
-        Assert.Equal(isReplaced, corrected.Json.TryGetProperty("privateLink", out var link) && await gateway.Behind(link.GetString()!) is not null);
+        Assert.Equal(
+            isReplaced,
+            corrected.Json.TryGetProperty("privateLink", out var link)
+                && await gateway.Behind(link.GetString()!) is not null
+        );
     }
 
     [Fact]
@@ -98,7 +125,16 @@ public class LosingAPrivateLink(RunningGateway gateway)
     {
         var (editor, centre, there) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
-        var made = await editor.Post($"{there}/registrations", new { mode = "physical", name = "Kari", email = address, note = Note });
+        var made = await editor.Post(
+            $"{there}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Kari",
+                email = address,
+                note = Note,
+            }
+        );
         var (own, place) = (await gateway.MailedLink(address), $"{there}/registrations/{made.Text("id")}/private-link");
         (string, string) key = ("Idempotency-Key", gateway.Name("link"));
 
@@ -109,7 +145,9 @@ public class LosingAPrivateLink(RunningGateway gateway)
         Assert.DoesNotContain(Note, await gateway.Behind(replaced), StringComparison.Ordinal);
         Assert.Contains(Note, await gateway.Behind(await gateway.MailedLink(address, 2)), StringComparison.Ordinal);
         var history = await (await gateway.KeyFor(centre, "leader")).Get("/v1/audit?limit=100");
-        Assert.Single(history.Items, it => it.ToString().Contains($"replaced the private link of {made.Text("id")}", StringComparison.Ordinal));
+        Assert.Single(history.Items, it =>
+            it.ToString().Contains($"replaced the private link of {made.Text("id")}", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -117,8 +155,21 @@ public class LosingAPrivateLink(RunningGateway gateway)
     {
         var partner = await gateway.Member();
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5, new { id = partner, role = "co-organiser" });
-        var (municipality, hers, theirs) = (await gateway.KeyFor(partner, "editor"), gateway.Mailbox("liv"), gateway.Mailbox("kommunen"));
-        var made = await municipality.Post($"{there}/registrations", new { mode = "physical", name = "Liv", email = hers, externalId = "17" });
+        var (municipality, hers, theirs) = (
+            await gateway.KeyFor(partner, "editor"),
+            gateway.Mailbox("liv"),
+            gateway.Mailbox("kommunen")
+        );
+        var made = await municipality.Post(
+            $"{there}/registrations",
+            new
+            {
+                mode = "physical",
+                name = "Liv",
+                email = hers,
+                externalId = "17",
+            }
+        );
         var place = $"{there}/registrations/{made.Text("id")}";
         (await editor.Patch(place, new { name = "Liv Hemmelig", note = Note })).IsStatus(200);
         Assert.Contains(Note, await gateway.Behind(await gateway.MailedLink(hers)), StringComparison.Ordinal);
@@ -132,13 +183,23 @@ public class LosingAPrivateLink(RunningGateway gateway)
         Assert.DoesNotMatch($"Hemmelig|{Note}", visitor.Page.DocumentElement.OuterHtml);
 
         var link = PrivateLink.Of(visitor.Link().Split('/')[^1]);
-        var corrected = await SendingPeopleWhoSignedUp.Grain(gateway, there).Correct(
-            new(link, gateway.Name("correct"), ""), new(made.Text("id")), new(null, hers, null, null, null), default);
+        var corrected = await SendingPeopleWhoSignedUp
+            .Grain(gateway, there)
+            .Correct(
+                new(link, gateway.Name("correct"), ""),
+                new(made.Text("id")),
+                new(null, hers, null, null, null),
+                default
+            );
         Assert.Equal("registration.seat_only", corrected.Refusal?.Code);
         await gateway.Begin(there);
         (await editor.Post($"{place}/attend", null)).IsStatus(200);
         (await municipality.Get($"{place}/certificate.md")).IsProblem(403, "registration.seat_only");
-        Assert.Contains("Det går ikke med denne lenken", await gateway.Behind($"{visitor.Link()}/kursbevis.docx"), StringComparison.Ordinal);
+        Assert.Contains(
+            "Det går ikke med denne lenken",
+            await gateway.Behind($"{visitor.Link()}/kursbevis.docx"),
+            StringComparison.Ordinal
+        );
         await visitor.Press("Slett meg");
         Assert.False((await editor.Get(place)).Json.TryGetProperty("name", out _));
     }
@@ -148,7 +209,17 @@ public class LosingAPrivateLink(RunningGateway gateway)
     {
         var (editor, _, there) = await RegisteringByName.Open(gateway, 5);
         var address = gateway.Mailbox("kari");
-        var given = (await editor.Post($"{there}/registrations", new { mode = "physical", name = "Kari", email = address })).Text("privateLink");
+        var given = (
+            await editor.Post(
+                $"{there}/registrations",
+                new
+                {
+                    mode = "physical",
+                    name = "Kari",
+                    email = address,
+                }
+            )
+        ).Text("privateLink");
         using var former = await gateway.Visit(given);
 
         await former.Press("Lag ny lenke");
@@ -163,15 +234,20 @@ public class LosingAPrivateLink(RunningGateway gateway)
     {
         var (_, centre, there) = await RegisteringByName.Open(gateway, 5);
         using var kari = await gateway.SignUp(there, "Kari", "912 34 567", Note);
-        await gateway.Services.GetRequiredService<IDatabase>().Write(async session =>
-        {
-            await session.Execute($"UPDATE registrant SET link = NULL, seat_link = NULL WHERE activity = {there.Split('/')[^1]}");
-            await session.Commit();
-            return true;
-        });
+        await gateway
+            .Services.GetRequiredService<IDatabase>()
+            .Write(async session =>
+            {
+                await session.Execute(
+                    $"UPDATE registrant SET link = NULL, seat_link = NULL WHERE activity = {there.Split('/')[^1]}"
+                );
+                await session.Commit();
+                return true;
+            });
         using var organiser = await Visitor.For(gateway, centre);
         await organiser.Open($"/desk/{centre}/aktiviteter/{there.Split('/')[^1]}/folk");
-        string Shown() => new Uri(organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value")!).AbsolutePath;
+        string Shown() =>
+            new Uri(organiser.Page.QuerySelector("li input[readonly]")!.GetAttribute("value")!).AbsolutePath;
         await organiser.Press("Vis personens egen lenke");
         var shown = Shown();
         Assert.Contains("Du har plass", await gateway.Behind(shown), StringComparison.Ordinal);

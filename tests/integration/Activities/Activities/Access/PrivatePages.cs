@@ -12,7 +12,13 @@ internal static class PrivatePages
     public static string Link(this Visitor visitor) => visitor.Address.Split('?')[0];
 
     /// <summary>Signs up for the activity at this address of the API, and stays on the private page.</summary>
-    public static async Task<Visitor> SignUp(this RunningGateway gateway, string there, string name, string contact, string note = "")
+    public static async Task<Visitor> SignUp(
+        this RunningGateway gateway,
+        string there,
+        string name,
+        string contact,
+        string note = ""
+    )
     {
         var visitor = await gateway.Visit($"/pamelding/{there.Split('/')[^1]}");
         await visitor.Press("Meld meg på", ("navn", name), ("kontakt", contact), ("merknad", note));

@@ -20,7 +20,9 @@ public class BeingCertified
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Open(silo);
         var person = silo.Grains.Person(Person(1).Person!.Value);
-        Assert.True((await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded);
+        Assert.True(
+            (await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded
+        );
         var (hers, his) = (await Come(there, 1), await Come(there, 2));
         clock.Now = Starts.AddHours(1);
         Assert.Equal("certificate.not_attended", await Code(there, Person(1), hers));
@@ -30,12 +32,18 @@ public class BeingCertified
         var text = Encoding.UTF8.GetString([.. file.Content]);
         Assert.Contains("**Deltaker:** Kari Nordmann\n", text, StringComparison.Ordinal);
         Assert.Contains("**Arrangører:** Sagatun", text, StringComparison.Ordinal);
-        Assert.Equal(text, Encoding.UTF8.GetString([.. (await there.Certificate(Editor(Kbt), hers, ActivityFileFormat.Markdown, none)).Value!.Content]));
+        Assert.Equal(
+            text,
+            Encoding.UTF8.GetString([
+                .. (await there.Certificate(Editor(Kbt), hers, ActivityFileFormat.Markdown, none)).Value!.Content,
+            ])
+        );
         foreach (var by in new[] { Person(2), Editor(Bikuben), Reader(Sagatun), Caller.Public })
         {
             Assert.Equal(
                 (await there.Certificate(by, new("reg-nnnnnnnnnnnn"), ActivityFileFormat.Html, none)).Refusal,
-                (await there.Certificate(by, hers, ActivityFileFormat.Html, none)).Refusal);
+                (await there.Certificate(by, hers, ActivityFileFormat.Html, none)).Refusal
+            );
             Assert.Equal("registration.not_found", await Code(there, by, hers));
         }
 
@@ -52,9 +60,18 @@ public class BeingCertified
         await using var database = await DemoDatabase.Fresh(kind, Noon);
         SetClock clock = new(Noon);
         await using var silo = await SiloHost.Start(database, with: clock.Set);
-        var there = await Open(silo, Conference with { Time = new(new(Starts, null), new(Ends.AddDays(3), null), null), CertificateAfter = 3 });
+        var there = await Open(
+            silo,
+            Conference with
+            {
+                Time = new(new(Starts, null), new(Ends.AddDays(3), null), null),
+                CertificateAfter = 3,
+            }
+        );
         var person = silo.Grains.Person(Person(1).Person!.Value);
-        Assert.True((await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded);
+        Assert.True(
+            (await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded
+        );
         var hers = await Come(there, 1);
         foreach (var day in new[] { 0, 1 })
         {
@@ -63,11 +80,17 @@ public class BeingCertified
         }
 
         Assert.Equal("certificate.too_few_days", await Code(there, Person(1), hers));
-        Assert.True((await there.AttendOn(new(Editor(Sagatun), "attend-late", ""), hers, new(2026, 9, 15), none)).Succeeded);
+        Assert.True(
+            (await there.AttendOn(new(Editor(Sagatun), "attend-late", ""), hers, new(2026, 9, 15), none)).Succeeded
+        );
         clock.Now = Starts.AddDays(5);
         Assert.True((await there.Attend(new(Editor(Sagatun), "attend-last", ""), hers, none)).Succeeded);
         var file = (await there.Certificate(Person(1), hers, ActivityFileFormat.Markdown, none)).Value!;
-        Assert.Contains("**Til stede:** 3 av 4 dager\n", Encoding.UTF8.GetString([.. file.Content]), StringComparison.Ordinal);
+        Assert.Contains(
+            "**Til stede:** 3 av 4 dager\n",
+            Encoding.UTF8.GetString([.. file.Content]),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory, OnDatabases]
@@ -78,7 +101,9 @@ public class BeingCertified
         await using var silo = await SiloHost.Start(database, with: clock.Set);
         var there = await Open(silo);
         var person = silo.Grains.Person(Person(1).Person!.Value);
-        Assert.True((await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded);
+        Assert.True(
+            (await person.Register(new(Caller.System, "person", "p"), new("Kari Nordmann", null), none)).Succeeded
+        );
         var hers = await Come(there, 1);
         clock.Now = Starts.AddHours(1);
         Assert.True((await there.Attend(new(Editor(Sagatun), "attend", ""), hers, none)).Succeeded);

@@ -22,7 +22,8 @@ internal sealed record CoursePlan(ImmutableSortedSet<DateOnly> Days, string Addr
 
     public DateOnly[] Coming(DateOnly today) => IsCancelled ? [] : [.. Days.Where(it => it >= today)];
 
-    public DateOnly[] InDoubt(DateOnly today) => IsOnline || Elsewhere is not null ? [] : [.. Coming(today).Where(ClosedDays.Contains)];
+    public DateOnly[] InDoubt(DateOnly today) =>
+        IsOnline || Elsewhere is not null ? [] : [.. Coming(today).Where(ClosedDays.Contains)];
 
     /// <summary>The coming days that differ. A moved day has the date that people knew.</summary>
     public DateOnly[] ChangedSince(CoursePlan before, DateOnly today)
@@ -35,7 +36,9 @@ internal sealed record CoursePlan(ImmutableSortedSet<DateOnly> Days, string Addr
 
     /// <summary>All that somebody needs to know on a day.</summary>
     public string Summary(DateOnly today) =>
-        IsCancelled ? "cancelled" : $"{Place}: {string.Join(' ', Coming(today))}; in doubt: {string.Join(' ', InDoubt(today))}";
+        IsCancelled
+            ? "cancelled"
+            : $"{Place}: {string.Join(' ', Coming(today))}; in doubt: {string.Join(' ', InDoubt(today))}";
 }
 
 /// <summary>Somebody who has signed up.</summary>

@@ -47,7 +47,14 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
         {
             Func<Task>[] all =
             [
-                RenameCentre, RenameMember, JoinOrLeave, ChangeNetwork, RemoveFromNetwork, ReplaceSpeaker, AddLabels, Edit,
+                RenameCentre,
+                RenameMember,
+                JoinOrLeave,
+                ChangeNetwork,
+                RemoveFromNetwork,
+                ReplaceSpeaker,
+                AddLabels,
+                Edit,
             ];
             random.Shuffle(all);
             steps = new(all);
@@ -65,8 +72,9 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
         Assert.Equal(hasMember, update.Centres.Any(it => it.Id.Value == member));
 
         var stream = $"update/u:{Id}";
-        var stored = await gateway.Services.GetRequiredService<IReadModel>().Query(
-            $"SELECT body FROM content WHERE stream = {stream}", row => row.Text("body"), default);
+        var stored = await gateway
+            .Services.GetRequiredService<IReadModel>()
+            .Query($"SELECT body FROM content WHERE stream = {stream}", row => row.Text("body"), default);
         Assert.DoesNotContain(stored, body => erased.Any(body.Contains));
 
         var text = Assert.Single(update.Content.Texts);
@@ -98,9 +106,14 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
         Assert.Equal(plan.IsCancelled ? "Avlyst: Kurs" : "Kurs", text.Title);
         Assert.Equal($"Sted: {(plan.IsOnline ? "digitalt" : plan.Elsewhere ?? centreName)}.", Line("Sted:"));
         Assert.Equal(
-            hasMember ? $"Arrangører: {centreName} og {memberName}." : $"Arrangør: {centreName}.", Line("Arrangør"));
+            hasMember ? $"Arrangører: {centreName} og {memberName}." : $"Arrangør: {centreName}.",
+            Line("Arrangør")
+        );
         Assert.Matches($"{Written(plan.Days.Min)}.*{Written(plan.Days.Max)}", Line("Tid:"));
-        Assert.Equal(plan.InDoubt(today), plan.Days.Where(it => it >= today && Line("Ring først:").Contains(Written(it))));
+        Assert.Equal(
+            plan.InDoubt(today),
+            plan.Days.Where(it => it >= today && Line("Ring først:").Contains(Written(it)))
+        );
         if (!plan.IsCancelled && plan.Days.Count > 1)
         {
             var named = Line("Dager:").Split(':', ';').Skip(1).Select(it => it.Split(" kl.")[0]);
@@ -196,7 +209,12 @@ internal sealed class RandomAnnouncement(RunningGateway gateway, RandomCourse co
     private Task Edit()
     {
         editedAt = course.Plan;
-        var text = new { language = "nb", title = "Egne ord", body = $"Hør på {speaker}." };
+        var text = new
+        {
+            language = "nb",
+            title = "Egne ord",
+            body = $"Hør på {speaker}.",
+        };
         return Patch($"/v1/updates/{Id}", new { texts = new[] { text } });
     }
 }

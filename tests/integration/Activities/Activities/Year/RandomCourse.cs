@@ -29,14 +29,31 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
         Centre = await gateway.Centre();
         Plan = new([.. days], NewAddress());
         await SaveHouse("If-None-Match");
-        var programme = days.Select(it => new { starts = $"{it:O}T18:00", ends = $"{it:O}T20:00", title = "Kveld" }).ToArray();
-        Id = (await gateway.Operator.Post("/v1/activities", new
-        {
-            owner = Centre, kind = "course", title = "Kurs", format = "physical", programme,
-            starts = $"{days[0]:O}T17:30", ends = $"{days[^1]:O}T21:00",
-            location = new { kind = "house", centre = Centre }, pools = new { physical = new { capacity = Plan.Seats } },
-            signUpUntil = "2099-01-01",
-        })).IsStatus(201).Text("id");
+        var programme = days.Select(it => new
+            {
+                starts = $"{it:O}T18:00",
+                ends = $"{it:O}T20:00",
+                title = "Kveld",
+            })
+            .ToArray();
+        Id = (
+            await gateway.Operator.Post(
+                "/v1/activities",
+                new
+                {
+                    owner = Centre,
+                    kind = "course",
+                    title = "Kurs",
+                    format = "physical",
+                    programme,
+                    starts = $"{days[0]:O}T17:30",
+                    ends = $"{days[^1]:O}T21:00",
+                    location = new { kind = "house", centre = Centre },
+                    pools = new { physical = new { capacity = Plan.Seats } },
+                    signUpUntil = "2099-01-01",
+                }
+            )
+        ).IsStatus(201).Text("id");
         (await gateway.Operator.Post($"{Path}/confirm", null, anyVersion)).IsStatus(200);
         (await gateway.Operator.Post($"{Path}/open", null, anyVersion)).IsStatus(200);
         await SignUp(byMail: true);
@@ -55,7 +72,12 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
             1 => Reshape(Plan with { IsOnline = !Plan.IsOnline }),
             2 => Reshape(Plan with { Seats = random.Next(1, 5) }),
             3 when !Plan.Days.Contains(day.AddDays(1)) => Reshape(
-                Plan with { Days = Plan.Days.Remove(day).Add(day.AddDays(1)) }, new { day, starts = $"{day.AddDays(1):O}T18:00" }),
+                Plan with
+                {
+                    Days = Plan.Days.Remove(day).Add(day.AddDays(1)),
+                },
+                new { day, starts = $"{day.AddDays(1):O}T18:00" }
+            ),
             4 when coming.Length > 2 => Reshape(Plan with { Days = Plan.Days.Remove(day) }, new { day }),
             5 => Relocate(Plan.Elsewhere is null ? NewAddress() : null),
             6 => ChangeHouse(Plan with { Address = NewAddress() }),
@@ -82,10 +104,16 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
 
     private async Task RingEverybody()
     {
-        foreach (var call in (await Grain.FollowUps(Caller.System, hasMail: true, default)).Where(it => it.Kind == FollowUpKind.Change))
+        foreach (
+            var call in (await Grain.FollowUps(Caller.System, hasMail: true, default)).Where(it =>
+                it.Kind == FollowUpKind.Change
+            )
+        )
         {
             var seen = (await Grain.Registration(Caller.System, call.Id, default)).Value!.Changed!.Count;
-            Assert.Null(await Grain.CompleteFollowUp(new(Caller.System, gateway.Name("call"), ""), call, seen, default));
+            Assert.Null(
+                await Grain.CompleteFollowUp(new(Caller.System, gateway.Name("call"), ""), call, seen, default)
+            );
             Guests.Single(it => it.Id == call.Id.Value).Told = Plan;
         }
     }
@@ -96,7 +124,12 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
         var format = plan.IsOnline ? "digital" : "physical";
         Dictionary<string, object> change = plan.IsCancelled
             ? new() { ["to"] = "cancelled" }
-            : new() { ["to"] = format, [format] = new { capacity = plan.Seats }, ["days"] = days };
+            : new()
+            {
+                ["to"] = format,
+                [format] = new { capacity = plan.Seats },
+                ["days"] = days,
+            };
         change["reason"] = "Været";
         (await gateway.Operator.Post($"{Path}/shape", change, anyVersion)).IsStatus(200);
     }
@@ -118,10 +151,24 @@ internal sealed class RandomCourse(RunningGateway gateway, Random random)
     {
         var hours = new
         {
-            visits = "walk-in", holidays = "open", address = Plan.Address,
-            times = new[] { new { days = new[] { "mon", "tue", "wed", "thu", "fri", "sat", "sun" }, starts = "09:00", ends = "21:00" } },
+            visits = "walk-in",
+            holidays = "open",
+            address = Plan.Address,
+            times = new[]
+            {
+                new
+                {
+                    days = new[] { "mon", "tue", "wed", "thu", "fri", "sat", "sun" },
+                    starts = "09:00",
+                    ends = "21:00",
+                },
+            },
             exceptions = Plan.ClosedDays.Order().Select(date => new { date }),
         };
-        Assert.InRange((await gateway.Operator.Put($"/v1/centres/{Centre}/hours", hours, (condition, "*"))).Status, 200, 201);
+        Assert.InRange(
+            (await gateway.Operator.Put($"/v1/centres/{Centre}/hours", hours, (condition, "*"))).Status,
+            200,
+            201
+        );
     }
 }

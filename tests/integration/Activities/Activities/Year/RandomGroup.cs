@@ -9,7 +9,8 @@ namespace NetworkBackend.Tests.Activities.Year;
 /// <summary>A weekly walk-in group in a house that is open only in the morning. Its steps are taken at noon.</summary>
 internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber subscriber, Random random)
 {
-    private static readonly (string, string) anyVersion = ("If-Match", "*"), isNew = ("If-None-Match", "*");
+    private static readonly (string, string) anyVersion = ("If-Match", "*"),
+        isNew = ("If-None-Match", "*");
     private static readonly string[] weekdays = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"];
 
     private readonly AgendaOutputs outputs = new(gateway);
@@ -31,8 +32,17 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
         Assert.Null((await membership.Accept(new(Caller.System, "accept", ""), null, default)).Refusal);
         var hours = new
         {
-            visits = "walk-in", holidays = "open",
-            times = new[] { new { days = weekdays, starts = "09:00", ends = "11:00" } },
+            visits = "walk-in",
+            holidays = "open",
+            times = new[]
+            {
+                new
+                {
+                    days = weekdays,
+                    starts = "09:00",
+                    ends = "11:00",
+                },
+            },
         };
         (await gateway.Operator.Put($"/v1/centres/{centre}/hours", hours, isNew)).IsStatus(201);
     }
@@ -72,17 +82,43 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
     }
 
     private static object[] Weekly(DateOnly day, int hour) =>
-        [new { days = new[] { weekdays[(int)day.DayOfWeek] }, starts = $"{hour:00}:00", ends = $"{hour + 2}:00" }];
+        [
+            new
+            {
+                days = new[] { weekdays[(int)day.DayOfWeek] },
+                starts = $"{hour:00}:00",
+                ends = $"{hour + 2}:00",
+            },
+        ];
 
     private async Task Begin()
     {
-        (await gateway.Operator.Patch($"/v1/centres/{centre}/hours", new { @checked = today }, anyVersion)).IsStatus(200);
-        var created = await gateway.Operator.Post("/v1/offerings", new
-        {
-            owner = centre, kind = "open-group", access = "walk-in", town = "Hamar", holidays = "open", publish = true,
-            location = new { kind = "house", centre }, times = Weekly(today, random.Next(11, 20)),
-            texts = new[] { new { language = "nb", title = "Vaffelkafé", body = "" } },
-        });
+        (await gateway.Operator.Patch($"/v1/centres/{centre}/hours", new { @checked = today }, anyVersion)).IsStatus(
+            200
+        );
+        var created = await gateway.Operator.Post(
+            "/v1/offerings",
+            new
+            {
+                owner = centre,
+                kind = "open-group",
+                access = "walk-in",
+                town = "Hamar",
+                holidays = "open",
+                publish = true,
+                location = new { kind = "house", centre },
+                times = Weekly(today, random.Next(11, 20)),
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Vaffelkafé",
+                        body = "",
+                    },
+                },
+            }
+        );
         id = created.IsStatus(201).Text("id");
     }
 
@@ -91,8 +127,13 @@ internal sealed class RandomGroup(RunningGateway gateway, CalendarSubscriber sub
         var until = today.AddDays(10);
         var agenda = await outputs.Api($"/v1/agenda?centre={centre}&from={today:O}&to={until:O}");
         await subscriber.Check(
-            agenda, today, until, $"/calendars/offerings/{id}.ics", $"/calendars/centres/{centre}/offerings.ics",
-            $"/calendars/agenda.ics?centre={centre}");
+            agenda,
+            today,
+            until,
+            $"/calendars/offerings/{id}.ics",
+            $"/calendars/centres/{centre}/offerings.ics",
+            $"/calendars/agenda.ics?centre={centre}"
+        );
 
         var noon = Oslo.InstantAt(today.ToDateTime(new(12, 0)));
         var inviting = agenda.Where(it => it is { State: "on", Join: "walk-in" } && it.Ends > noon).ToArray();

@@ -107,7 +107,9 @@ public class TellingTheTruthForAYear
                 SELECT type FROM mail UNION ALL
                 SELECT type FROM registration_notice WHERE seq > (SELECT seq FROM mail_position WHERE name = 'registrations')
                 """,
-                row => row.Text("type"), default);
+                row => row.Text("type"),
+                default
+            );
             return unsent.IsEmpty;
         });
     }
@@ -117,15 +119,23 @@ public class TellingTheTruthForAYear
     {
         var plan = course.Plan;
         var selection = AgendaSelection.Coming(today) with { Centres = [new(course.Centre)], WithoutCancelled = true };
-        var agenda = (await gateway.Services.GetRequiredService<IGrainFactory>().AgendaQueries.Read(selection, null, 100, default)).Items;
+        var agenda = (
+            await gateway.Services.GetRequiredService<IGrainFactory>().AgendaQueries.Read(selection, null, 100, default)
+        ).Items;
         Assert.Equal(plan.Coming(today), agenda.Select(it => it.Day));
-        Assert.Equal(plan.InDoubt(today), agenda.Where(it => it.State == OccurrenceState.RingFirst).Select(it => it.Day));
+        Assert.Equal(
+            plan.InDoubt(today),
+            agenda.Where(it => it.State == OccurrenceState.RingFirst).Select(it => it.Day)
+        );
         Assert.All(agenda, it => Assert.Equal(plan.Place, it.Place.Line ?? "på nett"));
 
         var file = Encoding.UTF8.GetString((await gateway.Public.Get($"/calendars/appointments/{course.Id}.ics")).Body);
-        static string Field(string entry, string name) => Regex.Match(entry, $"\n{name}[^:]*:(.*)\r").Groups[1].Value.Replace("\\", "");
+        static string Field(string entry, string name) =>
+            Regex.Match(entry, $"\n{name}[^:]*:(.*)\r").Groups[1].Value.Replace("\\", "");
         static DateOnly DayOf(string entry) => DateOnly.ParseExact(Field(entry, "DTSTART")[..8], "yyyyMMdd");
-        var entries = file.Split("BEGIN:VEVENT")[1..].Where(it => DayOf(it) >= today && Field(it, "STATUS") != "CANCELLED").ToArray();
+        var entries = file.Split("BEGIN:VEVENT")[1..]
+            .Where(it => DayOf(it) >= today && Field(it, "STATUS") != "CANCELLED")
+            .ToArray();
         Assert.Equal(plan.Coming(today), entries.Select(DayOf));
         Assert.Equal(plan.InDoubt(today), entries.Where(it => Field(it, "STATUS") == "TENTATIVE").Select(DayOf));
         Assert.All(entries, it => Assert.Equal(plan.Place, Field(it, "LOCATION"), ignoreCase: true));
@@ -136,7 +146,11 @@ public class TellingTheTruthForAYear
     /// The agenda has the course's own start and end, and calendars and e-mails have the agenda's hours.
     /// </summary>
     private static async Task CheckTimes(
-        RunningGateway gateway, CalendarSubscriber subscriber, RandomCourse course, DateOnly today)
+        RunningGateway gateway,
+        CalendarSubscriber subscriber,
+        RandomCourse course,
+        DateOnly today
+    )
     {
         var grains = gateway.Services.GetRequiredService<IGrainFactory>();
         var days = (await grains.AgendaQueries.OfActivity(new(course.Id), default)).Value;
@@ -144,14 +158,23 @@ public class TellingTheTruthForAYear
         Assert.Equal(days[0].Activity!.Ends, days[^1].Ends);
 
         var until = today.AddDays(300);
-        var agenda =
-            await new AgendaOutputs(gateway).Api($"/v1/agenda?centre={course.Centre}&from={today:O}&to={until:O}");
+        var agenda = await new AgendaOutputs(gateway).Api(
+            $"/v1/agenda?centre={course.Centre}&from={today:O}&to={until:O}"
+        );
         await subscriber.Check(
-            agenda, today, until, $"/calendars/appointments/{course.Id}.ics", $"/calendars/centres/{course.Centre}.ics");
+            agenda,
+            today,
+            until,
+            $"/calendars/appointments/{course.Id}.ics",
+            $"/calendars/centres/{course.Centre}.ics"
+        );
 
-        var hours = agenda.Where(it => it.State != "cancelled").Select(
-            it => $@"(Tid|Deretter): {Oslo.Local(it.Starts):d.M.yyyy 'kl.' H.mm}(–|\nSted: .*\nSlutt: .* )"
-                + $"{Oslo.Local(it.Ends):H.mm}");
+        var hours = agenda
+            .Where(it => it.State != "cancelled")
+            .Select(it =>
+                $@"(Tid|Deretter): {Oslo.Local(it.Starts):d.M.yyyy 'kl.' H.mm}(–|\nSted: .*\nSlutt: .* )"
+                + $"{Oslo.Local(it.Ends):H.mm}"
+            );
         foreach (var guest in course.Guests.Where(it => it.Email is not null))
         {
             var mail = gateway.Post.Sent.Last(it => it.Address == guest.Email);
@@ -162,21 +185,42 @@ public class TellingTheTruthForAYear
     private static async Task CheckGuests(RunningGateway gateway, RandomCourse course, DateOnly today)
     {
         var plan = course.Plan;
-        var list = (await course.Grain.Registrations(Caller.System, null, null, 1000, default)).Value.ToDictionary(it => it.Id.Value, it => it.State);
-        var calls = (await course.Grain.FollowUps(Caller.System, hasMail: true, default)).RemoveAll(it => it.Kind != FollowUpKind.Change);
-        var tasks = (await gateway.Operator.Get($"/v1/centres/{course.Centre}/waiting")).Items.Select(it => it.GetProperty("type").GetString());
+        var list = (await course.Grain.Registrations(Caller.System, null, null, 1000, default)).Value.ToDictionary(
+            it => it.Id.Value,
+            it => it.State
+        );
+        var calls = (await course.Grain.FollowUps(Caller.System, hasMail: true, default)).RemoveAll(it =>
+            it.Kind != FollowUpKind.Change
+        );
+        var tasks = (await gateway.Operator.Get($"/v1/centres/{course.Centre}/waiting")).Items.Select(it =>
+            it.GetProperty("type").GetString()
+        );
         Assert.Equal(!calls.IsEmpty, tasks.Contains("activity.untold"));
-        Assert.InRange(list.Values.Count(it => it is RegistrationState.Registered or RegistrationState.Offered), 0, plan.Seats);
+        Assert.InRange(
+            list.Values.Count(it => it is RegistrationState.Registered or RegistrationState.Offered),
+            0,
+            plan.Seats
+        );
 
         course.Guests.RemoveAll(it => list[it.Id] == RegistrationState.Cancelled);
         foreach (var guest in course.Guests)
         {
             using var page = await gateway.Visit(guest.Link);
             var hasChanged = guest.Told.Summary(today) != plan.Summary(today);
-            Assert.Equal(!plan.IsCancelled && list[guest.Id] == RegistrationState.Registered, page.Text.Contains("Du har plass."));
-            Assert.Contains(plan.IsCancelled ? "Avlyst" : $", {plan.Place}", page.Text, StringComparison.OrdinalIgnoreCase);
+            Assert.Equal(
+                !plan.IsCancelled && list[guest.Id] == RegistrationState.Registered,
+                page.Text.Contains("Du har plass.")
+            );
+            Assert.Contains(
+                plan.IsCancelled ? "Avlyst" : $", {plan.Place}",
+                page.Text,
+                StringComparison.OrdinalIgnoreCase
+            );
             Assert.Equal(plan.InDoubt(today).Length, Regex.Count(page.Text, "Senteret er stengt"));
-            Assert.True(!hasChanged || plan.IsCancelled || page.Text.Contains("Endret etter påmeldingen"), "the page marks a change");
+            Assert.True(
+                !hasChanged || plan.IsCancelled || page.Text.Contains("Endret etter påmeldingen"),
+                "the page marks a change"
+            );
             if (guest.Email is null)
             {
                 Assert.True(!hasChanged || calls.Any(it => it.Id.Value == guest.Id), "somebody has to ring");
@@ -203,8 +247,11 @@ public class TellingTheTruthForAYear
 
     private static void CheckMail(string text, CoursePlan plan, RegistrationState state, DateOnly today)
     {
-        IEnumerable<DateOnly> Days(string label) => Regex.Matches(text, $@"\n(?:{label}) (\d+\.\d+\.\d+)")
-            .Select(it => DateOnly.ParseExact(it.Groups[1].Value, "d.M.yyyy")).Where(it => it >= today);
+        IEnumerable<DateOnly> Days(string label) =>
+            Regex
+                .Matches(text, $@"\n(?:{label}) (\d+\.\d+\.\d+)")
+                .Select(it => DateOnly.ParseExact(it.Groups[1].Value, "d.M.yyyy"))
+                .Where(it => it >= today);
 
         Assert.Equal(plan.Coming(today), Days("Tid:|Deretter:"));
         Assert.Equal(plan.InDoubt(today), Days("Ring før du kommer"));

@@ -144,7 +144,10 @@ public class SigningInByMail(AgeingSessions gateway)
 
         await kari.Phone.Follow("Meg");
         var page = kari.Phone.Page;
-        Assert.Equal(isSameMailbox ? next.Address : notified, page.QuerySelector("[name=epost]")?.GetAttribute("value"));
+        Assert.Equal(
+            isSameMailbox ? next.Address : notified,
+            page.QuerySelector("[name=epost]")?.GetAttribute("value")
+        );
         Assert.Equal("Daily", page.QuerySelector("[name=epostvalg][checked]")?.GetAttribute("value"));
     }
 
@@ -197,7 +200,12 @@ public class SigningInByMail(AgeingSessions gateway)
     public async Task a_members_published_addresses_are_found_in_its_text()
     {
         var id = gateway.Name("member");
-        var profile = new { kind = "ngo", name = id, recoveryContacts = "Kontoret (post@lag.example) eller vakt@lag.example" };
+        var profile = new
+        {
+            kind = "ngo",
+            name = id,
+            recoveryContacts = "Kontoret (post@lag.example) eller vakt@lag.example",
+        };
         (await gateway.Operator.Put($"/v1/members/{id}", profile, ("If-None-Match", "*"))).IsStatus(201);
 
         var published = await gateway.Services.GetRequiredService<MailSignInPolicy>().PublishedBy(new(id), default);

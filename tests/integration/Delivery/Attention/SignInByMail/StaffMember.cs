@@ -19,19 +19,37 @@ internal sealed class StaffMember(RunningGateway gateway, string centre, string 
     public Inbox Inbox { get; } = new(gateway, $"{gateway.Name("kari")}@{centre}.example");
 
     public static async Task<StaffMember> SignedIn(
-        RunningGateway gateway, string? centre = null, string role = "leader", string? person = null)
+        RunningGateway gateway,
+        string? centre = null,
+        string role = "leader",
+        string? person = null
+    )
     {
         centre ??= await gateway.Centre();
         person ??= (await gateway.Operator.Post("/v1/persons", new { name = gateway.Name("Kari") })).Text("id");
         (await gateway.Operator.Put($"/v1/centres/{centre}/staff/{person}", new { role })).IsStatus(200);
         var leader = await gateway.KeyFor(centre, "leader");
-        var link = await leader.Post("/v1/keys", new { label = "link", organisation = centre, role, person, purpose = "sign-in-link" });
+        var link = await leader.Post(
+            "/v1/keys",
+            new
+            {
+                label = "link",
+                organisation = centre,
+                role,
+                person,
+                purpose = "sign-in-link",
+            }
+        );
         StaffMember staff = new(gateway, centre, person);
         await Use(staff.Phone, $"/logg-inn?kode={link.Text("key")}");
         return staff;
     }
 
-    public static async Task<StaffMember> WithAddress(RunningGateway gateway, string? centre = null, string role = "leader")
+    public static async Task<StaffMember> WithAddress(
+        RunningGateway gateway,
+        string? centre = null,
+        string role = "leader"
+    )
     {
         var staff = await SignedIn(gateway, centre, role);
         await staff.SetAddress(staff.Inbox);
@@ -56,7 +74,9 @@ internal sealed class StaffMember(RunningGateway gateway, string centre, string 
     public static Task Confirm(Visitor browser, string link)
     {
         var parts = link.Split("?kode=");
-        return browser.Send(new(HttpMethod.Post, parts[0]) { Content = new FormUrlEncodedContent([new("kode", parts[1])]) });
+        return browser.Send(
+            new(HttpMethod.Post, parts[0]) { Content = new FormUrlEncodedContent([new("kode", parts[1])]) }
+        );
     }
 
     public async Task SetAddress(Inbox inbox, Visitor? browser = null)

@@ -38,12 +38,35 @@ public class ReadingFeedArchives(RunningGateway gateway)
             else if (random.Next(3) > 0)
             {
                 var revised = await editor.Patch(
-                    $"/v1/updates/{pick}", new { texts = new[] { new { language = "nb", title = $"Ny {step}", body = "" } } }, ("If-Match", tags[pick]));
+                    $"/v1/updates/{pick}",
+                    new
+                    {
+                        texts = new[]
+                        {
+                            new
+                            {
+                                language = "nb",
+                                title = $"Ny {step}",
+                                body = "",
+                            },
+                        },
+                    },
+                    ("If-Match", tags[pick])
+                );
                 (model[pick], tags[pick]) = ($"Ny {step}", revised.Tag!);
             }
             else
             {
-                Assert.Equal(200, (await editor.Post($"/v1/updates/{pick}/withdraw", new { reason = "r" }, ("If-Match", tags[pick]))).Status);
+                Assert.Equal(
+                    200,
+                    (
+                        await editor.Post(
+                            $"/v1/updates/{pick}/withdraw",
+                            new { reason = "r" },
+                            ("If-Match", tags[pick])
+                        )
+                    ).Status
+                );
                 model.Remove(pick);
             }
         }
@@ -51,7 +74,9 @@ public class ReadingFeedArchives(RunningGateway gateway)
         var (known, archives) = await Walk($"/feeds/centres/{centre}.atom");
         Assert.Equal(model.OrderBy(it => it.Key), known.OrderBy(it => it.Key));
         Assert.True(archives.Count >= 3);
-        Assert.All(archives, it => Assert.Empty(BrokenByAtom(it.Body, Site + it.Path, "application/atom+xml; charset=utf-8")));
+        Assert.All(archives, it =>
+            Assert.Empty(BrokenByAtom(it.Body, Site + it.Path, "application/atom+xml; charset=utf-8"))
+        );
     }
 
     [Fact]
@@ -59,8 +84,15 @@ public class ReadingFeedArchives(RunningGateway gateway)
     {
         var (centre, other) = (await gateway.Centre(), await gateway.Centre());
         var editor = await gateway.KeyFor(centre, "editor");
-        var draft = await gateway.Operator.Post("/v1/updates", RunningGateway.Drafted(centre, "Den første", [other], ["hope"]));
-        var first = await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
+        var draft = await gateway.Operator.Post(
+            "/v1/updates",
+            RunningGateway.Drafted(centre, "Den første", [other], ["hope"])
+        );
+        var first = await gateway.Operator.Post(
+            $"/v1/updates/{draft.Text("id")}/publish",
+            null,
+            ("If-Match", draft.Tag!)
+        );
         List<Reply> others = [];
         for (var i = 0; i < 101; i++)
         {
@@ -75,16 +107,44 @@ public class ReadingFeedArchives(RunningGateway gateway)
 
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer = "accept" });
         var now = await gateway.Operator.Get($"/v1/updates/{draft.Text("id")}");
-        Assert.Equal(200, (await gateway.Operator.Patch(
-            $"/v1/updates/{draft.Text("id")}", new { texts = new[] { new { language = "nb", title = "Helt ny", body = "" } }, topics = new[] { "identity" } },
-            ("If-Match", now.Tag!))).Status);
+        Assert.Equal(
+            200,
+            (
+                await gateway.Operator.Patch(
+                    $"/v1/updates/{draft.Text("id")}",
+                    new
+                    {
+                        texts = new[]
+                        {
+                            new
+                            {
+                                language = "nb",
+                                title = "Helt ny",
+                                body = "",
+                            },
+                        },
+                        topics = new[] { "identity" },
+                    },
+                    ("If-Match", now.Tag!)
+                )
+            ).Status
+        );
         await RunningGateway.Published(editor, centre, "Sist");
-        await gateway.Operator.Post($"/v1/updates/{others[^1].Text("id")}/withdraw", new { reason = "r" }, ("If-Match", others[^1].Tag!));
+        await gateway.Operator.Post(
+            $"/v1/updates/{others[^1].Text("id")}/withdraw",
+            new { reason = "r" },
+            ("If-Match", others[^1].Tag!)
+        );
         Assert.Equal(there, Previous(await Got($"/feeds/centres/{centre}.atom")));
         Assert.Equal(before.Body, (await Got(there)).Body);
-        Assert.Equal("Den første",
-            Parse(before.Body).Descendants(Atom + "entry").Single(it => it.Element(Atom + "id")!.Value == Id + first.Text("id"))
-            .Element(Atom + "title")!.Value);
+        Assert.Equal(
+            "Den første",
+            Parse(before.Body)
+                .Descendants(Atom + "entry")
+                .Single(it => it.Element(Atom + "id")!.Value == Id + first.Text("id"))
+                .Element(Atom + "title")!
+                .Value
+        );
     }
 
     [Fact]
@@ -118,8 +178,19 @@ public class ReadingFeedArchives(RunningGateway gateway)
 
         var (_, before) = await Walk($"/feeds/centres/{centre}.atom");
         Assert.Equal(2, before.Count);
-        var last = (await RunningGateway.Published(editor, centre, "Sist")).Json.GetProperty("published").GetDateTimeOffset();
-        Assert.Equal(200, (await editor.Post($"/v1/updates/{first.Text("id")}/withdraw", new { reason = "r" }, ("If-Match", first.Tag!))).Status);
+        var last = (await RunningGateway.Published(editor, centre, "Sist"))
+            .Json.GetProperty("published")
+            .GetDateTimeOffset();
+        Assert.Equal(
+            200,
+            (
+                await editor.Post(
+                    $"/v1/updates/{first.Text("id")}/withdraw",
+                    new { reason = "r" },
+                    ("If-Match", first.Tag!)
+                )
+            ).Status
+        );
         foreach (var (path, _) in before)
         {
             (await gateway.Public.Get(path)).IsProblem(410, "feed.archive_cleared");
@@ -128,13 +199,21 @@ public class ReadingFeedArchives(RunningGateway gateway)
         var (known, after) = await Walk($"/feeds/centres/{centre}.atom");
         Assert.Equal(206, known.Count);
         Assert.All(after, it => Assert.DoesNotContain("Hemmelig", Encoding.UTF8.GetString(it.Body)));
-        var tombstone = Parse(after[^1].Body).Descendants(Tombstones + "deleted-entry").Single(it => it.Attribute("ref")!.Value == Id + first.Text("id"));
-        Assert.True(DateTimeOffset.Parse(tombstone.Attribute("when")!.Value, CultureInfo.InvariantCulture) >= last,
-            "It went when it was withdrawn, not when it came.");
+        var tombstone = Parse(after[^1].Body)
+            .Descendants(Tombstones + "deleted-entry")
+            .Single(it => it.Attribute("ref")!.Value == Id + first.Text("id"));
+        Assert.True(
+            DateTimeOffset.Parse(tombstone.Attribute("when")!.Value, CultureInfo.InvariantCulture) >= last,
+            "It went when it was withdrawn, not when it came."
+        );
     }
 
     private static string? LinkOf(XDocument document, string relation) =>
-        document.Root!.Elements(Atom + "link").SingleOrDefault(it => it.Attribute("rel")!.Value == relation)?.Attribute("href")!.Value;
+        document
+            .Root!.Elements(Atom + "link")
+            .SingleOrDefault(it => it.Attribute("rel")!.Value == relation)
+            ?.Attribute("href")!
+            .Value;
 
     private string? Previous(Reply reply) => LinkOf(Parse(reply.Body), "prev-archive")?[Site.Length..];
 
@@ -144,7 +223,7 @@ public class ReadingFeedArchives(RunningGateway gateway)
         HashSet<string> said = [];
         Dictionary<string, string> known = [];
         List<(string, byte[])> archives = [];
-        for (string? next = path; next is not null;)
+        for (string? next = path; next is not null; )
         {
             var reply = await Got(next);
             var document = Parse(reply.Body);

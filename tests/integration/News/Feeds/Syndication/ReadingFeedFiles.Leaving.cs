@@ -27,8 +27,11 @@ public partial class ReadingFeedFiles
         Assert.Empty(json.Items);
         Assert.Equal(id, json.Json.GetProperty("_network").GetProperty("deleted")[0].GetProperty("id").GetString());
         Assert.All(
-            await Task.WhenAll(new[] { "atom", "rss", "json", "html" }.Select(it => Got($"/feeds/centres/{centre}.{it}"))),
-            it => Assert.DoesNotContain("Hemmelig", Encoding.UTF8.GetString(it.Body)));
+            await Task.WhenAll(
+                new[] { "atom", "rss", "json", "html" }.Select(it => Got($"/feeds/centres/{centre}.{it}"))
+            ),
+            it => Assert.DoesNotContain("Hemmelig", Encoding.UTF8.GetString(it.Body))
+        );
         (await gateway.Public.Get($"/updates/{update.Text("id")}.html")).IsProblem(410, "update.withdrawn");
     }
 
@@ -40,14 +43,26 @@ public partial class ReadingFeedFiles
         var update = await Joint(owner, other, "Sammen", "");
         var first = Entries(await Got($"/feeds/centres/{other}.atom")).Single();
         Assert.Equal(first.Element(Atom + "published")!.Value, first.Element(Atom + "updated")!.Value);
-        (await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "withdraw" })).IsStatus(200);
-        var tombstone = Parse((await Got($"/feeds/centres/{other}.atom")).Body).Descendants(Tombstones + "deleted-entry").Single();
-        Assert.Equal($"tag:recoveryknutepunkt.no,2018:feeds/centres/{owner}", tombstone.Element(Atom + "source")!.Element(Atom + "id")!.Value);
+        (await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "withdraw" })).IsStatus(
+            200
+        );
+        var tombstone = Parse((await Got($"/feeds/centres/{other}.atom")).Body)
+            .Descendants(Tombstones + "deleted-entry")
+            .Single();
+        Assert.Equal(
+            $"tag:recoveryknutepunkt.no,2018:feeds/centres/{owner}",
+            tombstone.Element(Atom + "source")!.Element(Atom + "id")!.Value
+        );
         var gone = tombstone.Attribute("when")!.Value;
-        (await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "accept" })).IsStatus(200);
+        (await gateway.Operator.Post($"/v1/updates/{update}/consents/{other}", new { answer = "accept" })).IsStatus(
+            200
+        );
         var back = Entries(await Got($"/feeds/centres/{other}.atom")).Single().Element(Atom + "updated")!.Value;
         Assert.True(TimeOf(back) > TimeOf(gone), $"{back} is not after {gone}");
-        Assert.Equal(first.Element(Atom + "published")!.Value, Entries(await Got($"/feeds/centres/{other}.atom")).Single().Element(Atom + "published")!.Value);
+        Assert.Equal(
+            first.Element(Atom + "published")!.Value,
+            Entries(await Got($"/feeds/centres/{other}.atom")).Single().Element(Atom + "published")!.Value
+        );
     }
 
     /// <summary>What was published elsewhere years before keeps its place further down in the feed, and is newer than its tombstone all the same.</summary>
@@ -58,8 +73,11 @@ public partial class ReadingFeedFiles
         UpdateId id = new($"upd-back{owner.Replace("-", "", StringComparison.Ordinal)}");
         var story = gateway.Services.GetRequiredService<IGrainFactory>().Update(id);
         UpdateDraft draft = new(
-            new OrganisationId(owner), new([new("nb", "Gammelt", "")], [], [], []), [new OrganisationId(other)],
-            new DateTimeOffset(2019, 5, 17, 12, 0, 0, TimeSpan.Zero));
+            new OrganisationId(owner),
+            new([new("nb", "Gammelt", "")], [], [], []),
+            [new OrganisationId(other)],
+            new DateTimeOffset(2019, 5, 17, 12, 0, 0, TimeSpan.Zero)
+        );
         Assert.True((await story.Draft(new(Caller.System, $"{id}-1", "1"), draft, default)).Succeeded);
         Assert.True((await story.Publish(new(Caller.System, $"{id}-2", "2"), default)).Succeeded);
         foreach (var answer in new[] { "accept", "withdraw" })
@@ -67,7 +85,11 @@ public partial class ReadingFeedFiles
             (await gateway.Operator.Post($"/v1/updates/{id}/consents/{other}", new { answer })).IsStatus(200);
         }
 
-        var gone = Parse((await Got($"/feeds/centres/{other}.atom")).Body).Descendants(Tombstones + "deleted-entry").Single().Attribute("when")!.Value;
+        var gone = Parse((await Got($"/feeds/centres/{other}.atom")).Body)
+            .Descendants(Tombstones + "deleted-entry")
+            .Single()
+            .Attribute("when")!
+            .Value;
         await RunningGateway.Published(gateway.Operator, other, "Nytt");
         (await gateway.Operator.Post($"/v1/updates/{id}/consents/{other}", new { answer = "accept" })).IsStatus(200);
         var entries = Entries(await Got($"/feeds/centres/{other}.atom")).ToArray();
@@ -100,7 +122,16 @@ public partial class ReadingFeedFiles
     {
         var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre(), "Hemmelig");
         var path = $"/v1/updates/{update.Text("id")}/redactions";
-        Assert.Equal(200, (await gateway.Operator.Post(path, new { revision = 1, reason = "Persondata" }, ("If-Match", update.Tag!))).Status);
+        Assert.Equal(
+            200,
+            (
+                await gateway.Operator.Post(
+                    path,
+                    new { revision = 1, reason = "Persondata" },
+                    ("If-Match", update.Tag!)
+                )
+            ).Status
+        );
         (await gateway.Public.Get($"/updates/{update.Text("id")}.html")).IsProblem(410, "update.no_text_left");
     }
 }

@@ -24,10 +24,22 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         await Withdraw(await RunningGateway.Published(gateway.Operator, centre, "Bort"));
         await Revise(first, "Nå");
         foreach (
-            var name in new[] { $"centres/{centre}", "all", "topics/hope", "joint", $"centres/{await gateway.Centre()}", $"all.X?centre={centre}&lang=nn" })
+            var name in new[]
+            {
+                $"centres/{centre}",
+                "all",
+                "topics/hope",
+                "joint",
+                $"centres/{await gateway.Centre()}",
+                $"all.X?centre={centre}&lang=nn",
+            }
+        )
         {
             var path = name.Contains(".X", StringComparison.Ordinal) ? $"/feeds/{name}" : $"/feeds/{name}.X";
-            var (atom, rss) = (path.Replace(".X", ".atom", StringComparison.Ordinal), path.Replace(".X", ".rss", StringComparison.Ordinal));
+            var (atom, rss) = (
+                path.Replace(".X", ".atom", StringComparison.Ordinal),
+                path.Replace(".X", ".rss", StringComparison.Ordinal)
+            );
             var (asAtom, asRss) = (await Got(atom), await Got(rss));
             Assert.Empty(BrokenByAtom(asAtom.Body, Site + atom, asAtom.Header("Content-Type")));
             Assert.Empty(BrokenByRss(asRss.Body, Site + rss, asRss.Header("Content-Type")));
@@ -45,15 +57,34 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
             var rss = Parse((await Got($"/feeds/{feed}.rss")).Body).Descendants("item").Single();
             var json = (await Got($"/feeds/{feed}.json")).Items.Single();
             var id = $"tag:recoveryknutepunkt.no,2018:updates/{update}";
-            Assert.Equal([id, id, id], [atom.Element(Atom + "id")!.Value, rss.Element("guid")!.Value, json.GetProperty("id").GetString()!]);
-            Assert.Equal(["Sammen", "Sammen", "Sammen"],
-                [atom.Element(Atom + "title")!.Value, rss.Element("title")!.Value, json.GetProperty("title").GetString()!]);
-            string[] html = [atom.Element(Atom + "content")!.Value, rss.Elements().Single(it => it.Name.LocalName == "encoded").Value,
-                json.GetProperty("content_html").GetString()!];
+            Assert.Equal(
+                [id, id, id],
+                [atom.Element(Atom + "id")!.Value, rss.Element("guid")!.Value, json.GetProperty("id").GetString()!]
+            );
+            Assert.Equal(
+                ["Sammen", "Sammen", "Sammen"],
+                [
+                    atom.Element(Atom + "title")!.Value,
+                    rss.Element("title")!.Value,
+                    json.GetProperty("title").GetString()!,
+                ]
+            );
+            string[] html =
+            [
+                atom.Element(Atom + "content")!.Value,
+                rss.Elements().Single(it => it.Name.LocalName == "encoded").Value,
+                json.GetProperty("content_html").GetString()!,
+            ];
             Assert.All(html, it => Assert.Contains("<strong>Fet</strong> tekst.", it));
             Assert.Equal([owner, other], atom.Elements(Atom + "author").Select(it => it.Element(Atom + "name")!.Value));
-            Assert.Equal([owner, other], rss.Elements().Where(it => it.Name.LocalName == "creator").Select(it => it.Value));
-            Assert.Equal([owner, other], json.GetProperty("authors").EnumerateArray().Select(it => it.GetProperty("name").GetString()!));
+            Assert.Equal(
+                [owner, other],
+                rss.Elements().Where(it => it.Name.LocalName == "creator").Select(it => it.Value)
+            );
+            Assert.Equal(
+                [owner, other],
+                json.GetProperty("authors").EnumerateArray().Select(it => it.GetProperty("name").GetString()!)
+            );
         }
     }
 
@@ -64,10 +95,18 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         await Joint(owner, other, "Sammen", "");
         Assert.Null(Entries(await Got($"/feeds/centres/{owner}.atom")).Single().Element(Atom + "source"));
         var source = Entries(await Got($"/feeds/centres/{other}.atom")).Single().Element(Atom + "source")!;
-        Assert.Equal((owner, $"tag:recoveryknutepunkt.no,2018:feeds/centres/{owner}"),
-            (source.Element(Atom + "title")!.Value, source.Element(Atom + "id")!.Value));
-        Assert.Equal($"{Site}/feeds/centres/{owner}.rss",
-            Parse((await Got($"/feeds/centres/{other}.rss")).Body).Descendants("source").Single().Attribute("url")!.Value);
+        Assert.Equal(
+            (owner, $"tag:recoveryknutepunkt.no,2018:feeds/centres/{owner}"),
+            (source.Element(Atom + "title")!.Value, source.Element(Atom + "id")!.Value)
+        );
+        Assert.Equal(
+            $"{Site}/feeds/centres/{owner}.rss",
+            Parse((await Got($"/feeds/centres/{other}.rss")).Body)
+                .Descendants("source")
+                .Single()
+                .Attribute("url")!
+                .Value
+        );
     }
 
     [Fact]
@@ -81,7 +120,10 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         Assert.Equal(before.Element(Atom + "id")!.Value, after.Element(Atom + "id")!.Value);
         Assert.Equal("Etter", after.Element(Atom + "title")!.Value);
         Assert.Equal(before.Element(Atom + "published")!.Value, after.Element(Atom + "published")!.Value);
-        Assert.Contains(Parse((await Got($"/feeds/centres/{centre}.rss")).Body).Descendants("item").Single().Elements(), it => it.Name == Atom + "updated");
+        Assert.Contains(
+            Parse((await Got($"/feeds/centres/{centre}.rss")).Body).Descendants("item").Single().Elements(),
+            it => it.Name == Atom + "updated"
+        );
         Assert.True((await Got($"/feeds/centres/{centre}.json")).Items.Single().TryGetProperty("date_modified", out _));
     }
 
@@ -99,8 +141,14 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         Assert.Equal(first.Tag, (await Got(path)).Tag);
         var since = first.Header("Last-Modified")!;
         Assert.Equal(304, (await gateway.Public.Get(path, ("If-None-Match", first.Tag!))).Status);
-        Assert.Equal(200, (await gateway.Public.Get(path, ("If-Modified-Since", since), ("If-None-Match", "\"other\""))).Status);
-        Assert.Equal(200, (await gateway.Public.Get(path, ("If-Modified-Since", "Mon, 01 Jan 2018 00:00:00 GMT"))).Status);
+        Assert.Equal(
+            200,
+            (await gateway.Public.Get(path, ("If-Modified-Since", since), ("If-None-Match", "\"other\""))).Status
+        );
+        Assert.Equal(
+            200,
+            (await gateway.Public.Get(path, ("If-Modified-Since", "Mon, 01 Jan 2018 00:00:00 GMT"))).Status
+        );
         await RunningGateway.Published(gateway.Operator, centre);
         Assert.NotEqual(first.Tag, (await Got(path)).Tag);
     }
@@ -122,15 +170,44 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     public async Task speaks_the_language_asked_for()
     {
         var centre = await gateway.Centre();
-        var texts = new[] { new { language = "nb", title = "Bokmål", body = "" }, new { language = "nn", title = "Nynorsk", body = "" } };
+        var texts = new[]
+        {
+            new
+            {
+                language = "nb",
+                title = "Bokmål",
+                body = "",
+            },
+            new
+            {
+                language = "nn",
+                title = "Nynorsk",
+                body = "",
+            },
+        };
         var draft = await gateway.Operator.Post("/v1/updates", new { owner = centre, texts });
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
-        foreach (var (query, title, language) in new[] { ("", "Bokmål", "nb"), ("?lang=nn", "Nynorsk", "nn"), ("?lang=en", "Bokmål", "nb") })
+        foreach (
+            var (query, title, language) in new[]
+            {
+                ("", "Bokmål", "nb"),
+                ("?lang=nn", "Nynorsk", "nn"),
+                ("?lang=en", "Bokmål", "nb"),
+            }
+        )
         {
             var entry = Entries(await Got($"/feeds/centres/{centre}.atom{query}")).Single();
-            Assert.Equal((title, language), (entry.Element(Atom + "title")!.Value, entry.Attribute(XNamespace.Xml + "lang")!.Value));
-            Assert.Equal([language], entry.Elements(Atom + "link").Where(
-                it => it.Attribute("rel")!.Value == "alternate").Select(it => it.Attribute("hreflang")!.Value));
+            Assert.Equal(
+                (title, language),
+                (entry.Element(Atom + "title")!.Value, entry.Attribute(XNamespace.Xml + "lang")!.Value)
+            );
+            Assert.Equal(
+                [language],
+                entry
+                    .Elements(Atom + "link")
+                    .Where(it => it.Attribute("rel")!.Value == "alternate")
+                    .Select(it => it.Attribute("hreflang")!.Value)
+            );
         }
     }
 
@@ -163,10 +240,12 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         }
 
         List<string> seen = [];
-        for (var next = $"/feeds/centres/{centre}.json?limit=3{filter}"; next is not null;)
+        for (var next = $"/feeds/centres/{centre}.json?limit=3{filter}"; next is not null; )
         {
             var page = (await Got(next)).Json;
-            seen.AddRange(page.GetProperty("items").EnumerateArray().Select(it => it.GetProperty("title").GetString()!));
+            seen.AddRange(
+                page.GetProperty("items").EnumerateArray().Select(it => it.GetProperty("title").GetString()!)
+            );
             next = page.TryGetProperty("next_url", out var address) ? address.GetString()![Site.Length..] : null;
         }
 
@@ -180,10 +259,20 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         var centre = await gateway.Centre();
         var update = (await RunningGateway.Published(gateway.Operator, centre, "Delt")).Text("id");
         foreach (
-            var path in new[] { $"/updates/{update}.html?lang=nn", $"/feeds/centres/{centre}.html?limit=5", $"/feeds/centres/{centre}.rss?lang=nn",
-                $"/feeds/centres/{centre}.atom?lang=nn", $"/v1/feeds/centres/{centre}?lang=nn" })
+            var path in new[]
+            {
+                $"/updates/{update}.html?lang=nn",
+                $"/feeds/centres/{centre}.html?limit=5",
+                $"/feeds/centres/{centre}.rss?lang=nn",
+                $"/feeds/centres/{centre}.atom?lang=nn",
+                $"/v1/feeds/centres/{centre}?lang=nn",
+            }
+        )
         {
-            Assert.Equal((await Got(path)).Body, (await gateway.Public.Get($"{path}&fbclid=IwAR0abc&utm_source=nyhetsbrev")).Body);
+            Assert.Equal(
+                (await Got(path)).Body,
+                (await gateway.Public.Get($"{path}&fbclid=IwAR0abc&utm_source=nyhetsbrev")).Body
+            );
         }
     }
 
@@ -193,8 +282,13 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         var update = await RunningGateway.Published(gateway.Operator, await gateway.Centre(), "Bort");
         await Withdraw(update);
         foreach (
-            var (path, status, title) in new[] { ($"/updates/{update.Text("id")}.html", 410, "Siden er fjernet"),
-                ("/updates/upd-finnesikke00.html", 404, "Siden finnes ikke"), ("/nyheter/noe", 404, "Siden finnes ikke") })
+            var (path, status, title) in new[]
+            {
+                ($"/updates/{update.Text("id")}.html", 410, "Siden er fjernet"),
+                ("/updates/upd-finnesikke00.html", 404, "Siden finnes ikke"),
+                ("/nyheter/noe", 404, "Siden finnes ikke"),
+            }
+        )
         {
             var page = await gateway.Public.Get(path, ("Accept", "text/html,application/xhtml+xml,*/*;q=0.8"));
             Assert.Equal((status, "text/html; charset=utf-8"), (page.Status, page.Header("Content-Type")));
@@ -222,10 +316,11 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         }
 
         List<string> pages = [];
-        for (var next = $"{Site}/feeds/centres/{centre}.atom?limit=2"; next is not null;)
+        for (var next = $"{Site}/feeds/centres/{centre}.atom?limit=2"; next is not null; )
         {
-            var links = Parse((await Got(next[Site.Length..])).Body).Root!.Elements(Atom + "link").ToLookup(
-                it => it.Attribute("rel")!.Value, it => it.Attribute("href")!.Value);
+            var links = Parse((await Got(next[Site.Length..])).Body)
+                .Root!.Elements(Atom + "link")
+                .ToLookup(it => it.Attribute("rel")!.Value, it => it.Attribute("href")!.Value);
             Assert.Equal(next, Assert.Single(links["self"]));
             Assert.Equal(pages.Take(1), links["first"]);
             pages.Add(next);
@@ -240,7 +335,11 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [InlineData("json", "content_html", 2)]
     [InlineData("html", "<article>", 2)]
     [InlineData("atom", "<entry ", 5)]
-    public async Task has_as_many_as_were_asked_for_and_as_atom_all_that_no_archive_has(string format, string entry, int count)
+    public async Task has_as_many_as_were_asked_for_and_as_atom_all_that_no_archive_has(
+        string format,
+        string entry,
+        int count
+    )
     {
         var centre = await gateway.Centre();
         for (var i = 0; i < 5; i++)
@@ -248,7 +347,11 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
             await RunningGateway.Published(gateway.Operator, centre, $"Nr {i}");
         }
 
-        Assert.Equal(count, Encoding.UTF8.GetString((await Got($"/feeds/centres/{centre}.{format}?limit=2")).Body).Split(entry).Length - 1);
+        Assert.Equal(
+            count,
+            Encoding.UTF8.GetString((await Got($"/feeds/centres/{centre}.{format}?limit=2")).Body).Split(entry).Length
+                - 1
+        );
     }
 
     [Fact]
@@ -258,11 +361,19 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         List<DateTimeOffset> published = [];
         for (var i = 0; i < 5; i++)
         {
-            published.Add((await RunningGateway.Published(gateway.Operator, centre, $"Nr {i}")).Json.GetProperty("published").GetDateTimeOffset());
+            published.Add(
+                (await RunningGateway.Published(gateway.Operator, centre, $"Nr {i}"))
+                    .Json.GetProperty("published")
+                    .GetDateTimeOffset()
+            );
         }
 
-        Assert.Equal(published, Entries(await Got($"/feeds/centres/{centre}.atom")).Select(
-            it => DateTimeOffset.Parse(it.Element(Atom + "updated")!.Value, CultureInfo.InvariantCulture)).Reverse());
+        Assert.Equal(
+            published,
+            Entries(await Got($"/feeds/centres/{centre}.atom"))
+                .Select(it => DateTimeOffset.Parse(it.Element(Atom + "updated")!.Value, CultureInfo.InvariantCulture))
+                .Reverse()
+        );
     }
 
     [Fact]
@@ -270,17 +381,55 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     {
         var (network, inside) = (await gateway.Network(), await gateway.Centre());
         await gateway.Operator.Put(
-            $"/v1/networks/{network}/members:sync", new { members = new[] { new { member = inside, role = "member", since = "2018-01-01" } } });
+            $"/v1/networks/{network}/members:sync",
+            new
+            {
+                members = new[]
+                {
+                    new
+                    {
+                        member = inside,
+                        role = "member",
+                        since = "2018-01-01",
+                    },
+                },
+            }
+        );
         var draft = await gateway.Operator.Post(
-            "/v1/updates", new { owner = inside, texts = new[] { new { language = "nb", title = "Inne", body = "" } }, networks = new[] { network },
-                audience = "members" });
+            "/v1/updates",
+            new
+            {
+                owner = inside,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title = "Inne",
+                        body = "",
+                    },
+                },
+                networks = new[] { network },
+                audience = "members",
+            }
+        );
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
         var (member, path) = (await gateway.KeyFor(inside, "reader"), $"/feeds/networks/{network}/members.atom");
         (await gateway.Public.Get(path)).IsProblem(404, "feed.not_found");
         (await (await gateway.KeyFor(await gateway.Centre(), "leader")).Get(path)).IsProblem(404, "feed.not_found");
         var seen = await member.Get(path);
-        Assert.Equal(("Inne", "no-cache, private"), (Entries(seen).Single().Element(Atom + "title")!.Value, seen.Header("Cache-Control")));
-        foreach (var open in new[] { $"/feeds/centres/{inside}.atom", $"/feeds/networks/{network}.atom", $"/feeds/all.atom?network={network}" })
+        Assert.Equal(
+            ("Inne", "no-cache, private"),
+            (Entries(seen).Single().Element(Atom + "title")!.Value, seen.Header("Cache-Control"))
+        );
+        foreach (
+            var open in new[]
+            {
+                $"/feeds/centres/{inside}.atom",
+                $"/feeds/networks/{network}.atom",
+                $"/feeds/all.atom?network={network}",
+            }
+        )
         {
             Assert.Empty(Entries(await Got(open)));
         }
@@ -294,8 +443,18 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         var centre = await gateway.Centre();
         var update = await RunningGateway.Published(gateway.Operator, centre, "<i>Kurs</i>");
         foreach (
-            var (page, feed) in new[] { ($"/feeds/centres/{centre}.html", $"type=\"application/atom+xml\" title=\"{centre} (Atom)\" href=\"{Site}/feeds/centres/{centre}.atom\""),
-                ($"/updates/{update.Text("id")}.html", $"type=\"application/rss&#x2B;xml\" title=\"{centre}\" href=\"/feeds/centres/{centre}.rss\"") })
+            var (page, feed) in new[]
+            {
+                (
+                    $"/feeds/centres/{centre}.html",
+                    $"type=\"application/atom+xml\" title=\"{centre} (Atom)\" href=\"{Site}/feeds/centres/{centre}.atom\""
+                ),
+                (
+                    $"/updates/{update.Text("id")}.html",
+                    $"type=\"application/rss&#x2B;xml\" title=\"{centre}\" href=\"/feeds/centres/{centre}.rss\""
+                ),
+            }
+        )
         {
             var html = Encoding.UTF8.GetString((await Got(page)).Body);
             Assert.Contains($"<link rel=\"alternate\" {feed}", html);
@@ -304,7 +463,10 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
 
         var outlines = Parse((await Got("/feeds.opml")).Body).Descendants("outline").ToList();
         var mine = outlines.Single(it => it.Attribute("text")!.Value == centre);
-        Assert.Equal(($"{Site}/feeds/centres/{centre}.rss", "rss"), (mine.Attribute("xmlUrl")!.Value, mine.Attribute("type")!.Value));
+        Assert.Equal(
+            ($"{Site}/feeds/centres/{centre}.rss", "rss"),
+            (mine.Attribute("xmlUrl")!.Value, mine.Attribute("type")!.Value)
+        );
         foreach (var outline in outlines.Take(8))
         {
             Assert.Equal(200, (await Got(outline.Attribute("xmlUrl")!.Value[Site.Length..])).Status);
@@ -321,7 +483,8 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
     [InlineData("/feeds/joint/archives/01-0.atom", "feed.archive_not_found")]
     [InlineData("/feeds/joint/archives/-1.atom", "feed.archive_not_found")]
     [InlineData("/feeds/joint/archives/x-y.atom", "feed.archive_not_found")]
-    public async Task says_what_is_not_there(string path, string code) => (await gateway.Public.Get(path)).IsProblem(404, code);
+    public async Task says_what_is_not_there(string path, string code) =>
+        (await gateway.Public.Get(path)).IsProblem(404, code);
 
     private static IEnumerable<XElement> Entries(Reply reply) => Parse(reply.Body).Descendants(Atom + "entry");
 
@@ -332,24 +495,75 @@ public partial class ReadingFeedFiles(RunningGateway gateway)
         return reply;
     }
 
-    private async Task<IEnumerable<string>> Titles(string path) => (await Got(path)).Items.Select(it => it.GetProperty("title").GetString()!);
+    private async Task<IEnumerable<string>> Titles(string path) =>
+        (await Got(path)).Items.Select(it => it.GetProperty("title").GetString()!);
 
     private async Task<string> Joint(string owner, string other, string title, string body)
     {
         var draft = await gateway.Operator.Post(
-            "/v1/updates", new { owner, texts = new[] { new { language = "nb", title, body } }, inviteCentres = new[] { other } });
+            "/v1/updates",
+            new
+            {
+                owner,
+                texts = new[]
+                {
+                    new
+                    {
+                        language = "nb",
+                        title,
+                        body,
+                    },
+                },
+                inviteCentres = new[] { other },
+            }
+        );
         await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/publish", null, ("If-Match", draft.Tag!));
-        Assert.Equal(200, (await gateway.Operator.Post($"/v1/updates/{draft.Text("id")}/consents/{other}", new { answer = "accept" })).Status);
+        Assert.Equal(
+            200,
+            (
+                await gateway.Operator.Post(
+                    $"/v1/updates/{draft.Text("id")}/consents/{other}",
+                    new { answer = "accept" }
+                )
+            ).Status
+        );
         return draft.Text("id");
     }
 
     private static DateTimeOffset TimeOf(string text) => DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);
 
-    private async Task Revise(Reply update, string title) => Assert.Equal(
-        200, (await gateway.Operator.Patch(
-            $"/v1/updates/{update.Text("id")}", new { texts = new[] { new { language = "nb", title, body = "Tekst." } } }, ("If-Match", update.Tag!))).Status);
+    private async Task Revise(Reply update, string title) =>
+        Assert.Equal(
+            200,
+            (
+                await gateway.Operator.Patch(
+                    $"/v1/updates/{update.Text("id")}",
+                    new
+                    {
+                        texts = new[]
+                        {
+                            new
+                            {
+                                language = "nb",
+                                title,
+                                body = "Tekst.",
+                            },
+                        },
+                    },
+                    ("If-Match", update.Tag!)
+                )
+            ).Status
+        );
 
     private async Task Withdraw(Reply update) =>
         Assert.Equal(
-            200, (await gateway.Operator.Post($"/v1/updates/{update.Text("id")}/withdraw", new { reason = "Feil" }, ("If-Match", update.Tag!))).Status);
+            200,
+            (
+                await gateway.Operator.Post(
+                    $"/v1/updates/{update.Text("id")}/withdraw",
+                    new { reason = "Feil" },
+                    ("If-Match", update.Tag!)
+                )
+            ).Status
+        );
 }

@@ -16,7 +16,13 @@ public sealed class FetchingASource : IAsyncDisposable
     public async Task asks_with_both_validators_and_says_who_asks()
     {
         _server.Answers("/f", "304 Not Modified\nCache-Control: max-age=600");
-        var result = await Fetch("/f", request => request with { ETag = "\"a\"", LastModified = "Wed, 29 Nov 2023 12:44:00 GMT" });
+        var result = await Fetch("/f", request =>
+            request with
+            {
+                ETag = "\"a\"",
+                LastModified = "Wed, 29 Nov 2023 12:44:00 GMT",
+            }
+        );
         Assert.Equal(TimeSpan.FromMinutes(10), Assert.IsType<FetchResult.NotModified>(result).MayRest);
         var asked = Assert.Single(_server.Requests);
         Assert.Contains("If-None-Match: \"a\"", asked, StringComparison.Ordinal);
@@ -29,25 +35,37 @@ public sealed class FetchingASource : IAsyncDisposable
     public async Task gives_what_there_is_with_what_it_is_known_by()
     {
         _server.Answers(
-            "/f", "200 OK\nContent-Type: application/rss+xml; charset=utf-8\nETag: W/\"b\"\nLast-Modified: i dag\nLink: <https://hub.example.org/>; rel=\"hub\", </f>; rel=self", "<rss/>"u8.ToArray());
+            "/f",
+            "200 OK\nContent-Type: application/rss+xml; charset=utf-8\nETag: W/\"b\"\nLast-Modified: i dag\nLink: <https://hub.example.org/>; rel=\"hub\", </f>; rel=self",
+            "<rss/>"u8.ToArray()
+        );
         var content = Assert.IsType<FetchResult.Content>(await Fetch("/f"));
-        Assert.Equal(("<rss/>", "application/rss+xml; charset=utf-8", "W/\"b\"", "i dag"),
-            (Encoding.UTF8.GetString(content.Body.Span), content.ContentType, content.ETag, content.LastModified));
-        Assert.Equal([("hub", "https://hub.example.org/"), ("self", _server.At("/f").AbsoluteUri)], content.Links.AsEnumerable());
+        Assert.Equal(
+            ("<rss/>", "application/rss+xml; charset=utf-8", "W/\"b\"", "i dag"),
+            (Encoding.UTF8.GetString(content.Body.Span), content.ContentType, content.ETag, content.LastModified)
+        );
+        Assert.Equal(
+            [("hub", "https://hub.example.org/"), ("self", _server.At("/f").AbsoluteUri)],
+            content.Links.AsEnumerable()
+        );
     }
 
     [Fact]
     public async Task keeps_the_validator_of_what_has_expired_and_not_of_what_is_not_to_be_stored()
     {
-        _server.Answers("/f", "200 OK\nETag: \"b\"\nExpires: 0", "x"u8.ToArray()).Answers(
-            "/g", "200 OK\nETag: \"b\"\nCache-Control: no-store", "x"u8.ToArray());
+        _server
+            .Answers("/f", "200 OK\nETag: \"b\"\nExpires: 0", "x"u8.ToArray())
+            .Answers("/g", "200 OK\nETag: \"b\"\nCache-Control: no-store", "x"u8.ToArray());
         Assert.Equal("\"b\"", Assert.IsType<FetchResult.Content>(await Fetch("/f")).ETag);
         Assert.Null(Assert.IsType<FetchResult.Content>(await Fetch("/g")).ETag);
     }
 
     [Theory]
-    [InlineData("Cache-Control: max-age=86400\nAge: 86000", 400), InlineData("Cache-Control: max-age=600", 600),
-        InlineData("Cache-Control: max-age=600\nAge: 900", null)]
+    [
+        InlineData("Cache-Control: max-age=86400\nAge: 86000", 400),
+        InlineData("Cache-Control: max-age=600", 600),
+        InlineData("Cache-Control: max-age=600\nAge: 900", null)
+    ]
     [InlineData("Date: Wed, 29 Nov 2023 12:00:00 GMT\nExpires: Wed, 29 Nov 2023 13:00:00 GMT\nAge: 600", 3_000)]
     public async Task counts_the_time_that_an_answer_has_spent_in_caches(string headers, int? seconds)
     {
@@ -76,8 +94,11 @@ public sealed class FetchingASource : IAsyncDisposable
     [Fact]
     public async Task remembers_a_move_that_is_for_good_all_the_way()
     {
-        _server.Answers("/a", "301 Moved Permanently\nLocation: /b").Answers("/b", "308 Permanent Redirect\nLocation: /c")
-            .Answers("/c", "302 Found\nLocation: /d").Answers("/d", "200 OK", "x"u8.ToArray());
+        _server
+            .Answers("/a", "301 Moved Permanently\nLocation: /b")
+            .Answers("/b", "308 Permanent Redirect\nLocation: /c")
+            .Answers("/c", "302 Found\nLocation: /d")
+            .Answers("/d", "200 OK", "x"u8.ToArray());
         var content = Assert.IsType<FetchResult.Content>(await Fetch("/a"));
         Assert.Equal((_server.At("/c"), _server.At("/d")), (content.MovedTo, content.At));
     }
@@ -85,26 +106,45 @@ public sealed class FetchingASource : IAsyncDisposable
     [Fact]
     public async Task does_not_remember_what_is_for_good_behind_what_is_not()
     {
-        _server.Answers("/a", "307 Temporary Redirect\nLocation: /b").Answers("/b", "301 Moved Permanently\nLocation: /c")
+        _server
+            .Answers("/a", "307 Temporary Redirect\nLocation: /b")
+            .Answers("/b", "301 Moved Permanently\nLocation: /c")
             .Answers("/c", "200 OK", "x"u8.ToArray());
         Assert.Null((await Fetch("/a")).MovedTo);
     }
 
     [Fact]
-    public async Task knows_that_it_is_gone() => Assert.IsType<FetchResult.Gone>(await Fetch(_server.Answers("/f", "410 Gone"), "/f"));
+    public async Task knows_that_it_is_gone() =>
+        Assert.IsType<FetchResult.Gone>(await Fetch(_server.Answers("/f", "410 Gone"), "/f"));
 
     [Theory]
-    [InlineData("404 Not Found", "source.not_found_there"), InlineData("401 Unauthorized", "source.access_denied"),
-        InlineData("403 Forbidden\ncf-mitigated: challenge", "source.challenged")]
-    [InlineData("500 Oops", "source.unavailable"), InlineData("418 Teapot", "source.unexpected_status"), InlineData("302 Found", "source.answer_broken"),
-        InlineData("302 Found\nLocation: gopher://example.org/", "source.not_http")]
-    [InlineData("302 Found\nLocation: file:///etc/passwd", "source.not_http"), InlineData("302 Found\nLocation: http://10.0.0.1/", "source.address_not_public"),
-        InlineData("302 Found\nLocation: http://169.254.169.254/latest", "source.address_not_public")]
-    [InlineData("302 Found\nLocation: http://[::ffff:192.168.0.1]:8080/", "source.address_not_public"),
-        InlineData("302 Found\nLocation: http://127.0.0.1:22/", "source.port_refused"), InlineData("302 Found\nLocation: /f", "source.too_many_redirects")]
-    [InlineData("200 OK\nContent-Length: 100", "source.answer_broken"), InlineData("200 OK\nContent-Length: 99999999999", "source.too_large"),
+    [
+        InlineData("404 Not Found", "source.not_found_there"),
+        InlineData("401 Unauthorized", "source.access_denied"),
+        InlineData("403 Forbidden\ncf-mitigated: challenge", "source.challenged")
+    ]
+    [
+        InlineData("500 Oops", "source.unavailable"),
+        InlineData("418 Teapot", "source.unexpected_status"),
+        InlineData("302 Found", "source.answer_broken"),
+        InlineData("302 Found\nLocation: gopher://example.org/", "source.not_http")
+    ]
+    [
+        InlineData("302 Found\nLocation: file:///etc/passwd", "source.not_http"),
+        InlineData("302 Found\nLocation: http://10.0.0.1/", "source.address_not_public"),
+        InlineData("302 Found\nLocation: http://169.254.169.254/latest", "source.address_not_public")
+    ]
+    [
+        InlineData("302 Found\nLocation: http://[::ffff:192.168.0.1]:8080/", "source.address_not_public"),
+        InlineData("302 Found\nLocation: http://127.0.0.1:22/", "source.port_refused"),
+        InlineData("302 Found\nLocation: /f", "source.too_many_redirects")
+    ]
+    [
+        InlineData("200 OK\nContent-Length: 100", "source.answer_broken"),
+        InlineData("200 OK\nContent-Length: 99999999999", "source.too_large"),
         InlineData("200 OK\nContent-Encoding: zstd", "source.answer_broken"),
-        InlineData("200 OK\nContent-Encoding: gzip\nContent-Length: 3", "source.answer_broken")]
+        InlineData("200 OK\nContent-Encoding: gzip\nContent-Length: 3", "source.answer_broken")
+    ]
     public async Task says_what_is_wrong(string head, string code)
     {
         _server.Answers("/f", head, "abc"u8.ToArray());
@@ -124,7 +164,11 @@ public sealed class FetchingASource : IAsyncDisposable
     public async Task hears_until_when_it_is_to_stay_away()
     {
         _server.Answers("/f", $"503 Busy\nRetry-After: {TestClock.Now.AddHours(2):R}");
-        Assert.InRange(Assert.IsType<FetchResult.Failed>(await Fetch("/f")).RetryAfter!.Value, TimeSpan.FromMinutes(110), TimeSpan.FromMinutes(121));
+        Assert.InRange(
+            Assert.IsType<FetchResult.Failed>(await Fetch("/f")).RetryAfter!.Value,
+            TimeSpan.FromMinutes(110),
+            TimeSpan.FromMinutes(121)
+        );
     }
 
     [Fact]
@@ -144,7 +188,10 @@ public sealed class FetchingASource : IAsyncDisposable
             await stream.WriteAsync("HTTP/1.1 200 OK\r\n"u8.ToArray(), cancellation);
             while (true)
             {
-                await stream.WriteAsync(Encoding.ASCII.GetBytes($"X-{Guid.NewGuid():N}: {new string('x', 1000)}\r\n"), cancellation);
+                await stream.WriteAsync(
+                    Encoding.ASCII.GetBytes($"X-{Guid.NewGuid():N}: {new string('x', 1000)}\r\n"),
+                    cancellation
+                );
             }
         });
         _server.Answers("/mute", (_, _, cancellation) => Task.Delay(Timeout.Infinite, cancellation));
@@ -154,18 +201,36 @@ public sealed class FetchingASource : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData("http://127.0.0.1/"), InlineData("http://localhost/"), InlineData("http://2130706433/"), InlineData("http://0x7f.1/"),
-        InlineData("http://0177.0.0.1/"), InlineData("http://127.1/"), InlineData("http://[::1]/"), InlineData("http://[::ffff:127.0.0.1]/")]
-    [InlineData("http://0.0.0.0/"), InlineData("http://10.1.2.3/"), InlineData("http://[fe80::1]/"), InlineData("http://[fd00::1]/"),
-        InlineData("http://[64:ff9b::a00:1]/"), InlineData("http://[2002:c0a8:1::]/")]
-    public async Task asks_nobody_inside(string address) => Assert.Equal(FetchFailure.NotPublic, await Failure(new Uri(address), new OutboundOptions()));
+    [
+        InlineData("http://127.0.0.1/"),
+        InlineData("http://localhost/"),
+        InlineData("http://2130706433/"),
+        InlineData("http://0x7f.1/"),
+        InlineData("http://0177.0.0.1/"),
+        InlineData("http://127.1/"),
+        InlineData("http://[::1]/"),
+        InlineData("http://[::ffff:127.0.0.1]/")
+    ]
+    [
+        InlineData("http://0.0.0.0/"),
+        InlineData("http://10.1.2.3/"),
+        InlineData("http://[fe80::1]/"),
+        InlineData("http://[fd00::1]/"),
+        InlineData("http://[64:ff9b::a00:1]/"),
+        InlineData("http://[2002:c0a8:1::]/")
+    ]
+    public async Task asks_nobody_inside(string address) =>
+        Assert.Equal(FetchFailure.NotPublic, await Failure(new Uri(address), new OutboundOptions()));
 
     [Fact]
     public async Task asks_nobody_at_all_offline()
     {
         _server.Answers("/f", "304 Not Modified");
         Assert.IsType<FetchResult.NotModified>(await Fetch("/f"));
-        Assert.Equal(FetchFailure.Offline, await Failure(_server.At("/f"), new() { AllowLoopback = true, IsOffline = true }));
+        Assert.Equal(
+            FetchFailure.Offline,
+            await Failure(_server.At("/f"), new() { AllowLoopback = true, IsOffline = true })
+        );
         Assert.Single(_server.Requests);
 
         // A sandbox tries its webhooks on this machine, and looks up no name.
@@ -185,10 +250,16 @@ public sealed class FetchingASource : IAsyncDisposable
             Open = OnThisMachine.Open,
             Resolve = (_, _) =>
                 Task.FromResult<IPAddress[]>(
-                Interlocked.Increment(ref asked) == 1 ? [IPAddress.Parse("127.0.0.1"), IPAddress.Parse("10.0.0.1")] : [IPAddress.Parse("1.1.1.1")]),
+                    Interlocked.Increment(ref asked) == 1
+                        ? [IPAddress.Parse("127.0.0.1"), IPAddress.Parse("10.0.0.1")]
+                        : [IPAddress.Parse("1.1.1.1")]
+                ),
         };
         using SourceFetcher fetcher = new(options, connections, new(TestClock.Provider), TestClock.Provider);
-        var result = await fetcher.Fetch(new(new($"http://rebinding.example:{_server.Port}/f"), null, null, "*/*"), CancellationToken.None);
+        var result = await fetcher.Fetch(
+            new(new($"http://rebinding.example:{_server.Port}/f"), null, null, "*/*"),
+            CancellationToken.None
+        );
         Assert.Equal(FetchFailure.NotPublic, Assert.IsType<FetchResult.Failed>(result).Failure);
         Assert.Equal(1, asked);
         Assert.Empty(_server.Requests);
@@ -204,8 +275,17 @@ public sealed class FetchingASource : IAsyncDisposable
         });
         HostLimiter gate = new(TestClock.Provider);
         OutboundOptions options = new() { AllowLoopback = true };
-        using SourceFetcher fetcher = new(options, new(options) { Open = OnThisMachine.Open }, gate, TestClock.Provider);
-        await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => fetcher.Fetch(new(_server.At("/f"), null, null, "*/*"), CancellationToken.None)));
+        using SourceFetcher fetcher = new(
+            options,
+            new(options) { Open = OnThisMachine.Open },
+            gate,
+            TestClock.Provider
+        );
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 8)
+                .Select(_ => fetcher.Fetch(new(_server.At("/f"), null, null, "*/*"), CancellationToken.None))
+        );
         Assert.Equal(8, _server.Requests.Count);
         Assert.InRange(_server.MostAtOnce, 1, 2);
         Assert.Equal(0, gate.Count);
@@ -217,13 +297,20 @@ public sealed class FetchingASource : IAsyncDisposable
         _server.Answers("/mute", (_, _, cancellation) => Task.Delay(Timeout.Infinite, cancellation));
         using CancellationTokenSource soon = new(TimeSpan.FromMilliseconds(100));
         using var fetcher = Fetcher(new() { AllowLoopback = true });
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => fetcher.Fetch(new(_server.At("/mute"), null, null, "*/*"), soon.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            fetcher.Fetch(new(_server.At("/mute"), null, null, "*/*"), soon.Token)
+        );
     }
 
     private static byte[] Compressed(string encoding, byte[] bytes)
     {
         using MemoryStream to = new();
-        using (Stream stream = encoding == "br" ? new BrotliStream(to, CompressionLevel.Fastest) : new GZipStream(to, CompressionLevel.Fastest))
+        using (
+            Stream stream =
+                encoding == "br"
+                    ? new BrotliStream(to, CompressionLevel.Fastest)
+                    : new GZipStream(to, CompressionLevel.Fastest)
+        )
         {
             stream.Write(bytes);
         }
@@ -234,20 +321,28 @@ public sealed class FetchingASource : IAsyncDisposable
     private static SourceFetcher Fetcher(OutboundOptions options) =>
         new(options, new(options) { Open = OnThisMachine.Open }, new(TestClock.Provider), TestClock.Provider);
 
-    private Task<FetchResult> Fetch(string path, Func<FetchRequest, FetchRequest>? with = null) => Fetch(_server, path, with);
+    private Task<FetchResult> Fetch(string path, Func<FetchRequest, FetchRequest>? with = null) =>
+        Fetch(_server, path, with);
 
-    private static async Task<FetchResult> Fetch(ScriptedServer server, string path, Func<FetchRequest, FetchRequest>? with = null)
+    private static async Task<FetchResult> Fetch(
+        ScriptedServer server,
+        string path,
+        Func<FetchRequest, FetchRequest>? with = null
+    )
     {
         FetchRequest request = new(server.At(path), null, null, "*/*");
         using var fetcher = Fetcher(new() { AllowLoopback = true, Timeout = TimeSpan.FromSeconds(2) });
         return await fetcher.Fetch(with?.Invoke(request) ?? request, CancellationToken.None);
     }
 
-    private async Task<FetchFailure> Failure(string path) => Assert.IsType<FetchResult.Failed>(await Fetch(path)).Failure;
+    private async Task<FetchFailure> Failure(string path) =>
+        Assert.IsType<FetchResult.Failed>(await Fetch(path)).Failure;
 
     private static async Task<FetchFailure> Failure(Uri address, OutboundOptions options)
     {
         using var fetcher = Fetcher(options);
-        return Assert.IsType<FetchResult.Failed>(await fetcher.Fetch(new(address, null, null, "*/*"), CancellationToken.None)).Failure;
+        return Assert
+            .IsType<FetchResult.Failed>(await fetcher.Fetch(new(address, null, null, "*/*"), CancellationToken.None))
+            .Failure;
     }
 }

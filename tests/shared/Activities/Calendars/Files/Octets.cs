@@ -39,12 +39,16 @@ internal static class Octets
         for (var at = 0; at < value.Length; at++)
         {
             Assert.DoesNotContain(value[at], ",;");
-            text.Append(value[at] != '\\' ? value[at] : value[++at] switch
-            {
-                'n' => '\n',
-                '\\' or ',' or ';' => value[at],
-                _ => throw new FormatException(value),
-            });
+            text.Append(
+                value[at] != '\\'
+                    ? value[at]
+                    : value[++at] switch
+                    {
+                        'n' => '\n',
+                        '\\' or ',' or ';' => value[at],
+                        _ => throw new FormatException(value),
+                    }
+            );
         }
 
         return text.ToString();

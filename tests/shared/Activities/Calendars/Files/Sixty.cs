@@ -10,30 +10,55 @@ internal static class Sixty
 {
     private static readonly string[] titles =
     [
-        "Temakveld om håp, mestring; og «veien videre»", "Kva no? Møte på nynorsk, med kaffi", "Sámi álbmotbeaivi: čáhppesruoksat gárvvut, ŋuohta ja đuođaštus",
+        "Temakveld om håp, mestring; og «veien videre»",
+        "Kva no? Møte på nynorsk, med kaffi",
+        "Sámi álbmotbeaivi: čáhppesruoksat gárvvut, ŋuohta ja đuođaštus",
         "👩‍⚕️👨‍👩‍👧‍👦🇳🇴👍🏽 tur 🏔️🏔️🏔️ og 🎶🎶🎶 på Sagatun 🧑🏿‍🤝‍🧑🏻",
         "e\u0301e\u0301e\u0301 a\u030Aa\u030Aa\u030A o\u0308\u0323o\u0308\u0323 sammensatt a\u0301\u0302\u0303\u0304 og mer",
-        "Brukerstyrtsenterlæringsnettverkssamlingsforberedelsesarbeidsgruppemøtekalenderoppføring", "C:\\temp \\ \"sitat\": kl. 18, 19; BEGIN:VEVENT",
+        "Brukerstyrtsenterlæringsnettverkssamlingsforberedelsesarbeidsgruppemøtekalenderoppføring",
+        "C:\\temp \\ \"sitat\": kl. 18, 19; BEGIN:VEVENT",
     ];
 
     private static readonly string?[] descriptions =
     [
-        "Første linje\r\nAndre linje, med komma; og semikolon\n\nEnde", null,
+        "Første linje\r\nAndre linje, med komma; og semikolon\n\nEnde",
+        null,
         "Les mer: https://network.example/a?b=c,d;e \\ ATTENDEE:mailto:ingen\tetter en tabulator",
-        string.Concat(Enumerable.Repeat("Vi møtes på senteret, og alle er velkomne 👩‍⚕️. ", 60)) + "Slutt", "Oahpaheaddji 🎶\n🎶🎶",
+        string.Concat(Enumerable.Repeat("Vi møtes på senteret, og alle er velkomne 👩‍⚕️. ", 60)) + "Slutt",
+        "Oahpaheaddji 🎶\n🎶🎶",
     ];
 
-    private static readonly string?[] places = [
-        "Storgata 1, 2. etasje; inngang \\ bak", null, "Kárášjohka", "Sal 🏔️ og et svært langt navn på et hus som ikke får plass på én linje alene"];
+    private static readonly string?[] places =
+    [
+        "Storgata 1, 2. etasje; inngang \\ bak",
+        null,
+        "Kárášjohka",
+        "Sal 🏔️ og et svært langt navn på et hus som ikke får plass på én linje alene",
+    ];
 
     public static readonly CalendarEntry[] Entries = [.. Times().Take(60).Select(EntryAt)];
 
-    private static CalendarEntry EntryAt((DateTimeOffset Starts, TimeSpan Lasts) time, int number) => new(
-        $"act-{number:D2}-{new string('u', number)}@network.example", number * 7 % 11, (CalendarStatus)(number % 4), time.Starts, time.Starts + time.Lasts,
-        Example.Time("2026-01-01T00:00Z").AddMinutes(number * 9_999), Example.Time("2026-06-01T00:00Z").AddMinutes(number * 9_999),
-        new string('x', number % 16) + titles[number % titles.Length],
-        (number % 7) switch { 1 => "nn", 2 => "se", _ => "nb" }, descriptions[number % descriptions.Length], places[number % places.Length],
-        $"https://network.example/v1/activities/act-{number:D2}", number % 2 == 0 ? "seminar" : "recovery-uke, høst");
+    private static CalendarEntry EntryAt((DateTimeOffset Starts, TimeSpan Lasts) time, int number) =>
+        new(
+            $"act-{number:D2}-{new string('u', number)}@network.example",
+            number * 7 % 11,
+            (CalendarStatus)(number % 4),
+            time.Starts,
+            time.Starts + time.Lasts,
+            Example.Time("2026-01-01T00:00Z").AddMinutes(number * 9_999),
+            Example.Time("2026-06-01T00:00Z").AddMinutes(number * 9_999),
+            new string('x', number % 16) + titles[number % titles.Length],
+            (number % 7) switch
+            {
+                1 => "nn",
+                2 => "se",
+                _ => "nb",
+            },
+            descriptions[number % descriptions.Length],
+            places[number % places.Length],
+            $"https://network.example/v1/activities/act-{number:D2}",
+            number % 2 == 0 ? "seminar" : "recovery-uke, høst"
+        );
 
     private static IEnumerable<(DateTimeOffset Starts, TimeSpan Lasts)> Times()
     {

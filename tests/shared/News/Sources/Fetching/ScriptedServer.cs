@@ -12,7 +12,8 @@ internal sealed partial class ScriptedServer : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly CancellationTokenSource _over = new();
-    private readonly ConcurrentDictionary<string, Func<NetworkStream, string, CancellationToken, Task>> _answers = new();
+    private readonly ConcurrentDictionary<string, Func<NetworkStream, string, CancellationToken, Task>> _answers =
+        new();
     private readonly ConcurrentBag<Task> _conversations = [];
     private readonly Task _accepting;
     private int _now;
@@ -35,13 +36,23 @@ internal sealed partial class ScriptedServer : IAsyncDisposable
 
     public Uri At(string path) => new($"http://127.0.0.1:{Port}{path}");
 
-    public ScriptedServer Answers(string path, string head, byte[]? body = null) => Answers(path, async (stream, _, cancellation) =>
-    {
-        var length = head.Contains("Content-Length", StringComparison.OrdinalIgnoreCase) || head.Contains("chunked", StringComparison.Ordinal)
-            || head.StartsWith("304", StringComparison.Ordinal) ? "" : $"Content-Length: {body?.Length ?? 0}\r\n";
-        await stream.WriteAsync(Encoding.Latin1.GetBytes($"HTTP/1.1 {head.ReplaceLineEndings("\r\n")}\r\n{length}Connection: close\r\n\r\n"), cancellation);
-        await stream.WriteAsync(body ?? [], cancellation);
-    });
+    public ScriptedServer Answers(string path, string head, byte[]? body = null) =>
+        Answers(path, async (stream, _, cancellation) =>
+        {
+            var length =
+                head.Contains("Content-Length", StringComparison.OrdinalIgnoreCase)
+                || head.Contains("chunked", StringComparison.Ordinal)
+                || head.StartsWith("304", StringComparison.Ordinal)
+                    ? ""
+                    : $"Content-Length: {body?.Length ?? 0}\r\n";
+            await stream.WriteAsync(
+                Encoding.Latin1.GetBytes(
+                    $"HTTP/1.1 {head.ReplaceLineEndings("\r\n")}\r\n{length}Connection: close\r\n\r\n"
+                ),
+                cancellation
+            );
+            await stream.WriteAsync(body ?? [], cancellation);
+        });
 
     public ScriptedServer Answers(string path, Func<NetworkStream, string, CancellationToken, Task> answer)
     {
@@ -90,7 +101,8 @@ internal sealed partial class ScriptedServer : IAsyncDisposable
 
                 Interlocked.Decrement(ref _now);
             }
-            catch (Exception e) when (e is IOException or SocketException or OperationCanceledException or ObjectDisposedException)
+            catch (Exception e)
+                when (e is IOException or SocketException or OperationCanceledException or ObjectDisposedException)
             {
                 Interlocked.Decrement(ref _now); // whoever asked has had enough
             }
@@ -100,7 +112,11 @@ internal sealed partial class ScriptedServer : IAsyncDisposable
     /// <summary>With its body, where it says how long that is.</summary>
     private static bool IsWhole(string request) =>
         request.IndexOf("\r\n\r\n", StringComparison.Ordinal) is >= 0 and var end
-        && (!Length().IsMatch(request) || request.Length - end - 4 >= int.Parse(Length().Match(request).Groups[1].Value, CultureInfo.InvariantCulture));
+        && (
+            !Length().IsMatch(request)
+            || request.Length - end - 4
+                >= int.Parse(Length().Match(request).Groups[1].Value, CultureInfo.InvariantCulture)
+        );
 
     [GeneratedRegex(@"^Content-Length: (\d+)", RegexOptions.IgnoreCase | RegexOptions.Multiline)]
     private static partial Regex Length();

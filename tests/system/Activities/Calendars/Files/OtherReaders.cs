@@ -16,51 +16,89 @@ internal static class OtherReaders
     private static readonly TimeSpan patience = TimeSpan.FromMinutes(2);
 
     /// <summary>What stands between the fields that khal says, and after them; no text has it.</summary>
-    private const char Between = '\x1F', After = '\x1E';
+    private const char Between = '\x1F',
+        After = '\x1E';
 
-    public static bool AreHere { get; } = new[] { Python, Khal, "/usr/lib/python3/dist-packages/icalendar/__init__.py" }.All(File.Exists);
+    public static bool AreHere { get; } =
+        new[] { Python, Khal, "/usr/lib/python3/dist-packages/icalendar/__init__.py" }.All(File.Exists);
 
-    public static Task<JsonDocument> Icalendar(byte[] file) => Read(file, async (folder, path) =>
-        JsonDocument.Parse(await Run(
-            folder, Python, Path.Combine(Repository.Root, "tests", "system", "Activities", "Calendars", "Files", "read_calendar.py"), path)));
+    public static Task<JsonDocument> Icalendar(byte[] file) =>
+        Read(file, async (folder, path) =>
+            JsonDocument.Parse(
+                await Run(
+                    folder,
+                    Python,
+                    Path.Combine(
+                        Repository.Root,
+                        "tests",
+                        "system",
+                        "Activities",
+                        "Calendars",
+                        "Files",
+                        "read_calendar.py"
+                    ),
+                    path
+                )
+            )
+        );
 
     /// <summary>The dates that khal shows in a calendar with entries that return, in Norwegian time: start, title and status.</summary>
     public static Task<string[]> KhalLists(byte[] file, DateOnly from, int days) => Read(file, async (folder, path) =>
-    {
-        var settings = Path.Combine(folder, "khal.conf");
-        await File.WriteAllTextAsync(settings, $"""
-            [calendars]
-            [[weekly]]
-            path = {Directory.CreateDirectory(Path.Combine(folder, "weekly")).FullName}
-            [locale]
-            local_timezone = Europe/Oslo
-            default_timezone = Europe/Oslo
-            longdateformat = %Y-%m-%d
-            longdatetimeformat = %Y-%m-%d %H:%M
-            """);
-        await Run(folder, Khal, "--config", settings, "import", "--batch", "-a", "weekly", path);
-        var said = await Run(
-            folder, Khal, "--config", settings, "list", "--day-format", "", "--format", "{start-long} {title} {status}", $"{from:yyyy-MM-dd}", $"{days}d");
-        return said.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-    });
+        {
+            var settings = Path.Combine(folder, "khal.conf");
+            await File.WriteAllTextAsync(
+                settings,
+                $"""
+                [calendars]
+                [[weekly]]
+                path = {Directory.CreateDirectory(Path.Combine(folder, "weekly")).FullName}
+                [locale]
+                local_timezone = Europe/Oslo
+                default_timezone = Europe/Oslo
+                longdateformat = %Y-%m-%d
+                longdatetimeformat = %Y-%m-%d %H:%M
+                """
+            );
+            await Run(folder, Khal, "--config", settings, "import", "--batch", "-a", "weekly", path);
+            var said = await Run(
+                folder,
+                Khal,
+                "--config",
+                settings,
+                "list",
+                "--day-format",
+                "",
+                "--format",
+                "{start-long} {title} {status}",
+                $"{from:yyyy-MM-dd}",
+                $"{days}d"
+            );
+            return said.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        });
 
     /// <summary>Fields by khal's names, entry after entry.</summary>
     public static Task<string[][]> KhalSays(byte[] file, params string[] fields) => Read(file, async (folder, path) =>
-    {
-        var settings = Path.Combine(folder, "khal.conf");
-        await File.WriteAllTextAsync(settings, $"""
-            [calendars]
-            [[none]]
-            path = {folder}
-            [locale]
-            local_timezone = UTC
-            default_timezone = UTC
-            longdatetimeformat = %Y-%m-%dT%H:%M:%SZ
-            """);
-        var format = string.Join(Between, fields.Select(it => $"{{{it}}}")) + After;
-        var said = await Run(folder, Khal, "--config", settings, "printics", "--format", format, path);
-        return said[(said.IndexOf('\n', StringComparison.Ordinal) + 1)..].Split(After)[..^1].Select(it => it.TrimStart('\n').Split(Between)).ToArray();
-    });
+        {
+            var settings = Path.Combine(folder, "khal.conf");
+            await File.WriteAllTextAsync(
+                settings,
+                $"""
+                [calendars]
+                [[none]]
+                path = {folder}
+                [locale]
+                local_timezone = UTC
+                default_timezone = UTC
+                longdatetimeformat = %Y-%m-%dT%H:%M:%SZ
+                """
+            );
+            var format = string.Join(Between, fields.Select(it => $"{{{it}}}")) + After;
+            var said = await Run(folder, Khal, "--config", settings, "printics", "--format", format, path);
+            return said[(said.IndexOf('\n', StringComparison.Ordinal) + 1)..]
+                .Split(After)[..^1]
+                .Select(it => it.TrimStart('\n').Split(Between))
+                .ToArray();
+        });
 
     private static async Task<T> Read<T>(byte[] file, Func<string, string, Task<T>> read)
     {
@@ -80,10 +118,23 @@ internal static class OtherReaders
     /// <summary>With a home of its own, and in a place that knows no time zone and writes UTF-8.</summary>
     private static async Task<string> Run(string home, string program, params string[] arguments)
     {
-        ProcessStartInfo start = new(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
+        ProcessStartInfo start = new(program, arguments)
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         foreach (
-            var (name, value) in new[] { ("HOME", home), ("XDG_CONFIG_HOME", home), ("XDG_DATA_HOME", home), ("XDG_CACHE_HOME", home), ("LC_ALL", "C.UTF-8"),
-                ("PYTHONIOENCODING", "utf-8"), ("TZ", "Pacific/Auckland") })
+            var (name, value) in new[]
+            {
+                ("HOME", home),
+                ("XDG_CONFIG_HOME", home),
+                ("XDG_DATA_HOME", home),
+                ("XDG_CACHE_HOME", home),
+                ("LC_ALL", "C.UTF-8"),
+                ("PYTHONIOENCODING", "utf-8"),
+                ("TZ", "Pacific/Auckland"),
+            }
+        )
         {
             start.Environment[name] = value;
         }
@@ -92,7 +143,10 @@ internal static class OtherReaders
         using CancellationTokenSource enough = new(patience);
         try
         {
-            var (said, wrong) = (process.StandardOutput.ReadToEndAsync(enough.Token), process.StandardError.ReadToEndAsync(enough.Token));
+            var (said, wrong) = (
+                process.StandardOutput.ReadToEndAsync(enough.Token),
+                process.StandardError.ReadToEndAsync(enough.Token)
+            );
             await process.WaitForExitAsync(enough.Token);
             Assert.True(process.ExitCode == 0, $"{program} ended with {process.ExitCode}: {await said} {await wrong}");
             return await said;

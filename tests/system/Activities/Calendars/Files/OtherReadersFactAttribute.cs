@@ -4,5 +4,7 @@ namespace NetworkBackend.Tests.Calendars.Files;
 public sealed class OtherReadersFactAttribute : FactAttribute
 {
     public OtherReadersFactAttribute() =>
-        Skip = OtherReaders.AreHere ? null : "there is no other reader of calendars here (apt-get install python3-icalendar khal)";
+        Skip = OtherReaders.AreHere
+            ? null
+            : "there is no other reader of calendars here (apt-get install python3-icalendar khal)";
 }

@@ -21,8 +21,12 @@ public class ReadingInOtherPrograms
 
         Assert.Equal(
             [Example.Head.Name, Example.Head.Name, "", Example.Head.Source, "3600.0"],
-            new[] { "name", "oldName", "method", "source", "refreshSeconds" }.Select(
-                it => file.GetProperty(it) is { ValueKind: JsonValueKind.Number } number ? number.GetRawText() : file.GetProperty(it).GetString()));
+            new[] { "name", "oldName", "method", "source", "refreshSeconds" }.Select(it =>
+                file.GetProperty(it) is { ValueKind: JsonValueKind.Number } number
+                    ? number.GetRawText()
+                    : file.GetProperty(it).GetString()
+            )
+        );
         Assert.Equal(Sixty.Entries.Select(Expected), file.GetProperty("entries").EnumerateArray().Select(Found));
         Trials.Note($"calendar files in other programs: {Sixty.Entries.Length} entries in python3-icalendar");
     }
@@ -31,15 +35,35 @@ public class ReadingInOtherPrograms
     public async Task khal_shows_what_there_is()
     {
         var said = await OtherReaders.KhalSays(
-            CalendarFile.Of(Example.Head, Sixty.Entries), "uid", "start-long", "end-long", "status", "title", "description", "location", "categories", "url");
+            CalendarFile.Of(Example.Head, Sixty.Entries),
+            "uid",
+            "start-long",
+            "end-long",
+            "status",
+            "title",
+            "description",
+            "location",
+            "categories",
+            "url"
+        );
 
         Assert.Equal(
-            Sixty.Entries.Select(it => (string[])
-            [
-                it.Uid, Utc(it.Starts), Utc(it.Ends), Status(it) + " ", Title(it), (it.Description ?? "").ReplaceLineEndings("\n"), it.Place ?? "",
-                it.Kind ?? "", it.Url ?? "",
-            ]),
-            said);
+            Sixty.Entries.Select(it =>
+                (string[])
+                    [
+                        it.Uid,
+                        Utc(it.Starts),
+                        Utc(it.Ends),
+                        Status(it) + " ",
+                        Title(it),
+                        (it.Description ?? "").ReplaceLineEndings("\n"),
+                        it.Place ?? "",
+                        it.Kind ?? "",
+                        it.Url ?? "",
+                    ]
+            ),
+            said
+        );
         Trials.Note($"calendar files in other programs: {said.Length} entries in khal");
     }
 
@@ -47,50 +71,122 @@ public class ReadingInOtherPrograms
     public async Task khal_knows_holidays_and_the_one_date_that_is_cancelled()
     {
         WeeklyTimes times = new(
-            [new([DayOfWeek.Monday, DayOfWeek.Thursday], new(18, 0), new(20, 0))], [new(new(2027, 3, 8), null, [], Reason: "Vinterferie")],
-            new(2027, 3, 1), new(2027, 5, 31));
+            [new([DayOfWeek.Monday, DayOfWeek.Thursday], new(18, 0), new(20, 0))],
+            [new(new(2027, 3, 8), null, [], Reason: "Vinterferie")],
+            new(2027, 3, 1),
+            new(2027, 5, 31)
+        );
         OfferingFacts group = new(
-            OfferingKind.SelfHelpGroup, [new("nb", "Selvhjelp for angst", "")], [], [], [], null, times, OfferingAccess.WalkIn, new("Hamar", null, null, []), null,
-            new(2027, 3, 1));
-        OfferingView offering = new(new("off-aaaaaaaa"), 1, new("kbt"), OfferingState.Published, group, Example.Entry.Modified, [], []);
+            OfferingKind.SelfHelpGroup,
+            [new("nb", "Selvhjelp for angst", "")],
+            [],
+            [],
+            [],
+            null,
+            times,
+            OfferingAccess.WalkIn,
+            new("Hamar", null, null, []),
+            null,
+            new(2027, 3, 1)
+        );
+        OfferingView offering = new(
+            new("off-aaaaaaaa"),
+            1,
+            new("kbt"),
+            OfferingState.Published,
+            group,
+            Example.Entry.Modified,
+            [],
+            []
+        );
 
         var said = await OtherReaders.KhalLists(
-            CalendarFile.Of(Example.Head,
-                OfferingCalendarEndpoints.Entries(CalendarSeries.Of(new(offering, null), [], TestClock.OrdinaryDay), SiteWords.Bokmal)),
-            new(2027, 3, 1), 92);
+            CalendarFile.Of(
+                Example.Head,
+                OfferingCalendarEndpoints.Entries(
+                    CalendarSeries.Of(new(offering, null), [], TestClock.OrdinaryDay),
+                    SiteWords.Bokmal
+                )
+            ),
+            new(2027, 3, 1),
+            92
+        );
 
         Assert.Equal(23, said.Length);
-        Assert.Equal("2027-03-08 18:00 AVLYST: Gruppe CANCELLED", Assert.Single(said, it => !it.EndsWith(" Gruppe CONFIRMED", StringComparison.Ordinal)));
+        Assert.Equal(
+            "2027-03-08 18:00 AVLYST: Gruppe CANCELLED",
+            Assert.Single(said, it => !it.EndsWith(" Gruppe CONFIRMED", StringComparison.Ordinal))
+        );
         Assert.Equal(("2027-03-01 18:00", "2027-05-31 18:00"), (said[0][..16], said[^1][..16]));
         Assert.DoesNotContain(said, it => it[..10] is "2027-03-25" or "2027-03-29" or "2027-05-06" or "2027-05-17");
     }
 
-    private static string Expected(CalendarEntry entry) => string.Join(
-        '|', entry.Uid, entry.Sequence, Status(entry), entry.Starts.ToUnixTimeSeconds(), entry.Ends.ToUnixTimeSeconds(), entry.Starts.ToUnixTimeSeconds(),
-        entry.Ends.ToUnixTimeSeconds(),
-        entry.Modified.ToUnixTimeSeconds(), entry.Created.ToUnixTimeSeconds(), entry.Modified.ToUnixTimeSeconds(), Title(entry), entry.Language,
-        entry.Description?.ReplaceLineEndings("\n"), entry.Place,
-        entry.Url, entry.Kind, "OPAQUE", "");
+    private static string Expected(CalendarEntry entry) =>
+        string.Join(
+            '|',
+            entry.Uid,
+            entry.Sequence,
+            Status(entry),
+            entry.Starts.ToUnixTimeSeconds(),
+            entry.Ends.ToUnixTimeSeconds(),
+            entry.Starts.ToUnixTimeSeconds(),
+            entry.Ends.ToUnixTimeSeconds(),
+            entry.Modified.ToUnixTimeSeconds(),
+            entry.Created.ToUnixTimeSeconds(),
+            entry.Modified.ToUnixTimeSeconds(),
+            Title(entry),
+            entry.Language,
+            entry.Description?.ReplaceLineEndings("\n"),
+            entry.Place,
+            entry.Url,
+            entry.Kind,
+            "OPAQUE",
+            ""
+        );
 
-    private static string Found(JsonElement entry) => string.Join(
-        '|',
-        new[] { "uid", "sequence", "status", "starts", "ends", "startsAsDefined", "endsAsDefined", "stamp", "created", "modified", "title", "language",
-            "description", "place", "url", "kind", "transparency" }
-            .Select(it => entry.GetProperty(it).ToString()).Append(string.Join(", ", entry.GetProperty("errors").EnumerateArray())));
+    private static string Found(JsonElement entry) =>
+        string.Join(
+            '|',
+            new[]
+            {
+                "uid",
+                "sequence",
+                "status",
+                "starts",
+                "ends",
+                "startsAsDefined",
+                "endsAsDefined",
+                "stamp",
+                "created",
+                "modified",
+                "title",
+                "language",
+                "description",
+                "place",
+                "url",
+                "kind",
+                "transparency",
+            }
+                .Select(it => entry.GetProperty(it).ToString())
+                .Append(string.Join(", ", entry.GetProperty("errors").EnumerateArray()))
+        );
 
-    private static string Status(CalendarEntry entry) => entry.Status switch
-    {
-        CalendarStatus.Tentative => "TENTATIVE",
-        CalendarStatus.Confirmed => "CONFIRMED",
-        _ => "CANCELLED",
-    };
+    private static string Status(CalendarEntry entry) =>
+        entry.Status switch
+        {
+            CalendarStatus.Tentative => "TENTATIVE",
+            CalendarStatus.Confirmed => "CONFIRMED",
+            _ => "CANCELLED",
+        };
 
-    private static string Title(CalendarEntry entry) => entry.Status switch
-    {
-        CalendarStatus.Cancelled => $"AVLYST: {entry.Title}",
-        CalendarStatus.Postponed => $"UTSATT: {entry.Title}",
-        _ => entry.Title,
-    };
+    private static string Title(CalendarEntry entry) =>
+        entry.Status switch
+        {
+            CalendarStatus.Cancelled => $"AVLYST: {entry.Title}",
+            CalendarStatus.Postponed => $"UTSATT: {entry.Title}",
+            _ => entry.Title,
+        };
 
-    private static string Utc(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+    private static string Utc(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 }

@@ -12,7 +12,12 @@ internal sealed partial class Definition
     {
         Definition definition = new();
         Dictionary<string, string> read = [];
-        foreach (var line in Octets.Lines(file).SkipWhile(it => it.Value != "VTIMEZONE").TakeWhile(it => it is not { Name: "END", Value: "VTIMEZONE" }))
+        foreach (
+            var line in Octets
+                .Lines(file)
+                .SkipWhile(it => it.Value != "VTIMEZONE")
+                .TakeWhile(it => it is not { Name: "END", Value: "VTIMEZONE" })
+        )
         {
             read[line.Name] = line.Value;
             if (line is { Name: "END", Value: "DAYLIGHT" or "STANDARD" })
@@ -33,8 +38,11 @@ internal sealed partial class Definition
     /// <summary>The last observance that had begun by then decides; each begins at what clocks showed before it (3.6.5).</summary>
     public DateTimeOffset InstantOf(DateTime local)
     {
-        var last = Enumerable.Range(local.Year - 1, 2).SelectMany(year => observances.Select(it => (Onset: it.LocalOnset(year), it.To)))
-            .Where(it => it.Onset <= local).MaxBy(it => it.Onset);
+        var last = Enumerable
+            .Range(local.Year - 1, 2)
+            .SelectMany(year => observances.Select(it => (Onset: it.LocalOnset(year), it.To)))
+            .Where(it => it.Onset <= local)
+            .MaxBy(it => it.Onset);
         return new(local, last.To);
     }
 
@@ -47,7 +55,9 @@ internal sealed partial class Definition
             Observance observance = new(
                 DateTime.ParseExact(read["DTSTART"], "yyyyMMdd'T'HHmmss", CultureInfo.InvariantCulture),
                 int.Parse(rule.Groups[1].Value, CultureInfo.InvariantCulture),
-                OffsetOf(read["TZOFFSETFROM"]), OffsetOf(read["TZOFFSETTO"]));
+                OffsetOf(read["TZOFFSETFROM"]),
+                OffsetOf(read["TZOFFSETTO"])
+            );
             Assert.Equal(observance.First, observance.LocalOnset(observance.First.Year)); // 3.8.5.3: the first one is in step with its rule
             return observance;
         }
@@ -61,7 +71,9 @@ internal sealed partial class Definition
         }
 
         private static TimeSpan OffsetOf(string text) =>
-            DateTimeOffset.ParseExact($"2000-01-01 {text[..3]}:{text[3..]}", "yyyy-MM-dd zzz", CultureInfo.InvariantCulture).Offset;
+            DateTimeOffset
+                .ParseExact($"2000-01-01 {text[..3]}:{text[3..]}", "yyyy-MM-dd zzz", CultureInfo.InvariantCulture)
+                .Offset;
 
         [GeneratedRegex(@"^FREQ=YEARLY;BYMONTH=(\d+);BYDAY=-1SU$")]
         private static partial Regex Rule();

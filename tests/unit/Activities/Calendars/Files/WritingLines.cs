@@ -26,16 +26,20 @@ public class WritingLines
     [InlineData("a\0b\u0007c\u001Bd\u007Fe\u0090f\u000Bg\tx", "abcdefg\tx")]
     [InlineData("a\r\nEND:VEVENT", "a\\nEND:VEVENT")]
     [InlineData("", "")]
-    public void escapes_a_text(string text, string written) => Assert.Equal(written, Example.Value(Example.Entry with { Title = text }, "SUMMARY;LANGUAGE=nb"));
+    public void escapes_a_text(string text, string written) =>
+        Assert.Equal(written, Example.Value(Example.Entry with { Title = text }, "SUMMARY;LANGUAGE=nb"));
 
     [Fact]
-    public void replaces_half_a_character() => Assert.Equal("\uFFFD!", Example.Value(Example.Entry with { Title = "\uD83D!" }, "SUMMARY;LANGUAGE=nb"));
+    public void replaces_half_a_character() =>
+        Assert.Equal("\uFFFD!", Example.Value(Example.Entry with { Title = "\uD83D!" }, "SUMMARY;LANGUAGE=nb"));
 
     [Fact]
     public void fills_a_line_before_it_begins_another()
     {
         var title = new string('x', 200);
-        var lines = Octets.Folded(Example.File(Example.Entry with { Title = title })).SkipWhile(it => !it.StartsWith("SUMMARY", StringComparison.Ordinal))
+        var lines = Octets
+            .Folded(Example.File(Example.Entry with { Title = title }))
+            .SkipWhile(it => !it.StartsWith("SUMMARY", StringComparison.Ordinal))
             .Take(3);
 
         Assert.Equal([75, 75, 72], lines.Select(it => it.Length));
@@ -45,21 +49,34 @@ public class WritingLines
     public void folds_only_what_is_longer_than_a_line(int length, int lines) =>
         Assert.Equal(lines, LinesOf(new string('x', length)).Length);
 
-    [Theory, InlineData("é", 2), InlineData("e\u0301", 3), InlineData("👩‍⚕️", 13), InlineData("🇳🇴", 8), InlineData("👍🏽", 8), InlineData("č", 2)]
+    [
+        Theory,
+        InlineData("é", 2),
+        InlineData("e\u0301", 3),
+        InlineData("👩‍⚕️", 13),
+        InlineData("🇳🇴", 8),
+        InlineData("👍🏽", 8),
+        InlineData("č", 2)
+    ]
     public void keeps_a_character_whole(string character, int octets)
     {
         Assert.Equal(octets, Encoding.UTF8.GetByteCount(character));
         for (var before = 0; before <= 55; before++)
         {
             var lines = LinesOf(new string('x', before) + string.Concat(Enumerable.Repeat(character, 30)));
-            Assert.All(lines.Skip(1), it => Assert.StartsWith(" " + StringInfo.GetNextTextElement(character), it, StringComparison.Ordinal));
+            Assert.All(lines.Skip(1), it =>
+                Assert.StartsWith(" " + StringInfo.GetNextTextElement(character), it, StringComparison.Ordinal)
+            );
         }
     }
 
     [Fact]
     public void breaks_a_character_that_fits_no_line()
     {
-        var title = "a" + string.Concat(Enumerable.Repeat("\u0301", 5_000)) + string.Concat(Enumerable.Repeat("👩\u200D", 2_000));
+        var title =
+            "a"
+            + string.Concat(Enumerable.Repeat("\u0301", 5_000))
+            + string.Concat(Enumerable.Repeat("👩\u200D", 2_000));
 
         Assert.Equal(title, Octets.Text(Example.Value(Example.Entry with { Title = title }, "SUMMARY;LANGUAGE=nb")));
         Assert.All(LinesOf(title), it => Assert.InRange(Encoding.UTF8.GetByteCount(it), 1, MostOctets));
@@ -72,25 +89,41 @@ public class WritingLines
         for (var trial = 0; trial < Trials.Size(500, 3_000, 20_000); trial++)
         {
             var (title, place, name) = (RandomText(random), RandomText(random), RandomText(random));
-            var file = CalendarFile.Of(Example.Head with { Name = name }, [Example.Entry with { Title = title, Place = "S" + place, Uid = "u" + title }]);
+            var file = CalendarFile.Of(
+                Example.Head with
+                {
+                    Name = name,
+                },
+                [Example.Entry with { Title = title, Place = "S" + place, Uid = "u" + title }]
+            );
             var values = Octets.Lines(file).ToLookup(it => it.Name, it => it.Value);
-            var texts = new[] { "SUMMARY;LANGUAGE=nb", "LOCATION;LANGUAGE=nb", "UID", "NAME;LANGUAGE=nb" }.Select(it => Octets.Text(values[it].Single()));
+            var texts = new[] { "SUMMARY;LANGUAGE=nb", "LOCATION;LANGUAGE=nb", "UID", "NAME;LANGUAGE=nb" }.Select(it =>
+                Octets.Text(values[it].Single())
+            );
 
-            Assert.True(texts.SequenceEqual([Kept(title), "S" + Kept(place), "u" + Kept(title), Kept(name)]), $"seed {Trials.Seed}, trial {trial}");
+            Assert.True(
+                texts.SequenceEqual([Kept(title), "S" + Kept(place), "u" + Kept(title), Kept(name)]),
+                $"seed {Trials.Seed}, trial {trial}"
+            );
             Assert.All(Octets.Folded(file), it => Assert.True(IsFit(it), $"seed {Trials.Seed}, trial {trial}: {it}"));
         }
     }
 
-    private static bool IsFit(string line) => Encoding.UTF8.GetByteCount(line) <= MostOctets && !line.Any(it => char.IsControl(it) && it != '\t');
+    private static bool IsFit(string line) =>
+        Encoding.UTF8.GetByteCount(line) <= MostOctets && !line.Any(it => char.IsControl(it) && it != '\t');
 
     private static string[] LinesOf(string title)
     {
-        var lines = Octets.Folded(Example.File(Example.Entry with { Title = title, Description = null })).SkipWhile(
-            it => !it.StartsWith("SUMMARY", StringComparison.Ordinal)).ToList();
+        var lines = Octets
+            .Folded(Example.File(Example.Entry with { Title = title, Description = null }))
+            .SkipWhile(it => !it.StartsWith("SUMMARY", StringComparison.Ordinal))
+            .ToList();
         return [lines[0], .. lines.Skip(1).TakeWhile(it => it[0] == ' ')];
     }
 
-    private static string RandomText(Random random) => string.Concat(Enumerable.Range(0, random.Next(40)).Select(_ => pieces[random.Next(pieces.Length)]));
+    private static string RandomText(Random random) =>
+        string.Concat(Enumerable.Range(0, random.Next(40)).Select(_ => pieces[random.Next(pieces.Length)]));
 
-    private static string Kept(string text) => string.Concat(text.ReplaceLineEndings("\n").Where(it => it is '\n' or '\t' || !char.IsControl(it)));
+    private static string Kept(string text) =>
+        string.Concat(text.ReplaceLineEndings("\n").Where(it => it is '\n' or '\t' || !char.IsControl(it)));
 }

@@ -17,8 +17,11 @@ public class WritingTimes
     [InlineData("2026-10-24T20:00Z", "2026-10-25T10:00Z", "20261024T220000", "20261025T110000")]
     [InlineData("2026-10-24T23:59:59Z", "2026-10-25T02:00Z", "20261025T015959", "20261025T030000")]
     [InlineData("1997-07-01T10:00Z", "2037-12-31T22:00Z", "19970701T120000", "20371231T230000")]
-    public void is_what_clocks_show(string starts, string ends, string local, string localEnd) => Assert.Equal(
-        [$"DTSTART;TZID=Europe/Oslo:{local}", $"DTEND;TZID=Europe/Oslo:{localEnd}"], Written(starts, ends));
+    public void is_what_clocks_show(string starts, string ends, string local, string localEnd) =>
+        Assert.Equal(
+            [$"DTSTART;TZID=Europe/Oslo:{local}", $"DTEND;TZID=Europe/Oslo:{localEnd}"],
+            Written(starts, ends)
+        );
 
     /// <summary>The hour that comes twice, years that the definition or programs' tables do not reach, and the ends of what can be written.</summary>
     [Theory]
@@ -35,13 +38,18 @@ public class WritingTimes
         Assert.Equal([$"DTSTART:{utc}", $"DTEND:{utcEnd}"], Written(starts, ends));
 
     [Theory, InlineData("2026-12-01T17:00:00.9Z"), InlineData("2026-12-01T17:00Z"), InlineData("2026-12-01T16:00Z")]
-    public void leaves_out_an_end_that_is_none(string ends) => Assert.Equal(["DTSTART;TZID=Europe/Oslo:20261201T180000"], Written("2026-12-01T17:00Z", ends));
+    public void leaves_out_an_end_that_is_none(string ends) =>
+        Assert.Equal(["DTSTART;TZID=Europe/Oslo:20261201T180000"], Written("2026-12-01T17:00Z", ends));
 
     /// <summary>Every change of forty-two years, each with the seconds around it, and nothing in between.</summary>
     [Fact]
     public void defines_the_zone_as_it_is()
     {
-        var changes = Changes(new DateTimeOffset(1996, 1, 1, 0, 0, 0, TimeSpan.Zero), new DateTimeOffset(2038, 1, 1, 0, 0, 0, TimeSpan.Zero)).ToList();
+        var changes = Changes(
+                new DateTimeOffset(1996, 1, 1, 0, 0, 0, TimeSpan.Zero),
+                new DateTimeOffset(2038, 1, 1, 0, 0, 0, TimeSpan.Zero)
+            )
+            .ToList();
 
         Assert.Equal(84, changes.Count);
         Assert.Equal(changes, Definition.Read(Example.File()).Changes(1996, 2037));
@@ -52,14 +60,24 @@ public class WritingTimes
     public void is_the_same_instant_by_the_definition_and_by_the_zone()
     {
         var definition = Definition.Read(Example.File());
-        for (DateTimeOffset at = new(1996, 12, 31, 0, 0, 0, TimeSpan.Zero),
-            end = at.AddYears(42); at < end; at = at.AddMinutes(at is { Month: 3 or 10, Day: > 24 } ? 20 : 700))
+        for (
+            DateTimeOffset at = new(1996, 12, 31, 0, 0, 0, TimeSpan.Zero), end = at.AddYears(42);
+            at < end;
+            at = at.AddMinutes(at is { Month: 3 or 10, Day: > 24 } ? 20 : 700)
+        )
         {
             var form = OsloTimes.FormOf(at, at);
             if (form.Parameter.Length == 0)
             {
-                Assert.Equal(at, DateTimeOffset.ParseExact(
-                    form.Write(at), "yyyyMMdd'T'HHmmss'Z'", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal));
+                Assert.Equal(
+                    at,
+                    DateTimeOffset.ParseExact(
+                        form.Write(at),
+                        "yyyyMMdd'T'HHmmss'Z'",
+                        CultureInfo.InvariantCulture,
+                        DateTimeStyles.AssumeUniversal
+                    )
+                );
                 continue;
             }
 
@@ -73,18 +91,34 @@ public class WritingTimes
     {
         DateTimeOffset first = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-        Assert.Equal(4, Enumerable.Range(0, 365 * 48).Count(
-            it => OsloTimes.FormOf(first.AddMinutes(30 * it), first.AddMinutes(30 * it)).Parameter.Length == 0));
+        Assert.Equal(
+            4,
+            Enumerable
+                .Range(0, 365 * 48)
+                .Count(it =>
+                    OsloTimes.FormOf(first.AddMinutes(30 * it), first.AddMinutes(30 * it)).Parameter.Length == 0
+                )
+        );
     }
 
     /// <summary>Should Norway keep one time all the year, a machine may know it before the definition does.</summary>
     [Theory, InlineData("2026-01-15T12:00Z", true), InlineData("2026-07-15T12:00Z", false)]
     public void is_utc_where_the_law_is_another_than_the_definition(string instant, bool plain) =>
-        Assert.Equal(plain, OsloTimes.IsPlain(Example.Time(instant), TimeZoneInfo.CreateCustomTimeZone("CET", TimeSpan.FromHours(1), "CET", "CET")));
+        Assert.Equal(
+            plain,
+            OsloTimes.IsPlain(
+                Example.Time(instant),
+                TimeZoneInfo.CreateCustomTimeZone("CET", TimeSpan.FromHours(1), "CET", "CET")
+            )
+        );
 
     private static IEnumerable<string> Written(string starts, string ends) =>
-        Example.Lines(Example.Entry with { Starts = Example.Time(starts), Ends = Example.Time(ends) })
-            .Where(it => it.Name.StartsWith("DTSTART", StringComparison.Ordinal) || it.Name.StartsWith("DTEND", StringComparison.Ordinal))
+        Example
+            .Lines(Example.Entry with { Starts = Example.Time(starts), Ends = Example.Time(ends) })
+            .Where(it =>
+                it.Name.StartsWith("DTSTART", StringComparison.Ordinal)
+                || it.Name.StartsWith("DTEND", StringComparison.Ordinal)
+            )
             .Select(it => $"{it.Name}:{it.Value}");
 
     /// <summary>When the zone's offset changes, and to what: found hour by hour, and then to the second.</summary>
@@ -92,9 +126,19 @@ public class WritingTimes
     {
         for (var at = from; at < until; at = at.AddHours(1))
         {
-            if (oslo.GetUtcOffset(at) is var before && oslo.GetUtcOffset(at.AddHours(1)) is var after && before != after)
+            if (
+                oslo.GetUtcOffset(at) is var before
+                && oslo.GetUtcOffset(at.AddHours(1)) is var after
+                && before != after
+            )
             {
-                yield return (Enumerable.Range(1, 3600).Select(it => at.AddSeconds(it)).First(it => oslo.GetUtcOffset(it) == after), after);
+                yield return (
+                    Enumerable
+                        .Range(1, 3600)
+                        .Select(it => at.AddSeconds(it))
+                        .First(it => oslo.GetUtcOffset(it) == after),
+                    after
+                );
             }
         }
     }

@@ -12,32 +12,56 @@ public class CleaningTexts
     [InlineData("<p><i>Niste<br></i></p>", "*Niste*")]
     [InlineData("En<br>to<br/><br/>tre", "En\\\nto\n\ntre")]
     [InlineData("<p>Kom <b>innom</b> og <i>bli</i> med</p>", "Kom **innom** og *bli* med")]
-    [InlineData("<h2>Program</h2><ul><li>Kaffe</li><li>Tur<ul><li>kort</li></ul></li></ul>", "### Program\n\n- Kaffe\n\n- Tur\n\n  - kort")]
+    [InlineData(
+        "<h2>Program</h2><ul><li>Kaffe</li><li>Tur<ul><li>kort</li></ul></li></ul>",
+        "### Program\n\n- Kaffe\n\n- Tur\n\n  - kort"
+    )]
     [InlineData("<ol><li>En</li><li>To</li></ol>", "1. En\n\n2. To")]
     [InlineData("<blockquote><p>Sagt</p><p>og gjort</p></blockquote>", "> Sagt\n\n> og gjort")]
     [InlineData("<p>Dikt:</p><pre>En\n to\n\ntre</pre>Slutt", "Dikt:\n\nEn\\\nto\n\ntre\n\nSlutt")]
-    [InlineData("Se <a href=\"https://example.org/p?utm_source=fb&id=3&fbclid=x\">påmeldinga</a>.", "Se [påmeldinga](<https://example.org/p?id=3>).")]
+    [InlineData(
+        "Se <a href=\"https://example.org/p?utm_source=fb&id=3&fbclid=x\">påmeldinga</a>.",
+        "Se [påmeldinga](<https://example.org/p?id=3>)."
+    )]
     [InlineData("<a href=\"/her\">her</a>", "[her](<https://example.org/her>)")]
-    [InlineData("<a href=\"https://l.facebook.com/l.php?u=https%3A%2F%2Fexample.org%2Fa%3Fb%3D1%26utm_medium%3Dx&h=AT0\">https://example.org/a</a>",
-        "<https://example.org/a?b=1>")]
+    [InlineData(
+        "<a href=\"https://l.facebook.com/l.php?u=https%3A%2F%2Fexample.org%2Fa%3Fb%3D1%26utm_medium%3Dx&h=AT0\">https://example.org/a</a>",
+        "<https://example.org/a?b=1>"
+    )]
     [InlineData("Les https://example.org/a_b_c?utm_source=x, da", "Les <https://example.org/a_b_c>, da")]
     [InlineData("*ikke* _dette_ [x](y) # nei", @"\*ikke\* \_dette\_ \[x\](y) # nei")]
     [InlineData("<p># nei</p><p>- nei</p><p>1. nei</p>", @"\# nei\n\n\- nei\n\n1\. nei")]
     [InlineData("<a href=\"https://www.facebook.com/sharer/sharer.php?u=x\">Del</a>Nytt", "Nytt")]
     [InlineData("<p style=\"display: none\">skjult</p><div hidden>òg</div>Nytt", "Nytt")]
-    [InlineData("<script>alert(1)</script><a href=\"javascript:alert(2)\" onclick=\"x()\">Trykk</a><style>p{}</style>", "Trykk")]
-    [InlineData("<table><tr><td>Mandag</td><td>10</td></tr><tr><td>Tirsdag</td><td>12</td></tr></table>",
-        "| | |\n|---|---|\n| Mandag | 10 |\n| Tirsdag | 12 |")]
-    [InlineData("<table><thead><tr><th>Dag</th><th>Tid</th></tr></thead><tbody><tr><td>Mandag</td><td>10–12 | kafé</td></tr></tbody></table>",
-        "| Dag | Tid |\n|---|---|\n| Mandag | 10–12 \\| kafé |")]
-    [InlineData("<table><tr><td><p>En hel side</p><ul><li>i en tabell</li></ul></td><td>To</td></tr></table>", "En hel side\n\n- i en tabell\n\nTo")]
+    [InlineData(
+        "<script>alert(1)</script><a href=\"javascript:alert(2)\" onclick=\"x()\">Trykk</a><style>p{}</style>",
+        "Trykk"
+    )]
+    [InlineData(
+        "<table><tr><td>Mandag</td><td>10</td></tr><tr><td>Tirsdag</td><td>12</td></tr></table>",
+        "| | |\n|---|---|\n| Mandag | 10 |\n| Tirsdag | 12 |"
+    )]
+    [InlineData(
+        "<table><thead><tr><th>Dag</th><th>Tid</th></tr></thead><tbody><tr><td>Mandag</td><td>10–12 | kafé</td></tr></tbody></table>",
+        "| Dag | Tid |\n|---|---|\n| Mandag | 10–12 \\| kafé |"
+    )]
+    [InlineData(
+        "<table><tr><td><p>En hel side</p><ul><li>i en tabell</li></ul></td><td>To</td></tr></table>",
+        "En hel side\n\n- i en tabell\n\nTo"
+    )]
     [InlineData("<ol start=\"5\"><li>Fem</li><li>Seks</li><li value=\"9\">Ni</li></ol>", "5. Fem\n\n6. Seks\n\n9) Ni")]
     [InlineData("<ol reversed><li>To</li><li>En</li></ol>", "2. To\n\n1) En")]
     [InlineData("<ol><li>En</li></ol><ol><li>En igjen</li></ol>", "1. En\n\n1) En igjen")]
     [InlineData("Ring <a href=\"tel:116 123\">krisetelefonen</a>", "Ring [krisetelefonen](<tel:116123>)")]
     [InlineData("<a href=\"sms:1933?body=KAFE%20JA\">Send KAFE</a>", "[Send KAFE](<sms:1933?body=KAFE%20JA>)")]
-    [InlineData("<a href=\"mailto:kurs@kbt.no?subject=Kurs&bcc=x@y.no\">Marit</a>", "[Marit](<mailto:kurs@kbt.no?subject=Kurs>)")]
-    [InlineData("<a href=\"post@kbt.no\">Skriv</a> <a href=\"www.kbt.no/a\">Les</a>", "[Skriv](<mailto:post@kbt.no>) [Les](<http://www.kbt.no/a>)")]
+    [InlineData(
+        "<a href=\"mailto:kurs@kbt.no?subject=Kurs&bcc=x@y.no\">Marit</a>",
+        "[Marit](<mailto:kurs@kbt.no?subject=Kurs>)"
+    )]
+    [InlineData(
+        "<a href=\"post@kbt.no\">Skriv</a> <a href=\"www.kbt.no/a\">Les</a>",
+        "[Skriv](<mailto:post@kbt.no>) [Les](<http://www.kbt.no/a>)"
+    )]
     [InlineData("Se www.kbt.no for mer", "Se [www.kbt.no](<http://www.kbt.no/>) for mer")]
     [InlineData("<s>Kl. 18.00</s> Kl. 19.00", "~~Kl. 18.00~~ Kl. 19.00")]
     [InlineData("<del><p>Mandag</p><p>Tirsdag</p></del><p>Onsdag</p>", "~~Mandag~~\n\n~~Tirsdag~~\n\nOnsdag")]
@@ -47,30 +71,60 @@ public class CleaningTexts
     [InlineData("<b>Åpent: </b><b>mandag</b><b>, </b><b>onsdag</b>", "**Åpent: mandag**, **onsdag**")]
     [InlineData("<b>Kom</b><i>nå</i>", "**Kom**nå")]
     [InlineData("Kom!<a href=\"/her\">Her</a>", "Kom\\![Her](<https://example.org/her>)")]
-    [InlineData("Hei <img class=\"wp-smiley\" src=\"https://s.w.org/images/core/emoji/15/72x72/1f600.png\" alt=\"😀\"> der", "Hei 😀 der")]
+    [InlineData(
+        "Hei <img class=\"wp-smiley\" src=\"https://s.w.org/images/core/emoji/15/72x72/1f600.png\" alt=\"😀\"> der",
+        "Hei 😀 der"
+    )]
     [InlineData("Klikk på bildet for å se mer", "Klikk på bildet for å se mer")]
-    [InlineData("Kom innom, så får du <a href=\"https://example.org/1\">se mer</a>", "Kom innom, så får du [se mer](<https://example.org/1>)")]
-    [InlineData("Meld deg på. <a href=\"https://example.org/pamelding\">Les mer</a>", "Meld deg på. [Les mer](<https://example.org/pamelding>)")]
-    [InlineData("<p>Innlegget til Kari dukket først opp på Facebook.</p>", "Innlegget til Kari dukket først opp på Facebook.")]
+    [InlineData(
+        "Kom innom, så får du <a href=\"https://example.org/1\">se mer</a>",
+        "Kom innom, så får du [se mer](<https://example.org/1>)"
+    )]
+    [InlineData(
+        "Meld deg på. <a href=\"https://example.org/pamelding\">Les mer</a>",
+        "Meld deg på. [Les mer](<https://example.org/pamelding>)"
+    )]
+    [InlineData(
+        "<p>Innlegget til Kari dukket først opp på Facebook.</p>",
+        "Innlegget til Kari dukket først opp på Facebook."
+    )]
     public void makes_markdown_of_html(string html, string markdown) =>
         Assert.Equal(markdown.Replace("\\n", "\n", StringComparison.Ordinal), GivenFeeds.Cleaned(html).Body);
 
     [Theory]
-    [InlineData("Åpent (Feed generated with FetchRSS)"),
+    [
+        InlineData("Åpent (Feed generated with FetchRSS)"),
         InlineData(
-        "Åpent<br/><br/><span style=\"font-size:12px; color: gray;\">(Feed generated with <a href=\"http://fetchrss.com\" target=\"_blank\">FetchRSS</a>)</span>")]
-    [InlineData("Åpent<br/>(RSS generated with <a href=\"https://fetchrss.com/feedLink?w=0f\">FetchRss</a>)"),
-        InlineData("Åpent (Voog on loodud <a href=\"https://fetchrss.com\">FetchRSS</a>-iga)")]
-    [InlineData("Åpent (Feed generated with FetchRSS )"),
-        InlineData("<p>Åpent</p><p>The post <a href=\"https://example.org/1\">Åpent</a> appeared first on <a href=\"https://example.org\">Oss</a>.</p>")]
-    [InlineData("<p>Åpent</p><p>Innlegget <a href=\"https://example.org/1\">Åpent</a> dukket først opp på <a href=\"https://example.org\">Oss</a>.</p>")]
-    [InlineData("<p>Åpent […]</p>"), InlineData("<p>Åpent</p><p><a href=\"https://example.org/1\">Les mer</a></p>"),
-        InlineData("Åpent <a href=\"https://example.org/1\">Continue reading Åpent →</a>")]
-    public void leaves_out_what_programs_say_at_the_end(string html) => Assert.Equal("Åpent", GivenFeeds.Cleaned(html).Body);
+            "Åpent<br/><br/><span style=\"font-size:12px; color: gray;\">(Feed generated with <a href=\"http://fetchrss.com\" target=\"_blank\">FetchRSS</a>)</span>"
+        )
+    ]
+    [
+        InlineData("Åpent<br/>(RSS generated with <a href=\"https://fetchrss.com/feedLink?w=0f\">FetchRss</a>)"),
+        InlineData("Åpent (Voog on loodud <a href=\"https://fetchrss.com\">FetchRSS</a>-iga)")
+    ]
+    [
+        InlineData("Åpent (Feed generated with FetchRSS )"),
+        InlineData(
+            "<p>Åpent</p><p>The post <a href=\"https://example.org/1\">Åpent</a> appeared first on <a href=\"https://example.org\">Oss</a>.</p>"
+        )
+    ]
+    [InlineData(
+        "<p>Åpent</p><p>Innlegget <a href=\"https://example.org/1\">Åpent</a> dukket først opp på <a href=\"https://example.org\">Oss</a>.</p>"
+    )]
+    [
+        InlineData("<p>Åpent […]</p>"),
+        InlineData("<p>Åpent</p><p><a href=\"https://example.org/1\">Les mer</a></p>"),
+        InlineData("Åpent <a href=\"https://example.org/1\">Continue reading Åpent →</a>")
+    ]
+    public void leaves_out_what_programs_say_at_the_end(string html) =>
+        Assert.Equal("Åpent", GivenFeeds.Cleaned(html).Body);
 
     [Theory]
-    [InlineData("Vi slutter med FetchRSS (Feed generated with FetchRSS) fordi det ikke er pent."), InlineData("Les mer om høringen hos oss."),
-        InlineData("Vi tok <a href=\"https://fetchrss.com\">FetchRSS</a> i bruk.")]
+    [
+        InlineData("Vi slutter med FetchRSS (Feed generated with FetchRSS) fordi det ikke er pent."),
+        InlineData("Les mer om høringen hos oss."),
+        InlineData("Vi tok <a href=\"https://fetchrss.com\">FetchRSS</a> i bruk.")
+    ]
     public void keeps_what_people_write_about_programs(string html) =>
         Assert.Equal(System.Text.RegularExpressions.Regex.Replace(html, "<[^>]+>", ""), GivenFeeds.Cleaned(html).Plain);
 
@@ -78,28 +132,79 @@ public class CleaningTexts
     public void lists_pictures_with_what_they_say_and_shows_none_and_counts_no_reader()
     {
         var item = GivenFeeds.Cleaned(
-            """Se<img src="/a.jpg" alt="En hund"><img src="https://pixel.example/x.gif" width=1 height="1px"><img src="data:image/gif;base64,x"><img src="javascript:x">""");
+            """Se<img src="/a.jpg" alt="En hund"><img src="https://pixel.example/x.gif" width=1 height="1px"><img src="data:image/gif;base64,x"><img src="javascript:x">"""
+        );
         Assert.Equal(("Se\n\nEn hund", "https://example.org/a.jpg"), (item.Body, item.Pictures.Single()));
     }
 
     [Theory]
-    [InlineData("Plakat: sommerfest 12. juni kl. 15", "Plakat: sommerfest 12. juni kl. 15"), InlineData("IMG_2031.jpg", ""),
-        InlineData("May be an image of 2 people", ""), InlineData("Sommerfest", ""), InlineData("", "")]
-    public void says_what_a_poster_says_unless_it_is_said_already_or_a_programs_words(string alternative, string body) =>
-        Assert.Equal(body, GivenFeeds.Cleaned($"<a href=\"/a.jpg\"><img src=\"/a.jpg\" alt=\"{alternative}\"></a>", "Sommerfest").Body);
+    [
+        InlineData("Plakat: sommerfest 12. juni kl. 15", "Plakat: sommerfest 12. juni kl. 15"),
+        InlineData("IMG_2031.jpg", ""),
+        InlineData("May be an image of 2 people", ""),
+        InlineData("Sommerfest", ""),
+        InlineData("", "")
+    ]
+    public void says_what_a_poster_says_unless_it_is_said_already_or_a_programs_words(
+        string alternative,
+        string body
+    ) =>
+        Assert.Equal(
+            body,
+            GivenFeeds.Cleaned($"<a href=\"/a.jpg\"><img src=\"/a.jpg\" alt=\"{alternative}\"></a>", "Sommerfest").Body
+        );
 
     [Fact]
     public void shows_every_word_and_no_mark_however_it_was_set()
     {
         Random random = new(25);
-        string[] words = ["Pris:", "50 kr", "(NB)", "«Håp»", " ", "kl.", "18", "til", "!", "på_senteret", "5*3", "😀", ",", "og", "mandag", "www.kbt.no", "~ti",
-            "#1", "a@b.no", "<br>"];
-        string[] tags = ["b", "i", "strong", "em", "s", "u", "span", "a href=\"https://example.org/x\"", "a href=\"tel:116123\""];
-        string Html(int depth) => string.Concat(Enumerable.Range(0, random.Next(1, 5)).Select(_ =>
-        {
-            var tag = tags[random.Next(tags.Length)];
-            return depth == 0 || random.Next(2) == 0 ? words[random.Next(words.Length)] : $"<{tag}>{Html(depth - 1)}</{tag.Split(' ')[0]}>";
-        }));
+        string[] words =
+        [
+            "Pris:",
+            "50 kr",
+            "(NB)",
+            "«Håp»",
+            " ",
+            "kl.",
+            "18",
+            "til",
+            "!",
+            "på_senteret",
+            "5*3",
+            "😀",
+            ",",
+            "og",
+            "mandag",
+            "www.kbt.no",
+            "~ti",
+            "#1",
+            "a@b.no",
+            "<br>",
+        ];
+        string[] tags =
+        [
+            "b",
+            "i",
+            "strong",
+            "em",
+            "s",
+            "u",
+            "span",
+            "a href=\"https://example.org/x\"",
+            "a href=\"tel:116123\"",
+        ];
+        string Html(int depth) =>
+            string.Concat(
+                Enumerable
+                    .Range(0, random.Next(1, 5))
+                    .Select(_ =>
+                    {
+                        var tag = tags[random.Next(tags.Length)];
+                        return depth == 0 || random.Next(2) == 0
+                            ? words[random.Next(words.Length)]
+                            : $"<{tag}>{Html(depth - 1)}</{tag.Split(' ')[0]}>";
+                    })
+            );
 
         for (var i = 0; i < Trials.Size(400, 2_000, 2_000); i++)
         {
@@ -107,36 +212,59 @@ public class CleaningTexts
             var body = GivenFeeds.Cleaned(html).Body;
 
             // Where marks of all kinds meet within a word, those of what is struck out may stay to be seen: without them it would stand as if it held.
-            Assert.True(Read(html) == Read(HtmlSanitizer.OfMarkdown(body)).Replace("~~", "", StringComparison.Ordinal),
-                $"{html}\n{body}\n{HtmlSanitizer.OfMarkdown(body)}");
+            Assert.True(
+                Read(html) == Read(HtmlSanitizer.OfMarkdown(body)).Replace("~~", "", StringComparison.Ordinal),
+                $"{html}\n{body}\n{HtmlSanitizer.OfMarkdown(body)}"
+            );
         }
     }
 
     /// <summary>The letters and signs that a reader sees.</summary>
     private static string Read(string html) =>
-        System.Text.RegularExpressions.Regex.Replace(new AngleSharp.Html.Parser.HtmlParser().ParseDocument(html).Body!.TextContent, @"\s", "");
+        System.Text.RegularExpressions.Regex.Replace(
+            new AngleSharp.Html.Parser.HtmlParser().ParseDocument(html).Body!.TextContent,
+            @"\s",
+            ""
+        );
 
     [Fact]
     public void drops_what_says_and_shows_nothing()
     {
-        var feed = GivenFeeds.Clean(GivenFeeds.Rss(
-            GivenFeeds.Item("A post from Bikuben", "(Feed generated with <a href=\"https://fetchrss.com\">FetchRSS</a>)")
-            + GivenFeeds.Item("Bikuben",
-                "When this happens, it's usually because the owner only shared it with a small group of people, changed who can see it or it's been deleted.")));
+        var feed = GivenFeeds.Clean(
+            GivenFeeds.Rss(
+                GivenFeeds.Item(
+                    "A post from Bikuben",
+                    "(Feed generated with <a href=\"https://fetchrss.com\">FetchRSS</a>)"
+                )
+                    + GivenFeeds.Item(
+                        "Bikuben",
+                        "When this happens, it's usually because the owner only shared it with a small group of people, changed who can see it or it's been deleted."
+                    )
+            )
+        );
         Assert.Empty(feed.Items);
         Assert.Equal([DropCodes.Empty, DropCodes.Placeholder], feed.Dropped.Select(it => it.Code));
     }
 
     [Fact]
     public void keeps_a_title_that_says_something_without_a_text() =>
-        Assert.Equal(("Årsmøte 12. mars", ""),
-            GivenFeeds.Clean(GivenFeeds.Rss("<item><title>Årsmøte 12. mars</title></item>")).Items.Select(it => (it.Title, it.Body)).Single());
+        Assert.Equal(
+            ("Årsmøte 12. mars", ""),
+            GivenFeeds
+                .Clean(GivenFeeds.Rss("<item><title>Årsmøte 12. mars</title></item>"))
+                .Items.Select(it => (it.Title, it.Body))
+                .Single()
+        );
 
     [Fact]
     public void believes_no_date_that_all_have()
     {
         const string date = "<pubDate>Wed, 29 Nov 2023 11:20:41 +0000</pubDate>";
-        var three = GivenFeeds.Clean(GivenFeeds.Rss(GivenFeeds.Item("A", "En", date) + GivenFeeds.Item("B", "To", date) + GivenFeeds.Item("C", "Tre", date)));
+        var three = GivenFeeds.Clean(
+            GivenFeeds.Rss(
+                GivenFeeds.Item("A", "En", date) + GivenFeeds.Item("B", "To", date) + GivenFeeds.Item("C", "Tre", date)
+            )
+        );
         var two = GivenFeeds.Clean(GivenFeeds.Rss(GivenFeeds.Item("A", "En", date) + GivenFeeds.Item("B", "To", date)));
         Assert.True(three.DatesShared);
         Assert.All(three.Items, it => Assert.Null(it.Published));
@@ -147,9 +275,11 @@ public class CleaningTexts
     public void shows_what_it_made_as_it_was_meant()
     {
         var item = GivenFeeds.Cleaned(
-            "<p>5 &lt; 6 &amp; <b>7</b> * 8 _ 9 ~~10~~ &amp;amp; <a href='https://example.org/a(b)_c'>lenka [1]</a></p><p>+ pluss</p>");
+            "<p>5 &lt; 6 &amp; <b>7</b> * 8 _ 9 ~~10~~ &amp;amp; <a href='https://example.org/a(b)_c'>lenka [1]</a></p><p>+ pluss</p>"
+        );
         Assert.Equal(
             "<p>5 &lt; 6 &amp; <strong>7</strong> * 8 _ 9 ~~10~~ &amp;amp; <a href=\"https://example.org/a(b)_c\" rel=\"nofollow noopener\">lenka [1]</a></p>\n<p>+ pluss</p>",
-            HtmlSanitizer.OfMarkdown(item.Body).Trim());
+            HtmlSanitizer.OfMarkdown(item.Body).Trim()
+        );
     }
 }

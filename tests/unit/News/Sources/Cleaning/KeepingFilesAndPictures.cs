@@ -25,17 +25,33 @@ public class KeepingFilesAndPictures
     }
 
     [Theory]
-    [InlineData("", "<enclosure url='/program.pdf' type='application/pdf'/>", "[program.pdf](<https://example.org/program.pdf>)")]
+    [InlineData(
+        "",
+        "<enclosure url='/program.pdf' type='application/pdf'/>",
+        "[program.pdf](<https://example.org/program.pdf>)"
+    )]
     [InlineData("", "<enclosure url='/a.mp3'/>", "[a.mp3](<https://example.org/a.mp3>)")]
     [InlineData("", "<enclosure url='/hent?id=1' title='*Plan*'/>", @"[\*Plan\*](<https://example.org/hent?id=1>)")]
     [InlineData("<a href='/a.pdf'>Plan</a>", "<enclosure url='/a.pdf'/>", "[Plan](<https://example.org/a.pdf>)")]
     [InlineData("<audio><source src='/a.mp3'></audio>", "", "[a.mp3](<https://example.org/a.mp3>)")]
     [InlineData("<audio src='/a.mp3'></audio>", "<enclosure url='/a.mp3' type='audio/mpeg'/>", "")]
-    [InlineData("<iframe src='https://www.youtube.com/embed/abc?rel=0'></iframe>", "", "<https://www.youtube.com/watch?v=abc>")]
-    [InlineData("<iframe src='https://ads.example/1'></iframe><video hidden src='/a.mp4'></video>", "<enclosure url='javascript:x'/>", "")]
+    [InlineData(
+        "<iframe src='https://www.youtube.com/embed/abc?rel=0'></iframe>",
+        "",
+        "<https://www.youtube.com/watch?v=abc>"
+    )]
+    [InlineData(
+        "<iframe src='https://ads.example/1'></iframe><video hidden src='/a.mp4'></video>",
+        "<enclosure url='javascript:x'/>",
+        ""
+    )]
     public void links_to_each_other_file_once(string html, string element, string link) =>
         Assert.Equal($"Tekst\n\n{link}".TrimEnd(), Cleaned($"<p>Tekst</p>{html}", element).Body);
 
     private static CleanItem Cleaned(string html, string element) =>
-        Assert.Single(GivenFeeds.Clean(GivenFeeds.Rss(GivenFeeds.Item("Tittel", html, $"<link>https://example.org/1</link>{element}"))).Items);
+        Assert.Single(
+            GivenFeeds
+                .Clean(GivenFeeds.Rss(GivenFeeds.Item("Tittel", html, $"<link>https://example.org/1</link>{element}")))
+                .Items
+        );
 }

@@ -46,11 +46,17 @@ public class ReadingDates
     [InlineData("2026-10-25T02:30:00", "2026-10-25T00:30:00Z")]
     [InlineData("2026-03-29T02:30:00", "2026-03-29T01:30:00Z")]
     public void understands_what_is_in_the_wild(string text, string expected) =>
-        Assert.Equal(DateTimeOffset.Parse(expected, CultureInfo.InvariantCulture), FeedDates.Parse(text, "nb")?.Instant);
+        Assert.Equal(
+            DateTimeOffset.Parse(expected, CultureInfo.InvariantCulture),
+            FeedDates.Parse(text, "nb")?.Instant
+        );
 
     [Fact]
     public void takes_what_has_no_zone_for_utc_where_nobody_lives_by_oslos_clocks() =>
-        Assert.Equal(new DateTimeOffset(2023, 11, 29, 12, 44, 0, TimeSpan.Zero), FeedDates.Parse("2023-11-29T12:44:00", "en")?.Instant);
+        Assert.Equal(
+            new DateTimeOffset(2023, 11, 29, 12, 44, 0, TimeSpan.Zero),
+            FeedDates.Parse("2023-11-29T12:44:00", "en")?.Instant
+        );
 
     [Theory]
     [InlineData("2023-11-29", "2023-11-28T23:00:00Z"), InlineData("29. november 2023", "2023-11-28T23:00:00Z")]
@@ -61,10 +67,18 @@ public class ReadingDates
     }
 
     [Theory]
-    [InlineData("i går", FlawCodes.DateUnreadable), InlineData("32 Nov 2023 10:00:00 GMT", FlawCodes.DateUnreadable),
-        InlineData("2023-13-01", FlawCodes.DateUnreadable), InlineData("29 Nov 2023 25:00 GMT", FlawCodes.DateUnreadable)]
-    [InlineData("Thu, 01 Jan 1970 00:00:00 GMT", FlawCodes.DateTooOld), InlineData("2031-01-01T00:00:00Z", FlawCodes.DateInTheFuture),
-        InlineData("0001-01-01T00:00:00+14:00", FlawCodes.DateUnreadable), InlineData("9999-12-31T23:59:59-14:00", FlawCodes.DateUnreadable)]
+    [
+        InlineData("i går", FlawCodes.DateUnreadable),
+        InlineData("32 Nov 2023 10:00:00 GMT", FlawCodes.DateUnreadable),
+        InlineData("2023-13-01", FlawCodes.DateUnreadable),
+        InlineData("29 Nov 2023 25:00 GMT", FlawCodes.DateUnreadable)
+    ]
+    [
+        InlineData("Thu, 01 Jan 1970 00:00:00 GMT", FlawCodes.DateTooOld),
+        InlineData("2031-01-01T00:00:00Z", FlawCodes.DateInTheFuture),
+        InlineData("0001-01-01T00:00:00+14:00", FlawCodes.DateUnreadable),
+        InlineData("9999-12-31T23:59:59-14:00", FlawCodes.DateUnreadable)
+    ]
     public void believes_not_everything(string text, string flaw)
     {
         var feed = GivenFeeds.Read(GivenFeeds.Rss($"<item><title>A</title><pubDate>{text}</pubDate></item>"));
